@@ -150,6 +150,10 @@ export interface NoteContext extends Inheritance {
   readonly isDrained?: boolean;
   /** Whether redis-cli has ended because a replica refused SETSLOT, and no slot is left open. */
   readonly isRefusedByReplica?: boolean;
+  /** At the start and the end of a `redis-cli --cluster`: how many slots each running master claims. */
+  readonly slotCounts?: Readonly<Record<string, number>>;
+  /** On a failed `operatorDone`: the last line that redis-cli has printed. */
+  readonly lastLine?: string;
   /** The masters with the most and the fewest slots then, if a rebalance would move some. */
   readonly uneven?: readonly [most: SlotShare, fewest: SlotShare];
   /** A key that the old master has deleted with a long command, and that the new one still has. */

@@ -3,6 +3,7 @@ import type { ActionRefusal } from '../engine/actions/refusals';
 import type { ConfigError } from '../engine/config';
 import type { Note, NoteType } from '../engine/record';
 import type { NodeView, ServerView } from '../engine/survey/view';
+import type { ActionOutcomeTexts } from './actionOutcomes';
 import type { GrowthTexts } from './growth';
 import type { SlotlessTexts } from './slotless';
 import type { MenuTexts } from './menus';
@@ -114,6 +115,7 @@ export interface Catalogue {
   /** The names of the actions that the page offers. */
   readonly offers: OfferTexts;
   readonly growth: GrowthTexts;
+  readonly actionOutcomes: ActionOutcomeTexts;
   readonly topics: TopicTexts;
   readonly scenarios: ScenarioTexts;
   readonly menus: MenuTexts;

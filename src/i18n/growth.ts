@@ -4,14 +4,11 @@ import type { HeadlineText } from './situation';
 
 export type ConversionStep = Extract<Note, { readonly type: 'conversionStep' }>['step'];
 
-/**
- * A step by which a world grows. `node` is the master of the world without slots, or the one that has `left`.
- */
+/** A step by which a world grows. `node` is the master of the world without slots. */
 export type GrowthSummary = { readonly type: 'growth'; readonly node: string } & (
-  | { readonly step: 'replicated'; readonly replica: string }
   | { readonly step: 'watched'; readonly sentinels: number }
   | { readonly step: 'joining'; readonly hadSentinels: boolean }
-  | { readonly step: 'stopping' | 'copying' | 'resumed' | 'left' }
+  | { readonly step: 'stopping' | 'copying' | 'resumed' }
   | { readonly step: 'moving'; readonly slots: number; readonly isAtomic: boolean }
   /**
    * `make-cluster` has finished. The fields are the µs without service since it began, and whether data was

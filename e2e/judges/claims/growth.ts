@@ -36,18 +36,6 @@ export function growthClauses(said: GrowthSummary, screen: Screen): Clauses {
     kind === 'client' || kind === 'workload' ? (own as ClientState).group : [],
   );
   switch (said.step) {
-    case 'replicated': {
-      const link = servers.find(({ name }) => name === said.replica)?.server.master;
-      return {
-        'it is linked to that master':
-          link?.state === 'connected' && link.at.port === processOf(screen, said.node).addresses.client.port,
-      };
-    }
-    case 'left':
-      return {
-        'it is gone': processOf(screen, said.node).status === 'dead',
-        'all slots are served': isAllServed(screen),
-      };
     case 'watched':
       return {
         'they are so many':

@@ -1,4 +1,5 @@
 // What an observer sees of the clients. Boundary: reads only.
+import { hottestKey } from '../client/distribution';
 import { addCounts, nameOf } from '../client/programs';
 import type { SocketsState } from '../client/sockets';
 import type { ClientState } from '../client/state';
@@ -46,7 +47,17 @@ export const clients = (run: RunState): ClientView[] => [...simulated(run), ...r
 function settingsOf({ workload, readFrom }: ClientState): Pick<ClientView, 'workload'> {
   if (workload === null) return {};
   const { rate, keys, reads, distribution } = workload;
-  return { workload: { rate, keys, reads, distribution, readFrom } };
+  const hot = hottestKey(distribution, workload);
+  return {
+    workload: {
+      rate,
+      keys,
+      reads,
+      distribution,
+      readFrom,
+      ...(hot && { hotKey: hot.key, hotShare: hot.share }),
+    },
+  };
 }
 
 const simulated = (run: RunState): ClientView[] =>

@@ -11,7 +11,7 @@ import type { RunState } from '../kernel/state';
 import { parseOptions } from '../operator/options';
 import type { CommandLine } from '../operator/options';
 import type { Job } from '../operator/state';
-import type { Note, NoteContext } from '../record';
+import type { Note, NoteContext, SlotShare } from '../record';
 import { keySlot } from '../server/keyspace/slot';
 import { isInteractive } from '../terminal/session';
 import type { RunningProgram, Session, TerminalState } from '../terminal/state';
@@ -108,20 +108,26 @@ export function isRefusedByReplica({ processes }: RunState, last: Note | null): 
   });
 }
 
+const slotSharesIn = ({ processes }: RunState): SlotShare[] =>
+  processes.flatMap(({ kind, name, status, state }) => {
+    const cluster = kind === 'node' && status === 'up' ? (state as NodeState).cluster : null;
+    const slots = cluster ? slotsOf(cluster.ownership, cluster.id).count : 0;
+    return slots > 0 ? [{ node: name, slots }] : [];
+  });
+
+/** Returns the context of a job's start or end: how many slots each running master has in its own table. */
+export const slotCountsIn = (run: RunState): NoteContext => ({
+  slotCounts: Object.fromEntries(slotSharesIn(run).map(({ node, slots }) => [node, slots])),
+});
+
 /**
  * The share by which a master's slot count may differ from an even one: the default of --cluster-threshold.
  */
 const TOLERATED = 0.02;
 
 /** The masters with the most and the fewest slots in their own tables, if one is too far from an even share. */
-export function unevenIn({ processes }: RunState): NoteContext['uneven'] {
-  const shares = processes
-    .flatMap(({ kind, name, status, state }) => {
-      const cluster = kind === 'node' && status === 'up' ? (state as NodeState).cluster : null;
-      const slots = cluster ? slotsOf(cluster.ownership, cluster.id).count : 0;
-      return slots > 0 ? [{ node: name, slots }] : [];
-    })
-    .toSorted((a, b) => b.slots - a.slots);
+export function unevenIn(run: RunState): NoteContext['uneven'] {
+  const shares = slotSharesIn(run).toSorted((a, b) => b.slots - a.slots);
   const most = shares[0];
   const fewest = shares.at(-1);
   const even = SLOTS / shares.length;

@@ -18,11 +18,6 @@ function stopped({ away, isServed }: Extract<GrowthSummary, { step: 'stopped' }>
 function steps(of: GrowthSummary): HeadlineText {
   const { node } = of;
   switch (of.step) {
-    case 'replicated':
-      return said(
-        `${of.replica} keeps a copy of ${node}`,
-        `It has copied all keys, and ${node} passes each write on to it.`,
-      );
     case 'watched':
       return said(
         of.sentinels === 1
@@ -40,8 +35,6 @@ function steps(of: GrowthSummary): HeadlineText {
         'The servers start in cluster mode',
         `${of.hadSentinels ? 'A cluster needs no sentinels.' : `${node} keeps its keys.`} The application was reconfigured for a cluster.`,
       );
-    case 'left':
-      return said(`${node} has left the cluster`, 'The other masters have taken its slots, with their keys.');
     case 'resumed':
       return said('The change continues', 'What is done already stays.');
     case 'copying':

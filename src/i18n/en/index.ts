@@ -1,6 +1,7 @@
 // English.
 import type { Catalogue } from '../catalogue';
 import { count, length, list, number } from './format';
+import { actionOutcomes } from './actionOutcomes';
 import { growth } from './growth';
 import { initialKeys } from './initialKeys';
 import { lab } from './lab';
@@ -62,6 +63,7 @@ export const catalogue: Catalogue = {
   offers,
   gestures,
   growth,
+  actionOutcomes,
   topics,
   scenarios,
   menus,

@@ -17,11 +17,6 @@ function stopped({ away, isServed }: Extract<GrowthSummary, { step: 'stopped' }>
 function steps(of: GrowthSummary): HeadlineText {
   const { node } = of;
   switch (of.step) {
-    case 'replicated':
-      return said(
-        `${josa(of.replica, '이/가')} ${josa(node, '을/를')} 복제합니다`,
-        `키를 모두 복사했고, 이후의 쓰기도 ${node}에서 전달받습니다.`,
-      );
     case 'watched':
       return said(
         `센티널 ${number(of.sentinels)}대가 ${josa(node, '을/를')} 감시합니다`,
@@ -36,11 +31,6 @@ function steps(of: GrowthSummary): HeadlineText {
       return said(
         '서버를 클러스터 모드로 시작합니다',
         `${of.hadSentinels ? '클러스터에는 센티널이 필요 없습니다.' : `${node}의 키는 그대로입니다.`} 애플리케이션 설정도 클러스터용으로 바꿨습니다.`,
-      );
-    case 'left':
-      return said(
-        `${josa(node, '을/를')} 클러스터에서 제거했습니다`,
-        '슬롯과 키는 다른 마스터가 넘겨받았습니다.',
       );
     case 'resumed':
       return said('클러스터 전환을 계속합니다', '이미 끝난 단계는 건너뜁니다.');

@@ -2,6 +2,7 @@
 import type { Catalogue } from '../catalogue';
 import { josa } from '../josa';
 import { length, list, number } from './format';
+import { actionOutcomes } from './actionOutcomes';
 import { growth } from './growth';
 import { slotless } from './slotless';
 import { initialKeys } from './initialKeys';
@@ -59,6 +60,7 @@ export const catalogue: Catalogue = {
   offers,
   gestures,
   growth,
+  actionOutcomes,
   topics,
   scenarios,
   menus,

@@ -9,7 +9,7 @@ import { names } from './said';
 
 type LoadSituationOf<K extends LoadSituation['type']> = Extract<LoadSituation, { readonly type: K }>;
 
-const size = (bytes: number): string =>
+export const size = (bytes: number): string =>
   bytes < 1 << 20 ? `${bytes >> 10}kB` : `${number(bytes / (1 << 20))}MB`;
 
 const futilities: Readonly<Record<Futility, string>> = {

@@ -74,10 +74,7 @@ const withoutIdleHeals = (facts: RunFacts): RunFacts =>
 function situationHeadline(wholeRun: RunFacts, words: Catalogue): Headline {
   const growth = growthSituationOf(wholeRun);
   if (growth) {
-    const nodes =
-      growth.step === 'stopped'
-        ? (growth.away ?? [])
-        : [growth.node, ...('replica' in growth ? [growth.replica] : [])];
+    const nodes = growth.step === 'stopped' ? (growth.away ?? []) : [growth.node];
     return { ...words.growth.steps(growth), tone: toneOfSummary(growth), subject: { nodes } };
   }
   const facts = sinceConversion(wholeRun);

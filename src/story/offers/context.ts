@@ -30,6 +30,10 @@ export function offerContextOf({
   rate,
   keys,
   readFrom,
+  reads,
+  distribution,
+  hotKey,
+  hotShare,
 }: OfferContextInput): OfferContext {
   const nodes = hasConnectionPool(run?.config) ? rawNodes.map(withoutQueue) : rawNodes;
   const isCut = createCutTest(cuts);
@@ -40,6 +44,9 @@ export function offerContextOf({
     rate: rate ?? run?.config.rate ?? 0,
     keys: keys ?? run?.config.keys ?? 0,
     readFrom: readFrom ?? run?.config['read-from'] ?? 'master',
+    reads: reads ?? run?.config.reads ?? 0,
+    distribution: distribution ?? run?.config.distribution ?? 'uniform',
+    ...(hotKey !== undefined && { hotKey, hotShare: hotShare ?? 0 }),
     nodes,
     servers: nodes.filter(isServer),
     sentinels: nodes.filter(isSentinel),

@@ -50,7 +50,7 @@ const eventTimesOf = ({ history = [], strains = [], keyLosses = [] }: ServerView
 
 /** Whether a failure, a promotion, a recovery or a loss is newer than the note. The expiry or eviction of the followed key counts as a loss. */
 export function hasEventAfter(
-  { n, at }: Pick<Note, 'n' | 'at'>,
+  { n, at }: Readonly<Record<'n' | 'at', number>>,
   facts: RunFacts,
   keyView: KeyView | null = null,
 ): boolean {

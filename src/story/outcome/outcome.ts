@@ -8,20 +8,61 @@ import type { RunFacts } from '../state/facts';
 import { findCommandOutcome } from './commandOutcome';
 import type { CommandOutcome } from './commandOutcome';
 import { describeCommandOutcome } from './commandSentence';
+import { describeGeneralOutcome, findGeneralOutcome } from './generalOutcome';
+import type { GeneralOutcome } from './generalOutcome';
+import { findJobOutcome, findMigrationOutcome, findStoppedJob } from './jobOutcome';
+import type { JobOutcome } from './jobOutcome';
+import { describeJobOutcome } from './jobSentence';
 import { hasEventAfter } from './laterEvents';
 import { findLatestAction } from './latestAction';
 import type { ActionKind } from './latestAction';
+import { describeLoadOutcome, findLoadOutcome } from './loadOutcome';
+import type { LoadOutcome } from './loadOutcome';
+import {
+  describeMemberOutcome,
+  findHandoverOutcome,
+  findNewClientOutcome,
+  findReplicaOutcome,
+  findUpgradeOutcome,
+} from './memberOutcome';
+import type { MemberOutcome } from './memberOutcome';
+import { describeSettingOutcome, findSettingOutcome } from './settingOutcome';
+import type { SettingOutcome } from './settingOutcome';
 import type { FollowedKeyOptions, OutcomeBase, OutcomeFinder } from './shapes';
 
-export type Outcome = CommandOutcome;
+export type Outcome =
+  | SettingOutcome
+  | LoadOutcome
+  | JobOutcome
+  | MemberOutcome
+  | GeneralOutcome
+  | CommandOutcome;
 
 /**
  * The finders for each kind of action. The first that returns an outcome wins. A fault, such as a kill, has
  * no row: the situations answer it.
  */
 const outcomeFinders: Partial<Record<ActionKind, readonly OutcomeFinder<Outcome>[]>> = {
-  command: [findCommandOutcome],
-  typed: [findCommandOutcome],
+  broadcast: [findSettingOutcome],
+  job: [findJobOutcome],
+  typed: [findJobOutcome, findCommandOutcome],
+  killed: [findStoppedJob],
+  restarted: [findUpgradeOutcome],
+  workloadChanged: [findLoadOutcome, findGeneralOutcome],
+  cpuChanged: [findLoadOutcome, findGeneralOutcome],
+  chaosChanged: [findGeneralOutcome],
+  linkChanged: [findGeneralOutcome],
+  diskStalled: [findGeneralOutcome],
+  tampered: [findGeneralOutcome],
+  repointed: [findGeneralOutcome],
+  command: [
+    findSettingOutcome,
+    findMigrationOutcome,
+    findReplicaOutcome,
+    findHandoverOutcome,
+    findNewClientOutcome,
+    findCommandOutcome,
+  ],
 };
 
 type OutcomeDescriber<O> = (
@@ -34,6 +75,11 @@ type OutcomeDescriber<O> = (
 const outcomeDescribers: {
   readonly [K in Outcome['kind']]: OutcomeDescriber<Extract<Outcome, { readonly kind: K }>>;
 } = {
+  setting: describeSettingOutcome,
+  load: describeLoadOutcome,
+  job: describeJobOutcome,
+  member: describeMemberOutcome,
+  general: describeGeneralOutcome,
   command: describeCommandOutcome,
 };
 

@@ -2,7 +2,6 @@
 // came of an action.
 import type { KeyView } from '../../worker/key/keyView';
 import type { RunFacts } from '../state/facts';
-import type { Note } from '../state/run';
 import type { UserAction } from './latestAction';
 
 export interface OutcomeBase {
@@ -12,7 +11,7 @@ export interface OutcomeBase {
    * The last note that the outcome accounts for, such as a job's end. Only a later event takes the headline
    * from it. The default is the action's own note.
    */
-  readonly through?: Pick<Note, 'n' | 'at'>;
+  readonly through?: Readonly<Record<'n' | 'at', number>>;
 }
 
 /** The followed key, for sentences that show its state. */

@@ -28,12 +28,11 @@ export type RunFacts = Pick<RunView, 'ring' | 'outlook' | 'cuts' | 'notes'> & {
 } & RunMetrics;
 
 /** The current settings of the workload. Empty if there is no workload. */
-export type WorkloadSettings = Partial<Pick<WorkloadView, 'rate' | 'keys' | 'readFrom'>>;
+export type WorkloadSettings = Partial<WorkloadView>;
 
-/** Returns the rate, key count and read target of the first client with a workload, or {} if none has one. */
+/** Returns the settings of the first client with a workload, or {} if none has one. */
 export function workloadSettingsOf(clients: readonly ClientView[]): WorkloadSettings {
-  const workload = clients.find((client) => client.workload)?.workload;
-  return workload ? { rate: workload.rate, keys: workload.keys, readFrom: workload.readFrom } : {};
+  return clients.find((client) => client.workload)?.workload ?? {};
 }
 
 type RunMetrics = WorkloadSettings &

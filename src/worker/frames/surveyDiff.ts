@@ -4,6 +4,7 @@
 // keys are an exception.
 import type { NodeView, Survey } from '../../engine/survey/view';
 import type { Frame } from '../protocol';
+import { memoryPercentOf } from './memoryPercent';
 
 /** The last survey, and the last view of each node, that were sent to the page. */
 export interface SentSurvey {
@@ -47,6 +48,10 @@ const ageingFields: ReadonlySet<string> = new Set(['behind', 'memory', 'load']);
 const secondsBehind = (node: NodeView | undefined): number =>
   node?.role === 'replica' ? Math.floor((node.behind ?? 0) / 1_000_000) : 0;
 
+/** Returns the rounded share of its memory limit that a master uses. A headline shows this number. */
+const memoryPercent = (node: NodeView | undefined): number =>
+  node?.role === 'master' ? memoryPercentOf(node) : 0;
+
 function recordIfChanged({ nodes }: SentSurvey, node: NodeView, exact: boolean): boolean {
   const before = nodes.get(node.index);
   // A master's first keys decide which kill is suggested.
@@ -56,6 +61,7 @@ function recordIfChanged({ nodes }: SentSurvey, node: NodeView, exact: boolean):
   if (
     !hasFirstKeys &&
     !isLater &&
+    memoryPercent(before) === memoryPercent(node) &&
     isDeepEqual(before, node, exact ? undefined : isUnfedReplica(node) ? ageingFields : metricFields)
   )
     return false;

@@ -17,7 +17,7 @@ import { promotedOf } from '../../sentinel/addresses';
 import { holdsKey } from '../../server/keyspace/lookup';
 import { keySlot } from '../../server/keyspace/slot';
 import type { ServerProcess } from '../../server/state';
-import { isOperating } from '../../actions/operator';
+import { OPERATOR, isOperating } from '../../actions/operator';
 import { agreementAt, inheritance, slowRetryAt } from './failureContext';
 import {
   cutOffAnswerer,
@@ -28,6 +28,7 @@ import {
   unevenIn,
   promptOf,
   routeOf,
+  slotCountsIn,
 } from '../redisCli';
 import { keysEvictedIn } from '../load/load';
 import { ledgerOf, monitorOf, pastOf, totals } from '../observers';
@@ -187,8 +188,12 @@ const readers: { readonly [K in NoteType]?: Reader<K> } = {
     isTooEarly: isTooEarly(run, note),
     ...routeOf(run, note),
   }),
-  operatorDone: (run, { ok }, previous) =>
-    !ok && isRefusedByReplica(run, previous) ? { isRefusedByReplica: true, uneven: unevenIn(run) } : {},
+  typed: (run, { line }) => (line.includes('--cluster ') ? slotCountsIn(run) : {}),
+  operatorDone: (run, { ok }, previous) => ({
+    ...slotCountsIn(run),
+    ...(!ok && previous?.type === 'operatorSaid' && { lastLine: previous.text }),
+    ...(!ok && isRefusedByReplica(run, previous) && { isRefusedByReplica: true, uneven: unevenIn(run) }),
+  }),
   conversionStep(run) {
     const { unserved, writesLost, writesRecovered, keysLost } = totals(run);
     return { ...census(run), cost: { unserved, lost: writesLost - writesRecovered + keysLost } };
@@ -267,6 +272,7 @@ const readers: { readonly [K in NoteType]?: Reader<K> } = {
         ? { isKeyless: true }
         : monitorOf(run).isCluster && { slot: keySlot(key), keys: keysOf(argv) }),
       ...(isCutFromClients(run, process) && { isCutOff: true }),
+      ...(process === OPERATOR && slotCountsIn(run)),
     };
   },
   redirected(run, note) {

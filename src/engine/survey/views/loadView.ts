@@ -26,6 +26,10 @@ export interface WorkloadView {
   readonly reads: number;
   readonly distribution: (typeof distributions)[number];
   readonly readFrom: ReadFrom;
+  /** V5. The key that gets far more requests than any other, if there is one. */
+  readonly hotKey?: string;
+  /** The hot key's share of the requests, 0…1. */
+  readonly hotShare?: number;
 }
 
 export interface TracedRequest {

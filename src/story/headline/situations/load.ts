@@ -51,6 +51,10 @@ function findMassEviction(facts: RunFacts): LoadSituation | null {
   return null;
 }
 
+/** Whether any server is overloaded or evicting keys now. */
+export const isStrained = ({ nodes }: RunFacts): boolean =>
+  nodes.some(({ strains = [] }) => strains.some(({ to }) => to === null));
+
 export const findOverload = (facts: RunFacts): LoadSituation | null => findStrainedServers(facts, 'overload');
 
 /** Describes servers that cope with their load, and the strain that a remedy has just ended, if any. */

@@ -1,0 +1,85 @@
+// What the headline says of an action that is no typed command: a setting, a change of load, a job of
+// redis-cli. Boundary: types only; story/outcome finds out what holds.
+import type { HeadlineText } from './situation';
+
+/** What the workload asks of one master. */
+export interface MasterDemand {
+  readonly node: string;
+  /** The share of all requests that go to it, 0…1. */
+  readonly share: number;
+  /** About how many requests it gets a second. */
+  readonly requests: number;
+  /** How many requests it can answer a second. */
+  readonly capacity: number;
+  readonly hasHotKey: boolean;
+}
+
+export interface MemoryUse {
+  readonly node: string;
+  /** The rounded percentage of `limit` that it uses. */
+  readonly percent: number;
+  /** Its maxmemory, in bytes. */
+  readonly limit: number;
+}
+
+/** The processes that have accepted a setting. */
+export interface SettingReach {
+  readonly nodes: readonly string[];
+  /** The number of servers, or of sentinels, in the world. */
+  readonly total: number;
+  readonly areSentinels: boolean;
+}
+
+/** The slots that a job has moved. */
+export interface SlotTransfer {
+  readonly from: readonly string[];
+  readonly to: readonly string[];
+  readonly slots: number;
+}
+
+/** Why redis-cli has refused a job. `notEmpty` and `unreachable` are about one node. */
+export type JobRefusal = 'notEmpty' | 'unreachable' | 'tooFewNodes' | 'unhealthy';
+
+export interface ActionOutcomeTexts {
+  /** The line below an action about which there is no more to say. */
+  readonly allServed: string;
+  readonly setting: {
+    /** The headline for a setting that has a name in the Settings tab. */
+    named(name: string, value: string): string;
+    raw(pairs: readonly (readonly [parameter: string, value: string])[]): string;
+    /** Says who has the setting now. `parameters` is null if the headline has named them. */
+    reach(of: SettingReach, parameters: string | null): string;
+    refused(nodes: readonly string[]): string;
+  };
+  readonly load: {
+    hotKey(key: string, on: MasterDemand): string;
+    readonly evenKeys: string;
+    readsFrom(source: 'master' | 'replica' | 'any'): string;
+    /** `node` is null if all servers have that speed. */
+    speed(node: string | null, capacity: number): string;
+    valueSize(bytes: number): string;
+    demand(of: MasterDemand): string;
+    /** `of` is null if no master has a memory limit. */
+    memory(of: MemoryUse | null): string;
+  };
+  readonly job: {
+    readonly running: string;
+    joinsAsReplica(node: string, master: string): HeadlineText;
+    moved(of: SlotTransfer): string;
+    left(node: string): HeadlineText;
+    /** Says which of the user's keys have moved. */
+    ownKeys(keys: readonly string[]): string;
+    readonly keysFollow: string;
+    /** `skipped` are the masters without slots that the rebalance has left out. */
+    balanced(skipped: readonly string[]): HeadlineText;
+    finished(tool: string): HeadlineText;
+    failed(tool: string): string;
+    refused(tool: string, why: JobRefusal, node: string): string;
+    readonly stopped: string;
+  };
+  replicated(replica: string, master: string): HeadlineText;
+  upgraded(node: string, version: string): string;
+  named(client: string, name: string): HeadlineText;
+  /** `rate` is the number of faults a minute. */
+  chaos(rate: number): HeadlineText;
+}

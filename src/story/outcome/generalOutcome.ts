@@ -1,0 +1,67 @@
+// The outcome of an action that needs no explanation. Its sentence is the story's own for the action, and says
+// that the service goes on. Pure.
+import type { Catalogue } from '../../i18n';
+import { chapterText } from '../chapters/text';
+import { headlineTraitsOf } from '../headline/headline';
+import type { Headline } from '../headline/headline';
+import { nodesSubject } from '../headline/subjects/shared';
+import type { RunFacts } from '../state/facts';
+import type { Note } from '../state/run';
+import { isLoadDescribed } from './loadOutcome';
+import type { OutcomeBase, OutcomeFinder } from './shapes';
+
+export interface GeneralOutcome extends OutcomeBase {
+  readonly kind: 'general';
+  readonly note: Note;
+}
+
+/** How long after a stall a server may still work off what has waited for its disk. */
+const STALL_AFTERMATH_US = 1_000_000;
+
+/** Whether the situation already describes what the action has done. */
+function isDescribedBySituation(note: Note, facts: RunFacts): boolean {
+  const { phase } = headlineTraitsOf(facts);
+  switch (note.type) {
+    case 'chaosChanged':
+      return false;
+    case 'workloadChanged':
+    case 'cpuChanged':
+      return isLoadDescribed(note, facts);
+    case 'linkChanged':
+      return phase === 'lagging';
+    default:
+      return phase !== 'calm';
+  }
+}
+
+export const findGeneralOutcome: OutcomeFinder<GeneralOutcome> = ({ note }, facts) => {
+  if (isDescribedBySituation(note, facts)) return null;
+  if (note.type !== 'diskStalled') return { kind: 'general', note };
+  return { kind: 'general', note, through: { n: note.n, at: note.at + note.stall + STALL_AFTERMATH_US } };
+};
+
+/** Returns the story's sentence for an action as a headline, with the nodes that it names as its subject. */
+export function actionText(
+  note: Note,
+  facts: RunFacts,
+  words: Catalogue,
+): Pick<Headline, 'headline' | 'subject'> {
+  const { title } = chapterText(
+    { key: '', at: note.at, notes: [note], summary: { type: 'did', outcome: null } },
+    words,
+  );
+  const isNode = (word: string): boolean =>
+    [...facts.nodes, ...facts.sentinels].some(({ name }) => name === word);
+  return { headline: title, subject: nodesSubject(title.split(/[^\w-]+/).filter(isNode)) };
+}
+
+export function describeGeneralOutcome(
+  { note }: GeneralOutcome,
+  facts: RunFacts,
+  words: Catalogue,
+): Headline {
+  const { chaos, allServed } = words.actionOutcomes;
+  return note.type === 'chaosChanged'
+    ? { ...chaos(note.rate), subject: nodesSubject(), tone: 'ink' }
+    : { ...actionText(note, facts, words), line: allServed, tone: 'ink' };
+}

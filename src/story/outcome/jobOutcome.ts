@@ -1,0 +1,184 @@
+// Finds what came of a job: a run of redis-cli --cluster, from a menu, a drag or a terminal, or an atomic slot
+// migration. Pure.
+// Boundary: the situations describe a move while it goes on, and a cluster that was created or converted.
+import { isProcessOrLinkLoss } from '../../engine/actions/notes';
+import type { JobRefusal, SlotTransfer } from '../../i18n/actionOutcomes';
+import { OPERATOR } from '../../i18n/wire';
+import { MAKE_CLUSTER, SCALE_IN } from '../../runs/timeline/growth';
+import type { KeyView } from '../../worker/key/keyView';
+import { headlineTraitsOf } from '../headline/headline';
+import { keyText } from '../key/text';
+import { isPromotion } from '../state/facts';
+import type { RunFacts } from '../state/facts';
+import { isUp, namesOf } from '../state/run';
+import type { Note } from '../state/run';
+import { isRemedyPending } from './loadOutcome';
+import type { OutcomeBase, OutcomeFinder } from './shapes';
+
+type JobEnd = Extract<Note, { readonly type: 'operatorDone' }>;
+
+type JobResult =
+  | { readonly result: 'running' }
+  | { readonly result: 'joining'; readonly node: string; readonly master: string }
+  | (SlotTransfer & {
+      readonly result: 'moved';
+      /** The user's keys that have moved, or null if the user has written none. */
+      readonly keys: readonly string[] | null;
+      /** The master that the job has removed from the cluster. */
+      readonly removed: string | null;
+    })
+  /** A rebalance has moved nothing. It has left out the masters in `skipped`, which have no slots. */
+  | { readonly result: 'balanced'; readonly skipped: readonly string[] }
+  | { readonly result: 'finished'; readonly tool: string }
+  | {
+      readonly result: 'failed';
+      readonly tool: string;
+      readonly why: JobRefusal | null;
+      readonly node: string;
+      /** The error that redis-cli printed last, or ''. */
+      readonly error: string;
+    }
+  | { readonly result: 'stopped' };
+
+export type JobOutcome = OutcomeBase & JobResult & { readonly kind: 'job'; readonly start: Note };
+
+/** How long after the handover of an atomic migration its source may still hold back writes. */
+const HANDOVER_PAUSE_US = 200_000;
+
+const refusals: readonly (readonly [JobRefusal, RegExp])[] = [
+  ['notEmpty', /Node (\S+) is not empty/],
+  ['unreachable', /Could not connect to \w+ at (\S+):/],
+  ['tooFewNodes', /At least \d+ nodes are required/],
+  ['unhealthy', /Please fix your cluster problems/],
+];
+
+const wordsOf = (start: Note): readonly string[] =>
+  start.type === 'command' ? start.argv : start.type === 'typed' ? start.line.trim().split(/\s+/) : [];
+
+/** Returns the subcommand of redis-cli --cluster, or the name of one of Hashslot's own jobs. */
+const jobNameOf = (words: readonly string[]): string => words[words.indexOf('--cluster') + 1] ?? '';
+
+const toolOf = (words: readonly string[]): string =>
+  words.includes('--cluster') ? `--cluster ${jobNameOf(words)}` : jobNameOf(words);
+
+/** Returns the name of the server that a word of a command line means, by name, address or ID. */
+const serverMeantBy = (word: string | undefined, { nodes }: RunFacts): string | undefined =>
+  nodes.find(({ name, address, id }) => [name, address, id].includes(word ?? ''))?.name;
+
+function movedKeysSince({ n }: Note, keyView: KeyView | null): readonly string[] | null {
+  const moves = keyView?.own?.changes.filter((change) => change.type === 'moved' && change.n > n);
+  return moves ? [...new Set(moves.map(({ key }) => key))].map(keyText) : null;
+}
+
+/** Returns the masters that have fewer and more slots at a job's end than at its start. */
+function transferBetween(start: Note, end: JobEnd): SlotTransfer {
+  const before = start.context?.slotCounts ?? {};
+  const after = end.context?.slotCounts ?? {};
+  const gainOf = (name: string): number => (after[name] ?? 0) - (before[name] ?? 0);
+  const to = Object.keys(after).filter((name) => gainOf(name) > 0);
+  const from = Object.keys(before).filter((name) => gainOf(name) < 0);
+  return { from, to, slots: to.reduce((sum, name) => sum + gainOf(name), 0) };
+}
+
+function failureOf(words: readonly string[], end: JobEnd, facts: RunFacts): JobResult {
+  const line = end.context?.lastLine ?? '';
+  const [why = null, pattern] = refusals.find(([, each]) => each.test(line)) ?? [];
+  const address = pattern?.exec(line)?.[1] ?? '';
+  const error = /^(?:\*\*\*|\[ERR\]|Could not)/.test(line) ? line : '';
+  return {
+    result: 'failed',
+    tool: toolOf(words),
+    why,
+    node: serverMeantBy(address, facts) ?? address,
+    error,
+  };
+}
+
+/** Returns the result of a job that has succeeded and has moved no slots. */
+function resultWithoutMove(words: readonly string[], { nodes }: RunFacts): JobResult | null {
+  const name = jobNameOf(words);
+  if (name === 'add-node' || name === 'del-node') return null;
+  if (name !== 'rebalance') return { result: 'finished', tool: toolOf(words) };
+  const empty = nodes.filter(
+    (node) => isUp(node) && node.role === 'master' && node.slots.length === 0 && node.knows > 1,
+  );
+  return { result: 'balanced', skipped: words.includes('--cluster-use-empty-masters') ? [] : namesOf(empty) };
+}
+
+function resultAtEnd(start: Note, end: JobEnd, facts: RunFacts, keyView: KeyView | null): JobResult | null {
+  const words = wordsOf(start);
+  const name = jobNameOf(words);
+  if (!end.ok && !end.context?.isRefusedByReplica) return failureOf(words, end, facts);
+  // After a fault, other slots may have changed their master, and a loss matters more.
+  const isDisturbance = (note: Note): boolean =>
+    (isProcessOrLinkLoss(note) && !(note.type === 'exited' && name === SCALE_IN)) ||
+    isPromotion(note) ||
+    note.type === 'restarted' ||
+    note.type === 'writeLost';
+  if (facts.atRisk > 0 || facts.notes.some((note) => note.n > start.n && isDisturbance(note))) return null;
+  const transfer = transferBetween(start, end);
+  if (transfer.slots === 0) return resultWithoutMove(words, facts);
+  const removed = name === SCALE_IN ? (words[1] ?? null) : null;
+  return transfer.from.length === 0
+    ? null
+    : { result: 'moved', ...transfer, keys: movedKeysSince(start, keyView), removed };
+}
+
+/** Returns the state of a job until its first visible step, which the situations describe. */
+function resultSoFar(start: Note, facts: RunFacts): JobResult | null {
+  const words = wordsOf(start);
+  const hasNoteSince = (...types: readonly Note['type'][]): boolean =>
+    facts.notes.some(({ n, type }) => n > start.n && types.includes(type));
+  if (jobNameOf(words) === 'add-node' && words.includes('--cluster-master-id')) {
+    const node = serverMeantBy(words[words.indexOf('add-node') + 1], facts);
+    const master = serverMeantBy(words[words.indexOf('--cluster-master-id') + 1], facts);
+    if (node && master) return hasNoteSince('replicates') ? null : { result: 'joining', node, master };
+  }
+  return hasNoteSince('meetStarted', 'slotOpened', 'slotMigrationStarted', 'slotsAssigned', 'forgotten')
+    ? null
+    : { result: 'running' };
+}
+
+/** Finds the outcome of the operator's job, or of one that a terminal has run to its end. */
+export const findJobOutcome: OutcomeFinder<JobOutcome> = ({ note }, facts, keyView) => {
+  const own = facts.notes.filter(({ process }) => process === note.process);
+  // In a terminal, the latest line may be the answer to a question of redis-cli.
+  const start = own.findLast(({ type, context }) => type !== 'operatorDone' && context?.slotCounts);
+  if (!start || jobNameOf(wordsOf(start)) === MAKE_CLUSTER || isRemedyPending(start, facts)) return null;
+  const end = own.findLast((each): each is JobEnd => each.type === 'operatorDone' && each.n > note.n);
+  const result = end
+    ? resultAtEnd(start, end, facts, keyView)
+    : note.process === OPERATOR && resultSoFar(start, facts);
+  return result ? { kind: 'job', start, ...result, ...(end && { through: { n: end.n, at: end.at } }) } : null;
+};
+
+/** Finds a job that the user has stopped, unless it has left something open that the situation describes. */
+export const findStoppedJob: OutcomeFinder<JobOutcome> = ({ note }, facts) =>
+  note.process === OPERATOR && headlineTraitsOf(facts).phase === 'calm'
+    ? { kind: 'job', start: note, result: 'stopped' }
+    : null;
+
+/** Finds the atomic slot migrations that a command has started, once all have succeeded. */
+export const findMigrationOutcome: OutcomeFinder<JobOutcome> = ({ note }, facts, keyView) => {
+  const since = facts.notes.filter(({ n }) => n > note.n);
+  const starts = since.filter(
+    ({ type, causes }) => type === 'slotMigrationStarted' && causes.includes(note.n),
+  );
+  const handovers = since.filter((each) => each.type === 'slotsTakenOver');
+  if (starts.length === 0 || handovers.length !== starts.length) return null;
+  const ranges = handovers
+    .flatMap(({ slots }) => slots.split(','))
+    .map((range) => range.split('-').map(Number));
+  return {
+    kind: 'job',
+    start: note,
+    result: 'moved',
+    from: [...new Set(handovers.map(({ from }) => from))],
+    to: [...new Set(handovers.map(({ to }) => to))],
+    slots: ranges.reduce((sum, [first = 0, last = first]) => sum + last - first + 1, 0),
+    keys: movedKeysSince(note, keyView),
+    removed: null,
+    // The source pauses its writes for the handover.
+    through: { n: note.n, at: (handovers.at(-1) ?? note).at + HANDOVER_PAUSE_US },
+  };
+};
