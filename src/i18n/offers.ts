@@ -94,6 +94,8 @@ export type OfferKind =
   | 'split'
   | 'moreTraffic'
   | 'moreData'
+  | 'overload'
+  | 'fillMemory'
   // The whole.
   | 'healAll'
   | 'add'

@@ -5,7 +5,6 @@ import { size } from './load';
 import { capital, does, few, names } from './said';
 
 const MAX_NAMED_KEYS = 4;
-const ALL_SERVED = 'All keys are served.';
 const fractions = ['half', 'a third', 'a quarter', 'a fifth', 'a sixth'];
 
 function holders({ nodes, total, areSentinels }: SettingReach): string {
@@ -29,7 +28,7 @@ function ownKeys(keys: readonly string[]): string {
 }
 
 export const actionOutcomes: ActionOutcomeTexts = {
-  allServed: ALL_SERVED,
+  allServed: 'All keys are served.',
   setting: {
     named: (name, value) => `You set “${name}” to “${value}”`,
     raw: (pairs) => `You set ${list(pairs.map(([parameter, value]) => `${parameter} to ${value}`))}`,
@@ -102,5 +101,5 @@ export const actionOutcomes: ActionOutcomeTexts = {
           headline: 'Random faults are on',
           line: `Expect about ${count(rate, 'fault or repair', 'faults or repairs')} a minute.`,
         }
-      : { headline: 'Random faults are off', line: ALL_SERVED },
+      : { headline: 'Random faults are off', line: 'No further fault will come by itself.' },
 };

@@ -81,7 +81,10 @@ export const loadSituations = {
   },
   balanced(of: LoadSituationOf<'balanced'>): HeadlineText {
     const { headline, line } = sharing(of);
-    return { headline, line: of.cured ? cures[of.cured] : line };
+    if (!of.cured) return { headline, line };
+    const isAlone = of.masters.length + of.readers === 1;
+    const relief = `${names(of.masters)} ${of.cured === 'overload' ? 'keeps up again' : 'is no longer full'}`;
+    return { headline: isAlone ? relief : headline, line: cures[of.cured] };
   },
 };
 
@@ -128,4 +131,7 @@ export const loadOffers = {
   moreTraffic: ({ amount }) =>
     amount > 0 ? `Raise the traffic to ${number(amount)} a second` : 'Double the traffic',
   moreData: () => 'Double the data',
+  overload: ({ who, amount }) =>
+    amount > 0 ? `Slow the servers down and overload ${who}` : `Raise the traffic to overload ${who}`,
+  fillMemory: ({ who }) => `Fill ${who} with large values`,
 } satisfies Partial<OfferTexts['names']>;

@@ -302,7 +302,7 @@ export const situations: SituationTexts = {
     headline: cost.overlaps ? SERVED_AGAIN : `${node} is the new master`,
     line: cost.overlaps
       ? costOf(cost, '')
-      : `It was told to take over from ${master}. ${cost.unserved > 0 ? costOf(cost, '') : lossOf(cost)}`,
+      : `It was told to take over from ${master}. ${costOf(cost, 'No outage.')}`,
   }),
   notHandedOver: ({ node, master }) => ({
     headline: 'The manual failover has timed out',

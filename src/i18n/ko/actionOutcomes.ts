@@ -6,7 +6,6 @@ import { size } from './load';
 import { names } from './said';
 
 const MAX_NAMED_KEYS = 4;
-const ALL_SERVED = '모든 키를 읽고 쓸 수 있습니다.';
 
 function holders({ nodes, total, areSentinels }: SettingReach): string {
   const noun = areSentinels ? '센티널' : '서버';
@@ -27,7 +26,7 @@ function ownKeys(keys: readonly string[]): string {
 }
 
 export const actionOutcomes: ActionOutcomeTexts = {
-  allServed: ALL_SERVED,
+  allServed: '모든 키를 읽고 쓸 수 있습니다.',
   setting: {
     named: (name, value) => `‘${name}’ 설정을 ${josa(`‘${value}’`, '으로/로')} 바꿨습니다`,
     raw: (pairs) => `${list(pairs.map((pair) => pair.join(' ')))} 설정을 적용했습니다`,
@@ -102,5 +101,5 @@ export const actionOutcomes: ActionOutcomeTexts = {
           headline: '무작위 장애를 시작했습니다',
           line: `장애나 복구가 1분에 약 ${number(rate)}번 일어납니다.`,
         }
-      : { headline: '무작위 장애를 멈췄습니다', line: ALL_SERVED },
+      : { headline: '무작위 장애를 멈췄습니다', line: '이제 장애가 저절로 일어나지 않습니다.' },
 };

@@ -83,7 +83,10 @@ export const loadSituations = {
   },
   balanced(of: LoadSituationOf<'balanced'>): HeadlineText {
     const { headline, line } = sharing(of);
-    return { headline, line: of.cured ? cures[of.cured] : line };
+    if (!of.cured) return { headline, line };
+    const isAlone = of.masters.length + of.readers === 1;
+    const relief = `${names(of.masters)}의 ${of.cured === 'overload' ? '과부하가' : '메모리 부족이'} 풀렸습니다`;
+    return { headline: isAlone ? relief : headline, line: cures[of.cured] };
   },
 };
 
@@ -130,4 +133,7 @@ export const loadOffers = {
   moreTraffic: ({ amount }) =>
     amount > 0 ? `트래픽을 초당 ${number(amount)}개로 늘리기` : '트래픽 2배로 늘리기',
   moreData: () => '데이터 2배로 늘리기',
+  overload: ({ who, amount }) =>
+    `${amount > 0 ? '서버 속도를 낮춰' : '트래픽을 늘려'} ${who} 과부하 일으키기`,
+  fillMemory: ({ who }) => `큰 값으로 ${who}의 메모리 채우기`,
 } satisfies Partial<OfferTexts['names']>;

@@ -282,7 +282,7 @@ export const situations: SituationTexts = {
     headline: cost.overlaps ? SERVED_AGAIN : `${josa(node, '이/가')} 새 마스터가 됐습니다`,
     line: cost.overlaps
       ? costOf(cost, '')
-      : `명령에 따라 ${master}의 역할을 넘겨받았습니다. ${cost.unserved > 0 ? costOf(cost, '') : lossOf(cost)}`,
+      : `명령에 따라 ${master}의 역할을 넘겨받았습니다. ${costOf(cost, '서비스 중단 없음.')}`,
   }),
   notHandedOver: ({ node, master }) => ({
     headline: '수동 페일오버가 시한 안에 끝나지 않았습니다',

@@ -17,6 +17,7 @@ import { hasUrgentHeadline, headlineOf, headlineTraitsOf } from './headline';
 import { keyHeadlineOf, keyNewsSentence } from './keyNews';
 import { withDataLossAsHeadline } from './lossFirst';
 import { lostKeysHeadline } from './lostKeys';
+import { isStrained } from './situations/load';
 import { dataLossSinceLastFault } from './situations/nodes';
 import type { Tone } from './situations/tone';
 import { subjectOfAuthorText } from './subjects/authored';
@@ -76,7 +77,7 @@ function hasRoomFor(outcome: Outcome, facts: RunFacts, options: SentenceOptions)
   return concernsReader && outcome.reason !== 'waiting';
 }
 
-/** Returns the sentence for an outcome. During an outage or a failover, its line begins by naming that. */
+/** Returns the sentence for an outcome. During an outage, a failover or a strain, its line begins by naming that. */
 function outcomeSentence(
   outcome: Outcome,
   facts: RunFacts,
@@ -84,7 +85,7 @@ function outcomeSentence(
   options: SentenceOptions,
 ): ChosenSentence {
   const answer = { ...describeOutcome(outcome, facts, words, options), outcome };
-  if (!isInTrouble(facts)) return answer;
+  if (!isInTrouble(facts) && !isStrained(facts)) return answer;
   const trouble = headlineOf(facts, words);
   if (trouble.headline === answer.headline) return answer;
   return {

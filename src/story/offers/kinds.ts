@@ -87,6 +87,8 @@ export const offerKinds: Readonly<Record<OfferKind, OfferTraits>> = {
   split: { group: 'members', isInert: true, isAboutLoad: true },
   moreTraffic: { group: 'machine', isInert: true, isAboutLoad: true },
   moreData: { group: 'machine', isInert: true, isAboutLoad: true },
+  overload: { group: 'machine', isFault: true, isAboutLoad: true },
+  fillMemory: { group: 'machine', isFault: true, isAboutLoad: true },
   stallDisk: { group: 'machine', isFault: true },
   moveBack: { group: 'machine', isGrave: true },
   reboot: { group: 'machine', isGrave: true },

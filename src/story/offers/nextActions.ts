@@ -18,6 +18,7 @@ import type { KeyMove, ReplicaRead } from './keyOffers';
 import { chooseMitigation } from './mitigation';
 import type { IncidentFacts, Mitigation } from './mitigation';
 import { nextTopic } from './nextTopic';
+import { missingStepOffer } from './missingStep';
 import { isLoadOffer, isInOfferGroup } from './offer';
 import type { Offer, OfferContext } from './offer';
 import { rankOffers } from './ranking';
@@ -162,9 +163,14 @@ function storyMitigation(
   return isTried ? null : mitigation;
 }
 
-/** Returns the best offers. If nothing needs a repair, the step to the next larger deployment follows them. */
+/**
+ * Returns the step that the last action lacks to show its effect, or else the best offers. If nothing needs a
+ * repair, the step to the next larger deployment follows them.
+ */
 function storyOffers(state: NextActionState, { isScriptAhead }: StoryPlace): readonly Offer[] {
   const { context, preset, keyView, notes } = state;
+  const step = missingStepOffer(context, notes, preset);
+  if (step) return [step];
   const ranked = rankOffers(context, preset, isScriptAhead);
   const offers = guideOf(preset)?.ignoresFollowedKey ? ranked : withKeyKill(ranked, keyView, context, notes);
   if (hasConnectionPool(context.config))

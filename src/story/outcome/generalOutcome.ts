@@ -8,6 +8,7 @@ import { nodesSubject } from '../headline/subjects/shared';
 import type { RunFacts } from '../state/facts';
 import type { Note } from '../state/run';
 import { isLoadDescribed } from './loadOutcome';
+import { serviceLine } from './serviceLine';
 import type { OutcomeBase, OutcomeFinder } from './shapes';
 
 export interface GeneralOutcome extends OutcomeBase {
@@ -60,8 +61,8 @@ export function describeGeneralOutcome(
   facts: RunFacts,
   words: Catalogue,
 ): Headline {
-  const { chaos, allServed } = words.actionOutcomes;
+  const { chaos } = words.actionOutcomes;
   return note.type === 'chaosChanged'
     ? { ...chaos(note.rate), subject: nodesSubject(), tone: 'ink' }
-    : { ...actionText(note, facts, words), line: allServed, tone: 'ink' };
+    : { ...actionText(note, facts, words), line: serviceLine(facts, words), tone: 'ink' };
 }

@@ -7,6 +7,7 @@ import { truncateWithEllipsis } from '../key/text';
 import type { RunFacts } from '../state/facts';
 import { actionText } from './generalOutcome';
 import type { JobOutcome } from './jobOutcome';
+import { serviceLine } from './serviceLine';
 
 const MAX_ERROR_CHARS = 110;
 
@@ -38,7 +39,7 @@ function describeMove(outcome: MoveOutcome, facts: RunFacts, words: Catalogue): 
 }
 
 export function describeJobOutcome(outcome: JobOutcome, facts: RunFacts, words: Catalogue): Headline {
-  const { job, allServed } = words.actionOutcomes;
+  const { job } = words.actionOutcomes;
   const plain = { subject: nodesSubject(), tone: 'ink' } as const;
   switch (outcome.result) {
     case 'running':
@@ -54,12 +55,12 @@ export function describeJobOutcome(outcome: JobOutcome, facts: RunFacts, words: 
     case 'finished':
       return { ...plain, ...job.finished(outcome.tool) };
     case 'stopped':
-      return { ...plain, headline: job.stopped, line: allServed };
+      return { ...plain, headline: job.stopped, line: serviceLine(facts, words) };
     case 'failed': {
       const { tool, why, node, error } = outcome;
       return {
         headline: why ? job.refused(tool, why, node) : job.failed(tool),
-        line: truncateWithEllipsis(error, MAX_ERROR_CHARS) || allServed,
+        line: truncateWithEllipsis(error, MAX_ERROR_CHARS) || serviceLine(facts, words),
         subject: nodesSubject(facts.nodes.find(({ name }) => name === node)?.name),
         tone: 'failed',
       };

@@ -13,6 +13,7 @@ import { latestNoteOfType } from '../state/facts';
 import type { RunFacts } from '../state/facts';
 import { hasConnectionPool } from '../state/run';
 import type { Note } from '../state/run';
+import { serviceLine } from './serviceLine';
 import type { OutcomeFinder } from './shapes';
 
 const SECOND = 1_000_000;
@@ -102,14 +103,14 @@ function loadHeadline(outcome: LoadOutcome, { actionOutcomes: { load }, chapters
   }
 }
 
-export function describeLoadOutcome(outcome: LoadOutcome, _: RunFacts, words: Catalogue): Headline {
+export function describeLoadOutcome(outcome: LoadOutcome, facts: RunFacts, words: Catalogue): Headline {
   const { change, demand, memory } = outcome;
-  const { load, allServed } = words.actionOutcomes;
+  const { load } = words.actionOutcomes;
   const isAboutMemory = change === 'valueSize' || (change === 'keys' && memory !== null);
   const named = change === 'speed' ? outcome.node : change === 'hot' ? demand?.node : null;
   return {
     headline: loadHeadline(outcome, words),
-    line: isAboutMemory ? load.memory(memory) : demand ? load.demand(demand) : allServed,
+    line: isAboutMemory ? load.memory(memory) : demand ? load.demand(demand) : serviceLine(facts, words),
     subject: nodesSubject(named),
     tone: 'ink',
   };

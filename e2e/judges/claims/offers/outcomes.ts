@@ -2,7 +2,8 @@
 import { ownerOf, SLOTS } from '../../../../src/engine/cluster/slots';
 import type { Note, Simulation } from '../../../../src/engine';
 import { addressOf, knows } from '../../../../src/engine/cluster/table';
-import { workloadIn } from '../../../../src/engine/client/observe';
+import { memoryUse } from '../../../../src/engine/server';
+import { queuedFor, workloadIn } from '../../../../src/engine/client/observe';
 import { pathBetween } from '../../../../src/engine/kernel/paths';
 import { zoneOf } from '../../../../src/engine/world/zones';
 import type { MenuOfferKind, OfferKind } from '../../../../src/i18n/offers';
@@ -197,6 +198,10 @@ export const outcomes: { readonly [Kind in Exclude<OfferKind, MenuOfferKind>]: O
   split: isDone,
   moreTraffic: ({ amount }, { state, before }) =>
     workloadIn(state)?.workload?.rate === (amount || 2 * (workloadIn(before.state)?.workload?.rate ?? 0)),
+  overload: ({ who }, { state, process }) =>
+    queuedFor(workloadIn(state), process(who).addresses.client).length > 20,
+  fillMemory: ({ who }, { server }) =>
+    server(who).statistics.evictedKeys > 0 || memoryUse(server(who)).total > server(who).parameters.maxmemory,
   moreData: (_, { state, before }) =>
     workloadIn(state)?.workload?.keys === 2 * (workloadIn(before.state)?.workload?.keys ?? 0),
   add: (_, { seated, before }) => seated.length === before.seated.length + 1,
