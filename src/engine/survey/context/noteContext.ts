@@ -182,13 +182,15 @@ const readers: { readonly [K in NoteType]?: Reader<K> } = {
   cut: census,
   unplugged: census,
   staleRead: (run) => (keysEvictedIn(run) > 0 ? { hasEvicted: true } : {}),
-  typed: (run, note) => ({ promptOf: promptOf(run, note) }),
+  typed: (run, note) => ({
+    promptOf: promptOf(run, note),
+    ...(note.line.includes('--cluster ') && slotCountsIn(run)),
+  }),
   answered: (run, note) => ({
     cutOffServer: cutOffAnswerer(run, note),
     isTooEarly: isTooEarly(run, note),
     ...routeOf(run, note),
   }),
-  typed: (run, { line }) => (line.includes('--cluster ') ? slotCountsIn(run) : {}),
   operatorDone: (run, { ok }, previous) => ({
     ...slotCountsIn(run),
     ...(!ok && previous?.type === 'operatorSaid' && { lastLine: previous.text }),
