@@ -47,7 +47,7 @@ const story = [
   'headline/subjects/subject',
   'headline',
   'outcome',
-  'headline/sentence',
+  'sentence',
   'offers',
   'menus',
 ].map((name) => `story/${name}`);

@@ -7,7 +7,7 @@ import { rankOffers } from '../../src/story/offers/ranking';
 import { MOVE_SLOTS } from '../../src/story/offers/shellLines';
 import { forecastSentinels } from '../../src/story/chapters/slotlessForecast';
 import { explainVersionDifference, isSameFailover } from '../../src/story/headline/versionDifference';
-import { chooseSentence } from '../../src/story/headline/sentence';
+import { chooseSentence } from '../../src/story/sentence/sentence';
 import { contextOf } from './claims/offers/press';
 import { comparedOf, emptied, kill, order, scenarioAfter } from './comparedWorlds';
 import type { Steps } from './comparedWorlds';

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { catalogue as en } from '../../../src/i18n/en';
 import { catalogue as ko } from '../../../src/i18n/ko';
 import { wrongIn } from '../../../src/i18n/testdata/wrong';
-import { chooseSentence } from '../../../src/story/headline/sentence';
+import { chooseSentence } from '../../../src/story/sentence/sentence';
 import { checkClaims } from '../checkClaims';
 import { following } from '../keyRun';
 import type { ClaimJudge } from './claim';

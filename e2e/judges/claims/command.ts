@@ -4,7 +4,7 @@ import { replyText } from '../../../src/i18n/wire';
 import type { Note } from '../../../src/engine/record';
 import { catalogue as en } from '../../../src/i18n/en';
 import { headlineOf } from '../../../src/story/headline/headline';
-import { chooseSentence } from '../../../src/story/headline/sentence';
+import { chooseSentence } from '../../../src/story/sentence/sentence';
 import type { CommandOutcome } from '../../../src/story/outcome/commandOutcome';
 import type { KeyView } from '../../../src/worker/key/keyView';
 import type { Screen } from '../screens';

@@ -2,7 +2,7 @@
 import { catalogue as en } from '../../../src/i18n/en';
 import { catalogue as ko } from '../../../src/i18n/ko';
 import { ALWAYS_LABELLED_COUNT } from '../../../src/scene/diagram/bystanders';
-import { chooseSentence } from '../../../src/story/headline/sentence';
+import { chooseSentence } from '../../../src/story/sentence/sentence';
 import type { KeyView } from '../../../src/worker/key/keyView';
 import type { Screen } from '../screens';
 import type { ClaimJudge, Statement } from './claim';

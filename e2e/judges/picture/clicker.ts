@@ -13,7 +13,7 @@ import {
   firstBriefNoteNumber,
   firstRecentNoteNumber,
 } from '../../../src/story/state/facts';
-import { chooseSentence } from '../../../src/story/headline/sentence';
+import { chooseSentence } from '../../../src/story/sentence/sentence';
 import { openPage } from './page';
 
 const MAX_PRESSES = 30;

@@ -21,7 +21,7 @@ import {
   firstBriefNoteNumber,
   firstRecentNoteNumber,
 } from '../../../src/story/state/facts';
-import { chooseSentence } from '../../../src/story/headline/sentence';
+import { chooseSentence } from '../../../src/story/sentence/sentence';
 import type { RunFacts } from '../../../src/story/state/facts';
 import { findUnmentionedLoss, appendLoss } from '../../../src/story/headline/unmentionedLoss';
 import { randomRun } from '../randomRun';

@@ -7,7 +7,7 @@ import type { Scene } from '../../../src/scene/diagram/shapes';
 import { stageKeyOf } from '../../../src/scene/diagram/stageKey';
 import { isMigrating } from '../../../src/scene/shards/grid';
 import type { StageView } from '../../../src/scene/stage/view';
-import { chooseSentence } from '../../../src/story/headline/sentence';
+import { chooseSentence } from '../../../src/story/sentence/sentence';
 import { firstBriefNoteNumber, firstRecentNoteNumber, runMetricsOf } from '../../../src/story/state/facts';
 import { isSentinel, isServer, nonMemberNames } from '../../../src/story/state/servers';
 import { stageInputOf } from '../../../src/web/store/stageInput';

@@ -6,7 +6,7 @@ import type { Scene } from '../../scene/diagram/shapes';
 import type { StageInput } from '../../scene/diagram/input';
 import { stageKeyOf } from '../../scene/diagram/stageKey';
 import type { RunFacts } from '../../story/state/facts';
-import { chooseSentence } from '../../story/headline/sentence';
+import { chooseSentence } from '../../story/sentence/sentence';
 import type { SentenceWithSubject } from '../../story/headline/subjects/shared';
 import { findUnmentionedLoss, appendLoss } from '../../story/headline/unmentionedLoss';
 import type { Moment } from './watch';

@@ -1,6 +1,6 @@
 // The two tables by which the headline answers an action: from the kind of action to its outcome, and from
 // the kind of outcome to its sentence. Pure.
-// Boundary: headline/sentence.ts decides whether that sentence is shown.
+// Boundary: sentence/sentence.ts decides whether that sentence is shown.
 import type { Catalogue } from '../../i18n';
 import type { KeyView } from '../../worker/key/keyView';
 import type { Headline } from '../headline/headline';

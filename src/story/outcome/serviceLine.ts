@@ -3,6 +3,6 @@ import type { Catalogue } from '../../i18n';
 import type { RunFacts } from '../state/facts';
 import { isAllServed } from '../state/run';
 
-/** Says that all keys are served. It is empty during an outage, which headline/sentence.ts names instead. */
+/** Says that all keys are served. It is empty during an outage, which sentence/sentence.ts names instead. */
 export const serviceLine = (facts: RunFacts, { actionOutcomes }: Catalogue): string =>
   isAllServed(facts) ? actionOutcomes.allServed : '';

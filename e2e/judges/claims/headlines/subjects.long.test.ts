@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { catalogue as en } from '../../../../src/i18n/en';
 import { headlineOf } from '../../../../src/story/headline/headline';
-import { chooseSentence } from '../../../../src/story/headline/sentence';
+import { chooseSentence } from '../../../../src/story/sentence/sentence';
 import { subjectOfAuthorText } from '../../../../src/story/headline/subjects/authored';
 import { WHOLE_WORLD_SUBJECT } from '../../../../src/story/headline/subjects/subject';
 import { checkClaims } from '../../checkClaims';

@@ -1,7 +1,7 @@
 // Stories of one key, judged at every screen. `npm run judge -- claims --only key` draws random ones.
 import { expect, test } from 'vitest';
 import { catalogue as en } from '../../../../src/i18n/en';
-import { chooseSentence } from '../../../../src/story/headline/sentence';
+import { chooseSentence } from '../../../../src/story/sentence/sentence';
 import { checkClaims } from '../../checkClaims';
 import { following } from '../../keyRun';
 import { openPage } from '../../picture/page';

@@ -14,7 +14,7 @@ import { openingKill } from '../../../story/offers/guideProgress';
 import type { NodeView } from '../../../story/state/run';
 import { runMetricsOf, firstBriefNoteNumber, firstRecentNoteNumber } from '../../../story/state/facts';
 import type { RunFacts } from '../../../story/state/facts';
-import { chooseSentence } from '../../../story/headline/sentence';
+import { chooseSentence } from '../../../story/sentence/sentence';
 import { createHost } from '../../../worker/host';
 import type { Frame, FromWorker } from '../../../worker/protocol';
 import { noteWeightOf } from '../../../worker/director/weights';

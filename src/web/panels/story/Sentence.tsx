@@ -11,7 +11,7 @@ import { useLagText, useReplayProgress } from '../../ui/runStatus';
 import { useWords } from '../../ui/words';
 import { writesStillLost } from '../../../story/state/facts';
 import type { RunFacts } from '../../../story/state/facts';
-import { chooseSentence } from '../../../story/headline/sentence';
+import { chooseSentence } from '../../../story/sentence/sentence';
 import { subjectOfAuthorText } from '../../../story/headline/subjects/authored';
 import type { SentenceWithSubject } from '../../../story/headline/subjects/shared';
 import { WHOLE_WORLD_SUBJECT } from '../../../story/headline/subjects/subject';

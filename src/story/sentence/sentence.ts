@@ -13,17 +13,17 @@ import type { FollowedKeyOptions } from '../outcome/shapes';
 import { isPromotion } from '../state/facts';
 import type { RunFacts } from '../state/facts';
 import { isAllServed } from '../state/run';
-import { hasUrgentHeadline, headlineOf, headlineTraitsOf } from './headline';
-import { keyHeadlineOf, keyNewsSentence } from './keyNews';
-import { withDataLossAsHeadline } from './lossFirst';
-import { lostKeysHeadline } from './lostKeys';
-import { isStrained } from './situations/load';
-import { dataLossSinceLastFault } from './situations/nodes';
-import type { Tone } from './situations/tone';
-import { subjectOfAuthorText } from './subjects/authored';
-import { nodesSubject } from './subjects/shared';
-import type { SentenceWithSubject } from './subjects/shared';
-import { WHOLE_WORLD_SUBJECT } from './subjects/subject';
+import { hasUrgentHeadline, headlineOf, headlineTraitsOf } from '../headline/headline';
+import { keyHeadlineOf, keyNewsSentence } from '../headline/keyNews';
+import { withDataLossAsHeadline } from '../headline/lossFirst';
+import { lostKeysHeadline } from '../headline/lostKeys';
+import { isStrained } from '../headline/situations/load';
+import { dataLossSinceLastFault } from '../headline/situations/nodes';
+import type { Tone } from '../headline/situations/tone';
+import { subjectOfAuthorText } from '../headline/subjects/authored';
+import { nodesSubject } from '../headline/subjects/shared';
+import type { SentenceWithSubject } from '../headline/subjects/shared';
+import { WHOLE_WORLD_SUBJECT } from '../headline/subjects/subject';
 
 interface SentenceOptions extends FollowedKeyOptions {
   /** The headline of a lesson's step, which is shown while nothing else is worth reporting. */
