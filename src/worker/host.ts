@@ -110,7 +110,7 @@ function handleRunMessage(
         return host.post({ type: 'forServers', run, action, isLive: clock.playback.isLive });
       }
       finishSeek(clock);
-      const refusal = applyUserAction(side, message.action);
+      const refusal = applyUserAction(side, message.action, message.continuesPress);
       if (refusal) host.post({ type: 'refused', run, error: refusal });
       else {
         clock.playback.steppedTo = 0;

@@ -140,9 +140,9 @@ export const actionToRecord = ({ player }: OpenRun, action: Action): Action =>
 
 /**
  * Applies a user's action at the current instant, which may start a new branch. Returns the reason if it is
- * refused, or else null.
+ * refused, or else null. With `continuesPress`, one undo takes it back together with the action before it.
  */
-export function applyUserAction(side: OpenRun, action: Action): Refusal {
+export function applyUserAction(side: OpenRun, action: Action, continuesPress = false): Refusal {
   const { player, framing, branching, outlasts, strips } = side;
   const sent = actionToRecord(side, action);
   const { strip } = framing;
@@ -153,6 +153,7 @@ export function applyUserAction(side: OpenRun, action: Action): Refusal {
     framing.strip = strip;
     return refusal;
   }
+  if (!continuesPress) branching.pressStarts.add(sent);
   framing.strip.changed = true;
   if (branching.branches.current !== current) strips.set(current, strip);
   invalidateSurvey(framing);

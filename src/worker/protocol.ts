@@ -64,6 +64,8 @@ export type ToWorker =
       readonly action: Action;
       readonly isTyped?: true;
       readonly lingers?: true;
+      /** Set if the same press or typed line has sent the previous action. */
+      readonly continuesPress?: true;
     }
   /**
    * Sets the key that frames report on: a byte string, which may name several keys. Changes nothing in the
@@ -112,8 +114,11 @@ export type ToWorker =
       /** Whether the director keeps the playback short, for a tour. */
       readonly isBrief?: boolean;
     }
-  /** Switches to the branch without the last applied action, or back again. */
-  | { readonly type: 'undo' | 'redo'; readonly run: RunNumber }
+  /**
+   * Switches to the branch without the last press, or back again. With `withCompared`, the compared run does
+   * the same if it has got that press too.
+   */
+  | { readonly type: 'undo' | 'redo'; readonly run: RunNumber; readonly withCompared?: true }
   /** Switches to another branch of the run, at the same instant. */
   | { readonly type: 'switchTo'; readonly run: RunNumber; readonly branch: number }
   | { readonly type: 'nameBranch'; readonly run: RunNumber; readonly branch: number; readonly name: string }

@@ -4,7 +4,7 @@ import type { Refusal } from '../../engine/actions/refusals';
 import type { Action, TimedAction } from '../../engine/record';
 import { currentOf, fork, grow, isOwnFrom, redo, rename, restart, rootOf, switchTo, undo } from './branches';
 import type { Branches } from './branches';
-import { continuesDrag, continuesPress } from './drags';
+import { continuesDrag } from './drags';
 import { logUpTo } from './notes';
 import type { NoteLog } from './notes';
 import { act, goTo, isInPast, placeFor } from './player';
@@ -17,6 +17,11 @@ export interface BranchingState {
    * has reached.
    */
   readonly left: Map<number, { readonly log: NoteLog; readonly end: number }>;
+  /**
+   * The actions with which the user began a press or a typed line. One press may take several actions in one
+   * instant, and in a paused run so may several presses. A stored run does not tell them apart.
+   */
+  readonly pressStarts: WeakSet<Action>;
 }
 
 /**
@@ -25,7 +30,11 @@ export interface BranchingState {
  */
 const LEFT_BYTES = 16 * 1024 * 1024;
 
-export const createBranching = (branches: Branches): BranchingState => ({ branches, left: new Map() });
+export const createBranching = (branches: Branches): BranchingState => ({
+  branches,
+  left: new Map(),
+  pressStarts: new WeakSet(),
+});
 
 /** Whether an action that is still to come stays when `action` is done or undone before it. */
 export type OutlastTest = (later: TimedAction, action: Action) => boolean;
@@ -70,10 +79,15 @@ export function undoOn(player: Player, branching: BranchingState, outlasts?: Out
   const { actions, simulation } = player;
   const { all, given } = branching.branches;
   const isGiven = (index: number): boolean => index < given && all[0]?.actions[index] === actions[index];
+  function continuesEarlier(index: number): boolean {
+    const before = actions[index - 1];
+    const timed = actions[index];
+    if (!before || !timed || isGiven(index - 1) !== isGiven(index)) return false;
+    const isSamePress = timed.at === before.at && !branching.pressStarts.has(timed.action);
+    return isSamePress || (!isGiven(index) && continuesDrag(before, timed));
+  }
   let { applied } = player;
-  const isOne = (at: number) =>
-    [continuesDrag, continuesPress].some((test) => test(actions[at - 1], actions[at]));
-  while (isOne(applied - 1) && !isGiven(applied - 2)) applied--;
+  while (continuesEarlier(applied - 1)) applied--;
   const last = actions[applied - 1];
   if (!last) return null;
   const { at, action } = last;

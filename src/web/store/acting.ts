@@ -11,7 +11,7 @@ import { awaitAnswer } from './pendingQueries';
 import type { RunRecord } from './pendingQueries';
 import { nextActionTime } from './runStorage';
 import { session, sendToRun } from './session';
-import type { RunMessage } from './session';
+import type { OpenRunHandle, RunMessage } from './session';
 import { beside, front } from './stores';
 import type { RunStores } from './stores';
 
@@ -23,10 +23,18 @@ export function clusterIn(stores: RunStores): ComparedCluster | null {
   return { version: versionOfWorld(opened.opening), servers: nodes.filter(isServer), notes };
 }
 
-/** Sends a person's action to a run, and records when they acted. */
+/** The runs that have got an action from the event handler that is running now. */
+const runsInPress = new Set<OpenRunHandle>();
+
+/**
+ * Sends a person's action to a run, and records when they acted. All actions that one event handler sends
+ * count as one press, which one undo takes back.
+ */
 export function sendAction(message: Extract<RunMessage, { type: 'act' }>, to = session.front): void {
   if (to) front.state.setState({ actedAt: nextActionTime() });
-  sendToRun(message, to);
+  sendToRun(to && runsInPress.has(to) ? { ...message, continuesPress: true } : message, to);
+  if (to) runsInPress.add(to);
+  queueMicrotask(() => runsInPress.clear());
 }
 
 /**

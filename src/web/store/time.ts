@@ -33,8 +33,15 @@ export const isSeeking = (): boolean => seekThrottle.isPending();
  * but the run does not count as paused.
  */
 export const setSuspended = (on: boolean): void => sleeper.sleep(on);
-export const undo = (): void => sendToRun({ type: 'undo' });
-export const redo = (): void => sendToRun({ type: 'redo' });
+
+/** Undoes or redoes in the open run, and in another world that is compared with it, since both get each action. */
+function sendUndo(type: 'undo' | 'redo'): void {
+  const withCompared = session.beside !== null && useStore.getState().compared === null;
+  sendToRun({ type, ...(withCompared && { withCompared }) });
+}
+
+export const undo = (): void => sendUndo('undo');
+export const redo = (): void => sendUndo('redo');
 export const switchToBranch = (branch: number): void => sendToRun({ type: 'switchTo', branch });
 export const nameBranch = (branch: number, name: string): void =>
   sendToRun({ type: 'nameBranch', branch, name });

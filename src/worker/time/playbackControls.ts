@@ -11,6 +11,7 @@ import {
 import type { StepTarget } from './stepTargets';
 import { createBeat, onBeatNote, hurryBeat } from './beats';
 import { redirectStopOf } from './redirectStop';
+import { awaitsPreviousResult, revertsSamePress } from './undoing';
 import { TURNING_POINT_CHECK_US, expectsTurningPoint, nowOf, finishSeek } from './clock';
 import type { PlaybackClock } from './clockState';
 import { resetDirector } from '../director/director';
@@ -200,8 +201,12 @@ export function switchBranchAndSeek(clock: PlaybackClock, side: OpenRun, message
     return goTo(clock, message.at);
   }
   finishSeek(clock);
+  const [, compared] = clock.sides;
+  const isPaired =
+    'withCompared' in message && compared !== undefined && revertsSamePress(side, compared, message.type);
   const at = switchBranch(side, message);
   if (at === null) return;
+  if (isPaired) switchBranch(compared, message);
   const until = message.type === 'replaceTimeline' ? message.until : Infinity;
   if (message.type === 'restart' || message.type === 'replaceTimeline')
     clock.playback.playing = until !== null;
@@ -209,6 +214,8 @@ export function switchBranchAndSeek(clock: PlaybackClock, side: OpenRun, message
   const isBrief = message.type === 'replaceTimeline' && message.isBrief;
   clock.director.tourBudget = isBrief ? tourBudgetFor(message.timeline, at) : null;
   goTo(clock, at);
+  if (message.type === 'undo')
+    clock.playback.fastForward = { until: at, to: 'instant', goesOn: () => awaitsPreviousResult(side) };
 }
 
 /** Seeks to a step's target and holds at its note, or seeks to the start if there is no target. */

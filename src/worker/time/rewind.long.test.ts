@@ -259,3 +259,18 @@ test('the actions of a run are not sent again with each one that is carried out,
   seek(0);
   expect(page.frame).toMatchObject({ reset: true, branches: null, undo: null });
 });
+
+test('an undo takes an action back in both compared worlds, but not one that only the second has', () => {
+  const { send, tick, seek, hash } = connect();
+  const own = { at: 500_000, action: { type: 'kill', id: 'n6' } } as TimedAction;
+  send({ type: 'open', config, seed: 7, timeline: [own], from: 0, beside: 1 }, 2);
+  seek(1_000_000);
+  send(kill('n5'));
+  seek(9_000_000);
+  const before = hash(2);
+  for (const run of [1, 2]) send(kill('n1'), run);
+  send({ type: 'undo', withCompared: true });
+  expect([tick(), hash(2)]).toEqual([9_000_000, before]);
+  send({ type: 'undo', withCompared: true });
+  expect([seek(9_000_000), hash(2)]).toEqual([9_000_000, before]);
+});
