@@ -172,6 +172,10 @@ export function advanceFeaturedRequest(
     : { generation, latest, shown: revealNextStep(shown, latest), age: 0 };
 }
 
+/** Whether a server has refused a person's command. Its rays stay for as long as the command is featured. */
+export const isUserRefusal = ({ shown }: FeaturedRequest): boolean =>
+  shown !== null && displayPriority(shown) === 2 && !shown.program && shown.hops.at(-1)?.how === 'error';
+
 /**
  * Whether the featured request has had only errors or no reply, or there is none. Hidden rays are not brought
  * back for such a request.

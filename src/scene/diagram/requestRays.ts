@@ -92,6 +92,7 @@ export function requestRays(
         past: false,
         from,
         to,
+        ...(kind === 'error' && !isTrafficName(exchange.client) && { isRefusal: true as const }),
         ...(isRedirectHop(shown[0]) && step <= 3 && { step }),
       };
     });

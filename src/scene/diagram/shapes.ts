@@ -233,6 +233,8 @@ export interface RayShape {
   readonly gap?: readonly [number, number];
   /** Whether the ray is drawn faint, behind something more important. */
   readonly past: boolean;
+  /** Set on the reply by which a server refuses a person's command. A cross marks the server's end. */
+  readonly isRefusal?: true;
   /** The ray's step number in a redirect: 1 asked, 2 redirected, 3 asked again. */
   readonly step?: number;
   /** The fraction of the ray's length at which the step number is drawn. The default is 0.5. */

@@ -37,6 +37,19 @@ function drawRayUpTo(group: SVGGElement, ray: RayShape, share: number, headSize:
   if (share > 0.05) setAttribute(group.querySelector('.hs-head'), 'd', arrowHead(end, before, headSize));
 }
 
+/** Returns the path of the cross on a refusal's ray, just off the server that refused. */
+function refusalCross({ from, to, rest = [] }: RayShape, size: number): string {
+  const [next = to, server = from] = [to, from, ...rest].slice(-2);
+  const { x, y } = pointBetween(server, next, Math.min(0.5, size / distance(server, next)));
+  const arm = size * 0.6;
+  const stroke = (side: number): string =>
+    pathThrough([
+      { x: x - arm, y: y - side * arm },
+      { x: x + arm, y: y + side * arm },
+    ]);
+  return stroke(1) + stroke(-1);
+}
+
 /** The font size from which the arrows of requests are drawn with thicker lines. */
 export const THICK_LINES_FROM_PX = 18;
 
@@ -76,6 +89,12 @@ export function drawRays(layer: Layer, { rays }: Pick<Scene, 'rays'>, brush: Dra
         .attr('data-past', `${ray.past}`)
         .attr('data-large', brush.type.mono >= THICK_LINES_FROM_PX || null)
         .attr('data-server', ray.server);
+      group
+        .selectAll('.hs-refusal')
+        .data(ray.isRefusal ? [ray] : [])
+        .join('path')
+        .attr('class', 'hs-refusal')
+        .attr('d', (each) => refusalCross(each, brush.head));
       stopTween(element, 'reach');
       if (brush.still || wasDrawn || hasArrived(ray)) return drawRayUpTo(element, ray, 1, brush.head);
       drawRayUpTo(element, ray, 0, brush.head);

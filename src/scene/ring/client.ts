@@ -1,6 +1,7 @@
 // Computes the shapes of the clients in the middle of the ring: their cards, their request arrows (rays), the
 // reply pills, and the mark at the key's slot. Pure.
 import { isClientName, isTrafficName } from '../../engine/names';
+import { keySlot } from '../../engine/server/keyspace/slot';
 import { rayCalloutOf, clientRays } from '../clients/clientRays';
 import { fitCard, placeCard } from '../clients/card';
 import { MAX_CLIENT_CARDS, chooseClients } from '../clients/chooseClients';
@@ -122,8 +123,15 @@ export function ringClientShapes(
     hidesWorkload,
     rays: rays.map((ray) => withFreeStep(ray, withPills)),
     pills,
-    mark: exchange.slot === null ? null : { key: exchange.key ?? '', angle: slotAngle(exchange.slot + 0.5) },
+    mark: slotMarkOf(exchange),
   };
+}
+
+/** Returns the mark at the slots of a request's keys. There are several if the request gets CROSSSLOT. */
+function slotMarkOf({ key, slot, keys = [] }: Exchange): RingScene['mark'] {
+  if (slot === null) return null;
+  const slots = new Set([slot, ...keys.map(keySlot)]);
+  return { key: key ?? '', angles: [...slots].map((each) => slotAngle(each + 0.5)) };
 }
 
 /**

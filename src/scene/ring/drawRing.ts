@@ -223,8 +223,8 @@ export function drawSlotMark(layer: Layer, { mark, layout }: RingScene, brush: D
   const { geometry } = layout;
   const { ring, ringInner } = geometry;
   const marks = layer
-    .selectAll<SVGLineElement, NonNullable<RingScene['mark']>>('line')
-    .data(mark ? [mark] : [], ({ key, angle }) => `${key} ${angle}`)
+    .selectAll<SVGLineElement, number>('line')
+    .data(mark?.angles ?? [], (angle) => angle)
     .join((enter) => {
       const line = enter.append('line').attr('class', 'hs-mark');
       if (brush.still) return line;
@@ -233,7 +233,7 @@ export function drawSlotMark(layer: Layer, { mark, layout }: RingScene, brush: D
         fadeTo(this, 'appear', { duration: 260 }, 1);
       });
     });
-  marks.each(function put({ angle }) {
+  marks.each(function put(angle) {
     setLine(this, polarPoint(geometry, angle, ringInner - 4), polarPoint(geometry, angle, ring + 4));
   });
 }

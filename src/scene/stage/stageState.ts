@@ -22,6 +22,7 @@ import {
   noFeaturedRequest,
   haveRaysTimedOut,
   hasOnlyErrors,
+  isUserRefusal,
 } from '../diagram/featuredRequest';
 import type { FeaturedRequest } from '../diagram/featuredRequest';
 import type { StageInput } from '../diagram/input';
@@ -139,6 +140,7 @@ function shouldHideRays({ showcase, quiet }: StageState, input: StageInput): boo
   // A sampled request stays on screen for seconds, during which its server may stop.
   const answeringServer = shown?.hops.findLast(({ answer }) => answer !== '')?.to;
   if (input.nodes.some(({ name, process }) => name === answeringServer && process !== 'up')) return true;
+  if (isUserRefusal(showcase)) return isVoting(input);
   return isVoting(input) || haveRaysTimedOut(showcase) || (quiet && hasOnlyErrors(showcase));
 }
 

@@ -34,7 +34,7 @@ export function sceneText({
       ({ kind, names, signs, words }) =>
         `wall ${kind} ${names.join(' ')}${signs[0] ? `, ${signs[0].kind}` : ''}${words ? ` "${words.text}"` : ''}`,
     ),
-    ...(mark ? [`mark at ${degrees(mark.angle)}`] : []),
+    ...(mark?.angles.map((angle) => `mark at ${degrees(angle)}`) ?? []),
     `client ${clients
       .flatMap(({ lines }) => lines)
       .map(({ text }) => `"${text}"`)

@@ -4,6 +4,7 @@
 // Boundary: pure. It depends neither on wall time nor on what was shown before.
 import { firstKey, isWrite, keySlot, stuckRequest } from '../../engine';
 import type { Simulation, Survey } from '../../engine';
+import { isClientName, isTerminalName } from '../../engine/names';
 import { hasChangedSince, isCutOff, isFailureRepaired } from './outdatedHops';
 import type { RequestHop } from '../protocol';
 import {
@@ -37,6 +38,18 @@ const lastOfProgram = ({ latest, own }: RequestTracker): TrackedRequest | null =
 export function haveProgramsLeft(all: RequestTracker, now: number): boolean {
   const last = lastOfProgram(all);
   return last !== null && now - requestEndOf(last) > PROGRAM_STAYS_US;
+}
+
+/**
+ * Returns the user's answered command while it is the latest action and no role, process or cut has changed
+ * since. It is featured for all that time, paused or playing. A keyless command that a menu has sent to a
+ * server, such as a setting, does not stay.
+ */
+export function lastingUserCommand(all: RequestTracker, now: number): TrackedRequest | null {
+  const { own, speaker, lastAction, lastChangeAt } = all;
+  if (!own?.hops.at(-1)?.reply || own.cause < lastAction || lastOfProgram(all)) return null;
+  const isTyped = isClientName(speaker) || isTerminalName(speaker) || firstKey(own.argv) !== null;
+  return isTyped && lastChangeAt < own.at && requestEndOf(own) <= now ? own : null;
 }
 
 function findStuckRequest(simulation: Run, { ring }: Survey): TrackedRequest | null {
@@ -95,7 +108,7 @@ export function featuredRequestInPause(
   const { now } = simulation;
   const recent = (request: TrackedRequest | null, within: number): TrackedRequest | null =>
     request && now - requestEndOf(request) <= within ? withCurrentHops(request, all, survey, now) : null;
-  const own = recent(all.own, USER_COMMAND_STAYS_US);
+  const own = recent(all.own, lastingUserCommand(all, now) ? Infinity : USER_COMMAND_STAYS_US);
   if (own) return own;
   const notable = recent(all.notable, WORKLOAD_STAYS_US);
   const latest = recent(all.latest, WORKLOAD_STAYS_US);

@@ -4,6 +4,7 @@
 // Boundary: featuredRequestPicker.ts and pausedRequest.ts pick the request that is shown.
 import { failureIn, readSpec, redacted } from '../../engine';
 import type { ServerMessage } from '../../engine';
+import { isAction } from '../../engine/actions/notes';
 import { isTrafficName } from '../../engine/names';
 import type { Flight, Note } from '../../engine/record';
 import { splitText } from '../../runs/transcript/words';
@@ -53,6 +54,8 @@ export interface RequestTracker {
   lastChangeAt: number;
   /** When a server last started. */
   lastStartAt: number;
+  /** The number of the latest action's note. */
+  lastAction: number;
 }
 
 export const NETWORK_KEY = '';
@@ -77,6 +80,7 @@ export const createRequestTracker = (): RequestTracker => ({
   changedAt: new Map(),
   lastChangeAt: 0,
   lastStartAt: -Infinity,
+  lastAction: 0,
 });
 
 export const copyRequestTracker = (tracker: RequestTracker): RequestTracker => ({
@@ -223,6 +227,7 @@ const isRetried = (answer: string): boolean =>
 
 /** Updates the tracked requests with a note. Returns the request that changed, or null. */
 export function trackRequestNote(tracker: RequestTracker, note: Note): TrackedRequest | null {
+  if (isAction(note)) tracker.lastAction = note.n;
   switch (note.type) {
     case 'command':
       return note.process === 'op' ? null : onCommand(tracker, note, note.argv); // the operator's line is no Redis command
