@@ -69,6 +69,16 @@ export interface Inheritance {
   readonly missesOpenSlot?: true;
 }
 
+/**
+ * Why a replica was preferred to its `rivals`: by its replication offset, its replica-priority, or because
+ * theirs is 0. With equal offsets, by its random delay or its node ID in a cluster, and by its run ID at a
+ * sentinel.
+ */
+export interface ReplicaChoice {
+  readonly why: 'offset' | 'delay' | 'nodeId' | 'priority' | 'priorityZero' | 'runId';
+  readonly rivals: readonly string[];
+}
+
 /** What was true when a note was made, beyond its own values. Each type of note has only the fields that its chapter needs. */
 export interface NoteContext extends Inheritance {
   /** The number of servers and sentinels in the world. */
@@ -224,6 +234,8 @@ export interface NoteContext extends Inheritance {
    * sends a client to.
    */
   readonly barred?: readonly string[];
+  /** On `promoted` and `+selected-slave`: why this replica won, if there was a choice. */
+  readonly choice?: ReplicaChoice;
   /** The replicas that a sentinel knows, and why it may not promote them. */
   readonly unfit?: readonly UnfitReplica[];
 }

@@ -4,12 +4,13 @@ import type { Cut } from './cut';
 import type { Inheritance } from '../engine/record';
 import type { Course } from './course';
 import type { NoteContext } from '../engine/record';
-import type { UnfitReplica } from '../engine/record';
+import type { ReplicaChoice, UnfitReplica } from '../engine/record';
 import type { ExitActivity, LossReason, PastCondition } from '../engine/survey/view';
 import type { GrowthSummary } from './growth';
 import type { LoadSummary } from './load';
 import type { MigrationSummary } from './migration';
 import type { ResyncSummary } from './resync';
+import type { BlockedStep, UpcomingStep } from './upcomingSteps';
 
 /**
  * Which opening paragraph the story has. A `cluster` replaces any master by itself, `anyCluster` may not.
@@ -58,6 +59,8 @@ export type ChapterSummary =
       readonly hasMoved: boolean;
       /** The name of the Redis or Valkey version on which the processes restarted, if it has changed. */
       readonly version?: string;
+      /** Set if the processes were running, and the same press has killed them. */
+      readonly wasRunning?: true;
       /** Whether the server has lost power while there is no other server or sentinel. */
       readonly isAlone: boolean;
     }
@@ -144,7 +147,12 @@ export type ChapterSummary =
       readonly why: 'dataTooOld' | 'neverSynced' | 'noSlots' | 'forbidden';
     }
   /** A replica has become a master. `undeleted` is a key whose DEL has not reached it. */
-  | ({ readonly type: 'promoted'; readonly node: string; readonly undeleted: string | null } & Inheritance)
+  | (Inheritance & {
+      readonly type: 'promoted';
+      readonly node: string;
+      readonly undeleted: string | null;
+      readonly choice?: ReplicaChoice;
+    })
   /** The failed `node` keeps `count` slots of which `heir` had not heard. For that, the masters `down` refuse requests. */
   | {
       readonly type: 'stranded';
@@ -215,6 +223,7 @@ export type ChapterSummary =
       readonly by: string;
       readonly node: string;
       readonly step: 'chosen' | 'done' | 'aborted';
+      readonly choice?: ReplicaChoice;
       readonly undeleted: string | null;
     }
   | { readonly type: 'noneChosen'; readonly by: string; readonly unfit: readonly UnfitReplica[] }
@@ -296,6 +305,10 @@ export type ChapterSummary =
       readonly isLocal: boolean;
       readonly slot: number | null;
       readonly reply: string | null;
+      /** Set if the reply is an error other than a redirect. */
+      readonly isError?: true;
+      /** The name of the client, if the command does nothing but name a new one. */
+      readonly newClient?: string;
       readonly gaveUp: 'timeout' | 'closed' | 'refused' | 'unreachable' | null;
       readonly by: ChapterActor;
     })
@@ -324,51 +337,8 @@ export type ChapterSummary =
 export type SummaryType = ChapterSummary['type'];
 export type SummaryOf<K extends SummaryType> = Extract<ChapterSummary, { readonly type: K }>;
 
-/** A step of the story that is still to come. The page shows it in grey. */
-export type UpcomingStep =
-  | 'killMaster'
-  | 'killReplica'
-  | 'suspect'
-  | 'agree'
-  | 'elect'
-  | 'takeOver'
-  | 'clientsFollow'
-  | 'gossip'
-  | 'newcomerReady'
-  | 'sentinelMisses'
-  | 'sentinelsMiss'
-  | 'sentinelsAgree'
-  | 'sentinelLeads'
-  | 'sentinelPromotes'
-  | 'clientsTold'
-  | 'promoteByHand'
-  | 'repoint'
-  | 'restart';
-
-/** Why a step of the story will not come, with the numbers of the rule that prevents it. */
-export interface BlockedStep {
-  readonly why:
-    | 'nobodyLeft'
-    | 'noMajority'
-    | 'noAgreement'
-    | 'newAddresses'
-    | 'noReplica'
-    | 'replicaCutOff'
-    | 'dataTooOld'
-    | 'forbidden'
-    | 'belowQuorum'
-    | 'tooFewSentinels'
-    | 'sentinelsApart'
-    | 'priorityZero'
-    | 'replicaStale'
-    | 'replicaUnknown'
-    | 'replicaUnreachable';
-  readonly node: string;
-  readonly have: number;
-  readonly need: number;
-  /** Whether the sentinels have different quorums, so that `need` is not that of all. */
-  readonly differs?: boolean;
-}
+/** Redis's own terms, which the story gives once beside its plain words. */
+export type RedisTerm = 'PFAIL' | 'FAIL' | 'SDOWN' | 'ODOWN' | 'MOVED' | 'ASK' | 'fullResync';
 
 export interface ChapterTexts {
   readonly summaries: {
@@ -378,6 +348,14 @@ export interface ChapterTexts {
     };
   };
   readonly operatorOutcomes: Readonly<Record<FixOutcome, string>>;
+  /** Adds Redis's own term to a chapter's title. */
+  readonly withTerm: (title: string, term: RedisTerm) => string;
+  /** The entries that name several of the user's keys, which have moved to `node` or have lost a write. */
+  readonly ownKeys: Readonly<
+    Record<'moved' | 'lost', (keys: readonly string[], node: string) => { title: string; line: string }>
+  >;
+  /** Says that an action has no consequences until the paused run plays. */
+  readonly paused: string;
   readonly ahead: Readonly<Record<UpcomingStep, string>>;
   readonly never: Readonly<
     Record<BlockedStep['why'], (never: BlockedStep) => { readonly title: string; readonly line: string }>

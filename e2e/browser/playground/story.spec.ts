@@ -38,3 +38,23 @@ test('the story is back after a reload, although the details were open', async (
   await page.reload();
   await expect(page.getByRole('tab', { selected: true })).toHaveText('Story');
 });
+
+test('a paused run says how to go on, and Undo takes back a whole press', async ({ page }) => {
+  await openPage(page, '?scenario=three-masters&t=2s&autoplay=no');
+  const story = page.locator('#story');
+  await page.getByRole('button', { name: 'Kill n1' }).first().click();
+  await expect(story).toContainText('Paused. Press Play');
+  await page.getByRole('tab', { name: 'Settings' }).click();
+  await expect(page.locator('.guide-step')).toContainText('Paused. Press Play');
+  await page.getByRole('tab', { name: 'Story' }).click();
+  await page.getByRole('button', { name: 'Add a server' }).click();
+  await page
+    .getByRole('menuitem', { name: /replica/ })
+    .first()
+    .click();
+  await expect(page.locator('[data-chapter="added"]')).toBeAttached();
+  await page.keyboard.press('Control+z');
+  await expect(page.locator('[data-chapter="added"]')).toHaveCount(0);
+  await expect(story).toContainText('n4 becomes master');
+  await expect(story).toContainText('n1 has failed (FAIL)');
+});

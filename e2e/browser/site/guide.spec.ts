@@ -54,7 +54,7 @@ test('the pictures of the guide: kill a master, ask why, rewind and try somethin
   await jumpTo(page, 'n1 is suspected');
 
   await jumpTo(page, 'n1 has failed');
-  await button(page, 'The masters agree: n1 has failed').click();
+  await button(page, 'The masters agree: n1 has failed (FAIL)').click();
   await button(page, /^Why\? n2 marks n1/).click();
   await expect(page.getByRole('list', { name: 'Because' })).toContainText('you killed n1');
   await expectPicture('why', page.getByRole('tabpanel', { name: 'Story' }));

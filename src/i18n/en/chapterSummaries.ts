@@ -30,6 +30,7 @@ import { lossLine } from './lostWrites';
 import { claimed, moveLine, moves } from './slotClaim';
 import { isClientName, isTerminalName } from '../../engine/names';
 import { migration } from './migration/story';
+import { whyChosen } from './replicaChoice';
 import { resyncChapters } from './resync';
 
 const are = (names: readonly string[]): string => (names.length === 1 ? 'is' : 'are');
@@ -137,7 +138,9 @@ function whyUnfit({ unfit }: SummaryOf<'noneChosen'>): string {
 
 export const summaries: ChapterTexts['summaries'] = {
   action: {
-    title: ({ did, who, by, version }) => actionTitle(did, who, by) + (version ? ` as ${version}` : ''),
+    title: ({ did, who, by, version, wasRunning }) =>
+      (wasRunning ? `You restarted ${list(who)}` : actionTitle(did, who, by)) +
+      (version ? ` as ${version}` : ''),
     line: ({ did, who, hasMoved, isAlone }) =>
       sentences(
         isAlone
@@ -191,7 +194,7 @@ export const summaries: ChapterTexts['summaries'] = {
   },
   promoted: {
     title: ({ node }) => `${node} becomes master`,
-    line: (said) => sentences(keyIsBack(said), inherits(said)),
+    line: (said) => sentences(whyChosen(said.node, said.choice), keyIsBack(said), inherits(said)),
   },
   stranded: {
     title: ({ node, count: slots }) => `${count(slots, 'slot', 'slots')} stayed with the failed ${node}`,
@@ -284,7 +287,7 @@ export const summaries: ChapterTexts['summaries'] = {
       ({
         chosen: 'Among the suitable replicas, priority decides, then the most data.',
         aborted: 'The promotion was not confirmed in time, so it gives up.',
-        done: keyIsBack(chosen),
+        done: sentences(whyChosen(chosen.node, chosen.choice), keyIsBack(chosen)),
       })[chosen.step],
   },
   noneChosen: { title: ({ by }) => `${by} found no replica to promote`, line: whyUnfit },
@@ -351,17 +354,21 @@ export const summaries: ChapterTexts['summaries'] = {
       how === 'hard' ? 'It has a new ID and knows no other node.' : 'It knows no other node.',
   },
   asked: {
-    title: ({ who, command, by }) =>
-      `${by === 'chaos' ? 'Chaos' : by === 'you' ? 'You' : isClientName(who) ? 'A client' : 'An operator'} sent ${command}${isClientName(who) || isTerminalName(who) ? '' : ` to ${who}`}`,
-    line: ({ who, isLocal, slot, reply, gaveUp, otherClient, answeredBy, late }) =>
-      sentences(
-        otherClient !== undefined && otherClientLine(otherClient),
-        isLocal && `It came from redis-cli on ${who}’s machine, so it crossed no cut.`,
-        slot !== null && `The key belongs to slot ${slot}.`,
-        reply !== null && late !== undefined && lateLine(late),
-        reply !== null && `Answer${answeredBy === undefined ? '' : ` from ${answeredBy}`}: ${reply}`,
-        gaveUp !== null && unanswered[gaveUp],
-      ),
+    title: ({ who, command, by, newClient }) =>
+      newClient !== undefined
+        ? `You added the client ${newClient}`
+        : `${by === 'chaos' ? 'Chaos' : by === 'you' ? 'You' : isClientName(who) ? 'A client' : 'An operator'} sent ${command}${isClientName(who) || isTerminalName(who) ? '' : ` to ${who}`}`,
+    line: ({ who, isLocal, slot, reply, gaveUp, otherClient, answeredBy, late, newClient }) =>
+      newClient !== undefined
+        ? ''
+        : sentences(
+            otherClient !== undefined && otherClientLine(otherClient),
+            isLocal && `It came from redis-cli on ${who}’s machine, so it crossed no cut.`,
+            slot !== null && `The key belongs to slot ${slot}.`,
+            reply !== null && late !== undefined && lateLine(late),
+            reply !== null && `Answer${answeredBy === undefined ? '' : ` from ${answeredBy}`}: ${reply}`,
+            gaveUp !== null && unanswered[gaveUp],
+          ),
   },
   redirected,
   abandoned,

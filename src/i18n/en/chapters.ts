@@ -1,6 +1,6 @@
 // The story in English: how it opens, what is still to come, and what will not.
 import type { ChapterTexts } from '../chapters';
-import { at, count, number } from './format';
+import { at, count, list, number } from './format';
 import { summaries } from './chapterSummaries';
 
 export const chapters: ChapterTexts = {
@@ -10,6 +10,18 @@ export const chapters: ChapterTexts = {
     failed: 'It has ended with an error.',
     harmless: 'Its error is harmless: the emptied master is a replica now, and refused SETSLOT.',
   },
+  withTerm: (title, term) => `${title} (${term === 'fullResync' ? 'full resync' : term})`,
+  ownKeys: {
+    moved: (keys, node) => ({
+      title: `${number(keys.length)} of your keys moved to ${node}`,
+      line: `They went with their slots: ${list(keys)}.`,
+    }),
+    lost: (keys) => ({
+      title: `Your writes to ${number(keys.length)} keys are lost`,
+      line: `Your writes to ${list(keys)} had been acknowledged.`,
+    }),
+  },
+  paused: 'Paused. Press Play to see what follows.',
   ahead: {
     killMaster: 'You kill a master',
     killReplica: 'You kill a replica',

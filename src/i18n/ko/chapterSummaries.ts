@@ -21,6 +21,7 @@ import { lossLine } from './lostWrites';
 import { claimed, moveLine } from './slotClaim';
 import { isClientName, isTerminalName } from '../../engine/names';
 import { migration } from './migration/story';
+import { whyChosen } from './replicaChoice';
 import { resyncChapters } from './resync';
 
 const done: Readonly<Record<ProcessEvent, string>> = {
@@ -183,7 +184,7 @@ export const summaries: ChapterTexts['summaries'] = {
   },
   promoted: {
     title: ({ node }) => `${josa(node, '이/가')} 새 마스터가 됐습니다`,
-    line: (said) => sentences(keyIsBack(said), inherits(said)),
+    line: (said) => sentences(whyChosen(said.node, said.choice), keyIsBack(said), inherits(said)),
   },
   stranded: {
     title: ({ node, count }) => `슬롯 ${number(count)}개가 장애 상태인 ${node}에 남았습니다`,
@@ -286,7 +287,7 @@ export const summaries: ChapterTexts['summaries'] = {
       ({
         chosen: '승격할 수 있는 레플리카 중에서 우선순위, 복제한 데이터양 순으로 고릅니다.',
         aborted: '시한 안에 승격을 확인하지 못해 중단했습니다.',
-        done: keyIsBack(chosen),
+        done: sentences(whyChosen(chosen.node, chosen.choice), keyIsBack(chosen)),
       })[chosen.step],
   },
   noneChosen: { title: ({ by }) => `${josa(by, '이/가')} 승격할 레플리카를 찾지 못했습니다`, line: whyUnfit },
@@ -354,17 +355,21 @@ export const summaries: ChapterTexts['summaries'] = {
       how === 'hard' ? '노드 ID가 바뀌었고 다른 노드 정보가 지워졌습니다.' : '다른 노드 정보가 지워졌습니다.',
   },
   asked: {
-    title: ({ who, command, by }) =>
-      `${by === 'chaos' ? '카오스가 ' : by === 'you' ? '' : isClientName(who) ? '클라이언트가 ' : '운영자가 '}${isClientName(who) || isTerminalName(who) ? '' : `${who}에 `}보낸 명령: ${command}`,
-    line: ({ who, isLocal, slot, reply, gaveUp, otherClient, answeredBy, late }) =>
-      sentences(
-        otherClient !== undefined && otherClientLine(otherClient),
-        isLocal && `${who} 머신의 redis-cli에서 보냈으므로 단절된 구간을 지나지 않습니다.`,
-        slot !== null && `이 키는 슬롯 ${slot}에 속합니다.`,
-        reply !== null && late !== undefined && lateLine(late),
-        reply !== null && `${answeredBy === undefined ? '' : `${answeredBy}의 `}응답: ${reply}`,
-        gaveUp !== null && unanswered[gaveUp],
-      ),
+    title: ({ who, command, by, newClient }) =>
+      newClient !== undefined
+        ? `${newClient} 클라이언트를 추가했습니다`
+        : `${by === 'chaos' ? '카오스가 ' : by === 'you' ? '' : isClientName(who) ? '클라이언트가 ' : '운영자가 '}${isClientName(who) || isTerminalName(who) ? '' : `${who}에 `}보낸 명령: ${command}`,
+    line: ({ who, isLocal, slot, reply, gaveUp, otherClient, answeredBy, late, newClient }) =>
+      newClient !== undefined
+        ? ''
+        : sentences(
+            otherClient !== undefined && otherClientLine(otherClient),
+            isLocal && `${who} 머신의 redis-cli에서 보냈으므로 단절된 구간을 지나지 않습니다.`,
+            slot !== null && `이 키는 슬롯 ${slot}에 속합니다.`,
+            reply !== null && late !== undefined && lateLine(late),
+            reply !== null && `${answeredBy === undefined ? '' : `${answeredBy}의 `}응답: ${reply}`,
+            gaveUp !== null && unanswered[gaveUp],
+          ),
   },
   redirected,
   abandoned,

@@ -1,6 +1,7 @@
 // The story in Korean: how it opens, what is still to come, and what will not.
 import type { ChapterTexts } from '../chapters';
-import { at, number } from './format';
+import { josa } from '../josa';
+import { at, list, number } from './format';
 import { summaries } from './chapterSummaries';
 
 export const chapters: ChapterTexts = {
@@ -11,6 +12,19 @@ export const chapters: ChapterTexts = {
     harmless:
       '이 오류는 문제가 되지 않습니다. 슬롯을 모두 넘긴 마스터가 레플리카가 되어 SETSLOT을 거부한 것입니다.',
   },
+  withTerm: (title, term) =>
+    title.includes(term) ? title : `${title}(${term === 'fullResync' ? 'full resync' : term})`,
+  ownKeys: {
+    moved: (keys, node) => ({
+      title: `내 키 ${number(keys.length)}개가 ${josa(node, '으로/로')} 옮겨졌습니다`,
+      line: `${list(keys)} 키가 슬롯과 함께 이동했습니다.`,
+    }),
+    lost: (keys) => ({
+      title: `내 키 ${number(keys.length)}개의 쓰기가 유실됐습니다`,
+      line: `${list(keys)} 키에 쓰고 성공 응답까지 받은 쓰기입니다.`,
+    }),
+  },
+  paused: '일시 정지 중입니다. 재생하면 결과를 볼 수 있습니다.',
   ahead: {
     killMaster: '마스터 강제 종료',
     killReplica: '레플리카 강제 종료',

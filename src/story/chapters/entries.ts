@@ -1,22 +1,29 @@
 // Builds the list that the story shows: always the actions and outcomes, and the steps between them while
 // they are recent. Pure.
-import type { SummaryType } from '../../i18n/chapters';
+import type { RedisTerm, SummaryType } from '../../i18n/chapters';
 import type { SetChapter } from '../../i18n/key';
 import type { KeyView } from '../../worker/key/keyView';
 import type { KeyEvent } from '../../worker/key/keyRecord';
 import { setChapterOf, withKeyEvents } from './keyChapters';
+import { groupOwnKeyChanges } from './ownKeyEvents';
+import type { OwnKeyGroup } from './ownKeyEvents';
+import { redisTermOf } from './terms';
 import type { Note } from '../state/run';
 import type { Chapter } from '.';
 
 type EntryWeight = 'action' | 'outcome' | 'step';
 
-/** One item in the story's list: a chapter, or an event of the followed key. */
+/** One item in the story's list: a chapter, or an event of the user's keys. */
 export interface StoryEntry {
   readonly key: string;
   readonly of: Chapter | KeyEvent;
   readonly weight: EntryWeight;
   /** The details of the user's SET of the followed key, if this entry is shown as that SET. */
   readonly set?: SetChapter;
+  /** The keys that the event is about, unless it is only about the followed key. */
+  readonly group?: OwnKeyGroup;
+  /** Redis's own term for the chapter, if no earlier entry has it. */
+  readonly term?: RedisTerm;
 }
 
 const ACTION_CHAPTERS: readonly SummaryType[] = [
@@ -97,16 +104,48 @@ function withSet(entries: readonly StoryEntry[], asked: Chapter, set: SetChapter
   });
 }
 
-/** Returns the items of the story's list: the chapters, merged with the events of the followed key `view`. */
+/** Returns the groups of moved keys and lost writes that have another key than the followed one. */
+function ownKeyGroupsOf(chapters: readonly Chapter[], view: KeyView | null): readonly OwnKeyGroup[] {
+  const actionNotes = chapters.flatMap(({ summary, notes: [first] }) =>
+    first && ACTION_CHAPTERS.includes(summary.type) ? first.n : [],
+  );
+  return groupOwnKeyChanges(view?.own?.changes ?? [], actionNotes).filter(({ changes }) =>
+    changes.some(({ key }) => key !== view?.key),
+  );
+}
+
+/** Returns the events of the followed key that no group tells, and the last change of each group, in order. */
+function keyEventsOf(view: KeyView, groups: readonly OwnKeyGroup[]): readonly KeyEvent[] {
+  const grouped = groups.flatMap(({ changes }) => changes).filter(({ key }) => key === view.key);
+  const rest = view.fates.filter(
+    (fate) => !grouped.some(({ type, n }) => type === fate.type && n === fate.n),
+  );
+  return [...rest, ...groups.map(({ last }) => last)].toSorted((a, b) => a.at - b.at);
+}
+
+/** Returns the items of the story's list: the chapters, merged with the events of the user's keys. */
 export function storyEntriesOf(
   chapters: readonly Chapter[],
   view: KeyView | null,
   notes: readonly Note[],
 ): readonly StoryEntry[] {
-  const plain = withKeyEvents(chapters, view).map((of): StoryEntry =>
-    'summary' in of
-      ? { key: of.key, of, weight: weightOf(of, chapters) }
-      : { key: `fate ${of.type} ${of.n}`, of, weight: 'outcome' },
+  const groups = ownKeyGroupsOf(chapters, view);
+  const terms = chapters.map(({ summary }) => redisTermOf(summary));
+  const plain = withKeyEvents(chapters, view && { fates: keyEventsOf(view, groups) }).map(
+    (of): StoryEntry => {
+      if ('summary' in of) {
+        const term = redisTermOf(of.summary);
+        const isFirst = term !== null && chapters[terms.indexOf(term)] === of;
+        return { key: of.key, of, weight: weightOf(of, chapters), ...(isFirst && { term }) };
+      }
+      const group = groups.find(({ last }) => last === of);
+      return {
+        key: `fate ${group?.id ?? `${of.type} ${of.n}`}`,
+        of,
+        weight: 'outcome',
+        ...(group && { group }),
+      };
+    },
   );
   return chapters.reduce<readonly StoryEntry[]>((entries, chapter) => {
     const set = view && setChapterOf(chapter, view, notes);
@@ -148,3 +187,7 @@ export function withoutFirstRedirects(chapters: readonly Chapter[]): readonly Ch
   );
   return first < 0 ? [] : chapters.slice(first);
 }
+
+/** Whether the chapter tells that the user has stopped or started a process, or has cut or healed the network. */
+export const isUsersFaultOrRepair = ({ summary }: Chapter): boolean =>
+  'by' in summary && summary.by === 'you' && ['action', 'cut', 'healed'].includes(summary.type);

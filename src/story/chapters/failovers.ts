@@ -86,8 +86,8 @@ export const failoverSummarizers = {
     why: about === 'uncovered' ? about : 'minority',
   }),
   promoted(chapter) {
-    const inherited = chapter.notes[0].context?.inherited;
-    return { ...summarizePromotion(chapter), ...(inherited && { inherited }) };
+    const { inherited, choice } = chapter.notes[0].context ?? {};
+    return { ...summarizePromotion(chapter), ...(inherited && { inherited }), ...(choice && { choice }) };
   },
   master: summarizePromotion,
   suspected(chapter) {
@@ -191,7 +191,9 @@ export const failoverSummarizers = {
       hasNoteOfType(chapter, '-failover-abort-slave-timeout') ||
       hasNoteOfType(chapter, '-failover-abort-master-timeout');
     const step = isAborted ? 'aborted' : isDone ? 'done' : 'chosen';
-    return note ? { by: note.process, node: note.about, step, undeleted: undeletedIn(promoted) } : null;
+    if (!note) return null;
+    const { process: by, about: node, context: { choice } = {} } = note;
+    return { by, node, step, undeleted: undeletedIn(promoted), ...(choice && { choice }) };
   },
   noneChosen: ({ about, notes: [{ context }] }) => ({ by: about, unfit: context?.unfit ?? [] }),
   told({ about, notes }) {

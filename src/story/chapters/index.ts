@@ -10,6 +10,7 @@ import { withCommandDetails } from './commandDetails';
 import { withEndTime } from './endTimes';
 import { gatherChapters } from './gather';
 import { strainChapters, withRemedies } from './load';
+import { withNewClient, withVersionChanges } from './presses';
 import { withPlannedRemoval } from './removal';
 import { scriptedInstants } from './scripted';
 import { summarizeChapter } from './summarize';
@@ -42,10 +43,11 @@ export function chaptersOf(notes: readonly Note[], run: StoryInput['run']): read
   });
   const typed = run.config?.lab ? [] : terminalChapters(notes, scripted); // in the lab, the screen is the record
   const growth = growthChapters(notes);
-  const merged = [...typed, ...withCommandDetails(chapters, notes), ...growth]
+  const merged = [...typed, ...withCommandDetails(withVersionChanges(chapters), notes), ...growth]
     .filter((chapter) => !isCoveredByGrowth(growth, chapter) && !isStepOfScaleIn(chapter, notes))
     .filter((chapter) => !isSettingUpkeep(chapter, notes) && !isPartOfSetting(chapter, notes))
     .map((chapter) => withEndTime(withPlannedRemoval(withDemotionTime(chapter, notes), notes), notes))
+    .map((chapter) => withNewClient(chapter, notes))
     .toSorted(byTime);
   return withRemedies(merged, { notes, config: run.config, scripted });
 }

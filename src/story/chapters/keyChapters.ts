@@ -74,7 +74,7 @@ export function keyEventText(event: KeyEvent, name: string, words: Catalogue): C
  */
 export function withKeyEvents(
   chapters: readonly Chapter[],
-  view: KeyView | null,
+  view: Pick<KeyView, 'fates'> | null,
 ): readonly (Chapter | KeyEvent)[] {
   if (!view?.fates.length) return chapters;
   const entries: (Chapter | KeyEvent)[] = [...chapters];

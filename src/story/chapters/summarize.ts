@@ -10,6 +10,7 @@ import { commandText, replyText } from '../../i18n/wire';
 import type { Note } from '../state/run';
 import { notesOfType, distinctNames, hasNoteOfType, processesOf } from './chapter';
 import type { DraftChapter, NoteChapterType, ChapterSummarizer, ChapterSummarizers } from './chapter';
+import { isErrorReply } from './errorReplies';
 import { failoverSummarizers } from './failovers';
 import { summarizeSlotClaim } from './slotClaim';
 import { chapterTimeOf } from './time';
@@ -130,6 +131,7 @@ const summarizeCommand: ChapterSummarizer<'asked'> = (chapter, scripted) => {
     isLocal: note.context?.isCutOff === true,
     slot: hasOneSlot ? (note.context?.slot ?? null) : null,
     reply: answer,
+    ...(reply && isErrorReply(reply.reply) && { isError: true as const }),
     by: actorOf(note, scripted),
     gaveUp:
       reply || !end || end.why === 'hops'

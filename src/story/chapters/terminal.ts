@@ -2,6 +2,7 @@
 import { commandText, replyText } from '../../i18n/wire';
 import type { Note } from '../state/run';
 import type { Chapter } from './chapter';
+import { isErrorReply } from './errorReplies';
 import { actorOf } from './scripted';
 
 /**
@@ -15,6 +16,7 @@ export function terminalChapters(notes: readonly Note[], scripted: ReadonlySet<n
     const typed = unanswered.get(note.process);
     if (note.type !== 'answered' || !typed || !note.causes.includes(typed.n)) return [];
     unanswered.delete(note.process);
+    const answeredBy = note.context?.answeredBy;
     const summary = {
       type: 'asked',
       who: note.process,
@@ -24,6 +26,7 @@ export function terminalChapters(notes: readonly Note[], scripted: ReadonlySet<n
       isLocal: false,
       slot: note.reply.type === 'error' ? null : (note.context?.slot ?? null),
       gaveUp: null,
+      ...(isErrorReply(note.reply) && { isError: true as const, ...(answeredBy && { answeredBy }) }),
     } as const;
     return [{ key: `asked ${typed.n}`, at: typed.at, notes: [typed, note], summary }];
   });

@@ -7,6 +7,7 @@ import { useHasTourLink } from '../panels/scene/TourLink';
 import { Counters, useHasCounted } from '../panels/story/Counters';
 import { LatestStep, MainAction } from '../panels/story/Guide';
 import { JobLine } from '../panels/story/job/lazyJob';
+import { useAwaitsPlay, useChapters } from '../panels/story/useChapters';
 import { KeptRunBanner, useHasKeptRun } from '../panels/time/KeptRunBanner';
 import { useStore } from '../store';
 import { useChosenRun } from '../store/chosenRun';
@@ -25,6 +26,8 @@ function Status() {
   const hasCounted = useHasCounted();
   const hasKeptRun = useHasKeptRun();
   const hasTourLink = useHasTourLink();
+  const awaitsPlay = useAwaitsPlay(useChapters());
+  if (awaitsPlay) return <LatestStep />;
   if (comparing) return <ComparedCounters />;
   if (hasKeptRun) return <KeptRunBanner />;
   if (hasCounted)

@@ -43,7 +43,8 @@ const statuses = {
   emptied: 'up',
 };
 
-const action: Claim<'action'> = ({ did, who, by, hasMoved, isAlone, version }, at, before) => {
+const action: Claim<'action'> = (said, at, before) => {
+  const { did, who, by, hasMoved, isAlone, version, wasRunning } = said;
   const done = justNow(at, 'killed', 'unplugged', 'frozen', 'thawed', 'restarted');
   const happened = (name: string): boolean => {
     const [note, ...later] = done.filter(({ process }) => process === name);
@@ -59,6 +60,9 @@ const action: Claim<'action'> = ({ did, who, by, hasMoved, isAlone, version }, a
       did !== 'unplugged' ||
       before !== undefined ||
       isAlone === (namesOfKind(at, 'node', 'server', 'sentinel').length === 1),
+    'they ran until then':
+      !wasRunning ||
+      who.every((name) => actionsAt(at).some((each) => each.type === 'kill' && each.id === name)),
     'that was done to them': added(who, before?.who).every(happened),
     'it was their doing': isBy(at, by),
   };
@@ -91,6 +95,7 @@ const asked: Claim<'asked'> = (said, at, before) => {
         (note) =>
           note.process === who && commandText(note.argv) === command && replyText(note.reply) === reply,
       ),
+      'it is an error': !said.isError || since(at, 'answered').some((note) => note.reply.type === 'error'),
     };
   const sent = since(at, 'command').find(
     ({ argv, process }) => commandText(argv) === command && process.split('#')[0] === who,
@@ -101,6 +106,10 @@ const asked: Claim<'asked'> = (said, at, before) => {
   return {
     ...courseClauses(said, at.chapter.notes[0]?.n ?? 0, at.run.notes, reply !== null),
     'it was sent': sent !== undefined && isBy(at, by),
+    'it named a new client':
+      said.newClient === undefined ||
+      (/^CLIENT SETNAME /i.test(command) &&
+        notesOf(at, 'command').find(({ process }) => process === who) === sent),
     'a client is cut off from it':
       !isLocal ||
       !!before ||

@@ -16,6 +16,7 @@ import {
   wasSent,
 } from './evidence';
 import type { Claims, Evidence } from './evidence';
+import { selectionClauses } from './replicaChoice';
 
 const groupOf = (at: Evidence, name: string): Master | undefined =>
   [...sentinelOf(at, name).masters.values()][0];
@@ -148,11 +149,12 @@ export const sentinelClaims = {
     'it was told so': wasSent(at, by, /SENTINEL FAILOVER/i) && groupOf(at, by)?.forced === true,
     'that is its master': nameAt(at, groupOf(at, by)?.address) === master,
   }),
-  chosen({ by, node, step, undeleted }, at) {
+  chosen({ by, node, step, undeleted, choice }, at, before) {
     const group = groupOf(at, by);
     if (step === 'aborted') return { 'it has given up': group?.failover === 'none' };
     if (step === 'chosen')
       return {
+        ...(!before && choice && selectionClauses(at, by, node, choice)),
         'it has chosen that one': nameAt(at, group?.replicas.get(group.promoted ?? '')?.address) === node,
       };
     return {

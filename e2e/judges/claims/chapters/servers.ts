@@ -12,6 +12,7 @@ import { processOf, serverOf } from '../headlines/truth';
 import { masterOf } from './cluster';
 import { countOpen } from '../../openMarks';
 import { nameOfId, added, clusterOf, justNow, nameAt, notesOf, rowsAbout, since, stateOf } from './evidence';
+import { electionClauses } from './replicaChoice';
 import type { Claim, Claims, Evidence } from './evidence';
 import { waitingKeys } from '../load/truth';
 import { reasonClauses } from './reasons';
@@ -137,7 +138,11 @@ export const serverClaims = {
       (note) => note.process === node && note.master === master,
     ),
   }),
-  promoted: (said, at, before) => ({ ...promoted(said, at), ...(!before && inheritance(said, at)) }),
+  promoted: (said, at, before) => ({
+    ...promoted(said, at),
+    ...(!before && inheritance(said, at)),
+    ...(!before && said.choice && electionClauses(at, said.node, said.choice)),
+  }),
   master: promoted,
   oldAddress: ({ by }, at, before) => ({
     'they use an old address': added(by, before?.by).every((name) => usesOldAddress(at, name)),

@@ -32,6 +32,7 @@ import {
 } from '../redisCli';
 import { keysEvictedIn } from '../load/load';
 import { ledgerOf, monitorOf, pastOf, totals } from '../observers';
+import { electionChoice, sentinelChoice } from './replicaChoice';
 import { fullResync, partialResync } from './resyncContext';
 import { shortageAt } from '../load/shortage';
 import { isSettledOwner, outranked, rivalOf, sourceOf } from './slotRivals';
@@ -221,6 +222,7 @@ const readers: { readonly [K in NoteType]?: Reader<K> } = {
   promoted: (run, note) => ({
     ...promotion(run, note),
     ...inheritance(run, stateOf(run, note.process) as NodeState),
+    ...electionChoice(run, stateOf(run, note.process) as NodeState),
   }),
   becameMaster: promotion,
   demoted: demotion,
@@ -251,6 +253,7 @@ const readers: { readonly [K in NoteType]?: Reader<K> } = {
     const promoted = master && promotedOf(master);
     return promoted ? { ...census(run), master: nameAt(run, promoted) } : {};
   },
+  '+selected-slave': sentinelChoice,
   '-failover-abort-no-good-slave': unfitReplicas,
   '+switch-master': census,
   clusterDown(run, { process }) {

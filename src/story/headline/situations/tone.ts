@@ -78,6 +78,7 @@ export function toneOfSummary(summary: {
   readonly type: SummaryType;
   readonly did?: string;
   readonly isRefused?: boolean;
+  readonly isError?: boolean;
   readonly isPlanned?: boolean;
   readonly step?: string;
   readonly hasLost?: boolean;
@@ -85,6 +86,7 @@ export function toneOfSummary(summary: {
   readonly writes?: number;
   readonly recovered?: number;
 }): Tone {
+  if (summary.isError) return 'failed';
   if (summary.deleted) return 'suspected';
   if (summary.recovered && summary.writes === 0) return 'quiet';
   if (summary.type === 'growth' && (summary.step === 'stopped' || summary.hasLost)) return 'failed';

@@ -1,8 +1,9 @@
 // The counters that sum up what clients experienced in a run: outage, errors, lost writes and so on. Their
 // numbers change on every frame, so they are written to the DOM without a React render.
-import { useCallback } from 'react';
+import { useCallback, useMemo } from 'react';
 import type { ReactNode } from 'react';
 import type { Catalogue } from '../../../i18n';
+import { terminalErrorCount } from '../../../story/chapters/errorReplies';
 import { toWholeMs, writesStillLost } from '../../../story/state/facts';
 import { controls, useStore } from '../../store';
 import type { LiveValues, Totals } from '../../store';
@@ -54,16 +55,31 @@ export function metricText(words: Catalogue, totals: Totals, of: Metric): string
     : words.number(totals[totalKeyByMetric[of]]);
 }
 
+/**
+ * Returns how many errors the terminal has got, which the error counter adds to those of the clients. A
+ * lesson quotes the engine's totals, so there it adds none.
+ */
+function useTerminalErrors(): number {
+  const isLesson = useStore(({ opened }) => opened?.world.lesson !== undefined);
+  const notes = useRunState((state) => state.notes);
+  return useMemo(() => (isLesson ? 0 : terminalErrorCount(notes)), [isLesson, notes]);
+}
+
 interface CounterProps {
   readonly of: Metric;
+  /** Errors to add to those of the totals. */
+  readonly moreErrors?: number;
   readonly isBad?: boolean;
   readonly children: ReactNode;
 }
 
-function Counter({ of, isBad, children }: CounterProps) {
+function Counter({ of, moreErrors = 0, isBad, children }: CounterProps) {
   const words = useWords();
-  const read = useCallback(({ totals }: LiveValues) => metricText(words, totals, of), [of, words]);
-  const isZero = useRunLive(({ totals }) => totals[totalKeyByMetric[of]] === 0);
+  const read = useCallback(
+    ({ totals }: LiveValues) => metricText(words, { ...totals, errors: totals.errors + moreErrors }, of),
+    [of, moreErrors, words],
+  );
+  const isZero = useRunLive(({ totals }) => totals[totalKeyByMetric[of]] + moreErrors === 0);
   return (
     <div className="counter" data-figure={of} data-bad={isBad} data-zero={isZero}>
       <dt>{children}</dt>
@@ -75,10 +91,14 @@ function Counter({ of, isBad, children }: CounterProps) {
 }
 
 /** Returns the label below a counter's number, in singular or plural. */
-function CounterLabel({ of }: { readonly of: keyof Catalogue['labels']['counters']['one'] }) {
+function CounterLabel(props: {
+  readonly of: keyof Catalogue['labels']['counters']['one'];
+  readonly moreErrors?: number;
+}) {
+  const { of, moreErrors = 0 } = props;
   const { labels, served } = useWords();
   const hasPrograms = useHasRealClients();
-  const isOne = useRunLive(({ totals }) => totals[totalKeyByMetric[of]] === 1);
+  const isOne = useRunLive(({ totals }) => totals[totalKeyByMetric[of]] + moreErrors === 1);
   if (of === 'errors' && hasPrograms) return served.programs[isOne ? 'errorReply' : 'errorReplies'];
   return (isOne && labels.counters.one[of]) || labels.counters[of];
 }
@@ -149,11 +169,13 @@ function useIsHiddenZero(count: (totals: Totals) => number): boolean {
 }
 
 /** Whether any counter has counted something. */
-export const useHasCounted = (): boolean =>
-  useRunLive(
+export function useHasCounted(): boolean {
+  const terminalErrors = useTerminalErrors();
+  return useRunLive(
     ({ totals: { unserved, errors, writesLost, writesAtRisk, keysLost, keysEvicted } }) =>
-      toWholeMs(unserved) + errors + writesLost + writesAtRisk + keysLost + keysEvicted > 0,
+      toWholeMs(unserved) + errors + terminalErrors + writesLost + writesAtRisk + keysLost + keysEvicted > 0,
   );
+}
 
 /** Renders the counters that matter in this run, at most `max` of them. */
 export function Counters({ max = Infinity }: { readonly max?: number }) {
@@ -166,12 +188,13 @@ export function Counters({ max = Infinity }: { readonly max?: number }) {
   const hasLostKeys = useRunLive(({ totals }) => totals.keysLost > 0);
   const fate = useRunLive(({ totals }) => writesMetric(totals));
   const hasBothFates = useRunLive(({ totals }) => totals.writesLost > 0 && totals.writesAtRisk > 0);
-  const errors = useShowsErrors() || hasPrograms;
+  const moreErrors = useTerminalErrors();
+  const errors = useShowsErrors() || hasPrograms || moreErrors > 0;
   const hasEvicted = useRunLive(({ totals }) => totals.keysEvicted > 0);
   const wanted = {
     unserved: !useIsHiddenZero(({ unserved }) => unserved),
     fate: !useIsHiddenZero(({ writesLost, writesAtRisk }) => writesLost + writesAtRisk),
-    errors: !useIsHiddenZero((totals) => totals.errors) && errors,
+    errors: !useIsHiddenZero((totals) => totals.errors + moreErrors) && errors,
     missed: hasEvicted,
     evicted: hasEvicted,
     keysLost: hasLostKeys,
@@ -192,8 +215,8 @@ export function Counters({ max = Infinity }: { readonly max?: number }) {
       )}
       {shown.has('unreadable') && <Counter of="unreadable">{counters.unreadable}</Counter>}
       {shown.has('errors') && (
-        <Counter of="errors">
-          <CounterLabel of="errors" />
+        <Counter of="errors" moreErrors={moreErrors}>
+          <CounterLabel of="errors" moreErrors={moreErrors} />
         </Counter>
       )}
       {shown.has('fate') && <WritesCounter fate={fate} />}

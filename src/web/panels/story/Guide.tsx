@@ -11,7 +11,7 @@ import { actionText, filterUserActions } from '../time/actionText';
 import { JobLine } from './job/lazyJob';
 import { NextSteps, SuggestionButton, useSuggestions } from './NextActions';
 import type { Suggestion } from './NextActions';
-import { useChapters, useOpeningText, useUpcomingSteps } from './useChapters';
+import { useAwaitsPlay, useChapters, useOpeningText, useUpcomingSteps } from './useChapters';
 
 /** Returns those of Undo, Redo and Start again that are possible now. */
 function useUndoActions(): readonly Suggestion[] {
@@ -37,12 +37,13 @@ function useUndoActions(): readonly Suggestion[] {
     }));
 }
 
-/** The title of the story's latest step, or of its opening. */
+/** The title of the story's latest step or of its opening, or how to go on after an action in a paused run. */
 export function LatestStep() {
   const words = useWords();
   const chapters = useChapters();
   const opening = useOpeningText(chapters, useUpcomingSteps(chapters));
   const latest = chapters.at(-1);
+  if (useAwaitsPlay(chapters)) return <p className="guide-step">{words.chapters.paused}</p>;
   return (
     <p className="guide-step">
       <JobLine>{(latest ? chapterText(latest, words) : opening)?.title}</JobLine>

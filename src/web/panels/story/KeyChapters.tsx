@@ -1,6 +1,8 @@
-// The story's entries about the followed key: what happened to its value, and how its hash slot is computed.
+// The story's entries about the user's keys: what happened to their values, and how a hash slot is computed.
 import { useState } from 'react';
 import { keyEventText } from '../../../story/chapters/keyChapters';
+import { ownKeyGroupText } from '../../../story/chapters/ownKeyEvents';
+import type { OwnKeyGroup } from '../../../story/chapters/ownKeyEvents';
 import { keyText } from '../../../story/key/text';
 import type { KeyView } from '../../../worker/key/keyView';
 import type { KeyEvent } from '../../../worker/key/keyRecord';
@@ -17,11 +19,12 @@ const tones: Partial<Record<KeyEvent['type'], string>> = {
 export function KeyEventItem(props: {
   readonly fate: KeyEvent;
   readonly of: string;
+  readonly group: OwnKeyGroup | undefined;
   readonly isLast: boolean;
 }) {
-  const { fate, of, isLast } = props;
+  const { fate, of, group, isLast } = props;
   const words = useWords();
-  const { title, line } = keyEventText(fate, of, words);
+  const { title, line } = group ? ownKeyGroupText(group, words) : keyEventText(fate, of, words);
   const tone = tones[fate.type] ?? 'agreed';
   return (
     <li className={`chapter hs-tone-${tone}`} data-fate={fate.type} data-last={isLast}>

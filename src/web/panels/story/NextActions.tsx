@@ -2,7 +2,7 @@
 // places them.
 import type { ReactNode } from 'react';
 import { useShallow } from 'zustand/react/shallow';
-import type { Chapter } from '../../../story/chapters';
+import { isUsersFaultOrRepair } from '../../../story/chapters/entries';
 import { hasStoryBegun, isAtRest } from '../../../story/chapters/forecast';
 import { keyText } from '../../../story/key/text';
 import { isScriptAhead } from '../../../story/offers/guideProgress';
@@ -27,9 +27,6 @@ import { openScenario } from '../act/openScenario';
 import { useNextActionState } from '../act/useNextActionState';
 import { replay } from '../time/restart';
 import { useChapters, useUpcomingSteps } from './useChapters';
-
-const isAboutPersonsAction = ({ summary }: Chapter): boolean =>
-  'by' in summary && summary.by === 'you' && ['action', 'cut', 'healed'].includes(summary.type);
 
 /** An action that the page offers with one button. */
 export interface Suggestion {
@@ -145,7 +142,7 @@ function useStoryButtons(state: NextActionState): readonly StoryButton[] {
     place: 'story',
     hasBegun: hasStoryBegun(chapters),
     isAtRest: coming !== null && isAtRest(coming),
-    hasPersonActed: chapters.some(isAboutPersonsAction),
+    hasPersonActed: chapters.some(isUsersFaultOrRepair),
     isScriptAhead: useRunLive(({ at }) => isScriptAhead(at, timeline, state.preset)),
     isPlaying: useRunState(({ playing }) => playing),
     incident: useIncidentFacts(),

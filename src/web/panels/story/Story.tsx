@@ -14,7 +14,13 @@ import { NoteRow } from './NoteRow';
 import { noteRowsOf } from '../../../story/chapters/rows';
 import { toneOfSummary } from '../../../story/headline/situations/tone';
 import { chapterText } from '../../../story/chapters/text';
-import { useChapters, useUpcomingSteps, useDroppedWrites, useOpeningText } from './useChapters';
+import {
+  useAwaitsPlay,
+  useChapters,
+  useUpcomingSteps,
+  useDroppedWrites,
+  useOpeningText,
+} from './useChapters';
 import { useAutoScroll } from './useAutoScroll';
 import { isKeyChapter, setChapterText } from '../../../story/chapters/keyChapters';
 import { storyEntriesOf, foldOldSteps } from '../../../story/chapters/entries';
@@ -72,11 +78,13 @@ interface ChapterProps {
   readonly onOpen: () => void;
 }
 
-function ChapterItem({ chapter, entry: { set, weight }, isLast, explains, dropped, onOpen }: ChapterProps) {
+function ChapterItem({ chapter, entry, isLast, explains, dropped, onOpen }: ChapterProps) {
+  const { set, weight, term } = entry;
   const words = useWords();
   const [open, setOpen] = useState(false);
   const { summary, notes, at } = chapter;
   const text = set ? setChapterText(set, words) : chapterText(chapter, words);
+  const title = term ? words.chapters.withTerm(text.title, term) : text.title;
   return (
     <li
       className={`chapter hs-tone-${toneOfSummary(summary)}`}
@@ -85,7 +93,7 @@ function ChapterItem({ chapter, entry: { set, weight }, isLast, explains, droppe
       data-last={isLast}
     >
       {notes.length === 0 ? (
-        <strong className="chapter-title">{text.title}</strong>
+        <strong className="chapter-title">{title}</strong>
       ) : (
         <button
           type="button"
@@ -96,7 +104,7 @@ function ChapterItem({ chapter, entry: { set, weight }, isLast, explains, droppe
             onOpen();
           }}
         >
-          {text.title}
+          {title}
         </button>
       )}
       <button type="button" className="chapter-time" onClick={() => pauseAt(at)}>
@@ -111,6 +119,16 @@ function ChapterItem({ chapter, entry: { set, weight }, isLast, explains, droppe
       {explains !== null && <SlotExplanation of={explains} />}
       <Votes summary={summary} />
       {open && <Notes chapter={chapter} />}
+    </li>
+  );
+}
+
+function PausedItem({ chapters }: { readonly chapters: readonly Chapter[] }) {
+  const { paused } = useWords().chapters;
+  if (!useAwaitsPlay(chapters)) return null;
+  return (
+    <li className="chapter hs-tone-ink" data-paused>
+      <strong className="chapter-title">{paused}</strong>
     </li>
   );
 }
@@ -210,7 +228,7 @@ export function Story({ children }: { readonly children?: ReactNode }) {
         onOpen={() => setOpened([...opened, key])}
       />
     ) : (
-      <KeyEventItem key={key} fate={of} of={view?.key ?? ''} isLast={isLast} />
+      <KeyEventItem key={key} fate={of} of={view?.key ?? ''} group={entry.group} isLast={isLast} />
     );
   };
   return (
@@ -230,6 +248,7 @@ export function Story({ children }: { readonly children?: ReactNode }) {
           </li>
         )}
         <StepItems entries={showsAll ? all : few} render={renderEntry} />
+        <PausedItem chapters={chapters} />
         <UpcomingStepItems coming={coming} />
       </ol>
       {children}

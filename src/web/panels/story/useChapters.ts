@@ -2,6 +2,7 @@
 import { useMemo } from 'react';
 import { writesStillLost } from '../../../story/state/facts';
 import type { DroppedHistory } from '../../../story/chapters/droppedWrites';
+import { useStore } from '../../store';
 import { useQuery } from '../../ui/useQuery';
 import { useHasRealClients } from '../../ui/runStatus';
 import { useRunLive, useRunState } from '../../ui/runStores';
@@ -10,7 +11,7 @@ import type { Chapter } from '../../../story/chapters';
 import { forecastSteps } from '../../../story/chapters/forecast';
 import type { StepForecast, ForecastInput } from '../../../story/chapters/forecast';
 import { droppedWritesByChapter } from '../../../story/chapters/droppedWrites';
-import { withoutFirstRedirects } from '../../../story/chapters/entries';
+import { isUsersFaultOrRepair, withoutFirstRedirects } from '../../../story/chapters/entries';
 import { chooseOpening, openingParagraph } from '../../../story/chapters/opening';
 import type { OpeningText } from '../../../i18n/chapters';
 import { useWords } from '../../ui/words';
@@ -65,4 +66,16 @@ export function useOpeningText(
   const words = useWords();
   const actions = useRunState(({ strip }) => strip.actions);
   return now && coming && openingParagraph(chooseOpening(chapters, coming, { ...now, actions }), words);
+}
+
+/**
+ * Whether the user has just caused a fault or a repair in a paused run, so that nothing follows until it
+ * plays. A lesson and Present mode have their own button for that.
+ */
+export function useAwaitsPlay(chapters: readonly Chapter[]): boolean {
+  const isPaused = useStore(
+    ({ playing, presenting, opened }) => !playing && !presenting && opened?.world.lesson === undefined,
+  );
+  const actedAt = chapters.findLast(isUsersFaultOrRepair)?.at;
+  return useRunLive(({ at, end }) => at === actedAt && at === end) && isPaused;
 }

@@ -1,0 +1,123 @@
+// What the picture and the story show of the user's own commands and keys, and where Undo lands.
+import { expect, test } from 'vitest';
+import { parseConfig } from '../../../src/engine';
+import type { Action, Config } from '../../../src/engine';
+import { catalogue as en } from '../../../src/i18n/en';
+import { chaptersOf } from '../../../src/story/chapters';
+import { storyEntriesOf } from '../../../src/story/chapters/entries';
+import { terminalErrorCount } from '../../../src/story/chapters/errorReplies';
+import { ownKeyGroupText } from '../../../src/story/chapters/ownKeyEvents';
+import { toneOfSummary } from '../../../src/story/headline/situations/tone';
+import { kill, operate, restart, say } from '../../../src/story/testdata/playPreset';
+import { openPage } from './page';
+
+function open(options: Partial<Config> = {}) {
+  const config = parseConfig({ rate: 10, 'cluster-node-timeout': 1000, ...options }) as Config;
+  const page = openPage({ config, seed: 7, timeline: [] }, 2_000_000);
+  const wait = (us: number) => page.press({ type: 'seek', at: page.picture().at + us });
+  const act = (...actions: readonly Action[]) =>
+    page.press(
+      ...actions.map(
+        (action, i) => ({ type: 'act', action, ...(i > 0 && { continuesPress: true as const }) }) as const,
+      ),
+    );
+  function entries() {
+    const { notes, keyView } = page.picture();
+    return storyEntriesOf(chaptersOf(notes, { preset: null }), keyView, notes);
+  }
+  return {
+    ...page,
+    wait,
+    act,
+    entries,
+    send(...lines: readonly string[]): void {
+      for (const line of lines) {
+        act(say('c1', line));
+        wait(100_000);
+      }
+    },
+    keyTexts: () => entries().flatMap(({ group }) => (group ? ownKeyGroupText(group, en) : [])),
+    tones: () => entries().flatMap(({ of }) => ('summary' in of ? toneOfSummary(of.summary) : [])),
+    noteTypes: () => page.picture().notes.map(({ type }) => type),
+  };
+}
+
+const type = (line: string): Action => ({ type: 'type', id: 't1', line });
+
+test('a refusal in the terminal is red, is counted, and stays at its server until the next action', () => {
+  const page = open({ deployment: 'replication', masters: 1 });
+  page.act(type('redis-cli -p 7001 SET foo bar'));
+  page.play(1, { ticks: 80 });
+  const { scene, notes } = page.picture();
+  expect(scene.rays.filter(({ isRefusal }) => isRefusal)).toMatchObject([{ server: 'n2' }]);
+  expect([page.tones(), terminalErrorCount(notes)]).toEqual([['failed'], 1]);
+  page.act({ type: 'workload', rate: 20 });
+  page.wait(500_000);
+  expect(page.picture().request?.client).toBe('w1');
+});
+
+test('an error after a redirect is not green, and CROSSSLOT marks each slot', () => {
+  const page = open();
+  page.send('SET name Ada', 'HSET name first Ada', 'HINCRBY foo a b');
+  expect(page.tones().at(-1)).toBe('failed');
+  page.send('MGET name foo');
+  expect(page.picture().scene.mark?.angles).toHaveLength(2);
+});
+
+test('the story names all keys that moved', () => {
+  const page = open({ keys: 20 });
+  page.press({ type: 'follow', key: 'other' });
+  page.send('SET name Ada', 'SET pet cat', 'SET b 1');
+  page.act({ type: 'add' }, operate('scale-out n7'));
+  page.wait(40_000_000);
+  const moved = page.picture().keyView?.own?.kept.filter(({ master }) => master === 'n7') ?? [];
+  expect(moved.map(({ key }) => key)).toEqual(['name', 'pet']);
+  expect(page.keyTexts()).toMatchObject([
+    {
+      title: '2 of your keys moved to n7',
+      line: expect.stringMatching(/name and pet|pet and name/) as string,
+    },
+  ]);
+});
+
+test('the story names all keys that lost a write', () => {
+  const page = open({ deployment: 'standalone', masters: 1, replicas: 0, rate: 0 });
+  page.press({ type: 'follow', key: 'b' });
+  page.send('SET a 1', 'SET b 2');
+  page.act(kill('n1'), restart('n1'));
+  page.wait(1_000_000);
+  expect(page.keyTexts()).toEqual([
+    { title: 'Your writes to 2 keys are lost', line: 'Your writes to a and b had been acknowledged.' },
+  ]);
+});
+
+test('the story gives each of Redis’s terms once', () => {
+  const page = open();
+  for (const master of ['n1', 'n2']) {
+    page.act(kill(master));
+    page.wait(5_000_000);
+  }
+  const terms = page.entries().flatMap(({ term }) => term ?? []);
+  expect(terms.filter((term) => term.endsWith('FAIL'))).toEqual(['PFAIL', 'FAIL']);
+});
+
+test('Undo takes back one press, also if another has the same instant, and shows the result of that one', () => {
+  const page = open();
+  page.act(kill('n1'));
+  page.act(kill('n5'), restart('n5'));
+  page.press({ type: 'undo' });
+  expect(page.timeline().map(({ action }) => action)).toEqual([kill('n1')]);
+  expect(page.noteTypes()).toContain('promoted');
+  page.press({ type: 'undo' });
+  expect([page.timeline(), page.picture().at]).toEqual([[], 2_000_000]);
+});
+
+test('Undo lands after the reply to the command before, and does not skip a failover for it', () => {
+  const page = open({ 'cluster-node-timeout': 5000 });
+  page.act(kill('n1'));
+  page.act(say('c1', 'SET foo bar'));
+  page.act(kill('n5'));
+  page.press({ type: 'undo' });
+  expect(page.noteTypes()).toContain('reply');
+  expect(page.noteTypes()).not.toContain('promoted');
+});

@@ -1,0 +1,11 @@
+// Recognises the replies that count as errors in the story, and counts those that terminals got. Pure.
+import type { NoteOf } from '../../i18n/catalogue';
+import type { Note } from '../state/run';
+
+/** Whether a reply is an error. A redirect is none, since it only names the server to ask. */
+export const isErrorReply = (reply: NoteOf<'reply'>['reply']): boolean =>
+  reply.type === 'error' && !/^(?:MOVED|ASK) /.test(reply.text);
+
+/** Counts the terminal lines that were answered with an error. The engine's totals count only clients. */
+export const terminalErrorCount = (notes: readonly Note[]): number =>
+  notes.filter((note) => note.type === 'answered' && isErrorReply(note.reply)).length;

@@ -1,0 +1,39 @@
+// Groups the moves and lost writes of all the user's keys for the story, so that one entry names the keys that
+// one action has affected. Pure.
+import type { Catalogue } from '../../i18n';
+import type { OwnKeyChange } from '../../worker/key/ownKeys';
+import { keyText } from '../key/text';
+import { keyEventText } from './keyChapters';
+import type { ChapterText } from './text';
+
+/** Changes of the same kind between two actions. The story shows them at the time of the last. */
+export interface OwnKeyGroup {
+  readonly id: string;
+  readonly changes: readonly OwnKeyChange[];
+  readonly last: OwnKeyChange;
+}
+
+/** Groups the losses, and the moves to each master. `actionNotes` has the note number of each action. */
+export function groupOwnKeyChanges(
+  changes: readonly OwnKeyChange[],
+  actionNotes: readonly number[],
+): readonly OwnKeyGroup[] {
+  const groups = new Map<string, OwnKeyGroup>();
+  for (const change of changes) {
+    const action = actionNotes.findLast((n) => n < change.n) ?? 0;
+    const id = `${change.type} ${change.type === 'moved' ? change.node : ''} ${action}`;
+    groups.set(id, { id, changes: [...(groups.get(id)?.changes ?? []), change], last: change });
+  }
+  return [...groups.values()];
+}
+
+/** Returns the title and line of a group. A single key gets the same words as the followed key. */
+export function ownKeyGroupText({ changes, last }: OwnKeyGroup, words: Catalogue): ChapterText {
+  const keys = [...new Set(changes.map(({ key }) => key))];
+  return keys.length === 1
+    ? keyEventText(last, last.key, words)
+    : words.chapters.ownKeys[last.type](
+        keys.map((key) => keyText(key)),
+        last.node,
+      );
+}
