@@ -361,7 +361,10 @@ export function flowClientShapes(request: FlowSceneRequest) {
     );
     const clients = cards.map(({ shape }) => shape);
     const box = clients[0]?.box ?? placed.box;
-    const pills = cards.flatMap(({ callout }) => (callout ? calloutPill(callout, request) : []));
+    const boxes = clients.map((each) => each.box);
+    const pills = cards.flatMap(({ callout, shape }) =>
+      callout ? calloutPill(callout, { card: shape.box, cards: boxes }, request) : [],
+    );
     // If the card shows one person's client, the steady arrows would be mistaken for its requests.
     const isPersonal = (showsRequest || cards.length > 1) && !isTrafficName(clients[0]?.name ?? '');
     const steady =
