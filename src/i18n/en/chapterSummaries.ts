@@ -194,7 +194,7 @@ export const summaries: ChapterTexts['summaries'] = {
   },
   promoted: {
     title: ({ node }) => `${node} becomes master`,
-    line: (said) => sentences(whyChosen(said.node, said.choice), keyIsBack(said), inherits(said)),
+    line: (said) => sentences(whyChosen(said), keyIsBack(said), inherits(said)),
   },
   stranded: {
     title: ({ node, count: slots }) => `${count(slots, 'slot', 'slots')} stayed with the failed ${node}`,
@@ -287,7 +287,7 @@ export const summaries: ChapterTexts['summaries'] = {
       ({
         chosen: 'Among the suitable replicas, priority decides, then the most data.',
         aborted: 'The promotion was not confirmed in time, so it gives up.',
-        done: sentences(whyChosen(chosen.node, chosen.choice), keyIsBack(chosen)),
+        done: sentences(whyChosen(chosen), keyIsBack(chosen)),
       })[chosen.step],
   },
   noneChosen: { title: ({ by }) => `${by} found no replica to promote`, line: whyUnfit },

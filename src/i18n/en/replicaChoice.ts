@@ -1,5 +1,6 @@
 // Why one replica won a failover, in English.
 import type { ReplicaChoice } from '../../engine/record';
+import type { SummaryOf } from '../chapters';
 import { some } from './clauses';
 
 const reasons: Readonly<Record<ReplicaChoice['why'], (node: string, rivals: string) => string>> = {
@@ -11,5 +12,5 @@ const reasons: Readonly<Record<ReplicaChoice['why'], (node: string, rivals: stri
   runId: (_, rivals) => `${rivals} had the same priority and offset, so the lower run ID decided.`,
 };
 
-export const whyChosen = (node: string, choice: ReplicaChoice | undefined): string =>
+export const whyChosen = ({ node, choice }: SummaryOf<'promoted' | 'chosen'>): string =>
   choice ? reasons[choice.why](node, some(choice.rivals)) : '';

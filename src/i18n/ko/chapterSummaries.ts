@@ -184,7 +184,7 @@ export const summaries: ChapterTexts['summaries'] = {
   },
   promoted: {
     title: ({ node }) => `${josa(node, '이/가')} 새 마스터가 됐습니다`,
-    line: (said) => sentences(whyChosen(said.node, said.choice), keyIsBack(said), inherits(said)),
+    line: (said) => sentences(whyChosen(said), keyIsBack(said), inherits(said)),
   },
   stranded: {
     title: ({ node, count }) => `슬롯 ${number(count)}개가 장애 상태인 ${node}에 남았습니다`,
@@ -287,7 +287,7 @@ export const summaries: ChapterTexts['summaries'] = {
       ({
         chosen: '승격할 수 있는 레플리카 중에서 우선순위, 복제한 데이터양 순으로 고릅니다.',
         aborted: '시한 안에 승격을 확인하지 못해 중단했습니다.',
-        done: sentences(whyChosen(chosen.node, chosen.choice), keyIsBack(chosen)),
+        done: sentences(whyChosen(chosen), keyIsBack(chosen)),
       })[chosen.step],
   },
   noneChosen: { title: ({ by }) => `${josa(by, '이/가')} 승격할 레플리카를 찾지 못했습니다`, line: whyUnfit },

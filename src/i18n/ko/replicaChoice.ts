@@ -1,5 +1,6 @@
 // Why one replica won a failover, in Korean.
 import type { ReplicaChoice } from '../../engine/record';
+import type { SummaryOf } from '../chapters';
 import { josa } from '../josa';
 import { some } from './clauses';
 
@@ -13,5 +14,5 @@ const reasons: Readonly<Record<ReplicaChoice['why'], (node: string, rivals: stri
   runId: (_, rivals) => `${rivals}도 우선순위와 오프셋이 같아 run ID가 작은 쪽을 골랐습니다.`,
 };
 
-export const whyChosen = (node: string, choice: ReplicaChoice | undefined): string =>
+export const whyChosen = ({ node, choice }: SummaryOf<'promoted' | 'chosen'>): string =>
   choice ? reasons[choice.why](node, some(choice.rivals)) : '';

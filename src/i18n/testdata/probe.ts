@@ -82,6 +82,8 @@ const anything = (
         if (key === 'late') return { at: figure, took: figure, retriedAfter: 'TRYAGAIN', overtakenBy: name };
         if (key === 'unreadable') return { format: figure, dropped: true };
         if (key === 'inherited') return { count: figure, slot: figure, how: 'importing', other: name };
+        if (key === 'choice') return { why: 'priorityZero', rivals: [name] };
+        if (key === 'newClient') return undefined;
         if (key === 'newOwner') return { name, id: name };
         if (key === 'keyCounts') return [{ name, keys: figure }];
         if (key === 'mayHoldCopy' || key === 'demoted') return [name];

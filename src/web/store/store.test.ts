@@ -131,11 +131,12 @@ describe('the store', () => {
     controls.followKey(null);
   });
 
-  test('sends actions to the run that is open', () => {
+  test('sends actions to the run that is open, those of one event handler as one press', async () => {
     sent.length = 0;
     const opened = useStore.getState().run?.number;
     controls.kill('n1');
     controls.perform({ type: 'cut', from: ['n2'], to: ['*'], oneWay: false });
+    await Promise.resolve();
     controls.command('w1', splitText('SET 이름 "a b"') ?? []);
     expect(sent).toEqual([
       { type: 'act', run: opened, action: { type: 'kill', id: 'n1' } },
@@ -143,6 +144,7 @@ describe('the store', () => {
         type: 'act',
         run: opened,
         action: { type: 'cut', from: ['n2'], to: ['*'], oneWay: false },
+        continuesPress: true,
       },
       {
         type: 'act',
