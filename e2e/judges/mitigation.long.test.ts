@@ -78,6 +78,7 @@ describe.each([1, 2, 7])('with seed %i, the verdict holds', (seed) => {
     };
     expectSaid('writes? lost', ({ notes }) => notes.filter(({ type }) => type === 'writeLost').length);
     expectSaid('errors?', ({ totals }) => totals.errors);
+    expectSaid('s without service', ({ totals }) => Math.round(totals.unserved / 100_000) / 10);
     if (verdict.refusingMaster) {
       b.simulation.act(say(verdict.refusingMaster, 'SET b 1')); // n1's first slots have this key
       b.simulation.runUntil((mitigation.until + 100_000) as typeof b.simulation.now);
