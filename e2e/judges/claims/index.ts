@@ -1,4 +1,5 @@
 // All judges of the page's words, in the order in which a screen is read.
+import { actionJudge } from './actions';
 import { aheadJudge } from './ahead';
 import { arrows } from './arrows';
 import { centre } from './centre';
@@ -32,6 +33,7 @@ export const claimJudges: readonly ClaimJudge[] = [
   labJudge,
   growthJudge,
   commandJudge,
+  actionJudge,
   subjectJudge,
   figureEnd,
   labels,

@@ -2,7 +2,7 @@
 // Requests are computed from the workload's settings, so a figure is steady, and is right before any request
 // has been sent.
 import type { MasterDemand, MemoryUse } from '../../i18n/actionOutcomes';
-import { memoryPercentOf } from '../../worker/frames/memoryPercent';
+import { memoryPercentOf } from '../../worker/frames/statedFigures';
 import type { WorkloadSettings } from './facts';
 import { isUp } from './run';
 import type { ServerView } from './run';

@@ -4,7 +4,7 @@
 // keys are an exception.
 import type { NodeView, Survey } from '../../engine/survey/view';
 import type { Frame } from '../protocol';
-import { memoryPercentOf } from './memoryPercent';
+import { memoryPercentOf, wholeSecondsBehind } from './statedFigures';
 
 /** The last survey, and the last view of each node, that were sent to the page. */
 export interface SentSurvey {
@@ -46,7 +46,7 @@ const ageingFields: ReadonlySet<string> = new Set(['behind', 'memory', 'load']);
 
 /** Returns how many whole seconds a replica is behind. A headline shows this number. */
 const secondsBehind = (node: NodeView | undefined): number =>
-  node?.role === 'replica' ? Math.floor((node.behind ?? 0) / 1_000_000) : 0;
+  node?.role === 'replica' ? wholeSecondsBehind(node.behind) : 0;
 
 /** Returns the rounded share of its memory limit that a master uses. A headline shows this number. */
 const memoryPercent = (node: NodeView | undefined): number =>

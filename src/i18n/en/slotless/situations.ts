@@ -99,7 +99,7 @@ export const situations: SlotlessSituationTexts = {
     line: wiping(node, keepers) ?? 'It starts with only the data on its disk.',
   }),
   back: ({ node, keepers, from, keys, ...cost }) => ({
-    headline: `${node} came back ${keys > 0 ? `with ${count(keys, 'key', 'keys')}` : 'empty'}`,
+    headline: `${node} came back ${keys > 0 ? `with ${count(keys, 'key', 'keys')}${cost.lost + cost.atRisk > 0 ? ', but not all writes' : ''}` : 'empty'}`,
     line: `${wiping(node, keepers) ?? (from && keys > 0 ? `It loaded ${came[from]}.` : 'It loaded no keys from its disk.')} ${lossOf(cost)}`,
   }),
   promoted: ({ node, others, ...cost }) => ({

@@ -98,7 +98,7 @@ export const situations: SlotlessSituationTexts = {
     line: wiping(keepers) ?? '디스크에 저장된 데이터만으로 시작합니다.',
   }),
   back: ({ node, keepers, from, keys, ...cost }) => ({
-    headline: `${josa(node, '이/가')} ${keys > 0 ? `키 ${number(keys)}개를 복구했습니다` : '데이터 없이 시작됐습니다'}`,
+    headline: `${josa(node, '이/가')} ${keys > 0 ? `키 ${number(keys)}개를 ${cost.lost + cost.atRisk > 0 ? '복구했지만 일부 쓰기가 빠졌습니다' : '복구했습니다'}` : '데이터 없이 시작됐습니다'}`,
     line: `${wiping(keepers) ?? (keys > 0 ? `${from === 'rdb' ? 'RDB 파일' : 'AOF'}에서 읽었습니다.` : '디스크에서 읽은 키가 없습니다.')} ${lossOf(cost)}`,
   }),
   promoted: ({ node, others, ...cost }) => ({

@@ -5,6 +5,7 @@
 import { isProcessOrLinkLoss } from '../../../engine/actions/notes';
 import type { Situation } from '../../../i18n';
 import type { SituationOf } from '../../../i18n/situation';
+import { wholeSecondsBehind } from '../../../worker/frames/statedFigures';
 import { isUp, namesOf } from '../../state/run';
 import type { ServerView } from '../../state/run';
 import { findAwaitedFirstSync } from '../situations/firstSync';
@@ -175,7 +176,7 @@ function findLaggingReplicas({ nodes, notes }: RunFacts): SituationOf<'lagging'>
     ? nodes.filter(({ name, master }) => hasSlowLink(name, notes, master))
     : [];
   const seconds = ({ behind, unmeasured }: ServerView): number =>
-    unmeasured ? 0 : Math.floor((behind ?? 0) / SECOND);
+    unmeasured ? 0 : wholeSecondsBehind(behind);
   const [worst] = slow.toSorted((a, b) => seconds(b) - seconds(a));
   if (!worst) return null;
   const masters = [...new Set(slow.map(({ master }) => master ?? ''))];

@@ -1,0 +1,152 @@
+// The headline after a setting, a change of load or a job, judged at every screen on the way.
+import { expect, test } from 'vitest';
+import { catalogue as en } from '../../../../src/i18n/en';
+import { catalogue as ko } from '../../../../src/i18n/ko';
+import { wrongIn } from '../../../../src/i18n/testdata/wrong';
+import { chaptersOf } from '../../../../src/story/chapters';
+import { chapterText } from '../../../../src/story/chapters/text';
+import { chooseSentence } from '../../../../src/story/headline/sentence';
+import { missingStepOffer } from '../../../../src/story/offers/missingStep';
+import { checkClaims } from '../../checkClaims';
+import { following } from '../../keyRun';
+import type { ClaimJudge } from '../claim';
+import { runOf } from '../judged';
+import { contextOf, press, textOf } from '../offers/press';
+import { subjectStatement } from '../subject';
+import { actionJudge, actionStatements } from '.';
+
+const transcriptRun = (lines: string) => runOf(`${lines}; run for=0.3s`.replaceAll('; ', '\n'));
+
+/** Returns the headline and its line after a transcript whose lines are separated by semicolons. */
+function sentenceAfter(lines: string): string {
+  const run = following(transcriptRun(lines), 'b');
+  let texts: readonly string[] = [];
+  const statements: ClaimJudge['statements'] = (screen) => {
+    const keyView = run.view();
+    texts = [en, ko]
+      .map((words) => chooseSentence(screen.look, words, { keyView, stepHeadline: null }))
+      .map(({ headline, line }) => `${headline} / ${line}`);
+    return [...actionStatements(screen, keyView), subjectStatement(screen, keyView)];
+  };
+  expect(checkClaims(run, [{ ...actionJudge, statements }])).toEqual([]);
+  const [english = '', korean = ''] = texts;
+  expect([...wrongIn(english, 'en'), ...wrongIn(korean, 'ko')]).toEqual([]);
+  return english;
+}
+
+function finishedRun(lines: string) {
+  const run = transcriptRun(lines);
+  while (run.step(Infinity));
+  return run;
+}
+
+const ownKeys = ['name Ada', 'pet cat', 'b 1']
+  .map((pair) => `client c1 SET ${pair}; run for=0.1s`)
+  .join('; ');
+const cluster = `cluster replicas=1 rate=100 seed=7; run for=1s; ${ownKeys}`;
+const atomic = `cluster replicas=0 version=redis-8.8 rate=5 seed=7; run for=1s; ${ownKeys}`;
+const grown = `${atomic}; add; operator scale-out n4; run for=6s`;
+const watched = 'sentinel replicas=2 rate=20 seed=7; run for=1s';
+const alone = 'standalone rate=30 connections=4 command-time=10ms seed=7; run for=1s';
+
+test.each([
+  [
+    `${cluster}; node * CONFIG SET cluster-node-timeout 1000; node * CONFIG REWRITE`,
+    'You set “Suspect a node after” to “1 s” / All six servers now have cluster-node-timeout 1000.',
+  ],
+  [
+    `${cluster}; kill n6; node * CONFIG SET min-replicas-max-lag 3`,
+    '/ Five of six servers now have this setting.',
+  ],
+  [`${watched}; node * SENTINEL SET mymaster quorum 3`, '/ All three sentinels now have quorum 3.'],
+  [
+    `${watched}; node n2 CONFIG SET replica-priority 0`,
+    'You set replica-priority to 0 / n2 now has this setting.',
+  ],
+  [`${watched}; node * CONFIG SET maxmemory much`, 'n1, n2 and n3 refused the setting / (error) ERR'],
+  [`${alone}; node n1 CONFIG SET maxmemory 4mb`, 'n1 uses about 25 % of its 4 MB.'],
+])('a setting says what has changed, and where: %s', (lines, expected) => {
+  expect(sentenceAfter(lines)).toContain(expected);
+});
+
+test.each([
+  [
+    `${cluster}; workload distribution=hot`,
+    'The key user:1 is hot: n2 gets 67 % of the requests / n2 gets about 67 requests a second, and can answer',
+  ],
+  [`${alone}; workload rate=60`, 'to 60 a second / n1 gets about 60 requests a second, and can answer 100.'],
+  [`${alone}; cpu n1 command-time=5ms`, 'n1 can now answer 200 requests a second / n1 gets about 30'],
+  [`${alone}; workload rate=140; run for=6s; cpu n1 command-time=5ms; run for=8s`, 'n1 keeps up again /'],
+  [`${cluster}; workload read-from=any`, 'Clients now read from replicas, too /'],
+  [`${alone}; workload value-size=8192`, 'values of 8 kB / No master has a memory limit.'],
+  [`${cluster}; chaos rate=1`, 'Random faults are on /'],
+  [`${cluster}; disk n4 stall=1s; run for=2s`, 'You stalled the disk of n4 for 1.0 s / All keys are served.'],
+])('a change of load says how far the servers are from their limits: %s', (lines, expected) => {
+  expect(sentenceAfter(lines)).toContain(expected);
+});
+
+test.each([
+  [grown, 'n4 took a quarter of the slots / Two of your keys moved: '],
+  [
+    `${grown}; operator scale-in n4; run for=6s`,
+    'n4 has left the cluster / Other masters have taken its slots. Two',
+  ],
+  [
+    `${cluster}; operator move-slots n1 0-4 --cluster-from n1 --cluster-to n3; run for=1s`,
+    'n3 took 5 slots from n1 / None of your keys moved.',
+  ],
+  [
+    `${atomic}; node n2 CLUSTER MIGRATION IMPORT 3300 3300; run for=2s`,
+    'n2 took 1 slot from n1 / One of your keys moved: b.',
+  ],
+  [
+    `${cluster}; operator rebalance n1`,
+    'The rebalance moved no slots / The masters already have their shares.',
+  ],
+  [
+    `${cluster}; add; operator add-node n7 n1; run for=3s; operator rebalance n1`,
+    'such as n7, unless you add --cluster-use-empty',
+  ],
+  [`${cluster}; operator create n1 n2 n3`, '--cluster create has failed: n1 is not empty / [ERR]'],
+  [`${cluster}; terminal t1 redis-cli --cluster rebalance 127.0.0.1:7000`, 'The rebalance moved no slots /'],
+  [`${cluster}; operator fix n1`, '--cluster fix has finished /'],
+])('a job says what it has moved: %s', (lines, expected) => {
+  expect(sentenceAfter(lines)).toContain(expected);
+});
+
+const upgrade = `${cluster}; kill n4; restart n4 version=redis-8.8; run for=8s`;
+
+test.each([
+  [
+    `${cluster}; add; operator add-node n7 n1 --cluster-slave --cluster-master-id n1`,
+    'n7 joins to become a replica of n1 /',
+  ],
+  [`${alone}; add; node n2 REPLICAOF 127.0.0.1 6379; run for=7s`, 'n2 keeps a copy of n1 /'],
+  [`${cluster}; node n4 CLUSTER FAILOVER; run for=1s`, 'n1. No outage. No acknowledged write was lost.'],
+  [upgrade, 'n4 now runs Redis 8.8 / Every slot was served all the time.'],
+  [`${cluster}; client c2 CLIENT SETNAME shop`, 'The client c2 has connected as “shop” /'],
+])('a planned change gets a verdict: %s', (lines, expected) => {
+  expect(sentenceAfter(lines)).toContain(expected);
+});
+
+test('a restart as another version is one step of the story', () => {
+  const titles = chaptersOf(finishedRun(upgrade).notes, { preset: null }).map(
+    (each) => chapterText(each, en).title,
+  );
+  expect(titles.filter((title) => /^You .* n4/.test(title))).toEqual([expect.stringContaining('Redis 8.8')]);
+});
+
+test.each([
+  [`${cluster}; workload distribution=hot`, 'Slow the servers down and overload n2'],
+  [`${alone}; workload distribution=hot`, 'Raise the traffic to overload n1'],
+  [
+    `${alone}; node n1 CONFIG SET maxmemory 2mb; run for=0.1s; client c1 SET b 1`,
+    'Fill n1 with large values',
+  ],
+  [`${cluster}; node * CONFIG SET maxmemory 4mb maxmemory-policy allkeys-lru`, 'with large values'],
+])('one press shows the effect that is far away: %s', (lines, expected) => {
+  const run = finishedRun(lines);
+  const offer = missingStepOffer(contextOf(run.simulation), run.notes, null);
+  expect(offer && textOf(offer)).toContain(expected);
+  expect(offer && press({ run }, offer)).toBeNull();
+});

@@ -1,0 +1,73 @@
+// The judge of the headline that says what came of an action other than a command.
+import { isAction } from '../../../../src/engine/actions/notes';
+import { versionName } from '../../../../src/engine/versions';
+import type { Catalogue } from '../../../../src/i18n';
+import { catalogue as en } from '../../../../src/i18n/en';
+import { chooseSentence } from '../../../../src/story/headline/sentence';
+import type { MemberOutcome } from '../../../../src/story/outcome/memberOutcome';
+import type { Outcome } from '../../../../src/story/outcome/outcome';
+import type { KeyView } from '../../../../src/worker/key/keyView';
+import type { Screen } from '../../screens';
+import type { ClaimJudge, Statement } from '../claim';
+import { firstFalse, isAllServed, processOf, serverOf } from '../headlines/truth';
+import type { Clauses } from '../headlines/truth';
+import { jobClauses } from './jobs';
+import { demandClauses, loadClauses, settingClauses } from './settings';
+
+function memberClauses(outcome: MemberOutcome, screen: Screen): Clauses {
+  const { node } = outcome;
+  const last = screen.run.notes.findLast(isAction);
+  switch (outcome.change) {
+    case 'replicated': {
+      const link = serverOf(screen, node).master;
+      const { port } = processOf(screen, outcome.master).addresses.client;
+      return { 'it is linked to that master': link?.state === 'connected' && link.at.port === port };
+    }
+    case 'handedOver': // the judge of situations checks the cost
+      return { 'it is a master': serverOf(screen, node).master === null };
+    case 'upgraded':
+      return {
+        'it runs': processOf(screen, node).status === 'up',
+        'it has that version': versionName(serverOf(screen, node).version) === outcome.version,
+      };
+    case 'named':
+      return { 'it has sent that name': last?.type === 'command' && last.process === node };
+  }
+}
+
+function clausesOf(outcome: Exclude<Outcome, { kind: 'command' }>, screen: Screen): Clauses {
+  switch (outcome.kind) {
+    case 'setting':
+      return settingClauses(outcome, screen);
+    case 'load':
+      return loadClauses(outcome, screen);
+    case 'job':
+      return jobClauses(outcome, screen);
+    case 'member':
+      return memberClauses(outcome, screen);
+    case 'general':
+      return { 'that was the last action': screen.run.notes.findLast(isAction)?.n === outcome.note.n };
+  }
+}
+
+export function actionStatements(screen: Screen, keyView: KeyView | null): Statement[] {
+  const say = (words: Catalogue) => chooseSentence(screen.look, words, { keyView, stepHeadline: null });
+  const { outcome, line } = say(en);
+  if (!outcome || outcome.kind === 'command') return [];
+  const isServedIfSaid = !line.includes(en.actionOutcomes.allServed) || isAllServed(screen);
+  return [
+    {
+      kind: outcome.kind,
+      text: (words) => `${say(words).headline} / ${say(words).line}`,
+      check: () => firstFalse({ ...clausesOf(outcome, screen), 'all keys are served': isServedIfSaid }),
+      checkInFork: () => (outcome.kind === 'load' ? firstFalse(demandClauses(outcome, screen)) : null),
+    },
+  ];
+}
+
+export const actionJudge: ClaimJudge = {
+  name: 'action',
+  deployments: ['standalone', 'replication', 'sentinel', 'cluster'],
+  kinds: ['setting', 'load', 'job', 'member', 'general'],
+  statements: (screen) => actionStatements(screen, null),
+};

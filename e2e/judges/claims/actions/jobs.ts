@@ -1,0 +1,63 @@
+// The claims about a job, checked against what its program printed and what the nodes noted.
+import { isOperating } from '../../../../src/engine/actions/operator';
+import type { Note } from '../../../../src/engine/record';
+import type { JobOutcome } from '../../../../src/story/outcome/jobOutcome';
+import type { Screen } from '../../screens';
+import { hasSlots, nodeOf } from '../cluster/nodes';
+import { processOf } from '../headlines/truth';
+import type { Clauses } from '../headlines/truth';
+
+/** Returns the new owner of each slot that a note has handed over. */
+function takersIn(notes: readonly Note[]): string[] {
+  return notes.flatMap((note) => {
+    const isAssigned = note.type === 'slotsAssigned' && note.owner === note.process;
+    if (note.type !== 'slotsTakenOver' && !isAssigned) return [];
+    const taker = note.type === 'slotsTakenOver' ? note.to : note.process;
+    return note.slots.split(/[, ]+/).flatMap((range) => {
+      const [first = 0, last = first] = range.split('-').map(Number);
+      return Array.from({ length: last - first + 1 }, () => taker);
+    });
+  });
+}
+
+const printedRefusals = {
+  notEmpty: 'is not empty',
+  unreachable: 'Could not connect',
+  tooFewNodes: 'requires at least 3',
+  unhealthy: 'fix your cluster',
+};
+
+export function jobClauses(outcome: JobOutcome, screen: Screen): Clauses {
+  const since = screen.run.notes.filter(({ n }) => n > outcome.start.n);
+  const printed = since.flatMap((note) => (note.type === 'operatorSaid' ? note.text : [])).join('\n');
+  const end = since.findLast((note) => note.type === 'operatorDone');
+  const isRunning = isOperating(screen.run.simulation.state);
+  switch (outcome.result) {
+    case 'running':
+    case 'joining':
+      return { 'it has not ended': end === undefined };
+    case 'stopped':
+      return { 'it no longer runs': !isRunning };
+    case 'moved': {
+      const takers = takersIn(since);
+      return {
+        'they took so many':
+          takers.length === outcome.slots && takers.every((name) => outcome.to.includes(name)),
+        'it is gone': outcome.removed === null || processOf(screen, outcome.removed).status === 'dead',
+      };
+    }
+    case 'balanced':
+      return {
+        'nothing has moved': end?.ok === true && takersIn(since).length === 0,
+        'they have no slots': !outcome.skipped.some((name) => hasSlots(nodeOf(screen, name))),
+      };
+    case 'finished':
+      return { 'it has succeeded': end?.ok === true };
+    case 'failed':
+      return {
+        'it has failed': end?.ok === false,
+        'it printed that': printed.includes(outcome.error),
+        'that is the reason': outcome.why === null || printed.includes(printedRefusals[outcome.why]),
+      };
+  }
+}
