@@ -34,7 +34,7 @@ export interface SettingReach {
 export interface SlotTransfer {
   readonly from: readonly string[];
   readonly to: readonly string[];
-  readonly slots: number;
+  readonly slotCount: number;
 }
 
 /** Why redis-cli has refused a job. `notEmpty` and `unreachable` are about one node. */
@@ -54,7 +54,7 @@ export interface ActionOutcomeTexts {
   readonly load: {
     hotKey(key: string, on: MasterDemand): string;
     readonly evenKeys: string;
-    readsFrom(source: 'master' | 'replica' | 'any'): string;
+    readonly readsFrom: Readonly<Record<'master' | 'replica' | 'any', string>>;
     /** `node` is null if all servers have that speed. */
     speed(node: string | null, capacity: number): string;
     valueSize(bytes: number): string;
@@ -74,7 +74,7 @@ export interface ActionOutcomeTexts {
     balanced(skipped: readonly string[]): HeadlineText;
     finished(tool: string): HeadlineText;
     failed(tool: string): string;
-    refused(tool: string, why: JobRefusal, node: string): string;
+    readonly refusals: Readonly<Record<JobRefusal, (tool: string, node: string) => string>>;
     readonly stopped: string;
   };
   replicated(replica: string, master: string): HeadlineText;

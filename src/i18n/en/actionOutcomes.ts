@@ -15,7 +15,7 @@ function holders({ nodes, total, areSentinels }: SettingReach): string {
     : does(nodes, 'now has', 'now have');
 }
 
-function moved({ from, to, slots }: SlotTransfer): string {
+function moved({ from, to, slotCount: slots }: SlotTransfer): string {
   const fraction = fractions.find((_, at) => Math.abs(slots - 16_384 / (at + 2)) < 8);
   const taken = from.length > 1 && fraction ? `${fraction} of the slots` : count(slots, 'slot', 'slots');
   return `${names(to, 'masters')} took ${taken}${from.length === 1 ? ` from ${names(from)}` : ''}`;
@@ -40,8 +40,11 @@ export const actionOutcomes: ActionOutcomeTexts = {
     hotKey: (key, { node, share }) =>
       `The key ${key} is hot: ${node} gets ${share > 0.99 ? 'all' : `${Math.round(share * 100)} % of the`} requests`,
     evenKeys: 'Clients now use all keys evenly',
-    readsFrom: (source) =>
-      `Clients now read from ${{ master: 'masters only', replica: 'replicas', any: 'replicas, too' }[source]}`,
+    readsFrom: {
+      master: 'Clients now read from masters only',
+      replica: 'Clients now read from replicas',
+      any: 'Clients now read from replicas, too',
+    },
     speed: (node, capacity) =>
       `${node ?? 'Each server'} can now answer ${count(capacity, 'request', 'requests')} a second`,
     valueSize: (bytes) =>
@@ -75,15 +78,12 @@ export const actionOutcomes: ActionOutcomeTexts = {
     }),
     finished: (tool) => ({ headline: `${tool} has finished`, line: 'No slot has changed its master.' }),
     failed: (tool) => `${tool} has failed`,
-    refused: (tool, why, node) =>
-      `${tool} has failed: ${
-        {
-          notEmpty: `${node} is not empty`,
-          unreachable: `${node} cannot be reached`,
-          tooFewNodes: 'it needs at least three masters',
-          unhealthy: 'the cluster needs a repair first',
-        }[why]
-      }`,
+    refusals: {
+      notEmpty: (tool, node) => `${tool} has failed: ${node} is not empty`,
+      unreachable: (tool, node) => `${tool} has failed: ${node} cannot be reached`,
+      tooFewNodes: (tool) => `${tool} has failed: it needs at least three masters`,
+      unhealthy: (tool) => `${tool} has failed: the cluster needs a repair first`,
+    },
     stopped: 'You stopped the job',
   },
   replicated: (replica, master) => ({

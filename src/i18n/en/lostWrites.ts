@@ -1,6 +1,7 @@
 // Why acknowledged writes were lost, in English.
 import type { LossReason } from '../../engine/survey/view';
 import type { SummaryOf } from '../chapters';
+import { mayOmitOverwrites } from '../loss';
 
 const losses = {
   unreplicated: 'The master had acknowledged them, but no running replica had them yet.',
@@ -75,7 +76,7 @@ export const lossLine = (
   at: (us: number) => string,
 ): string =>
   copier === null
-    ? whyLost(reasons, writes)
+    ? `${whyLost(reasons, writes)}${mayOmitOverwrites(reasons, writes) ? ' A write that a later one had replaced is not counted.' : ''}`
     : restarted !== null
       ? whoDropped(copier, restarted, writes)
       : whoCopied(copier, masterUntil === null ? null : at(masterUntil), writes);

@@ -13,7 +13,7 @@ function holders({ nodes, total, areSentinels }: SettingReach): string {
   return nodes.length > 3 ? `${noun} ${number(total)}대 중 ${number(nodes.length)}대` : list(nodes);
 }
 
-function moved({ from, to, slots }: SlotTransfer): string {
+function moved({ from, to, slotCount: slots }: SlotTransfer): string {
   const parts = [2, 3, 4, 5, 6].find((each) => Math.abs(slots - 16_384 / each) < 8);
   const taken = from.length > 1 && parts ? `전체 슬롯의 ${parts}분의 1을` : `슬롯 ${number(slots)}개를`;
   return `${josa(names(to, '마스터'), '이/가')} ${from.length === 1 ? `${list(from)}의 ` : ''}${taken} 넘겨받았습니다`;
@@ -22,14 +22,14 @@ function moved({ from, to, slots }: SlotTransfer): string {
 function ownKeys(keys: readonly string[]): string {
   if (keys.length === 0) return '내 키는 이동하지 않았습니다.';
   const listed = `${list(keys.slice(0, MAX_NAMED_KEYS))}${keys.length > MAX_NAMED_KEYS ? ' 등' : ''}`;
-  return `내 키 ${number(keys.length)}개(${listed})가 함께 이동했습니다.`;
+  return `내 키 ${number(keys.length)}개가 함께 이동했습니다(${listed}).`;
 }
 
 export const actionOutcomes: ActionOutcomeTexts = {
   allServed: '모든 키를 읽고 쓸 수 있습니다.',
   setting: {
     named: (name, value) => `‘${name}’ 설정을 ${josa(`‘${value}’`, '으로/로')} 바꿨습니다`,
-    raw: (pairs) => `${list(pairs.map((pair) => pair.join(' ')))} 설정을 적용했습니다`,
+    raw: (pairs) => `${list(pairs.map(([parameter, value]) => `${parameter} ${value}`))} 설정을 적용했습니다`,
     reach: (of, parameters) =>
       of.nodes.length === 0
         ? '아직 응답이 없습니다.'
@@ -40,8 +40,11 @@ export const actionOutcomes: ActionOutcomeTexts = {
     hotKey: (key, { node, share }) =>
       `핫 키 ${key}: ${share > 0.99 ? '모든 요청이' : `요청의 ${Math.round(share * 100)}%가`} ${node}에 몰립니다`,
     evenKeys: '이제 모든 키를 고르게 사용합니다',
-    readsFrom: (source) =>
-      `이제 ${{ master: '마스터에서만', replica: '레플리카에서', any: '레플리카에서도' }[source]} 읽습니다`,
+    readsFrom: {
+      master: '이제 마스터에서만 읽습니다',
+      replica: '이제 레플리카에서 읽습니다',
+      any: '이제 레플리카에서도 읽습니다',
+    },
     speed: (node, capacity) =>
       `이제 ${node === null ? '서버마다' : josa(node, '이/가')} 초당 요청 ${number(capacity)}개를 처리할 수 있습니다`,
     valueSize: (bytes) =>
@@ -75,15 +78,12 @@ export const actionOutcomes: ActionOutcomeTexts = {
     }),
     finished: (tool) => ({ headline: `${tool} 작업이 끝났습니다`, line: '마스터가 바뀐 슬롯은 없습니다.' }),
     failed: (tool) => `${tool} 작업이 실패했습니다`,
-    refused: (tool, why, node) =>
-      `${
-        {
-          notEmpty: `${node} 노드가 비어 있지 않아`,
-          unreachable: `${node}에 연결할 수 없어`,
-          tooFewNodes: '마스터가 3대 미만이라',
-          unhealthy: '클러스터에 문제가 남아 있어',
-        }[why]
-      } ${tool} 작업이 실패했습니다`,
+    refusals: {
+      notEmpty: (tool, node) => `${node} 노드가 비어 있지 않아 ${tool} 작업이 실패했습니다`,
+      unreachable: (tool, node) => `${node}에 연결할 수 없어 ${tool} 작업이 실패했습니다`,
+      tooFewNodes: (tool) => `마스터가 3대 미만이라 ${tool} 작업이 실패했습니다`,
+      unhealthy: (tool) => `클러스터에 문제가 남아 있어 ${tool} 작업이 실패했습니다`,
+    },
     stopped: '작업을 중단했습니다',
   },
   replicated: (replica, master) => ({

@@ -1,6 +1,7 @@
 // Why acknowledged writes were lost, in Korean.
 import type { LossReason } from '../../engine/survey/view';
 import type { SummaryOf } from '../chapters';
+import { mayOmitOverwrites } from '../loss';
 import { josa } from '../josa';
 
 const losses = {
@@ -48,11 +49,11 @@ const whoDropped = (node: string, master: string): string =>
 
 /** Returns the line of the chapter about lost writes. `at` formats an instant. */
 export const lossLine = (
-  { reasons, copier, restarted, masterUntil }: SummaryOf<'lost'>,
+  { reasons, writes, copier, restarted, masterUntil }: SummaryOf<'lost'>,
   at: (us: number) => string,
 ): string =>
   copier === null
-    ? whyLost(reasons)
+    ? `${whyLost(reasons)}${mayOmitOverwrites(reasons, writes) ? ' 나중에 덮어쓴 값은 세지 않았습니다.' : ''}`
     : restarted !== null
       ? whoDropped(copier, restarted)
       : whoCopied(copier, masterUntil === null ? null : at(masterUntil));

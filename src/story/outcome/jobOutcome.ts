@@ -77,7 +77,7 @@ function transferBetween(start: Note, end: JobEnd): SlotTransfer {
   const gainOf = (name: string): number => (after[name] ?? 0) - (before[name] ?? 0);
   const to = Object.keys(after).filter((name) => gainOf(name) > 0);
   const from = Object.keys(before).filter((name) => gainOf(name) < 0);
-  return { from, to, slots: to.reduce((sum, name) => sum + gainOf(name), 0) };
+  return { from, to, slotCount: to.reduce((sum, name) => sum + gainOf(name), 0) };
 }
 
 function failureOf(words: readonly string[], end: JobEnd, facts: RunFacts): JobResult {
@@ -117,7 +117,7 @@ function resultAtEnd(start: Note, end: JobEnd, facts: RunFacts, keyView: KeyView
     note.type === 'writeLost';
   if (facts.atRisk > 0 || facts.notes.some((note) => note.n > start.n && isDisturbance(note))) return null;
   const transfer = transferBetween(start, end);
-  if (transfer.slots === 0) return resultWithoutMove(words, facts);
+  if (transfer.slotCount === 0) return resultWithoutMove(words, facts);
   const removed = name === SCALE_IN ? (words[1] ?? null) : null;
   return transfer.from.length === 0
     ? null
@@ -175,7 +175,7 @@ export const findMigrationOutcome: OutcomeFinder<JobOutcome> = ({ note }, facts,
     result: 'moved',
     from: [...new Set(handovers.map(({ from }) => from))],
     to: [...new Set(handovers.map(({ to }) => to))],
-    slots: ranges.reduce((sum, [first = 0, last = first]) => sum + last - first + 1, 0),
+    slotCount: ranges.reduce((sum, [first = 0, last = first]) => sum + last - first + 1, 0),
     keys: movedKeysSince(note, keyView),
     removed: null,
     // The source pauses its writes for the handover.

@@ -59,7 +59,7 @@ export function describeJobOutcome(outcome: JobOutcome, facts: RunFacts, words: 
     case 'failed': {
       const { tool, why, node, error } = outcome;
       return {
-        headline: why ? job.refused(tool, why, node) : job.failed(tool),
+        headline: why ? job.refusals[why](tool, node) : job.failed(tool),
         line: truncateWithEllipsis(error, MAX_ERROR_CHARS) || serviceLine(facts, words),
         subject: nodesSubject(facts.nodes.find(({ name }) => name === node)?.name),
         tone: 'failed',

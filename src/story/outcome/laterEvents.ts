@@ -3,6 +3,7 @@
 import type { KeyView } from '../../worker/key/keyView';
 import { keyRemovedAt } from '../headline/keyNews';
 import type { RunFacts } from '../state/facts';
+import { hasConnectionPool } from '../state/run';
 import type { Note, ServerView } from '../state/run';
 
 const EVENT_NOTE_TYPES: ReadonlySet<Note['type']> = new Set([
@@ -41,9 +42,17 @@ const EVENT_NOTE_TYPES: ReadonlySet<Note['type']> = new Set([
   'writeLost',
 ] as const);
 
-/** Returns the instants (µs) at which a server began or ceased to refuse or to be overloaded, or lost keys. */
-const eventTimesOf = ({ history = [], strains = [], keyLosses = [] }: ServerView): readonly number[] => [
-  ...history.flatMap(({ from, overAt }) => [from, overAt ?? from]),
+/**
+ * Returns the instants (µs) at which a server began or ceased to refuse or to be overloaded, or lost keys.
+ * With a connection pool short queues come and go, so only a lasting overload counts.
+ */
+const eventTimesOf = (
+  { history = [], strains = [], keyLosses = [] }: ServerView,
+  hasPool: boolean,
+): readonly number[] => [
+  ...history
+    .filter(({ condition }) => !hasPool || condition !== 'overloaded')
+    .flatMap(({ from, overAt }) => [from, overAt ?? from]),
   ...strains.flatMap(({ from, to }) => [from, to ?? from]),
   ...keyLosses.map(({ at }) => at),
 ];
@@ -59,6 +68,6 @@ export function hasEventAfter(
     (notes.findLast(({ type }) => EVENT_NOTE_TYPES.has(type))?.n ?? -1) > n ||
     lastOutageFrom > at ||
     (keyView !== null && keyRemovedAt(keyView) > at) ||
-    nodes.some((node) => eventTimesOf(node).some((time) => time > at))
+    nodes.some((node) => eventTimesOf(node, hasConnectionPool(facts.run.config)).some((time) => time > at))
   );
 }

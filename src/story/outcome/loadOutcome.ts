@@ -95,7 +95,7 @@ function loadHeadline(outcome: LoadOutcome, { actionOutcomes: { load }, chapters
     case 'even':
       return load.evenKeys;
     case 'readFrom':
-      return load.readsFrom(outcome.source);
+      return load.readsFrom[outcome.source];
     case 'valueSize':
       return load.valueSize(outcome.amount);
     case 'speed':

@@ -43,7 +43,7 @@ export type Outcome =
  * no row: the situations answer it.
  */
 const outcomeFinders: Partial<Record<ActionKind, readonly OutcomeFinder<Outcome>[]>> = {
-  broadcast: [findSettingOutcome],
+  broadcast: [findSettingOutcome, findGeneralOutcome],
   job: [findJobOutcome],
   typed: [findJobOutcome, findCommandOutcome],
   killed: [findStoppedJob],

@@ -94,7 +94,9 @@ export const findSettingOutcome: OutcomeFinder<SettingOutcome> = ({ kind, note }
     nodes: nodes.toSorted(inOrder),
     total: group.length,
     areSentinels,
-    refusal: errors[0] ? { nodes: errors.map(({ from }) => from), error: replyText(errors[0].reply) } : null,
+    refusal: errors[0]
+      ? { nodes: errors.map(({ from }) => from).toSorted(inOrder), error: replyText(errors[0].reply) }
+      : null,
     memory: isLimit ? memoryUseOf(facts.nodes.filter(({ name }) => nodes.includes(name))) : null,
   };
 };

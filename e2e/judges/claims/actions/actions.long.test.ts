@@ -5,7 +5,7 @@ import { catalogue as ko } from '../../../../src/i18n/ko';
 import { wrongIn } from '../../../../src/i18n/testdata/wrong';
 import { chaptersOf } from '../../../../src/story/chapters';
 import { chapterText } from '../../../../src/story/chapters/text';
-import { chooseSentence } from '../../../../src/story/headline/sentence';
+import { chooseSentence } from '../../../../src/story/sentence/sentence';
 import { missingStepOffer } from '../../../../src/story/offers/missingStep';
 import { checkClaims } from '../../checkClaims';
 import { following } from '../../keyRun';
@@ -17,22 +17,24 @@ import { actionJudge, actionStatements } from '.';
 
 const transcriptRun = (lines: string) => runOf(`${lines}; run for=0.3s`.replaceAll('; ', '\n'));
 
-/** Returns the headline and its line after a transcript whose lines are separated by semicolons. */
-function sentenceAfter(lines: string): string {
+/** Returns each headline with its line during a transcript whose lines are separated by semicolons. */
+function sentencesDuring(lines: string): readonly string[] {
   const run = following(transcriptRun(lines), 'b');
-  let texts: readonly string[] = [];
+  const sentences: string[] = [];
   const statements: ClaimJudge['statements'] = (screen) => {
     const keyView = run.view();
-    texts = [en, ko]
+    const [english = '', korean = ''] = [en, ko]
       .map((words) => chooseSentence(screen.look, words, { keyView, stepHeadline: null }))
-      .map(({ headline, line }) => `${headline} / ${line}`);
+      .map(({ headline, line }) => `${headline} / ${line}`.trim());
+    expect([...wrongIn(english, 'en'), ...wrongIn(korean, 'ko')]).toEqual([]);
+    sentences.push(english);
     return [...actionStatements(screen, keyView), subjectStatement(screen, keyView)];
   };
   expect(checkClaims(run, [{ ...actionJudge, statements }])).toEqual([]);
-  const [english = '', korean = ''] = texts;
-  expect([...wrongIn(english, 'en'), ...wrongIn(korean, 'ko')]).toEqual([]);
-  return english;
+  return sentences;
 }
+
+const sentenceAfter = (lines: string) => sentencesDuring(lines).at(-1);
 
 function finishedRun(lines: string) {
   const run = transcriptRun(lines);
@@ -51,7 +53,7 @@ const alone = 'standalone rate=30 connections=4 command-time=10ms seed=7; run fo
 
 test.each([
   [
-    `${cluster}; node * CONFIG SET cluster-node-timeout 1000; node * CONFIG REWRITE`,
+    `${cluster}; node * CONFIG SET cluster-node-timeout 1000`,
     'You set “Suspect a node after” to “1 s” / All six servers now have cluster-node-timeout 1000.',
   ],
   [
@@ -117,16 +119,27 @@ test.each([
 const upgrade = `${cluster}; kill n4; restart n4 version=redis-8.8; run for=8s`;
 
 test.each([
-  [
-    `${cluster}; add; operator add-node n7 n1 --cluster-slave --cluster-master-id n1`,
-    'n7 joins to become a replica of n1 /',
-  ],
-  [`${alone}; add; node n2 REPLICAOF 127.0.0.1 6379; run for=7s`, 'n2 keeps a copy of n1 /'],
+  [`${alone}; add; node n2 REPLICAOF 127.0.0.1 7000; run for=7s`, 'n2 keeps a copy of n1 /'],
   [`${cluster}; node n4 CLUSTER FAILOVER; run for=1s`, 'n1. No outage. No acknowledged write was lost.'],
   [upgrade, 'n4 now runs Redis 8.8 / Every slot was served all the time.'],
   [`${cluster}; client c2 CLIENT SETNAME shop`, 'The client c2 has connected as “shop” /'],
 ])('a planned change gets a verdict: %s', (lines, expected) => {
   expect(sentenceAfter(lines)).toContain(expected);
+});
+
+test('a new replica is announced as one while it is still an empty master', () => {
+  const said = sentencesDuring(
+    `${cluster}; add; operator add-node n7 n1 --cluster-slave --cluster-master-id n1`,
+  );
+  expect(said).toContainEqual(expect.stringContaining('n7 joins to become a replica of n1 /'));
+  expect(said).not.toContainEqual(expect.stringContaining('It has no slots yet'));
+});
+
+test('more traffic keeps the headline until the overload lasts', () => {
+  const hot = 'cluster rate=100 distribution=hot connections=4 command-time=10ms seed=7; run for=1s';
+  const said = sentencesDuring(`${hot}; workload rate=210; run for=4s`);
+  const since = said.slice(said.findIndex((text) => text.startsWith('You raised')));
+  expect(since.filter((text) => !/^You raised|^One hot key overloads/.test(text))).toEqual([]);
 });
 
 test('a restart as another version is one step of the story', () => {

@@ -3,7 +3,7 @@ import { isAction } from '../../../../src/engine/actions/notes';
 import { versionName } from '../../../../src/engine/versions';
 import type { Catalogue } from '../../../../src/i18n';
 import { catalogue as en } from '../../../../src/i18n/en';
-import { chooseSentence } from '../../../../src/story/headline/sentence';
+import { chooseSentence } from '../../../../src/story/sentence/sentence';
 import type { MemberOutcome } from '../../../../src/story/outcome/memberOutcome';
 import type { Outcome } from '../../../../src/story/outcome/outcome';
 import type { KeyView } from '../../../../src/worker/key/keyView';

@@ -42,7 +42,7 @@ export function jobClauses(outcome: JobOutcome, screen: Screen): Clauses {
       const takers = takersIn(since);
       return {
         'they took so many':
-          takers.length === outcome.slots && takers.every((name) => outcome.to.includes(name)),
+          takers.length === outcome.slotCount && takers.every((name) => outcome.to.includes(name)),
         'it is gone': outcome.removed === null || processOf(screen, outcome.removed).status === 'dead',
       };
     }
