@@ -1,5 +1,5 @@
 // The story as the page tells it, in the language that was asked for. What it says of other runs is held by src/web/panels/story.
-import { expect, openDetailsOf, openPage, test } from '../fixtures';
+import { addEmptyServer, expect, openDetailsOf, openPage, test } from '../fixtures';
 
 test('in Korean a failover is told in chapters, each with its notes', async ({ page }) => {
   await openPage(page, '?scenario=three-masters&seed=7&speed=10&lang=ko');
@@ -39,7 +39,7 @@ test('the story is back after a reload, although the details were open', async (
   await expect(page.getByRole('tab', { selected: true })).toHaveText('Story');
 });
 
-test('a paused run says how to go on, and Undo takes back a whole press', async ({ page }) => {
+test('a paused run says how to go on, and Undo shows the result of the action before', async ({ page }) => {
   await openPage(page, '?scenario=three-masters&t=2s&autoplay=no');
   const story = page.locator('#story');
   await page.getByRole('button', { name: 'Kill n1' }).first().click();
@@ -47,11 +47,7 @@ test('a paused run says how to go on, and Undo takes back a whole press', async 
   await page.getByRole('tab', { name: 'Settings' }).click();
   await expect(page.locator('.guide-step')).toContainText('Paused. Press Play');
   await page.getByRole('tab', { name: 'Story' }).click();
-  await page.getByRole('button', { name: 'Add a server' }).click();
-  await page
-    .getByRole('menuitem', { name: /replica/ })
-    .first()
-    .click();
+  await addEmptyServer(page);
   await expect(page.locator('[data-chapter="added"]')).toBeAttached();
   await page.keyboard.press('Control+z');
   await expect(page.locator('[data-chapter="added"]')).toHaveCount(0);
