@@ -3,7 +3,7 @@
 import { useEffect, useMemo, useState } from 'react';
 import type { CSSProperties, MouseEvent } from 'react';
 import type { QueryProblem } from '../../runs/share/query';
-import { controls, defaultPanelOf, openPanelOf, useStore } from '../store';
+import { beside, controls, defaultPanelOf, openPanelOf, useStateOf, useStore } from '../store';
 import type { State } from '../store';
 import { DialogProvider, useDialogs } from '../ui/dialogs';
 import { toggleFullScreen } from '../ui/fullScreen';
@@ -89,6 +89,16 @@ function usePageKeys(): void {
   );
 }
 
+/** Whether a phone shows two compared worlds one above the other. Only tall pictures stay side by side. */
+function useIsComparisonStacked(): boolean {
+  const isOtherAlone = useStateOf(beside, ({ nodes }) => nodes.length <= 1);
+  return useStore((state) => {
+    if (!state.comparing) return false;
+    const view = shownView(state);
+    return view === 'flow' ? isOtherAlone && state.nodes.length === 1 : view !== 'sequence';
+  });
+}
+
 /** Returns the attributes by which the style sheets lay out the page. */
 function usePageAttributes(isKeyFieldOpen: boolean) {
   const panel = useShownPanel();
@@ -108,7 +118,7 @@ function usePageAttributes(isKeyFieldOpen: boolean) {
     'data-wide': useIsPanelWide(),
     'data-presenting': useStore((state) => state.presenting),
     'data-view': useStore((state) => state.view),
-    'data-compared-in': useStore((state) => (state.comparing ? shownView(state) : undefined)),
+    'data-stacked': useIsComparisonStacked(),
     style: { '--chosen': `${usePanelWidth()}px`, height: height ?? undefined } as CSSProperties,
   };
 }
