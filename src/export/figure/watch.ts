@@ -21,6 +21,8 @@ export interface WatchedRun {
   readonly config: Config;
   readonly seed: number;
   readonly timeline: readonly TimedAction[];
+  /** The scenario whose script the timeline begins with. Those actions are not the user's. */
+  readonly presetName?: string;
   readonly view?: { readonly setUp?: readonly number[] };
 }
 
@@ -100,11 +102,18 @@ export function watch(run: WatchedRun, follow: string | null): Watcher {
   };
 }
 
-function momentOf(frame: Frame, { config, seed, view }: WatchedRun): Moment {
+function momentOf(frame: Frame, { config, seed, view, presetName: preset }: WatchedRun): Moment {
   const { at, notes, metrics, data, flights, requests, hash } = frame;
   const nodes = frame.nodes.toSorted((a, b) => a.index - b.index);
   const known: RunFacts = {
-    run: { number: 1, preset: null, config, seed, processes: frame.processes ?? [], setUp: view?.setUp },
+    run: {
+      number: 1,
+      preset: preset ?? null,
+      config,
+      seed,
+      processes: frame.processes ?? [],
+      setUp: view?.setUp,
+    },
     nodes: nodes.filter(isServer),
     sentinels: nodes.filter(isSentinel),
     ring: frame.ring ?? [],

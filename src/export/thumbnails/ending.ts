@@ -38,7 +38,10 @@ export interface PlayedScenario {
 /** Plays a scenario's script and the actions that its guide suggests, until nothing is left to do. */
 export function* playScenario(name: PresetName): Work<PlayedScenario> {
   const { config, seed, from, timeline: script } = presetFor(name);
-  const watcher = watch({ config: parseConfig(config) as Config, seed, timeline: script }, null);
+  const watcher = watch(
+    { config: parseConfig(config) as Config, seed, timeline: script, presetName: name },
+    null,
+  );
   const timeline = [...script];
   let moment = yield* watcher.momentAt(from);
   const pauses: Moment[] = [];

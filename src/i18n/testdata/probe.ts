@@ -117,6 +117,8 @@ const candidates = (filling: ProbeValues): readonly unknown[] => [
   true,
   'killed',
   ...chapters(filling),
+  // The report of a command has a list of keys, where other texts have their number.
+  anything(filling, true, { keys: ['a', 'b'], reply: 'OK', shortReply: 'OK' }),
 ];
 
 function* combinations(values: readonly unknown[], length: number): Generator<readonly unknown[]> {

@@ -57,7 +57,10 @@ const eventTimesOf = (
   ...keyLosses.map(({ at }) => at),
 ];
 
-/** Whether a failure, a promotion, a recovery or a loss is newer than the note. The expiry or eviction of the followed key counts as a loss. */
+/**
+ * Whether a failure, a promotion, a recovery or a loss is newer than the note. The expiry or eviction of the
+ * followed key counts as a loss.
+ */
 export function hasEventAfter(
   { n, at }: Readonly<Record<'n' | 'at', number>>,
   facts: RunFacts,
