@@ -20,16 +20,19 @@ export interface KeyRun extends RandomRun {
   readonly history: History;
 }
 
-/** Follows a key in any run. */
-export function following(run: RandomRun, key: string): KeyRun {
+/** A run in which the page can follow any key. */
+export interface FollowableRun extends RandomRun {
+  /** What the page gets while it follows this key. Only the code under test may read it. */
+  viewOf(key: string): KeyView;
+}
+
+/** Keeps the record of the user's writes, as the worker does. */
+export function followable(run: RandomRun): FollowableRun {
   const { simulation } = run;
   const writes: OwnWrites = new Map();
-  const history = createHistory();
   return {
     ...run,
-    key,
-    history,
-    view: () => keyViewOf(key, simulation, simulation.survey(), writes),
+    viewOf: (key) => keyViewOf(key, simulation, simulation.survey(), writes),
     tap: (other) =>
       run.tap?.({
         ...other,
@@ -42,9 +45,21 @@ export function following(run: RandomRun, key: string): KeyRun {
           other.flight?.(flight);
         },
       }),
+  };
+}
+
+/** Follows a key in any run. */
+export function following(given: RandomRun, key: string): KeyRun {
+  const run = followable(given);
+  const history = createHistory();
+  return {
+    ...run,
+    key,
+    history,
+    view: () => run.viewOf(key),
     step(until) {
       const goesOn = run.step(until);
-      watchKey(history, simulation, key);
+      watchKey(history, run.simulation, key);
       return goesOn;
     },
   };

@@ -64,7 +64,8 @@ export const targetsIn = ({ servers, ring }: MenuContext): MenuTarget[] => [
     .slice(0, 1),
 ];
 
-interface Press extends Pick<Offer, 'actions'> {
+/** One thing that a person does on the page. */
+export interface Press extends Pick<Offer, 'actions'> {
   readonly text: string;
   /** Whether the press is a fault, or has a warning. */
   readonly isAnnounced: boolean;
@@ -77,7 +78,7 @@ function drawMoreEntries(context: MenuContext, chance: Chance): readonly Offer[]
   return all.filter(({ kind }) => kind === wanted);
 }
 
-function drawPress(context: MenuContext, chance: Chance, usesMore: boolean): Press | null {
+export function drawPress(context: MenuContext, chance: Chance, usesMore: boolean): Press | null {
   const place = usesMore && chance(2) === 0 ? 3 : chance(3);
   if (place === 0) {
     const name = oneOf(chance, settingsIn(context));
@@ -110,6 +111,53 @@ function lossAfter(original: Simulation, actions: readonly Action[]): number {
   return writesLost + keysLost + writesAtRisk;
 }
 
+/** A press that was made at the virtual time `at` (µs). Its `actions` are those that the engine accepted. */
+export type Made<P extends Press> = P & { readonly at: Instant };
+
+export interface Walk<P extends Press> {
+  readonly plan: Plan;
+  readonly presses: readonly Made<P>[];
+}
+
+export interface Walker<P extends Press> {
+  readonly config: Partial<Config>;
+  readonly count: number;
+  /** Returns the next press, or null if the drawn menu is empty. */
+  draw(context: MenuContext, chance: Chance): P | null;
+  /** Is called before a press, with all the actions that the page sends for it. */
+  before?(simulation: Simulation, press: P): void;
+  /** Lets time pass after a press. */
+  pause(simulation: Simulation, chance: Chance): void;
+}
+
+/** Makes the presses that the walker draws, in a world that has run for two seconds. */
+export function walk<P extends Press>(seed: number, walker: Walker<P>): Walk<P> {
+  const { config } = walker;
+  const simulation = create(config, seed);
+  const chance = chanceFrom(seed);
+  const timeline: TimedAction[] = [];
+  const presses: Made<P>[] = [];
+  wait(simulation, 2);
+  for (let count = 0; count < walker.count; count++) {
+    const past = timeline.map(({ action }) => action);
+    const press = walker.draw(menuContextOf(simulation, past), chance);
+    if (!press) continue;
+    const sent = press.actions.flatMap((action) => withBroadcastSettings(action, past, 'mymaster'));
+    walker.before?.(simulation, { ...press, actions: sent });
+    const at = simulation.now;
+    for (const action of sent) {
+      wait(simulation, 0);
+      if (simulation.act(action) === null) timeline.push({ at, action });
+    }
+    const actions = timeline.slice(past.length).map(({ action }) => action);
+    if (actions.length > 0) presses.push({ ...press, at, actions });
+    walker.pause(simulation, chance);
+  }
+  return { plan: { config, seed, timeline, end: simulation.now }, presses };
+}
+
+export const menuWorldOf = (seed: number): Partial<Config> => menuWorlds[seed % menuWorlds.length] ?? {};
+
 /**
  * Walks over the menus. With `usesMore`, half of the presses are behind "More". `unannounced` are the presses that
  * lose more data than waiting, and do not say so.
@@ -118,25 +166,17 @@ export function menuWalk(
   seed: number,
   usesMore = false,
 ): { readonly plan: Plan; readonly unannounced: readonly string[] } {
-  const config = menuWorlds[seed % menuWorlds.length] ?? {};
-  const simulation = create(config, seed);
-  const chance = chanceFrom(seed);
-  const timeline: TimedAction[] = [];
   const unannounced: string[] = [];
-  wait(simulation, 2);
-  for (let count = 0; count < PRESSES; count++) {
-    const past = timeline.map(({ action }) => action);
-    const press = drawPress(menuContextOf(simulation, past), chance, usesMore);
-    if (!press) continue;
-    const actions = press.actions.flatMap((action) => withBroadcastSettings(action, past, 'mymaster'));
-    const loss = press.isAnnounced ? 0 : lossAfter(simulation, actions);
-    if (loss > 0 && loss > lossAfter(simulation, []))
-      unannounced.push(`${press.text} at ${simulation.now / SECOND} s`);
-    for (const action of actions) {
-      wait(simulation, 0);
-      if (simulation.act(action) === null) timeline.push({ at: simulation.now, action });
-    }
-    wait(simulation, oneOf(chance, [1, 2, 6]));
-  }
-  return { plan: { config, seed, timeline, end: simulation.now }, unannounced };
+  const { plan } = walk(seed, {
+    config: menuWorldOf(seed),
+    count: PRESSES,
+    draw: (context, chance) => drawPress(context, chance, usesMore),
+    before(simulation, { text, actions, isAnnounced }) {
+      const loss = isAnnounced ? 0 : lossAfter(simulation, actions);
+      if (loss > 0 && loss > lossAfter(simulation, []))
+        unannounced.push(`${text} at ${simulation.now / SECOND} s`);
+    },
+    pause: (simulation, chance) => wait(simulation, oneOf(chance, [1, 2, 6])),
+  });
+  return { plan, unannounced };
 }

@@ -1,0 +1,69 @@
+// The headline answers the latest action: in random walks over the menus with typed commands and drags.
+import { expect, test } from 'vitest';
+import { sweep } from '../../../../scripts/seeds';
+import { menuOffers } from '../../../../src/story/menus/entries';
+import type { MenuContext } from '../../../../src/story/menus/entries';
+import type { MenuTarget } from '../../../../src/story/state/targets';
+import { checkClaims } from '../../checkClaims';
+import { followable } from '../../keyRun';
+import { menuWorlds, walk } from '../../menuWalk';
+import type { Walk } from '../../menuWalk';
+import { replay } from '../../replay';
+import { claimJudges } from '..';
+import { textOf } from '../offers/press';
+import { answerJudge } from '.';
+import { pageWalk, waitForJob } from './pageWalk';
+import { rewindDifferences } from './rewind';
+import { typistAt } from './typing';
+import type { PagePress, Place } from './typing';
+
+/** The judges of the headline's claims. */
+const headlineJudges = claimJudges.filter(({ name }) =>
+  /cluster|slotless|growth|routing|subject|outcome|command/i.test(name),
+);
+
+function findingsOf(made: Walk<PagePress>): string[] {
+  const headlines = new Map<number, string>();
+  const judges = [answerJudge(made, headlines), ...headlineJudges];
+  const findings = checkClaims(followable(replay(made.plan)), judges);
+  return [...findings.map(({ transcript }) => transcript), ...rewindDifferences(made, headlines)];
+}
+
+test.each(sweep(60, 8))('in a walk over the page, the headline answers each action: seed %i', (seed) => {
+  expect(findingsOf(pageWalk(seed))).toEqual([]);
+});
+
+type Step = (context: MenuContext) => PagePress;
+
+function typing(place: Place, ...lines: readonly string[]): Step[] {
+  const type = typistAt(place);
+  return lines.map((line) => (context) => type(line, context));
+}
+
+const choosing =
+  (target: MenuTarget, wanted: string): Step =>
+  (context) => {
+    const offer = menuOffers(target, context).find(({ kind }) => kind === wanted);
+    if (!offer) throw new Error(`the menu has no ${wanted}`);
+    return { text: textOf(offer), actions: offer.actions, isAnnounced: true };
+  };
+
+test.each<[string, string, Step[]]>([
+  [
+    'a new master that takes two of my keys',
+    'cluster',
+    [...typing('field', 'SET name Ada', 'SET pet cat', 'SET b 1'), choosing({ kind: 'add' }, 'newMaster')],
+  ],
+  ['a write to a replica', 'sentinel', typing({ server: 'n2' }, 'SET foo bar')],
+  ['a hot key without load', 'cluster', [choosing({ kind: 'client', name: 'w1' }, 'hotKey')]],
+])('the headline answers %s', (_, deployment, steps) => {
+  const left = [...steps];
+  const made = walk(7, {
+    config: menuWorlds.find((world) => world.deployment === deployment) ?? {},
+    count: steps.length,
+    draw: (context) => left.shift()?.(context) ?? null,
+    pause: (simulation) => waitForJob(simulation, 2),
+  });
+  expect(made.presses).toHaveLength(steps.length);
+  expect(findingsOf(made)).toEqual([]);
+});

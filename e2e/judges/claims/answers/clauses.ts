@@ -1,0 +1,106 @@
+// What must be true of the sentence after a press, as clauses that read its words.
+import type { Note, Simulation } from '../../../../src/engine';
+import { chaptersOf } from '../../../../src/story/chapters';
+import { toneOfSummary } from '../../../../src/story/headline/situations/tone';
+import type { Screen } from '../../screens';
+import type { Clauses } from '../headlines/truth';
+import { mentions, namesPress, namesTyped, noReplyWords, outageWords, refusalWords } from './topics';
+import { isEvent, mastersOf } from './truth';
+import type { CommandEnd } from './truth';
+import type { PagePress, TypedCommand } from './typing';
+
+/** An outage counts as ongoing once it has lasted this long, µs. */
+const ONGOING_US = 100_000;
+
+/** What the judge remembers of the instant before a press. */
+export interface Before {
+  readonly noteCount: number;
+  readonly text: string;
+  /** The masters of the keys that the person has typed so far. */
+  readonly masters: ReadonlyMap<string, string>;
+}
+
+/** A finished press, with what the page says and what really happened. */
+export interface Evidence {
+  readonly press: PagePress;
+  readonly before: Before;
+  readonly headline: string;
+  /** The headline with its line. */
+  readonly text: string;
+  /** The engine's notes since the press. */
+  readonly notes: readonly Note[];
+  readonly simulation: Simulation;
+  /** Whether a later event may have taken the headline. */
+  readonly isOvertaken: boolean;
+}
+
+export function commandClauses(typed: TypedCommand, { server, reply }: CommandEnd, seen: Evidence): Clauses {
+  const { headline, text, isOvertaken } = seen;
+  const isRefused = reply?.type === 'error';
+  const isQueued = reply?.type === 'simple' && reply.text === 'QUEUED';
+  const named = /^([ns]\d+) (?:answered|refused|stored|deleted|queued|ran|published)/.exec(headline)?.[1];
+  const value = /^You set \S+ to "(.*)"/.exec(headline)?.[1];
+  const isSet = reply?.type === 'simple' && reply.text === 'OK' && typed.argv.includes(value ?? '');
+  const tellsRefusal = mentions(text, server ?? '') && refusalWords.test(text);
+  return {
+    'it is about the command':
+      isOvertaken ||
+      namesTyped(headline, typed) ||
+      (isQueued && /transaction|queue/i.test(headline)) ||
+      ((isRefused || !reply) && tellsRefusal && mentions(headline, server ?? '')),
+    [`it says that ${server} refused`]:
+      !isRefused || isOvertaken || (tellsRefusal && !/ has no key /.test(headline)),
+    'it says that there was no reply': reply !== null || isOvertaken || noReplyWords.test(text),
+    'that server replied': named === undefined || !namesTyped(headline, typed) || named === server,
+    'the command set that value': value === undefined || isSet || typed.argv[0] === 'EXEC',
+  };
+}
+
+export function pressClauses(
+  { press, before, headline, text, isOvertaken }: Evidence,
+  isRepeat: boolean,
+): Clauses {
+  return {
+    'it is about the action': isOvertaken || namesPress(headline, press),
+    'it has changed': isOvertaken || isRepeat || text !== before.text,
+  };
+}
+
+/** After a job that moved slots, the sentence names the person's keys that have a new master, or counts them. */
+export function movedKeyClauses({ press, before, text, notes, simulation }: Evidence): Clauses {
+  const done = notes.findLast(isEvent);
+  if (done?.type !== 'operatorDone' || !done.ok || !simulation.isServed()) return {};
+  if (press.typed || notes.some(({ type }) => type === 'promoted' || type === 'conversionStep')) return {};
+  const now = mastersOf(before.masters.keys(), simulation);
+  const moved = [...now].flatMap(([key, master]) => (master === before.masters.get(key) ? [] : key));
+  const named = moved.filter((key) => mentions(text, key));
+  return { [`it says that ${moved.join(' and ')} moved`]: named.length >= Math.min(moved.length, 3) };
+}
+
+/** No chapter that holds a refusal is green, and neither is a sentence that tells it. */
+export function toneClauses(
+  { reply, note }: CommandEnd,
+  { look }: Screen,
+  tone: unknown,
+  seen: Evidence,
+): Clauses {
+  if (reply !== null && reply.type !== 'error') return {};
+  const chapters = chaptersOf(look.notes, look.run).filter(({ notes }) =>
+    notes.some(({ n }) => n === note.n),
+  );
+  return {
+    'the sentence is not green': seen.isOvertaken || tone !== 'agreed',
+    'its chapter is not green': chapters.every(({ summary }) => toneOfSummary(summary) !== 'agreed'),
+  };
+}
+
+export function outageClauses(text: string, simulation: Simulation): Clauses {
+  const { since, blocker } = simulation.service();
+  const isOngoing = since !== null && simulation.now - since >= ONGOING_US;
+  return isOngoing ? { [`it tells of the outage (${blocker?.cause})`]: outageWords.test(text) } : {};
+}
+
+export const languageClauses = (texts: readonly string[]): Clauses => ({
+  'each language has a whole text': texts.every((text) => !/^ \/|undefined|\bnull\b|NaN|\[object/.test(text)),
+  'the Korean text is Korean': /[가-힣]/.test(texts[1] ?? ''),
+});

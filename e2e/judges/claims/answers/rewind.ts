@@ -1,0 +1,55 @@
+// Rewinds a walk on a page with the real worker and store, and compares its headlines with those of the first pass.
+import { parseConfig } from '../../../../src/engine';
+import type { Config } from '../../../../src/engine';
+import { catalogue as en } from '../../../../src/i18n/en';
+import { chooseSentence } from '../../../../src/story/sentence/sentence';
+import {
+  failoverRedirectAt,
+  firstBriefNoteNumber,
+  firstRecentNoteNumber,
+  runMetricsOf,
+} from '../../../../src/story/state/facts';
+import type { RunFacts } from '../../../../src/story/state/facts';
+import { isSentinel, isServer } from '../../../../src/story/state/servers';
+import type { Walk } from '../../menuWalk';
+import { openPage } from '../../picture/page';
+import type { Page } from '../../picture/page';
+import { followedAfter } from '.';
+import type { PagePress } from './typing';
+
+/** How long after a press its headline is compared, µs. The first pass has a screen there. */
+const AFTER_PRESS_US = 500_000;
+
+function headlineOn({ stores }: Page): string {
+  const { run, nodes, ring, outlook, cuts, notes, keyView } = stores.state.getState();
+  const { at, totals, clients } = stores.live.getState();
+  if (!run) throw new Error('the page has no run');
+  const facts: RunFacts = {
+    run,
+    nodes: nodes.filter(isServer),
+    sentinels: nodes.filter(isSentinel),
+    ring,
+    outlook,
+    cuts,
+    notes,
+    ...runMetricsOf(totals, clients),
+    justFrom: firstBriefNoteNumber(notes, at),
+    recentFrom: firstRecentNoteNumber(notes, at),
+    failoverRedirect: failoverRedirectAt(notes, at, run.config),
+  };
+  return chooseSentence(facts, en, { keyView, stepHeadline: null }).headline;
+}
+
+/** Goes back from the walk's end to just after each press. Returns the instants whose headline differs. */
+export function rewindDifferences(
+  { plan, presses }: Walk<PagePress>,
+  headlines: ReadonlyMap<number, string>,
+): string[] {
+  const page = openPage({ ...plan, config: parseConfig(plan.config) as Config }, plan.end);
+  return [...presses.entries()].toReversed().flatMap(([index, { at: pressedAt, text }]) => {
+    const at = pressedAt + AFTER_PRESS_US;
+    page.press({ type: 'follow', key: followedAfter(presses.slice(0, index + 1)) }, { type: 'seek', at });
+    const [first, rewound] = [headlines.get(at), headlineOn(page)];
+    return first === rewound ? [] : `${text}, at ${at / 1e6} s: "${first}", but rewound "${rewound}"`;
+  });
+}
