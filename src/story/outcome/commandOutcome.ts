@@ -61,7 +61,7 @@ const TOPOLOGY_NOTE_TYPES: ReadonlySet<Note['type']> = new Set([
  */
 function isAnsweredBySituation({ note, name, argv, reply }: UserCommand, facts: RunFacts): boolean {
   if (reply?.type === 'error') return false;
-  if (name === 'CLIENT') return /^setname$/i.test(argv[1] ?? '');
+  if (name === 'CLIENT') return reply !== null && /^setname$/i.test(argv[1] ?? '');
   if (!/^(?:CLUSTER|REPLICAOF|SLAVEOF|FAILOVER|MIGRATE)$/.test(name)) return false;
   if (!reply) return note.n >= facts.justFrom;
   if (reply.type !== 'simple') return false;

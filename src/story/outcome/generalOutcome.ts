@@ -24,6 +24,7 @@ function isDescribedBySituation(note: Note, facts: RunFacts): boolean {
   const { phase } = headlineTraitsOf(facts);
   switch (note.type) {
     case 'chaosChanged':
+    case 'diskStalled':
       return false;
     case 'workloadChanged':
     case 'cpuChanged':
