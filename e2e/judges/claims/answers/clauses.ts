@@ -2,6 +2,7 @@
 import type { Note, Simulation } from '../../../../src/engine';
 import { chaptersOf } from '../../../../src/story/chapters';
 import { toneOfSummary } from '../../../../src/story/headline/situations/tone';
+import type { ChosenSentence } from '../../../../src/story/sentence/sentence';
 import type { Screen } from '../../screens';
 import type { Clauses } from '../headlines/truth';
 import { mentions, namesPress, namesTyped, noReplyWords, outageWords, refusalWords } from './topics';
@@ -94,10 +95,21 @@ export function toneClauses(
   };
 }
 
-export function outageClauses(text: string, simulation: Simulation): Clauses {
+/**
+ * An answer that is given during an outage also tells of that outage, or its line begins with the server at
+ * which requests fail. No sentence says that all is well.
+ */
+export function outageClauses({ headline, line, outcome }: ChosenSentence, simulation: Simulation): Clauses {
   const { since, blocker } = simulation.service();
-  const isOngoing = since !== null && simulation.now - since >= ONGOING_US;
-  return isOngoing ? { [`it tells of the outage (${blocker?.cause})`]: outageWords.test(text) } : {};
+  if (since === null || simulation.now - since < ONGOING_US) return {};
+  const [lead = ''] = line.split('. ');
+  const isPartOfAnswer = /now ha(?:s|ve)|answered|a copy|this value|belongs to|a second/.test(lead);
+  const namesServer = !isPartOfAnswer && mentions(lead, blocker?.node ?? '');
+  return {
+    [`it tells of the outage (${blocker?.cause})`]:
+      !outcome || namesServer || outageWords.test(`${headline} ${line}`),
+    'all keys are served': !/All keys are served/.test(`${headline} ${line}`),
+  };
 }
 
 export const languageClauses = (texts: readonly string[]): Clauses => ({

@@ -118,7 +118,7 @@ export function answerJudge(walk: Walk<PagePress>, headlines = new Map<number, s
     memory.latest = { noteCount: notes.length, text, masters: mastersOf(keys, simulation) };
     const said: ClausesByKind = {
       ...answerClauses(presses, sentence, screen, memory),
-      outage: outageClauses(text, simulation),
+      outage: outageClauses(sentence, simulation),
       languages: languageClauses([text, wholeText(say(ko))]),
     };
     return Object.entries(said).map(([kind, clauses]) => ({

@@ -19,7 +19,7 @@ const plainWords: readonly (readonly [RegExp, RegExp])[] = [
   [/^cluster-require-full-coverage$/, /coverage|slot|shard/i],
   [/^quorum$/, /quorum|agree/i],
   [/^min-replicas/, /replica/i],
-  [/^repl-backlog-size$/, /backlog/i],
+  [/^repl-backlog-size$/, /backlog|kept for replicas/i],
   [/^(?:save|appendonly|appendfsync)$/, /disk|snapshot|append-only|file|sync|save/i],
   [/^maxmemory/, /memory|evict/i],
 ];
@@ -44,7 +44,7 @@ function namesAction(headline: string, action: Action): boolean {
     case 'link':
       return /cut|link|network|reach|behind|connect/i.test(headline);
     case 'workload':
-      return /request|read|hot|value|traffic|load|client|connection|memory/i.test(headline);
+      return /request|read|hot|popular|evenly|value|traffic|load|client|connection|memory/i.test(headline);
     case 'cpu':
       return /slow|fast|speed|processor|load|command|request/i.test(headline);
     case 'add':
@@ -62,7 +62,7 @@ export const namesPress = (headline: string, { actions }: PagePress): boolean =>
 
 /** The words with which the page says that requests fail. */
 export const outageWords =
-  /without service|fail|vote|refus|cannot|can no|\bno (?:\w+ )?(?:master|server|write|service|replica|owner)|not (?:\w+ )?(?:answer|serve|reach)|\b(?:down|dead|gone|frozen|silent|loading|paused|waits?|killed|stopped|cut off|error|lost (?:its )?power)\b/i;
+  /without service|fail|vote|new master|out of memory|refus|cannot|can no|\bno (?:\w+ )?(?:master|server|node|write|service|replica|owner|answer|sentinel)|not (?:\w+ )?(?:answer|serve|reach)|\b(?:down|dead|gone|frozen|silent|loading|paused|waits?|killed|stopped|cut off|error|lost (?:its )?power)\b/i;
 
 /** The words with which the page says that a command was not carried out. */
 export const refusalWords =
