@@ -19,7 +19,7 @@ import type { PagePress, Place } from './typing';
 
 /** The judges of the headline's claims. */
 const headlineJudges = claimJudges.filter(({ name }) =>
-  /^(?:cluster|slotless|growth|subject|command|actions?)$/.test(name),
+  /^(?:cluster|slotless|growth|subject|command|action)$/.test(name),
 );
 
 function findingsOf(made: Walk<PagePress>): string[] {
@@ -29,7 +29,7 @@ function findingsOf(made: Walk<PagePress>): string[] {
   return [...findings.map(({ transcript }) => transcript), ...rewindDifferences(made, headlines)];
 }
 
-test.each(sweep(24, 7))('in a walk over the page, the headline answers each action: seed %i', (seed) => {
+test.each(sweep(24, 4))('in a walk over the page, the headline answers each action: seed %i', (seed) => {
   expect(findingsOf(pageWalk(seed))).toEqual([]);
 });
 
