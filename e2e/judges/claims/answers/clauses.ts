@@ -47,6 +47,7 @@ export function commandClauses(typed: TypedCommand, { server, reply }: CommandEn
     'it is about the command':
       isOvertaken ||
       namesTyped(headline, typed) ||
+      (/acknowledged the write|said OK|stale read/.test(headline) && mentions(headline, server ?? '')) ||
       (isQueued && /transaction|queue/i.test(headline)) ||
       ((isRefused || !reply) && tellsRefusal && mentions(headline, server ?? '')),
     [`it says that ${server} refused`]:

@@ -42,7 +42,7 @@ function namesAction(headline: string, action: Action): boolean {
     case 'cut':
     case 'heal':
     case 'link':
-      return /cut|link|network|reach|behind|connect/i.test(headline);
+      return /cut|link|network|reach|behind|late|packet|connect/i.test(headline);
     case 'workload':
       return /request|read|hot|popular|evenly|value|traffic|load|client|connection|memory/i.test(headline);
     case 'cpu':
@@ -66,7 +66,7 @@ export const outageWords =
 
 /** The words with which the page says that a command was not carried out. */
 export const refusalWords =
-  /refus|error|reject|abort|discarded|redirect|\b(?:not|no|cannot|unknown|wrong)\b|^[A-Z]{5,}\b|MOVED/;
+  /refus|error|reject|abort|discarded|redirect|\b(?:not|no|cannot|unknown|wrong)\b|^Wrong|^[A-Z]{5,}\b|MOVED/;
 
 /** The words with which the page says that no server replied. */
 export const noReplyWords =

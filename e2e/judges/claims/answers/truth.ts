@@ -100,6 +100,7 @@ const eventTypes: ReadonlySet<NoteType> = new Set<NoteType>([
   '-failover-abort-not-elected',
   '-failover-abort-no-good-slave',
   '+switch-master',
+  '+convert-to-slave',
   '+tilt',
   '-tilt',
 ]);
