@@ -125,7 +125,10 @@ function storyButtons(state: NextActionState, story: StoryPlace): readonly Story
   const { context, keyView, notes } = state;
   if (story.isReplaying) return [{ type: 'stopComparing' }];
   const hasSomethingToOffer =
-    story.hasBegun || hasConnectionPool(context.config) || context.blockers.length > 0;
+    story.hasBegun ||
+    hasConnectionPool(context.config) ||
+    context.blockers.length > 0 ||
+    missingStepOffer(context, notes, state.preset) !== null;
   if (!hasSomethingToOffer || !story.isAtRest) return null;
   const isPlayingOut = state.isWaiting && story.isPlaying;
   const replay: StoryButton[] = story.hasPersonActed && !isPlayingOut ? [{ type: 'replay' }] : [];
