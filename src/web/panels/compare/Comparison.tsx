@@ -89,7 +89,7 @@ function WorldCounters({ stores }: { readonly stores: RunStores }) {
   const { compare: texts } = useWords();
   return (
     <div className="world-counters">
-      <WorldLetter of={stores} /> {useHasCounted() ? <Counters max={2} /> : <LatestStep />}
+      <WorldLetter of={stores} /> {useHasCounted() ? <Counters max={2} /> : texts.nothingCounted}
     </div>
   );
 }
