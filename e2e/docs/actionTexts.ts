@@ -97,6 +97,11 @@ export const actionTexts: { readonly [A in keyof Table]: ActionText<keyof Table[
     example: ['disk n1 stall=3s'],
     fields: { id: 'a server', stall: 'for how long' },
   },
+  erase: {
+    meaning: "Deletes a server's dump.rdb, and an append-only file that it does not write to.",
+    example: ['erase n1'],
+    fields: { id: 'a server, or `*` for all' },
+  },
   repoint: {
     meaning:
       'Gives all clients the address of another master. Only for standalone servers and plain replication, where nothing else tells them.',

@@ -45,6 +45,7 @@ const actions = {
   linkChanged: ['-', { from: 'n1', to: 'n2', latency: 5000, jitter: 1000, loss: 0.1, duplicate: 0.01 }],
   cpuChanged: ['n1', { commandTime: 2000, elementsPerMs: 1000 }],
   repointed: ['n2', {}],
+  erased: ['n1', {}],
   diskStalled: ['n1', { stall: 3_000_000 }],
   tampered: ['-', { how: 'delay', kind: 'ping', from: 'n1', to: 'n2', delay: 1_000_000 }],
   chaosChanged: ['-', { rate: 6, may: ['kill', 'restart'] }],

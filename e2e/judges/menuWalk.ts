@@ -83,7 +83,7 @@ export function drawPress(context: MenuContext, chance: Chance, usesMore: boolea
   if (place === 0) {
     const name = oneOf(chance, settingsIn(context));
     const values = oneOf(chance, settingChoices(name, context));
-    const press = { text: JSON.stringify(values), isAnnounced: maySettingLoseData(context) };
+    const press = { text: JSON.stringify(values), isAnnounced: maySettingLoseData(context, values) };
     return { ...press, actions: settingActions(name, values, context) };
   }
   const entries =

@@ -67,6 +67,27 @@ test('a setting changes the running world, one Undo takes it back, and it can be
   await expect(page.locator('.other-pane .world-name')).toContainText('min-replicas-to-write 2');
 });
 
+test('with nothing on disk, a later file is named, and a server comes back empty', async ({ page }) => {
+  await openPage(page, '?scenario=grow');
+  await page.getByRole('tab', { name: 'Settings' }).click();
+  const row = page.locator('[data-setting="disk"]');
+  await page.getByLabel('On disk').selectOption('nothing');
+  await page.getByRole('button', { name: 'From now on' }).click();
+  await expect(page.getByLabel('On disk')).toHaveValue('nothing');
+  await expect(row).not.toContainText('old file');
+  const field = page.getByRole('textbox', { name: 'Try a key or a command' });
+  await field.fill('SAVE');
+  await field.press('Enter');
+  await expect(row).toContainText('n1 has an old file');
+  await row.getByRole('button', { name: 'Delete old files' }).click();
+  await expect(row).not.toContainText('old file');
+  await expect(page.locator('.headline')).toHaveText('You deleted all old data files');
+  await node(page, 'n1').click();
+  await page.getByRole('menuitem', { name: /^Kill n1/ }).click();
+  await page.getByRole('button', { name: 'Bring n1 back' }).first().click();
+  await expect(page.locator('.headline')).toHaveText('n1 came back empty');
+});
+
 test('the guide stays below a tool, and Back returns to the run', async ({ page }) => {
   await openPage(page, '?speed=1');
   await openTool(page, 'Writes');

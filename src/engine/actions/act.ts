@@ -30,6 +30,7 @@ import { addInLab, restartInLab } from './lab/byHand';
 import { ALL_SERVERS, BESIDE_WORKLOAD, isZoneName } from '../names';
 import { hasAddress, restart, whyNotThere, whyNotVersion } from './restart';
 import type { Refusal } from './refusals';
+import { erase } from './erase';
 import { overLiveConnection } from './connection';
 import { workloadIn } from '../client/observe';
 import { changeConfig, indexOf, noteAction, refuse } from './context';
@@ -49,6 +50,7 @@ const does: ActionHandlers = {
   restart: change,
   freeze: change,
   thaw: change,
+  erase,
   tamper,
   chaos: changeChaos,
   add: addNode,

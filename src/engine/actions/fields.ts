@@ -116,6 +116,8 @@ export const actionTable = {
   },
   /** Stalls a server's disk: it syncs nothing for the time `stall`. */
   disk: { takes: { ...server, stall: time(1, 10 * MINUTE) }, note: 'diskStalled' },
+  /** Deletes the data files of a server, or with * of all servers (SPEC D17). */
+  erase: { takes: { id: { kind: 'process', of: 'n*' } }, note: 'erased', harmless: true },
   /** Changes one message that is under way, given its number. `by` is the length of a delay. */
   tamper: {
     takes: {

@@ -35,6 +35,8 @@ import { readSaid } from './said';
 import type { SaidPage, SaidQuestion } from './said';
 import { readScreen } from './screen';
 import type { ScreenPage, ScreenQuestion } from './screen';
+import { readServerSettings } from './serverSettings';
+import type { ServerSettingsPage, ServerSettingsQuestion } from './serverSettings';
 import { readObjection, readSettings } from './settings';
 import type { ObjectionQuestion, SeenObjection, SettingsPage, SettingsQuestion } from './settings';
 import { readSlots } from './slots';
@@ -72,6 +74,7 @@ export type Question =
   | ReshardQuestion
   | SaidQuestion
   | ScreenQuestion
+  | ServerSettingsQuestion
   | SettingsQuestion
   | SlotsQuestion
   | StreamQuestion
@@ -99,6 +102,7 @@ export type Answer =
   | ReshardProgress
   | SaidPage
   | ScreenPage
+  | ServerSettingsPage
   | SettingsPage
   | SlotMap
   | StreamTail
@@ -123,6 +127,7 @@ export type { Report } from './report';
 export type { SaidLine, SaidPage } from './said';
 export type { ScreenPage } from './screen';
 export type { SeenDisk } from './disk';
+export type { ServerSettings } from './serverSettings';
 export type { SeenSetting } from './settings';
 export type { OpenSlot, SlotMap } from './slots';
 export type { SeenMessage, Wire } from './wire';
@@ -170,6 +175,8 @@ export function answer(question: Question, looked: QueriedRun): Answer | null {
       return readSaid(question, looked);
     case 'screen':
       return readScreen(question, looked);
+    case 'serverSettings':
+      return readServerSettings(question, looked);
     case 'settings':
       return readSettings(question, looked);
     case 'slots':

@@ -65,6 +65,7 @@ export const editor: EditorTexts = {
       link: 'Makes the link between two processes slow or lossy.',
       cpu: 'Changes the time that a server needs for each command.',
       disk: 'Keeps a server’s disk from syncing for a while.',
+      erase: 'Deletes the old data files of a server.',
       repoint: 'Gives all clients the address of another master, in plain replication.',
       chaos: 'Causes so many random faults and repairs a minute.',
       terminal: 'Types a line in a shell.',

@@ -1,6 +1,7 @@
 // Menus, Settings and the guide, in English.
 import type { MenuTexts } from '../menus';
 import { zoneName } from '../stage';
+import { does, names } from './said';
 
 export const menus: MenuTexts = {
   titles: {
@@ -65,5 +66,10 @@ export const menus: MenuTexts = {
     refuses: (limit) => `${limit}, refuse writes`,
     realSpeed: 'real',
     memoryHint: 'To fill it, click the clients and let them write large values.',
+    differing: (servers) => `${does(servers, 'has', 'have', 'servers')} another value.`,
+    unsaved: (servers) => `A restart of ${names(servers, 'servers')} undoes this: it is not in redis.conf.`,
+    withOldFile: (servers) =>
+      `${does(servers, 'has', 'have', 'servers')} an old file, which a restart loads. SAVE and a replica’s full copy still write one.`,
+    deleteFiles: 'Delete old files',
   },
 };

@@ -97,6 +97,8 @@ export const notes: NoteTexts = {
         ? say`delayed a ${kind} from ${from} to ${to} by ${length(delay)}`
         : say`doubled a ${kind} from ${from} to ${to}`,
   repointed: ({ process }) => say`pointed the clients at ${process}`,
+  erased: ({ process }) =>
+    process === '*' ? say`deleted all old data files` : say`deleted the old data files of ${process}`,
   diskStalled: ({ process, stall }) => say`stalled the disk of ${process} for ${length(stall)}`,
   chaosChanged: ({ rate, may }) =>
     rate === 0

@@ -1,6 +1,7 @@
 // Menus, Settings and the guide, in Korean.
 import type { MenuTexts } from '../menus';
 import { zoneName } from '../stage';
+import { names } from './said';
 
 export const menus: MenuTexts = {
   titles: {
@@ -54,5 +55,11 @@ export const menus: MenuTexts = {
     refuses: (limit) => `${limit}, 쓰기 거부`,
     realSpeed: '실제 속도',
     memoryHint: '메모리를 채우려면 클라이언트를 클릭하고 ‘큰 값 쓰기’를 선택하세요.',
+    differing: (servers) => `${names(servers, '서버')}의 설정값은 다릅니다.`,
+    unsaved: (servers) =>
+      `${names(servers, '서버')}의 redis.conf에는 저장되지 않아 재시작하면 원래 값으로 돌아갑니다.`,
+    withOldFile: (servers) =>
+      `${names(servers, '서버')}에 예전 파일이 남아 있어 재시작할 때 불러옵니다. SAVE를 실행하거나 레플리카가 전체 동기화를 하면 이 설정에서도 파일이 생깁니다.`,
+    deleteFiles: '남은 파일 삭제',
   },
 };

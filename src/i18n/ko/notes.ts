@@ -99,6 +99,10 @@ export const notes: NoteTexts = {
         ? say`${from} → ${to} ${kind} 메시지를 ${length(delay)} 지연시켰습니다`
         : say`${from} → ${to} ${kind} 메시지를 두 번 보냈습니다`,
   repointed: ({ process }) => say`클라이언트가 ${process}에 접속하도록 바꿨습니다`,
+  erased: ({ process }) =>
+    process === '*'
+      ? say`남아 있던 데이터 파일을 모두 삭제했습니다`
+      : say`${process}에 남아 있던 데이터 파일을 삭제했습니다`,
   diskStalled: ({ process, stall }) => say`${process}의 디스크를 ${length(stall)} 동안 정지했습니다`,
   chaosChanged: ({ rate, may }) =>
     rate === 0

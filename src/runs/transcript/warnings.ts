@@ -25,6 +25,7 @@ const visible: ReadonlySet<Action['type']> = new Set([
   'link',
   'cpu',
   'disk',
+  'erase',
   'repoint',
   'command',
 ] as const);

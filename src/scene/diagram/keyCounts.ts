@@ -42,6 +42,7 @@ const keylessActionTypes: ReadonlySet<TimedAction['action']['type']> = new Set([
   'link',
   'cpu',
   'disk',
+  'erase',
   'add',
   'repoint',
 ] as const);

@@ -10,6 +10,7 @@ import { micros } from '../offers/offer';
 import type { OfferContext } from '../offers/offer';
 import { sentinelMasterName } from '../offers/slotlessOffers';
 import { broadcastCommand } from '../offers/broadcastSettings';
+import { DEFAULT_SAVE_POINTS } from '../state/settingText';
 import { isUp } from '../state/run';
 
 const MB = 1 << 20;
@@ -55,7 +56,7 @@ const choices: Readonly<Record<SettingName, (context: OfferContext) => SettingVa
   backlog: () => choicesForParameter('repl-backlog-size', '16kb', '1mb', '16mb'),
   disk: () => [
     { save: '', appendonly: 'no' },
-    { save: '3600 1 300 100 60 10000', appendonly: 'no' },
+    { save: DEFAULT_SAVE_POINTS, appendonly: 'no' },
     { save: '5 1', appendonly: 'no' },
     { save: '', appendonly: 'yes' },
   ],
@@ -75,13 +76,24 @@ export const settingChoices = (name: SettingName, context: OfferContext): Settin
 const poolSizeFor = (values: SettingValues): number =>
   values['command-time'] === REAL_COMMAND_TIME ? 0 : POOL_CONNECTIONS;
 
+export const isNothingOnDisk = ({ save, appendonly }: SettingValues): boolean =>
+  save === '' && appendonly === 'no';
+
+/** Deletes the files that a restart would load even though the servers no longer write them. */
+export const eraseFiles: Action = { type: 'erase', id: ALL_SERVERS };
+
 /** Returns the actions that apply a setting to a running world. */
 export function settingActions(name: SettingName, values: SettingValues, context: OfferContext): Action[] {
   const pairs = Object.entries(values).flat();
   if (name === 'downAfter' || name === 'quorum')
     return [broadcastCommand('SENTINEL', 'SET', sentinelMasterName(context), ...pairs)];
+  const isAnyRunning = context.servers.some(isUp); // otherwise the setting is refused, so the files must stay
   if (name !== 'speed')
-    return [broadcastCommand('CONFIG', 'SET', ...pairs), broadcastCommand('CONFIG', 'REWRITE')];
+    return [
+      ...(isNothingOnDisk(values) && isAnyRunning ? [eraseFiles] : []),
+      broadcastCommand('CONFIG', 'SET', ...pairs),
+      broadcastCommand('CONFIG', 'REWRITE'),
+    ];
   const connections = poolSizeFor(values);
   return [
     ...(connections === context.config?.connections ? [] : [{ type: 'workload', connections } as const]),
@@ -91,9 +103,14 @@ export function settingActions(name: SettingName, values: SettingValues, context
 
 /**
  * Whether changing a setting now might lose data. During a cut, a freeze or a slow link, any setting may
- * start a failover, or let a master that is about to be replaced take writes.
+ * start a failover, or let a master that is about to be replaced take writes. A dead server's file may
+ * be the last copy of its keys.
  */
-export const maySettingLoseData = ({ cuts, nodes }: OfferContext): boolean =>
+export const maySettingLoseData = (
+  { cuts, nodes, servers }: OfferContext,
+  values: SettingValues = {},
+): boolean =>
+  (isNothingOnDisk(values) && servers.some(({ process }) => process === 'dead')) ||
   cuts.length > 0 ||
   nodes.some((node) => node.process === 'frozen' || (isUp(node) && node.relations.slowTo.length > 0));
 

@@ -53,6 +53,7 @@ const outcomeFinders: Partial<Record<ActionKind, readonly OutcomeFinder<Outcome>
   chaosChanged: [findGeneralOutcome],
   linkChanged: [findGeneralOutcome],
   diskStalled: [findGeneralOutcome],
+  erased: [findGeneralOutcome],
   tampered: [findGeneralOutcome],
   repointed: [findGeneralOutcome],
   command: [

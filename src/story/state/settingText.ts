@@ -3,6 +3,9 @@ import type { Catalogue } from '../../i18n';
 import type { SettingName, SettingValues } from '../../i18n/menus';
 import { parseMemorySize } from './memorySize';
 
+/** The value of `save` in a server that has not changed it. */
+export const DEFAULT_SAVE_POINTS = '3600 1 300 100 60 10000';
+
 const KB = 1024;
 /** The longest time per command at which a server is described as having real speed. */
 const MAX_REALISTIC_COMMAND_US = 10;
@@ -24,9 +27,9 @@ export function settingText(name: SettingName, values: SettingValues, words: Cat
     case 'backlog':
       return size;
     case 'disk':
-      return texts.disk[
-        second === 'yes' ? 'log' : value === '' ? 'nothing' : value === '5 1' ? 'often' : 'snapshots'
-      ];
+      if (second === 'yes') return texts.disk.log;
+      if (value === DEFAULT_SAVE_POINTS) return texts.disk.snapshots;
+      return value === '' ? texts.disk.nothing : value === '5 1' ? texts.disk.often : `save ${value}`;
     case 'fsync':
       return texts.fsync[value] ?? value;
     case 'memory':

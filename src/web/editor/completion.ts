@@ -47,6 +47,7 @@ export const verbs: Readonly<Record<Verb, { readonly example: string; readonly r
   link: { example: 'link n1 n4 latency=50ms', row: actionTable.link },
   cpu: { example: 'cpu n1 command-time=1ms', row: actionTable.cpu },
   disk: { example: 'disk n1 stall=3s', row: actionTable.disk },
+  erase: { example: 'erase n1', row: actionTable.erase },
   repoint: { example: 'repoint n2', row: actionTable.repoint },
   chaos: { example: 'chaos rate=6', row: actionTable.chaos },
   terminal: { example: 'terminal t1 redis-cli -p 7001' },

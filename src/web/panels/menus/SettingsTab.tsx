@@ -2,6 +2,7 @@
 // or opened in a second world beside it.
 import { useId, useState } from 'react';
 import { configAtStart } from '../../../engine/config';
+import type { ServerSettings } from '../../../engine/insight';
 import type { Action } from '../../../engine/record';
 import type { SettingName, SettingValues } from '../../../i18n/menus';
 import {
@@ -22,25 +23,41 @@ import { useRunState, useRunStores } from '../../ui/runStores';
 import { useWords } from '../../ui/words';
 import { useOfferContext } from '../act/useOfferContext';
 import { openBeside } from '../compare/openBeside';
+import { SettingCaveatLines } from './SettingCaveatLines';
 import { settingText } from '../../../story/state/settingText';
 
-/**
- * Returns the current values of the settings, read from one server (a running master, if possible) and from
- * the sentinels. Returns null until they have arrived.
- */
-function useCurrentSettings({ servers, sentinels, config }: OfferContext): SettingValues | null {
+interface CurrentSettings {
+  /** The values to show: those of one server (a running master, if possible) and of the sentinels. */
+  readonly values: SettingValues;
+  readonly servers: readonly ServerSettings[];
+}
+
+/** Returns the current settings, or null until they have arrived. */
+function useCurrentSettings(context: OfferContext): CurrentSettings | null {
+  const { servers, sentinels, config } = context;
   const stores = useRunStores();
   const running = servers.filter(isUp);
   const server = running.find(isMaster) ?? running[0] ?? servers[0];
-  const answer = useQuery(server ? { kind: 'settings', name: server.name } : null);
-  if (!answer || !server || !config) return null;
-  return {
-    ...Object.fromEntries(answer.rows.map(({ parameter, value }) => [parameter, value])),
+  const parameters = settingsIn(context).flatMap((name) =>
+    Object.keys(settingChoices(name, context)[0] ?? {}),
+  );
+  const answer = useQuery({ kind: 'serverSettings', parameters });
+  const speeds = new Map(
+    servers.map(({ name, commandTime }) => [name, { 'command-time': `${commandTime}` }]),
+  );
+  const all = (answer?.servers ?? []).map((each) => ({
+    ...each,
+    values: { ...each.values, ...speeds.get(each.name) },
+  }));
+  const shown = all.find(({ name }) => name === server?.name);
+  if (!shown || !config) return null;
+  const values = {
+    ...shown.values,
     'down-after-milliseconds': `${config['down-after-milliseconds']}`,
     ...Object.fromEntries(broadcastSettings(controls.pastActions(stores), true)),
     quorum: `${(sentinels.find(isUp) ?? config).quorum}`,
-    'command-time': `${server.commandTime}`,
   };
+  return { values, servers: all };
 }
 
 /**
@@ -54,9 +71,10 @@ function compareWithSetting(name: SettingName, values: SettingValues): void {
   const isSame = (action: Action): boolean =>
     name === 'speed'
       ? (action.type === 'cpu' && action.id === '*') || 'connections' in action
-      : action.type === 'command' &&
-        action.id === '*' &&
-        action.argv.some((word) => Object.hasOwn(values, word));
+      : (name === 'disk' && action.type === 'erase') ||
+        (action.type === 'command' &&
+          action.id === '*' &&
+          action.argv.some((word) => Object.hasOwn(values, word)));
   const config = withSetting(configAtStart(run.config), name, values);
   openBeside({ ...opened, config, seed: run.seed, preset: null }, (action) => !isSame(action));
   controls.showPanel('story');
@@ -65,11 +83,11 @@ function compareWithSetting(name: SettingName, values: SettingValues): void {
 
 interface WorldSettingRowProps {
   readonly name: SettingName;
-  readonly currentValues: SettingValues;
+  readonly settings: CurrentSettings;
   readonly context: OfferContext;
 }
 
-function WorldSettingRow({ name, currentValues, context }: WorldSettingRowProps) {
+function WorldSettingRow({ name, settings, context }: WorldSettingRowProps) {
   const words = useWords();
   const texts = words.menus.settings;
   const id = useId();
@@ -77,7 +95,7 @@ function WorldSettingRow({ name, currentValues, context }: WorldSettingRowProps)
   const choices = settingChoices(name, context);
   const parameters = Object.keys(choices[0] ?? {});
   const current = Object.fromEntries(
-    parameters.map((parameter) => [parameter, currentValues[parameter] ?? '']),
+    parameters.map((parameter) => [parameter, settings.values[parameter] ?? '']),
   );
   const textOf = (values: SettingValues): string => settingText(name, values, words);
   const options = new Map([...choices, current, chosen ?? current].map((values) => [textOf(values), values]));
@@ -104,11 +122,19 @@ function WorldSettingRow({ name, currentValues, context }: WorldSettingRowProps)
       {name === 'memory' &&
         (pending ?? current)['maxmemory'] !== '0' &&
         context.config?.['value-size'] === 0 && <p>{texts.memoryHint}</p>}
+      {!pending && (
+        <SettingCaveatLines
+          id={id}
+          shown={{ values: current, textOf }}
+          servers={settings.servers}
+          context={context}
+        />
+      )}
       {pending && (
         <div ref={bringIntoView}>
           <p role="status">{texts.notApplied(textOf(current))}</p>
           <button type="button" onClick={() => apply(pending)}>
-            {maySettingLoseData(context) ? words.offers.costly(texts.fromNow) : texts.fromNow}
+            {maySettingLoseData(context, pending) ? words.offers.costly(texts.fromNow) : texts.fromNow}
           </button>
           <button type="button" onClick={() => compareWithSetting(name, pending)}>
             {texts.sideBySide}
@@ -125,13 +151,13 @@ function bringIntoView(element: HTMLElement | null): void {
 
 export function SettingsTab() {
   const context = useOfferContext();
-  const currentValues = useCurrentSettings(context);
+  const settings = useCurrentSettings(context);
   const run = useRunState((state) => state.run?.number);
   return (
     <ul className="world-settings">
-      {currentValues &&
+      {settings &&
         settingsIn(context).map((name) => (
-          <WorldSettingRow key={`${run} ${name}`} {...{ name, currentValues, context }} />
+          <WorldSettingRow key={`${run} ${name}`} {...{ name, settings, context }} />
         ))}
     </ul>
   );

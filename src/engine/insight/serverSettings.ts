@@ -1,0 +1,48 @@
+// A few settings of every server, and what its next start would find. Source: SPEC X1, D9.
+// Boundary: settings.ts has all settings of one server.
+import { serversOf } from '../checkers/world';
+import type { Instant } from '../kernel/time';
+import type { Parameters } from '../server';
+import { definitionsOf, printValue } from '../server/config/parameters';
+import { diskAt } from '../server/persistence/disk';
+import { countKeys } from '../server/persistence/rdbFile';
+import { withLabFiles } from '../survey/labDisk';
+import type { QueriedRun } from './queriedRun';
+
+export interface ServerSettingsQuestion {
+  readonly kind: 'serverSettings';
+  /** The names of the parameters. Those that a server does not have are left out of the answer. */
+  readonly parameters: readonly string[];
+}
+
+export interface ServerSettings {
+  readonly name: string;
+  readonly values: Readonly<Record<string, string>>;
+  /** The values in redis.conf, which the next start reads. */
+  readonly inFile: Readonly<Record<string, string>>;
+  /** Whether the next start would load keys from a file that is on the disk now. */
+  readonly hasKeysOnDisk: boolean;
+}
+
+export interface ServerSettingsPage {
+  readonly kind: 'serverSettings';
+  readonly at: number;
+  readonly servers: readonly ServerSettings[];
+}
+
+export function readServerSettings(
+  question: ServerSettingsQuestion,
+  { run }: QueriedRun,
+): ServerSettingsPage {
+  const servers = serversOf(run).map(({ name, index, server }): ServerSettings => {
+    const { parameters, configFile, persistence, version } = server;
+    const asked = [...definitionsOf(version).keys()].filter((each) => question.parameters.includes(each));
+    const printed = (from: Readonly<Parameters>) =>
+      Object.fromEntries(asked.map((parameter) => [parameter, printValue(from[parameter])]));
+    const { rdb, aof } = withLabFiles(run, index, diskAt(persistence.disk, run.now as Instant));
+    const file = configFile.parameters.appendonly ? aof : rdb;
+    const hasKeysOnDisk = file !== null && countKeys(file.dataset) > 0;
+    return { name, values: printed(parameters), inFile: printed(configFile.parameters), hasKeysOnDisk };
+  });
+  return { kind: 'serverSettings', at: run.now, servers };
+}

@@ -1,0 +1,42 @@
+// The lines below a setting that name the servers for which it is not the whole truth, and the button that
+// deletes old files.
+import type { ServerSettings } from '../../../engine/insight';
+import { eraseFiles } from '../../../story/menus/settings';
+import type { OfferContext } from '../../../story/offers/offer';
+import { controls } from '../../store';
+import { useWords } from '../../ui/words';
+import { findSettingCaveats } from './settingCaveats';
+import type { ShownSetting } from './settingCaveats';
+
+interface SettingCaveatLinesProps {
+  /** The id of the setting's control, which gets the focus when the button disappears. */
+  readonly id: string;
+  readonly shown: ShownSetting;
+  readonly servers: readonly ServerSettings[];
+  readonly context: OfferContext;
+}
+
+export function SettingCaveatLines({ id, shown, servers, context }: SettingCaveatLinesProps) {
+  const { menus, offers } = useWords();
+  const texts = menus.settings;
+  const dead = context.servers.filter(({ process }) => process === 'dead').map(({ name }) => name);
+  const { differing, unsaved, withOldFile } = findSettingCaveats(shown, servers, dead);
+  function deleteFiles(): void {
+    controls.perform(eraseFiles);
+    document.getElementById(id)?.focus();
+  }
+  return (
+    <>
+      {differing.length > 0 && <p>{texts.differing(differing)}</p>}
+      {unsaved.length > 0 && <p>{texts.unsaved(unsaved)}</p>}
+      {withOldFile.length > 0 && (
+        <div>
+          <p role="status">{texts.withOldFile(withOldFile)}</p>
+          <button type="button" onClick={deleteFiles}>
+            {dead.length > 0 ? offers.costly(texts.deleteFiles) : texts.deleteFiles}
+          </button>
+        </div>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,90 @@
+// What the Settings tab says about single servers, and what "On disk: nothing" does to a restart.
+import { expect, test } from 'vitest';
+import { create } from '../../../engine';
+import type { Action, Instant } from '../../../engine';
+import { answer } from '../../../engine/insight';
+import type { AnswerTo, QueriedRun } from '../../../engine/insight';
+import { english } from '../../../i18n';
+import type { SettingValues } from '../../../i18n/menus';
+import { presetFor, withKeyNames } from '../../../runs/share/presets';
+import type { PresetName } from '../../../runs/share/presets';
+import { eraseFiles, settingActions } from '../../../story/menus/settings';
+import type { OfferContext } from '../../../story/offers/offer';
+import { settingText } from '../../../story/state/settingText';
+import { kill, restart, say } from '../../../story/testdata/playPreset';
+import { findSettingCaveats } from './settingCaveats';
+
+const NOTHING = { save: '', appendonly: 'no' };
+const none = { differing: [], unsaved: [], withOldFile: [] };
+
+/** Opens a scenario without traffic, so that only a file can give keys to a restarted server. */
+function open(name: PresetName) {
+  const { config, seed } = withKeyNames(presetFor(name));
+  const simulation = create({ ...config, rate: 0 }, seed);
+  function press(...actions: readonly Action[]): void {
+    for (const action of actions) expect(simulation.act(action)).toBeNull();
+    simulation.runUntil((simulation.now + 300_000) as Instant);
+  }
+  function caveats(values: SettingValues = NOTHING) {
+    const question = { kind: 'serverSettings', parameters: Object.keys(values) } as const;
+    const { servers } = answer(question, { run: simulation.state } as QueriedRun) as AnswerTo<
+      typeof question
+    >;
+    const dead = simulation.survey().nodes.flatMap((node) => (node.process === 'dead' ? node.name : []));
+    return findSettingCaveats(
+      { values, textOf: (each) => settingText('disk', each, english) },
+      servers,
+      dead,
+    );
+  }
+  const chooseNothing = () =>
+    settingActions('disk', NOTHING, {
+      servers: simulation.survey().nodes,
+    } as Partial<OfferContext> as OfferContext);
+  press();
+  return { press, chooseNothing, caveats, first: () => simulation.survey().nodes[0] };
+}
+
+test.each(['grow', 'sentinel', 'three-masters'] as const)('in %s, a server comes back empty', (name) => {
+  const { press, chooseNothing, caveats, first } = open(name);
+  press(...chooseNothing());
+  expect(caveats()).toEqual(none);
+  press(kill('n1'));
+  press(restart('n1'));
+  expect(first()).toMatchObject({ process: 'up', role: 'master', keys: 0 });
+});
+
+test('a server that is dead at the time comes back empty too', () => {
+  const { press, chooseNothing, first } = open('replicas');
+  press(kill('n1'));
+  press(...chooseNothing());
+  press(restart('n1'));
+  expect(first()?.keys).toBe(0);
+});
+
+test('the files stay if no server can take the setting', () => {
+  const { press, chooseNothing } = open('grow');
+  press(kill('n1'));
+  expect(chooseNothing()).not.toContainEqual(eraseFiles);
+});
+
+test('a later file is named until it is deleted', () => {
+  const { press, caveats } = open('alone');
+  expect(caveats()).toEqual(none);
+  press(say('n1', 'SAVE'));
+  expect(caveats()).toEqual({ ...none, withOldFile: ['n1'] });
+  press(eraseFiles);
+  expect(caveats()).toEqual(none);
+});
+
+test('a server is named if it has another value, or would have one after a restart', () => {
+  const { press, chooseNothing, caveats } = open('replicas');
+  press(...chooseNothing());
+  press(say('n2', 'CONFIG SET appendonly yes'));
+  expect(caveats()).toEqual({ ...none, differing: ['n2'] });
+  expect(caveats({ save: '', appendonly: 'yes' })).toEqual({
+    ...none,
+    differing: ['n1', 'n3'],
+    unsaved: ['n2'],
+  });
+});
