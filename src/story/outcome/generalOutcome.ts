@@ -1,11 +1,13 @@
 // The outcome of an action that needs no explanation. Its sentence is the story's own for the action, and says
 // that the service goes on. Pure.
 import type { Catalogue } from '../../i18n';
+import type { ChapterSummary } from '../../i18n/chapters';
 import { chapterText } from '../chapters/text';
 import { headlineTraitsOf } from '../headline/headline';
 import type { Headline } from '../headline/headline';
 import { nodesSubject } from '../headline/subjects/shared';
 import type { RunFacts } from '../state/facts';
+import { isAllServed } from '../state/run';
 import type { Note } from '../state/run';
 import { isLoadDescribed } from './loadOutcome';
 import { serviceLine } from './serviceLine';
@@ -16,8 +18,8 @@ export interface GeneralOutcome extends OutcomeBase {
   readonly note: Note;
 }
 
-/** How long after a stall a server may still work off what has waited for its disk. */
-const STALL_AFTERMATH_US = 1_000_000;
+/** How long a server may still work off what has waited for its disk, or a new one take up its settings. */
+const AFTERMATH_US = 1_000_000;
 
 /** Whether the situation already describes what the action has done. */
 function isDescribedBySituation(note: Note, facts: RunFacts): boolean {
@@ -29,6 +31,8 @@ function isDescribedBySituation(note: Note, facts: RunFacts): boolean {
     case 'workloadChanged':
     case 'cpuChanged':
       return isLoadDescribed(note, facts);
+    case 'added':
+      return isAllServed(facts);
     case 'linkChanged':
       return phase === 'lagging';
     default:
@@ -38,8 +42,9 @@ function isDescribedBySituation(note: Note, facts: RunFacts): boolean {
 
 export const findGeneralOutcome: OutcomeFinder<GeneralOutcome> = ({ note }, facts) => {
   if (isDescribedBySituation(note, facts)) return null;
-  if (note.type !== 'diskStalled') return { kind: 'general', note };
-  return { kind: 'general', note, through: { n: note.n, at: note.at + note.stall + STALL_AFTERMATH_US } };
+  if (note.type !== 'diskStalled' && note.type !== 'added') return { kind: 'general', note };
+  const stall = note.type === 'diskStalled' ? note.stall : 0;
+  return { kind: 'general', note, through: { n: note.n, at: note.at + stall + AFTERMATH_US } };
 };
 
 /** Returns the story's sentence for an action as a headline, with the nodes that it names as its subject. */
@@ -48,10 +53,9 @@ export function actionText(
   facts: RunFacts,
   words: Catalogue,
 ): Pick<Headline, 'headline' | 'subject'> {
-  const { title } = chapterText(
-    { key: '', at: note.at, notes: [note], summary: { type: 'did', outcome: null } },
-    words,
-  );
+  const summary: ChapterSummary =
+    note.type === 'added' ? { type: 'added', node: note.process } : { type: 'did', outcome: null };
+  const { title } = chapterText({ key: '', at: note.at, notes: [note], summary }, words);
   const isNode = (word: string): boolean =>
     [...facts.nodes, ...facts.sentinels].some(({ name }) => name === word);
   return { headline: title, subject: nodesSubject(title.split(/[^\w-]+/).filter(isNode)) };

@@ -46,9 +46,19 @@ function isAutomatic(note: Note, run: RunFacts['run']): boolean {
 export function findLatestAction({ notes, run }: Pick<RunFacts, 'notes' | 'run'>): UserAction | null {
   const all = withTerminalCommands(notes);
   const last = all.findLast((note) => (isAction(note) && note.type !== 'hungUp') || isJobEnd(note));
-  const note = last && isJobEnd(last) ? all.findLast((each) => kindOf(each) === 'job') : last;
+  const note = last && actionBehind(last, all);
   if (!note || isAutomatic(note, run)) return null;
   return { kind: kindOf(note), note, ...(scriptedInstants(run).has(note.at) && { isScripted: true }) };
+}
+
+/**
+ * Returns the action that a note stands for. The end of a job stands for the job, and the settings that the
+ * page repeats for a new server stand for adding it.
+ */
+function actionBehind(note: Note, notes: readonly Note[]): Note | undefined {
+  if (isJobEnd(note)) return notes.findLast((each) => kindOf(each) === 'job');
+  if (kindOf(note) !== 'broadcast') return note;
+  return notes.findLast(({ type, at }) => type === 'added' && at === note.at) ?? note;
 }
 
 const isJobEnd = (note: Note): boolean =>

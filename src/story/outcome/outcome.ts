@@ -46,6 +46,7 @@ const outcomeFinders: Partial<Record<ActionKind, readonly OutcomeFinder<Outcome>
   broadcast: [findSettingOutcome, findGeneralOutcome],
   job: [findJobOutcome],
   typed: [findJobOutcome, findCommandOutcome],
+  added: [findGeneralOutcome],
   killed: [findStoppedJob],
   restarted: [findUpgradeOutcome],
   workloadChanged: [findLoadOutcome, findGeneralOutcome],

@@ -46,7 +46,7 @@ function clausesOf(outcome: Exclude<Outcome, { kind: 'command' }>, screen: Scree
     case 'member':
       return memberClauses(outcome, screen);
     case 'general':
-      return { 'that was the last action': screen.run.notes.findLast(isAction)?.n === outcome.note.n };
+      return { 'that was the last action': screen.run.notes.findLast(isAction)?.at === outcome.note.at };
   }
 }
 

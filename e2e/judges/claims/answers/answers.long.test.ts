@@ -55,6 +55,11 @@ test.each<[string, string, Step[]]>([
     [...typing('field', 'SET name Ada', 'SET pet cat', 'SET b 1'), choosing({ kind: 'add' }, 'newMaster')],
   ],
   ['a write to a replica', 'sentinel', typing({ server: 'n2' }, 'SET foo bar')],
+  [
+    'a new server during an outage',
+    'replication',
+    [choosing({ kind: 'node', name: 'n1' }, 'kill'), choosing({ kind: 'add' }, 'add')],
+  ],
   ['a hot key without load', 'cluster', [choosing({ kind: 'client', name: 'w1' }, 'hotKey')]],
 ])('the headline answers %s', (_, deployment, steps) => {
   const left = [...steps];
