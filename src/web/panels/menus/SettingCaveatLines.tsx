@@ -1,6 +1,6 @@
 // The lines below a setting that name the servers for which it is not the whole truth, and the button that
 // deletes old files.
-import type { ServerSettings } from '../../../engine/insight';
+import type { ServerSettings } from '../../../engine';
 import { eraseFiles } from '../../../story/menus/settings';
 import type { OfferContext } from '../../../story/offers/offer';
 import { controls } from '../../store';

@@ -2,7 +2,7 @@
 // or opened in a second world beside it.
 import { useId, useState } from 'react';
 import { configAtStart } from '../../../engine/config';
-import type { ServerSettings } from '../../../engine/insight';
+import type { ServerSettings } from '../../../engine';
 import type { Action } from '../../../engine/record';
 import type { SettingName, SettingValues } from '../../../i18n/menus';
 import {

@@ -1,5 +1,5 @@
 // Finds what the one value that the Settings tab shows would hide about the single servers. Pure.
-import type { ServerSettings } from '../../../engine/insight';
+import type { ServerSettings } from '../../../engine';
 import type { SettingValues } from '../../../i18n/menus';
 import { isNothingOnDisk } from '../../../story/menus/settings';
 
