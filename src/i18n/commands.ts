@@ -3,8 +3,9 @@ import type { HeadlineText } from './situation';
 
 /** What a sentence may say about a command. */
 export interface CommandReport {
-  /** The server that has answered. Empty if none has. */
+  /** The server that has answered, or whose terminal got no answer. Empty if there is none. */
   readonly node: string;
+  readonly isReplica: boolean;
   /** The command's name in upper case, with its subcommand. */
   readonly command: string;
   /** The command's keys, as far as they are known. */
@@ -44,6 +45,9 @@ export type RefusalReason =
   | 'unknownCommand'
   | 'sentinelCommand'
   | 'wrongArity'
+  | 'unquotedArguments'
+  | 'moved'
+  | 'asked'
   | 'syntax'
   | 'unquotedValue'
   | 'notInteger'
@@ -59,6 +63,10 @@ export type ReplyReason =
   | 'anyNode'
   | 'stored'
   | 'deleted'
+  | 'flushed'
+  | 'flushedInCluster'
+  | 'noTtl'
+  | 'noKeyForTtl'
   | 'confirmed'
   | 'unconfirmed'
   | 'multi'
@@ -69,7 +77,7 @@ export type ReplyReason =
   | 'publishedInCluster'
   | 'publishedInShard';
 
-export type NoReplyReason = 'waiting' | 'awaitsReplicas' | 'unanswered';
+export type NoReplyReason = 'waiting' | 'awaitsReplicas' | 'unanswered' | 'serverDead' | 'connectionClosed';
 
 /** The explanations of a cluster command by the slots of its keys. */
 export type PlacementReason = 'placed' | 'tagged' | 'several' | 'together' | 'crossSlot' | 'tryAgain';

@@ -12,8 +12,8 @@ import { runOf } from './judged';
 import { subjectStatement } from './subject';
 
 /** Returns the headline and its line after a transcript whose lines are separated by semicolons. */
-function sentenceAfter(lines: string, followedKey?: string): string {
-  const plain = runOf(`${lines}; run for=0.3s`.replaceAll('; ', '\n'));
+function sentenceAfter(lines: string, followedKey?: string, wait = '0.3s'): string {
+  const plain = runOf(`${lines}; run for=${wait}`.replaceAll('; ', '\n'));
   const keyRun = followedKey === undefined ? null : following(plain, followedKey);
   let texts: readonly string[] = [];
   const statements: ClaimJudge['statements'] = (screen) => {
@@ -52,6 +52,7 @@ test.each([
   [`${halfMoved}; client c1 GET {cart}:1`, '{cart}:1 is already on n2, but its slot is not /'],
   [`${halfMoved}; client c1 GET {cart}:9`, 'Key on the move: n3 sends the client to n2 /'],
   [`${halfMoved}; client c1 MGET {cart}:1 {cart}:2`, 'TRYAGAIN: slot 15997 is half moved /'],
+  [`${halfMoved}; ${typed(7002, 'MGET {cart}:8 {cart}:9')}`, 'Key on the move: n3 sends the client to n2 /'],
   [`${calm}; node n1 GET foo`, 'Wrong server: n1 sends the client to n3 /'],
   [
     `${calm}; terminal t1 redis-cli -c -p 7000 GET foo`,
@@ -68,6 +69,8 @@ test.each([
   [`${alone}; client c1 SET a Ada Lovelace`, 'n1 refused SET: syntax error / A value with spaces'],
   [`${alone}; client c1 SET a 1 EX`, 'n1 refused SET: syntax error / An option'],
   [`${alone}; client c1 GET a b`, 'n1 refused GET: wrong number of arguments'],
+  [`${alone}; client c1 GET`, 'wrong number of arguments / An argument is missing'],
+  [`${alone}; client c1 APPEND a Ada Lovelace`, 'A value with spaces needs quotes'],
   [`${alone}; client c1 GTE a`, 'n1 does not know the command GTE'],
   [`${watched}; node s1 GET a`, 's1 does not know the command GET / A sentinel stores no keys'],
   [
@@ -93,7 +96,27 @@ test.each([
   [`${alone}; ${typed(7000, 'DBSIZE')}`, /^n1 answered DBSIZE \/ Answer: \(integer\) \d+$/],
   [`${alone}; client c1 MSET a 1 b 2`, /^n1 stored a and b/],
   [`${alone}; client c1 MSET a 1 b 2; client c1 DEL a b c`, /^n1 deleted 2 of 3 keys/],
-  [`${pair}; client c1 SET a 1; run for=1s; node n2 GET a`, /^GET a returned "1" \/ n2 answered/],
+  [
+    `${pair}; client c1 SET a 1; run for=1s; node n2 GET a`,
+    /^GET a returned "1" \/ n2 answered. It is a replica/,
+  ],
+  [
+    `${pair}; client c1 FLUSHALL`,
+    /^n1 deleted all its keys \(FLUSHALL\) \/ Any replicas of it do the same.$/,
+  ],
+  [`${calm}; node n2 FLUSHALL`, /^n2 deleted all its keys .* Other masters keep their keys/],
+  [`${alone}; client c1 SET a 1; client c1 TTL a`, /^TTL a returned -1 \/ The key exists.* n1 answered.$/],
+  [`${alone}; client c1 TTL a`, /^TTL a returned -2 \/ The key does not exist/],
+  [`${calm}; client c1 CLUSTER NODES`, /Answer \(a terminal shows all of it\): /],
+  [
+    `${alone}; client c1 XADD jobs * task mail; client c1 XREAD STREAMS jobs 0`,
+    /^n1 answered XREAD jobs \/ Answer: "jobs"/,
+  ],
+  [
+    `${pair}; ${typed(7001, 'PING')}; node n2 CLIENT KILL TYPE normal; run for=1s; terminal t1 GET a`,
+    /^GET got no result: the connection to n2 was closed \/ The next command connects again/,
+  ],
+  [`${pair}; ${typed(7001)}; kill n2; run for=1s; terminal t1 GET a`, /^GET got no result: n2 is dead/],
   [`${pair}; ${typed(7000, 'SET a 1', 'WAIT 1 100')}`, /^WAIT: 1 replica of n1 confirmed/],
   [`${pair}; ${typed(7000, 'SET a 1', 'WAIT 2 100')}`, /^WAIT ended with 1 of 2 replicas/],
   [`${pair}; ${typed(7000, 'SET a 1', 'WAIT 2 0')}`, /^WAIT is waiting for 2 replicas/],
@@ -105,9 +128,24 @@ test.each([
   [`${alone}; client c1 PUBLISH news hi`, /^n1 published the message to 0 subscribers/],
   [`${calm}; node n1 PUBLISH news hi`, /^n1 has published the message \/ It passes it on/],
   [`${calm}; client c1 SSUBSCRIBE weather; client c2 SPUBLISH weather rain`, /in its shard only/],
-  [`${alone}; freeze n1; ${typed(7000)}; client c1 GET a`, /GET a.* \/ n1 is frozen/],
+  [`${alone}; freeze n1; ${typed(7000)}; client c1 GET a`, /GET a.* \/ .*n1 is frozen\.$/],
+  [`${busy}; kill n1; node n2 PING`, /^n2 answered PING \/ n1 is dead\. Answer: PONG$/],
 ])('a reply is answered: %s', (lines, expected) => {
   expect(sentenceAfter(lines)).toMatch(expected);
+});
+
+test('a refusal during an election is answered', () => {
+  const guarded = `${watched}; node n1 CONFIG SET min-replicas-to-write 1 min-replicas-max-lag 1`;
+  const electing = `${guarded}; ${typed(7000)}; cut n1 | n2 s1 s2 s3; run until=+elected-leader within=60s`;
+  expect(sentenceAfter(`${electing}; terminal t1 SET a 1`, undefined, '0.01s')).toMatch(
+    /^n1 refused the write/,
+  );
+});
+
+test('a redirect is still explained after its slot has moved', () => {
+  const asked = `${halfMoved}; node n3 MIGRATE 127.0.0.1 7001 {cart}:2 0 1000; ${typed(7002)}; link n2 n3 latency=200ms`;
+  const ending = `${asked}; node n2 CLUSTER SETSLOT 15997 NODE <n2>; terminal t1 MGET {cart}:1 {cart}:2`;
+  expect(sentenceAfter(ending)).toMatch(/^n3 redirected MGET with ASK/);
 });
 
 test.each([
@@ -122,7 +160,7 @@ test.each([
   ['client c1 SET name Ada PX 900; client c1 PING; run for=2s', /^Your key "name" has expired/],
   ['client c1 SET name Ada; terminal t1 ls; run for=2s', /^Three masters share all keys/],
   ['client c1 SET name Ada; kill n1; client c1 PING; run for=4s', /^n4 is the new master/],
-  ['kill n1; node n2 SET name Ada', /^You set name to "Ada" \/ n1 is dead\./],
+  ['kill n1; node n2 SET name Ada', /^You set name to "Ada" \/ It belongs to .*\. n1 is dead\.$/],
   ['client c1 SET name Ada; node n5 CLUSTER FAILOVER', /^n5 /],
   [
     'cut n2 | n5; client c1 SET name Ada; kill n2; run until=promoted within=60s',

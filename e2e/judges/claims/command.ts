@@ -18,6 +18,7 @@ interface Exchange {
   readonly argv: readonly string[];
   readonly replies: readonly { readonly from: string | null; readonly text: string }[];
   readonly hasGivenUp: boolean;
+  readonly isClosed: boolean;
 }
 
 function repliesIn(note: Note): Exchange['replies'] {
@@ -33,7 +34,10 @@ function lastExchange(notes: readonly Note[]): Exchange {
   return {
     argv: sent?.type === 'command' ? sent.argv : (typed ?? sent?.line.trim().split(/\s+/) ?? []),
     replies: effects.flatMap(repliesIn),
-    hasGivenUp: effects.some(({ type }) => type === 'gaveUp'),
+    hasGivenUp: effects.some(({ type }) => type === 'gaveUp' || type === 'prompted'),
+    isClosed: effects.some(
+      (note) => note.type === 'printed' && /closed the connection|Could not connect/.test(note.text),
+    ),
   };
 }
 
@@ -49,12 +53,19 @@ const explained: Partial<Record<CommandOutcome['reason'], RegExp>> = {
   unknownCommand: /unknown command/,
   sentinelCommand: /unknown command/,
   wrongArity: /wrong number of arguments/,
+  unquotedArguments: /wrong number of arguments/,
+  moved: /: \(error\) MOVED/,
+  asked: /: \(error\) ASK/,
   syntax: /syntax error/,
   unquotedValue: /^SET: .*syntax error/,
   notInteger: /not an integer/,
   execAbort: /: \(error\) EXECABORT/,
   stored: /^\w*SET\w*: OK$/,
   deleted: /^(?:DEL|UNLINK): \(integer\)/,
+  flushed: /^FLUSHALL: OK$/,
+  flushedInCluster: /^FLUSHALL: OK$/,
+  noTtl: /TTL: \(integer\) -1$/,
+  noKeyForTtl: /TTL: \(integer\) -2$/,
   confirmed: /^WAIT: \(integer\)/,
   unconfirmed: /^WAIT: \(integer\)/,
   multi: /^MULTI: OK$/,
@@ -90,7 +101,7 @@ function placementClauses(
 
 function clausesOf(outcome: CommandOutcome, screen: Screen): Clauses {
   const { status, reason, node, command, reply, count, redirect } = outcome;
-  const { argv, replies, hasGivenUp } = lastExchange(screen.run.notes);
+  const { argv, replies, hasGivenUp, isClosed } = lastExchange(screen.run.notes);
   const name = argv[0]?.toUpperCase() ?? '';
   const quoted = (status === 'refused' ? '(error) ' : '') + reply.replace(/…$/, '');
   const given = replies.findLast(
@@ -102,10 +113,16 @@ function clausesOf(outcome: CommandOutcome, screen: Screen): Clauses {
     'that was the last command': argv.join(' ').toUpperCase().startsWith(command.replace(/…$/, '')),
     'that server gave that reply': !hasReply || given !== undefined,
     'it has no reply yet': status !== 'waiting' || (replies.length === 0 && !hasGivenUp),
+    'the connection was closed': reason !== 'connectionClosed' || isClosed,
+    'that server is dead':
+      reason !== 'serverDead' ||
+      screen.run.simulation.read(({ run }) =>
+        run.processes.some((one) => one.name === node && one.status === 'dead'),
+      ),
     'the explanation fits the reply': explained[reason]?.test(`${name}: ${given?.text}`) ?? true,
     'so many replicas confirmed':
       !reason.endsWith('confirmed') || (reason === 'confirmed') === count >= Number(argv[1]),
-    'it is a cluster': !/^(?:anyNode|publishedIn)/.test(reason) || isCluster,
+    'it is a cluster': !/^(?:anyNode|publishedIn|flushedIn)/.test(reason) || isCluster,
     'it was redirected there':
       !redirect ||
       screen.run.notes.some(

@@ -5,7 +5,8 @@ import { count, list } from './format';
 
 const MAX_NAMED_KEYS = 3;
 
-const answer = (reply: string): string => `Answer: ${reply}`;
+const answer = (reply: string): string =>
+  `Answer${reply.endsWith('…') ? ' (a terminal shows all of it)' : ''}: ${reply}`;
 const named = (keys: readonly string[]): string =>
   keys.length > MAX_NAMED_KEYS ? `${keys.length} keys` : list(keys);
 const withKey = ({ command, keys }: CommandReport): string =>
@@ -16,6 +17,25 @@ const replicas = (n: number): string => count(n, 'replica', 'replicas');
 const refusal =
   (why: string, line: string, what?: string) =>
   ({ node, command }: CommandReport) => ({ headline: `${node} refused ${what ?? command}: ${why}`, line });
+
+/** Returns the text function for a reply on keys. A reply that is too long for the headline is in the line. */
+const returned = (meaning?: string) => (report: CommandReport) => {
+  const { node, keys, reply, shortReply, isReplica } = report;
+  const isLong = shortReply.endsWith('…');
+  return {
+    headline: isLong ? `${node} answered ${withKey(report)}` : `${withKey(report)} returned ${shortReply}`,
+    line: sentences(
+      meaning,
+      keys.length > 1 ? `${node} answered for ${named(keys)}.` : !isLong && `${node} answered.`,
+      isReplica && 'It is a replica, so it may be behind its master.',
+      isLong && answer(reply),
+    ),
+  };
+};
+
+const flushed =
+  (line: string) =>
+  ({ node, command }: CommandReport) => ({ headline: `${node} deleted all its keys (${command})`, line });
 
 export const commands: CommandTexts = {
   reasons: {
@@ -52,7 +72,16 @@ export const commands: CommandTexts = {
       headline: `${node} does not know the command ${command}`,
       line: 'A sentinel stores no keys, and has only a few commands, such as SENTINEL and INFO.',
     }),
-    wrongArity: refusal(
+    moved: ({ node, command }) => ({
+      headline: `${node} redirected ${command} with MOVED`,
+      line: 'It named another node as the owner of the slot. A cluster client would ask there.',
+    }),
+    asked: ({ node, command }) => ({
+      headline: `${node} redirected ${command} with ASK`,
+      line: 'The slot was moving. A cluster client would ask its new node, for this request only.',
+    }),
+    wrongArity: refusal('wrong number of arguments', 'An argument is missing, or there are too many.'),
+    unquotedArguments: refusal(
       'wrong number of arguments',
       'Spaces separate the arguments. A value with spaces needs quotes.',
     ),
@@ -67,15 +96,7 @@ export const commands: CommandTexts = {
       line: 'It answered EXECABORT: a command was refused, so none of them ran.',
     }),
 
-    returned: (report) => ({
-      headline: `${withKey(report)} returned ${report.shortReply}`,
-      line: sentences(
-        report.keys.length > 1
-          ? `${report.node} answered for ${named(report.keys)}.`
-          : `${report.node} answered.`,
-        report.shortReply.endsWith('…') && answer(report.reply),
-      ),
-    }),
+    returned: returned(),
     keyless: ({ node, command, reply }) => ({ headline: `${node} answered ${command}`, line: answer(reply) }),
     anyNode: ({ node, command, reply }) => ({
       headline: `${node} answered ${command}`,
@@ -97,6 +118,10 @@ export const commands: CommandTexts = {
           ? `${command} returned ${deleted}, the number of keys that it removed.`
           : `${command} counts only keys that exist. You named ${named(keys)}.`,
     }),
+    flushed: flushed('Any replicas of it do the same.'),
+    flushedInCluster: flushed('Any replicas of it do the same. Other masters keep their keys.'),
+    noTtl: returned('The key exists, and has no expiry time.'),
+    noKeyForTtl: returned('The key does not exist.'),
     confirmed: ({ node, count: confirmed }) => ({
       headline: `WAIT: ${replicas(confirmed)} of ${node} confirmed`,
       line: 'That covers this connection’s earlier writes. A failover can still lose them.',
@@ -140,6 +165,14 @@ export const commands: CommandTexts = {
       line: 'It returns when they have confirmed, or at its timeout. A timeout of 0 never ends.',
     }),
     unanswered: (report) => ({ headline: `${withKey(report)} got no result`, line: 'The client gave up.' }),
+    serverDead: ({ node, command }) => ({
+      headline: `${command} got no result: ${node} is dead`,
+      line: 'The next command tries to connect again.',
+    }),
+    connectionClosed: ({ node, command }) => ({
+      headline: `${command} got no result: the connection to ${node} was closed`,
+      line: 'The next command connects again.',
+    }),
   },
   placements: {
     placed: ({ keys: [key], slot, owner }) => ({

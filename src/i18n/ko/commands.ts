@@ -6,7 +6,8 @@ import { list } from './format';
 
 const MAX_NAMED_KEYS = 3;
 
-const answer = (reply: string): string => `응답: ${reply}`;
+const answer = (reply: string): string =>
+  `응답${reply.endsWith('…') ? '(전체는 터미널에서 확인)' : ''}: ${reply}`;
 const subject = (node: string): string => josa(node, '이/가');
 const named = (keys: readonly string[]): string =>
   keys.length > MAX_NAMED_KEYS ? `키 ${keys.length}개` : `${list(keys)} 키`;
@@ -18,6 +19,32 @@ const refusal =
   (because: string, line: string, what?: string) =>
   ({ node, command }: CommandReport) => ({
     headline: `${because} ${subject(node)} ${what ?? `${command} 명령을`} 거부했습니다`,
+    line,
+  });
+
+/** Returns the text function for a reply on keys. A reply that is too long for the headline is in the line. */
+const returned = (meaning?: string) => (report: CommandReport) => {
+  const { node, keys, reply, shortReply, isReplica } = report;
+  const isLong = shortReply.endsWith('…');
+  return {
+    headline: isLong
+      ? `${subject(node)} ${withKey(report)} 명령에 응답했습니다`
+      : `${withKey(report)} 결과: ${shortReply}`,
+    line: sentences(
+      meaning,
+      keys.length > 1
+        ? `${subject(node)} ${named(keys)}에 대해 응답했습니다.`
+        : !isLong && `${subject(node)} 응답했습니다.`,
+      isReplica && '레플리카이므로 마스터보다 오래된 값일 수 있습니다.',
+      isLong && answer(reply),
+    ),
+  };
+};
+
+const flushed =
+  (line: string) =>
+  ({ node, command }: CommandReport) => ({
+    headline: `${subject(node)} 자신의 키를 모두 삭제했습니다(${command})`,
     line,
   });
 
@@ -52,7 +79,16 @@ export const commands: CommandTexts = {
       headline: `${node}에는 ${command} 명령이 없습니다`,
       line: '센티널은 키를 저장하지 않으며 SENTINEL, INFO 등 일부 명령만 처리합니다.',
     }),
-    wrongArity: refusal(
+    moved: ({ node, command }) => ({
+      headline: `${subject(node)} ${command} 명령을 리다이렉트했습니다(MOVED)`,
+      line: '다른 노드가 슬롯을 맡고 있다는 응답입니다. 클러스터 클라이언트라면 그 노드에 다시 요청합니다.',
+    }),
+    asked: ({ node, command }) => ({
+      headline: `${subject(node)} ${command} 명령을 리다이렉트했습니다(ASK)`,
+      line: '슬롯이 이동 중이었습니다. 클러스터 클라이언트라면 이번 요청만 새 노드에 보냅니다.',
+    }),
+    wrongArity: refusal('인자 개수가 맞지 않아', '인자가 빠졌거나 너무 많습니다.'),
+    unquotedArguments: refusal(
       '인자 개수가 맞지 않아',
       '인자는 공백으로 구분합니다. 공백이 있는 값은 따옴표로 감싸세요.',
     ),
@@ -64,13 +100,7 @@ export const commands: CommandTexts = {
       line: 'EXECABORT 오류입니다. 거부된 명령이 있어 아무 명령도 실행하지 않았습니다.',
     }),
 
-    returned: (report) => ({
-      headline: `${withKey(report)} 결과: ${report.shortReply}`,
-      line: sentences(
-        `${subject(report.node)} ${report.keys.length > 1 ? `${named(report.keys)}에 대해 ` : ''}응답했습니다.`,
-        report.shortReply.endsWith('…') && answer(report.reply),
-      ),
-    }),
+    returned: returned(),
     keyless: ({ node, command, reply }) => ({
       headline: `${subject(node)} ${command} 명령에 응답했습니다`,
       line: answer(reply),
@@ -95,6 +125,10 @@ export const commands: CommandTexts = {
           ? `${command} 명령은 삭제한 키의 개수를 반환합니다. ${answer(String(count))}`
           : `${command} 명령은 존재하는 키만 셉니다. ${named(keys)}를 지정했습니다.`,
     }),
+    flushed: flushed('레플리카가 있으면 레플리카에서도 삭제됩니다.'),
+    flushedInCluster: flushed('레플리카가 있으면 레플리카에서도 삭제됩니다. 다른 마스터의 키는 남습니다.'),
+    noTtl: returned('키는 있지만 만료 시간이 없다는 뜻입니다.'),
+    noKeyForTtl: returned('키가 없다는 뜻입니다.'),
     confirmed: ({ node, count }) => ({
       headline: `${node}의 레플리카 ${count}대가 복제를 확인했습니다(WAIT)`,
       line: '이 연결에서 앞서 보낸 쓰기에만 해당합니다. 페일오버 때는 여전히 유실될 수 있습니다.',
@@ -146,6 +180,14 @@ export const commands: CommandTexts = {
     unanswered: (report) => ({
       headline: `${withKey(report)} 명령의 결과를 받지 못했습니다`,
       line: '클라이언트가 포기했습니다.',
+    }),
+    serverDead: ({ node, command }) => ({
+      headline: `${subject(node)} 종료돼 ${command} 명령의 결과를 받지 못했습니다`,
+      line: '다음 명령을 보낼 때 다시 연결을 시도합니다.',
+    }),
+    connectionClosed: ({ node, command }) => ({
+      headline: `${node} 연결이 끊어져 ${command} 명령의 결과를 받지 못했습니다`,
+      line: '다음 명령을 보낼 때 다시 연결합니다.',
     }),
   },
   placements: {

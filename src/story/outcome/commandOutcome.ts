@@ -121,6 +121,7 @@ function reportOf(command: UserCommand, facts: RunFacts): CommandReport {
   const hasSubcommand = CONTAINER_COMMAND.test(name) && argv.length > 1;
   return {
     node: node ?? '',
+    isReplica: facts.nodes.some((server) => server.name === node && server.master !== null),
     command: hasSubcommand ? `${name} ${commandName(argv.slice(1))}` : commandName(argv),
     keys: keys.map(keyText),
     reply: truncateWithEllipsis(text, MAX_REPLY_CHARS),

@@ -13,6 +13,8 @@ const ERROR_REASONS: readonly (readonly [RegExp, RefusalReason])[] = [
   [/^NOREPLICAS /, 'noReplicas'],
   [/^NOAUTH /, 'noAuth'],
   [/^EXECABORT /, 'execAbort'],
+  [/^MOVED /, 'moved'],
+  [/^ASK /, 'asked'],
   [/^ERR unknown command /, 'unknownCommand'],
   [/^ERR wrong number of arguments /, 'wrongArity'],
   [/^ERR syntax error$/, 'syntax'],
@@ -21,11 +23,15 @@ const ERROR_REASONS: readonly (readonly [RegExp, RefusalReason])[] = [
 
 const SET_OPTION = /^(?:[NX]X|GET|[EP]X(?:AT)?|KEEPTTL|IF\w+)$/i;
 
+/** A name, a key and a value of two words. */
+const MIN_UNQUOTED_WORDS = 4;
+
 function refusalReason({ name, argv, node }: UserCommand, error: string, facts: RunFacts): RefusalReason {
   // A script may have run in part, and may return any error that it likes.
   if (/^(?:EVAL|FCALL)/.test(name)) return 'error';
   const [, reason = 'error'] = ERROR_REASONS.find(([pattern]) => pattern.test(error)) ?? [];
   if (reason === 'syntax' && name === 'SET' && !SET_OPTION.test(argv[3] ?? '')) return 'unquotedValue';
+  if (reason === 'wrongArity' && argv.length >= MIN_UNQUOTED_WORDS) return 'unquotedArguments';
   const isSentinel = facts.sentinels.some((sentinel) => sentinel.name === node);
   return reason === 'unknownCommand' && isSentinel ? 'sentinelCommand' : reason;
 }
@@ -36,7 +42,9 @@ function replyReason({ name, argv, keys, note }: UserCommand, reply: Reply, fact
   if (name === 'MULTI') return 'multi';
   if (name === 'EXEC') return reply.type === 'array' && reply.items ? 'executed' : 'watchAbort';
   if (reply.type === 'simple' && /^(?:M?SET|P?SETEX)$/.test(name)) return 'stored';
+  if (name === 'FLUSHALL') return isCluster ? 'flushedInCluster' : 'flushed';
   if (reply.type === 'integer') {
+    if (/^P?TTL$/.test(name) && reply.value < 0) return reply.value === -1 ? 'noTtl' : 'noKeyForTtl';
     if (name === 'WAIT') return reply.value >= Number(argv[1]) ? 'confirmed' : 'unconfirmed';
     if (name === 'PUBLISH') return isCluster ? 'publishedInCluster' : 'published';
     if (name === 'SPUBLISH') return isCluster ? 'publishedInShard' : 'published';
@@ -51,9 +59,9 @@ export function reasonOfReply(
   command: UserCommand,
   facts: RunFacts,
 ): RefusalReason | ReplyReason | NoReplyReason {
-  const { name, argv, reply, hasEnded } = command;
+  const { name, argv, reply, hasEnded, connectionLoss } = command;
   if (reply?.type === 'error') return refusalReason(command, reply.text, facts);
   if (reply) return replyReason(command, reply, facts);
-  if (hasEnded) return 'unanswered';
+  if (hasEnded) return connectionLoss ?? 'unanswered';
   return name === 'WAIT' && Number(argv[1]) > 0 ? 'awaitsReplicas' : 'waiting';
 }

@@ -1,7 +1,6 @@
 // Collects from the notes what has happened to a command of the user: its redirect, its reply, or that its
 // client gave up. Pure.
 import { splitText } from '../../runs/transcript/words';
-import { findServerByName } from '../headline/situations/nodes';
 import { guessFirstKey } from '../key/firstKey';
 import { withTerminalCommands } from '../key/terminalCommands';
 import type { RunFacts } from '../state/facts';
@@ -18,9 +17,11 @@ export interface UserCommand {
   readonly keys: readonly string[];
   /** The final reply, or the latest error while the client still tries. */
   readonly reply: Reply | null;
-  /** The server or sentinel that gave `reply`. Null if there is none, or the client answered by itself. */
+  /** The server or sentinel that gave `reply`, or lost the connection. Null if the client answered by itself. */
   readonly node: string | null;
   readonly hasEnded: boolean;
+  /** Why a terminal's line has ended without a reply, if that is known. */
+  readonly connectionLoss?: 'serverDead' | 'connectionClosed';
   readonly redirect: Extract<Note, { readonly type: 'redirected' }> | null;
 }
 
@@ -42,15 +43,23 @@ function unansweredLine(note: Note, facts: RunFacts): UserCommand | null {
   const argv = note.type === 'typed' && server !== undefined ? splitText(note.line) : null;
   const [first = ''] = argv ?? [];
   if (!argv || LOCAL_LINE.test(first)) return null;
-  const hasEnded = findServerByName(facts, server)?.process === 'dead';
+  const effects = facts.notes.filter(({ causes }) => causes.includes(note.n));
+  const prompt = effects.find((each) => each.type === 'prompted')?.prompt;
+  const hasEnded = prompt !== undefined;
+  const node = [...facts.nodes, ...facts.sentinels].find(({ name }) => name === server);
+  const isClosed = prompt?.startsWith('not connected');
+  // After a redirect, redis-cli was no longer talking to the server of its prompt.
+  const isAtNode = hasEnded && node && !effects.some(({ type }) => type === 'redirected');
+  const loss = isAtNode && (node.process === 'dead' ? 'serverDead' : isClosed && 'connectionClosed');
   return {
     note,
     argv,
     name: first.toUpperCase(),
     keys: [],
     reply: null,
-    node: null,
+    node: loss ? node.name : null,
     hasEnded,
+    ...(loss && { connectionLoss: loss }),
     redirect: null,
   };
 }

@@ -77,7 +77,7 @@ function hasRoomFor(outcome: Outcome, facts: RunFacts, options: SentenceOptions)
   return concernsReader && outcome.reason !== 'waiting';
 }
 
-/** Returns the sentence for an outcome. During an outage, a failover or a strain, its line begins by naming that. */
+/** Returns the sentence for an outcome. During an outage, a failover or a strain, its line also names that. */
 function outcomeSentence(
   outcome: Outcome,
   facts: RunFacts,
@@ -88,9 +88,13 @@ function outcomeSentence(
   if (!isInTrouble(facts) && !isStrained(facts)) return answer;
   const trouble = headlineOf(facts, words);
   if (trouble.headline === answer.headline) return answer;
+  // The explanation may refer to the headline, so it comes first. A quoted reply may be cut off, so it is last.
+  const quote = outcome.kind === 'command' ? words.commands.answer(outcome.reply) : '';
+  const ending = answer.line.endsWith(quote) ? quote : '';
+  const explanation = answer.line.slice(0, answer.line.length - ending.length).trim();
   return {
     ...answer,
-    line: sentences(`${trouble.headline}.`, answer.line),
+    line: sentences(explanation.replace(/[^.…]$/, '$&.'), `${trouble.headline}.`, ending),
     essential: `${answer.headline}. ${trouble.headline}.`,
     subject: { ...answer.subject, ...nodesSubject(answer.subject.nodes, trouble.subject.nodes) },
   };

@@ -84,8 +84,10 @@ export function shouldShowNote(note: Note, counts: Map<string, number>): boolean
   if (isLateVote(note, counts)) return false;
   if (note.type === 'command' || note.type === 'typed')
     counts.set(`asked ${note.n}`, 1).set(LATEST_COMMAND_KEY, note.n);
-  // Only the first answer to a typed line is shown.
-  if (note.type === 'typed') counts.set(`unanswered ${note.process}`, 1);
+  // Only the first answer to a typed line is shown, or else the prompt with which redis-cli has ended it.
+  if (note.type === 'typed') counts.set(`unanswered ${note.process}`, note.context?.promptOf ? note.n : NaN);
+  if (note.type === 'prompted')
+    return note.causes.some((n) => n === counts.get(`unanswered ${note.process}`));
   if (note.type === 'answered') return counts.delete(`unanswered ${note.process}`);
   if (note.type === 'fullResync') counts.delete(`replicaLinkUp ${note.process}`);
   const isFailure = note.type === 'socketReply' && failureIn(note.reply) !== null;
