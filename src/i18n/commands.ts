@@ -44,6 +44,7 @@ export type RefusalReason =
   | 'noAuth'
   | 'unknownCommand'
   | 'sentinelCommand'
+  | 'notSentinel'
   | 'wrongArity'
   | 'unquotedArguments'
   | 'moved'

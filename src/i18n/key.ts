@@ -142,7 +142,7 @@ export interface KeyTexts {
     ) => KeyChapterText;
     readonly expired: (of: Omit<KeyWriteValues, 'node'>) => KeyChapterText;
     readonly evicted: (of: KeyWriteValues) => KeyChapterText;
-    readonly promoted: (of: KeyWriteValues) => KeyChapterText;
+    readonly promoted: (of: KeyWriteValues & { readonly arrivedAfterKill: boolean }) => KeyChapterText;
     readonly loaded: (of: KeyWriteValues) => KeyChapterText;
     readonly lost: (
       of: KeyWriteValues & WriteAcknowledgement & { readonly ttl: 'set' | 'removed' | null },
@@ -169,6 +169,8 @@ export interface KeyTexts {
   }) => HeadlineText;
   /** The label of a stream on a key's chip. */
   readonly entries: (entries: number) => string;
+  /** The label of a sorted set that does not fit on a key's chip. */
+  readonly members: (members: number) => string;
   readonly offerSet: (key: string, value: string) => string;
   readonly offerMove: (slot: number, key: string, node: string) => string;
   readonly offerRead: (key: string, node: string, isLocal: boolean) => string;

@@ -73,6 +73,7 @@ test.each([
   [`${alone}; client c1 APPEND a Ada Lovelace`, 'A value with spaces needs quotes'],
   [`${alone}; client c1 GTE a`, 'n1 does not know the command GTE'],
   [`${watched}; node s1 GET a`, 's1 does not know the command GET / A sentinel stores no keys'],
+  [`${pair}; client c1 SENTINEL MASTERS`, 'SENTINEL MASTERS / Only a sentinel knows'],
   [
     `${alone}; node n1 CONFIG SET requirepass x; ${typed(7000, 'GET a')}`,
     'n1 refused GET: it needs a password',
@@ -168,4 +169,9 @@ test.each([
   ],
 ])('with a followed key: %s', (lines, expected) => {
   expect(sentenceAfter(`${busy}; ${lines}`, 'name')).toMatch(expected);
+});
+
+test('a line that is typed before its terminal has connected is answered', () => {
+  const lines = `${calm}; terminal t1 redis-cli -c -p 7000; terminal t1 SELECT 1`;
+  expect(sentenceAfter(lines)).toContain('n1 answered SELECT with an error');
 });

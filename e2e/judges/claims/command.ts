@@ -52,6 +52,7 @@ const explained: Partial<Record<CommandOutcome['reason'], RegExp>> = {
   noAuth: /: \(error\) NOAUTH/,
   unknownCommand: /unknown command/,
   sentinelCommand: /unknown command/,
+  notSentinel: /^SENTINEL.*unknown command/,
   wrongArity: /wrong number of arguments/,
   unquotedArguments: /wrong number of arguments/,
   moved: /: \(error\) MOVED/,

@@ -29,6 +29,7 @@ function ownKeys(keys: readonly string[]): string {
 
 export const actionOutcomes: ActionOutcomeTexts = {
   allServed: 'All keys are served.',
+  connecting: 'The terminal is connecting',
   setting: {
     named: (name, value) => `You set “${name}” to “${value}”`,
     raw: (pairs) => `You set ${list(pairs.map(([parameter, value]) => `${parameter} to ${value}`))}`,

@@ -72,6 +72,10 @@ export const commands: CommandTexts = {
       headline: `${node} does not know the command ${command}`,
       line: 'A sentinel stores no keys, and has only a few commands, such as SENTINEL and INFO.',
     }),
+    notSentinel: ({ node, command }) => ({
+      headline: `${node} does not know the command ${command}`,
+      line: `Only a sentinel knows SENTINEL commands, and ${node} is a data server.`,
+    }),
     moved: ({ node, command }) => ({
       headline: `${node} redirected ${command} with MOVED`,
       line: 'It named another node as the owner of the slot. A cluster client would ask there.',

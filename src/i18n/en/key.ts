@@ -161,9 +161,13 @@ export const key: KeyTexts = {
       title: `${yours(name)} was evicted`,
       line: `${node} was over maxmemory, and removed ${value}. That is not a lost write.`,
     }),
-    promoted: ({ key: name, value, node }) => ({
+    promoted: ({ key: name, value, node, arrivedAfterKill }) => ({
       title: `${yours(name)} survived`,
-      line: `${node} had ${value} when it became master.`,
+      line: sentences(
+        `${node} had ${value} when it became master.`,
+        arrivedAfterKill &&
+          'It arrived after the kill: what a process has already sent is still delivered, unless its power is cut.',
+      ),
     }),
     loaded: ({ key: name, value, node }) => ({
       title: `${yours(name)} survived`,
@@ -195,6 +199,7 @@ export const key: KeyTexts = {
       ? `${isOther ? 'a different' : 'an'} empty stream`
       : `a ${isOther ? 'different ' : ''}stream of ${entries(length)}`,
   entries,
+  members: (size) => count(size, 'member', 'members'),
   lostKeys({ count: all, isPartial, gone, older }) {
     const { length } = gone.length > 0 ? gone : older;
     const which = all === 1 ? 'Your key' : `${length} of your ${isPartial ? 'last ' : ''}${all} keys`;

@@ -79,6 +79,10 @@ export const commands: CommandTexts = {
       headline: `${node}에는 ${command} 명령이 없습니다`,
       line: '센티널은 키를 저장하지 않으며 SENTINEL, INFO 등 일부 명령만 처리합니다.',
     }),
+    notSentinel: ({ node, command }) => ({
+      headline: `${node}에는 ${command} 명령이 없습니다`,
+      line: 'SENTINEL 명령은 데이터 서버가 아닌 센티널에서만 실행할 수 있습니다.',
+    }),
     moved: ({ node, command }) => ({
       headline: `${subject(node)} ${command} 명령을 리다이렉트했습니다(MOVED)`,
       line: '다른 노드가 슬롯을 맡고 있다는 응답입니다. 클러스터 클라이언트라면 그 노드에 다시 요청합니다.',

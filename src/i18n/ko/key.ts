@@ -162,9 +162,13 @@ export const key: KeyTexts = {
       title: `${name} 키가 축출됐습니다`,
       line: `${josa(node, '이/가')} maxmemory를 넘어 ${value} 값을 지웠습니다. 쓰기 유실은 아닙니다.`,
     }),
-    promoted: ({ key: name, value, node }) => ({
+    promoted: ({ key: name, value, node, arrivedAfterKill }) => ({
       title: `${name} 키가 보존됐습니다`,
-      line: `${josa(node, '이/가')} ${value} 값을 가진 채 마스터가 됐습니다.`,
+      line: sentences(
+        `${josa(node, '이/가')} ${value} 값을 가진 채 마스터가 됐습니다.`,
+        arrivedAfterKill &&
+          '전원 차단과 달리 강제 종료는 이미 보낸 데이터를 없애지 않아, 이 값은 종료 뒤에 도착했습니다.',
+      ),
     }),
     loaded: ({ key: name, value, node }) => ({
       title: `${name} 키가 보존됐습니다`,
@@ -199,6 +203,7 @@ export const key: KeyTexts = {
       ? `${isOther ? '다른 ' : ''}빈 스트림`
       : `${entries(length)}짜리 ${isOther ? '다른 ' : ''}스트림`,
   entries,
+  members: (size) => `멤버 ${size.toLocaleString('en-US')}개`,
   lostKeys({ count, isPartial, gone, older }) {
     const { length } = gone.length > 0 ? gone : older;
     const which =

@@ -2,23 +2,28 @@
 // mark. Pure.
 import type { Catalogue } from '../../i18n';
 import type { KeyView } from '../../worker/key/keyView';
+import type { ShortValue } from '../../worker/key/values';
 import type { FollowedKeyChip, StageKey } from './input';
 import { truncateWithEllipsis, keyText, valueFormatterFor, valueText } from '../../story/key/text';
 
 /** The length up to which a value is never truncated in a chip, in characters. */
 const MAX_SMALL_VALUE_CHARS = 10;
 
+/** Formats a value for a chip. A sorted set that does not fit is counted, since a part would hide its leader. */
+function chipValueText(value: ShortValue | null, { key }: Catalogue, maxLength?: number): string {
+  if (!value) return '(nil)';
+  if (value.type === 'stream') return key.entries(value.count);
+  const text = valueText(value, maxLength);
+  const isWhole = value.count === value.elements.length && text === valueText(value, Infinity);
+  return value.type === 'zset' && value.count > 1 && !isWhole ? key.members(value.count) : text;
+}
+
 function chipsOf({ key, copies, master }: KeyView, words: Catalogue): FollowedKeyChip[] {
   const name = keyText(key);
   return copies.map(({ name: node, value, ttl, differs }) => {
     const differsSign = differs ? ' ≠' : ''; // after the value: before it, it reads as "not this value"
     const suffix = `${ttl === null ? '' : ` TTL ${ttl}`}${differsSign}${differs && master ? ` ${master}` : ''}`;
-    const text = (maxLength?: number): string =>
-      !value
-        ? '(nil)'
-        : value.type === 'stream'
-          ? words.key.entries(value.count)
-          : valueText(value, maxLength);
+    const text = (maxLength?: number): string => chipValueText(value, words, maxLength);
     const isSmall = text(MAX_SMALL_VALUE_CHARS) === text();
     return {
       node,

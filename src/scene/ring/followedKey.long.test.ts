@@ -32,6 +32,8 @@ test.each([
   ['set name "Ada L"', { type: 'command', argv: ['set', 'name', 'Ada L'], key: 'name' }],
   ['MSET a 1 b 2', { type: 'command', key: 'a' }],
   ['ping', { type: 'command', key: null }],
+  ['sentinel masters', { type: 'command', key: null }],
+  ['sentinel', { type: 'key' }],
   ['SETT a b', { type: 'command', key: null }],
   ['"ping"', { type: 'key', key: 'ping' }],
   [" Ada O'Brien ", { type: 'key', key: "Ada O'Brien" }],
@@ -173,4 +175,28 @@ test('the chips and the answer of a command are drawn at once, as headline and f
   const { scene } = updateStageState(staging, { ...playing, exchanges: [set], key }, 2);
   expect(staging.showcase.shown?.hops.at(-1)?.how).toBe('ok');
   expect(scene.chips).not.toEqual([]);
+});
+
+test('a chip shows a sorted set whole, or counts its members', () => {
+  function chipOf(...members: string[]) {
+    const value = {
+      type: 'zset',
+      elements: members.map((name) => [name, '250']),
+      count: members.length,
+    } as const;
+    const flags = { isMaster: true, redirectsReads: false, isEarlier: false, isOwn: false };
+    const copies = [{ name: 'n1', value, ttl: null, differs: null, ...flags }];
+    const view = {
+      key: 'top',
+      slot: 1,
+      hashed: '',
+      crc: 1,
+      master: 'n1',
+      write: null,
+      fates: [],
+      receipts: [],
+    };
+    return stageKeyOf({ ...view, copies }, en)?.chips[0]?.wordings[1];
+  }
+  expect([chipOf('bo'), chipOf('bo', 'ann', 'cy')]).toEqual(['{bo (250)}', '3 members']);
 });

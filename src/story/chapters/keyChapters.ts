@@ -63,8 +63,8 @@ export function keyEventText(event: KeyEvent, name: string, words: Catalogue): C
   if (event.type === 'expired') return chapters.expired({ key, value: format(event.value) });
   if (event.type === 'evicted')
     return chapters.evicted({ key, node: event.node, value: format(event.value) });
-  const { type, node, value, isOk, ttl } = event;
-  const fields = { key, node, isOk, ttl };
+  const { type, node, value, isOk, ttl, arrivedAfterKill = false } = event;
+  const fields = { key, node, isOk, ttl, arrivedAfterKill };
   return value ? chapters[type]({ ...fields, value: format(value) }) : chapters.lostDeletion(fields);
 }
 

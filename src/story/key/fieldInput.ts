@@ -47,7 +47,9 @@ export function parseFieldInput(
   const isQuoted = /^["']/.test(text) && argv?.length === 1;
   if (curlyQuote.test(first)) return { type: 'curlyQuotes' };
   // An unknown word in capitals with arguments is sent as a command, so that a typo gets the server's error.
-  if (isQuoted || (!isKnown && !(second !== undefined && /^[A-Z]{3,}$/.test(first)))) {
+  // So is SENTINEL, which a server's command table lacks.
+  const looksLikeCommand = second !== undefined && (/^[A-Z]{3,}$/.test(first) || /^sentinel$/i.test(first));
+  if (isQuoted || (!isKnown && !looksLikeCommand)) {
     return { type: 'key', key: isQuoted ? (argv[0] ?? '') : toBytes(text) };
   }
   if (curlyQuote.test(text.replace(straightQuoted, '_'))) return { type: 'curlyQuotes' };

@@ -2,6 +2,7 @@
 import { BESIDE_WORKLOAD, isWorkloadName } from '../../engine/names';
 import type { ClientView } from '../../engine/survey/view';
 import { createCutTest } from '../state/cuts';
+import { isUp } from '../state/run';
 import type { Note, RunView } from '../state/run';
 
 /** The default client of the command field. It follows redirects, and asks the sentinels for the master. */
@@ -37,4 +38,18 @@ export function chooseFieldSender(
     return current;
   const master = nodes.find(({ name }) => name === workload.master);
   return master && !unreachable.includes(master) ? master.name : BESIDE_WORKLOAD;
+}
+
+/**
+ * Returns the sentinel that gets a SENTINEL command: the selected one if it runs, or else the first that does.
+ * Null for any other command, and in a world without sentinels.
+ */
+export function chooseSentinelFor(
+  [command = '']: readonly string[],
+  { nodes, selection }: Pick<RunView, 'nodes'> & { readonly selection: string | null },
+): string | null {
+  if (!/^sentinel$/i.test(command)) return null;
+  const sentinels = nodes.filter(({ role }) => role === 'sentinel');
+  const running = sentinels.filter(isUp);
+  return (running.find(({ name }) => name === selection) ?? running[0] ?? sentinels[0])?.name ?? null;
 }

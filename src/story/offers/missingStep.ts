@@ -87,6 +87,6 @@ export function missingStepOffer(
   if (last.type === 'workloadChanged' && last.distribution === 'hot') return overloadOffer(context);
   const isLimit = settingCommandsOf(last, notes)
     .flatMap(settingPairsOf)
-    .some(([parameter]) => parameter === 'maxmemory');
+    .some(([parameter]) => parameter.startsWith('maxmemory'));
   return isLimit ? fillOffer(context) : null;
 }

@@ -31,6 +31,7 @@ function refusalReason({ name, argv, node }: UserCommand, error: string, facts: 
   if (/^(?:EVAL|FCALL)/.test(name)) return 'error';
   const [, reason = 'error'] = ERROR_REASONS.find(([pattern]) => pattern.test(error)) ?? [];
   if (reason === 'syntax' && name === 'SET' && !SET_OPTION.test(argv[3] ?? '')) return 'unquotedValue';
+  if (reason === 'unknownCommand' && name === 'SENTINEL') return 'notSentinel';
   if (reason === 'wrongArity' && argv.length >= MIN_UNQUOTED_WORDS) return 'unquotedArguments';
   const isSentinel = facts.sentinels.some((sentinel) => sentinel.name === node);
   return reason === 'unknownCommand' && isSentinel ? 'sentinelCommand' : reason;

@@ -47,6 +47,18 @@ export const findGeneralOutcome: OutcomeFinder<GeneralOutcome> = ({ note }, fact
   return { kind: 'general', note, through: { n: note.n, at: note.at + stall + AFTERMATH_US } };
 };
 
+/** Matches the line with which a terminal window starts redis-cli. */
+const OPENING_LINE = /^\w+-cli(?: -c)?(?: -h \S+)? -p \d+$/;
+
+/** Finds a terminal that has just started redis-cli. It reads the user's line only once it has a prompt. */
+export const findConnectingTerminal: OutcomeFinder<GeneralOutcome> = ({ note }, { notes, justFrom }) =>
+  note.type === 'typed' &&
+  note.n >= justFrom &&
+  OPENING_LINE.test(note.line) &&
+  !notes.some(({ n, type, process }) => n > note.n && type === 'prompted' && process === note.process)
+    ? { kind: 'general', note }
+    : null;
+
 /** Returns the story's sentence for an action as a headline, with the nodes that it names as its subject. */
 export function actionText(
   note: Note,
@@ -66,7 +78,9 @@ export function describeGeneralOutcome(
   facts: RunFacts,
   words: Catalogue,
 ): Headline {
-  const { chaos } = words.actionOutcomes;
+  const { chaos, connecting } = words.actionOutcomes;
+  if (note.type === 'typed')
+    return { headline: connecting, line: note.line, subject: nodesSubject(), tone: 'ink' };
   return note.type === 'chaosChanged'
     ? { ...chaos(note.rate), subject: nodesSubject(), tone: 'ink' }
     : { ...actionText(note, facts, words), line: serviceLine(facts, words), tone: 'ink' };

@@ -8,7 +8,7 @@ import type { RunFacts } from '../state/facts';
 import { findCommandOutcome } from './commandOutcome';
 import type { CommandOutcome } from './commandOutcome';
 import { describeCommandOutcome } from './commandSentence';
-import { describeGeneralOutcome, findGeneralOutcome } from './generalOutcome';
+import { describeGeneralOutcome, findConnectingTerminal, findGeneralOutcome } from './generalOutcome';
 import type { GeneralOutcome } from './generalOutcome';
 import { findJobOutcome, findMigrationOutcome, findStoppedJob } from './jobOutcome';
 import type { JobOutcome } from './jobOutcome';
@@ -45,7 +45,7 @@ export type Outcome =
 const outcomeFinders: Partial<Record<ActionKind, readonly OutcomeFinder<Outcome>[]>> = {
   broadcast: [findSettingOutcome, findGeneralOutcome],
   job: [findJobOutcome],
-  typed: [findJobOutcome, findCommandOutcome],
+  typed: [findJobOutcome, findCommandOutcome, findConnectingTerminal],
   added: [findGeneralOutcome],
   killed: [findStoppedJob],
   restarted: [findUpgradeOutcome],

@@ -1,6 +1,6 @@
 // Follows one key through the run, and sends commands from the key field on the stage.
 // Boundary: following a key changes nothing in a run.
-import { chooseFieldSender } from '../../story/key/sender';
+import { chooseFieldSender, chooseSentinelFor } from '../../story/key/sender';
 import { commandToReadKey } from '../../story/key/fieldInput';
 import { sendAction } from './acting';
 import { sendToRun, session } from './session';
@@ -39,8 +39,9 @@ export function followForLesson(key: string | null): void {
 }
 
 /**
- * Sends a command from the key field to `server`, or else to the field's usual client. If the run is paused,
- * time advances until the reply has arrived and a replica has had time to catch up.
+ * Sends a command from the key field to `server`, or else to the field's usual client. A SENTINEL command
+ * goes to a sentinel. If the run is paused, time advances until the reply has arrived and a replica has had
+ * time to catch up.
  */
 export function sendKeyFieldCommand(argv: readonly string[], server?: string): void {
   flushPendingRead?.();
@@ -48,7 +49,10 @@ export function sendKeyFieldCommand(argv: readonly string[], server?: string): v
     [session.front, front],
     [session.beside, beside],
   ] as const) {
-    const id = server ?? chooseFieldSender(state.getState(), live.getState().clients);
+    const id =
+      server ??
+      chooseSentinelFor(argv, state.getState()) ??
+      chooseFieldSender(state.getState(), live.getState().clients);
     sendAction({ type: 'act', action: { type: 'command', id, argv }, isTyped: true, lingers: true }, opened);
   }
 }

@@ -52,6 +52,8 @@ export interface OwnWrite {
   readonly read?: Note['n'];
   /** Whether the write's master has ended, and no server has loaded or taken over the key since. */
   readonly isAway?: boolean;
+  /** The replicas to which the write was still on its way when its master was killed. */
+  readonly inFlightTo?: readonly string[];
   /**
    * Whether the write's master has become a replica, or the last master to take over or load the key lacked
    * the write.
@@ -78,6 +80,8 @@ export interface WriteFate {
   readonly ttl: 'set' | 'removed' | null;
   /** Whether the write was answered with OK. */
   readonly isOk: boolean;
+  /** Set if the promoted replica got the write only after its master was killed. */
+  readonly arrivedAfterKill?: true;
   /** The number of the note that decided this fate. */
   readonly n: number;
   readonly at: number;

@@ -100,13 +100,16 @@ function onReplicationStream(
  * Handles the end of a server: marks its writes as away, or forgets those that were silently overwritten,
  * which no stream reveals without replicas. The note comes while the server still has its keys.
  */
-function onServerEnd(records: OwnWrites, { process, at }: Note, run: RunReader): void {
+function onServerEnd(records: OwnWrites, { type, process, at }: Note, run: RunReader): void {
   for (const [key, { write }] of records) {
     if (!write || write.isAway || isWriteGone(write, at)) continue;
     if (process !== (write.fate?.node ?? write.by)) continue;
     const isOwner = keyCopiesIn(run, key).some(({ name, claims }) => name === process && claims);
-    if (isOwner && copiesWithWrite(run, key, write).length === 0) supersede(records, key);
-    else update(records, key, { write: { ...write, isAway: true } });
+    const holders = copiesWithWrite(run, key, write).map(({ name }) => name);
+    const sentTo = type === 'killed' && !write.fate ? write.delivery.sentTo : [];
+    const inFlightTo = sentTo.filter((name) => !holders.includes(name));
+    if (isOwner && holders.length === 0) supersede(records, key);
+    else update(records, key, { write: { ...write, isAway: true, inFlightTo } });
   }
 }
 
@@ -343,7 +346,15 @@ export function trackWritesInNote(records: OwnWrites, note: Note, run: RunReader
       continue;
     }
     const node = type === 'lost' ? write.by : process;
-    const fate = { type, node, ...describeWrite(key, write, run), n, at };
+    const isLate = type === 'promoted' && write.isAway && write.inFlightTo?.includes(node);
+    const fate: WriteFate = {
+      type,
+      node,
+      ...describeWrite(key, write, run),
+      ...(isLate && { arrivedAfterKill: true }),
+      n,
+      at,
+    };
     const isTold = type === 'lost' || write.stored !== null; // a key that stays deleted has not survived
     update(records, key, {
       write: { ...write, fate, isAway: false, isPassedOver: false },

@@ -156,10 +156,29 @@ test.each([
     `${alone}; node n1 CONFIG SET maxmemory 2mb; run for=0.1s; client c1 SET b 1`,
     'Fill n1 with large values',
   ],
+  [
+    `${alone}; client c1 CONFIG SET maxmemory 2mb; run for=0.1s; client c1 CONFIG SET maxmemory-policy allkeys-lru`,
+    'Fill n1 with large values',
+  ],
   [`${cluster}; node * CONFIG SET maxmemory 4mb maxmemory-policy allkeys-lru`, 'with large values'],
 ])('one press shows the effect that is far away: %s', (lines, expected) => {
   const run = finishedRun(lines);
   const offer = missingStepOffer(contextOf(run.simulation), run.notes, null);
   expect(offer && textOf(offer)).toContain(expected);
   expect(offer && press({ run }, offer)).toBeNull();
+});
+
+test('a server that has evicted its only key with a time to live does not count as evicting', () => {
+  const limit = 'node n1 CONFIG SET maxmemory 2mb maxmemory-policy volatile-ttl';
+  const filled = `${alone}; client c1 SET b 1 EX 99; ${limit}; workload value-size=32000; run for=8s`;
+  const { servers } = contextOf(finishedRun(filled).simulation);
+  expect(servers.flatMap(({ strains = [] }) => strains)).toEqual([]);
+  expect(sentenceAfter(`${filled}; client c1 SET c 1`)).toContain('its memory is full');
+});
+
+test('the opening headline does not return while a new terminal connects', () => {
+  const sentences = sentencesDuring(`${cluster}; terminal t1 redis-cli -c -p 7000; terminal t1 SELECT 1`);
+  const from = sentences.indexOf('The terminal is connecting / redis-cli -c -p 7000');
+  expect(from).toBeGreaterThan(0);
+  expect(sentences.slice(from).filter((each) => !/connecting|SELECT/.test(each))).toEqual([]);
 });

@@ -46,7 +46,12 @@ function clausesOf(outcome: Exclude<Outcome, { kind: 'command' }>, screen: Scree
     case 'member':
       return memberClauses(outcome, screen);
     case 'general':
-      return { 'that was the last action': screen.run.notes.findLast(isAction)?.at === outcome.note.at };
+      return {
+        'that was the last action': screen.run.notes.findLast(isAction)?.at === outcome.note.at,
+        'the terminal has no prompt yet':
+          outcome.note.type !== 'typed' ||
+          screen.run.notes.findLast(({ process }) => process === outcome.note.process)?.type !== 'prompted',
+      };
   }
 }
 

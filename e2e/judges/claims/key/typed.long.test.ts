@@ -6,7 +6,8 @@ import { catalogue as en } from '../../../../src/i18n/en';
 import { presetNamed } from '../../../../src/runs/share/presets';
 import { keyEventText, setChapterText } from '../../../../src/story/chapters/keyChapters';
 import { commandFeedback } from '../../../../src/story/key/reply';
-import { chooseFieldSender } from '../../../../src/story/key/sender';
+import { chooseFieldSender, chooseSentinelFor } from '../../../../src/story/key/sender';
+import { micros } from '../../../../src/story/offers/offer';
 import { chaptersOf } from '../../../../src/story/chapters';
 import { chapterText } from '../../../../src/story/chapters/text';
 import { storyEntriesOf } from '../../../../src/story/chapters/entries';
@@ -119,4 +120,29 @@ test('a paused run says that Play lets the client go on', () => {
     commandFeedback(['GET', 'grade'], page.picture().notes, en, isPaused)?.text;
   expect(said(true)).toBe('No reply yet. Press Play to let the client keep trying.');
   expect(said(false)).toBe('No reply yet');
+});
+
+test('a SENTINEL command goes to the selected sentinel, or else to one that runs', () => {
+  const page = open('sentinel', 'lock');
+  page.press({ type: 'act', action: { type: 'kill', id: 's1' } });
+  page.wait(100);
+  const { nodes } = page.picture();
+  const targets = [null, 'n1', 's1', 's3'].map((selection) =>
+    chooseSentinelFor(['sentinel', 'masters'], { nodes, selection }),
+  );
+  expect(targets).toEqual(['s2', 's2', 's2', 's3']);
+  expect(chooseSentinelFor(['GET', 'a'], { nodes, selection: 's3' })).toBeNull();
+});
+
+test.each([
+  ['kill', 0, 'survived / n4 had "a" when it became master. It arrived after the kill'],
+  ['kill', 900, /survived \/ n4 had "a" when it became master\.$/m],
+  ['unplug', 0, 'Your write to b is lost'],
+] as const)('a write on a slow link, and %s after %d ms', (type, ms, expected) => {
+  const page = open('three-masters', 'b');
+  page.press({ type: 'act', action: { type: 'link', from: 'n1', to: 'n4', latency: micros(500_000) } });
+  page.type('SET b a', 100 + ms);
+  page.press({ type: 'act', action: { type, id: 'n1' } });
+  page.wait(12_000);
+  expect(page.story()).toMatch(expected);
 });

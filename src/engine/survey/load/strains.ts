@@ -7,7 +7,7 @@ import { waitingFor, workloadIn } from '../../client/observe';
 import type { NoteBody } from '../../kernel/process';
 import type { ProcessRecord, RunState } from '../../kernel/state';
 import { keyCount } from '../../server';
-import { mayEvict, memoryUse } from '../../server/reports/memory';
+import { evictableIn, mayEvict, memoryUse } from '../../server/reports/memory';
 import type { ServerState } from '../../server/state';
 import { hotKeyOf } from './hotKey';
 import { sampleLookups } from './misses';
@@ -102,6 +102,12 @@ export function isNearlyFull(server: ServerState): boolean {
   return maxmemory > 0 && memoryUse(server).total >= FULL * maxmemory;
 }
 
+/** Whether a server can go on evicting. A volatile policy cannot once no key has a time to live. */
+const canKeepEvicting = (server: ServerState): boolean =>
+  mayEvict(server) &&
+  (server.parameters['maxmemory-policy'].startsWith('allkeys') ||
+    server.dataset.databases.some((database) => evictableIn(server, database).length > 0));
+
 function followEviction(watched: StrainTracker, process: ProcessRecord, now: number): void {
   const server = serverOf(process);
   const evicted = server.statistics.evictedKeys - watched.evicted;
@@ -110,8 +116,9 @@ function followEviction(watched: StrainTracker, process: ProcessRecord, now: num
   if (!open && evicted <= 0) return;
   const runs = process.status === 'up' && server.master === null;
   const isFull = isNearlyFull(server);
-  if (!open && runs && isFull && mayEvict(server)) begin(watched, 'eviction', now);
-  if (open && !(runs && isFull && mayEvict(server))) end(watched, open, now, runs && !isFull);
+  const isEvicting = runs && isFull && canKeepEvicting(server);
+  if (!open && isEvicting) begin(watched, 'eviction', now);
+  if (open && !isEvicting) end(watched, open, now, runs && !isFull);
   followMassEviction(watched, { at: now, evicted, kept: keyCount(server) });
 }
 
