@@ -56,6 +56,7 @@ export interface MenuTexts {
     readonly memoryHint: string;
     /** These servers have another value than the one that is shown. */
     differing(servers: readonly string[]): string;
+    readonly applyToAll: string;
     /** These servers have the shown value only until they restart. */
     unsaved(servers: readonly string[]): string;
     /** These servers would load keys from a file, although the setting keeps nothing on disk. */

@@ -67,6 +67,7 @@ export const menus: MenuTexts = {
     realSpeed: 'real',
     memoryHint: 'To fill it, click the clients and let them write large values.',
     differing: (servers) => `${does(servers, 'has', 'have', 'servers')} another value.`,
+    applyToAll: 'Apply to all servers',
     unsaved: (servers) => `A restart of ${names(servers, 'servers')} undoes this: it is not in redis.conf.`,
     withOldFile: (servers) =>
       `${does(servers, 'has', 'have', 'servers')} an old file, which a restart loads. SAVE and a replica’s full copy still write one.`,

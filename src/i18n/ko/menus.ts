@@ -56,6 +56,7 @@ export const menus: MenuTexts = {
     realSpeed: '실제 속도',
     memoryHint: '메모리를 채우려면 클라이언트를 클릭하고 ‘큰 값 쓰기’를 선택하세요.',
     differing: (servers) => `${names(servers, '서버')}의 설정값은 다릅니다.`,
+    applyToAll: '모든 서버에 적용',
     unsaved: (servers) =>
       `${names(servers, '서버')}의 redis.conf에는 저장되지 않아 재시작하면 원래 값으로 돌아갑니다.`,
     withOldFile: (servers) =>

@@ -1,7 +1,7 @@
-// The lines below a setting that name the servers for which it is not the whole truth, and the button that
-// deletes old files.
+// The lines below a setting that name the servers for which it is not the whole truth, and the buttons that
+// apply it to all servers and delete old files.
 import type { ServerSettings } from '../../../engine';
-import { eraseFiles } from '../../../story/menus/settings';
+import { eraseFiles, maySettingLoseData } from '../../../story/menus/settings';
 import type { OfferContext } from '../../../story/offers/offer';
 import { controls } from '../../store';
 import { useWords } from '../../ui/words';
@@ -14,9 +14,10 @@ interface SettingCaveatLinesProps {
   readonly shown: ShownSetting;
   readonly servers: readonly ServerSettings[];
   readonly context: OfferContext;
+  readonly onApplyToAll: () => void;
 }
 
-export function SettingCaveatLines({ id, shown, servers, context }: SettingCaveatLinesProps) {
+export function SettingCaveatLines({ id, shown, servers, context, onApplyToAll }: SettingCaveatLinesProps) {
   const { menus, offers } = useWords();
   const texts = menus.settings;
   const dead = context.servers.filter(({ process }) => process === 'dead').map(({ name }) => name);
@@ -28,6 +29,11 @@ export function SettingCaveatLines({ id, shown, servers, context }: SettingCavea
   return (
     <>
       {differing.length > 0 && <p>{texts.differing(differing)}</p>}
+      {differing.some((name) => !dead.includes(name)) && (
+        <button type="button" className="link" onClick={onApplyToAll}>
+          {maySettingLoseData(context, shown.values) ? offers.costly(texts.applyToAll) : texts.applyToAll}
+        </button>
+      )}
       {unsaved.length > 0 && <p>{texts.unsaved(unsaved)}</p>}
       {withOldFile.length > 0 && (
         <div>

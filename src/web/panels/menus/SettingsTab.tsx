@@ -128,6 +128,7 @@ function WorldSettingRow({ name, settings, context }: WorldSettingRowProps) {
           shown={{ values: current, textOf }}
           servers={settings.servers}
           context={context}
+          onApplyToAll={() => apply(current)}
         />
       )}
       {pending && (

@@ -37,12 +37,18 @@ function open(name: PresetName) {
       dead,
     );
   }
-  const chooseNothing = () =>
-    settingActions('disk', NOTHING, {
+  const choose = (values: SettingValues) =>
+    settingActions('disk', values, {
       servers: simulation.survey().nodes,
     } as Partial<OfferContext> as OfferContext);
   press();
-  return { press, chooseNothing, caveats, first: () => simulation.survey().nodes[0] };
+  return {
+    press,
+    choose,
+    chooseNothing: () => choose(NOTHING),
+    caveats,
+    first: () => simulation.survey().nodes[0],
+  };
 }
 
 test.each(['grow', 'sentinel', 'three-masters'] as const)('in %s, a server comes back empty', (name) => {
@@ -87,4 +93,13 @@ test('a server is named if it has another value, or would have one after a resta
     differing: ['n1', 'n3'],
     unsaved: ['n2'],
   });
+});
+
+test('applying the value of one server to all leaves no caveat', () => {
+  const { press, choose, caveats } = open('replicas');
+  const shown = { save: '', appendonly: 'yes' };
+  press(say('n1', 'CONFIG SET appendonly yes'));
+  expect(caveats(shown).differing).toEqual(['n2', 'n3']);
+  press(...choose(shown));
+  expect(caveats(shown)).toEqual(none);
 });
