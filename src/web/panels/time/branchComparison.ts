@@ -1,6 +1,6 @@
 // Compares two branches of one run side by side: starts the comparison, names both, and describes where they
 // diverge.
-import { controls, useStore } from '../../store';
+import { controls, frames, useStore } from '../../store';
 import type { Catalogue, TimeTexts } from '../../../i18n';
 import { common, partingOf } from '../../../runs/timeline/branches';
 import type { Branch } from '../../../runs/timeline/branches';
@@ -16,17 +16,11 @@ interface BranchPair {
 }
 
 /**
- * The virtual time by which a comparison starts before the branches diverge, to show that they are alike
- * until then.
+ * Opens another branch beside the current one. Both play on from the last instant that the current one has
+ * reached, so that their results show at once.
  */
-const LEAD_US = 300_000;
-
-/** Opens another branch beside the current one, and plays both from just before they diverge. */
 export function compareWithCurrent({ id, actions }: Branch): void {
-  const { branches } = useStore.getState();
-  const own = toBranchTree(branches).all.find((branch) => branch.id === branches.current);
-  if (!own) return;
-  controls.compareBranch(id, actions, Math.max(0, partingOf(own.actions, actions) - LEAD_US));
+  controls.compareBranch(id, actions, frames.current()?.end ?? 0);
   controls.showPanel('compare'); // it has the figures of both
 }
 
