@@ -81,7 +81,7 @@ export type BranchTree = Pick<Branches, 'all' | 'given'>;
 
 /**
  * Returns a branch's label: the name that the user gave it, or else the first action in which it differs from
- * its parent.
+ * its parent. An action that differs only in its time names the branch if no other differs.
  */
 export function branchName(
   { words, texts }: TimeCatalogues,
@@ -90,10 +90,14 @@ export function branchName(
 ): string {
   if (branch.name !== '') return branch.name;
   if (branch.parent === null) return texts.original;
-  const own = branch.actions[branch.shared];
+  const parent = all.find(({ id }) => id === branch.parent);
+  const isNew = (timed: TimelineEntry, index: number): boolean => {
+    const counterpart = parent?.actions[index];
+    return !counterpart || !isSame(timed, counterpart);
+  };
+  const own = branch.actions.find(isNew) ?? branch.actions[branch.shared];
   if (own) return texts.branch(actionText(words, own.action), clockText(own.at));
   if (branch.actions.length === given) return texts.untouched;
-  const parent = all.find(({ id }) => id === branch.parent);
   const left = parent?.actions[branch.shared];
   return left ? texts.without(actionText(words, left.action)) : String(branch.id);
 }
