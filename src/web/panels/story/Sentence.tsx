@@ -11,6 +11,7 @@ import { useLagText, useReplayProgress } from '../../ui/runStatus';
 import { useWords } from '../../ui/words';
 import { writesStillLost } from '../../../story/state/facts';
 import type { RunFacts } from '../../../story/state/facts';
+import { withPausedHint } from '../../../story/sentence/pausedHint';
 import { chooseSentence } from '../../../story/sentence/sentence';
 import { subjectOfAuthorText } from '../../../story/headline/subjects/authored';
 import type { SentenceWithSubject } from '../../../story/headline/subjects/shared';
@@ -20,6 +21,7 @@ import type { HeadlineText } from '../../../i18n';
 import { hasActed } from '../time/hasActed';
 import { useStore } from '../../store';
 import { useHeadlineInput } from './useHeadlineInput';
+import { usePausedEnd } from './usePausedEnd';
 
 /**
  * Returns the current headline with its second line and subject, or null before there is one. An author's or
@@ -34,6 +36,8 @@ export function useHeadline(isEnd: boolean): SentenceWithSubject | null {
   const writesLost = useRunLive(({ totals }) => writesStillLost(totals));
   const { headline: stepHeadline, question, isFixed, isAsking, isStoryHidden } = useLessonStepDisplay();
   const keyView = useRunState((state) => state.keyView);
+  const pausedAt = usePausedEnd();
+  const isOwnRun = useStore(hasActed);
   const own = authored ?? (isFixed ? (stepHeadline ?? '') : null);
   if (!known) return own === null ? null : { headline: own, line: '', subject: WHOLE_WORLD_SUBJECT };
   const say = (of: RunFacts): SentenceWithSubject =>
@@ -44,7 +48,8 @@ export function useHeadline(isEnd: boolean): SentenceWithSubject | null {
   const asked = () => subjectOfAuthorText(`${headline} ${question}`, known, news.subject);
   if (own !== null || isAsking) return { headline, line: '', subject: asked() };
   const told = question && news.subject.nodes.length === 0 ? { ...news, subject: asked() } : news;
-  return isEnd ? appendLoss(told, findUnmentionedLoss(known, writesLost, say), words) : told;
+  if (isEnd) return appendLoss(told, findUnmentionedLoss(known, writesLost, say), words);
+  return isOwnRun && pausedAt !== null ? withPausedHint(told, known, words, pausedAt) : told;
 }
 
 export function Sentence({ isEnd = false }: { readonly isEnd?: boolean }) {

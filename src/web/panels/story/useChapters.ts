@@ -2,7 +2,6 @@
 import { useMemo } from 'react';
 import { writesStillLost } from '../../../story/state/facts';
 import type { DroppedHistory } from '../../../story/chapters/droppedWrites';
-import { useStore } from '../../store';
 import { useQuery } from '../../ui/useQuery';
 import { useHasRealClients } from '../../ui/runStatus';
 import { useRunLive, useRunState } from '../../ui/runStores';
@@ -15,6 +14,7 @@ import { isUsersFaultOrRepair, withoutFirstRedirects } from '../../../story/chap
 import { chooseOpening, openingParagraph } from '../../../story/chapters/opening';
 import type { OpeningText } from '../../../i18n/chapters';
 import { useWords } from '../../ui/words';
+import { usePausedEnd } from './usePausedEnd';
 
 export function useChapters(): readonly Chapter[] {
   const run = useRunState((state) => state.run);
@@ -68,14 +68,8 @@ export function useOpeningText(
   return now && coming && openingParagraph(chooseOpening(chapters, coming, { ...now, actions }), words);
 }
 
-/**
- * Whether the user has just caused a fault or a repair in a paused run, so that nothing follows until it
- * plays. A lesson and Present mode have their own button for that.
- */
+/** Whether the user has just caused a fault or a repair in a paused run, so that nothing follows until it plays. */
 export function useAwaitsPlay(chapters: readonly Chapter[]): boolean {
-  const isPaused = useStore(
-    ({ playing, presenting, opened }) => !playing && !presenting && opened?.world.lesson === undefined,
-  );
-  const actedAt = chapters.findLast(isUsersFaultOrRepair)?.at;
-  return useRunLive(({ at, end }) => at === actedAt && at === end) && isPaused;
+  const pausedAt = usePausedEnd();
+  return pausedAt !== null && pausedAt === chapters.findLast(isUsersFaultOrRepair)?.at;
 }

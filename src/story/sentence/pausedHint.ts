@@ -1,0 +1,34 @@
+// Tells the user to press Play when a paused run keeps a command from showing its effect. Pure.
+import { isClientName } from '../../engine/names';
+import type { Catalogue } from '../../i18n';
+import { sentences } from '../../i18n/sentences';
+import { actionText } from '../outcome/generalOutcome';
+import { hasEventAfter } from '../outcome/laterEvents';
+import { findLatestAction } from '../outcome/latestAction';
+import { userCommandOf } from '../outcome/userCommand';
+import type { RunFacts } from '../state/facts';
+import type { ChosenSentence } from './sentence';
+
+/** A paused run moves on by less than this for the reply to a typed command. */
+const JUST_TYPED_US = 200_000;
+
+/**
+ * Adds the hint to the sentence of a run that is paused at the instant `now` (µs), if the latest command has
+ * not run yet, or has been answered without changing the sentence.
+ */
+export function withPausedHint(
+  sentence: ChosenSentence,
+  facts: RunFacts,
+  words: Catalogue,
+  now: number,
+): ChosenSentence {
+  const action = findLatestAction(facts);
+  if (action?.note.type !== 'command' || action.isScripted) return sentence;
+  const { note } = action;
+  if (now - note.at > JUST_TYPED_US || hasEventAfter(note, facts)) return sentence;
+  const isPending = now === note.at && !isClientName(note.process);
+  const { paused } = words.chapters;
+  if (sentence.outcome) return isPending ? { ...sentence, line: sentences(sentence.line, paused) } : sentence;
+  if (!isPending && !userCommandOf(note, facts)?.hasEnded) return sentence;
+  return { ...sentence, line: sentences(`${actionText(note, facts, words).headline}.`, paused) };
+}
