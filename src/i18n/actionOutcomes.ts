@@ -52,6 +52,8 @@ export interface ActionOutcomeTexts {
     /** Says who has the setting now. `parameters` is null if the headline has named them. */
     reach(of: SettingReach, parameters: string | null): string;
     refused(nodes: readonly string[]): string;
+    /** Says that a CONFIG SET does not change redis.conf. */
+    readonly unsaved: string;
   };
   readonly load: {
     hotKey(key: string, on: MasterDemand): string;

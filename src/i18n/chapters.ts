@@ -257,6 +257,8 @@ export type ChapterSummary =
       readonly restarted: string | null;
       /** When `copier` last stopped being a master, in µs, if it had acknowledged the writes itself. */
       readonly masterUntil: number | null;
+      /** Whether the writes were in an AOF that CONFIG SET had turned on, with no CONFIG REWRITE since. */
+      readonly isAofUnsaved?: boolean;
       readonly before: number;
       readonly writes: number;
       /** How many further writes were lost in this chapter, but have been recovered since. */

@@ -89,6 +89,7 @@ describe('writes in a file that a restart does not load', () => {
     const { acknowledged, durable } = judged(...before).screen.run.simulation.ledger();
     const { story, screen } = judged(...before, 'kill n1', 'run for=1s', 'restart n1', 'run for=1s');
     expect(story).toContain('They were in a file that a restart does not load.');
+    expect(story.includes('In redis.conf, appendonly is still off')).toBe(appendonly === 'yes');
     expect(durable).toBeLessThanOrEqual(acknowledged - screen.run.simulation.ledger().lost);
   });
 });

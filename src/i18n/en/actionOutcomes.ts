@@ -36,6 +36,7 @@ export const actionOutcomes: ActionOutcomeTexts = {
     reach: (of, parameters) =>
       of.nodes.length === 0 ? 'No answer has come yet.' : `${holders(of)} ${parameters ?? 'this setting'}.`,
     refused: (nodes) => `${names(nodes)} refused the setting`,
+    unsaved: 'It lasts until a restart, unless CONFIG REWRITE saves it.',
   },
   load: {
     hotKey: (key, { node, share }) =>

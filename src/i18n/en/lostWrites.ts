@@ -57,6 +57,9 @@ function whyLost(reasons: readonly LossReason[], writes: number): string {
   return reasons.map((why) => (reasons.length > 1 ? partialLosses : whole)[why]).join(' ');
 }
 
+const inUnsavedAof = (writes: number): string =>
+  `${writes === 1 ? 'It was' : 'They were'} in a file that a restart does not load. In redis.conf, appendonly is still off: no CONFIG REWRITE followed the CONFIG SET.`;
+
 function whoCopied(node: string, until: string | null, writes: number): string {
   const them = writes === 1 ? 'it' : 'them';
   const copied = `replaced its data with that of a server without ${them}.`;
@@ -72,11 +75,11 @@ function whoDropped(node: string, master: string, writes: number): string {
 
 /** Returns the line of the chapter about lost writes. `at` formats an instant. */
 export const lossLine = (
-  { reasons, writes, copier, restarted, masterUntil }: SummaryOf<'lost'>,
+  { reasons, writes, copier, restarted, masterUntil, isAofUnsaved }: SummaryOf<'lost'>,
   at: (us: number) => string,
 ): string =>
   copier === null
-    ? `${whyLost(reasons, writes)}${mayOmitOverwrites(reasons, writes) ? ' A write that a later one had replaced is not counted.' : ''}`
+    ? `${isAofUnsaved ? inUnsavedAof(writes) : whyLost(reasons, writes)}${mayOmitOverwrites(reasons, writes) ? ' A write that a later one had replaced is not counted.' : ''}`
     : restarted !== null
       ? whoDropped(copier, restarted, writes)
       : whoCopied(copier, masterUntil === null ? null : at(masterUntil), writes);

@@ -36,6 +36,7 @@ export const actionOutcomes: ActionOutcomeTexts = {
         ? '아직 응답이 없습니다.'
         : `${holders(of)}에 ${parameters === null ? '' : `${parameters} 설정이 `}적용됐습니다.`,
     refused: (nodes) => `${josa(names(nodes), '이/가')} 설정 변경을 거부했습니다`,
+    unsaved: 'CONFIG REWRITE로 저장하지 않으면 재시작 전까지만 유지됩니다.',
   },
   load: {
     hotKey: (key, { node, share }) =>

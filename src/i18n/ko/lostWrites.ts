@@ -39,6 +39,9 @@ const partialLosses: Readonly<Record<LossReason, string>> = {
 const whyLost = (reasons: readonly LossReason[]): string =>
   reasons.map((why) => (reasons.length > 1 ? partialLosses : losses)[why]).join(' ');
 
+const IN_UNSAVED_AOF =
+  '재시작할 때 읽지 않는 파일에 있던 쓰기입니다. CONFIG SET 뒤에 CONFIG REWRITE를 하지 않아 redis.conf의 appendonly는 꺼져 있습니다.';
+
 const whoCopied = (node: string, until: string | null): string =>
   until === null
     ? `${node}에만 남아 있던 쓰기입니다. ${josa(node, '이/가')} 이 쓰기가 없는 서버를 복제하면서 지워졌습니다.`
@@ -49,11 +52,11 @@ const whoDropped = (node: string, master: string): string =>
 
 /** Returns the line of the chapter about lost writes. `at` formats an instant. */
 export const lossLine = (
-  { reasons, writes, copier, restarted, masterUntil }: SummaryOf<'lost'>,
+  { reasons, writes, copier, restarted, masterUntil, isAofUnsaved }: SummaryOf<'lost'>,
   at: (us: number) => string,
 ): string =>
   copier === null
-    ? `${whyLost(reasons)}${mayOmitOverwrites(reasons, writes) ? ' 나중에 덮어쓴 값은 세지 않았습니다.' : ''}`
+    ? `${isAofUnsaved ? IN_UNSAVED_AOF : whyLost(reasons)}${mayOmitOverwrites(reasons, writes) ? ' 나중에 덮어쓴 값은 세지 않았습니다.' : ''}`
     : restarted !== null
       ? whoDropped(copier, restarted)
       : whoCopied(copier, masterUntil === null ? null : at(masterUntil));

@@ -17,6 +17,7 @@ import { withPlannedRemoval } from './removal';
 import { scriptedInstants } from './scripted';
 import { summarizeChapter } from './summarize';
 import { chapterTimeOf } from './time';
+import { withUnsavedAof } from './unsavedAof';
 
 export type { Chapter } from './chapter';
 import { replyText } from '../../i18n/wire';
@@ -49,6 +50,7 @@ export function chaptersOf(notes: readonly Note[], run: StoryInput['run']): read
     .filter((chapter) => !isCoveredByGrowth(growth, chapter) && !isStepOfScaleIn(chapter, notes))
     .filter((chapter) => !isStopForVersionChange(chapter, notes))
     .filter((chapter) => !isSettingUpkeep(chapter, notes) && !isPartOfSetting(chapter, notes))
+    .map((chapter) => withUnsavedAof(chapter, notes))
     .map((chapter) => withEndTime(withPlannedRemoval(withDemotionTime(chapter, notes), notes), notes))
     .map((chapter) => withNewClient(chapter, notes))
     .toSorted(byTime);

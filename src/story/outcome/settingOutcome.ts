@@ -28,6 +28,8 @@ export interface SettingOutcome extends SettingReach {
   readonly refusal: { readonly nodes: readonly string[]; readonly error: string } | null;
   /** After a new memory limit: how far the fullest of these masters is from it. */
   readonly memory: MemoryUse | null;
+  /** Whether servers have accepted a CONFIG SET that no CONFIG REWRITE has followed. */
+  readonly isUnsaved: boolean;
 }
 
 const MAX_SHOWN_PAIRS = 2;
@@ -98,11 +100,12 @@ export const findSettingOutcome: OutcomeFinder<SettingOutcome> = ({ kind, note }
       ? { nodes: errors.map(({ from }) => from).toSorted(inOrder), error: replyText(errors[0].reply) }
       : null,
     memory: isLimit ? memoryUseOf(facts.nodes.filter(({ name }) => nodes.includes(name))) : null,
+    isUnsaved: !areSentinels && nodes.length > 0 && !isRewrite(note),
   };
 };
 
 export function describeSettingOutcome(outcome: SettingOutcome, _: RunFacts, words: Catalogue): Headline {
-  const { pairs, nodes, total, refusal, memory } = outcome;
+  const { pairs, nodes, total, refusal, memory, isUnsaved } = outcome;
   const { setting, load } = words.actionOutcomes;
   if (refusal)
     return {
@@ -120,7 +123,10 @@ export function describeSettingOutcome(outcome: SettingOutcome, _: RunFacts, wor
     headline: name
       ? setting.named(words.menus.settings.names[name], settingText(name, Object.fromEntries(pairs), words))
       : setting.raw(shown),
-    line: sentences(setting.reach(outcome, parameters), memory ? load.memory(memory) : ''),
+    line: sentences(
+      setting.reach(outcome, parameters),
+      memory ? load.memory(memory) : isUnsaved ? setting.unsaved : '',
+    ),
     subject: nodes.length === total ? WHOLE_WORLD_SUBJECT : nodesSubject(nodes),
     tone: 'ink',
   };

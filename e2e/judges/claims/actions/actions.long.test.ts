@@ -1,12 +1,16 @@
 // The headline after a setting, a change of load or a job, judged at every screen on the way.
 import { expect, test } from 'vitest';
+import type { Instant } from '../../../../src/engine';
 import { catalogue as en } from '../../../../src/i18n/en';
 import { catalogue as ko } from '../../../../src/i18n/ko';
 import { wrongIn } from '../../../../src/i18n/testdata/wrong';
 import { chaptersOf } from '../../../../src/story/chapters';
 import { chapterText } from '../../../../src/story/chapters/text';
 import { chooseSentence } from '../../../../src/story/sentence/sentence';
+import { withPausedHint } from '../../../../src/story/sentence/pausedHint';
 import { missingStepOffer } from '../../../../src/story/offers/missingStep';
+import { createStateReader } from '../../../../src/story/headline/headlessState';
+import { createStrip } from '../../../../src/worker/frames/strip';
 import { checkClaims } from '../../checkClaims';
 import { following } from '../../keyRun';
 import type { ClaimJudge } from '../claim';
@@ -69,6 +73,31 @@ test.each([
   [`${alone}; node n1 CONFIG SET maxmemory 4mb`, 'n1 uses about 25 % of its 4 MB.'],
 ])('a setting says what has changed, and where: %s', (lines, expected) => {
   expect(sentenceAfter(lines)).toContain(expected);
+});
+
+test('a setting says that a restart ends it, unless the same press has saved it', () => {
+  const warning = 'It lasts until a restart, unless CONFIG REWRITE saves it.';
+  expect(sentenceAfter(`${alone}; client c1 CONFIG SET appendonly yes`)).toContain(warning);
+  for (const to of ['*', 'n1'])
+    expect(
+      sentenceAfter(`${alone}; node ${to} CONFIG SET appendonly yes; node ${to} CONFIG REWRITE`),
+    ).not.toContain(warning);
+  expect(sentenceAfter(`${watched}; node * SENTINEL SET mymaster quorum 3`)).not.toContain(warning);
+});
+
+test.each([
+  ['n2', 'REPLICAOF NO ONE', 0, /^You sent REPLICAOF NO ONE to n2\. Paused\. Press Play/],
+  ['*', 'CONFIG SET appendonly yes', 0, /No answer has come yet\. Paused\. Press Play/],
+  ['n3', 'REPLICAOF 127.0.0.1 7001', 25_000, /^You sent REPLICAOF .* to n3\. Paused\. Press Play/],
+  ['n2', 'REPLICAOF NO ONE', 25_000, /^(?!.*Paused)/],
+  ['n2', 'DBSIZE', 25_000, /^(?!.*Paused)/],
+])('a paused run answers a command above the picture: %s %s after %i µs', (id, line, us, expected) => {
+  const { simulation, notes } = finishedRun('replication replicas=2 rate=20 seed=7; run for=1s; kill n1');
+  simulation.act({ type: 'command', id, argv: line.split(' ') });
+  if (us > 0) simulation.runUntil((simulation.now + us) as Instant);
+  const facts = createStateReader(simulation, createStrip(), notes)();
+  const sentence = chooseSentence(facts, en, { keyView: null, stepHeadline: null });
+  expect(withPausedHint(sentence, facts, en, simulation.now).line).toMatch(expected);
 });
 
 test.each([

@@ -34,6 +34,8 @@ export function settingClauses(outcome: SettingOutcome, screen: Screen): Clauses
     const actual = new Map(Object.entries(serverOf(screen, node).parameters)).get(parameter);
     return typeof actual !== 'number' || !/^\d+$/.test(value) || actual === Number(value);
   };
+  const isLaterRewrite = (note: (typeof notes)[number]): boolean =>
+    'argv' in note && note.n > (sent?.n ?? 0) && /^config,rewrite$/i.test(note.argv.join());
   const sentinels = simulation.state.processes.filter(({ kind }) => kind === 'sentinel');
   const hasRefused = (node: string): boolean =>
     notes.some((note) => note.type === 'reply' && note.from === node && note.reply.type === 'error');
@@ -41,6 +43,7 @@ export function settingClauses(outcome: SettingOutcome, screen: Screen): Clauses
     'that was sent last': words.endsWith(pairs.flat().join(' ').toLowerCase()),
     'they have it': areSentinels || nodes.every((node) => pairs.every((pair) => hasNumber(node, pair))),
     'the world has so many': total === (areSentinels ? sentinels : serverNames(screen)).length,
+    'it is not saved': !outcome.isUnsaved || !notes.some(isLaterRewrite),
     'they have refused it': refusal?.nodes.every(hasRefused) ?? true,
     ...memoryClauses(memory, screen),
   };

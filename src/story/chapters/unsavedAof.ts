@@ -1,0 +1,18 @@
+// Finds out whether writes were lost because the AOF was turned on without a CONFIG REWRITE. Pure.
+import { withTerminalCommands } from '../key/terminalCommands';
+import type { Note } from '../state/run';
+import type { Chapter } from './chapter';
+
+/** Adds `isAofUnsaved` to a chapter of writes that were lost in a file. Other chapters are returned unchanged. */
+export function withUnsavedAof(chapter: Chapter, notes: readonly Note[]): Chapter {
+  const { summary, at } = chapter;
+  if (summary.type !== 'lost' || summary.reasons.join() !== 'unreadFile') return chapter;
+  const commands = withTerminalCommands(notes).flatMap((note) =>
+    note.type === 'command' && note.at <= at ? note.argv.join(' ').toLowerCase() : [],
+  );
+  const values = commands
+    .slice(commands.lastIndexOf('config rewrite') + 1)
+    .flatMap((command) => /^config set .*\bappendonly (yes|no)\b/.exec(command)?.[1] ?? []);
+  const isAofUnsaved = values.includes('yes') && !values.includes('no');
+  return { ...chapter, summary: { ...summary, isAofUnsaved } };
+}
