@@ -70,7 +70,7 @@ export function settingCommandsOf(last: Note, notes: readonly Note[]): readonly 
   if (set?.type !== 'command' || settingPairsOf(set).length === 0) return [];
   if (set.process === ALL_SERVERS)
     return press.some(({ type }) => type === 'added' || type === 'restarted') ? [] : [set];
-  return press.filter((note): note is CommandNote => 'argv' in note && `${note.argv}` === `${set.argv}`);
+  return press.filter((note): note is CommandNote => 'argv' in note && note.argv.join() === set.argv.join());
 }
 
 /** Finds who has accepted a setting. One server's refusal or silence is left to the command's own outcome. */

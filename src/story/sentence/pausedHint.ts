@@ -29,6 +29,9 @@ export function withPausedHint(
   const isPending = now === note.at && !isClientName(note.process);
   const { paused } = words.chapters;
   if (sentence.outcome) return isPending ? { ...sentence, line: sentences(sentence.line, paused) } : sentence;
-  if (!isPending && !userCommandOf(note, facts)?.hasEnded) return sentence;
-  return { ...sentence, line: sentences(`${actionText(note, facts, words).headline}.`, paused) };
+  const command = userCommandOf(note, facts);
+  if (!isPending && !command?.hasEnded) return sentence;
+  // A typed command is a note of its terminal or client, so the sentence needs the server that has answered.
+  const { headline } = actionText({ ...note, process: command?.node ?? note.process }, facts, words);
+  return { ...sentence, line: sentences(`${headline}.`, paused) };
 }

@@ -13,6 +13,8 @@ import { createStateReader } from '../../../../src/story/headline/headlessState'
 import { createStrip } from '../../../../src/worker/frames/strip';
 import { checkClaims } from '../../checkClaims';
 import { following } from '../../keyRun';
+import { screensOf } from '../../screens';
+import type { Screen } from '../../screens';
 import type { ClaimJudge } from '../claim';
 import { runOf } from '../judged';
 import { contextOf, press, textOf } from '../offers/press';
@@ -85,9 +87,17 @@ test('a setting says that a restart ends it, unless the same press has saved it'
   expect(sentenceAfter(`${watched}; node * SENTINEL SET mymaster quorum 3`)).not.toContain(warning);
 });
 
+test('a paused run names the server of a line that was typed in a terminal', () => {
+  const outage = 'replication replicas=2 rate=20 seed=7; run for=1s; kill n1; run for=1s';
+  const run = transcriptRun(`${outage}; terminal t1 redis-cli -p 7002 REPLICAOF 127.0.0.1 7001`);
+  const { look } = [...screensOf(run, { withEnd: true })].at(-1) as Screen;
+  const sentence = chooseSentence(look, en, { keyView: null, stepHeadline: null });
+  expect(withPausedHint(sentence, look, en, 2_025_000).line).toContain('7001 to n3. Paused.');
+});
+
 test.each([
   ['n2', 'REPLICAOF NO ONE', 0, /^You sent REPLICAOF NO ONE to n2\. Paused\. Press Play/],
-  ['*', 'CONFIG SET appendonly yes', 0, /No answer has come yet\. Paused\. Press Play/],
+  ['*', 'CONFIG SET appendonly yes', 0, /No answer has come yet\. n1 is dead\. Paused\. Press Play/],
   ['n3', 'REPLICAOF 127.0.0.1 7001', 25_000, /^You sent REPLICAOF .* to n3\. Paused\. Press Play/],
   ['n2', 'REPLICAOF NO ONE', 25_000, /^(?!.*Paused)/],
   ['n2', 'DBSIZE', 25_000, /^(?!.*Paused)/],
