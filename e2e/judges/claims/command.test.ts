@@ -54,6 +54,7 @@ test.each([
   [`${halfMoved}; client c1 MGET {cart}:1 {cart}:2`, 'TRYAGAIN: slot 15997 is half moved /'],
   [`${halfMoved}; ${typed(7002, 'MGET {cart}:8 {cart}:9')}`, 'Key on the move: n3 sends the client to n2 /'],
   [`${calm}; node n1 GET foo`, 'Wrong server: n1 sends the client to n3 /'],
+  [`${calm}; node n1 GET foo; run for=4s`, "n3 owns the key's slot"],
   [
     `${calm}; terminal t1 redis-cli -c -p 7000 GET foo`,
     'GET foo returned (nil) / n3 answered. n1 redirected the client to n3 (MOVED).',

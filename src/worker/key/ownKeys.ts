@@ -72,5 +72,11 @@ export function ownKeysOf(
       lost.push({ key, master, isOlder: stored !== null, n: write.fate.n });
     else if (stored) kept.push({ key, master });
   }
-  return { count: last.length, isPartial: all.length > last.length, kept, lost, changes: changesOf(writes, run) };
+  return {
+    count: last.length,
+    isPartial: all.length > last.length,
+    kept,
+    lost,
+    changes: changesOf(writes, run),
+  };
 }

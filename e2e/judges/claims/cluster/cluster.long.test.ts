@@ -98,10 +98,6 @@ test.each([
   expect(told(`${world()}; ${lines}; run for=6s`).at(-1)).toMatch(last);
 });
 
-test('a key that was never set', () => {
-  expect(told(`${world()}; node n1 GET foo; run for=4s`).at(-1)).toMatch(/n3 owns the key's slot/);
-});
-
 test('a replica that may not stand is told before any node suspects the master', () => {
   expect(
     told(`${world()}; node n4 CONFIG SET cluster-replica-no-failover yes; kill n1; run for=4s`).slice(1),

@@ -2,6 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { hasSlots } from '../../../../src/story/state/servers';
 import { applicableAllowedActions, parseAllowedActions } from '../../../../src/story/offers/allowedActions';
+import { missingStepOffer } from '../../../../src/story/offers/missingStep';
 import { rankOffers } from '../../../../src/story/offers/ranking';
 import {
   isInOfferGroup,
@@ -229,6 +230,8 @@ const underLoad = [
   `standalone ${slowed} rate=50 keys=100 value-size=1000 maxmemory=9mb; run for=1s`,
   `standalone ${slowed} rate=150; run for=2s`,
   `cluster masters=3 replicas=0 ${slowed} rate=400; run for=2s`,
+  `standalone ${slowed} rate=30; run for=1s; workload distribution=hot; run for=1s`,
+  `standalone ${slowed} rate=30; run for=1s; node n1 CONFIG SET maxmemory 2mb; run for=1s`,
 ];
 
 test('every offer is accepted, and does what it says', () => {
@@ -240,7 +243,8 @@ test('every offer is accepted, and does what it says', () => {
     const offers = moments.includes(lines)
       ? [...distinct(context), ...urgentRescueOffers(context)]
       : [...rankOffers(context, null), ...distinct(context).filter(({ kind }) => !carried.has(kind))];
-    return offers.flatMap((offer) => {
+    const missingStep = missingStepOffer(context, screen.run.notes, null) ?? [];
+    return offers.concat(missingStep).flatMap((offer) => {
       // The effect of a setting does not depend on the state of the world.
       const setting = `${context.deployment} ${offer.kind} ${offer.amount}`;
       if ((isInOfferGroup('promises', offer) || isInOfferGroup('machine', offer)) && settings.has(setting))
