@@ -4,7 +4,7 @@ import { isProcessEnd, isProcessOrLinkLoss } from '../../engine/actions/notes';
 import type { Action, Note } from '../../engine/record';
 import type { SettingValues } from '../../i18n/menus';
 import type { MitigationKind } from '../../i18n/mitigation';
-import { hasSlowLink, isPromotion, latestNoteOfType } from '../state/facts';
+import { isPromotion, latestNoteOfType } from '../state/facts';
 import type { Totals } from '../state/run';
 import type { OfferContext } from './offer';
 import { parameterValue } from './parameterChanges';
@@ -47,6 +47,8 @@ type ParameterReader = (name: string) => string;
 const SHORT_TIMEOUT_MS = 2000;
 /** The shortest min-replicas-max-lag that a healthy replica meets: it reports once a second. */
 const SHORT_LAG_S = 1;
+/** How long a replica must be silent before its lag, in whole seconds, exceeds `SHORT_LAG_S`. */
+const MIN_SILENCE_US = (SHORT_LAG_S + 1) * 1_000_000;
 /** How long before the first fault a replay begins. */
 const LEAD_US = 1_000_000;
 /** A replay skips what happened more than this long before the last fault. */
@@ -85,11 +87,19 @@ function chooseForReplication(valueOf: ParameterReader): Choice | null {
   return Number(valueOf('min-replicas-max-lag')) > SHORT_LAG_S ? { kind: 'maxLag', values: maxLag } : null;
 }
 
+/**
+ * Whether the master ran on for long enough after another fault to notice that its replicas were silent. A
+ * slow link is no such fault: a replica that is behind but still answers counts as good.
+ */
+function couldNoticeSilence({ faults }: Incident, master: string): boolean {
+  const endedAt = faults.find((fault) => isProcessEnd(fault) && fault.process === master)?.at ?? Infinity;
+  return faults.some((fault) => isProcessOrLinkLoss(fault) && fault.at + MIN_SILENCE_US <= endedAt);
+}
+
 /** Chooses for lost data. `loss` is the note of the last lost write, or undefined if only initial keys were lost. */
 function chooseForLoss(
   incident: Incident,
   loss: Extract<Note, { type: 'writeLost' }> | undefined,
-  notes: readonly Note[],
   valueOf: ParameterReader,
 ): Choice | null {
   const hasFailedOver = incident.aftermath.some(isPromotion);
@@ -97,18 +107,18 @@ function chooseForLoss(
   if (['memoryOnly', 'unsynced', 'emptyMaster'].includes(loss.why)) return chooseForDisk(incident, valueOf);
   if (!['unreplicated', 'minority', 'copiedOver'].includes(loss.why)) return null;
   if (!hasFailedOver) return chooseForDisk(incident, valueOf);
-  // No setting saves the last writes on their way to a healthy replica.
-  const wasReplicaBehind =
-    loss.why === 'minority' ||
-    hasSlowLink(loss.by, notes) ||
-    incident.faults.some((fault) => !isProcessEnd(fault) || fault.process !== loss.by);
-  return wasReplicaBehind ? chooseForReplication(valueOf) : null;
+  // No setting saves the writes on their way to a replica that answers.
+  return loss.why === 'minority' || couldNoticeSilence(incident, loss.by) ? chooseForReplication(valueOf) : null;
 }
 
-/** Chooses for an outage that a failover ended after a timeout. A manual failover waits for none. */
+/**
+ * Chooses for an outage that a failover ended after a timeout. A manual failover waits for none, and one that
+ * came only after a repair may have waited for that instead.
+ */
 function chooseForOutage({ aftermath }: Incident, valueOf: ParameterReader): Choice | null {
   const detection = latestNoteOfType(aftermath, 'fail', '+odown');
-  if (!detection || !aftermath.some(isPromotion)) return null;
+  const recovery = aftermath.find(isRecovery);
+  if (!detection || !recovery || !isPromotion(recovery)) return null;
   const name = detection.type === 'fail' ? 'cluster-node-timeout' : 'down-after-milliseconds';
   return Number(valueOf(name)) > SHORT_TIMEOUT_MS
     ? { kind: 'shorterTimeout', values: { [name]: `${SHORT_TIMEOUT_MS}` } }
@@ -140,7 +150,7 @@ export function chooseMitigation(
   if (!incident) return null;
   const valueOf = (name: string): string => parameterValue(name, config, facts.past) ?? '';
   const choice = isForLoss
-    ? chooseForLoss(incident, loss, notes, valueOf)
+    ? chooseForLoss(incident, loss, valueOf)
     : chooseForOutage(incident, valueOf);
   if (!choice) return null;
   const faultAt = incident.lastFault.at;

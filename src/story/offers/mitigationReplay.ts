@@ -17,6 +17,8 @@ const otherParameters = <Value>(pairs: readonly (readonly [string, Value])[], va
 
 /** Returns the action without its changes of these parameters, or null if it does nothing else. */
 function withoutOverrides(action: Action, values: SettingValues): Action | null {
+  // Deleting files is a part of "On disk: nothing", and would take a dead server's append-only file.
+  if (action.type === 'erase' && Object.hasOwn(values, 'appendonly')) return null;
   const change = parameterChangeOf(action);
   const kept = otherParameters(change?.pairs ?? [], values);
   if (!change || kept.length === change.pairs.length) return action;
