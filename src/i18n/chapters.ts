@@ -259,6 +259,8 @@ export type ChapterSummary =
       readonly masterUntil: number | null;
       /** Whether the writes were in an AOF that CONFIG SET had turned on, with no CONFIG REWRITE since. */
       readonly isAofUnsaved?: boolean;
+      /** Whether all these writes are known to be the workload's. Set only once the user has sent a command. */
+      readonly isBackground?: boolean;
       readonly before: number;
       readonly writes: number;
       /** How many further writes were lost in this chapter, but have been recovered since. */

@@ -322,7 +322,9 @@ export const summaries: ChapterTexts['summaries'] = {
     },
     line(lost) {
       const { writes, recovered } = lost;
-      if (!recovered) return lossLine(lost, at);
+      const whose =
+        writes === 1 ? 'It was a background client’s write.' : 'They were background clients’ writes.';
+      if (!recovered) return sentences(lossLine(lost, at), lost.isBackground === true && whose);
       return writes === 0
         ? `Another copy had ${recovered === 1 ? 'it' : 'them'}. The counter keeps the earlier loss.`
         : sentences(

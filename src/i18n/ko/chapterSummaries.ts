@@ -320,7 +320,8 @@ export const summaries: ChapterTexts['summaries'] = {
         : `OK를 받고도 ${before > 0 ? '추가로 ' : ''}유실된 쓰기${writes > 0 ? ` ${number(writes)}개` : ''}`,
     line(lost) {
       const { writes, recovered } = lost;
-      if (!recovered) return lossLine(lost, at);
+      const whose = lost.isBackground ? ' 유실된 것은 백그라운드 클라이언트의 쓰기입니다.' : '';
+      if (!recovered) return `${lossLine(lost, at)}${whose}`;
       return writes === 0
         ? '유실 집계에는 남아 있지만, 다른 사본에서 찾았습니다.'
         : `${lossLine(lost, at)} 유실 집계에는 다른 사본에서 되찾은 ${number(recovered)}개도 들어 있습니다.`;

@@ -132,6 +132,12 @@ function withDemotionTime(chapter: Chapter, notes: readonly Note[]): Chapter {
   return { ...chapter, summary: { ...summary, masterUntil: demotion?.at ?? null } };
 }
 
+/** Whether the chapter has a note for each of its lost `writes`, and each names a background key. */
+function hasOnlyBackgroundWrites({ notes }: Chapter, writes: number): boolean {
+  const keys = notes.flatMap((note) => (note.type === 'writeLost' ? note.key : []));
+  return keys.length === writes && keys.every((key) => /^bg:\d+$/.test(key));
+}
+
 /**
  * Fills in how many writes each loss chapter has lost, not counting recovered ones. `stillLost` is the run's
  * total, also without them.
@@ -147,6 +153,7 @@ export function withLostWriteCounts(
   const recoveries = nodes.flatMap((node) => (node.role === 'sentinel' ? [] : (node.recoveries ?? [])));
   const recoveredBefore = (losses: number): number =>
     recoveries.reduce((sum, { lossesBefore, writes }) => sum + (lossesBefore < losses ? writes : 0), 0);
+  const firstCommand = chapters.find(({ summary }) => summary.type === 'asked' && summary.by === 'you');
   return chapters.map((chapter) => {
     const { summary } = chapter;
     if (summary.type !== 'lost') return chapter;
@@ -154,10 +161,10 @@ export function withLostWriteCounts(
     const earlier = recoveredBefore(summary.before);
     const recovered = recoveredBefore(end) - earlier;
     const writes = Math.max(0, end - summary.before - recovered);
-    return {
-      ...chapter,
-      summary: { ...summary, before: summary.before - earlier, writes, ...(recovered > 0 && { recovered }) },
-    };
+    const isBackground =
+      chapter.at >= (firstCommand?.at ?? Infinity) && hasOnlyBackgroundWrites(chapter, writes + recovered);
+    const details = { ...(recovered > 0 && { recovered }), ...(isBackground && { isBackground }) };
+    return { ...chapter, summary: { ...summary, before: summary.before - earlier, writes, ...details } };
   });
 }
 

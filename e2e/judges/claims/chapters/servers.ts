@@ -218,13 +218,14 @@ export const serverClaims = {
       'it sees no other replica there': from === null || isOrphan(),
     };
   },
-  lost({ reasons, copier, restarted, masterUntil, recovered }, at) {
+  lost({ reasons, copier, restarted, masterUntil, recovered, isBackground }, at) {
     const rows = at.run.simulation.wholeLedger().filter(({ lostAt }) => lostAt === at.chapter.at);
     const isFound = (why: (typeof reasons)[number]): boolean =>
       rows.some(({ lost }) => lost === why || (why === 'memoryOnly' && lost === 'unreplicated'));
     return {
       'the ledger has lost writes for these reasons':
         reasons.length > 0 && (recovered !== undefined || reasons.every(isFound)),
+      'they were writes to background keys': !isBackground || rows.every(({ key }) => key.startsWith('bg:')),
       'that server had the last copies':
         copier === null ||
         notesOf(at, 'writeLost').every((note) => note.at !== at.chapter.at || note.process === copier),

@@ -8,7 +8,7 @@ import { presetNamed } from '../../../../src/runs/share/presets';
 import { keyEventText, withKeyEvents } from '../../../../src/story/chapters/keyChapters';
 import { latestCommandOnKey } from '../../../../src/story/key/commands';
 import { chooseFieldSender } from '../../../../src/story/key/sender';
-import { chaptersOf } from '../../../../src/story/chapters';
+import { chaptersOf, withLostWriteCounts } from '../../../../src/story/chapters';
 import { chapterText } from '../../../../src/story/chapters/text';
 import { storyEntriesOf } from '../../../../src/story/chapters/entries';
 import { openPage } from '../../picture/page';
@@ -43,6 +43,33 @@ test('in a split brain, a person writes where the clients do, and loses that wri
   page.press({ type: 'seek', at: 40_000_000 });
   expect(page.titles()).toContain('Your write to Mina is lost');
   expect(chooseFieldSender(page.picture(), page.picture().clients)).toBe('c1');
+});
+
+test.each([
+  ['before the cut', 0, true],
+  ['during the cut', 1, false],
+])('a lost write is called a background client’s only if it was: a SET %s', (_, position, isSaid) => {
+  const config = parseConfig({
+    deployment: 'sentinel',
+    masters: 1,
+    replicas: 1,
+    rate: 1,
+    reads: 0,
+    'key-names': 'background',
+  });
+  const page = openPage({ config: config as Config, seed: 7, timeline: [] }, 3_000_000);
+  const actions: Action[] = [{ type: 'cut', from: ['n1'], to: ['n2'], oneWay: false }];
+  actions.splice(position, 0, { type: 'command', id: 'c1', argv: ['SET', 'Mina', 'one'] });
+  for (const action of [...actions, { type: 'kill', id: 'n1' } as const]) {
+    page.press({ type: 'act', action });
+    page.press({ type: 'seek', at: page.picture().at + 1_000_000 });
+  }
+  page.press({ type: 'seek', at: 20_000_000 });
+  const { notes, nodes, totals } = page.picture();
+  const lines = withLostWriteCounts(chaptersOf(notes, { preset: null }), totals.writesLost, nodes)
+    .filter(({ summary }) => summary.type === 'lost')
+    .map((chapter) => chapterText(chapter, en).line);
+  expect(lines.map((line) => /background client/.test(line))).toEqual([isSaid]);
 });
 
 test('a SET is told alike from the key field and from the terminal', () => {
