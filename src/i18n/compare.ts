@@ -30,6 +30,8 @@ export interface CompareTexts {
   readonly pairs: Readonly<Record<PairName, { readonly title: string; readonly text: string }>>;
   /** The heading of the choices that compare the present world with itself on another version. */
   readonly version: string;
+  /** The heading of the run's other branches. */
+  readonly branch: string;
   /** The heading of the choices that compare the present world with itself with one setting changed. */
   readonly setting: string;
   readonly settingHelp: string;

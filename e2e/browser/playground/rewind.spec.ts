@@ -7,6 +7,7 @@ import {
   menuItem,
   node,
   openPage,
+  openTool,
   seriousViolations,
   test,
 } from '../fixtures';
@@ -109,6 +110,14 @@ test('two versions stand side by side in step, with their first difference and w
   await expect.poll(() => now(page)).toBeCloseTo(3, 0);
   await button(page, 'Stop comparing').click();
   await expect(other).toHaveCount(0);
+});
+
+test('the Compare tool offers the other branch', async ({ page }) => {
+  await failedOver(page);
+  await otherVersion(page);
+  await openTool(page, 'Compare');
+  await button(page, 'Compare with “The first run”').click();
+  await expect(page.locator('.compare-worlds')).toContainText('The first run');
 });
 
 test('two compared branches are still told apart after a reload', async ({ page }) => {

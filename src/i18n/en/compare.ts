@@ -52,6 +52,7 @@ export const compare: CompareTexts = {
       text: 'Kill n1 and restart it: how many keys come back from the disk?',
     },
   },
+  branch: 'Another branch of this run',
   version: 'The same faults on another version',
   setting: 'This world with another setting',
   settingHelp: 'Everything that you did is repeated there.',

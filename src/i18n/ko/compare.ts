@@ -55,6 +55,7 @@ export const compare: CompareTexts = {
       text: 'n1을 강제 종료하고 재시작해 보세요. 디스크에서 키가 몇 개나 복구될까요?',
     },
   },
+  branch: '이 실행의 다른 분기와 비교',
   version: '다른 버전에서 같은 장애 재현',
   setting: '설정 하나만 바꿔 비교',
   settingHelp: '지금까지 한 조작이 그대로 적용됩니다.',

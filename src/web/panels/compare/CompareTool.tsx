@@ -1,5 +1,5 @@
-// The Compare tool. It offers a second world to run beside the current one: another version, a suggested
-// pair, one changed setting, or any preset. While two worlds run, it shows their metrics instead.
+// The Compare tool. It offers a second world to run beside the current one: another branch or version, a
+// suggested pair, one changed setting, or any preset. While two worlds run, it shows their metrics instead.
 import { useState } from 'react';
 import type { FormEvent } from 'react';
 import { configAtStart, versionedIn } from '../../../engine/config';
@@ -17,6 +17,8 @@ import type { RunInfo } from '../../store';
 import { FoldableSection } from '../../ui/FoldableSection';
 import { useIsServed } from '../../ui/runStatus';
 import { useWords } from '../../ui/words';
+import { branchName, toBranchTree } from '../time/actionText';
+import { compareWithCurrent } from '../time/branchComparison';
 import { ComparisonMetrics } from './ComparisonMetrics';
 import { openBeside } from './openBeside';
 
@@ -81,6 +83,27 @@ function OtherPresetForm({ texts, run }: Props) {
   );
 }
 
+/** A button for each other branch of the run. Renders nothing while there is only one. */
+function OtherBranches({ texts }: Pick<Props, 'texts'>) {
+  const words = useWords();
+  const branches = useStore((state) => state.branches);
+  const tree = toBranchTree(branches);
+  const others = tree.all.filter(({ id }) => id !== branches.current);
+  if (others.length === 0) return null;
+  return (
+    <section>
+      <h3>{texts.branch}</h3>
+      <div className="compare-variants">
+        {others.map((branch) => (
+          <button key={branch.id} type="button" onClick={() => compareWithCurrent(branch)}>
+            {words.time.compareOf(branchName({ words, texts: words.time }, tree, branch))}
+          </button>
+        ))}
+      </div>
+    </section>
+  );
+}
+
 function OtherVersions({ texts, run }: Props) {
   const world = useStore(({ opened }) => opened?.world);
   const presetVersions = world ? versionsOfPreset(world) : [];
@@ -126,14 +149,15 @@ function VariantChoices({ texts, run }: Props) {
 }
 
 /**
- * Lists the worlds that can be compared. The lab gets only the suggested pairs, because it has no settings to
- * change and its shell commands run nowhere else.
+ * Lists the worlds that can be compared. The lab gets only its branches and the suggested pairs, because it
+ * has no settings to change and its shell commands run nowhere else.
  */
 function ComparisonChoices({ texts, run }: Props) {
   const isServed = useIsServed();
   return (
     <>
       <p className="muted compare-lead">{isServed ? texts.leadServed : texts.lead}</p>
+      <OtherBranches texts={texts} />
       {!run.config.lab && <OtherVersions texts={texts} run={run} />}
       <ul className="compare-pairs">
         {pairNames.map((pair) => (
