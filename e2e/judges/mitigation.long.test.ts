@@ -5,6 +5,7 @@ import { mitigation as english } from '../../src/i18n/en/mitigation';
 import { mitigation as korean } from '../../src/i18n/ko/mitigation';
 import type { MitigationKind } from '../../src/i18n/mitigation';
 import type { PresetName } from '../../src/runs/share/presets';
+import { eraseFiles } from '../../src/story/menus/settings';
 import { mitigatedRun } from '../../src/story/offers/mitigationReplay';
 import { mitigationVerdict } from '../../src/story/offers/mitigationVerdict';
 import { nextActions } from '../../src/story/offers/nextActions';
@@ -19,6 +20,7 @@ const unplug = (id: string): Action => ({ type: 'unplug', id });
 const set = (pairs: string): Action => say('*', `CONFIG SET ${pairs}`);
 const slowLink: Action = { type: 'link', from: 'n1', to: 'n4', latency: 4_000_000 as Duration };
 const emptyRestart: Action = { type: 'restart', id: 'n1', disk: false };
+const nothingOnDisk = [eraseFiles, set('save  appendonly no'), say('*', 'CONFIG REWRITE')];
 const cutOffReplica = [2, cut('n1', 'n4'), 7, kill('n1'), 20];
 const failover = [2, kill('n1'), 14];
 
@@ -27,18 +29,22 @@ type Incident = readonly [title: string, PresetName, Steps, MitigationKind | nul
 // prettier-ignore
 const incidents: readonly Incident[] = [
   ['a cut-off replica', 'three-masters', cutOffReplica, 'minReplicas'],
-  ['a lagging replica', 'lagging-replica', [6, kill('n1'), 19], 'minReplicas'],
   ['a master in the minority', 'partition', [15, heal, 25], 'minReplicas'],
   ['a split brain', 'two-masters', [12, heal, 40], 'minReplicas'],
   ['a setting that the user turned off', 'sentinel', [1, set('min-replicas-to-write 0'), 2, cut('n1', 'n2', 'n3'), 7, kill('n1'), 20], 'minReplicas'],
   ['a long maximum lag', 'split-brain-limited', [15, heal, 40], 'maxLag'],
   ['a restart without a file', 'alone', [3, kill('n1'), 4, restart('n1'), 6], 'appendOnly'],
   ['a file that the user turned off', 'alone-aof', [2, set('appendonly no'), 2, say('*', 'CONFIG REWRITE'), 4, kill('n1'), 5, restart('n1'), 7], 'appendOnly'],
+  ['the setting "nothing on disk"', 'alone-rdb', [7, ...nothingOnDisk, 9, kill('n1'), 10, restart('n1'), 12], 'appendOnly'],
+  ['files that were deleted while the master was dead', 'sentinel', [2, kill('n1'), 2.2, ...nothingOnDisk, 2.5, restart('n1'), 14], 'appendOnly'],
   ['a master that restarts before its failover', 'sentinel', [2, kill('n1'), 2.5, restart('n1'), 14], 'appendOnly'],
   ['a power cut with a file', 'alone-aof', [3.5, unplug('n1'), 4, restart('n1'), 6], 'fsyncAlways'],
   ['a failover in a cluster', 'three-masters', failover, 'shorterTimeout'],
   ['a failover by sentinels', 'sentinel', failover, 'shorterTimeout'],
   ['a failover that outlasts a slow link', 'three-masters', [2, slowLink, 8, kill('n1'), 22], 'shorterTimeout'],
+  ['a lagging replica, which still counts as good', 'lagging-replica', [6, kill('n1'), 19], null],
+  ['a cut just before the kill', 'three-masters', [2, cut('n1', 'n4'), 2.9, kill('n1'), 16], null],
+  ['a failover that waited for a sentinel', 'too-few-sentinels', [4.3, kill('n1'), 11.3, restart('s2'), 20], null],
   ['an outage that goes on', 'alone', [3, kill('n1'), 4], null],
   ['writes that are only at risk', 'partition', [15], null],
   ['a wiped disk', 'alone', [3, kill('n1'), 4, emptyRestart, 6], null],
@@ -78,7 +84,13 @@ describe.each([1, 2, 7])('with seed %i, the verdict holds', (seed) => {
     };
     expectSaid('writes? lost', ({ notes }) => notes.filter(({ type }) => type === 'writeLost').length);
     expectSaid('errors?', ({ totals }) => totals.errors);
-    expectSaid('s without service', ({ totals }) => Math.round(totals.unserved / 100_000) / 10);
+    const isWritesOnly = [a, b].some(
+      ({ totals }) => Math.abs(totals.unserved - totals.unreadable) >= 500_000,
+    );
+    expectSaid(
+      `s without ${isWritesOnly ? 'writes' : 'service'}`,
+      ({ totals }) => Math.round(totals.unserved / 100_000) / 10,
+    );
     if (verdict.refusingMaster) {
       b.simulation.act(say(verdict.refusingMaster, 'SET b 1')); // n1's first slots have this key
       b.simulation.runUntil((mitigation.until + 100_000) as typeof b.simulation.now);
@@ -92,7 +104,7 @@ describe.each([1, 2, 7])('with seed %i, the verdict holds', (seed) => {
         ? lossesIn(laterB) < lossesIn(laterA)
         : laterB.totals.unserved < laterA.totals.unserved,
     );
-    if (seed === 7 && preset !== 'lagging-replica') expect(verdict.hasHelped, sentences).toBe(true);
+    if (seed === 7) expect(verdict.hasHelped, sentences).toBe(true);
     expect(`${korean.answer(verdict)} ${korean.details(verdict)}`).not.toMatch(/undefined|null|false|NaN/);
   });
 });

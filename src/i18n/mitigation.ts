@@ -7,7 +7,8 @@ export type CostMetric = 'lost' | 'keysLost' | 'atRisk' | 'unserved' | 'errors';
 
 /** A metric in the user's run (`before`), and in its replay with the mitigation (`after`). */
 export interface MetricChange {
-  readonly metric: CostMetric;
+  /** `unwritable` is `unserved` in runs whose reads had an outage of another length. */
+  readonly metric: CostMetric | 'unwritable';
   readonly before: number;
   readonly after: number;
 }

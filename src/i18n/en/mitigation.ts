@@ -1,17 +1,18 @@
 // English: the verdict on a mitigation.
-import type { CostMetric, MetricChange, MitigationKind, MitigationTexts } from '../mitigation';
+import type { MetricChange, MitigationKind, MitigationTexts } from '../mitigation';
 import { count, length, list, number } from './format';
 
-const amounts: Readonly<Record<CostMetric, (amount: number) => string>> = {
+const amounts: Readonly<Record<MetricChange['metric'], (amount: number) => string>> = {
   lost: (n) => `${count(n, 'write', 'writes')} lost`,
   keysLost: (n) => `${count(n, 'initial key', 'initial keys')} lost`,
   atRisk: (n) => `${count(n, 'write', 'writes')} at risk`,
   unserved: (us) => `${length(us)} without service`,
+  unwritable: (us) => `${length(us)} without writes`,
   errors: (n) => count(n, 'error', 'errors'),
 };
 
 const changeText = ({ metric, before, after }: MetricChange): string =>
-  `${amounts[metric](after)} instead of ${metric === 'unserved' ? length(before) : number(before)}`;
+  `${amounts[metric](after)} instead of ${metric === 'unserved' || metric === 'unwritable' ? length(before) : number(before)}`;
 
 /** The costs that a replay does not show. */
 const hiddenCosts: Readonly<Record<MitigationKind, string>> = {

@@ -1,18 +1,20 @@
 // Korean: the verdict on a mitigation.
 import { josa } from '../josa';
-import type { CostMetric, MetricChange, MitigationKind, MitigationTexts } from '../mitigation';
+import type { MetricChange, MitigationKind, MitigationTexts } from '../mitigation';
 import { length, list, number } from './format';
 
-const names: Readonly<Record<CostMetric, string>> = {
+const names: Readonly<Record<MetricChange['metric'], string>> = {
   lost: '유실된 쓰기',
   keysLost: '유실된 초기 키',
   atRisk: '유실 위험 쓰기',
   unserved: '서비스 중단',
+  unwritable: '쓰기 중단',
   errors: '오류',
 };
 
 function changeText({ metric, before, after }: MetricChange): string {
-  const amount = (n: number): string => (metric === 'unserved' ? length(n) : `${number(n)}개`);
+  const amount = (n: number): string =>
+    metric === 'unserved' || metric === 'unwritable' ? length(n) : `${number(n)}개`;
   return `${names[metric]} ${amount(before)} → ${amount(after)}`;
 }
 

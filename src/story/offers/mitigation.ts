@@ -108,7 +108,9 @@ function chooseForLoss(
   if (!['unreplicated', 'minority', 'copiedOver'].includes(loss.why)) return null;
   if (!hasFailedOver) return chooseForDisk(incident, valueOf);
   // No setting saves the writes on their way to a replica that answers.
-  return loss.why === 'minority' || couldNoticeSilence(incident, loss.by) ? chooseForReplication(valueOf) : null;
+  return loss.why === 'minority' || couldNoticeSilence(incident, loss.by)
+    ? chooseForReplication(valueOf)
+    : null;
 }
 
 /**
@@ -149,9 +151,7 @@ export function chooseMitigation(
   const incident = incidentAt(notes, lossAt ?? Infinity);
   if (!incident) return null;
   const valueOf = (name: string): string => parameterValue(name, config, facts.past) ?? '';
-  const choice = isForLoss
-    ? chooseForLoss(incident, loss, valueOf)
-    : chooseForOutage(incident, valueOf);
+  const choice = isForLoss ? chooseForLoss(incident, loss, valueOf) : chooseForOutage(incident, valueOf);
   if (!choice) return null;
   const faultAt = incident.lastFault.at;
   const resultAt = Math.max(

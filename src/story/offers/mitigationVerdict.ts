@@ -1,6 +1,6 @@
 // Compares a run with its replay under a mitigation, and says what the setting saved and what it cost. Pure.
 import type { CostMetric, MetricChange, MitigationVerdict } from '../../i18n/mitigation';
-import { writesStillLost } from '../state/facts';
+import { doOutagesDiffer, writesStillLost } from '../state/facts';
 import type { Segment, Totals } from '../state/run';
 import type { Mitigation } from './mitigation';
 
@@ -29,8 +29,9 @@ export function mitigationVerdict(
 ): MitigationVerdict {
   const before = metricsOf(original);
   const after = metricsOf(mitigated);
+  const isWritesOnly = doOutagesDiffer(original.totals) || doOutagesDiffer(mitigated.totals);
   const changes = (Object.keys(before) as CostMetric[]).map((metric): MetricChange => ({
-    metric,
+    metric: metric === 'unserved' && isWritesOnly ? 'unwritable' : metric,
     before: before[metric],
     after: after[metric],
   }));

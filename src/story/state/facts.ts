@@ -159,6 +159,13 @@ export function absenceReasonOf({ name, process }: NodeView, notes: readonly Not
   return end ? (end.type as AbsenceReason) : 'killed';
 }
 
+/** The smallest difference between the outages of reads and of writes at which the page tells them apart. */
+const MIN_OUTAGE_DIFFERENCE_US = 500_000;
+
+/** Whether reads had an outage of another length than writes, so that `unserved` is called "without writes". */
+export const doOutagesDiffer = ({ unserved, unreadable }: Totals): boolean =>
+  Math.abs(unserved - unreadable) >= MIN_OUTAGE_DIFFERENCE_US;
+
 /** Returns what the current incident has cost so far: time without service, lost data, and writes at risk. */
 export function incidentCostOf(facts: RunFacts): Cost {
   const { unserved, outages, lost, keysLost, atRisk, earlierOutage, earlierLoss, isInHeadline } = facts;

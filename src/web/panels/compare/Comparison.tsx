@@ -8,7 +8,7 @@ import { RunStoresContext } from '../../ui/runStores';
 import { Counters, useHasCounted } from '../story/Counters';
 import { Scene } from '../scene/Scene';
 import { useWords } from '../../ui/words';
-import { ComparedMetricCell, useCostMetrics } from './ComparisonMetrics';
+import { ComparedMetricCell, useCostMetrics, useMetricLabels } from './ComparisonMetrics';
 import { MitigationResult } from './MitigationResult';
 import { WorldLetter, useComparedWorldName } from './worldNames';
 import { WhyDifferent } from './WhyDifferent';
@@ -43,7 +43,7 @@ export function ComparedScene() {
 
 /** A short table of the main metrics of both worlds. It replaces the counters of a single world. */
 export function ComparisonSummary() {
-  const { counters } = useWords().labels;
+  const labels = useMetricLabels();
   const texts = useWords().compare;
   const shown = useCostMetrics();
   const isStopInGuide = useReplayedMitigation() !== null;
@@ -57,7 +57,7 @@ export function ComparisonSummary() {
             </th>
             {shown.map((of) => (
               <th key={of} scope="col">
-                {counters[of]}
+                {labels[of]}
               </th>
             ))}
           </tr>

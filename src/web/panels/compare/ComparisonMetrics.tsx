@@ -4,13 +4,13 @@ import { useCallback } from 'react';
 import { stamp } from '../../../i18n';
 import type { CompareTexts } from '../../../i18n';
 import { failoverTime } from '../../../story/headline/failoverTime';
-import { toWholeMs } from '../../../story/state/facts';
+import { doOutagesDiffer, toWholeMs } from '../../../story/state/facts';
 import { beside, controls, front, useLiveOf, useStateOf } from '../../store';
 import type { LiveValues, RunStores } from '../../store';
 import { LiveText } from '../../ui/LiveText';
 import { RunStoresContext } from '../../ui/runStores';
 import { useWords } from '../../ui/words';
-import { metricText } from '../story/Counters';
+import { metricText, useTerminalErrors } from '../story/Counters';
 import type { Metric as MetricName } from '../story/Counters';
 import { differenceText, useBranchPair } from '../time/branchComparison';
 import { pauseAt } from '../time/seeking';
@@ -29,12 +29,13 @@ const otherMetrics = ['unreadable', 'requests', 'redirects', 'acknowledged'] as 
 /** A table cell with the live value of one metric in one of the two runs. */
 export function ComparedMetricCell({ of, stores }: { readonly of: MetricName; readonly stores: RunStores }) {
   const words = useWords();
+  const terminalErrors = useTerminalErrors(stores);
   const read = useCallback(
     ({ totals }: LiveValues) =>
       of === 'unserved' || of === 'unreadable'
         ? words.compare.seconds(toWholeMs(totals[of]))
-        : metricText(words, totals, of),
-    [words, of],
+        : metricText(words, { ...totals, errors: totals.errors + terminalErrors }, of),
+    [words, of, terminalErrors],
   );
   return (
     <td className="figure">
@@ -54,6 +55,14 @@ export function useCostMetrics(): readonly MetricName[] {
   return lost.includes(true) ? [...costMetrics, 'keysLost'] : costMetrics;
 }
 
+/** Returns the labels of the metrics. The outage is "without writes" if either world's counter calls it so. */
+export function useMetricLabels(): Readonly<Record<MetricName, string>> {
+  const { counters } = useWords().labels;
+  const differ = [useLiveOf(front, hasOwnReadOutage), useLiveOf(beside, hasOwnReadOutage)];
+  return differ.includes(true) ? { ...counters, unserved: counters.unwritable } : counters;
+}
+
+const hasOwnReadOutage = ({ totals }: LiveValues): boolean => doOutagesDiffer(totals);
 const hasLostKeys = ({ totals }: LiveValues): boolean => totals.keysLost > 0;
 
 /**
@@ -81,7 +90,7 @@ function FirstDifference() {
 }
 
 export function ComparisonMetrics({ texts }: { readonly texts: CompareTexts }) {
-  const { counters } = useWords().labels;
+  const labels = useMetricLabels();
   const time = useWords().time;
   const divergesAt = useBranchPair()?.parting ?? 0;
   const metrics = [...useCostMetrics(), ...otherMetrics];
@@ -119,7 +128,7 @@ export function ComparisonMetrics({ texts }: { readonly texts: CompareTexts }) {
           </tr>
           {metrics.map((of) => (
             <tr key={of} data-figure={of}>
-              <th scope="row">{counters[of]}</th>
+              <th scope="row">{labels[of]}</th>
               {bothStores.map((stores, at) => (
                 <ComparedMetricCell key={at} of={of} stores={stores} />
               ))}

@@ -7,12 +7,15 @@ import type { RunResult } from '../../../story/offers/mitigationVerdict';
 import { beside, front, useLiveOf, useStateOf, useStore } from '../../store';
 import type { RunStores } from '../../store';
 import { useWords } from '../../ui/words';
+import { useTerminalErrors } from '../story/Counters';
 
 /** Returns a run's result, or null before the instant `until` (µs). */
 function useRunResult(stores: RunStores, until: number): RunResult | null {
   const totals = useLiveOf(stores, (live) => (live.at >= until ? live.totals : null));
   const ring = useStateOf(stores, (state) => state.ring);
-  return totals && ring.length > 0 ? { totals, ring } : null;
+  const terminalErrors = useTerminalErrors(stores);
+  if (!totals || ring.length === 0) return null;
+  return { totals: { ...totals, errors: totals.errors + terminalErrors }, ring };
 }
 
 export function MitigationResult({ mitigation }: { readonly mitigation: Mitigation }) {

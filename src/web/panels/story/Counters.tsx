@@ -4,11 +4,11 @@ import { useCallback, useMemo } from 'react';
 import type { ReactNode } from 'react';
 import type { Catalogue } from '../../../i18n';
 import { terminalErrorCount } from '../../../story/chapters/errorReplies';
-import { toWholeMs, writesStillLost } from '../../../story/state/facts';
-import { controls, useStore } from '../../store';
-import type { LiveValues, Totals } from '../../store';
+import { doOutagesDiffer, toWholeMs, writesStillLost } from '../../../story/state/facts';
+import { controls, useStateOf, useStore } from '../../store';
+import type { LiveValues, RunStores, Totals } from '../../store';
 import { LiveText } from '../../ui/LiveText';
-import { useRunLive, useRunState } from '../../ui/runStores';
+import { useRunLive, useRunState, useRunStores } from '../../ui/runStores';
 import { useHasRealClients } from '../../ui/runStatus';
 import { useWords } from '../../ui/words';
 
@@ -59,9 +59,9 @@ export function metricText(words: Catalogue, totals: Totals, of: Metric): string
  * Returns how many errors the terminal has got, which the error counter adds to those of the clients. A
  * lesson quotes the engine's totals, so there it adds none.
  */
-function useTerminalErrors(): number {
+export function useTerminalErrors(stores: RunStores): number {
   const isLesson = useStore(({ opened }) => opened?.world.lesson !== undefined);
-  const notes = useRunState((state) => state.notes);
+  const notes = useStateOf(stores, (state) => state.notes);
   return useMemo(() => (isLesson ? 0 : terminalErrorCount(notes)), [isLesson, notes]);
 }
 
@@ -124,11 +124,6 @@ function WritesCounter({ fate }: { readonly fate: 'atRisk' | 'lost' }) {
   );
 }
 
-/**
- * The smallest difference between the outages of reads and of writes at which reads get their own counter.
- */
-const MIN_OUTAGE_DIFFERENCE_US = 500_000;
-
 /** Whether a counter has reached a minute or six digits, and so needs a smaller font. */
 const hasLongValue = ({ unserved, unreadable, errors, writesLost, writesAtRisk }: Totals): boolean =>
   Math.max(unserved, unreadable) >= 59_900_000 || Math.max(errors, writesLost, writesAtRisk) >= 100_000;
@@ -170,7 +165,7 @@ function useIsHiddenZero(count: (totals: Totals) => number): boolean {
 
 /** Whether any counter has counted something. */
 export function useHasCounted(): boolean {
-  const terminalErrors = useTerminalErrors();
+  const terminalErrors = useTerminalErrors(useRunStores());
   return useRunLive(
     ({ totals: { unserved, errors, writesLost, writesAtRisk, keysLost, keysEvicted } }) =>
       toWholeMs(unserved) + errors + terminalErrors + writesLost + writesAtRisk + keysLost + keysEvicted > 0,
@@ -181,14 +176,12 @@ export function useHasCounted(): boolean {
 export function Counters({ max = Infinity }: { readonly max?: number }) {
   const { counters } = useWords().labels;
   const hasPrograms = useHasRealClients();
-  const readsDiffer = useRunLive(
-    ({ totals }) => Math.abs(totals.unserved - totals.unreadable) >= MIN_OUTAGE_DIFFERENCE_US,
-  );
+  const readsDiffer = useRunLive(({ totals }) => doOutagesDiffer(totals));
   const hasLong = useRunLive(({ totals }) => hasLongValue(totals));
   const hasLostKeys = useRunLive(({ totals }) => totals.keysLost > 0);
   const fate = useRunLive(({ totals }) => writesMetric(totals));
   const hasBothFates = useRunLive(({ totals }) => totals.writesLost > 0 && totals.writesAtRisk > 0);
-  const moreErrors = useTerminalErrors();
+  const moreErrors = useTerminalErrors(useRunStores());
   const errors = useShowsErrors() || hasPrograms || moreErrors > 0;
   const hasEvicted = useRunLive(({ totals }) => totals.keysEvicted > 0);
   const wanted = {
