@@ -28,6 +28,11 @@ interface Count {
   readonly need: number;
 }
 
+interface SentinelCount extends Count {
+  /** Whether `need` is the majority of the sentinels, and not a higher quorum. */
+  readonly isMajority: boolean;
+}
+
 /** A master that does not answer the sentinels `by`. `by` is null if it answers no running sentinel. */
 interface MissedMaster extends WithNodeName {
   readonly by: readonly string[] | null;
@@ -106,7 +111,7 @@ interface SentinelSituationFields {
     readonly replica: string | null;
     readonly ballot: Count | null;
   };
-  readonly tooFew: IrreplaceableMaster & Count & { readonly shortage: Shortage };
+  readonly tooFew: IrreplaceableMaster & SentinelCount & { readonly shortage: Shortage };
   readonly noReplica: IrreplaceableMaster & { readonly unsuitable: UnsuitableReplicaReason };
   /** The sentinels begin no failover attempt before the instant `until` (µs). */
   readonly delayed: WithNodeName & {
@@ -124,7 +129,7 @@ interface SentinelSituationFields {
    * Sentinels are away, and `have` still watch. `enough` is null if something other than their number may
    * prevent a failover.
    */
-  readonly sentinelAway: Count & {
+  readonly sentinelAway: SentinelCount & {
     readonly nodes: readonly string[];
     readonly away: AbsenceReason;
     readonly enough: boolean | null;

@@ -131,7 +131,10 @@ test('sentinel: sdown, odown, a leader, a promotion, and the client is led there
 test('sentinel: with one of two left nobody can be elected, and the page says why', async ({ page }) => {
   await openPage(page, '?scenario=too-few-sentinels&speed=10');
   await kill(page, 'n1');
-  await expect(sentence(page)).toContainText('takes two sentinels, and only one is watching', told);
+  await expect(sentence(page)).toContainText(
+    'takes a majority, two sentinels, and only one is watching',
+    told,
+  );
 });
 
 test('cluster: a server more, it joins, and slots move to it', async ({ page }) => {

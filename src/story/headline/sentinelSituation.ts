@@ -17,6 +17,13 @@ import { findOutage } from './situations/outage';
 const watchingSentinels = ({ sentinels }: MasterGroup): readonly SentinelView[] =>
   sentinels.filter((one) => isUp(one) && one.follows !== null);
 
+/** Whether `need` is the smallest majority of the sentinels that each watching one knows, and more than one. */
+function isMajorityOf(group: MasterGroup, need: number): boolean {
+  const all = watchingSentinels(group);
+  const majorityOf = ({ knownSentinels }: SentinelView): number => Math.floor((knownSentinels + 1) / 2) + 1;
+  return need > 1 && all.length > 0 && all.every((one) => majorityOf(one) === need);
+}
+
 /** Whether all watching sentinels are in TILT mode, in which they do not act. */
 const areAllTilted = (group: MasterGroup): boolean =>
   watchingSentinels(group).length > 0 && watchingSentinels(group).every(({ tilt }) => tilt);
@@ -198,6 +205,7 @@ function describeIrreplaceableMaster(
     shortage: obstacle.why,
     have: obstacle.have,
     need: obstacle.need,
+    isMajority: isMajorityOf(group, obstacle.need),
   };
 }
 
@@ -230,7 +238,8 @@ export function findStoppedOrTiltedSentinel(group: MasterGroup): SlotlessSituati
     const have = watchingSentinels(group).length;
     // Null means that their number is enough, but something else may prevent a failover.
     const enough = have < need ? false : obstacle || delay || !certain ? null : true;
-    return { type: 'sentinelAway', nodes: namesOf(stopped.nodes), away: stopped.away, have, need, enough };
+    const count = { have, need, isMajority: isMajorityOf(group, need) };
+    return { type: 'sentinelAway', nodes: namesOf(stopped.nodes), away: stopped.away, ...count, enough };
   }
   const tilted = sentinels.find((node) => isUp(node) && node.tilt);
   return tilted ? { type: 'tilt', sentinel: tilted.name } : null;

@@ -31,6 +31,8 @@ const named = (screen: Screen, name: string): Sentinel | undefined =>
   sentinelsIn(screen).find(({ by }) => by === name);
 const votesToWin = ({ quorum, sentinels }: Sentinel): number =>
   Math.max(quorum, Math.ceil(sentinels.size / 2) + 1);
+const isMajorityIn = (screen: Screen, need: number): boolean =>
+  sentinelsIn(screen).every(({ sentinels }) => Math.ceil(sentinels.size / 2) + 1 === need);
 const passwordOf = (screen: Screen, name: string): string => serverOf(screen, name).parameters.requirepass;
 const isShutOut = (screen: Screen, by: string, node: string): boolean =>
   !canTalk(screen, by, node) || passwordOf(screen, node) !== '';
@@ -262,7 +264,7 @@ export const sentinelClaims: Claims<SentinelSituation> = {
     },
   },
   tooFew: {
-    now({ node, wanted, shortage, have, need, served, reset }, screen) {
+    now({ node, wanted, shortage, have, need, isMajority, served, reset }, screen) {
       const all = sentinelsIn(screen);
       const lacks = {
         stopped: () => all.length === have && have < need,
@@ -291,6 +293,7 @@ export const sentinelClaims: Claims<SentinelSituation> = {
       return {
         ...isWanted({ node, wanted }, screen),
         'it takes so many': all.length === 0 || all.some((each) => votesToWin(each) === need),
+        'that is the majority': !isMajority || isMajorityIn(screen, need),
         'they are too few for that reason': lacks[shortage]() && (!reset || wasReset(screen)),
         'it says whether writes fail': served === canWrite(screen),
       };
@@ -346,12 +349,13 @@ export const sentinelClaims: Claims<SentinelSituation> = {
     }),
   },
   sentinelAway: {
-    now: ({ nodes, away, have, need, enough }, screen) => ({
+    now: ({ nodes, away, have, need, isMajority, enough }, screen) => ({
       'they went away like that': nodes.every(
         (name) => processOf(screen, name).kind === 'sentinel' && endedAs(screen, name, away),
       ),
       'so many are left': sentinelsIn(screen).length === have,
       'it takes so many': have === 0 || Math.min(...sentinelsIn(screen).map(votesToWin)) === need,
+      'that is the majority': !isMajority || isMajorityIn(screen, need),
       'they are too few': (enough === false) === have < need,
     }),
     later: ({ enough }, screen) => (enough ? wouldReplace(screen, masterOf(screen)) : {}),

@@ -113,11 +113,11 @@ export const sentinelSituations: TextsOf<SentinelSituation> = {
         ? 'It chooses the best replica.'
         : `The master is to hold back writes, and to hand over when ${replica} has them all.`,
   }),
-  tooFew: ({ node, wanted, served, readable, shortage, have, need, reset }) => ({
+  tooFew: ({ node, wanted, served, readable, shortage, have, need, isMajority, reset }) => ({
     headline: wanted ? `The sentinels cannot replace ${node}` : `${node} is not protected right now`,
     line:
       misconfigurations[shortage] ??
-      `${wanted ? 'That' : 'A failover'} takes ${some(need, 'sentinel', 'sentinels')}, and ${shortageOf(shortage, have, reset)}. ${writes(served, readable)}`,
+      `${wanted ? 'That' : 'A failover'} takes ${isMajority ? 'a majority, ' : ''}${some(need, 'sentinel', 'sentinels')}, and ${shortageOf(shortage, have, reset)}. ${writes(served, readable)}`,
   }),
   noReplica: ({ node, wanted, served, readable, unsuitable, reset }) => ({
     headline: wanted ? `No replica can replace ${node}` : `No replica could replace ${node} right now`,
@@ -132,14 +132,14 @@ export const sentinelSituations: TextsOf<SentinelSituation> = {
       node === null ? 'The sentinels watch an old address' : `The sentinels take ${node} for the master`,
     line: `${node === null ? 'No server is there any more.' : 'It is a replica now.'} ${writes(served, readable)}`,
   }),
-  sentinelAway: ({ nodes, away, have, need, enough }) => ({
+  sentinelAway: ({ nodes, away, have, need, isMajority, enough }) => ({
     headline: `${nodes.length === 1 ? 'Sentinel ' : nodes.length === 2 ? 'Sentinels ' : ''}${isAway(nodes, away, 'sentinels')}`,
     line:
       enough === null
         ? `${capital(some(have, 'sentinel is', 'sentinels are'))} still watching.`
         : enough
           ? `The other ${have === 1 ? 'one is' : `${few(have)} are`} enough to replace a master.`
-          : `${capital(few(have))} ${have === 1 ? 'is' : 'are'} left, and a failover takes ${few(need)}.`,
+          : `${capital(few(have))} ${have === 1 ? 'is' : 'are'} left, and a failover takes ${isMajority ? 'a majority: ' : ''}${few(need)}.`,
   }),
   ignored: ({ node, master, readable }) => ({
     headline: `${node} is a master, but clients go to ${master}`,

@@ -114,11 +114,11 @@ export const sentinelSituations: TextsOf<SentinelSituation> = {
         ? '승격할 레플리카를 고릅니다.'
         : `마스터가 쓰기를 보류하고, ${josa(replica, '이/가')} 모두 복제하면 역할을 넘깁니다.`,
   }),
-  tooFew: ({ node, wanted, served, readable, shortage, have, need, reset }) => ({
+  tooFew: ({ node, wanted, served, readable, shortage, have, need, isMajority, reset }) => ({
     headline: `${wanted ? '' : '지금은 '}${node} 페일오버가 불가능합니다`,
     line:
       misconfigurations[shortage] ??
-      `센티널 ${number(need)}대가 필요한데, ${shortageOf(shortage, have, reset)}. ${writes(served, readable)}`,
+      `센티널 ${isMajority ? '과반수인 ' : ''}${number(need)}대가 필요한데, ${shortageOf(shortage, have, reset)}. ${writes(served, readable)}`,
   }),
   noReplica: ({ node, wanted, served, readable, unsuitable, reset }) => ({
     headline: `${wanted ? '' : '지금은 '}${josa(node, '을/를')} 대신할 레플리카가 없습니다`,
@@ -137,14 +137,14 @@ export const sentinelSituations: TextsOf<SentinelSituation> = {
         : `센티널이 아직 ${josa(node, '을/를')} 마스터로 인식합니다`,
     line: `${node === null ? '그 주소에는 이제 서버가 없습니다.' : '이 서버는 이제 레플리카입니다.'} ${writes(served, readable)}`,
   }),
-  sentinelAway: ({ nodes, away, have, need, enough }) => ({
+  sentinelAway: ({ nodes, away, have, need, isMajority, enough }) => ({
     headline: `센티널 ${isAway(nodes, away)}`,
     line:
       enough === null
         ? `센티널 ${number(have)}대가 계속 감시합니다.`
         : enough
           ? `남은 ${number(have)}대로 페일오버가 가능합니다.`
-          : `페일오버에 ${number(need)}대가 필요한데, ${have === 0 ? '남은 센티널이 없습니다' : `${number(have)}대만 남았습니다`}.`,
+          : `페일오버에 ${isMajority ? '과반수인 ' : ''}${number(need)}대가 필요한데, ${have === 0 ? '남은 센티널이 없습니다' : `${number(have)}대만 남았습니다`}.`,
   }),
   ignored: ({ node, master, readable }) => ({
     headline: `클라이언트가 마스터 ${node} 대신 ${master}에 접속합니다`,
