@@ -209,7 +209,7 @@ export const scenarios: ScenarioTexts = {
   },
   grow: {
     title: 'Start with one server',
-    summary: 'Grow it into a cluster, with your keys',
+    summary: 'Grow a Redis 8.8 cluster, with your keys',
     opening: {
       title: 'One server, to begin with',
       line: `Store a key, and let the server grow. It is ${slowed}`,

@@ -206,7 +206,7 @@ export const scenarios: ScenarioTexts = {
   },
   grow: {
     title: '서버 1대로 시작하기',
-    summary: '내 키를 그대로 두고 클러스터까지 키웁니다',
+    summary: '내 키를 그대로 두고 Redis 8.8 클러스터까지 키웁니다',
     opening: { title: '서버 1대로 시작', line: `키를 저장한 뒤 구성을 키워 보세요. ${slowed}` },
   },
   lab: {
