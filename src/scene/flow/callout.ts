@@ -31,6 +31,15 @@ function besideCard(
   return ray.isRefusal && layout.islands.length === 1 && fits && !isTaken ? y : null;
 }
 
+/**
+ * Returns the x up to which a callout may reach. An ordinary reply ends before the labels and buttons of the
+ * servers, since the line under the headline quotes it too.
+ */
+function rightLimitOf({ ray }: RayCallout, { seats, sizes }: FlowLayout): number {
+  const isOrdinary = ray.kind === 'again' || ray.kind === 'request';
+  return Math.min(sizes.outer[1], ...(isOrdinary ? [...seats.values()].map(({ x }) => x) : []));
+}
+
 /** Returns the pill with the fullest wording of a callout that fits, or an empty list if none does. */
 export function calloutPill(
   callout: RayCallout,
@@ -39,9 +48,10 @@ export function calloutPill(
 ): PillShape[] {
   const { ray, wordings } = callout;
   const { type, measure, layout } = request;
-  const { left, outer } = layout.sizes;
+  const { left } = layout.sizes;
+  const right = rightLimitOf(callout, layout);
   const widthOf = (text: string): number => measure(text, 'mono', type.mono) + type.mono;
-  const text = wordings.map((lines) => lines.join(' ')).find((each) => left + widthOf(each) <= outer[1]);
+  const text = wordings.map((lines) => lines.join(' ')).find((each) => left + widthOf(each) <= right);
   if (text === undefined) return [];
   const width = widthOf(text);
   const [turn] = ray.rest ?? [];

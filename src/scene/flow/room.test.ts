@@ -125,3 +125,14 @@ test('a redirect has three numbers and names its server, unless the headline is 
     expect([...steps(scene), ...scene.pills]).toEqual([]);
   }
 });
+
+test.each(['1) "bg:1734678" 2) "bg:64769193" 3) "bg…', '"1767225601432-0"'])(
+  'a long reply does not reach over the servers: %s',
+  (answer) => {
+    const hops = [{ to: 'n1', how: 'ok', answer, askedAt: 1, answeredAt: 2 }] as const;
+    const exchange = { client: 'c1', number: 1, text: 'KEYS *', key: null, slot: null, done: true, hops };
+    const input = { ...inputAfter('replication replicas=2 seed=7'), processes: ['c1'] };
+    for (const { pills, layout } of scenesOf(input, exchange))
+      expect(pills.filter((pill) => pillBox(pill).right > (layout.seats.get('n1')?.x ?? 0))).toEqual([]);
+  },
+);
