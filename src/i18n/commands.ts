@@ -78,7 +78,13 @@ export type ReplyReason =
   | 'publishedInCluster'
   | 'publishedInShard';
 
-export type NoReplyReason = 'waiting' | 'awaitsReplicas' | 'unanswered' | 'serverDead' | 'connectionClosed';
+export type NoReplyReason =
+  | 'waiting'
+  | 'awaitsReplicas'
+  | 'unanswered'
+  | 'serverDead'
+  | 'connectionClosed'
+  | 'badQuotes';
 
 /** The explanations of a cluster command by the slots of its keys. */
 export type PlacementReason = 'placed' | 'tagged' | 'several' | 'together' | 'crossSlot' | 'tryAgain';
@@ -90,10 +96,14 @@ export interface CommandTexts {
   readonly placements: Readonly<
     Record<PlacementReason, (report: CommandReport & KeyPlacement) => HeadlineText>
   >;
+  /** The headline for a typed line that has reached no server, because of its quotes. */
+  readonly unsent: string;
   /** Quotes the reply in a line whose headline does not. */
   readonly answer: (reply: string) => string;
   /** Says in a line that the node `by` redirected the command. */
   readonly redirect: (of: { readonly by: string; readonly to: string; readonly how: string }) => string;
+  /** Says in a line that the client first tried a server that it could not reach. */
+  readonly unreached: (node: string) => string;
   /** Says in a line that the client has not given up after an error. */
   readonly retrying: string;
 }

@@ -19,9 +19,19 @@ export type GrowthSummary = { readonly type: 'growth'; readonly node: string } &
   | { readonly step: 'stopped'; readonly away?: readonly string[]; readonly isServed?: boolean }
 );
 
+/** Where the user's keys are in a new cluster. */
+export interface KeyPlaces {
+  readonly masters: readonly { readonly master: string; readonly keys: readonly string[] }[];
+  /** Whether the keys are too many to name, and are counted instead. */
+  readonly areCounted: boolean;
+  /** Whether these are only the keys that the user wrote last. */
+  readonly isPartial: boolean;
+}
+
 export interface GrowthTexts {
   /** The text of a step, for the headline and for the story. */
   readonly steps: (of: GrowthSummary) => HeadlineText;
+  readonly keyPlaces: (of: KeyPlaces) => string;
   /** Says in the menu of the "+" why a step is missing. */
   readonly refused: (why: string) => string;
 }

@@ -44,6 +44,8 @@ test('the headline tells a refused command, and one without a key', async ({ pag
   for (const [line, place, text] of [
     ['FLUSHALL', '.headline', /^n\d deleted all its keys/],
     ['MSET owner 1 name 2', '.headline', /^CROSSSLOT: owner and name are in different slots$/],
+    ['SET name "Ada L', '.headline', /^Your command was not sent$/],
+    ['PING', '.headline', /^n\d answered PING$/],
     ['SET name “Ada L”', '.key-reply', /^Use straight quotes/],
   ] as const) {
     await field.fill(line);

@@ -6,6 +6,8 @@ import { wrongIn } from '../../../src/i18n/testdata/wrong';
 import { chooseSentence } from '../../../src/story/sentence/sentence';
 import { checkClaims } from '../checkClaims';
 import { following } from '../keyRun';
+import { screensOf } from '../screens';
+import type { Screen } from '../screens';
 import type { ClaimJudge } from './claim';
 import { commandJudge, commandStatements } from './command';
 import { runOf } from './judged';
@@ -119,6 +121,7 @@ test.each([
     /^GET got no result: the connection to n2 was closed \/ The next command connects again/,
   ],
   [`${pair}; ${typed(7001)}; kill n2; run for=1s; terminal t1 GET a`, /^GET got no result: n2 is dead/],
+  [`${alone}; ${typed(7000, 'GET a', 'SET a "Ada')}`, /^Your command was not sent \/ A quote is not closed/],
   [`${pair}; ${typed(7000, 'SET a 1', 'WAIT 1 100')}`, /^WAIT: 1 replica of n1 confirmed/],
   [`${pair}; ${typed(7000, 'SET a 1', 'WAIT 2 100')}`, /^WAIT ended with 1 of 2 replicas/],
   [`${pair}; ${typed(7000, 'SET a 1', 'WAIT 2 0')}`, /^WAIT is waiting for 2 replicas/],
@@ -134,6 +137,29 @@ test.each([
   [`${busy}; kill n1; node n2 PING`, /^n2 answered PING \/ n1 is dead\. Answer: PONG$/],
 ])('a reply is answered: %s', (lines, expected) => {
   expect(sentenceAfter(lines)).toMatch(expected);
+});
+
+test('after a failover, the line says that the client first tried the dead master', () => {
+  const failover = `${busy}; client c1 SET bar 1; run for=1s; kill n1; run for=4s`;
+  expect(sentenceAfter(`${failover}; client c1 GET bar`, 'bar', '1s')).toMatch(
+    /^Your key "bar" survived \/ n4 is its master now.*The client first tried n1, but could not reach it\./,
+  );
+  expect(sentenceAfter(`${failover}; client c1 GET bar; run for=1s; client c1 GET bar`, 'bar')).not.toContain(
+    'tried',
+  );
+});
+
+test('a line that the field could not send is answered, until something happens', () => {
+  function sentenceAt(lines: string): string {
+    const run = runOf(`${pair}; client c1 GET a; run for=1s; ${lines}`.replaceAll('; ', '\n'));
+    const { look } = [...screensOf(run, { withEnd: true })].at(-1) as Screen;
+    const after = look.notes.findLast(({ type }) => type === 'reply') ?? { n: 0, at: 0 };
+    const unsentLine = { mistake: 'quotes', after } as const;
+    const { headline, line } = chooseSentence(look, en, { keyView: null, stepHeadline: null, unsentLine });
+    return `${headline} / ${line}`;
+  }
+  expect(sentenceAt('run for=1s')).toBe('Your command was not sent / A quote is not closed.');
+  expect(sentenceAt('kill n2; run for=1s')).toMatch(/^Replica n2 is dead/);
 });
 
 test('a refusal during an election is answered', () => {

@@ -19,6 +19,9 @@ interface Exchange {
   readonly replies: readonly { readonly from: string | null; readonly text: string }[];
   readonly hasGivenUp: boolean;
   readonly isClosed: boolean;
+  readonly isInvalid: boolean;
+  /** The servers that the sender has failed to reach since. */
+  readonly failedServers: readonly string[];
 }
 
 function repliesIn(note: Note): Exchange['replies'] {
@@ -35,6 +38,10 @@ function lastExchange(notes: readonly Note[]): Exchange {
     argv: sent?.type === 'command' ? sent.argv : (typed ?? sent?.line.trim().split(/\s+/) ?? []),
     replies: effects.flatMap(repliesIn),
     hasGivenUp: effects.some(({ type }) => type === 'gaveUp' || type === 'prompted'),
+    failedServers: notes
+      .filter(({ n, process }) => process === sent?.process && n > sent.n)
+      .flatMap((note) => (note.type === 'clientRefused' || note.type === 'clientTimeout' ? note.to : [])),
+    isInvalid: effects.some((note) => note.type === 'printed' && note.text.includes('Invalid argument(s)')),
     isClosed: effects.some(
       (note) => note.type === 'printed' && /closed the connection|Could not connect/.test(note.text),
     ),
@@ -101,8 +108,8 @@ function placementClauses(
 }
 
 function clausesOf(outcome: CommandOutcome, screen: Screen): Clauses {
-  const { status, reason, node, command, reply, count, redirect } = outcome;
-  const { argv, replies, hasGivenUp, isClosed } = lastExchange(screen.run.notes);
+  const { status, reason, node, command, reply, count, redirect, unreached } = outcome;
+  const { argv, replies, hasGivenUp, isClosed, isInvalid, failedServers } = lastExchange(screen.run.notes);
   const name = argv[0]?.toUpperCase() ?? '';
   const quoted = (status === 'refused' ? '(error) ' : '') + reply.replace(/…$/, '');
   const given = replies.findLast(
@@ -115,6 +122,8 @@ function clausesOf(outcome: CommandOutcome, screen: Screen): Clauses {
     'that server gave that reply': !hasReply || given !== undefined,
     'it has no reply yet': status !== 'waiting' || (replies.length === 0 && !hasGivenUp),
     'the connection was closed': reason !== 'connectionClosed' || isClosed,
+    'redis-cli rejected the line': reason !== 'badQuotes' || (isInvalid && replies.length === 0),
+    'the client tried that server first': unreached === null || failedServers[0] === unreached,
     'that server is dead':
       reason !== 'serverDead' ||
       screen.run.simulation.read(({ run }) =>

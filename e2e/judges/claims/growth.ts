@@ -3,11 +3,13 @@ import { isOperating } from '../../../src/engine/actions/operator';
 import { serversOf } from '../../../src/engine/checkers/world';
 import type { ClientState } from '../../../src/engine/client/state';
 import type { GrowthSummary } from '../../../src/i18n/growth';
-import { growthSituationOf } from '../../../src/story/headline/growth';
+import { growthSituationOf, keyPlacesAfterGrowth } from '../../../src/story/headline/growth';
+import type { KeyView } from '../../../src/worker/key/keyView';
 import type { Screen } from '../screens';
-import type { ClaimJudge } from './claim';
+import type { ClaimJudge, Statement } from './claim';
 import { firstFalse, isAllServed, processOf } from './headlines/truth';
 import type { Clauses } from './headlines/truth';
+import { keyIn } from './key/truth';
 
 function doneClauses(
   said: Extract<GrowthSummary, { step: 'done' }>,
@@ -64,6 +66,24 @@ export function growthClauses(said: GrowthSummary, screen: Screen): Clauses {
     default:
       return { 'the operator is at work': isOperating(state) };
   }
+}
+
+/** The claim that the user's keys are on the masters that the line under a new cluster names. */
+export function keyPlaceStatements(screen: Screen, keyView: KeyView | null): Statement[] {
+  const places = keyView && keyPlacesAfterGrowth(screen.look, keyView);
+  if (!places) return [];
+  const isThere = (master: string, key: string): boolean => {
+    const copy = keyIn(screen.run.simulation, key).get(master);
+    return copy !== undefined && copy.owns && copy.text !== null;
+  };
+  const areThere = places.masters.every(({ master, keys }) => keys.every((key) => isThere(master, key)));
+  return [
+    {
+      kind: 'step',
+      text: ({ growth }) => growth.keyPlaces(places),
+      check: () => firstFalse({ 'each key is on that master': areThere }),
+    },
+  ];
 }
 
 export const growthJudge: ClaimJudge = {

@@ -5,6 +5,7 @@ import { count, list } from './format';
 
 const MAX_NAMED_KEYS = 3;
 
+const unsent = 'Your command was not sent';
 const answer = (reply: string): string =>
   `Answer${reply.endsWith('…') ? ' (a terminal shows all of it)' : ''}: ${reply}`;
 const named = (keys: readonly string[]): string =>
@@ -177,6 +178,7 @@ export const commands: CommandTexts = {
       headline: `${command} got no result: the connection to ${node} was closed`,
       line: 'The next command connects again.',
     }),
+    badQuotes: () => ({ headline: unsent, line: 'A quote is not closed, or no space follows it.' }),
   },
   placements: {
     placed: ({ keys: [key], slot, owner }) => ({
@@ -204,7 +206,9 @@ export const commands: CommandTexts = {
       line: `${command} needs all its keys on one server, and ${node} did not have them all.`,
     }),
   },
+  unsent,
   answer,
   redirect: ({ by, to, how }) => `${by} redirected the client to ${to} (${how}).`,
+  unreached: (node) => `The client first tried ${node}, but could not reach it.`,
   retrying: 'The client tries again.',
 };

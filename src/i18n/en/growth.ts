@@ -1,7 +1,7 @@
 // Growing, in English.
-import type { ConversionStep, GrowthSummary, GrowthTexts } from '../growth';
+import type { ConversionStep, GrowthSummary, GrowthTexts, KeyPlaces } from '../growth';
 import type { HeadlineText } from '../situation';
-import { length, number } from './format';
+import { length, list, number } from './format';
 import { capital, few, names } from './said';
 
 const said = (headline: string, line: string): HeadlineText => ({ headline, line });
@@ -56,8 +56,16 @@ function steps(of: GrowthSummary): HeadlineText {
   }
 }
 
+function keyPlaces({ masters, areCounted, isPartial }: KeyPlaces): string {
+  const places = masters.map(
+    ({ master, keys }) => `${areCounted ? few(keys.length) : list(keys)} on ${master}`,
+  );
+  return `Your ${isPartial ? 'latest ' : ''}keys: ${places.join(', ')}.`;
+}
+
 export const growth: GrowthTexts = {
   steps,
+  keyPlaces,
   refused: (why) => `It cannot become a cluster now (${why}).`,
 };
 

@@ -6,6 +6,7 @@ import { list } from './format';
 
 const MAX_NAMED_KEYS = 3;
 
+const unsent = '명령을 보내지 못했습니다';
 const answer = (reply: string): string =>
   `응답${reply.endsWith('…') ? '(전체는 터미널에서 확인)' : ''}: ${reply}`;
 const subject = (node: string): string => josa(node, '이/가');
@@ -193,6 +194,10 @@ export const commands: CommandTexts = {
       headline: `${node} 연결이 끊어져 ${command} 명령의 결과를 받지 못했습니다`,
       line: '다음 명령을 보낼 때 다시 연결합니다.',
     }),
+    badQuotes: () => ({
+      headline: unsent,
+      line: '따옴표가 닫히지 않았거나, 닫는 따옴표 뒤에 공백이 없습니다.',
+    }),
   },
   placements: {
     placed: ({ keys: [key], slot, owner }) => ({
@@ -220,7 +225,9 @@ export const commands: CommandTexts = {
       line: `${command} 명령의 키는 한 서버에 모두 있어야 하는데, ${node}에 없는 키가 있었습니다.`,
     }),
   },
+  unsent,
   answer,
   redirect: ({ by, to, how }) => `${subject(by)} 요청을 ${josa(to, '으로/로')} 리다이렉트했습니다(${how}).`,
+  unreached: (node) => `클라이언트가 먼저 ${node}에 보내려다 실패했습니다.`,
   retrying: '클라이언트가 다시 시도합니다.',
 };

@@ -1,5 +1,5 @@
 // Growing, in Korean.
-import type { ConversionStep, GrowthSummary, GrowthTexts } from '../growth';
+import type { ConversionStep, GrowthSummary, GrowthTexts, KeyPlaces } from '../growth';
 import { josa } from '../josa';
 import type { HeadlineText } from '../situation';
 import { length, number } from './format';
@@ -53,8 +53,16 @@ function steps(of: GrowthSummary): HeadlineText {
   }
 }
 
+function keyPlaces({ masters, areCounted, isPartial }: KeyPlaces): string {
+  const places = masters.map(
+    ({ master, keys }) => `${master}(${areCounted ? `${number(keys.length)}개` : keys.join(', ')})`,
+  );
+  return `${isPartial ? '최근에 쓴' : '내'} 키는 ${places.join(', ')}에 있습니다.`;
+}
+
 export const growth: GrowthTexts = {
   steps,
+  keyPlaces,
   refused: (why) => `지금은 클러스터로 전환할 수 없습니다. ${why}.`,
 };
 

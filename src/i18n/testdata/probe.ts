@@ -119,6 +119,7 @@ const candidates = (filling: ProbeValues): readonly unknown[] => [
   ...chapters(filling),
   // The report of a command has a list of keys, where other texts have their number.
   anything(filling, true, { keys: ['a', 'b'], reply: 'OK', shortReply: 'OK' }),
+  { masters: [{ master: filling.name, keys: ['a', 'b'] }] },
 ];
 
 function* combinations(values: readonly unknown[], length: number): Generator<readonly unknown[]> {

@@ -2,11 +2,16 @@
 // sentinels, or becomes a cluster. Pure; i18n has the words.
 import type { Note } from '../../engine';
 import { isAction } from '../../engine/actions/notes';
-import type { GrowthSummary } from '../../i18n/growth';
+import { inOrder } from '../../engine/names';
+import type { GrowthSummary, KeyPlaces } from '../../i18n/growth';
+import type { KeyView } from '../../worker/key/keyView';
 import { growthEvents } from '../chapters/growth';
+import { keyText } from '../key/text';
 import { isAllServed } from '../state/run';
 import type { RunFacts } from '../state/facts';
 import { isStrained } from './situations/load';
+
+const MAX_NAMED_KEYS = 4;
 
 const isRepair = ({ type }: Note): boolean => type === 'restarted' || type === 'thawed' || type === 'healed';
 
@@ -34,4 +39,15 @@ export function growthSituationOf(facts: RunFacts): GrowthSummary | null {
     away.length === 0 &&
     (note.n >= recentFrom || (isServed && !isStrained(facts)));
   return isCurrent && summary.step !== 'stopped' && facts.atRisk === 0 ? summary : null;
+}
+
+/** Returns the masters of the user's keys once the world has become a cluster. Null at any other time. */
+export function keyPlacesAfterGrowth(facts: RunFacts, { own }: KeyView): KeyPlaces | null {
+  if (!own?.kept.length || growthSituationOf(facts)?.step !== 'done') return null;
+  const { kept, isPartial } = own;
+  const masters = [...new Set(kept.map(({ master }) => master))].toSorted(inOrder).map((master) => ({
+    master,
+    keys: kept.filter((each) => each.master === master).map(({ key }) => keyText(key)),
+  }));
+  return { masters, areCounted: kept.length > MAX_NAMED_KEYS, isPartial };
 }

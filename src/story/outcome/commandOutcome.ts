@@ -30,6 +30,8 @@ export interface CommandOutcome extends CommandReport {
   readonly slots: readonly number[];
   /** Whether the client tries again after a refusal. */
   readonly isRetrying: boolean;
+  /** The server that the client tried in vain, if another one has answered or has the key now. */
+  readonly unreached: string | null;
   /** The command's last redirect, while its target still has the slot. */
   readonly redirect: SituationOf<'redirected'> | null;
 }
@@ -59,8 +61,9 @@ const TOPOLOGY_NOTE_TYPES: ReadonlySet<Note['type']> = new Set([
  * Whether the situation answers a command better than its reply does. That holds for a command that changes
  * roles or slots, and for one that only names its client, which the picture shows.
  */
-function isAnsweredBySituation({ note, name, argv, reply }: UserCommand, facts: RunFacts): boolean {
-  if (reply?.type === 'error') return false;
+function isAnsweredBySituation(command: UserCommand, facts: RunFacts): boolean {
+  const { note, name, argv, reply, noReplyCause } = command;
+  if (reply?.type === 'error' || noReplyCause === 'badQuotes') return false;
   if (name === 'CLIENT') return reply !== null && /^setname$/i.test(argv[1] ?? '');
   if (!/^(?:CLUSTER|REPLICAOF|SLAVEOF|FAILOVER|MIGRATE)$/.test(name)) return false;
   if (!reply) return note.n >= facts.justFrom;
@@ -138,12 +141,13 @@ const ROUTING_REASON = /^(?:redirected|placed|tagged|several|together|crossSlot|
 export const findCommandOutcome: OutcomeFinder<CommandOutcome> = ({ note, isScripted }, facts, keyView) => {
   const command = userCommandOf(note, facts);
   if (!command || isAnsweredBySituation(command, facts)) return null;
-  const { reply, node, hasEnded, name } = command;
+  const { reply, node, hasEnded, name, unreached = null } = command;
   // A cluster client answers MULTI by itself. Any other reply needs its server in the picture.
   if (reply && node === null && (name !== 'MULTI' || reply.type === 'error')) return null;
   const report = reportOf(command, facts);
   const redirect = command.redirect && describeRedirect(facts, command.redirect, isClientName(note.process));
   const isRefused = reply?.type === 'error';
+  const server = node ?? report.placement?.owner ?? unreached;
   const outcome: CommandOutcome = {
     kind: 'command',
     ...report,
@@ -151,6 +155,7 @@ export const findCommandOutcome: OutcomeFinder<CommandOutcome> = ({ note, isScri
     reason: chooseReason(command, { ...report, redirect }, facts, keyView),
     slots: report.placement ? command.keys.map(keySlot) : [],
     isRetrying: isRefused && !hasEnded,
+    unreached: unreached === server ? null : unreached,
     redirect,
   };
   if (!isScripted || ROUTING_REASON.test(outcome.reason)) return outcome;

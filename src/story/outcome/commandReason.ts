@@ -60,9 +60,9 @@ export function reasonOfReply(
   command: UserCommand,
   facts: RunFacts,
 ): RefusalReason | ReplyReason | NoReplyReason {
-  const { name, argv, reply, hasEnded, connectionLoss } = command;
+  const { name, argv, reply, hasEnded, noReplyCause } = command;
   if (reply?.type === 'error') return refusalReason(command, reply.text, facts);
   if (reply) return replyReason(command, reply, facts);
-  if (hasEnded) return connectionLoss ?? 'unanswered';
+  if (hasEnded) return noReplyCause ?? 'unanswered';
   return name === 'WAIT' && Number(argv[1]) > 0 ? 'awaitsReplicas' : 'waiting';
 }

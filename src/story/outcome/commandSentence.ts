@@ -68,7 +68,7 @@ export function describeCommandOutcome(
   words: Catalogue,
   options: FollowedKeyOptions,
 ): Headline {
-  const { reason, redirect, reply, isRetrying } = outcome;
+  const { reason, redirect, reply, isRetrying, unreached } = outcome;
   const { commands } = words;
   const sentence = (reason === 'followedKey' && followedKeySentence(facts, words, options)) || {
     ...textOf(outcome, words),
@@ -77,7 +77,11 @@ export function describeCommandOutcome(
   const redirectLine = redirect && reason !== 'redirected' && commands.redirect(redirect);
   // A quoted reply has no full stop, so it comes last.
   const endsWithReply = reply !== '' && sentence.line.endsWith(reply);
-  const notes = sentences(redirectLine, isRetrying && commands.retrying);
+  const notes = sentences(
+    unreached !== null && commands.unreached(unreached),
+    redirectLine,
+    isRetrying && commands.retrying,
+  );
   const line = endsWithReply
     ? sentences(notes, sentence.line)
     : sentences(sentence.line, notes, lacksReply(outcome, words) && commands.answer(reply));

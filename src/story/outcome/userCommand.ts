@@ -21,7 +21,9 @@ export interface UserCommand {
   readonly node: string | null;
   readonly hasEnded: boolean;
   /** Why a terminal's line has ended without a reply, if that is known. */
-  readonly connectionLoss?: 'serverDead' | 'connectionClosed';
+  readonly noReplyCause?: 'serverDead' | 'connectionClosed' | 'badQuotes';
+  /** The server that the client tried first, if it could not reach it. */
+  readonly unreached?: string | undefined;
   readonly redirect: Extract<Note, { readonly type: 'redirected' }> | null;
 }
 
@@ -40,9 +42,13 @@ function keysOf({ context }: Note, name: string, argv: readonly string[]): reado
 /** Returns the command that was typed at redis-cli's prompt and has no answer, or null for any other line. */
 function unansweredLine(note: Note, facts: RunFacts): UserCommand | null {
   const server = note.context?.promptOf;
-  const argv = note.type === 'typed' && server !== undefined ? splitText(note.line) : null;
-  const [first = ''] = argv ?? [];
-  if (!argv || LOCAL_LINE.test(first)) return null;
+  if (note.type !== 'typed' || server === undefined) return null;
+  const parsed = splitText(note.line);
+  const argv = parsed ?? note.line.trim().split(/\s+/);
+  const [first = ''] = argv;
+  const line = { note, argv, name: first.toUpperCase(), keys: [], reply: null, redirect: null };
+  if (!parsed) return { ...line, node: null, hasEnded: true, noReplyCause: 'badQuotes' };
+  if (LOCAL_LINE.test(first)) return null;
   const effects = facts.notes.filter(({ causes }) => causes.includes(note.n));
   const prompt = effects.find((each) => each.type === 'prompted')?.prompt;
   const hasEnded = prompt !== undefined;
@@ -51,17 +57,18 @@ function unansweredLine(note: Note, facts: RunFacts): UserCommand | null {
   // After a redirect, redis-cli was no longer talking to the server of its prompt.
   const isAtNode = hasEnded && node && !effects.some(({ type }) => type === 'redirected');
   const loss = isAtNode && (node.process === 'dead' ? 'serverDead' : isClosed && 'connectionClosed');
-  return {
-    note,
-    argv,
-    name: first.toUpperCase(),
-    keys: [],
-    reply: null,
-    node: loss ? node.name : null,
-    hasEnded,
-    ...(loss && { connectionLoss: loss }),
-    redirect: null,
-  };
+  return { ...line, node: loss ? node.name : null, hasEnded, ...(loss && { noReplyCause: loss }) };
+}
+
+/** Returns the server that the command's client failed to reach, if that was the first thing to happen. */
+function unreachedServer(
+  { n, process }: Note,
+  effects: readonly Note[],
+  { notes }: RunFacts,
+): string | undefined {
+  const next = notes.find((each) => each.n > n && each.process === process);
+  if (next?.type !== 'clientRefused' && next?.type !== 'clientTimeout') return undefined;
+  return next.n <= (effects[0]?.n ?? Infinity) ? next.to : undefined;
 }
 
 /** Returns what has happened so far to the command of a `command` or `typed` note. Null if it has none. */
@@ -83,6 +90,7 @@ export function userCommandOf(note: Note, facts: RunFacts): UserCommand | null {
     reply: answer?.type === 'clientError' ? { type: 'error', text: answer.error } : (answer?.reply ?? null),
     node: answer && isOnStage ? answer.from : null,
     hasEnded,
+    unreached: unreachedServer(note, effects, facts),
     redirect: effects.findLast((each) => each.type === 'redirected') ?? null,
   };
 }

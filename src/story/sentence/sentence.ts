@@ -7,12 +7,14 @@ import { sentences } from '../../i18n/sentences';
 import type { KeyView } from '../../worker/key/keyView';
 import { withTerminalCommands } from '../key/terminalCommands';
 import { keyText, valueFormatterFor } from '../key/text';
+import { hasEventAfter } from '../outcome/laterEvents';
 import { describeOutcome, findCurrentOutcome } from '../outcome/outcome';
 import type { Outcome } from '../outcome/outcome';
 import type { FollowedKeyOptions } from '../outcome/shapes';
 import { isPromotion } from '../state/facts';
 import type { RunFacts } from '../state/facts';
 import { isAllServed } from '../state/run';
+import { keyPlacesAfterGrowth } from '../headline/growth';
 import { hasUrgentHeadline, headlineOf, headlineTraitsOf } from '../headline/headline';
 import { keyHeadlineOf, keyNewsSentence } from '../headline/keyNews';
 import { withDataLossAsHeadline } from '../headline/lossFirst';
@@ -33,6 +35,14 @@ interface SentenceOptions extends FollowedKeyOptions {
    * picture's labels.
    */
   readonly isCompared?: boolean;
+  /** A line that the page has refused to send since the latest action. */
+  readonly unsentLine?: UnsentLine | null;
+}
+
+/** A typed line with a quoting mistake. It is not an action, so `after` is the note that was then the last. */
+export interface UnsentLine {
+  readonly mistake: 'quotes' | 'curlyQuotes';
+  readonly after: Readonly<Record<'n' | 'at', number>>;
 }
 
 /** The sentence above the scene. It has an `outcome` if it answers the user's latest action. */
@@ -44,18 +54,28 @@ export interface ChosenSentence extends SentenceWithSubject {
 /**
  * Returns the sentence to show above the scene, with its subject. It answers the user's latest action, until
  * a failure, a promotion, a recovery or a loss is newer. Otherwise it names the user's lost keys, or else the
- * run's situation with what that means for the followed key.
+ * run's situation with what that means for the user's keys. A line that was not sent counts as an action.
  */
 export function chooseSentence(facts: RunFacts, words: Catalogue, options: SentenceOptions): ChosenSentence {
-  const { keyView, stepHeadline, isScripted, isCompared } = options;
-  const outcome = findCurrentOutcome(facts, keyView);
+  const { keyView, stepHeadline, isScripted, isCompared, unsentLine } = options;
+  const isUnsent = unsentLine && stepHeadline === null && !hasEventAfter(unsentLine.after, facts, keyView);
+  if (isUnsent && !isInTrouble(facts) && !isCompared)
+    return {
+      headline: words.commands.unsent,
+      line: words.key.field[unsentLine.mistake],
+      subject: nodesSubject(),
+    };
+
+  const outcome = isUnsent ? null : findCurrentOutcome(facts, keyView);
   if (outcome && hasRoomFor(outcome, facts, options)) return outcomeSentence(outcome, facts, words, options);
 
-  const listsLostKeys = stepHeadline === null && !isScripted && !isCompared;
-  const lostKeys = listsLostKeys && keyView && lostKeysHeadline(keyView, facts, words);
+  const listsOwnKeys = stepHeadline === null && !isScripted && !isCompared;
+  const lostKeys = listsOwnKeys && keyView && lostKeysHeadline(keyView, facts, words);
   if (lostKeys) return lostKeys;
 
   const usual = situationSentence(facts, words, options);
+  const places = listsOwnKeys && keyView && keyPlacesAfterGrowth(facts, keyView);
+  if (places) return { ...usual, line: sentences(usual.line, words.growth.keyPlaces(places)) };
   return keyView ? withFollowedKey(usual, keyView, facts, words, options) : usual;
 }
 

@@ -16,7 +16,9 @@ import { following } from '../../keyRun';
 import { screensOf } from '../../screens';
 import type { Screen } from '../../screens';
 import type { ClaimJudge } from '../claim';
+import { keyPlaceStatements } from '../growth';
 import { runOf } from '../judged';
+import { ownKeyStatements } from '../key/ownKeys';
 import { contextOf, press, textOf } from '../offers/press';
 import { subjectStatement } from '../subject';
 import { actionJudge, actionStatements } from '.';
@@ -34,7 +36,12 @@ function sentencesDuring(lines: string): readonly string[] {
       .map(({ headline, line }) => `${headline} / ${line}`.trim());
     expect([...wrongIn(english, 'en'), ...wrongIn(korean, 'ko')]).toEqual([]);
     sentences.push(english);
-    return [...actionStatements(screen, keyView), subjectStatement(screen, keyView)];
+    return [
+      ...actionStatements(screen, keyView),
+      ...keyPlaceStatements(screen, keyView),
+      ...ownKeyStatements(screen, keyView),
+      subjectStatement(screen, keyView),
+    ];
   };
   expect(checkClaims(run, [{ ...actionJudge, statements }])).toEqual([]);
   return sentences;
@@ -164,6 +171,24 @@ test.each([
   [`${cluster}; client c2 CLIENT SETNAME shop`, 'The client c2 has connected as “shop” /'],
 ])('a planned change gets a verdict: %s', (lines, expected) => {
   expect(sentenceAfter(lines)).toContain(expected);
+});
+
+test('a new cluster says where my keys went', () => {
+  const single = `standalone version=redis-8.8 seed=7; run for=1s; ${ownKeys}`;
+  expect(sentenceAfter(`${single}; operator make-cluster; run for=20s`)).toMatch(
+    /^The same keys, on three masters \/ .* Your keys: pet and b on n1, name on n2\.$/,
+  );
+});
+
+test.each([
+  [grown, '2 of your keys moved to n4'],
+  [`${alone}; ${ownKeys}; kill n1; restart n1 disk=no; run for=1s`, 'Your writes to 3 keys are lost'],
+])('the story’s entry about several keys holds: %s', (lines, expected) => {
+  const run = following(transcriptRun(lines), 'other');
+  const screen = [...screensOf(run, { withEnd: true })].at(-1) as Screen;
+  const statements = ownKeyStatements(screen, run.view());
+  expect(statements.map((each) => each.text(en))).toContainEqual(expect.stringContaining(expected));
+  expect(statements.flatMap((each) => each.check() ?? [])).toEqual([]);
 });
 
 test('a new replica is announced as one while it is still an empty master', () => {

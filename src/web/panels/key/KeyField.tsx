@@ -12,6 +12,7 @@ import {
 } from '../../../story/key/fieldInput';
 import type { FieldInput } from '../../../story/key/fieldInput';
 import { controls, front, useStore } from '../../store';
+import { reportUnsentLine } from '../../store/unsentLine';
 import { useWords } from '../../ui/words';
 
 /** The largest number of characters in the key field, since the followed key has to fit into a URL. */
@@ -75,6 +76,7 @@ export function KeyField({ hasTerminal = false }: { readonly hasTerminal?: boole
     if (!answer) return;
     const typed = redirectIfInTransaction(parseFieldInput(line, answer));
     setSubmitted({ line, typed });
+    if (typed.type === 'quotes' || typed.type === 'curlyQuotes') return reportUnsentLine(typed.type);
     if (typed.type === 'key')
       controls.readKey(typed.key, (argv) =>
         setSubmitted((now) =>

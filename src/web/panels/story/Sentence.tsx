@@ -5,6 +5,7 @@ import { useAuthorOptions } from '../../store/authorOptions';
 import { useIsKillPending } from '../../ui/earlyKill';
 import { useIsFirstRun } from '../../store/firstRun';
 import { useLessonStepDisplay } from '../../store/lessonStepDisplay';
+import { useUnsentLine } from '../../store/unsentLine';
 import { subjectAttributes, usePublishSubject } from './subjects';
 import { useRunState, useRunLive, useRunStores } from '../../ui/runStores';
 import { useLagText, useReplayProgress } from '../../ui/runStatus';
@@ -38,10 +39,11 @@ export function useHeadline(isEnd: boolean): SentenceWithSubject | null {
   const keyView = useRunState((state) => state.keyView);
   const pausedAt = usePausedEnd();
   const isOwnRun = useStore(hasActed);
+  const unsentLine = useUnsentLine();
   const own = authored ?? (isFixed ? (stepHeadline ?? '') : null);
   if (!known) return own === null ? null : { headline: own, line: '', subject: WHOLE_WORLD_SUBJECT };
   const say = (of: RunFacts): SentenceWithSubject =>
-    chooseSentence(of, words, { keyView, stepHeadline, isScripted, isCompared });
+    chooseSentence(of, words, { keyView, stepHeadline, isScripted, isCompared, unsentLine });
   // While a lesson hides the story, the computed headline and its subject would reveal the fault to be found.
   const news = isStoryHidden ? { headline: '', line: '', subject: WHOLE_WORLD_SUBJECT } : say(known);
   const headline = own ?? news.headline;

@@ -7,6 +7,7 @@ import { openingLine } from '../../../runs/rediscli';
 import { toBytes } from '../../../runs/transcript/bytes';
 import { splitText } from '../../../runs/transcript/words';
 import { controls } from '../../store';
+import { reportUnsentLine } from '../../store/unsentLine';
 import { useRunState, useRunStores } from '../../ui/runStores';
 import { useTerminalScreens } from './screens';
 import {
@@ -114,8 +115,9 @@ export function useTerminalWindows(showsClients: boolean) {
 }
 
 function typeAsClient(name: string, text: string): void {
-  const argv = splitText(text) ?? [];
-  if (argv.length > 0) controls.typeCommand(name, argv);
+  const argv = splitText(text);
+  if (!argv) reportUnsentLine('quotes');
+  else if (argv.length > 0) controls.typeCommand(name, argv);
 }
 
 /**
