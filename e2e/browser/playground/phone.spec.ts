@@ -183,3 +183,17 @@ test('after a failover, the drawer shows the last step above the repair and the 
     await expect(page.locator('.guide').getByRole('button', { name })).toBeInViewport({ ratio: 0.95 });
   await expectUncovered(page.locator('.chapter-title').last());
 });
+
+test('Undo in the drawer takes back one action, and Redo repeats it', async ({ page }) => {
+  const button = (name: string) => page.getByRole('button', { name, exact: true });
+  await page.setViewportSize({ width: 390, height: 844 });
+  await openPage(page, '?scenario=alone');
+  await button('Kill n1').click();
+  await button('Bring n1 back').click();
+  await expect(node(page, 'n1')).toHaveAttribute('data-process', 'up');
+  await openDrawer(page);
+  await button('Undo').click();
+  await expect(node(page, 'n1')).toHaveAttribute('data-process', 'dead');
+  await button('Redo').click();
+  await expect(node(page, 'n1')).toHaveAttribute('data-process', 'up');
+});
