@@ -1,5 +1,6 @@
-// A few settings of every server, and what its next start would find. Source: SPEC X1, D9.
+// A few settings of every server and sentinel, and what its next start would find. Source: SPEC X1, D9.
 // Boundary: settings.ts has all settings of one server.
+import { watchersIn } from '../checkers/sentinelReach';
 import { serversOf } from '../checkers/world';
 import type { Instant } from '../kernel/time';
 import type { Parameters } from '../server';
@@ -28,6 +29,8 @@ export interface ServerSettingsPage {
   readonly kind: 'serverSettings';
   readonly at: number;
   readonly servers: readonly ServerSettings[];
+  /** Each sentinel's quorum and down-after-milliseconds, for the first group that it watches. */
+  readonly sentinels: readonly ServerSettings[];
 }
 
 export function readServerSettings(
@@ -44,5 +47,10 @@ export function readServerSettings(
     const hasKeysOnDisk = file !== null && countKeys(file.dataset) > 0;
     return { name, values: printed(parameters), inFile: printed(configFile.parameters), hasKeysOnDisk };
   });
-  return { kind: 'serverSettings', at: run.now, servers };
+  const sentinels = watchersIn(run).map(({ name, group }): ServerSettings => {
+    const values = { 'down-after-milliseconds': `${group.downAfter}`, quorum: `${group.quorum}` };
+    // A sentinel rewrites its file after each change.
+    return { name, values, inFile: values, hasKeysOnDisk: false };
+  });
+  return { kind: 'serverSettings', at: run.now, servers, sentinels };
 }

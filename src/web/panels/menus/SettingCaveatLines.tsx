@@ -21,6 +21,8 @@ export function SettingCaveatLines({ id, shown, servers, context, onApplyToAll }
   const { menus, offers } = useWords();
   const texts = menus.settings;
   const dead = context.servers.filter(({ process }) => process === 'dead').map(({ name }) => name);
+  const isRunning = (name: string): boolean =>
+    context.nodes.some((node) => node.name === name && node.process !== 'dead');
   const { differing, unsaved, withOldFile } = findSettingCaveats(shown, servers, dead);
   function deleteFiles(): void {
     controls.perform(eraseFiles);
@@ -29,7 +31,7 @@ export function SettingCaveatLines({ id, shown, servers, context, onApplyToAll }
   return (
     <>
       {differing.length > 0 && <p>{texts.differing(differing)}</p>}
-      {differing.some((name) => !dead.includes(name)) && (
+      {differing.some(isRunning) && (
         <button type="button" className="link" onClick={onApplyToAll}>
           {maySettingLoseData(context, shown.values) ? offers.costly(texts.applyToAll) : texts.applyToAll}
         </button>

@@ -14,12 +14,11 @@ import {
 } from '../../../story/menus/settings';
 import { isMaster } from '../../../story/offers/offer';
 import type { OfferContext } from '../../../story/offers/offer';
-import { broadcastSettings } from '../../../story/offers/broadcastSettings';
 import { isUp } from '../../../story/state/run';
 import { controls, useStore } from '../../store';
 import { setDrawerOpen } from '../../store/drawer';
 import { useQuery } from '../../ui/useQuery';
-import { useRunState, useRunStores } from '../../ui/runStores';
+import { useRunState } from '../../ui/runStores';
 import { useWords } from '../../ui/words';
 import { useOfferContext } from '../act/useOfferContext';
 import { openBeside } from '../compare/openBeside';
@@ -27,15 +26,15 @@ import { SettingCaveatLines } from './SettingCaveatLines';
 import { settingText } from '../../../story/state/settingText';
 
 interface CurrentSettings {
-  /** The values to show: those of one server (a running master, if possible) and of the sentinels. */
+  /** The values to show: those of one server (a running master, if possible) and of one sentinel. */
   readonly values: SettingValues;
+  /** The settings of each server and sentinel. */
   readonly servers: readonly ServerSettings[];
 }
 
 /** Returns the current settings, or null until they have arrived. */
 function useCurrentSettings(context: OfferContext): CurrentSettings | null {
   const { servers, sentinels, config } = context;
-  const stores = useRunStores();
   const running = servers.filter(isUp);
   const server = running.find(isMaster) ?? running[0] ?? servers[0];
   const parameters = settingsIn(context).flatMap((name) =>
@@ -51,13 +50,15 @@ function useCurrentSettings(context: OfferContext): CurrentSettings | null {
   }));
   const shown = all.find(({ name }) => name === server?.name);
   if (!shown || !config) return null;
+  const watchers = answer?.sentinels ?? [];
+  const watcher = watchers.find(({ name }) => name === sentinels.find(isUp)?.name) ?? watchers[0];
   const values = {
     ...shown.values,
     'down-after-milliseconds': `${config['down-after-milliseconds']}`,
-    ...Object.fromEntries(broadcastSettings(controls.pastActions(stores), true)),
-    quorum: `${(sentinels.find(isUp) ?? config).quorum}`,
+    quorum: `${config.quorum}`,
+    ...watcher?.values,
   };
-  return { values, servers: all };
+  return { values, servers: [...all, ...watchers] };
 }
 
 /**

@@ -25,11 +25,12 @@ function open(name: PresetName) {
     for (const action of actions) expect(simulation.act(action)).toBeNull();
     simulation.runUntil((simulation.now + 300_000) as Instant);
   }
+  function settings(...parameters: string[]) {
+    const question = { kind: 'serverSettings', parameters } as const;
+    return answer(question, { run: simulation.state } as QueriedRun) as AnswerTo<typeof question>;
+  }
   function caveats(values: SettingValues = NOTHING) {
-    const question = { kind: 'serverSettings', parameters: Object.keys(values) } as const;
-    const { servers } = answer(question, { run: simulation.state } as QueriedRun) as AnswerTo<
-      typeof question
-    >;
+    const { servers } = settings(...Object.keys(values));
     const dead = simulation.survey().nodes.flatMap((node) => (node.process === 'dead' ? node.name : []));
     return findSettingCaveats(
       { values, textOf: (each) => settingText('disk', each, english) },
@@ -47,6 +48,7 @@ function open(name: PresetName) {
     choose,
     chooseNothing: () => choose(NOTHING),
     caveats,
+    settings,
     first: () => simulation.survey().nodes[0],
   };
 }
@@ -93,6 +95,20 @@ test('a server is named if it has another value, or would have one after a resta
     differing: ['n1', 'n3'],
     unsaved: ['n2'],
   });
+});
+
+test('a setting that is typed at each sentinel or server is read from them', () => {
+  const { press, settings } = open('sentinel');
+  const shown = { values: { 'down-after-milliseconds': '500' }, textOf: JSON.stringify };
+  const line = 'SENTINEL SET mymaster down-after-milliseconds 500';
+  press(say('s1', line));
+  expect(findSettingCaveats(shown, settings().sentinels, [])).toEqual({ ...none, differing: ['s2', 's3'] });
+  press(say('s2', line), say('s3', line));
+  expect(settings().sentinels.map(({ values }) => values)).toMatchObject(Array(3).fill(shown.values));
+  press(...['n1', 'n2', 'n3'].map((name) => say(name, 'CONFIG SET min-replicas-to-write 1')));
+  expect(settings('min-replicas-to-write').servers.map(({ values }) => values)).toEqual(
+    Array(3).fill({ 'min-replicas-to-write': '1' }),
+  );
 });
 
 test('applying the value of one server to all leaves no caveat', () => {
