@@ -246,8 +246,11 @@ function addOffers(context: MenuContext): Offer[] {
     Math.max(1, ...context.processes.filter(isClientName).map((name) => Number(name.slice(1)))) + 1;
   const id = `c${number}`;
   const argv = ['CLIENT', 'SETNAME', clientNames[number - 2] ?? `app${number}`];
+  // A full master blocks writes, and a new master is a remedy for that.
+  const remedies = context.blockers.length > 0 ? rankOffers(context, context.preset) : [];
   return [
     ...newServerOffers(context),
+    ...pickByKind(remedies, 'scaleOut'),
     ...deploymentOffers(context),
     ...scaleInOffers(context).slice(0, 1),
     ...(context.servers.some(acceptsCommands)

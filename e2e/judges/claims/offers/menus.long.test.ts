@@ -143,6 +143,12 @@ test("with two masters dead, a replica's menu begins as the story does, and its 
   );
 });
 
+test('a master can be added while another is out of memory', () => {
+  const full = ['client c1 SET b 1', 'node n1 CONFIG SET maxmemory 1mb', 'run for=1s'];
+  const context = menuContextOf(after('cluster replicas=1 rate=20 seed=7', 'run for=1s', ...full));
+  expect(menuOffers({ kind: 'add' }, context).map(({ kind }) => kind)).toContain('scaleOut');
+});
+
 test('a client can be added while a master is frozen', () => {
   const simulation = after(...firstScreen, 'freeze n1', 'run for=1s');
   const offer = menuOffers({ kind: 'add' }, menuContextOf(simulation)).find(

@@ -185,7 +185,7 @@ function hintOf({ kind }: MenuTarget, offers: readonly Offer[], context: MenuCon
   if (kind !== 'add') return undefined;
   const refusal = growthStateOf(context)?.noCluster;
   if (refusal && refusal.why !== 'busy') return words.growth.refused(words.trouble.actionRefused(refusal));
-  return !context.config?.lab && lacks('newMaster') ? words.menus.cannotJoin : undefined;
+  return !context.config?.lab && lacks('newMaster') && lacks('scaleOut') ? words.menus.cannotJoin : undefined;
 }
 
 interface OfferItemsProps {
