@@ -80,6 +80,8 @@ export interface ActionOutcomeTexts {
     failed(tool: string): string;
     readonly refusals: Readonly<Record<JobRefusal, (tool: string, node: string) => string>>;
     readonly stopped: string;
+    /** Ends the line of a headline that is about something else. */
+    readonly meanwhile: Readonly<Record<'failed' | 'running', string>>;
   };
   replicated(replica: string, master: string): HeadlineText;
   upgraded(node: string, version: string): string;

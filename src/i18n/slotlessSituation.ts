@@ -228,7 +228,8 @@ interface ServerSituationFields {
   /** Nothing else is wrong, but acknowledged writes will not last. */
   readonly endangered: { readonly atRisk: number };
   readonly spare: WithNodeName;
-  readonly well: Cost & { readonly afterCut: boolean };
+  /** The replicas in `behind` still lack writes from the time of a cut. */
+  readonly well: Cost & { readonly afterCut: boolean; readonly behind: readonly string[] };
 }
 
 type TaggedUnion<Kinds> = { [K in keyof Kinds]: { readonly type: K } & Kinds[K] }[keyof Kinds];

@@ -87,6 +87,7 @@ export const actionOutcomes: ActionOutcomeTexts = {
       unhealthy: (tool) => `${tool} has failed: the cluster needs a repair first`,
     },
     stopped: 'You stopped the job',
+    meanwhile: { failed: 'The move of slots has failed.', running: 'The move of slots is under way.' },
   },
   replicated: (replica, master) => ({
     headline: `${replica} keeps a copy of ${master}`,

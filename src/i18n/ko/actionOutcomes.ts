@@ -87,6 +87,7 @@ export const actionOutcomes: ActionOutcomeTexts = {
       unhealthy: (tool) => `클러스터에 문제가 남아 있어 ${tool} 작업이 실패했습니다`,
     },
     stopped: '작업을 중단했습니다',
+    meanwhile: { failed: '슬롯 이동은 실패했습니다.', running: '슬롯 이동은 진행 중입니다.' },
   },
   replicated: (replica, master) => ({
     headline: `${josa(replica, '이/가')} ${josa(master, '을/를')} 복제합니다`,

@@ -35,6 +35,8 @@ import {
 } from './sentinelSituation';
 import { findWrongPassword } from './situations/wrongPassword';
 
+const MAX_USUAL_LAG_US = 1_000_000;
+
 const FINDERS_BY_URGENCY: readonly ((group: MasterGroup) => SlotlessSituation | null)[] = [
   findSentinelFailover,
   findPendingHandover,
@@ -64,7 +66,7 @@ const FINDERS_BY_URGENCY: readonly ((group: MasterGroup) => SlotlessSituation | 
 /** Returns the most urgent situation. Writes at risk, overload or eviction replace a routine one. */
 export function slotlessSituationOf(facts: RunFacts): SlotlessSituation {
   const group = masterGroupOf(facts);
-  if (!group) return { type: 'well', afterCut: false, ...incidentCostOf(facts) };
+  if (!group) return { type: 'well', afterCut: false, behind: [], ...incidentCostOf(facts) };
   for (const find of FINDERS_BY_URGENCY) {
     const found = find(group);
     if (found) return preferLoadSituation(preferEndangeredWrites(found, group), facts);
@@ -339,7 +341,13 @@ function findReplicationTrouble(group: MasterGroup): SlotlessSituation | null {
  */
 function findRecovery(group: MasterGroup): SlotlessSituation | null {
   const lastFault = group.notes.findLast(isProcessOrLinkLoss);
-  return lastFault ? { type: 'well', afterCut: lastFault.type === 'cut', ...incidentCostOf(group) } : null;
+  if (!lastFault) return null;
+  const afterCut = lastFault.type === 'cut';
+  // TCP retransmits with backoff, so after a long cut the writes take seconds to flow again.
+  const late = group.replicas.filter(
+    ({ behind, lag }) => afterCut && lag && (behind ?? 0) > MAX_USUAL_LAG_US,
+  );
+  return { type: 'well', afterCut, behind: namesOf(late), ...incidentCostOf(group) };
 }
 
 /** Finds a server that was added, and is not used by other servers or clients yet. */

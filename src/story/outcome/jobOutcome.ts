@@ -1,7 +1,7 @@
 // Finds what came of a job: a run of redis-cli --cluster, from a menu, a drag or a terminal, or an atomic slot
 // migration. Pure.
 // Boundary: the situations describe a move while it goes on, and a cluster that was created or converted.
-import { isProcessOrLinkLoss } from '../../engine/actions/notes';
+import { isAction, isProcessOrLinkLoss } from '../../engine/actions/notes';
 import type { JobRefusal, SlotTransfer } from '../../i18n/actionOutcomes';
 import { OPERATOR } from '../../i18n/wire';
 import { MAKE_CLUSTER, SCALE_IN } from '../../runs/timeline/growth';
@@ -22,7 +22,7 @@ type JobResult =
   | { readonly result: 'joining'; readonly node: string; readonly master: string }
   | (SlotTransfer & {
       readonly result: 'moved';
-      /** The user's keys that have moved, or null if the user has written none. */
+      /** The user's keys that have moved, or null if there is nothing to say about them. */
       readonly keys: readonly string[] | null;
       /** The master that the job has removed from the cluster. */
       readonly removed: string | null;
@@ -52,6 +52,9 @@ const refusals: readonly (readonly [JobRefusal, RegExp])[] = [
   ['unhealthy', /Please fix your cluster problems/],
 ];
 
+/** Matches the line in which redis-cli passes on a server's error during a move. */
+const MOVE_ERROR = /^clusterManagerMoveSlot failed: (?!\(null\))(.+)/;
+
 const wordsOf = (start: Note): readonly string[] =>
   start.type === 'command' ? start.argv : start.type === 'typed' ? start.line.trim().split(/\s+/) : [];
 
@@ -65,9 +68,15 @@ const toolOf = (words: readonly string[]): string =>
 const serverMeantBy = (word: string | undefined, { nodes }: RunFacts): string | undefined =>
   nodes.find(({ name, address, id }) => [name, address, id].includes(word ?? ''))?.name;
 
+/**
+ * Returns the user's keys that have moved since a note. That none has moved is left unsaid after an earlier
+ * move of one, which this job may only have completed, and if some keys are not tracked.
+ */
 function movedKeysSince({ n }: Note, keyView: KeyView | null): readonly string[] | null {
-  const moves = keyView?.own?.changes.filter((change) => change.type === 'moved' && change.n > n);
-  return moves ? [...new Set(moves.map(({ key }) => key))].map(keyText) : null;
+  if (!keyView?.own) return null;
+  const moves = keyView.own.changes.filter((change) => change.type === 'moved');
+  const keys = [...new Set(moves.filter((move) => move.n > n).map(({ key }) => key))].map(keyText);
+  return keys.length === 0 && (moves.length > 0 || keyView.own.isPartial) ? null : keys;
 }
 
 /** Returns the masters that have fewer and more slots at a job's end than at its start. */
@@ -84,7 +93,7 @@ function failureOf(words: readonly string[], end: JobEnd, facts: RunFacts): JobR
   const line = end.context?.lastLine ?? '';
   const [why = null, pattern] = refusals.find(([, each]) => each.test(line)) ?? [];
   const address = pattern?.exec(line)?.[1] ?? '';
-  const error = /^(?:\*\*\*|\[ERR\]|Could not)/.test(line) ? line : '';
+  const error = /^(?:\*\*\*|\[ERR\]|Could not)/.test(line) ? line : (MOVE_ERROR.exec(line)?.[1] ?? '');
   return {
     result: 'failed',
     tool: toolOf(words),
@@ -124,7 +133,13 @@ function resultAtEnd(start: Note, end: JobEnd, facts: RunFacts, keyView: KeyView
     : { result: 'moved', ...transfer, keys: movedKeysSince(start, keyView), removed };
 }
 
-/** Returns the state of a job until its first visible step, which the situations describe. */
+const isOutOfMemory = ({ ring }: RunFacts): boolean =>
+  ring.some(({ blocker }) => blocker?.cause === 'outOfMemory');
+
+/**
+ * Returns the state of a job until its first visible step, which the situations describe. While a master is
+ * out of memory they describe that instead, so the job keeps the headline.
+ */
 function resultSoFar(start: Note, facts: RunFacts): JobResult | null {
   const words = wordsOf(start);
   const hasNoteSince = (...types: readonly Note['type'][]): boolean =>
@@ -134,6 +149,7 @@ function resultSoFar(start: Note, facts: RunFacts): JobResult | null {
     const master = serverMeantBy(words[words.indexOf('--cluster-master-id') + 1], facts);
     if (node && master) return hasNoteSince('replicates') ? null : { result: 'joining', node, master };
   }
+  if (isOutOfMemory(facts)) return { result: 'running' };
   return hasNoteSince('meetStarted', 'slotOpened', 'slotMigrationStarted', 'slotsAssigned', 'forgotten')
     ? null
     : { result: 'running' };
@@ -151,6 +167,27 @@ export const findJobOutcome: OutcomeFinder<JobOutcome> = ({ note }, facts, keyVi
     : note.process === OPERATOR && resultSoFar(start, facts);
   return result ? { kind: 'job', start, ...result, ...(end && { through: { n: end.n, at: end.at } }) } : null;
 };
+
+/**
+ * Returns the state of the operator's move of slots while the headline is about something else: it has failed
+ * since the latest action, or goes on while a master is out of memory. Otherwise null.
+ */
+export function findBackgroundJob(facts: RunFacts): 'failed' | 'running' | null {
+  const { notes } = facts;
+  const start = notes.findLast(({ type, process }) => type === 'command' && process === OPERATOR);
+  if (!start || jobNameOf(wordsOf(start)) === MAKE_CLUSTER) return null;
+  const since = notes.filter(({ n }) => n > start.n);
+  const end = since.find(
+    ({ type, process }) => process === OPERATOR && ['operatorDone', 'killed'].includes(type),
+  );
+  const hasBegun = since.some(
+    ({ n, type }) => n < (end?.n ?? Infinity) && (type === 'slotOpened' || type === 'slotMigrationStarted'),
+  );
+  if (!hasBegun) return null;
+  if (!end) return isOutOfMemory(facts) ? 'running' : null;
+  const hasFailed = end.type === 'operatorDone' && !end.ok && !end.context?.isRefusedByReplica;
+  return hasFailed && !since.some((note) => note.n > end.n && isAction(note)) ? 'failed' : null;
+}
 
 /** Finds a job that the user has stopped, unless it has left something open that the situation describes. */
 export const findStoppedJob: OutcomeFinder<JobOutcome> = ({ note }, facts) =>

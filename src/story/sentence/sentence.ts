@@ -7,11 +7,12 @@ import { sentences } from '../../i18n/sentences';
 import type { KeyView } from '../../worker/key/keyView';
 import { withTerminalCommands } from '../key/terminalCommands';
 import { keyText, valueFormatterFor } from '../key/text';
+import { findBackgroundJob } from '../outcome/jobOutcome';
 import { hasEventAfter } from '../outcome/laterEvents';
 import { describeOutcome, findCurrentOutcome } from '../outcome/outcome';
 import type { Outcome } from '../outcome/outcome';
 import type { FollowedKeyOptions } from '../outcome/shapes';
-import { isPromotion } from '../state/facts';
+import { incidentCostOf, isPromotion } from '../state/facts';
 import type { RunFacts } from '../state/facts';
 import { isAllServed } from '../state/run';
 import { keyPlacesAfterGrowth } from '../headline/growth';
@@ -76,7 +77,11 @@ export function chooseSentence(facts: RunFacts, words: Catalogue, options: Sente
   const usual = situationSentence(facts, words, options);
   const places = listsOwnKeys && keyView && keyPlacesAfterGrowth(facts, keyView);
   if (places) return { ...usual, line: sentences(usual.line, words.growth.keyPlaces(places)) };
-  return keyView ? withFollowedKey(usual, keyView, facts, words, options) : usual;
+  const sentence = keyView ? withFollowedKey(usual, keyView, facts, words, options) : usual;
+  const job = stepHeadline === null && !isCompared && findBackgroundJob(facts);
+  return job
+    ? { ...sentence, line: sentences(sentence.line, words.actionOutcomes.job.meanwhile[job]) }
+    : sentence;
 }
 
 const isInTrouble = (facts: RunFacts): boolean => !isAllServed(facts) || hasUrgentHeadline(facts);
@@ -153,6 +158,14 @@ function isPromotedWithoutWrite(news: KeyNews, { write }: KeyView, { notes }: Ru
   return isNewMaster && command !== undefined && write?.causes.includes(command.n) === true;
 }
 
+/** Names the data that is lost or at risk although the user's key has survived, unless the headline does. */
+function lossBesideSurvival({ type }: KeyNews, facts: RunFacts, words: Catalogue): string {
+  const hasSurvived = type === 'promoted' || type === 'loaded';
+  if (!hasSurvived || facts.lost + facts.keysLost + facts.atRisk === 0) return '';
+  const isInHeadline = headlineTraitsOf(facts).yieldsToLoss && dataLossSinceLastFault(facts);
+  return isInHeadline ? '' : words.embed.loss(incidentCostOf(facts));
+}
+
 /**
  * Returns `usual` with its line, or all of it, replaced by the followed key's "news": what became of the
  * user's write or, in a lesson, its value. Returns `usual` unchanged if that says more.
@@ -171,9 +184,10 @@ function withFollowedKey(
   const sentence = keyNewsSentence(news, keyView.key, facts, words, isScripted);
   if (!replacesOnlyLine) return sentence;
   const namesLostWrite = !isLesson && !isCompared && isPromotedWithoutWrite(news, keyView, facts);
+  const loss = isLesson || isCompared ? '' : lossBesideSurvival(news, facts, words);
   return {
     headline: namesLostWrite ? words.key.promotedWithoutWrite(news.master) : usual.headline,
-    line: sentence.aside ?? usual.line,
+    line: sentence.aside === undefined ? usual.line : sentences(sentence.aside, loss),
     ...(sentence.essential !== undefined && { essential: sentence.essential }),
     subject: {
       ...usual.subject,

@@ -162,6 +162,48 @@ test.each([
   expect(sentenceAfter(lines)).toContain(expected);
 });
 
+const moveTo = (slots: string, to: string) =>
+  `operator move-slots n1 ${slots} --cluster-from n1 --cluster-to ${to}`;
+
+test('a move that a kill has ended is said to have failed, until the next action', () => {
+  const killed = `${cluster}; at 1400ms ${moveTo('3290-5000', 'n2')}; run until=1500ms; kill n2`;
+  const said = sentencesDuring(`${killed}; run for=2s; restart n2`);
+  expect(said).toContainEqual(expect.stringMatching(/^n2 is dead \/ .* The move of slots has failed\.$/));
+  expect(said.at(-1)).not.toContain('The move of slots');
+});
+
+test('a later move does not say that none of my keys moved', () => {
+  expect(sentenceAfter(`${cluster}; ${moveTo('3300', 'n2')}; ${moveTo('3301', 'n2')}`)).toBe(
+    'n2 took 1 slot from n1 / The keys in a slot move with it.',
+  );
+});
+
+test('a move is answered while a master is out of memory', () => {
+  const full = (name: string) => `${cluster}; node ${name} CONFIG SET maxmemory 1mb; run for=1s`;
+  expect(sentenceAfter(`${full('n2')}; ${moveTo('3300', 'n2')}`)).toMatch(
+    /^move-slots has failed \/ .*OOM command/,
+  );
+  expect(sentenceAfter(`${full('n1')}; at 2400ms ${moveTo('0-999', 'n2')}; run until=2500ms`)).toMatch(
+    /^You asked to move .* under way\. n1 is out of memory\.$/,
+  );
+});
+
+test('the survival of my key does not hide the loss of other writes', () => {
+  expect(
+    sentenceAfter(
+      `${watched}; client c1 SET b 1; run for=1s; node s1 SENTINEL FAILOVER mymaster; run for=13s`,
+    ),
+  ).toMatch(/Your key "b" survived: .* \d+ acknowledged writes /);
+});
+
+test('after a long cut, the line names a replica until it has caught up', () => {
+  const said = sentencesDuring(
+    'replication replicas=1 rate=5 seed=7; run for=1s; cut n1 | n2; run for=15s; heal; run for=15s',
+  );
+  expect(said).toContainEqual(expect.stringContaining('No link is cut any more / n2 has not caught up yet.'));
+  expect(said.at(-1)).not.toContain('not caught up');
+});
+
 const upgrade = `${cluster}; kill n4; restart n4 version=redis-8.8; run for=8s`;
 
 test.each([

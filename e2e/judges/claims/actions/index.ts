@@ -11,7 +11,7 @@ import type { Screen } from '../../screens';
 import type { ClaimJudge, Statement } from '../claim';
 import { firstFalse, isAllServed, processOf, serverOf } from '../headlines/truth';
 import type { Clauses } from '../headlines/truth';
-import { jobClauses } from './jobs';
+import { backgroundJobClauses, jobClauses } from './jobs';
 import { demandClauses, loadClauses, settingClauses } from './settings';
 
 function memberClauses(outcome: MemberOutcome, screen: Screen): Clauses {
@@ -58,12 +58,17 @@ function clausesOf(outcome: Exclude<Outcome, { kind: 'command' }>, screen: Scree
 export function actionStatements(screen: Screen, keyView: KeyView | null): Statement[] {
   const say = (words: Catalogue) => chooseSentence(screen.look, words, { keyView, stepHeadline: null });
   const { outcome, line } = say(en);
+  const text = (words: Catalogue) => `${say(words).headline} / ${say(words).line}`;
+  const state = (['failed', 'running'] as const).find((each) =>
+    line.endsWith(en.actionOutcomes.job.meanwhile[each]),
+  );
+  if (state) return [{ kind: 'job', text, check: () => firstFalse(backgroundJobClauses(state, screen)) }];
   if (!outcome || outcome.kind === 'command') return [];
   const isServedIfSaid = !line.includes(en.actionOutcomes.allServed) || isAllServed(screen);
   return [
     {
       kind: outcome.kind,
-      text: (words) => `${say(words).headline} / ${say(words).line}`,
+      text,
       check: () => firstFalse({ ...clausesOf(outcome, screen), 'all keys are served': isServedIfSaid }),
       checkInFork: () => (outcome.kind === 'load' ? firstFalse(demandClauses(outcome, screen)) : null),
     },

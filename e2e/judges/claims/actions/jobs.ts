@@ -27,6 +27,13 @@ const printedRefusals = {
   unhealthy: 'fix your cluster',
 };
 
+/** The claim of a line that ends with the state of a move of slots. */
+export function backgroundJobClauses(state: 'failed' | 'running', { run }: Screen): Clauses {
+  if (state === 'running') return { 'a job runs': isOperating(run.simulation.state) };
+  const end = run.notes.findLast((note) => note.type === 'operatorDone' && note.process === 'op');
+  return { 'the job has failed': end?.type === 'operatorDone' && !end.ok };
+}
+
 export function jobClauses(outcome: JobOutcome, screen: Screen): Clauses {
   const since = screen.run.notes.filter(({ n }) => n > outcome.start.n);
   const printed = since.flatMap((note) => (note.type === 'operatorSaid' ? note.text : [])).join('\n');

@@ -1,5 +1,6 @@
 // The claims of headlines about servers without a cluster.
 import type { Action } from '../../../../src/engine';
+import { replicationOffset } from '../../../../src/engine/server';
 import { wholeLedger } from '../../../../src/engine/survey/observers';
 import type { ServerSituation } from '../../../../src/i18n/slotlessSituation';
 import type { Screen } from '../../screens';
@@ -286,7 +287,7 @@ export const serverClaims: Claims<ServerSituation> = {
     now: ({ atRisk }, screen) => ({ ...riskClauses(atRisk, screen), 'there are some': atRisk > 0 }),
   },
   well: {
-    now({ afterCut, ...cost }, screen) {
+    now({ afterCut, behind, ...cost }, screen) {
       const { processes } = stateOf(screen);
       return {
         'all run': processes.every(
@@ -294,6 +295,11 @@ export const serverClaims: Claims<ServerSituation> = {
         ),
         'no server is cut off': serversIn(screen).every((a) =>
           processes.every(({ name }) => !isBlocked(screen, a, name) && !isBlocked(screen, name, a)),
+        ),
+        'they lack writes': behind.every(
+          (name) =>
+            replicationOffset(serverOf(screen, name)) <
+            replicationOffset(serverOf(screen, sourceOf(screen, name) ?? name)),
         ),
         'there was a cut':
           !afterCut ||

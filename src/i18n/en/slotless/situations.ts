@@ -1,5 +1,6 @@
 // What is going on in a world without slots, in English: a short sentence, and a quieter line below it.
 import { hasLoss } from '../../loss';
+import { sentences } from '../../sentences';
 import type { Cost } from '../../situation';
 import type { SlotlessSituationTexts, KeptData } from '../../slotlessSituation';
 import { count } from '../format';
@@ -151,9 +152,12 @@ export const situations: SlotlessSituationTexts = {
     headline: `${count(open, 'acknowledged write is', 'acknowledged writes are')} at risk`,
     line: `As things stand, the master will not have ${open === 1 ? 'it' : 'them'}.`,
   }),
-  well: ({ afterCut, ...cost }) => ({
+  well: ({ afterCut, behind, ...cost }) => ({
     headline: afterCut ? 'No link is cut any more' : 'All servers are back',
-    line: costOf(cost, STEADY),
+    line: sentences(
+      behind.length > 0 && `${does(behind, 'has', 'have', 'replicas')} not caught up yet.`,
+      costOf(cost, STEADY),
+    ),
   }),
   cutLine: lineIsCut,
   outage,

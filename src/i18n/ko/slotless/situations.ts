@@ -1,5 +1,6 @@
 // What is going on in a world without slots, in Korean: a short sentence, and a quieter line below it.
 import { hasLoss } from '../../loss';
+import { sentences } from '../../sentences';
 import type { Cost } from '../../situation';
 import type { SlotlessSituationTexts, KeptData } from '../../slotlessSituation';
 import { josa } from '../../josa';
@@ -150,9 +151,12 @@ export const situations: SlotlessSituationTexts = {
     headline: `OK 응답을 받은 쓰기 ${number(open)}개가 유실될 수 있습니다`,
     line: '이대로라면 마스터에 남지 않습니다.',
   }),
-  well: ({ afterCut, ...cost }) => ({
+  well: ({ afterCut, behind, ...cost }) => ({
     headline: afterCut ? '네트워크 차단이 모두 해제됐습니다' : '모든 서버가 복귀했습니다',
-    line: costOf(cost, STEADY),
+    line: sentences(
+      behind.length > 0 && `${josa(names(behind, '레플리카'), '이/가')} 아직 마스터를 따라잡지 못했습니다.`,
+      costOf(cost, STEADY),
+    ),
   }),
   cutLine: lineIsCut,
   outage,
