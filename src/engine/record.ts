@@ -189,8 +189,8 @@ export interface NoteContext extends Inheritance {
   /** The slot of a command's first key. */
   readonly slot?: number;
   /**
-   * The distinct keys of a command, only in a cluster. On an ASK redirect: the key that a person reads, if
-   * the target has it.
+   * The distinct keys of a command; outside a cluster, only if it has several. On an ASK redirect: the key
+   * that a person reads, if the target has it.
    */
   readonly keys?: readonly string[];
   /**

@@ -6,6 +6,8 @@ export interface CommandReport {
   /** The server that has answered, or whose terminal got no answer. Empty if there is none. */
   readonly node: string;
   readonly isReplica: boolean;
+  /** Whether the command was typed in a terminal, which shows the whole reply. */
+  readonly isInTerminal: boolean;
   /** The command's name in upper case, with its subcommand. */
   readonly command: string;
   /** The command's keys, as far as they are known. */
@@ -16,7 +18,7 @@ export interface CommandReport {
   readonly shortReply: string;
   /** The value of an integer reply, or the length of an array. */
   readonly count: number;
-  /** For WAIT, the number of replicas asked for. For EXEC, the number of commands that failed. */
+  /** For WAIT, the number of replicas asked for. For EXEC, how many commands failed. For SELECT, the database. */
   readonly otherCount: number;
   /** In a cluster, where the keys belong. */
   readonly placement: KeyPlacement | null;
@@ -70,11 +72,14 @@ export type ReplyReason =
   | 'noKeyForTtl'
   | 'confirmed'
   | 'unconfirmed'
+  | 'selected'
+  | 'partialScan'
   | 'multi'
   | 'queued'
   | 'executed'
   | 'watchAbort'
   | 'published'
+  | 'publishedToReplicas'
   | 'publishedInCluster'
   | 'publishedInShard';
 
@@ -99,7 +104,7 @@ export interface CommandTexts {
   /** The headline for a typed line that has reached no server, because of its quotes. */
   readonly unsent: string;
   /** Quotes the reply in a line whose headline does not. */
-  readonly answer: (reply: string) => string;
+  readonly answer: (report: Pick<CommandReport, 'reply' | 'isInTerminal'>) => string;
   /** Says in a line that the node `by` redirected the command. */
   readonly redirect: (of: { readonly by: string; readonly to: string; readonly how: string }) => string;
   /** Says in a line that the client first tried a server that it could not reach. */

@@ -13,6 +13,8 @@ export interface ValueHolders {
   readonly master: string;
   /** The names of the other servers that have the same value as the key's master. */
   readonly otherHolders: readonly string[];
+  /** Those of `otherHolders` on which the key expires at another time than on the master, or never. */
+  readonly otherTtlHolders: readonly string[];
   /** A server whose copy of the key differs from the master's, with its value, or null. */
   readonly differingCopy: Copy | null;
 }

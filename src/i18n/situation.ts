@@ -348,6 +348,8 @@ export type Situation =
       readonly how: 'MOVED' | 'ASK';
       readonly slot: number;
       readonly client: 'learns' | 'follows' | 'stops';
+      /** Whether `by` is a replica of `to`. It is not set for a client that learns, which chose no server. */
+      readonly isReplica?: boolean;
       /** The key that a person reads, as text. It is set only with ASK, and if `to` has the key. */
       readonly key?: string;
     }

@@ -56,6 +56,10 @@ test.each([
   [`${halfMoved}; client c1 MGET {cart}:1 {cart}:2`, 'TRYAGAIN: slot 15997 is half moved /'],
   [`${halfMoved}; ${typed(7002, 'MGET {cart}:8 {cart}:9')}`, 'Key on the move: n3 sends the client to n2 /'],
   [`${calm}; node n1 GET foo`, 'Wrong server: n1 sends the client to n3 /'],
+  [
+    `${busy}; node n6 GET foo`,
+    'n6 is a replica, and sends the client to n3 / A replica redirects reads unless',
+  ],
   [`${calm}; node n1 GET foo; run for=4s`, "n3 owns the key's slot"],
   [
     `${calm}; terminal t1 redis-cli -c -p 7000 GET foo`,
@@ -131,6 +135,21 @@ test.each([
   [`${alone}; ${typed(7000, 'MULTI', 'SET a', 'EXEC')}`, /^n1 discarded the transaction/],
   [`${alone}; ${typed(7000, 'WATCH a', 'SET a 1', 'MULTI', 'GET a', 'EXEC')}`, /a watched key has changed/],
   [`${alone}; client c1 PUBLISH news hi`, /^n1 published the message to 0 subscribers/],
+  [
+    `${pair}; client c1 PUBLISH news hi`,
+    /^n1 has published the message \/ .*replicas.* only its own subscribers/,
+  ],
+  [`${pair}; node n2 PUBLISH news hi`, /^n2 published the message to 0 subscribers/],
+  [
+    `${alone}; ${typed(7000, 'SELECT 1')}`,
+    /^This terminal now uses database 1 \/ .* only for its connection/,
+  ],
+  [`${alone}; client c1 MSET a 1 b 2 c 3 d 4 e 5; client c1 SCAN 0 COUNT 1`, /Call SCAN again/],
+  [`${alone}; client c1 SCAN 0 COUNT 100000`, /^n1 answered SCAN \/ Answer/],
+  [`${alone}; client c1 SET a 1; client c1 MEMORY USAGE a`, /^MEMORY USAGE a returned \d+/],
+  [`${alone}; client c1 SDIFF a b`, /^SDIFF returned .* n1 answered for a and b/],
+  [`${alone}; ${typed(7000, 'ZUNION 2 a b')}`, /^ZUNION returned .* n1 answered for a and b/],
+  [`${calm}; ${typed(7000, 'CLUSTER NODES')}`, /\/ Answer: .*…$/],
   [`${calm}; node n1 PUBLISH news hi`, /^n1 has published the message \/ It passes it on/],
   [`${calm}; client c1 SSUBSCRIBE weather; client c2 SPUBLISH weather rain`, /in its shard only/],
   [`${alone}; freeze n1; ${typed(7000)}; client c1 GET a`, /GET a.* \/ .*n1 is frozen\.$/],
@@ -146,6 +165,15 @@ test('after a failover, the line says that the client first tried the dead maste
   );
   expect(sentenceAfter(`${failover}; client c1 GET bar; run for=1s; client c1 GET bar`, 'bar')).not.toContain(
     'tried',
+  );
+});
+
+test('a replica that has missed an EXPIRE is not said to have a copy', () => {
+  const expire = 'run for=0.1s; client c1 EXPIRE s 600';
+  const written = `${pair}; client c1 SET s ann EX 20; run for=0.1s`;
+  expect(sentenceAfter(`${written}; ${expire}`, 's')).toContain('/ n2 has a copy.');
+  expect(sentenceAfter(`${written}; cut n1 | n2; ${expire}`, 's')).toContain(
+    '/ n2 has the same value, but not the same time to live.',
   );
 });
 

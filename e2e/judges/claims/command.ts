@@ -1,4 +1,5 @@
 // The claims of the headline that says what came of the user's command, checked against all notes of the run.
+import { myMaster } from '../../../src/engine/cluster/cluster';
 import { keySlot } from '../../../src/engine/server/keyspace/slot';
 import { replyText } from '../../../src/i18n/wire';
 import type { Note } from '../../../src/engine/record';
@@ -9,7 +10,7 @@ import type { CommandOutcome } from '../../../src/story/outcome/commandOutcome';
 import type { KeyView } from '../../../src/worker/key/keyView';
 import type { Screen } from '../screens';
 import type { ClaimJudge, Statement } from './claim';
-import { ownsSlot, running } from './cluster/nodes';
+import { nodeOf, ownsSlot, running } from './cluster/nodes';
 import { firstFalse } from './headlines/truth';
 import type { Clauses } from './headlines/truth';
 
@@ -81,6 +82,9 @@ const explained: Partial<Record<CommandOutcome['reason'], RegExp>> = {
   executed: /^EXEC: (?!\(nil\)$)/,
   watchAbort: /^EXEC: \(nil\)$/,
   published: /^S?PUBLISH: \(integer\)/,
+  selected: /^SELECT: OK$/,
+  partialScan: /^SCAN: [^"]*"[1-9]/,
+  publishedToReplicas: /^S?PUBLISH: \(integer\)/,
   publishedInCluster: /^PUBLISH: \(integer\)/,
   publishedInShard: /^SPUBLISH: \(integer\)/,
   crossSlot: /: \(error\) CROSSSLOT/,
@@ -132,7 +136,11 @@ function clausesOf(outcome: CommandOutcome, screen: Screen): Clauses {
     'the explanation fits the reply': explained[reason]?.test(`${name}: ${given?.text}`) ?? true,
     'so many replicas confirmed':
       !reason.endsWith('confirmed') || (reason === 'confirmed') === count >= Number(argv[1]),
+    'that is the database': reason !== 'selected' || outcome.otherCount === Number(argv[1]),
     'it is a cluster': !/^(?:anyNode|publishedIn|flushedIn)/.test(reason) || isCluster,
+    'it is a replica of the owner':
+      !redirect?.isReplica ||
+      myMaster(nodeOf(screen, redirect.by).cluster) === nodeOf(screen, redirect.to).cluster.id,
     'it was redirected there':
       !redirect ||
       screen.run.notes.some(

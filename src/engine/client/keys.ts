@@ -38,6 +38,12 @@ export function keysOf(argv: readonly string[]): string[] {
   return keys.filter((_, at) => at < MAX_SHOWN_KEYS - 1 || at === last);
 }
 
+/** Returns `keys` for the context of a note outside a cluster, where a single key is left out. */
+export function severalKeysOf(argv: readonly string[]): { readonly keys?: readonly string[] } {
+  const keys = keysOf(argv);
+  return keys.length > 1 ? { keys } : {};
+}
+
 /** Whether the command may change something. */
 export const isWrite = (argv: readonly string[]): boolean => mayWrite(specOf(argv[0] ?? ''));
 

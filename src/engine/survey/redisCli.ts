@@ -1,13 +1,14 @@
 // What the running redis-cli programs are doing, in terminals and as the operator. Boundary: reads only.
 import { operatorsIn } from '../actions/operator';
 import { isServer } from '../checkers/world';
-import { firstKey, keysOf } from '../client/keys';
+import { firstKey, keysOf, severalKeysOf } from '../client/keys';
 import type { NodeState } from '../cluster/cluster';
 import { SLOTS, slotsOf } from '../cluster/slots';
 import { isOnlyWaiting } from '../cluster/state';
 import { hasCut } from '../kernel/paths';
 import { listenerAt } from '../kernel/state';
 import type { RunState } from '../kernel/state';
+import { isLabName } from '../names';
 import { parseOptions } from '../operator/options';
 import type { CommandLine } from '../operator/options';
 import type { Job } from '../operator/state';
@@ -61,7 +62,8 @@ export function routeOf(run: RunState, note: Extract<Note, { type: 'answered' }>
   const server = run.processes[answererOf(run, note)];
   if (!server) return {};
   if (key === null || sessionOf(run, note)?.db !== 0) return { answeredBy: server.name, isKeyless: true };
-  const slots = server.kind === 'node' && { slot: keySlot(key), keys: keysOf(note.argv) };
+  const slots =
+    server.kind === 'node' ? { slot: keySlot(key), keys: keysOf(note.argv) } : severalKeysOf(note.argv);
   return { answeredBy: server.name, ...slots };
 }
 
@@ -80,7 +82,10 @@ export function isTooEarly(run: RunState, note: Note): boolean {
   return server?.kind === 'node' && isOnlyWaiting(server.state as NodeState);
 }
 
-/** T15. The server that has given this answer, if cuts separate it from a client or from all running servers and sentinels. */
+/**
+ * T15. The server that has given this answer, if cuts separate it from a client, or from all running servers
+ * and sentinels. Outside the lab, a cut from its only peer is not enough, since that one may be cut off.
+ */
 export function cutOffAnswerer(run: RunState, note: Note): string | undefined {
   const { processes, paths } = run;
   if (paths.cuts.size === 0) return undefined;
@@ -94,8 +99,9 @@ export function cutOffAnswerer(run: RunState, note: Note): string | undefined {
     );
   const peers = cutsTo((kind) => isServer(kind) || kind === 'sentinel');
   const clients = cutsTo((kind) => kind === 'client' || kind === 'workload');
-  const isCutOff = clients.includes(true) || (peers.length > 0 && !peers.includes(false));
-  return isCutOff ? processes[server]?.name : undefined;
+  const name = processes[server]?.name ?? '';
+  const isAlone = peers.length > (isLabName(name) ? 0 : 1) && !peers.includes(false);
+  return clients.includes(true) || isAlone ? name : undefined;
 }
 
 /** Whether the last line of redis-cli is a replica's refusal of SETSLOT, and no node has a slot open. */

@@ -6,8 +6,8 @@ import { count, list } from './format';
 const MAX_NAMED_KEYS = 3;
 
 const unsent = 'Your command was not sent';
-const answer = (reply: string): string =>
-  `Answer${reply.endsWith('…') ? ' (a terminal shows all of it)' : ''}: ${reply}`;
+const answer: CommandTexts['answer'] = ({ reply, isInTerminal }) =>
+  `Answer${reply.endsWith('…') && !isInTerminal ? ' (a terminal shows all of it)' : ''}: ${reply}`;
 const named = (keys: readonly string[]): string =>
   keys.length > MAX_NAMED_KEYS ? `${keys.length} keys` : list(keys);
 const withKey = ({ command, keys }: CommandReport): string =>
@@ -21,7 +21,7 @@ const refusal =
 
 /** Returns the text function for a reply on keys. A reply that is too long for the headline is in the line. */
 const returned = (meaning?: string) => (report: CommandReport) => {
-  const { node, keys, reply, shortReply, isReplica } = report;
+  const { node, keys, shortReply, isReplica } = report;
   const isLong = shortReply.endsWith('…');
   return {
     headline: isLong ? `${node} answered ${withKey(report)}` : `${withKey(report)} returned ${shortReply}`,
@@ -29,7 +29,7 @@ const returned = (meaning?: string) => (report: CommandReport) => {
       meaning,
       keys.length > 1 ? `${node} answered for ${named(keys)}.` : !isLong && `${node} answered.`,
       isReplica && 'It is a replica, so it may be behind its master.',
-      isLong && answer(reply),
+      isLong && answer(report),
     ),
   };
 };
@@ -102,10 +102,13 @@ export const commands: CommandTexts = {
     }),
 
     returned: returned(),
-    keyless: ({ node, command, reply }) => ({ headline: `${node} answered ${command}`, line: answer(reply) }),
-    anyNode: ({ node, command, reply }) => ({
+    keyless: ({ node, command, reply, isInTerminal }) => ({
       headline: `${node} answered ${command}`,
-      line: `No other node was asked. ${answer(reply)}`,
+      line: answer({ reply, isInTerminal }),
+    }),
+    anyNode: ({ node, command, reply, isInTerminal }) => ({
+      headline: `${node} answered ${command}`,
+      line: `No other node was asked. ${answer({ reply, isInTerminal })}`,
     }),
     stored: ({ node, command, keys }) => ({
       headline: `${node} stored ${named(keys)}`,
@@ -135,6 +138,14 @@ export const commands: CommandTexts = {
       headline: `WAIT ended with ${confirmed} of ${replicas(wanted)}`,
       line: `Too few confirmed in time. ${node} does not undo any write.`,
     }),
+    selected: ({ otherCount: database }) => ({
+      headline: `This terminal now uses database ${database}`,
+      line: 'SELECT holds only for its connection, not for commands that you send from elsewhere.',
+    }),
+    partialScan: (report) => ({
+      headline: `${report.node} has scanned a part of its keys`,
+      line: `The first value is a cursor. Call SCAN again with it, until it is 0. ${answer(report)}`,
+    }),
     multi: () => ({
       headline: 'A transaction has begun',
       line: 'The next commands are only queued. EXEC runs them together.',
@@ -143,9 +154,12 @@ export const commands: CommandTexts = {
       headline: `${report.node} queued ${withKey(report)}`,
       line: 'It has not run yet. EXEC runs the queue, and DISCARD drops it.',
     }),
-    executed: ({ node, reply, count: all, otherCount: failed }) => ({
+    executed: ({ node, reply, isInTerminal, count: all, otherCount: failed }) => ({
       headline: `${node} ran the transaction of ${count(all, 'command', 'commands')}`,
-      line: sentences(failed > 0 && `${failed} failed, and Redis does not roll back.`, answer(reply)),
+      line: sentences(
+        failed > 0 && `${failed} failed, and Redis does not roll back.`,
+        answer({ reply, isInTerminal }),
+      ),
     }),
     watchAbort: ({ node }) => ({
       headline: `${node} aborted EXEC: a watched key has changed`,
@@ -155,13 +169,17 @@ export const commands: CommandTexts = {
       headline: `${node} published the message to ${count(receivers, 'subscriber', 'subscribers')}`,
       line: 'A message is not stored, so a later subscriber never gets it.',
     }),
+    publishedToReplicas: ({ node, reply }) => ({
+      headline: `${node} has published the message`,
+      line: `It passes it on to connected replicas, but its answer counts only its own subscribers: ${reply}`,
+    }),
     publishedInCluster: ({ node, reply }) => ({
       headline: `${node} has published the message`,
       line: `It passes it on to other nodes, but its answer counts only its own subscribers: ${reply}`,
     }),
     publishedInShard: ({ node, reply }) => ({
       headline: `${node} has published the message in its shard only`,
-      line: `A shard channel belongs to a slot, so other shards get nothing. ${answer(reply)}`,
+      line: `A shard channel belongs to a slot, so other shards get nothing. ${node} counts only its own subscribers: ${reply}`,
     }),
 
     waiting: (report) => ({ headline: `Waiting for the reply to ${withKey(report)}`, line: '' }),

@@ -28,12 +28,16 @@ function lossOf(lacked: LackedWrites | undefined, name = 'it'): string | undefin
 const replicas = (names: readonly string[]): string =>
   names.length > MAX_NAMED_SERVERS ? `${names.length} replicas` : list(names);
 
-function spread({ master, otherHolders, differingCopy }: ValueHolders): string {
-  const who =
-    otherHolders.length > MAX_NAMED_SERVERS ? `${otherHolders.length} other servers` : list(otherHolders);
-  const copies = `${who} ${otherHolders.length === 1 ? 'has' : 'have'} a copy.`;
+const serversHave = (names: readonly string[]): string =>
+  `${names.length > MAX_NAMED_SERVERS ? `${names.length} other servers` : list(names)} ${names.length === 1 ? 'has' : 'have'}`;
+
+function spread({ master, otherHolders, otherTtlHolders, differingCopy }: ValueHolders): string {
+  const exact = otherHolders.filter((name) => !otherTtlHolders.includes(name));
   return sentences(
-    otherHolders.length === 0 ? `Only ${master} has this value.` : copies,
+    otherHolders.length === 0 && `Only ${master} has this value.`,
+    exact.length > 0 && `${serversHave(exact)} a copy.`,
+    otherTtlHolders.length > 0 &&
+      `${serversHave(otherTtlHolders)} the same value, but not the same time to live.`,
     differingCopy && has(differingCopy),
   );
 }
@@ -85,7 +89,7 @@ export const key: KeyTexts = {
     }),
     behind: (held) => ({
       headline: `${held.master} ${held.isOk ? 'said OK' : 'acknowledged the write'}, and ${held.node} ${held.old === null ? 'does not have the key' : 'still has the old value'}`,
-      line: `${held.key} is ${held.value}. ${spread({ master: held.master, otherHolders: held.otherHolders, differingCopy: null })}`,
+      line: `${held.key} is ${held.value}. ${spread({ master: held.master, otherHolders: held.otherHolders, otherTtlHolders: held.otherTtlHolders, differingCopy: null })}`,
     }),
     stale: ({ node, old, master, value }) => ({
       headline: `A stale read from ${node}`,

@@ -1,7 +1,7 @@
 // The headline of a redirect, in English.
 import type { HeadlineText, SituationOf } from '../situation';
 
-export function redirected({ by, to, how, client, key }: SituationOf<'redirected'>): HeadlineText {
+export function redirected({ by, to, how, client, key, isReplica }: SituationOf<'redirected'>): HeadlineText {
   const sends = `${by} sends the client to ${to}`;
   if (key)
     return {
@@ -15,6 +15,11 @@ export function redirected({ by, to, how, client, key }: SituationOf<'redirected
       line: `Its slot is moving to ${to}. ${asks} there for this request only.`,
     };
   }
+  if (isReplica)
+    return {
+      headline: `${by} is a replica, and sends the client to ${to}`,
+      line: 'A replica redirects reads unless the client has sent READONLY. It always redirects writes.',
+    };
   return {
     headline: `Wrong server: ${sends}`,
     line:

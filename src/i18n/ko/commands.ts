@@ -7,8 +7,8 @@ import { list } from './format';
 const MAX_NAMED_KEYS = 3;
 
 const unsent = '명령을 보내지 못했습니다';
-const answer = (reply: string): string =>
-  `응답${reply.endsWith('…') ? '(전체는 터미널에서 확인)' : ''}: ${reply}`;
+const answer: CommandTexts['answer'] = ({ reply, isInTerminal }) =>
+  `응답${reply.endsWith('…') && !isInTerminal ? '(전체는 터미널에서 확인)' : ''}: ${reply}`;
 const subject = (node: string): string => josa(node, '이/가');
 const named = (keys: readonly string[]): string =>
   keys.length > MAX_NAMED_KEYS ? `키 ${keys.length}개` : `${list(keys)} 키`;
@@ -25,7 +25,7 @@ const refusal =
 
 /** Returns the text function for a reply on keys. A reply that is too long for the headline is in the line. */
 const returned = (meaning?: string) => (report: CommandReport) => {
-  const { node, keys, reply, shortReply, isReplica } = report;
+  const { node, keys, shortReply, isReplica } = report;
   const isLong = shortReply.endsWith('…');
   return {
     headline: isLong
@@ -37,7 +37,7 @@ const returned = (meaning?: string) => (report: CommandReport) => {
         ? `${subject(node)} ${named(keys)}에 대해 응답했습니다.`
         : !isLong && `${subject(node)} 응답했습니다.`,
       isReplica && '레플리카이므로 마스터보다 오래된 값일 수 있습니다.',
-      isLong && answer(reply),
+      isLong && answer(report),
     ),
   };
 };
@@ -106,13 +106,13 @@ export const commands: CommandTexts = {
     }),
 
     returned: returned(),
-    keyless: ({ node, command, reply }) => ({
+    keyless: ({ node, command, reply, isInTerminal }) => ({
       headline: `${subject(node)} ${command} 명령에 응답했습니다`,
-      line: answer(reply),
+      line: answer({ reply, isInTerminal }),
     }),
-    anyNode: ({ node, command, reply }) => ({
+    anyNode: ({ node, command, reply, isInTerminal }) => ({
       headline: `${subject(node)} ${command} 명령에 응답했습니다`,
-      line: `이 노드에만 보낸 명령입니다. ${answer(reply)}`,
+      line: `이 노드에만 보낸 명령입니다. ${answer({ reply, isInTerminal })}`,
     }),
     stored: ({ node, command, keys }) => ({
       headline: `${subject(node)} ${named(keys)}를 저장했습니다`,
@@ -127,7 +127,7 @@ export const commands: CommandTexts = {
             : `${subject(node)} 키 ${keys.length}개 중 ${count}개를 삭제했습니다`,
       line:
         count === keys.length
-          ? `${command} 명령은 삭제한 키의 개수를 반환합니다. ${answer(String(count))}`
+          ? `${command} 명령은 삭제한 키의 개수를 반환합니다. ${answer({ reply: String(count), isInTerminal: false })}`
           : `${command} 명령은 존재하는 키만 셉니다. ${named(keys)}를 지정했습니다.`,
     }),
     flushed: flushed('레플리카가 있으면 레플리카에서도 삭제됩니다.'),
@@ -145,6 +145,14 @@ export const commands: CommandTexts = {
           : `레플리카 ${wanted}대 중 ${count}대만 복제를 확인했습니다(WAIT)`,
       line: `제한 시간 안에 ${wanted}대를 채우지 못했습니다. 그래도 ${josa(node, '은/는')} 쓰기를 취소하지 않습니다.`,
     }),
+    selected: ({ otherCount: database }) => ({
+      headline: `이 터미널은 이제 ${database}번 데이터베이스를 사용합니다`,
+      line: 'SELECT 명령은 이 연결에만 적용됩니다. 다른 곳에서 보내는 명령에는 영향이 없습니다.',
+    }),
+    partialScan: (report) => ({
+      headline: `${subject(report.node)} 키의 일부를 스캔했습니다`,
+      line: `첫 번째 값은 커서입니다. 0이 나올 때까지 이 커서로 SCAN 명령을 다시 보내세요. ${answer(report)}`,
+    }),
     multi: () => ({
       headline: '트랜잭션을 시작했습니다',
       line: '이후 명령은 큐에 쌓였다가 EXEC 명령으로 한꺼번에 실행됩니다.',
@@ -153,9 +161,12 @@ export const commands: CommandTexts = {
       headline: `${subject(report.node)} ${withKey(report)} 명령을 큐에 넣었습니다`,
       line: '아직 실행되지 않았습니다. EXEC 명령으로 실행하고 DISCARD 명령으로 취소합니다.',
     }),
-    executed: ({ node, reply, count, otherCount: failed }) => ({
+    executed: ({ node, reply, isInTerminal, count, otherCount: failed }) => ({
       headline: `${subject(node)} ${count === 0 ? '빈 트랜잭션을' : `트랜잭션의 명령 ${count}개를`} 실행했습니다`,
-      line: sentences(failed > 0 && `${failed}개가 실패했지만 Redis는 롤백하지 않습니다.`, answer(reply)),
+      line: sentences(
+        failed > 0 && `${failed}개가 실패했지만 Redis는 롤백하지 않습니다.`,
+        answer({ reply, isInTerminal }),
+      ),
     }),
     watchAbort: ({ node }) => ({
       headline: `WATCH한 키가 바뀌어 ${subject(node)} 트랜잭션을 취소했습니다`,
@@ -168,13 +179,17 @@ export const commands: CommandTexts = {
           : `${subject(node)} 구독자 ${count}개에 메시지를 발행했습니다`,
       line: '메시지는 저장되지 않으므로 나중에 구독하면 받을 수 없습니다.',
     }),
-    publishedInCluster: ({ node, reply }) => ({
-      headline: `${subject(node)} 메시지를 발행했습니다`,
-      line: `다른 노드에도 전달하지만 응답에는 자신의 구독자만 셉니다. ${answer(reply)}`,
+    publishedToReplicas: (report) => ({
+      headline: `${subject(report.node)} 메시지를 발행했습니다`,
+      line: `연결된 레플리카에도 전달하지만 응답에는 자신의 구독자만 셉니다. ${answer(report)}`,
     }),
-    publishedInShard: ({ node, reply }) => ({
+    publishedInCluster: ({ node, reply, isInTerminal }) => ({
+      headline: `${subject(node)} 메시지를 발행했습니다`,
+      line: `다른 노드에도 전달하지만 응답에는 자신의 구독자만 셉니다. ${answer({ reply, isInTerminal })}`,
+    }),
+    publishedInShard: ({ node, reply, isInTerminal }) => ({
       headline: `${subject(node)} 자기 샤드에만 메시지를 발행했습니다`,
-      line: `샤드 채널은 슬롯에 속하므로 다른 샤드에는 전달되지 않습니다. ${answer(reply)}`,
+      line: `샤드 채널은 슬롯에 속하므로 다른 샤드에는 전달되지 않습니다. 응답에는 자신의 구독자만 셉니다. ${answer({ reply, isInTerminal })}`,
     }),
 
     waiting: (report) => ({ headline: `${withKey(report)} 명령의 응답을 기다립니다`, line: '' }),

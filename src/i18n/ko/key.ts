@@ -29,11 +29,15 @@ function lossOf(lacked: LackedWrites | undefined, name = '이'): string | undefi
 const replicas = (names: readonly string[]): string =>
   names.length > MAX_NAMED_SERVERS ? `레플리카 ${names.length}대` : list(names);
 
-function spread({ master, otherHolders, differingCopy }: ValueHolders): string {
-  const who =
-    otherHolders.length > MAX_NAMED_SERVERS ? `다른 서버 ${otherHolders.length}대` : list(otherHolders);
+const otherServers = (names: readonly string[]): string =>
+  names.length > MAX_NAMED_SERVERS ? `다른 서버 ${names.length}대` : list(names);
+
+function spread({ master, otherHolders, otherTtlHolders, differingCopy }: ValueHolders): string {
+  const exact = otherHolders.filter((name) => !otherTtlHolders.includes(name));
   return sentences(
-    otherHolders.length === 0 ? `이 값은 ${master}에만 있습니다.` : `${who}에도 같은 값이 있습니다.`,
+    otherHolders.length === 0 && `이 값은 ${master}에만 있습니다.`,
+    exact.length > 0 && `${otherServers(exact)}에도 같은 값이 있습니다.`,
+    otherTtlHolders.length > 0 && `${otherServers(otherTtlHolders)}에서는 값은 같지만 TTL이 다릅니다.`,
     differingCopy && has(differingCopy),
   );
 }
@@ -89,7 +93,7 @@ export const key: KeyTexts = {
     }),
     behind: (held) => ({
       headline: `${josa(held.master, '은/는')} ${replyAs(held.isOk)} 응답했지만 ${held.node}에는 ${held.old === null ? '키가 없습니다' : '이전 값이 남아 있습니다'}`,
-      line: `${held.key} 키의 값은 ${held.value}입니다. ${spread({ master: held.master, otherHolders: held.otherHolders, differingCopy: null })}`,
+      line: `${held.key} 키의 값은 ${held.value}입니다. ${spread({ master: held.master, otherHolders: held.otherHolders, otherTtlHolders: held.otherTtlHolders, differingCopy: null })}`,
     }),
     stale: ({ node, old, master, value }) => ({
       headline: `${node}에서 오래된 값을 읽었습니다`,

@@ -60,7 +60,8 @@ const ours: Readonly<Record<string, string | readonly string[]>> = {
   version: 'redis-8.8',
   masterVersion: 'Valkey 9.1',
 };
-const manyOrCount = /^(?:nodes|replicas|masters|others|otherHolders|yes|heirs|unaware|slots)$/;
+const manyOrCount =
+  /^(?:nodes|replicas|masters|others|otherHolders|otherTtlHolders|yes|heirs|unaware|slots)$/;
 
 /** An object that has whatever is asked of it: lists or figures where its key allows both. */
 const anything = (

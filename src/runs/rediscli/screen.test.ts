@@ -35,6 +35,14 @@ test('[T15] the first answer of a server that is cut off is explained', () => {
   expect(printed({ lab: true }, [start, cut('7000', '7001'), first])).toContain('hint: 7000 is cut off');
 });
 
+test('[T15] a master whose only replica is cut off is not called cut off', () => {
+  const pair = { deployment: 'replication', replicas: 1 } as const;
+  expect(printed(pair, [cut('n2', '*'), first])).toBe('PONG');
+  expect(printed({ ...pair, rate: 5 }, [cut('n2', '*'), first, second])).toMatch(
+    /^PONG\nPONG\nhint: n2 is cut off/,
+  );
+});
+
 test('[T15] a server with one broken link, or after the healing, is not called cut off', () => {
   expect(printed(cluster, [cut('n1', 'n2'), first, cut('n1', 'n3'), { type: 'heal' }, first])).toBe(
     'PONG\nPONG',

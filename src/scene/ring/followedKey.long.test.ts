@@ -46,6 +46,8 @@ test.each([
   ['SET name O’Brien', { type: 'command' }],
   ['blpop q 0', { type: 'needsTerminal', command: 'BLPOP' }],
   ['subscribe news', { type: 'needsTerminal' }],
+  ['redis-cli --cluster check 127.0.0.1:7000', { type: 'needsTerminal', command: 'redis-cli' }],
+  ['redis-cli:config', { type: 'key' }],
   [' ', { type: 'nothing' }],
 ])('the line %s is read', (line, typed) => {
   expect(read(line)).toMatchObject(typed);

@@ -54,6 +54,7 @@ function valueHoldersOf(
   return {
     master,
     otherHolders: otherHolders.map(({ name }) => name),
+    otherTtlHolders: otherHolders.filter(({ differs }) => differs === 'ttl').map(({ name }) => name),
     differingCopy: differing ? formatKeyCopy(differing, format, value) : null,
   };
 }

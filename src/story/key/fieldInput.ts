@@ -7,7 +7,7 @@ import type { ShortValue } from '../../worker/key/values';
 
 /**
  * A parsed line of the command field. `quotes` and `curlyQuotes` are quoting mistakes, and `needsTerminal` is
- * a command that needs a connection of its own.
+ * a command that needs a connection of its own, or a line for the shell.
  */
 export type FieldInput =
   | { readonly type: 'nothing' | 'quotes' | 'curlyQuotes' }
@@ -27,6 +27,10 @@ const CONNECTION_COMMANDS =
 const curlyQuote = /(?:^|\s)[“”„‘’]/;
 const straightQuoted = /"(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])*'/g;
 
+/** Whether the line starts a program such as redis-cli, and so belongs at a shell's prompt. */
+export const isShellLine = (line: string): boolean =>
+  /^\s*(?:redis|valkey)-(?:cli|benchmark)(?:\s|$)/.test(line);
+
 type CommandInfoQuery = Extract<Question, { readonly kind: 'command' }>;
 
 /** Builds the query that looks a line up in the engine's command table, which the page does not load. */
@@ -43,6 +47,7 @@ export function parseFieldInput(
   const text = line.trim();
   if (text === '') return { type: 'nothing' };
   const [first = '', second] = text.split(/\s+/);
+  if (isShellLine(text)) return { type: 'needsTerminal', command: first };
   const argv = splitText(text);
   const isQuoted = /^["']/.test(text) && argv?.length === 1;
   if (curlyQuote.test(first)) return { type: 'curlyQuotes' };

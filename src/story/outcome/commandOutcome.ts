@@ -1,6 +1,6 @@
 // Finds what came of a command that the user sent from the command field, a terminal or a menu. Pure.
 // Boundary: commandSentence.ts puts it into words.
-import { isClientName } from '../../engine/names';
+import { isClientName, isTerminalName } from '../../engine/names';
 import { keySlot } from '../../engine/server/keyspace/slot';
 import type { CommandReport, CommandTexts, PlacementReason } from '../../i18n/commands';
 import type { SituationOf } from '../../i18n/situation';
@@ -40,7 +40,8 @@ const MAX_REPLY_CHARS = 90;
 const MAX_HEADLINE_REPLY_CHARS = 28;
 
 /** Matches the commands whose first argument is a subcommand. */
-const CONTAINER_COMMAND = /^(?:ACL|CLIENT|CLUSTER|CONFIG|DEBUG|FUNCTION|PUBSUB|SCRIPT|SENTINEL|SLOWLOG)$/;
+const CONTAINER_COMMAND =
+  /^(?:ACL|CLIENT|CLUSTER|COMMAND|CONFIG|DEBUG|FUNCTION|LATENCY|MEMORY|MODULE|OBJECT|PUBSUB|SCRIPT|SENTINEL|SLOWLOG|XGROUP|XINFO)$/;
 
 /** The notes with which a command begins to change roles or slots. The situations follow such a change. */
 const TOPOLOGY_NOTE_TYPES: ReadonlySet<Note['type']> = new Set([
@@ -125,6 +126,7 @@ function reportOf(command: UserCommand, facts: RunFacts): CommandReport {
   return {
     node: node ?? '',
     isReplica: facts.nodes.some((server) => server.name === node && server.master !== null),
+    isInTerminal: isTerminalName(command.note.process),
     command: hasSubcommand ? `${name} ${commandName(argv.slice(1))}` : commandName(argv),
     keys: keys.map(keyText),
     reply: truncateWithEllipsis(text, MAX_REPLY_CHARS),

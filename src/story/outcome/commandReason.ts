@@ -1,6 +1,6 @@
 // Chooses the explanation for a command's reply, or for its lack of one. Only what learners often meet has
 // one; anything else gets a general sentence that quotes the reply. Pure.
-import { isClientName } from '../../engine/names';
+import { isClientName, isTerminalName } from '../../engine/names';
 import type { NoReplyReason, RefusalReason, ReplyReason } from '../../i18n/commands';
 import type { RunFacts } from '../state/facts';
 import type { Reply, UserCommand } from './userCommand';
@@ -37,22 +37,37 @@ function refusalReason({ name, argv, node }: UserCommand, error: string, facts: 
   return reason === 'unknownCommand' && isSentinel ? 'sentinelCommand' : reason;
 }
 
-function replyReason({ name, argv, keys, note }: UserCommand, reply: Reply, facts: RunFacts): ReplyReason {
+function publishReason({ name, node }: UserCommand, { run, nodes }: RunFacts): ReplyReason {
+  if (run.config.deployment === 'cluster')
+    return name === 'PUBLISH' ? 'publishedInCluster' : 'publishedInShard';
+  const isMaster = nodes.some((server) => server.name === node && server.master === null);
+  return isMaster && nodes.some(({ master }) => master === node) ? 'publishedToReplicas' : 'published';
+}
+
+/** Whether a reply to SCAN begins with a cursor other than 0. */
+function hasNextCursor(reply: Reply): boolean {
+  const cursor = reply.type === 'array' ? reply.items?.[0] : undefined;
+  return cursor?.type === 'bulk' && cursor.value !== '0';
+}
+
+function replyReason(command: UserCommand, reply: Reply, facts: RunFacts): ReplyReason {
+  const { name, argv, keys, note } = command;
   const isCluster = facts.run.config.deployment === 'cluster';
   if (reply.type === 'simple' && reply.text === 'QUEUED') return 'queued';
   if (name === 'MULTI') return 'multi';
   if (name === 'EXEC') return reply.type === 'array' && reply.items ? 'executed' : 'watchAbort';
   if (reply.type === 'simple' && /^(?:M?SET|P?SETEX)$/.test(name)) return 'stored';
+  if (name === 'SELECT' && isTerminalName(note.process)) return 'selected';
   if (name === 'FLUSHALL') return isCluster ? 'flushedInCluster' : 'flushed';
   if (reply.type === 'integer') {
     if (/^P?TTL$/.test(name) && reply.value < 0) return reply.value === -1 ? 'noTtl' : 'noKeyForTtl';
     if (name === 'WAIT') return reply.value >= Number(argv[1]) ? 'confirmed' : 'unconfirmed';
-    if (name === 'PUBLISH') return isCluster ? 'publishedInCluster' : 'published';
-    if (name === 'SPUBLISH') return isCluster ? 'publishedInShard' : 'published';
+    if (/^S?PUBLISH$/.test(name)) return publishReason(command, facts);
     if (/^(?:DEL|UNLINK)$/.test(name) && keys.length > 0) return 'deleted';
   }
   if (keys.length > 0) return 'returned';
-  return isCluster && isClientName(note.process) ? 'anyNode' : 'keyless';
+  if (isCluster && isClientName(note.process)) return 'anyNode';
+  return name === 'SCAN' && hasNextCursor(reply) ? 'partialScan' : 'keyless';
 }
 
 /** Returns the explanation that fits the command's reply, whatever its keys are. */

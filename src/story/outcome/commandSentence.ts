@@ -84,6 +84,6 @@ export function describeCommandOutcome(
   );
   const line = endsWithReply
     ? sentences(notes, sentence.line)
-    : sentences(sentence.line, notes, lacksReply(outcome, words) && commands.answer(reply));
+    : sentences(sentence.line, notes, lacksReply(outcome, words) && commands.answer(outcome));
   return { ...sentence, line, tone: toneOf(outcome) };
 }

@@ -30,7 +30,7 @@ export interface UserCommand {
 /** Matches the lines that redis-cli handles by itself, and those that begin with a repeat count. */
 const LOCAL_LINE = /^(?:help|\?|clear|quit|exit|connect|restart|:.*|\d+|)$/i;
 
-/** Returns the keys of a command. Outside a cluster the note lists none, so they are read from `argv`. */
+/** Returns the keys of a command. Its note may list none or only the first few, so some are read from `argv`. */
 function keysOf({ context }: Note, name: string, argv: readonly string[]): readonly string[] {
   if (context?.isKeyless) return [];
   const values = argv.slice(1);

@@ -114,7 +114,7 @@ function outcomeSentence(
   const trouble = headlineOf(facts, words);
   if (trouble.headline === answer.headline) return answer;
   // The explanation may refer to the headline, so it comes first. A quoted reply may be cut off, so it is last.
-  const quote = outcome.kind === 'command' ? words.commands.answer(outcome.reply) : '';
+  const quote = outcome.kind === 'command' ? words.commands.answer(outcome) : '';
   const ending = answer.line.endsWith(quote) ? quote : '';
   const explanation = answer.line.slice(0, answer.line.length - ending.length).trim();
   return {

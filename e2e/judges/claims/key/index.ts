@@ -48,9 +48,14 @@ import { keyIn } from './truth';
 const has = ({ now }: Truth, { node, value }: Copy): boolean => now.get(node)?.text === value;
 const holders = ({ now }: Truth, value: string | null): string[] =>
   [...now].flatMap(([name, { text }]) => (text === value ? name : []));
-function spreadChecks({ master, otherHolders, differingCopy }: ValueHolders, truth: Truth): Checks {
+function spreadChecks(
+  { master, otherHolders, otherTtlHolders, differingCopy }: ValueHolders,
+  truth: Truth,
+): Checks {
   const value = truth.now.get(master)?.text ?? null;
+  const expiryOn = (name: string) => truth.now.get(name)?.expiresAt;
   return {
+    'the times to live are the same': otherTtlHolders.every((name) => expiryOn(name) !== expiryOn(master)),
     'other servers have the value':
       holders(truth, value).toSorted().join() === [master, ...otherHolders].toSorted().join(),
     'the odd server has something else':

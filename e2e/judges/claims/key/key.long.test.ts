@@ -169,7 +169,11 @@ test.each([
     [cluster, ada, 'cut n1 | n4', grace, 'node n4 READONLY\nnode n4 GET owner\nrun for=0.1s'],
     'A stale read from n4 / n4 has "Ada". n1 has "Grace".',
   ],
-  ['a redirected read', [cluster, ada, 'cut n1 | n4', grace, 'node n4 GET owner'], 'Wrong server: n4'],
+  [
+    'a redirected read',
+    [cluster, ada, 'cut n1 | n4', grace, 'node n4 GET owner'],
+    'n4 is a replica, and sends',
+  ],
   ['two masters', [sentinel, ada, 'cut n1 | *\nrun for=8s', grace], 'disagree about owner'],
 ])('%s is told', (_, lines, expected) => {
   expect(told(...lines)).toContain(expected);

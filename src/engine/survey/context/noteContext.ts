@@ -1,7 +1,7 @@
 // What was true when a note was made. The story tells the past, and a survey shows only the present.
 // Boundary: reads only, in the middle of a handler: most notes come just before the change that they report.
 import { hasPrograms } from '../../availability/monitor';
-import { firstKey, keysOf } from '../../client/keys';
+import { firstKey, keysOf, severalKeysOf } from '../../client/keys';
 import type { ClientState, Link } from '../../client/state';
 import { iAmMaster, myMaster } from '../../cluster/cluster';
 import type { ClusterState, NodeState } from '../../cluster/cluster';
@@ -275,7 +275,9 @@ const readers: { readonly [K in NoteType]?: Reader<K> } = {
     return {
       ...(key === null
         ? { isKeyless: true }
-        : monitorOf(run).isCluster && { slot: keySlot(key), keys: keysOf(argv) }),
+        : monitorOf(run).isCluster
+          ? { slot: keySlot(key), keys: keysOf(argv) }
+          : severalKeysOf(argv)),
       ...(isCutFromClients(run, process) && { isCutOff: true }),
       ...(process === OPERATOR && slotCountsIn(run)),
     };

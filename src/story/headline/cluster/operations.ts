@@ -53,7 +53,9 @@ export function describeRedirect(
     how === 'ASK' ? target?.relations.importing.includes(slot) : serverOwnsSlot(target, slot);
   const client = context?.isFollowed ? 'follows' : keepsSlotTable ? 'learns' : 'stops';
   const [key] = (serverOwnsSlot(findServerByName(facts, by), slot) && context?.keys?.map(keyText)) || [];
-  return isStillTrue ? { type: 'redirected', by, to, how, slot, client, ...(key && { key }) } : null;
+  const isReplica = how === 'MOVED' && client !== 'learns' && findServerByName(facts, by)?.master === to;
+  const details = { ...(key && { key }), ...(isReplica && { isReplica }) };
+  return isStillTrue ? { type: 'redirected', by, to, how, slot, client, ...details } : null;
 }
 
 /**

@@ -3,7 +3,7 @@
 import { openingLine } from '../../../runs/rediscli';
 import { useEffect } from 'react';
 import { toBytes } from '../../../runs/transcript/bytes';
-import { commandInfoQuery, parseFieldInput } from '../../../story/key/fieldInput';
+import { commandInfoQuery, isShellLine, parseFieldInput } from '../../../story/key/fieldInput';
 import { controls, front, useStore } from '../../store';
 import { fieldTransaction, useFieldWindow, useTerminalRequest } from '../../store/terminalRequest';
 import { defaultTerminalTarget } from './windows';
@@ -37,8 +37,9 @@ export function useTerminalRequests(windows: WindowControls): void {
     if (!request || request !== useTerminalRequest.getState()) return;
     useTerminalRequest.setState(null, true);
     if ('client' in request) return windows.chooseClient(request.client);
+    const isForShell = isShellLine(request.line);
     const transactionWindow = fieldTransaction(controls.pastActions(front)) && useFieldWindow.getState();
-    if (transactionWindow) {
+    if (transactionWindow && !isForShell) {
       controls.typeLine(transactionWindow, toBytes(request.line));
       return windows.choose(transactionWindow);
     }
@@ -47,9 +48,11 @@ export function useTerminalRequests(windows: WindowControls): void {
     const name = `t${Math.max(0, ...numbers) + 1}`;
     const server = nodes.find((node) => node.name === defaultTerminalTarget(nodes, null));
     if (!server) return;
-    controls.typeLine(name, openingLine(server, run?.config.deployment === 'cluster'));
+    if (!isForShell) {
+      controls.typeLine(name, openingLine(server, run?.config.deployment === 'cluster'));
+      useFieldWindow.setState(name, true);
+    }
     controls.typeLine(name, toBytes(request.line));
-    useFieldWindow.setState(name, true);
     windows.connect(name);
     windows.choose(name);
   });
