@@ -46,6 +46,9 @@ export interface TimeTexts {
   readonly failover: string;
   readonly noFailover: string;
   readonly firstDifference: (at: string) => string;
+  readonly onlyIn: (letter: string, act: string) => string;
+  /** The labels of the actions that no menu entry names. */
+  readonly actions: Readonly<Record<'addSentinels' | 'workload' | 'link' | 'cpu', string>>;
   readonly kept: (run: string, actions: number, at: string) => string;
   readonly goBack: string;
   readonly discard: string;

@@ -164,6 +164,8 @@ export interface Frame {
 export interface BranchList extends PrintedBranches {
   readonly undo: TimedAction | null;
   readonly redo: TimedAction | null;
+  /** The latest instant (µs) that each other branch has reached, by its id. A restored branch has none. */
+  readonly ends?: Readonly<Record<number, number>>;
 }
 
 /** The data of the timeline strip: marks for turning points, and outages (`unserved`). Times are in µs. */

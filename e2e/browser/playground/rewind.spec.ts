@@ -106,7 +106,7 @@ test('two versions stand side by side in step, with their first difference and w
   await expect(page.locator('.compare-worlds')).toContainText('The first run');
   await expect(other.locator('[data-node="n4"]')).toHaveAttribute('data-role', 'master');
   await expect(page.locator('.compare-figures [data-figure="failover"] td').nth(1)).toContainText(/\d/);
-  await button(page, /First difference at 0[23]\.\d+ s: A Kill n2 · B –/).click();
+  await button(page, /First difference at 0:0[23]\.\d\. Only in A: Kill n2$/).click();
   await expect.poll(() => now(page)).toBeCloseTo(3, 0);
   await button(page, 'Stop comparing').click();
   await expect(other).toHaveCount(0);

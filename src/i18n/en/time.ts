@@ -74,6 +74,13 @@ export const time: TimeTexts = {
   failover: 'time to failover',
   noFailover: 'none yet',
   firstDifference: (at) => `First difference at ${at}`,
+  onlyIn: (letter, act) => `Only in ${letter}: ${act}`,
+  actions: {
+    addSentinels: 'Add sentinels',
+    workload: 'Change the traffic',
+    link: 'Change a link',
+    cpu: 'Change the processor speed',
+  },
   kept: (run, actions, at) => `${run}, ${count(actions, 'action', 'actions')}, at ${at}`,
   goBack: 'Back to your run',
   discard: 'Discard it',

@@ -74,6 +74,8 @@ export const time: TimeTexts = {
   failover: '페일오버 시간',
   noFailover: '아직 없음',
   firstDifference: (at) => `${at}부터 달라짐`,
+  onlyIn: (letter, act) => `${letter}에서만 실행: ${act}`,
+  actions: { addSentinels: '센티널 추가', workload: '트래픽 변경', link: '링크 변경', cpu: 'CPU 속도 변경' },
   kept: (run, actions, at) => `${run} · 조작 ${actions}회 · ${at}`,
   goBack: '하던 실습 계속하기',
   discard: '저장된 실행 삭제',

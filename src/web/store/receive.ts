@@ -60,6 +60,7 @@ function receiveFrame(stores: RunStores, frame: Frame, run: number): void {
   if (Object.keys(changed).length > 0) store.setState(changed);
   const state = store.getState();
   const { at, end, speed, totals, clients } = frame;
+  if (stores === front && state.comparing) updateIsInStep(frame);
   updateLiveStore(stores, frame);
   const { nodes, ring, outlook, holding, playing, selection, highlight, settings } = state;
   stores.show({
@@ -88,6 +89,16 @@ function receiveFrame(stores: RunStores, frame: Frame, run: number): void {
     highlight,
     settings,
   });
+}
+
+/** Records whether the compared run, whose frame arrives first, has caught up with this frame of the main run. */
+function updateIsInStep({ at, behind }: Frame): void {
+  const { run, isInStep: wasInStep } = beside.state.getState();
+  const other = beside.frames.current();
+  const isInStep = other !== null && other.run === run?.number && (!behind || other.at === at);
+  if (isInStep === wasInStep) return;
+  liveUpdatedAt.delete(front); // the figures that appear now must not be throttled ones
+  beside.state.setState({ isInStep });
 }
 
 const liveOf = ({ at, end, speed, totals, clients }: LiveValues): LiveValues => ({

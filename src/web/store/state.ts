@@ -127,6 +127,8 @@ export interface State extends RunView {
   readonly isLive: boolean;
   /** Whether the run is being computed up to a later instant, instead of playing. */
   readonly isJumping: boolean;
+  /** Set in the compared run once it has caught up with the main run, so that their figures can be compared. */
+  readonly isInStep: boolean;
   /**
    * The speed that the person chose. The `speed` in the `live` store is the actual one, after the director
    * has adjusted it.

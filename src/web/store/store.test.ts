@@ -8,6 +8,7 @@ import type { Instant, Note } from '../../engine/record';
 import type { LedgerPage } from '../../engine';
 import type { Frame, FromWorker, ToWorker } from '../../worker/protocol';
 import type { EngineConnection } from '../../worker/page/engineConnection';
+import { compareWithCurrent } from '../panels/time/branchComparison';
 import { beside, controls, front, frames, useLive, useStore } from '.';
 
 const sent: ToWorker[] = [];
@@ -284,4 +285,23 @@ test('two worlds show their figures of the same instant, whichever of them has n
     expect(beside.live.getState().at).toBe(front.live.getState().at);
   }
   expect(beside.live.getState().at).toBeGreaterThanOrEqual(5);
+});
+
+test('two branches open at the end of the longer one, and are in step once the second has caught up', () => {
+  const own = run();
+  show({
+    at: 18,
+    end: 18,
+    branches: { current: 2, given: 0, all: [], undo: null, redo: null, ends: { 1: 90 } },
+  });
+  compareWithCurrent({ id: 1, parent: null, name: '', shared: 0, forkedAt: 0, actions: [], undone: false });
+  expect(sent.findLast(({ type }) => type === 'open')).toMatchObject({ from: 90, beside: own });
+  say({ type: 'opened', run: run(), config: parseConfig({}) as Config, seed: 7, processes: names });
+  const isInStepAt = (at: number, otherAt: number): boolean => {
+    show({ at: otherAt, behind: otherAt < 90 });
+    say({ type: 'frame', run: own, frame: { ...quiet, at, behind: otherAt < 90 } });
+    return beside.state.getState().isInStep;
+  };
+  expect([isInStepAt(18, 2), isInStepAt(90, 90)]).toEqual([false, true]);
+  expect(beside.live.getState().at).toBe(90);
 });

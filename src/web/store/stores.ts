@@ -20,6 +20,7 @@ export const emptyRun = {
   coming: false,
   isWaiting: false,
   isJumping: false,
+  isInStep: false,
   isLive: false,
   selection: null,
   highlight: null,

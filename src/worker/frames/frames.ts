@@ -349,7 +349,7 @@ function changedStrip(framing: FramingState, actions: Player['actions']): Frame[
 function changedBranches(
   framing: FramingState,
   player: Player | null,
-  { branches }: BranchingState,
+  { branches, left }: BranchingState,
 ): Pick<Frame, 'branches' | 'undo'> {
   const before = framing.sentBranches;
   const undo = player?.actions[player.applied - 1] ?? null;
@@ -365,6 +365,7 @@ function changedBranches(
     all: print(branches),
     undo,
     redo: redoneOf(branches),
+    ends: Object.fromEntries([...left].map(([id, { end }]) => [id, end])),
   };
   return { branches: framing.sentBranches };
 }

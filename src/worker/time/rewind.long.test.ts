@@ -193,7 +193,7 @@ describe('a branch', () => {
     expect(tick()).toBe(1_000_000);
     expect(page.frame?.playing).toBe(true);
     expect(kept.strip).toMatchObject({ marks: [], unserved: [] });
-    expect(kept.branches).toMatchObject({ current: 2, undo: null });
+    expect(kept.branches).toMatchObject({ current: 2, undo: null, ends: { 1: 8_000_000 } });
     send({ type: 'switchTo', branch: 1 });
     send({ type: 'pause' });
     seek(8_000_000);

@@ -8,7 +8,7 @@ import { RunStoresContext } from '../../ui/runStores';
 import { Counters, useHasCounted } from '../story/Counters';
 import { Scene } from '../scene/Scene';
 import { useWords } from '../../ui/words';
-import { ComparedMetricCell, useCostMetrics, useMetricLabels } from './ComparisonMetrics';
+import { ComparedMetricCell, useAreInStep, useCostMetrics, useMetricLabels } from './ComparisonMetrics';
 import { MitigationResult } from './MitigationResult';
 import { WorldLetter, useComparedWorldName } from './worldNames';
 import { WhyDifferent } from './WhyDifferent';
@@ -87,9 +87,10 @@ export function ComparisonSummary() {
 
 function WorldCounters({ stores }: { readonly stores: RunStores }) {
   const { compare: texts } = useWords();
+  const counters = useHasCounted() ? <Counters max={2} /> : texts.nothingCounted;
   return (
     <div className="world-counters">
-      <WorldLetter of={stores} /> {useHasCounted() ? <Counters max={2} /> : texts.nothingCounted}
+      <WorldLetter of={stores} /> {useAreInStep() ? counters : '…'}
     </div>
   );
 }

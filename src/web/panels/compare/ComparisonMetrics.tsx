@@ -1,9 +1,7 @@
 // The Compare tool while two worlds run: a table of their client metrics, and a link to the instant at which
 // two branches diverge.
 import { useCallback } from 'react';
-import { stamp } from '../../../i18n';
 import type { CompareTexts } from '../../../i18n';
-import { failoverTime } from '../../../story/headline/failoverTime';
 import { doOutagesDiffer, toWholeMs } from '../../../story/state/facts';
 import { beside, controls, front, useLiveOf, useStateOf } from '../../store';
 import type { LiveValues, RunStores } from '../../store';
@@ -12,8 +10,10 @@ import { RunStoresContext } from '../../ui/runStores';
 import { useWords } from '../../ui/words';
 import { metricText, useTerminalErrors } from '../story/Counters';
 import type { Metric as MetricName } from '../story/Counters';
-import { differenceText, useBranchPair } from '../time/branchComparison';
+import { firstDifferenceText } from '../time/actionText';
+import { useBranchPair } from '../time/branchComparison';
 import { pauseAt } from '../time/seeking';
+import { comparedFailoverTime } from './comparedFailoverTime';
 import { WorldLetter, useComparedWorldName } from './worldNames';
 import { WhyDifferent } from './WhyDifferent';
 
@@ -26,6 +26,11 @@ const bothStores = [front, beside] as const;
 const costMetrics = ['unserved', 'errors', 'lost', 'atRisk'] as const;
 const otherMetrics = ['unreadable', 'requests', 'redirects', 'acknowledged'] as const;
 
+/** Whether both runs show the same instant. Until then, their figures cannot be compared and are not shown. */
+export const useAreInStep = (): boolean => useStateOf(beside, ({ isInStep }) => isInStep);
+
+const pendingCell = <td className="figure">…</td>;
+
 /** A table cell with the live value of one metric in one of the two runs. */
 export function ComparedMetricCell({ of, stores }: { readonly of: MetricName; readonly stores: RunStores }) {
   const words = useWords();
@@ -37,6 +42,7 @@ export function ComparedMetricCell({ of, stores }: { readonly of: MetricName; re
         : metricText(words, { ...totals, errors: totals.errors + terminalErrors }, of),
     [words, of, terminalErrors],
   );
+  if (!useAreInStep()) return pendingCell;
   return (
     <td className="figure">
       <RunStoresContext value={stores}>
@@ -72,19 +78,20 @@ const hasLostKeys = ({ totals }: LiveValues): boolean => totals.keysLost > 0;
 function FailoverTimeCell({ stores, from }: { readonly stores: RunStores; readonly from: number }) {
   const words = useWords();
   const texts = words.time;
-  const time = useStateOf(stores, ({ notes }) => failoverTime(notes, from));
+  const time = useStateOf(stores, ({ notes }) => comparedFailoverTime(notes, from));
+  if (!useAreInStep()) return pendingCell;
+  if (time === 'unknown') return <td className="figure">–</td>;
   return <td className="figure">{time === null ? texts.noFailover : words.compare.seconds(time)}</td>;
 }
 
 /** A button that describes the first difference between two branches, and jumps to it. */
 function FirstDifference() {
   const words = useWords();
-  const texts = words.time;
   const pair = useBranchPair();
-  if (!pair) return null;
+  if (!pair || pair.parting === Infinity) return null;
   return (
     <button type="button" className="compare-parting" onClick={() => pauseAt(pair.parting)}>
-      {differenceText(words, texts, pair, `${stamp(pair.parting)} s`)}
+      {firstDifferenceText(words, pair.own.actions, pair.other.actions)}
     </button>
   );
 }

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { Instant } from '../../../engine';
 import { catalogue } from '../../../i18n/en';
 import { revive } from '../../../runs/timeline/branches';
-import { actionText, branchName } from './actionText';
+import { actionText, branchName, firstDifferenceText } from './actionText';
 
 test.each<[string, Parameters<typeof actionText>[1]]>([
   ['Cut n1 off', { type: 'cut', from: ['n1'], to: ['*'], oneWay: false }],
@@ -11,6 +11,13 @@ test.each<[string, Parameters<typeof actionText>[1]]>([
   ['Reconnect n1', { type: 'heal', from: ['n1'], to: ['*'] }],
   ['heal n1 | n4', { type: 'heal', from: ['n1'], to: ['n4'] }],
   ['heal n1 n2 | n3', { type: 'heal', from: ['n1', 'n2'], to: ['n3'] }],
+  ['Make it a cluster', { type: 'operate', argv: ['make-cluster'] }],
+  ['Scale in: remove n3', { type: 'operate', argv: ['scale-in', 'n3'] }],
+  ['Give n7 a share of the slots', { type: 'operate', argv: ['scale-out', 'n7'] }],
+  ['Start an empty server', { type: 'add' }],
+  ['Add sentinels', { type: 'add', sentinels: 3 }],
+  ['Change the traffic', { type: 'workload', rate: 30 }],
+  ['Stop random faults', { type: 'chaos', rate: 0 }],
 ])('"%s" says no more than was done', (text, action) => {
   expect(actionText(catalogue, action)).toBe(text);
 });
@@ -33,4 +40,14 @@ test.each([
   const tree = revive({ all, current: 2, given: 0 });
   const names = tree.all.map((each) => branchName({ words: catalogue, texts: catalogue.time }, tree, each));
   expect(names[1]).toBe(name);
+});
+
+test('the first difference names the branch that has the action', () => {
+  const kill = (id: string, at: number) => [{ at: at as Instant, action: { type: 'kill', id } as const }];
+  expect(firstDifferenceText(catalogue, kill('n1', 9e6), kill('n2', 4e6))).toBe(
+    'First difference at 0:04.0. Only in B: Kill n2',
+  );
+  expect(firstDifferenceText(catalogue, kill('n1', 4e6), kill('n2', 4e6))).toBe(
+    'First difference at 0:04.0. Only in A: Kill n1. Only in B: Kill n2',
+  );
 });

@@ -2,9 +2,9 @@
 // Pure.
 import type { Catalogue, OfferKind, TimeTexts } from '../../../i18n';
 import { OPERATOR, slotMove } from '../../../i18n/wire';
-import { isOwnProgram } from '../../../runs/timeline/growth';
+import { MAKE_CLUSTER, SCALE_IN, isOwnProgram } from '../../../runs/timeline/growth';
 import type { BranchList } from '../../store';
-import { revive } from '../../../runs/timeline/branches';
+import { common, partingOf, revive } from '../../../runs/timeline/branches';
 import type { Branch, Branches } from '../../../runs/timeline/branches';
 import { toText } from '../../../runs/transcript/bytes';
 import { clockText } from '../../ui/clock';
@@ -15,8 +15,15 @@ type Action = TimelineEntry['action'];
 
 const commandLine = (argv: readonly string[]): string => argv.map((word) => toText(word) ?? '…').join(' ');
 
-const offerName = ({ offers }: Catalogue, kind: OfferKind, who: string): string =>
-  offers.names[kind]({ who, whom: '', amount: 0 });
+const offerName = ({ offers }: Catalogue, kind: OfferKind, who = '', amount = 0): string =>
+  offers.names[kind]({ who, whom: '', amount });
+
+/** Names one of the operator's own programs as the menus do. */
+function programText(words: Catalogue, [program, node = '']: readonly string[]): string {
+  if (program === MAKE_CLUSTER) return offerName(words, 'makeCluster');
+  if (program === SCALE_IN) return offerName(words, 'scaleIn', node);
+  return /^n\d+$/.test(node) ? offerName(words, 'fill', node) : offerName(words, 'newMaster');
+}
 
 /**
  * Formats the parts of a server's address that a restart changes: → 10.0.0.9, → :7009, → 10.0.0.9:7009@7777.
@@ -63,10 +70,18 @@ export function actionText(words: Catalogue, action: Action): string {
     case 'type':
       return toText(action.line) ?? action.type;
     case 'operate': {
-      if (isOwnProgram(action.argv)) return commandLine(action.argv);
+      if (isOwnProgram(action.argv)) return programText(words, action.argv);
       const move = slotMove(OPERATOR, action.argv);
       return move ? `${move.slots}: ${move.from} → ${move.to}` : `--cluster ${commandLine(action.argv)}`;
     }
+    case 'add':
+      return action.sentinels ? words.time.actions.addSentinels : offerName(words, 'add');
+    case 'chaos':
+      return offerName(words, 'chaos', '', action.rate);
+    case 'workload':
+    case 'link':
+    case 'cpu':
+      return words.time.actions[action.type];
     default:
       return 'id' in action ? `${action.type} ${action.id}` : action.type;
   }
@@ -100,6 +115,16 @@ export function branchName(
   if (branch.actions.length === given) return texts.untouched;
   const left = parent?.actions[branch.shared];
   return left ? texts.without(actionText(words, left.action)) : String(branch.id);
+}
+
+/** Says when two branches begin to differ, and which action only one of them has then. */
+export function firstDifferenceText(words: Catalogue, a: Branch['actions'], b: Branch['actions']): string {
+  const shared = common(a, b);
+  const parting = partingOf(a, b);
+  const onlyIn = (letter: string, next?: TimelineEntry): string[] =>
+    next?.at === parting ? [words.time.onlyIn(letter, actionText(words, next.action))] : [];
+  const when = words.time.firstDifference(clockText(parting));
+  return [when, ...onlyIn('A', a[shared]), ...onlyIn('B', b[shared])].join('. ');
 }
 
 export const toBranchTree = (branches: BranchList): BranchTree => revive(branches);

@@ -1,11 +1,10 @@
-// Compares two branches of one run side by side: starts the comparison, names both, and describes where they
+// Compares two branches of one run side by side: starts the comparison, names both, and finds where they
 // diverge.
 import { controls, frames, useStore } from '../../store';
-import type { Catalogue, TimeTexts } from '../../../i18n';
-import { common, partingOf } from '../../../runs/timeline/branches';
+import { partingOf } from '../../../runs/timeline/branches';
 import type { Branch } from '../../../runs/timeline/branches';
 import { useWords } from '../../ui/words';
-import { actionText, branchName, toBranchTree } from './actionText';
+import { branchName, toBranchTree } from './actionText';
 import type { BranchTree } from './actionText';
 
 interface BranchPair {
@@ -16,11 +15,12 @@ interface BranchPair {
 }
 
 /**
- * Opens another branch beside the current one. Both play on from the last instant that the current one has
- * reached, so that their results show at once.
+ * Opens another branch beside the current one. Both play on from the end of the longer one, so that their
+ * results show at once. If the other's end is unknown, its last action stands in for it.
  */
 export function compareWithCurrent({ id, actions }: Branch): void {
-  controls.compareBranch(id, actions, frames.current()?.end ?? 0);
+  const otherEnd = useStore.getState().branches.ends?.[id] ?? actions.at(-1)?.at ?? 0;
+  controls.compareBranch(id, actions, Math.max(frames.current()?.end ?? 0, otherEnd));
   controls.showPanel('compare'); // it has the figures of both
 }
 
@@ -43,19 +43,4 @@ export function useBranchName(which: 'own' | 'other'): string | null {
   const words = useWords();
   const texts = words.time;
   return pair && branchName({ words, texts }, pair.tree, pair[which]);
-}
-
-/** Describes the first action that differs between the two branches. `at` is its time, already formatted. */
-export function differenceText(
-  words: Catalogue,
-  texts: TimeTexts,
-  { own, other, parting }: BranchPair,
-  at: string,
-): string {
-  const shared = common(own.actions, other.actions);
-  const act = ({ actions }: Branch): string => {
-    const next = actions[shared];
-    return next?.at === parting ? actionText(words, next.action) : '–';
-  };
-  return `${texts.firstDifference(at)}: A ${act(own)} · B ${act(other)}`;
 }
