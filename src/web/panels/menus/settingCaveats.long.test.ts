@@ -104,10 +104,10 @@ test('a setting that is typed at each sentinel or server is read from them', () 
   press(say('s1', line));
   expect(findSettingCaveats(shown, settings().sentinels, [])).toEqual({ ...none, differing: ['s2', 's3'] });
   press(say('s2', line), say('s3', line));
-  expect(settings().sentinels.map(({ values }) => values)).toMatchObject(Array(3).fill(shown.values));
+  expect(settings().sentinels.map(({ values }) => values)).toMatchObject([1, 2, 3].map(() => shown.values));
   press(...['n1', 'n2', 'n3'].map((name) => say(name, 'CONFIG SET min-replicas-to-write 1')));
   expect(settings('min-replicas-to-write').servers.map(({ values }) => values)).toEqual(
-    Array(3).fill({ 'min-replicas-to-write': '1' }),
+    [1, 2, 3].map(() => ({ 'min-replicas-to-write': '1' })),
   );
 });
 
