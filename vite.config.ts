@@ -22,8 +22,24 @@ const target = Object.entries(minimumVersions).map(([browser, version]) => `${br
 
 const checks = { bundlerTimings: false }; // a slow computer is no reason for a warning
 
-/** What both pages begin with is one file. By default it would be forty. */
-const shared = { name: 'shared', tags: ['$initial' as const], minShareCount: 2 };
+/** Whether the playground imports the module statically, directly or by way of others. */
+function isInPlayground(id: string, context: Rolldown.ChunkingContext): boolean {
+  const modules = new Set([id]);
+  for (const each of modules) {
+    if (each.endsWith('/src/web/app/main.tsx')) return true;
+    for (const importer of context.getModuleInfo(each)?.importers ?? []) modules.add(importer);
+  }
+  return false;
+}
+
+/**
+ * What both pages begin with is one file, where by default it would be forty. A second file has what only
+ * figures and their editor begin with, such as the transcript parser.
+ */
+const initialGroups = [
+  (id: string, context: Rolldown.ChunkingContext) => (isInPlayground(id, context) ? 'shared' : null),
+  'figures',
+].map((name) => ({ name, tags: ['$initial' as const], minShareCount: 2 }));
 
 const stem = `[name]-[hash].${ASSET_MARK}`;
 const script = ({ moduleIds }: Rolldown.PreRenderedChunk): string => `${folderOf(moduleIds)}/${stem}.js`;
@@ -57,7 +73,7 @@ const site = (): UserConfig => ({
     rolldownOptions: {
       input: { index: 'index.html', embed: 'embed.html', editor: EDITOR_PAGE },
       checks,
-      output: { ...names, codeSplitting: { groups: [shared] } },
+      output: { ...names, codeSplitting: { groups: initialGroups } },
     },
   },
 });

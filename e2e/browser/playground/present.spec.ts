@@ -194,7 +194,7 @@ test('a scenario ends on its answer, and a link beside the counters shows what t
   await expect(heal).toBeHidden();
   await expect(async () => {
     await untilRest(page);
-    await page.locator('.present-skip').click({ timeout: 300 });
+    if (await heal.isHidden()) await page.locator('.present-skip').click({ timeout: 300 });
     await expect(heal).toBeVisible({ timeout: 1000 });
   }).toPass();
   await expect(page.locator('.present-press')).toContainText('Next: ');

@@ -31,7 +31,7 @@ const onPage = [
   'worker/{director,frames,messages,page,time}',
   'runs/{timeline,transcript,share,rediscli}',
   'i18n',
-  'story/{state,key,chapters,headline,offers}',
+  'story/{state,key,chapters,headline,outcome,sentence,offers}',
   'scene/*',
   'scene/{diagram,clients,signs,draw,stage,ring}',
   'web/{app,embed,firstScreen,offline,player,store,ui,view}',

@@ -2,7 +2,7 @@
 import { rulesNamedIn } from '../../runs/share/blockRules';
 import { leadIn, parseFigureScript } from '../../runs/share/figureScript';
 import { isLanguage, languageCodes } from '../../runs/share/languages';
-import { asWrittenUnder } from '../../runs/share/oldLines';
+import { asWrittenUnder } from '../../runs/share/oldTranscripts';
 import { limits } from '../../runs/share/refusal';
 import { RULES } from '../../runs/share/rules';
 import { OUTCOME, parseQuery } from '../../runs/share/query';

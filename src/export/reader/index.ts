@@ -9,7 +9,7 @@ import type { ShareRefusal } from '../../runs/share/refusal';
 import type { SharedRun } from '../../runs/share/run';
 import { readTranscriptLink } from '../../runs/share/transcriptLink';
 import { isMistake, linesOf } from '../../runs/transcript';
-import { PICTURE } from '../../runs/transcript/saved';
+import { PICTURE } from '../../runs/transcript/fileKinds';
 import { allowedInstead, optionNames, parseInfo, withStraightQuotes } from '../codeBlock/info';
 import type { Form } from './forms';
 

@@ -1,5 +1,5 @@
 // Handing a run on, in English.
-import { PICTURE } from '../../runs/transcript/saved';
+import { PICTURE } from '../../runs/transcript/fileKinds';
 import type { ShareTexts } from '../share';
 import type { LineHint, NotTextReason } from '../../runs/share/refusal';
 import { count, number } from './format';

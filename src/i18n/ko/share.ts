@@ -1,5 +1,5 @@
 // Handing a run on, in Korean.
-import { PICTURE } from '../../runs/transcript/saved';
+import { PICTURE } from '../../runs/transcript/fileKinds';
 import type { ShareTexts } from '../share';
 import type { LineHint, NotTextReason } from '../../runs/share/refusal';
 import { josa } from '../josa';

@@ -1,6 +1,6 @@
 // The comment with which a code block names the rules that it was written under. Earlier releases skip it like any comment.
-// Boundary: oldLines.ts knows what has changed since those rules.
-import { asWrittenUnder } from './oldLines';
+// Boundary: oldTranscripts.ts knows what has changed since those rules.
+import { asWrittenUnder } from './oldTranscripts';
 import { RULES } from './rules';
 
 const RULES_LINE = /^\s*# Hashslot rules (\d{1,4})[ \t]*(?:\r?\n|$)/;

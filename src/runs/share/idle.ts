@@ -1,7 +1,8 @@
 // An action of a saved run that does nothing, because somebody wrote a name into it that no process has.
 // Boundary: servers and sentinels only; clients and terminals begin with their first command.
 import { countsAfter, countsAtStart } from '../timeline/growth';
-import { printTimed, processesIn } from '../transcript';
+import { processesIn } from '../transcript/masterOf';
+import { printTimed } from '../transcript/timed';
 import type { SharedRun } from './run';
 
 export interface IdleLine {

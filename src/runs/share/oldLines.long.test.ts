@@ -10,7 +10,7 @@ import { printLink, readLink } from './codec';
 import { printFile, readFile } from './file';
 import { printKept, readKept } from './kept';
 import type { KeptRun } from './kept';
-import { asWrittenUnder } from './oldLines';
+import { asWrittenUnder } from './oldTranscripts';
 import { RULES } from './rules';
 import type { SharedRun } from './run';
 import { replayed } from './testdata/replayed';

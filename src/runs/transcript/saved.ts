@@ -1,6 +1,7 @@
 // Text as people save it. UTF-8 and UTF-16 are read, with or without a mark; anything else is named, or read as the caller says.
 // Boundary: bytes in, text out. What the text means, and where its lines end, is for the parsers.
 import { decodeCp949 } from './cp949';
+import { binaryFileKinds } from './fileKinds';
 
 /** Why bytes cannot be read as text. The descriptions complete the words "it is". */
 export type NotTextReason =
@@ -14,20 +15,6 @@ export type NotTextReason =
 
 export const isNotText = (read: string | NotTextReason): read is NotTextReason => typeof read !== 'string';
 
-export const PICTURE = 'a picture';
-
-const kinds: readonly (readonly [start: string, likely: string])[] = [
-  ['{\\rtf', 'a rich text document (RTF)'],
-  ['%PDF', 'a PDF document'],
-  ['PK\x03\x04', 'a ZIP archive or an office document'],
-  ['\x1f\x8b', 'a gzip archive'],
-  ['\x89PNG', PICTURE],
-  ['\xff\xd8\xff', PICTURE],
-  ['GIF87a', PICTURE],
-  ['GIF89a', PICTURE],
-  ['\xd0\xcf\x11\xe0', 'an office document'],
-];
-
 const marks: readonly (readonly [mark: string, name: string])[] = [
   ['\xef\xbb\xbf', 'utf-8'],
   ['\xff\xfe', 'utf-16le'],
@@ -40,7 +27,7 @@ const marks: readonly (readonly [mark: string, name: string])[] = [
  */
 export function readText(bytes: Uint8Array, encoding: string | null = null): string | NotTextReason {
   const start = String.fromCharCode(...bytes.subarray(0, 8));
-  const kind = kinds.find(([magic]) => start.startsWith(magic));
+  const kind = binaryFileKinds.find(([magic]) => start.startsWith(magic));
   if (kind) return { why: 'notText', likely: kind[1] };
   if (encoding !== null) return decodeAs(bytes, encoding);
   const name = marks.find(([mark]) => start.startsWith(mark))?.[1] ?? unmarked(bytes);

@@ -3,7 +3,7 @@
 // overwrites another tab's work.
 // Boundary: storage may throw or hold invalid data. Both count as empty.
 import { UNNUMBERED_DRAFT_RULES } from '../../runs/share/blockRules';
-import { asWrittenUnder } from '../../runs/share/oldLines';
+import { asWrittenUnder } from '../../runs/share/oldTranscripts';
 import { RULES } from '../../runs/share/rules';
 import { exampleNames } from '../gallery/examples';
 import type { ExampleName } from '../gallery/examples';

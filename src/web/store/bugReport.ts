@@ -1,15 +1,21 @@
 // Builds the text of a bug report when the engine throws: the error, and the run as a transcript that
 // reproduces it.
-// Boundary: loaded only when it is needed; nothing in here may throw again.
-import { copyRun } from '../../runs/transcript/copy';
+// Boundary: nothing in here may throw again.
+import type { Triple } from '../../runs/transcript/script';
 import type { FromWorker } from '../../worker/protocol';
 
-export function formatBugReport({ error, what, triple }: Extract<FromWorker, { type: 'panic' }>): string {
-  return [error, `while it handled ${what}`, triple ? formatRunSafely(triple) : ''].join('\n\n');
+export async function formatBugReport({
+  error,
+  what,
+  triple,
+}: Extract<FromWorker, { type: 'panic' }>): Promise<string> {
+  return [error, `while it handled ${what}`, triple ? await formatRunSafely(triple) : ''].join('\n\n');
 }
 
-function formatRunSafely(triple: Parameters<typeof copyRun>[0]): string {
+/** Returns the run as a transcript, or as JSON if the printer cannot be loaded or fails. */
+async function formatRunSafely(triple: Triple): Promise<string> {
   try {
+    const { copyRun } = await import('../../runs/transcript/copy');
     return copyRun(triple);
   } catch {
     return JSON.stringify(triple);

@@ -38,7 +38,8 @@ export function receiveMessage(
       store.setState({ problem: { kind: 'action', error: message.error } });
       return;
     case 'panic':
-      store.setState({ problem: { kind: 'panic', report: formatBugReport(message) }, playing: false });
+      store.setState({ playing: false });
+      void formatBugReport(message).then((report) => store.setState({ problem: { kind: 'panic', report } }));
       return;
     case 'ready':
     case 'forServers':

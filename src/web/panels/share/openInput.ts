@@ -22,8 +22,6 @@ import {
   loadFailureReporter,
   useStore,
 } from '../../store';
-import type { Instant } from '../../../engine';
-import { copyRun, isMistake, parseTranscript } from '../../../runs/transcript';
 import type { Mistake, Script } from '../../../runs/transcript';
 import type { Opening, RunRecord, SharedRunInfo, StartOptions } from '../../store';
 import { lessonLoader } from '../../ui/lessonLoader';
@@ -305,6 +303,12 @@ function restoreAndVerify(run: SharedRun, from: SharedRunInfo['from'], stored = 
 const checkRunHash = ({ at, hash }: SharedRun, record: RunRecord | null): SharedRunInfo['verdict'] =>
   record?.triple.end !== at || hash === null ? 'unknown' : isSameRun(record.hash, hash) ? 'same' : 'other';
 
+const loadReplay = () =>
+  lazyImport(
+    () => import('./replayStoredRun'),
+    () => reportLoadFailure(),
+  );
+
 /** Restores the selection, checks the hashes, and starts playing if the run was shared playing. */
 async function finishOpening(run: SharedRun, shared: SharedRunInfo, stored: SharedRun): Promise<void> {
   const { view } = run;
@@ -320,18 +324,7 @@ async function finishOpening(run: SharedRun, shared: SharedRunInfo, stored: Shar
   const settled = { ...shared, verdict };
   useStore.setState({ shared: settled });
   if (view.playing) controls.play();
-  if (verdict !== 'unknown' || stored.rules === RULES || !(await replaysToOtherHash(stored))) return;
+  if (verdict !== 'unknown' || stored.rules === RULES) return;
+  if (!(await (await loadReplay()).replaysToOtherHash(stored))) return;
   if (useStore.getState().shared === settled) useStore.setState({ shared: { ...shared, verdict: 'other' } });
-}
-
-/**
- * Replays a run up to its saved instant, and returns whether the hash differs. This is needed when the run is
- * opened at another instant.
- */
-async function replaysToOtherHash({ config, seed, timeline, at, hash }: SharedRun): Promise<boolean> {
-  if (hash === null) return false;
-  const before = timeline.filter((action) => action.at <= at);
-  const script = parseTranscript(copyRun({ config, seed, timeline: before, end: at as Instant }));
-  const result = isMistake(script) ? null : await runTranscriptInBackground(script).catch(() => null);
-  return result !== null && 'hash' in result && !isSameRun(result.hash, hash);
 }
