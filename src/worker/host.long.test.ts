@@ -183,15 +183,9 @@ describe('the host', () => {
       type: 'panic',
       run: 1,
       error: expect.stringContaining('the engine broke'),
-      what: expect.stringContaining('boom'),
-      triple: {
-        seed: 7,
-        timeline: [
-          { at: 1_500_000, action: { type: 'kill', id: 'n1' } },
-          { at: 1_500_000, action: { type: 'kill', id: 'boom' } },
-        ],
-        end: 1_500_000,
-      },
+      report: expect.stringMatching(
+        /the engine broke[^]*"boom"[^]*seed=7[^]*at 1\.5s kill n1\nat 1\.5s kill boom/,
+      ),
     });
     open();
     expect(tick()).toMatchObject({ at: 0, reset: true });

@@ -5,6 +5,7 @@
 import type { CreateSimulation } from '../runs/timeline';
 import { createClock, addComparedRun, finishSeek, tickClock } from './time/clock';
 import type { PlaybackClock, WallTimeBudget } from './time/clockState';
+import { formatBugReport } from './bugReport';
 import { isJob, runJob } from './jobs';
 import type { Job } from './jobs';
 import { followKey, wantData } from './frames/frames';
@@ -60,13 +61,9 @@ export function createHost(options: HostOptions): Host {
       } catch (error) {
         host.runs.delete(message.run);
         const broken = message.type === 'tick' ? hosted?.clock.playback.running : hosted?.side;
-        options.post({
-          type: 'panic',
-          run: message.run,
-          error: error instanceof Error ? (error.stack ?? error.message) : String(error),
-          what: JSON.stringify(message),
-          triple: broken ? tripleOf(broken) : null,
-        });
+        const text = error instanceof Error ? (error.stack ?? error.message) : String(error);
+        const report = formatBugReport(text, message, broken ? tripleOf(broken) : null);
+        options.post({ type: 'panic', run: message.run, error: text, report });
       }
     },
   };

@@ -194,17 +194,8 @@ export type FromWorker =
   | { readonly type: 'traced'; readonly run: RunNumber; readonly trace: Trace }
   | { readonly type: 'charted'; readonly run: RunNumber; readonly samples: readonly Sample[] }
   | { readonly type: 'studied'; readonly run: RunNumber; readonly outcomes: readonly Outcome[] }
-  /**
-   * The engine threw while it handled `what`, and the run is closed. `triple` reproduces the run, and is null
-   * if it never began.
-   */
-  | {
-      readonly type: 'panic';
-      readonly run: RunNumber;
-      readonly error: string;
-      readonly what: string;
-      readonly triple: RunSoFar | null;
-    };
+  /** The engine threw, and the run is closed. `report` is a text to copy, with the run as a transcript. */
+  | { readonly type: 'panic'; readonly run: RunNumber; readonly error: string; readonly report: string };
 
 /** The result of running a transcript: the run, or the mistake in the line that was refused. */
 export type TranscriptResult =

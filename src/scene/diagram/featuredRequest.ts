@@ -2,8 +2,7 @@
 // by step (asked, answered, asked again elsewhere), and each step stays long enough to be read.
 // Boundary: pure; the worker chooses the request, and the caller keeps the state and passes in wall time.
 import { CLIENTS, isTrafficName } from '../../engine/names';
-import { isRedirectOutdated } from '../../worker/messages/featuredRequestPicker';
-import { REPLY_ARRIVAL_US } from '../../worker/messages/requestTracker';
+import { REPLY_ARRIVAL_US, isRedirectOutdated } from '../../worker/messages/replyAge';
 import type { Exchange, Hop, StageInput } from './input';
 
 export interface FeaturedRequest {

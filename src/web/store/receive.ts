@@ -4,7 +4,6 @@ import type { Note } from '../../engine/record';
 import type { NodeView } from '../../engine/survey/view';
 import type { Frame, FromWorker } from '../../worker/protocol';
 import { formatClients, formatExchanges } from '../../worker/messages/formatRequest';
-import { formatBugReport } from './bugReport';
 import { MAX_NOTES } from './state';
 import type { LiveValues, State } from './state';
 import { beside, emptyRun, front } from './stores';
@@ -38,8 +37,7 @@ export function receiveMessage(
       store.setState({ problem: { kind: 'action', error: message.error } });
       return;
     case 'panic':
-      store.setState({ playing: false });
-      void formatBugReport(message).then((report) => store.setState({ problem: { kind: 'panic', report } }));
+      store.setState({ problem: { kind: 'panic', report: message.report }, playing: false });
       return;
     case 'ready':
     case 'forServers':

@@ -4,7 +4,6 @@ import type { NodeView } from '../../engine/survey/view';
 import { parseConfig } from '../../engine/config';
 import { splitText } from '../../runs/transcript/words';
 import type { Config } from '../../engine/config';
-import type { Instant, Note } from '../../engine/record';
 import type { LedgerPage } from '../../engine';
 import type { Frame, FromWorker, ToWorker } from '../../worker/protocol';
 import type { EngineConnection } from '../../worker/page/engineConnection';
@@ -163,18 +162,10 @@ describe('the store', () => {
     expect(run()).toBe(old + 1);
   });
 
-  test('stays usable after a panic, with a report that runs again', async () => {
-    const triple = {
-      config: parseConfig({}) as Config,
-      seed: 7,
-      timeline: [{ at: 1_500_000 as Instant, action: { type: 'kill', id: 'n1' } as const }],
-      end: 2_000_000 as Instant,
-    };
-    say({ type: 'panic', run: run(), error: 'Error: the engine broke', what: '{"type":"tick"}', triple });
-    expect(useStore.getState()).toMatchObject({ problem: { kind: 'panic' }, playing: false });
-    expect(useStore.getState().problem).toMatchObject({
-      report: expect.stringMatching(/the engine broke[^]*tick[^]*seed=7[^]*at 1\.5s kill n1/),
-    });
+  test('stays usable after a panic, and has its report', async () => {
+    const report = 'Error: the engine broke, while it handled a tick';
+    say({ type: 'panic', run: run(), error: 'Error: the engine broke', report });
+    expect(useStore.getState()).toMatchObject({ problem: { kind: 'panic', report }, playing: false });
     controls.restartRun();
     expect(useStore.getState().problem).toBeNull();
   });

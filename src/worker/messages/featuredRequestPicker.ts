@@ -3,6 +3,7 @@
 // Boundary: pure; wall time is passed in. pausedRequest.ts picks for a paused run.
 import { firstKey, keySlot, keysOf } from '../../engine';
 import type { ClientRequest, RequestHop } from '../protocol';
+import { isRedirectOutdated } from './replyAge';
 import {
   USER_COMMAND_STAYS_US,
   requestEndOf,
@@ -61,20 +62,6 @@ function priorityOf({ cause, number, hops }: TrackedRequest): 0 | 1 | 2 | 3 {
   if (cause > 0) return 3;
   if (number === 0 || hops.some(isRedirectOrStale)) return 2;
   return hops.at(-1)?.how !== 'ok' && hops.some(isFailedHop) ? 1 : 0;
-}
-
-/**
- * A workload's redirect is replaced after this much virtual time, read or not, since the owner that it names
- * may have changed.
- */
-const REDIRECT_HOLDS_US = 3_000_000;
-
-type Hops = readonly Pick<RequestHop, 'how' | 'askedAt'>[];
-
-/** Whether `hops` has a redirect that is over three virtual seconds older than the last hop of `next`. */
-export function isRedirectOutdated(hops: Hops, next: Hops): boolean {
-  const redirect = hops.findLast(({ how }) => how === 'moved' || how === 'ask');
-  return redirect !== undefined && (next.at(-1)?.askedAt ?? 0) - redirect.askedAt > REDIRECT_HOLDS_US;
 }
 
 /**

@@ -4,7 +4,8 @@
 import { firstKey } from '../../engine';
 import type { Survey } from '../../engine';
 import type { RequestHop } from '../protocol';
-import { REPLY_ARRIVAL_US, NETWORK_KEY, isRedirect } from './requestTracker';
+import { REPLY_ARRIVAL_US } from './replyAge';
+import { NETWORK_KEY, isRedirect } from './requestTracker';
 import type { TrackedRequest, RequestTracker } from './requestTracker';
 
 const changedAt = ({ changedAt: all }: RequestTracker, names: readonly string[]): number =>

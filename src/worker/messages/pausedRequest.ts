@@ -7,14 +7,9 @@ import type { Simulation, Survey } from '../../engine';
 import { isClientName, isTerminalName } from '../../engine/names';
 import { hasChangedSince, isCutOff, isFailureRepaired } from './outdatedHops';
 import type { RequestHop } from '../protocol';
-import {
-  REPLY_ARRIVAL_US,
-  USER_COMMAND_STAYS_US,
-  requestEndOf,
-  isRedirect,
-  withoutEarlyAnswer,
-} from './requestTracker';
+import { USER_COMMAND_STAYS_US, requestEndOf, isRedirect, withoutEarlyAnswer } from './requestTracker';
 import type { TrackedRequest, RequestTracker } from './requestTracker';
+import { REPLY_ARRIVAL_US } from './replyAge';
 
 type Run = Pick<Simulation, 'now' | 'read'>;
 

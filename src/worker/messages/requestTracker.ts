@@ -11,6 +11,7 @@ import { splitText } from '../../runs/transcript/words';
 import { isConnectionSetup, findRepeatedRequest } from './programRequests';
 import type { RequestHop } from '../protocol';
 import type { ProcessIndex } from './sentinelFlights';
+import { REPLY_ARRIVAL_US } from './replyAge';
 
 type RequestMessage = Extract<ServerMessage, { kind: 'request' }>;
 type ReplyMessage = Extract<ServerMessage, { kind: 'reply' }>;
@@ -98,11 +99,6 @@ const find = ({ own, open }: RequestTracker, id: number): TrackedRequest | undef
   own?.id === id ? own : open.get(id);
 
 const withLastHop = ({ hops }: TrackedRequest, hop: RequestHop): RequestHop[] => [...hops.slice(0, -1), hop];
-
-/**
- * The time within which a reply counts as arriving. One that is due later may not have left its server yet.
- */
-export const REPLY_ARRIVAL_US = 10_000;
 
 /** How long a user's command is shown after its last hop. */
 export const USER_COMMAND_STAYS_US = 5_000_000;

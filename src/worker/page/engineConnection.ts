@@ -63,7 +63,7 @@ function connectionOver(worker: WorkerLike, past: readonly Event[]): EngineConne
       worker.addEventListener('message', (event: MessageEvent<FromWorker>) => listener(event.data));
       // An uncaught error ends the run, just like one that the host reports.
       worker.addEventListener('error', (event) =>
-        listener({ type: 'panic', run: 0, error: event.message, what: 'worker', triple: null }),
+        listener({ type: 'panic', run: 0, error: event.message, report: event.message }),
       );
     },
     close: () => worker.terminate(),

@@ -124,6 +124,10 @@ describe('two runs under one clock', () => {
     tick();
     host.receive({ type: 'act', run: 2, action: { type: 'kill', id: 'n1' } });
     host.receive({ type: 'act', run: 2, action: { type: 'kill', id: 'boom' } });
-    expect(heard.at(-1)).toMatchObject({ type: 'panic', run: 2, triple: { timeline: [{}, {}] } });
+    expect(heard.at(-1)).toMatchObject({
+      type: 'panic',
+      run: 2,
+      report: expect.stringMatching(/kill n1\n.*kill boom/),
+    });
   });
 });
