@@ -99,7 +99,8 @@ function FirstDifference() {
 export function ComparisonMetrics({ texts }: { readonly texts: CompareTexts }) {
   const labels = useMetricLabels();
   const time = useWords().time;
-  const divergesAt = useBranchPair()?.parting ?? 0;
+  const pair = useBranchPair();
+  const divergesAt = pair?.parting ?? 0;
   const metrics = [...useCostMetrics(), ...otherMetrics];
   const names = [useComparedWorldName(front), useComparedWorldName(beside)];
   return (
@@ -113,7 +114,7 @@ export function ComparisonMetrics({ texts }: { readonly texts: CompareTexts }) {
         ))}
       </ul>
       <WhyDifferent />
-      <table className="compare-figures" aria-label={texts.metrics}>
+      <table className="compare-figures" data-branches={Boolean(pair)} aria-label={texts.metrics}>
         <thead>
           <tr>
             <th scope="col">
