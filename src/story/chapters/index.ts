@@ -1,7 +1,6 @@
 // Builds the story's chapters in reading order, from the notes of a run and from the servers' conditions.
 // Pure.
 import { isAction } from '../../engine/actions/notes';
-import { isVersion } from '../../engine/versions';
 import { SCALE_IN } from '../../runs/timeline/growth';
 import { growthEvents } from './growth';
 import { terminalChapters } from './terminal';
@@ -48,7 +47,6 @@ export function chaptersOf(notes: readonly Note[], run: StoryInput['run']): read
   const growth = growthChapters(notes);
   const merged = [...typed, ...withCommandDetails(withVersionChanges(chapters), notes), ...growth]
     .filter((chapter) => !isCoveredByGrowth(growth, chapter) && !isStepOfScaleIn(chapter, notes))
-    .filter((chapter) => !isStopForVersionChange(chapter, notes))
     .filter((chapter) => !isSettingUpkeep(chapter, notes) && !isPartOfSetting(chapter, notes))
     .map((chapter) => withUnsavedAof(chapter, notes))
     .map((chapter) => withEndTime(withPlannedRemoval(withDemotionTime(chapter, notes), notes), notes))
@@ -72,18 +70,6 @@ function isStepOfScaleIn({ summary, notes: [firstNote] }: Chapter, notes: readon
     summary.type === 'migration' ? summary.step !== 'stopped' : ['forgotten', 'reset'].includes(summary.type);
   const last = isRoutine && notes.findLast(({ n, process }) => process === 'op' && n < (firstNote?.n ?? 0));
   return !!last && last.type === 'command' && last.argv[0] === SCALE_IN;
-}
-
-/** Whether a chapter is only the kill with which a restart as another version begins. */
-function isStopForVersionChange({ notes: [kill, other] }: Chapter, notes: readonly Note[]): boolean {
-  if (kill?.type !== 'killed' || other) return false;
-  const next = notes.find((note) => note.n > kill.n && isAction(note));
-  return (
-    next?.type === 'restarted' &&
-    next.at === kill.at &&
-    next.process === kill.process &&
-    isVersion(next.version)
-  );
 }
 
 /** Whether a chapter adds a sentinel that a growth chapter already reports, together with the others. */
