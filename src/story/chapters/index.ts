@@ -1,6 +1,5 @@
 // Builds the story's chapters in reading order, from the notes of a run and from the servers' conditions.
 // Pure.
-import { isAction } from '../../engine/actions/notes';
 import { SCALE_IN } from '../../runs/timeline/growth';
 import { growthEvents } from './growth';
 import { terminalChapters } from './terminal';

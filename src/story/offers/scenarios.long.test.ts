@@ -66,7 +66,7 @@ const outcomes: Readonly<Record<PresetName, Outcome>> = {
   'spare-replica': { chapter: 'promoted', headlines: [/n7 is a replica of n2/, /n7 is the new master/] },
   upgrade: {
     chapter: 'copied',
-    headlines: [/told to take over/, /cannot read the full copy/, /All keys are served/],
+    headlines: [/told to take over/, /cannot read the full copy/, /n1 now runs Valkey 9\.1/],
   },
   'hash-tags': { chapter: 'asked', headlines: [/CROSSSLOT/, /MGET works/] },
   reshard: { chapter: 'moved', headlines: [/with ASK/, /TRYAGAIN/, /Wrong server/] },

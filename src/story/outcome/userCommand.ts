@@ -60,6 +60,8 @@ function unansweredLine(note: Note, facts: RunFacts): UserCommand | null {
   return { ...line, node: loss ? node.name : null, hasEnded, ...(loss && { noReplyCause: loss }) };
 }
 
+const isEnd = ({ type }: Note): boolean => type === 'reply' || type === 'gaveUp';
+
 /** Returns the server that the command's client failed to reach, if that was the first thing to happen. */
 function unreachedServer(
   { n, process }: Note,
@@ -68,6 +70,10 @@ function unreachedServer(
 ): string | undefined {
   const next = notes.find((each) => each.n > n && each.process === process);
   if (next?.type !== 'clientRefused' && next?.type !== 'clientTimeout') return undefined;
+  // While an earlier command is under way, the failure may be its own.
+  const earlier = notes.findLast((each) => each.n < n && each.type === 'command' && each.process === process);
+  if (earlier && !notes.some((each) => each.n < n && isEnd(each) && each.causes.includes(earlier.n)))
+    return undefined;
   return next.n <= (effects[0]?.n ?? Infinity) ? next.to : undefined;
 }
 
@@ -77,7 +83,7 @@ export function userCommandOf(note: Note, facts: RunFacts): UserCommand | null {
   const { argv } = note;
   const name = argv[0]?.toUpperCase() ?? '';
   const effects = withTerminalCommands(facts.notes).filter(({ causes }) => causes.includes(note.n));
-  const hasEnded = effects.some(({ type }) => type === 'reply' || type === 'gaveUp');
+  const hasEnded = effects.some(isEnd);
   const answer =
     effects.findLast((each) => each.type === 'reply') ??
     (hasEnded ? undefined : effects.findLast((each) => each.type === 'clientError'));
