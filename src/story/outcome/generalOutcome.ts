@@ -32,7 +32,7 @@ function isDescribedBySituation(note: Note, facts: RunFacts): boolean {
     case 'cpuChanged':
       return isLoadDescribed(note, facts);
     case 'added':
-      return isAllServed(facts) || facts.run.config.lab;
+      return isAllServed(facts) || facts.run.config.lab === true;
     case 'linkChanged':
       return phase === 'lagging';
     default:

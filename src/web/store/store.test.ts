@@ -4,6 +4,7 @@ import type { NodeView } from '../../engine/survey/view';
 import { parseConfig } from '../../engine/config';
 import { splitText } from '../../runs/transcript/words';
 import type { Config } from '../../engine/config';
+import type { Note } from '../../engine/record';
 import type { LedgerPage } from '../../engine';
 import type { Frame, FromWorker, ToWorker } from '../../worker/protocol';
 import type { EngineConnection } from '../../worker/page/engineConnection';
