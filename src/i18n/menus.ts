@@ -54,12 +54,12 @@ export interface MenuTexts {
     readonly refuses: (limit: string) => string;
     readonly realSpeed: string;
     readonly memoryHint: string;
-    /** These servers have another value than the one that is shown. */
+    /** Names the servers whose value of a setting differs from the one that is shown. */
     differing(servers: readonly string[]): string;
     readonly applyToAll: string;
-    /** These servers have the shown value only until they restart. */
+    /** Warns that the servers keep the shown value only until they restart. */
     unsaved(servers: readonly string[]): string;
-    /** These servers would load keys from a file, although the setting keeps nothing on disk. */
+    /** Warns that the servers would load an old file, although the setting keeps nothing on disk. */
     withOldFile(servers: readonly string[]): string;
     readonly deleteFiles: string;
   };
