@@ -7,7 +7,7 @@ import { limits } from '../../runs/share/refusal';
 import { RULES } from '../../runs/share/rules';
 import { OUTCOME, parseQuery } from '../../runs/share/query';
 import type { Query } from '../../runs/share/query';
-import { describeHint, isMistake, marksOf, runTranscript } from '../../runs/transcript';
+import { describeHint, isMistake, marksOf } from '../../runs/transcript';
 import type { Mark, Mistake, Triple } from '../../runs/transcript';
 import { toBytes } from '../../runs/transcript/bytes';
 import { figureMistakes } from '../../scene/figureMistakes';
@@ -15,6 +15,8 @@ import { isOn, parseInfo, withStraightQuotes } from './info';
 import type { PictureCache, PluginOptions } from './options';
 import { OVER_BUDGET, movingSourcesOf, stillsOf } from './pictures';
 import type { Attributes, MarkedRun } from './pictures';
+import { createRunCache, runCached } from './runCache';
+import type { RunCache } from './runCache';
 
 export const LANGUAGE = 'hashslot';
 
@@ -66,10 +68,11 @@ export function createEmbedder({
     throw new TypeError(`hashslot: animate: expected true or false, not ${String(animate)}`);
   const site = { src: src.replace(/\/?$/, '/'), ...(lang && { lang }) };
   const known = new Map<string, EmbeddedFigure | Mistake>();
+  const runs = createRunCache();
   return (block) => {
     const key = JSON.stringify(block);
     const local = block.locale && isLanguage(block.locale) ? { ...site, lang: block.locale } : site;
-    const made = known.get(key) ?? embed(block, local, { animate, cache });
+    const made = known.get(key) ?? embed(block, local, { animate, cache }, runs);
     known.set(key, made);
     return made;
   };
@@ -85,6 +88,7 @@ function embed(
   { info, transcript: written }: Block,
   site: Attributes,
   animating: AnimationOptions,
+  runs: RunCache,
 ): EmbeddedFigure | Mistake {
   // An article is built again with each release, so its blocks follow the present rules unless they name others.
   const transcript = asWrittenUnder(rulesNamedIn(written) ?? RULES, written);
@@ -92,7 +96,7 @@ function embed(
   if (isMistake(options)) return options;
   const { animate, ...given } = Object.fromEntries([...options].map(([name, { value }]) => [name, value]));
   const values = new URLSearchParams({ ...site, ...given });
-  const finished = carryOut(transcript, values.toString());
+  const finished = carryOut(transcript, values.toString(), runs);
   if (isMistake(finished)) return finished;
   const { warnings, ...done } = finished;
   const query = parseQuery(values.toString(), done.marks);
@@ -111,7 +115,7 @@ function embed(
   const run = { ...done, at: done.at ?? done.end };
   if (query.from !== null && query.from > run.at && !isUpToReaders)
     return inOption('from', 'it is after the end of the figure');
-  const { title, ...stills } = stillsOf(run, query);
+  const { title, ...stills } = stillsOf(run, query, runs.answers);
   const player = { title, ...site, src: `${site['src']}embed.htm`, ...given, transcript };
   let drawn: ReturnType<typeof movingSourcesOf> | undefined;
   const draw = () =>
@@ -154,16 +158,14 @@ function obstacleIn(
 function carryOut(
   transcript: string,
   search: string,
+  runs: RunCache,
 ): (Triple & { at: number | null; marks: readonly Mark[]; warnings: readonly Mistake[] }) | Mistake {
   if (toBytes(transcript).length > limits.bytes)
     return { line: 1, column: 1, message: `a figure's transcript has at most ${limits.bytes / 1024} kB` };
   const given = parseQuery(search);
   const script = parseFigureScript(transcript, given);
   if (isMistake(script)) return script;
-  const instants: number[] = [];
-  const done = runTranscript(script, {
-    onNote: ({ type, at }) => void (type === given.until && instants.push(at)),
-  });
+  const done = runCached(script, given.until, runs);
   if (isMistake(done)) return done;
   const warnings = [...script.hints, ...done.hints]
     .map((hint) => ({ line: hint.line, column: hint.column, message: describeHint(hint) }))
@@ -172,7 +174,7 @@ function carryOut(
   const { until, t } = parseQuery(search, run.marks);
   if (typeof until === 'number') return { ...run, at: until };
   if (until === null || until === OUTCOME) return { ...run, at: run.end };
-  return { ...run, at: instants.find((at) => at >= (t ?? leadIn(run.timeline))) ?? null };
+  return { ...run, at: done.noteInstants.find((at) => at >= (t ?? leadIn(run.timeline))) ?? null };
 }
 
 /** The place of a mistake in the Markdown file. `fence` is the line of the opening ```, from 1; lists and quotes indent a block. */

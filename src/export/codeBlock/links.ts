@@ -47,8 +47,8 @@ const checkMoment: Check = (value, { run }) => {
 };
 
 type PrintedTotals = ReadonlyMap<string, string>;
-/** A cache of printed totals, by figure and instant. */
-const known = new WeakMap<EmbeddedFigure, Map<number, PrintedTotals>>();
+/** A cache of printed totals, by run and instant. Figures have the same timeline object if they share their run. */
+const known = new WeakMap<EmbeddedFigure['run']['timeline'], Map<number, PrintedTotals>>();
 
 function totalsAt({ config, seed, timeline }: EmbeddedFigure['run'], end: number): PrintedTotals {
   const simulation = create(config, seed);
@@ -62,12 +62,12 @@ function totalsAt({ config, seed, timeline }: EmbeddedFigure['run'], end: number
 
 const checkTotal: Check = (value, figure) => {
   const [name = '', mark] = value.split(/\s+at\s+/);
-  const { marks, at: end } = figure.run;
+  const { marks, timeline, at: end } = figure.run;
   const at = mark === undefined ? end : markNamed(marks, mark)?.at;
   if (at === undefined) return { wrong: `there is no mark ${mark}` };
-  const byInstant = known.get(figure) ?? new Map<number, PrintedTotals>();
+  const byInstant = known.get(timeline) ?? new Map<number, PrintedTotals>();
   const totals = byInstant.get(at) ?? totalsAt(figure.run, at);
-  known.set(figure, byInstant.set(at, totals));
+  known.set(timeline, byInstant.set(at, totals));
   const text = totals.get(name);
   return text === undefined ? { wrong: `expected ${[...totals.keys()].join(', ')}, not ${name}` } : { text };
 };

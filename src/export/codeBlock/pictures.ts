@@ -18,7 +18,7 @@ import {
   movingLimits,
   viewNames,
 } from '../figure';
-import type { Figure, FigureRun } from '../figure';
+import type { AnswerCache, Figure, FigureRun } from '../figure';
 
 export type Attributes = Readonly<Record<string, string>>;
 export type MarkedRun = FigureRun & { readonly marks: readonly Mark[] };
@@ -48,10 +48,10 @@ const optionsOf = (
 });
 
 /** Draws the still that substitutes for the live figure. As there, a mark's headline takes precedence. */
-function stillOf(run: MarkedRun, query: Query, width = widthOf(query)): Figure {
+function stillOf(run: MarkedRun, query: Query, answers: AnswerCache, width = widthOf(query)): Figure {
   const headline =
     query.headline === NO_HEADLINE ? NO_HEADLINE : (headlineAt(run.marks, run.at) ?? query.headline);
-  return figureOf(run, { ...optionsOf(run, query), headline, width });
+  return figureOf(run, { ...optionsOf(run, query), headline, width, answers });
 }
 
 const sizeOf = ({ width, height }: Figure): Attributes => ({ width: `${width}`, height: `${height}` });
@@ -64,8 +64,13 @@ const base64 = ({ svg }: Figure): string => `data:image/svg+xml;base64,${btoa(to
  */
 const escaped = ({ svg }: Figure): string => `data:image/svg+xml,${encodeURIComponent(svg)}`;
 
-const stillForPhones = (run: MarkedRun, query: Query, addressOf = base64): Attributes => {
-  const still = stillOf(run, query, NARROW);
+const stillForPhones = (
+  run: MarkedRun,
+  query: Query,
+  answers: AnswerCache,
+  addressOf = base64,
+): Attributes => {
+  const still = stillOf(run, query, answers, NARROW);
   return { media: ON_PHONES, srcset: addressOf(still), ...sizeOf(still) };
 };
 
@@ -73,12 +78,17 @@ const stillForPhones = (run: MarkedRun, query: Query, addressOf = base64): Attri
  * Returns the `<source>` elements for screens, which show the instant at which the figure begins. A sequence
  * diagram would be empty there, and shows its end.
  */
-function waitingSources(run: MarkedRun, query: Query, hasNarrow: boolean): Attributes[] {
+function waitingSources(
+  run: MarkedRun,
+  query: Query,
+  answers: AnswerCache,
+  hasNarrow: boolean,
+): Attributes[] {
   const at = query.t ?? query.from ?? leadIn(run.timeline);
   if (at >= run.at || run.timeline.length === 0 || query.view === 'sequence')
-    return hasNarrow ? [stillForPhones(run, query)] : [];
+    return hasNarrow ? [stillForPhones(run, query, answers)] : [];
   const source = (media: string, width?: number): Attributes => {
-    const still = stillOf({ ...run, at }, query, width);
+    const still = stillOf({ ...run, at }, query, answers, width);
     return { media, srcset: base64(still), ...sizeOf(still) };
   };
   return [...(hasNarrow ? [source(`screen and ${ON_PHONES}`, NARROW)] : []), source('screen')];
@@ -88,12 +98,12 @@ function waitingSources(run: MarkedRun, query: Query, hasNarrow: boolean): Attri
  * Returns a block's title, its `<img>` and its `<source>` elements. The image shows the outcome, and is used
  * for print.
  */
-export function stillsOf(run: MarkedRun, query: Query) {
-  const still = stillOf(run, query);
+export function stillsOf(run: MarkedRun, query: Query, answers: AnswerCache) {
+  const still = stillOf(run, query, answers);
   return {
     title: still.title,
     image: { src: base64(still), alt: still.alt, ...sizeOf(still) } as Attributes,
-    sources: waitingSources(run, query, query.bare === true && still.width > NARROW),
+    sources: waitingSources(run, query, answers, query.bare === true && still.width > NARROW),
   };
 }
 
@@ -110,12 +120,14 @@ export function movingSourcesOf(run: MarkedRun, query: Query): readonly Attribut
   if (query.view && !stageViewNames.some((name) => name === query.view))
     return `view=${query.view} has no moving picture`;
   if (run.timeline.length === 0) return 'the transcript has no action';
+  const answers: AnswerCache = new Map(); // too many frames to keep for other blocks
   const draw = (width: number | undefined) =>
     movingFigureOf(run, {
       ...optionsOf(run, query),
       at: typeof query.until === 'number' ? run.at : undefined,
       from: query.t ?? query.from ?? undefined,
       width,
+      answers,
     });
   const source = (media: string, figure: Figure) => ({ media, srcset: escaped(figure), ...sizeOf(figure) });
   const wide = draw(widthOf(query));
@@ -126,7 +138,7 @@ export function movingSourcesOf(run: MarkedRun, query: Query): readonly Attribut
   const sources = [
     source(`${WITH_MOTION} and ${ON_PHONES}`, narrow),
     source(WITH_MOTION, wide),
-    stillForPhones(run, query, escaped),
+    stillForPhones(run, query, answers, escaped),
   ];
   return isOverBudget(sources) ? OVER_BUDGET : sources;
 }

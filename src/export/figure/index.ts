@@ -3,8 +3,8 @@
 import type { Figure, FigureOptions, FigureRun, MovingFigure, ExceededLimit } from './figure';
 import { stillSequence } from './sequence';
 import { figuresOf } from './stage';
-import { carryOut } from './work';
-import type { Work } from './work';
+import { carryOut, carryOutCached } from './work';
+import type { AnswerCache, Work } from './work';
 import { defaultView } from '../../runs/share/defaultView';
 import { NO_HEADLINE, stageViewIn, stageViewNames } from '../../runs/share/query';
 import type { StageViewName } from '../../runs/share/query';
@@ -23,6 +23,7 @@ export type {
 export { NARROW } from './surround';
 export { startOf } from './pace';
 export { carryOutOn } from './work';
+export type { AnswerCache } from './work';
 
 interface View {
   readonly still: (run: FigureRun, options: FigureOptions) => Work<Figure>;
@@ -69,13 +70,19 @@ export const movingView = (view?: ViewName) => views[stageViewIn(view)];
 export const releasedView = (run: FigureRun, follow: string | null = null): StageViewName =>
   defaultView({ ...run, follow }, 'released');
 
+interface DrawingOptions extends FigureOptions {
+  readonly view?: ViewName;
+  /** Figures of the same run that are given the same cache share its simulation. */
+  readonly answers?: AnswerCache;
+}
+
+const draw = <T>(work: Work<T>, { answers }: DrawingOptions): T =>
+  answers ? carryOutCached(work, answers) : carryOut(work);
+
 /** Draws a still figure of the run at one instant. */
-export const figureOf = (run: FigureRun, options: FigureOptions & { readonly view?: ViewName }): Figure =>
-  carryOut<Figure>(views[options.view ?? releasedView(run, options.follow)].still(run, options));
+export const figureOf = (run: FigureRun, options: DrawingOptions): Figure =>
+  draw<Figure>(views[options.view ?? releasedView(run, options.follow)].still(run, options), options);
 
 /** Draws the run from `from` to `at` as an SVG that moves without scripts, or says which limit it exceeds. */
-export const movingFigureOf = (
-  run: FigureRun,
-  options: FigureOptions & { readonly view?: ViewName },
-): MovingFigure | ExceededLimit =>
-  carryOut(movingView(options.view ?? releasedView(run, options.follow)).moving(run, options));
+export const movingFigureOf = (run: FigureRun, options: DrawingOptions): MovingFigure | ExceededLimit =>
+  draw(movingView(options.view ?? releasedView(run, options.follow)).moving(run, options), options);

@@ -25,23 +25,53 @@ function send(receive: (message: ToWorker) => void, { messages, elapsed }: Step)
 }
 
 /**
- * Runs the work synchronously on an engine of its own. The host's clock is stopped, so the result does not
+ * Creates an engine that answers each step synchronously. The host's clock is stopped, so an answer does not
  * depend on the computer's speed.
  */
-export function carryOut<T>(work: Work<T>): T {
+function createLocalEngine(): (step: Step) => Answer {
   const answers: FromWorker[] = [];
   const wall = { now: () => 0, sliceMs: Infinity, share: 0 };
   const host = createHost({ create, wall, post: (answer) => void answers.push(answer) });
-  let step = work.next();
-  while (!step.done) {
-    send((message) => host.receive(message), step.value);
+  return (step) => {
+    send((message) => host.receive(message), step);
     const trace = answers.find((each) => each.type === 'traced')?.trace;
     const answer = answers.splice(0).find(({ type }) => type === 'frame' || type === 'panic');
     if (answer?.type !== 'frame')
       throw new Error(answer?.type === 'panic' ? answer.error : 'the run has sent no frame');
-    step = work.next({ ...answer.frame, trace });
-  }
+    return { ...answer.frame, trace };
+  };
+}
+
+/** Runs the work synchronously, by default on an engine of its own. */
+export function carryOut<T>(work: Work<T>, answerTo = createLocalEngine()): T {
+  let step = work.next();
+  while (!step.done) step = work.next(answerTo(step.value));
   return step.value;
+}
+
+/** The answers that earlier work has got, by its first step. `next` has those to the steps after that one. */
+export type AnswerCache = Map<string, { readonly answer: Answer; readonly next: AnswerCache }>;
+
+/**
+ * Runs the work like `carryOut`, but simulates nothing as long as it takes the same steps as earlier work. So
+ * one simulation serves a figure in several languages and widths.
+ */
+export function carryOutCached<T>(work: Work<T>, cache: AnswerCache): T {
+  const engine = createLocalEngine();
+  const skipped: Step[] = [];
+  let known = cache;
+  return carryOut(work, (step) => {
+    const key = JSON.stringify(step);
+    let entry = known.get(key);
+    if (entry) skipped.push(step);
+    else {
+      for (const earlier of skipped.splice(0)) engine(earlier);
+      entry = { answer: engine(step), next: new Map() };
+      known.set(key, entry);
+    }
+    known = entry.next;
+    return entry.answer;
+  });
 }
 
 /**

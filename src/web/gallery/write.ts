@@ -25,9 +25,12 @@ const introductions = import.meta.glob<string>('./*/README.md', {
   eager: true,
 });
 
+/** One embedder serves all languages, so that they share the runs. */
+const embed = createEmbedder({});
+
 /** Renders an example's code block as the Markdown plugins do. Throws if it has a mistake. */
 export function embedExample(example: GalleryExample, language: Language): EmbeddedFigure {
-  const embedded = createEmbedder({ lang: language })(example);
+  const embedded = embed({ ...example, locale: language });
   if (isMistake(embedded))
     throw new Error(`the example ${language}/${example.name}: ${describeMistake(embedded)}`);
   return embedded;

@@ -35,6 +35,9 @@ export const exampleArticles = [
   defineArticle('lost-write', ''),
 ] as const;
 
+/** One parser serves all languages, so that they share the runs of their figures. */
+const md = new MarkdownIt().use(markdownItHashslot, { src: SITE_PLACEHOLDER });
+
 function examplePage(
   article: ExampleArticle,
   language: Language,
@@ -43,8 +46,7 @@ function examplePage(
 ): string {
   const here = article.folder(language);
   const root = pathTo(here, '');
-  const md = new MarkdownIt().use(markdownItHashslot, { src: SITE_PLACEHOLDER, lang: language });
-  const env = { path: article.source(language) };
+  const env = { path: article.source(language), localeIndex: language };
   const tokens = md.parse(markdown, env);
   const [title = '', description = ''] = tokens.filter(({ type }) => type === 'inline').map(tokenText);
   for (const [index, token] of tokens.entries())

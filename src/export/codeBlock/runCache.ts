@@ -1,0 +1,40 @@
+// Lets the blocks of a site share what was simulated. A translated block has other headlines, but the same run.
+import { isMistake, runTranscript } from '../../runs/transcript';
+import type { FinishedTranscript, Mistake, Script } from '../../runs/transcript';
+import type { Query } from '../../runs/share/query';
+import type { AnswerCache } from '../figure';
+
+interface BlockRun extends Pick<FinishedTranscript, 'triple' | 'instants' | 'hints'> {
+  /** The instants of the notes whose type `until` names. */
+  readonly noteInstants: readonly number[];
+}
+
+export interface RunCache {
+  readonly transcripts: Map<string, BlockRun | Mistake>;
+  /** The frames of the stills. */
+  readonly answers: AnswerCache;
+}
+
+export const createRunCache = (): RunCache => ({ transcripts: new Map(), answers: new Map() });
+
+/** Runs a block's transcript, unless one that differs only in its headlines has run before. */
+export function runCached(
+  script: Script,
+  until: Query['until'],
+  { transcripts }: RunCache,
+): BlockRun | Mistake {
+  const lines = script.lines.map(({ number, text, mark }) => [number, mark ? [mark.name] : text]);
+  const key = JSON.stringify([script.world, lines, until]);
+  const result = transcripts.get(key) ?? run(script, until);
+  transcripts.set(key, result);
+  return result;
+}
+
+function run(script: Script, until: Query['until']): BlockRun | Mistake {
+  const noteInstants: number[] = [];
+  const done = runTranscript(script, {
+    onNote: ({ type, at }) => void (type === until && noteInstants.push(at)),
+  });
+  if (isMistake(done)) return done;
+  return { triple: done.triple, instants: done.instants, hints: done.hints, noteInstants };
+}
