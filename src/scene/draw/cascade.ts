@@ -37,15 +37,18 @@ function parseSimpleSelector(text: string): Selector {
       specificity: Math.max(...alternatives.map(({ specificity }) => specificity)),
     };
   }
+  return { matches: matcherOf(text), specificity: /^\w/.test(text) ? 1 : CLASS_SPECIFICITY };
+}
+
+/** Returns the test for an attribute, a class, `:root` or an element's name. */
+function matcherOf(text: string): Selector['matches'] {
   const [, name, value] = /^\[([\w-]+)(?:='(.*)')?\]$/.exec(text) ?? [];
-  const matches = ({ element, parent }: ElementInTree): boolean => {
-    if (name)
-      return value === undefined ? element.attributes.has(name) : element.getAttribute(name) === value;
-    if (text.startsWith('.'))
-      return element.getAttribute('class')?.split(' ').includes(text.slice(1)) ?? false;
-    return text === ':root' ? parent === null : element.name === text;
-  };
-  return { matches, specificity: /^\w/.test(text) ? 1 : CLASS_SPECIFICITY };
+  if (name && value === undefined) return ({ element }) => element.attributes.has(name);
+  if (name) return ({ element }) => element.getAttribute(name) === value;
+  if (text === ':root') return ({ parent }) => parent === null;
+  if (!text.startsWith('.')) return ({ element }) => element.name === text;
+  const inList = new RegExp(`(?:^| )${text.slice(1)}(?: |$)`);
+  return ({ element }) => inList.test(element.getAttribute('class') ?? '');
 }
 
 function parseCompoundSelector(text: string): Selector {

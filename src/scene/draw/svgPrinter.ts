@@ -3,7 +3,7 @@
 // Boundary: cascade.ts says which rules apply; this knows nothing of what is drawn.
 import { escapeHtml } from '../../runs/share/escapeHtml';
 import { declarationsFor, parseCssRules, resolveCssValue } from './cascade';
-import type { ElementInTree, CssDeclarations } from './cascade';
+import type { ElementInTree, CssDeclarations, CssRule } from './cascade';
 import colors from './colors.css?raw';
 import { VirtualSvgElement } from './virtualSvg';
 
@@ -93,10 +93,14 @@ const keyOf = ({ name, attributes }: VirtualSvgElement): string =>
     .flatMap(([key, value]) => (/^(?:class|data-)/.test(key) ? `[${key}=${value}]` : []))
     .join('');
 
+/** The rules of each style sheet, since every figure has a printer of its own. */
+const parsedRules = new Map<string, readonly CssRule[]>();
+
 function createStyler(
   css: string,
 ): (element: VirtualSvgElement, parent: StyledElement | null) => StyledElement {
-  const rules = parseCssRules(colors + css);
+  const rules = parsedRules.get(css) ?? parseCssRules(colors + css);
+  parsedRules.set(css, rules);
   const cache = new Map<string, CssDeclarations>();
   return (element, parent) => {
     const first = parent?.element.firstChild?.getAttribute('class'); // for the ~ combinator
