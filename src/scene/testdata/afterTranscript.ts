@@ -11,8 +11,18 @@ import type { StageInput } from '../diagram/input';
 import { estimateTextWidth, fontSizesFor } from '../diagram/fontSizes';
 import { stageInputWith } from './cluster';
 
+/** The simulations by their transcript, since tests look at the same run in several views and sizes. */
+const finished = new Map<string, Simulation>();
+
 function runAfter(lines: readonly string[]): Simulation {
-  const script = parseTranscript(lines.join('\n'));
+  const text = lines.join('\n');
+  const simulation = finished.get(text) ?? run(text);
+  finished.set(text, simulation);
+  return simulation;
+}
+
+function run(text: string): Simulation {
+  const script = parseTranscript(text);
   const made: Simulation[] = [];
   const done = isMistake(script)
     ? script
