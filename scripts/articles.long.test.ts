@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { serveFiles } from '../src/node/cli/fileServer';
 import { tempFolder } from '../src/node/cli/testdata/program';
-import { sectionOf, startPageWriter, writtenFolder } from './articles.mjs';
+import { THUMBNAILS_MODULE, sectionOf, startPageWriter, writtenFolder } from './articles.mjs';
 
 const folder = tempFolder();
 const pages = startPageWriter(folder);
@@ -23,6 +23,12 @@ test.each([
   const response = await fetch(server.url + address);
   expect(await response.text()).toBe(readFileSync(join(whole, file), 'utf8'));
   expect([whole, folder].map((site) => existsSync(join(site, other)))).toEqual([true, false]);
+});
+
+test("the catalogue's pictures are as in the whole site", async () => {
+  const whole = await writtenFolder('thumbnails');
+  for (const path of [THUMBNAILS_MODULE, 'learn/topics/failover.svg'])
+    expect(await (await fetch(server.url + path)).text()).toBe(readFileSync(join(whole, path), 'utf8'));
 });
 
 test.each(['learn/nothing/', 'nothing.js'])('%s is not found', async (address) => {

@@ -19,10 +19,15 @@ export function siteAddress(given) {
   return new URL(given).href.replace(/[?#].*$/, '').replace(/\/*$/, '/');
 }
 
-/** @typedef {'articles' | 'example' | 'gallery' | 'site' | 'manual'} Section */
+/** The module with the catalogue's pictures. A build bundles it, and `npm start` serves it under this path. */
+export const THUMBNAILS_MODULE = 'assets/thumbnails.mjs';
+
+/** @typedef {'thumbnails' | 'articles' | 'example' | 'gallery' | 'site' | 'manual'} Section */
 
 /** @type {Readonly<Record<string, Section>>} `site` has the header's script, the search and the glossary. */
 const sections = {
+  [THUMBNAILS_MODULE]: 'thumbnails',
+  'learn/topics/': 'thumbnails',
   'learn/': 'articles',
   'example/': 'example',
   'editor/gallery/': 'gallery',
@@ -39,13 +44,14 @@ export const sectionOf = (path) => Object.entries(sections).find(([folder]) => p
  * @param {Section} section
  */
 function textsOf(section) {
-  if (section === 'articles' || section === 'gallery') return '';
+  if (['thumbnails', 'articles', 'gallery'].includes(section)) return '';
   if (section !== 'manual') return fingerprint(['public'], (path) => path.endsWith('.md'));
   const places = ['docs', 'e2e', ...readdirSync(root).filter((name) => name.endsWith('.md'))];
   return fingerprint(places, (path) => /^docs|\.md$/.test(path));
 }
 
 const WRITER = join(root, 'scripts/write.mjs');
+const execArgv = ['--max-semi-space-size=64']; // simulations make many short-lived objects
 
 /**
  * A folder that has all pages of a section, under their paths in the site.
@@ -56,7 +62,7 @@ export function writtenFolder(section) {
     fingerprint(['src', 'scripts', 'index.html']) + textsOf(section) + siteAddress(process.env.SITE);
   const key = createHash('sha256').update(state).digest('hex').slice(0, 16);
   return cachedFolder(section, key, (folder) =>
-    promisify(execFile)(process.execPath, [WRITER, folder, section]),
+    promisify(execFile)(process.execPath, [...execArgv, WRITER, folder, section]),
   );
 }
 
@@ -65,7 +71,7 @@ export function writtenFolder(section) {
  * @param {string} folder
  */
 export function startPageWriter(folder) {
-  const child = fork(WRITER, [folder]);
+  const child = fork(WRITER, [folder], { execArgv });
   /** @type {((value?: unknown) => void)[]} it answers in order */
   const waiting = [];
   child.on('message', () => waiting.shift()?.());

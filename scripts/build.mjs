@@ -2,10 +2,11 @@
 // For the tests, `--pages` builds only the playground, and `--if-changed` builds nothing if dist/ is up to date.
 import { existsSync, mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { writtenFolder } from './articles.mjs';
 import { cache, fingerprint } from './cache.mjs';
 import { ensureInstalled } from './install.mjs';
 import { buildPackage } from './package.mjs';
-import { buildManual, buildPages, buildSingleFiles, dist, offerManual } from './site.mjs';
+import { buildManual, buildPages, buildSingleFiles, buildSite, dist, offerManual } from './site.mjs';
 import { writeSitemap } from './sitemap.mjs';
 
 ensureInstalled();
@@ -22,7 +23,11 @@ const isCurrent = () =>
 
 if (!process.argv.includes('--if-changed') || !isCurrent()) {
   if (scope === 'pages') await buildPages();
-  else await buildPackage().then(buildSingleFiles).then(offerManual);
+  else {
+    await buildSite();
+    // The package and the single files keep only one core busy.
+    await Promise.all([writtenFolder('manual'), buildPackage().then(buildSingleFiles).then(offerManual)]);
+  }
   mkdirSync(cache, { recursive: true });
   writeFileSync(stampFile, `${stamp()} ${scope}`);
 }

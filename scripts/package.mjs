@@ -1,4 +1,4 @@
-// Builds the site, and then dist/package: a copy of the site, the programs for Node, and their types.
+// Builds dist/package: a copy of the built site, the programs for Node, and their types.
 // Boundary: package.json says what a package contains, and pack.mjs makes one.
 import { execFileSync } from 'node:child_process';
 import { readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
@@ -6,7 +6,7 @@ import { cp } from 'node:fs/promises';
 import { join, relative } from 'node:path';
 import { root } from './install.mjs';
 import { topLevelVar } from './run-ts.mjs';
-import { buildSite, dist, siteEntries, viteBuild } from './site.mjs';
+import { dist, siteEntries, viteBuild } from './site.mjs';
 
 const folder = join(dist, 'package');
 const libraries = { bridge: 'src/api/bridge.ts', engine: 'src/api/engine.ts' };
@@ -19,7 +19,6 @@ const plugins = [
 ];
 
 export async function buildPackage() {
-  await buildSite();
   rmSync(folder, { recursive: true, force: true });
   for (const name of siteEntries())
     await cp(join(dist, name), join(folder, 'site', name), { recursive: true });

@@ -4,6 +4,7 @@ import { existsSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { ensureInstalled, root } from './install.mjs';
 import { buildPackage } from './package.mjs';
+import { buildSite } from './site.mjs';
 
 const { npm_command: command, npm_config_local_prefix: project } = process.env;
 const isOwnInstall = command === 'ci' && project !== undefined && relative(root, project) === '';
@@ -15,5 +16,6 @@ if (!isOwnInstall && !isRepeatedNpx) {
     /^(?:SITE|npm_execpath|npm_config_(?:dry_run|global|location|omit|workspaces?|allow_scripts))$/i;
   for (const name of Object.keys(process.env)) if (foreign.test(name)) delete process.env[name];
   ensureInstalled();
+  await buildSite();
   await buildPackage();
 }

@@ -28,7 +28,7 @@ async function bundle(entry, outDir) {
       emptyOutDir: true,
       target: 'node20',
       minify: false,
-      sourcemap: 'inline',
+      sourcemap: true, // inline, it would be read and parsed at every start
       // All files are in one folder, from which cli/open.ts finds the site.
       rolldownOptions: {
         checks: { ineffectiveDynamicImport: false }, // a language loads on demand only in the page

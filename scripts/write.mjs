@@ -1,10 +1,10 @@
-// `node scripts/write.mjs FOLDER articles|example|gallery|site|manual`: writes these pages into a folder. Without a name, it
-// writes each page when its parent process asks for it. articles.mjs starts it.
+// `node scripts/write.mjs FOLDER thumbnails|articles|example|gallery|site|manual`: writes these pages into a folder. Without a
+// name, it writes each page when its parent process asks for it. articles.mjs starts it.
 import { on } from 'node:events';
 import { cpSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { repository, sectionOf, siteAddress } from './articles.mjs';
+import { THUMBNAILS_MODULE, repository, sectionOf, siteAddress } from './articles.mjs';
 import { root } from './install.mjs';
 import { bundled } from './run-ts.mjs';
 import { viteBuild } from './site.mjs';
@@ -25,6 +25,11 @@ const isMissing = (path) => !existsSync(join(folder, path));
 
 /** @type {Record<string, (isWanted?: PathFilter) => Files | Promise<Files>>} */
 const sections = {
+  thumbnails() {
+    const thumbnails = writers.drawThumbnails();
+    const module = `export const thumbnails = ${JSON.stringify(thumbnails)};`;
+    return new Map([...writers.writeTopicPictures(thumbnails), [THUMBNAILS_MODULE, module]]);
+  },
   articles: (isWanted) => writers.writeArticles(published, isWanted),
   example: (isWanted) => writers.writeExample(repository().read, published, isWanted),
   gallery: (isWanted) => writers.writeGallery(published, isWanted),

@@ -1,18 +1,14 @@
 // The module `virtual:thumbnails`: the pictures of the catalogue, which the engine draws during the build.
-import { pathToFileURL } from 'node:url';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import type { Plugin } from 'vite';
-import type * as Drawer from '../../src/export/thumbnails/index.ts';
-import { bundled } from '../run-ts.mjs';
-
-const ID = 'virtual:thumbnails';
+import { THUMBNAILS_MODULE, writtenFolder } from '../articles.mjs';
 
 export const thumbnails = (): Plugin => ({
   name: 'hashslot:thumbnails',
-  resolveId: (id) => (id === ID ? `\0${ID}` : null),
-  async load(id) {
-    if (id !== `\0${ID}`) return null;
-    const file = await bundled('src/export/thumbnails/index.ts');
-    const { drawThumbnails } = (await import(pathToFileURL(file).href)) as typeof Drawer;
-    return `export const thumbnails = ${JSON.stringify(drawThumbnails())};`;
+  resolveId: { filter: { id: /^virtual:thumbnails$/ }, handler: (id) => `\0${id}` },
+  load: {
+    filter: { id: /.virtual:thumbnails$/ },
+    handler: async () => readFileSync(join(await writtenFolder('thumbnails'), THUMBNAILS_MODULE), 'utf8'),
   },
 });

@@ -2,11 +2,12 @@
 import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { basename, join, posix } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { drawThumbnails } from '../../export/thumbnails';
 import { readLink } from '../../runs/share/codec';
 import { languageCodes } from '../../runs/share/languages';
 import { SITE_SCRIPT, SITE_STYLES, sectionsIn } from '../../runs/share/sitePaths';
 import { exampleArticles } from '../manual/example';
-import { writeArticles } from './write';
+import { writeArticles, writeTopicPictures } from './write';
 
 const root = join(import.meta.dirname, '../../..');
 
@@ -18,7 +19,10 @@ const lessonsIn = (language: string): ReadonlyMap<string, string> => {
 };
 
 const sources = { en: lessonsIn('en'), ko: lessonsIn('ko') };
-const files = await writeArticles({ address: null, icon: '' });
+const files = new Map([
+  ...(await writeArticles({ address: null, icon: '' })),
+  ...writeTopicPictures(drawThumbnails()),
+]);
 const pages = [...files].filter(([path]) => path.endsWith('.html'));
 /** The build makes them from other sources. */
 const built = [

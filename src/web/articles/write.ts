@@ -1,6 +1,6 @@
 // Generates the static pages of all lessons, as a map from path to content. The build calls it in Node.
 // Boundary: reads and writes no files. scripts/write.mjs does that.
-import { drawThumbnails } from '../../export/thumbnails';
+import type { Thumbnails } from '../../export/thumbnails';
 import { loadCatalogue } from '../../i18n';
 import type { Catalogue } from '../../i18n';
 import type { Lesson } from '../../lessons/lesson';
@@ -25,15 +25,15 @@ import { createStepPainter } from './stepPicture';
 import { sharedStyles } from './sharedStyles';
 import { pageTitles } from './titles';
 
+/** Returns the pictures that the table of contents shows for the topics. */
+export const writeTopicPictures = ({ pictures }: Thumbnails): ReadonlyMap<string, string> =>
+  new Map(topics.map(({ name }) => [thumbnailPath(name), pictures[name]]));
+
 export async function writeArticles(
   site: SiteConfig,
   isWanted = allPaths,
 ): Promise<ReadonlyMap<string, string>> {
   const files = new Map([['learn/learn.css', sharedStyles + style]]);
-  if (isWanted('learn/topics/')) {
-    const { pictures } = drawThumbnails();
-    for (const { name } of topics) files.set(thumbnailPath(name), pictures[name]);
-  }
   const moments = new Map<string, readonly StepSnapshot[]>();
   for (const language of languageCodes) {
     const words = await loadCatalogue(language);
