@@ -7,7 +7,7 @@ import { areaOf, isUnitFile, testFiles } from './areas.mjs';
 import { root } from './install.mjs';
 import { bundled } from './run-ts.mjs';
 import { build, format, lint, playwright, types, vitest } from './runners.mjs';
-import { recordings } from './suites.mjs';
+import { quickJourneys, recordings } from './suites.mjs';
 
 /** @param {string[]} args */
 const git = (...args) =>
@@ -80,7 +80,7 @@ export async function changed() {
     tests.some((file) => areaOf(file)?.needsBuild) && { build: build() },
     tests.some((file) => file.startsWith('e2e/redis/')) && { recordings: recordings('redis-7.0') },
     units.length > 0 && { unit: vitest(...units) },
-    journeys.length > edited.length && { browser: playwright('--grep=@quick') },
+    journeys.length > edited.length && { browser: quickJourneys },
     edited.length > 0 && { browser: playwright(...edited) },
   ];
   return stages.filter((stage) => stage !== false);

@@ -11,11 +11,18 @@ import { build, format, inTurn, lint, oracle, playwright, screens, skip, types, 
 /** @param {string} version */
 export const recordings = (version) => oracle('--recorded', '--server', version);
 
+/** @type {(files: readonly string[], ending: string, pattern?: RegExp) => string[]} */
+const filesWith = (files, ending, pattern = /^/) =>
+  files.filter((file) => file.endsWith(ending) && pattern.test(readFileSync(join(root, file), 'utf8')));
+
+/** Names its files, since Playwright would otherwise compile all journeys to find the tag. */
+export const quickJourneys = playwright('--grep=@quick', ...filesWith(testFiles(), '.spec.ts', /@quick/));
+
 /** @type {Suite} */
 export const quick = [
   { types, build: build('--pages'), recordings: recordings('redis-7.0') },
   { unit: vitest('--project=unit') },
-  { browser: playwright('--grep=@quick') },
+  { browser: quickJourneys },
 ];
 
 const checks = { lint: lint(), format, 'newer-recordings': inTurn(...newerVersions.map(recordings)) };
@@ -83,14 +90,11 @@ export function nightly(paths) {
   const files = testFiles().filter(
     (file) => paths.length === 0 || paths.some((path) => file.startsWith(path)),
   );
-  /** @type {(ending: string, pattern?: RegExp) => string[]} */
-  const having = (ending, pattern = /^/) =>
-    files.filter((file) => file.endsWith(ending) && pattern.test(readFileSync(join(root, file), 'utf8')));
-  const onlyAtNight = having('.nightly.test.ts');
+  const onlyAtNight = filesWith(files, '.nightly.test.ts');
   const inBrowsers = onlyAtNight.filter((file) => file.startsWith('e2e/crossBrowser/'));
   const integration = onlyAtNight.filter((file) => !inBrowsers.includes(file));
-  const sweeps = having('.test.ts', RANDOM).filter(isUnitFile);
-  const journeys = having('.spec.ts', /@nightly/);
+  const sweeps = filesWith(files, '.test.ts', RANDOM).filter(isUnitFile);
+  const journeys = filesWith(files, '.spec.ts', /@nightly/);
   /** @type {(Suite[number] | false)[]} */
   const stages = [
     { build: build() },
