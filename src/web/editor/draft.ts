@@ -10,8 +10,8 @@ import type { ShareRefusal } from '../../runs/share/refusal';
 import type { SharedRun } from '../../runs/share/run';
 import { isNotText, linesOf, readText, unfenced } from '../../runs/transcript';
 import { toBytes } from '../../runs/transcript/bytes';
-import { readableTranscript } from '../../runs/transcript/readable';
 import { tidyIfWrong } from '../../runs/transcript/tidyText';
+import { editableTranscriptOf } from '../../worker/page/backgroundJobs';
 import { readExample } from '../gallery/examples';
 import type { ExampleName } from '../gallery/examples';
 
@@ -44,10 +44,14 @@ export function exampleDraft(name: ExampleName, language: Language): Draft {
   return { text, options };
 }
 
-function draftFromRun(run: SharedRun | ShareRefusal, options: Options = {}): Draft | ShareRefusal {
+async function draftFromRun(
+  run: SharedRun | ShareRefusal,
+  options: Options = {},
+): Promise<Draft | ShareRefusal> {
   if (isRefusal(run)) return run;
   const end = Math.max(run.at, run.end ?? 0, run.timeline.at(-1)?.at ?? 0);
-  return { text: readableTranscript({ ...run, end: end as never }, run.marks).trimEnd(), options };
+  const text = await editableTranscriptOf({ ...run, end: end as never });
+  return { text: text.trimEnd(), options };
 }
 
 export async function draftFromForm(form: Form): Promise<Draft | ShareRefusal> {
@@ -63,7 +67,7 @@ export const isWholeFigure = (text: string): boolean =>
 
 const TOO_LARGE = { why: 'tooLarge', limit: limits.bytes } as const;
 
-const plainDraft = (text: string): Draft | ShareRefusal =>
+const plainDraft = async (text: string): Promise<Draft | ShareRefusal> =>
   /^\s*\{/.test(text)
     ? draftFromRun(readFile(text))
     : { text: linesOf(unfenced(text)).join('\n').trimStart(), options: {} };
@@ -75,7 +79,7 @@ const plainDraft = (text: string): Draft | ShareRefusal =>
 export async function importDraft(input: string, tidy = tidyIfWrong): Promise<ImportedDraft | ShareRefusal> {
   const forms = formsIn(input);
   const [form] = forms;
-  const draft = form ? await draftFromForm(form) : plainDraft(input);
+  const draft = await (form ? draftFromForm(form) : plainDraft(input));
   if (isRefusal(draft)) return draft;
   if (toBytes(draft.text).length > limits.bytes) return TOO_LARGE;
   const text = form && 'hash' in form ? draft.text : tidy(draft.text);

@@ -1,6 +1,6 @@
 // The editor without a browser: what it suggests is valid, options follow the text, and every export opens again.
 import fc from 'fast-check';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, test, vi } from 'vitest';
 import { figureOf } from '../../export/figure';
 import { english } from '../../i18n';
 import { editor as en } from '../../i18n/en/editor';
@@ -14,6 +14,7 @@ import {
   parseTranscript,
   runTranscript,
 } from '../../runs/transcript';
+import { readableTranscript } from '../../runs/transcript/readable';
 import { exampleNames } from '../gallery/examples';
 import { codeBlock, embedCodeOf, liveOptions } from '../panels/figure/embedCode';
 import { createDesign } from '../panels/figure/options';
@@ -24,6 +25,11 @@ import { helpForLine, suggestCompletions, verbs } from './completion';
 import { importDraft, exampleDraft, isWholeFigure } from './draft';
 import { explainMistake, slotsWithoutMaster } from './mistakes';
 import { followRenames, withoutRemovedNames } from './renaming';
+
+vi.mock(import('../../worker/page/backgroundJobs'), async (importOriginal) => ({
+  ...(await importOriginal()),
+  editableTranscriptOf: async (triple) => readableTranscript(triple, triple.marks),
+}));
 
 const tryCompile = (text: string) =>
   compileTranscript(text, {}, async (script) => {

@@ -13,11 +13,17 @@ import { isRefusal } from '../../runs/share/refusal';
 import { RULES } from '../../runs/share/rules';
 import { printTranscriptLink } from '../../runs/share/transcriptLink';
 import { isMistake, runTranscript } from '../../runs/transcript';
+import { readableTranscript } from '../../runs/transcript/readable';
 import { codeBlock, codeForms, embedCodeOf, draftFile } from '../panels/figure/embedCode';
 import { createDesign } from '../panels/figure/options';
 import { detectFormat, isLogText, isOpenableText } from '../panels/share/detectFormat';
 import { compileTranscript } from './compile';
 import { importDraft, importDraftFile, isWholeFigure } from './draft';
+
+vi.mock(import('../../worker/page/backgroundJobs'), async (importOriginal) => ({
+  ...(await importOriginal()),
+  editableTranscriptOf: async (triple) => readableTranscript(triple, triple.marks),
+}));
 
 const TEXT = `cluster replicas=0
 client c1 SET 키 "<hashslot-player> &amp; https://a.example/#f1:5.abcde"
