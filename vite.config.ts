@@ -7,6 +7,7 @@ import type { Rolldown, UserConfig } from 'vite';
 import { viteSingleFile } from 'vite-plugin-singlefile';
 import { articles } from './scripts/vite/articles.ts';
 import { EDITOR_PAGE, editor, folderOf } from './scripts/vite/editor.ts';
+import { listWorkerFiles, writeChunkGroups } from './scripts/vite/fileGroups.ts';
 import { firstScreen } from './scripts/vite/firstScreen.ts';
 import { licences } from './scripts/vite/licences.ts';
 import { metadata } from './scripts/vite/metadata.ts';
@@ -64,8 +65,9 @@ const site = (): UserConfig => ({
     licences(),
     articles(),
     listModules(),
+    writeChunkGroups(),
   ],
-  worker: { plugins: () => [listModules()], rolldownOptions: { checks, output: names } },
+  worker: { plugins: () => [listWorkerFiles(), listModules()], rolldownOptions: { checks, output: names } },
   build: {
     target,
     modulePreload: false, // WebKit remembers a preload that failed, even after a reload

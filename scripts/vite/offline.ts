@@ -4,6 +4,7 @@ import { createHash } from 'node:crypto';
 import { readFileSync, readdirSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Plugin } from 'vite';
+import { languageCodes } from '../../src/runs/share/languages.ts';
 import {
   ASSET_MARK,
   LAZY_MODULES_META,
@@ -11,8 +12,10 @@ import {
   VERSION_META,
   WHOLE_SITE,
 } from '../../src/runs/share/siteFiles.ts';
-import type { PrecacheManifest, UnhashedFile } from '../../src/web/offline/precache.ts';
+import type { FileGroup } from '../../src/runs/share/siteFiles.ts';
+import type { GroupFiles, PrecacheManifest, UnhashedFile } from '../../src/web/offline/precache.ts';
 import { root } from '../install.mjs';
+import { groupTranslations, readChunkGroups } from './fileGroups.ts';
 
 const MANIFEST = 'hashslot.webmanifest';
 
@@ -67,6 +70,16 @@ function describe(path: string): UnhashedFile {
   return { path, text };
 }
 
+function sortIntoGroups(assets: readonly string[], others: readonly string[]): PrecacheManifest['groups'] {
+  const groupsByPath = { ...groupTranslations(others), ...readChunkGroups() };
+  const filesOf = (group: FileGroup): GroupFiles => {
+    const belongs = (path: string): boolean => (groupsByPath[path] ?? ['common']).includes(group);
+    return { assets: assets.filter(belongs), optional: others.filter(belongs).map(describe) };
+  };
+  const names: readonly FileGroup[] = ['common', 'mainThreadEngine', ...languageCodes];
+  return Object.fromEntries(names.map((group) => [group, filesOf(group)])) as PrecacheManifest['groups'];
+}
+
 function prepare(): PrecacheManifest {
   writeManifest();
   addToPage(
@@ -89,7 +102,7 @@ function prepare(): PrecacheManifest {
   const version = hash(contents.join()).digest('hex').slice(0, 16);
   addToPage(`meta name="${VERSION_META}" content="${version}"`);
   addTo('editor/index.html', `meta name="${VERSION_META}" content="${version}"`);
-  return { version, assets, optional: others.map(describe) };
+  return { version, groups: sortIntoGroups(assets, others) };
 }
 
 export const offline = (): Plugin => ({

@@ -70,7 +70,11 @@ export interface Labels {
     >
   >;
   readonly offline: {
-    readonly status: Readonly<Record<'saving' | 'ready' | 'failed', string>>;
+    readonly status: Readonly<Record<'deferred' | 'saving' | 'ready' | 'failed', string>>;
+    readonly saveNow: string;
+    readonly saveNowHelp: string;
+    /** Follows the message that a language could not be loaded. */
+    readonly languageNotSaved: string;
     readonly update: string;
     readonly updateNow: string;
     readonly singleFile: string;

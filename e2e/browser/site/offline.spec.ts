@@ -15,6 +15,7 @@ import {
   seriousViolations,
   test as base,
 } from '../fixtures';
+import { assets, assetsWith, workerAssets } from './builtAssets';
 import { staticHost } from './staticHost';
 
 const test = base.extend<{ server: Awaited<ReturnType<typeof staticHost>> }>({
@@ -45,10 +46,30 @@ const workers = (page: Page) =>
 /** Makes the page check at once. */
 const comeBack = (page: Page | Frame) => page.evaluate(() => dispatchEvent(new Event('online')));
 
+const READY = /Ready for use offline|오프라인 사용 준비 완료/;
+const expectReady = (page: Page) => expect(page.getByText(READY)).toBeAttached({ timeout: 40_000 });
+
+/** Returns those of the files that the page cannot fetch. */
+const unavailable = (page: Page, paths: readonly string[]): Promise<string[]> =>
+  page.evaluate(async (names) => {
+    const ask = (name: string) =>
+      fetch(`/a/${name}`).then(
+        ({ ok }) => (ok ? [] : name),
+        () => name,
+      );
+    return (await Promise.all(names.map(ask))).flat();
+  }, paths);
+
+async function chooseLanguage(page: Page, code: string): Promise<void> {
+  await button(page, /^(?:Menu|메뉴)$/).click();
+  await page.getByLabel(/^(?:Language|언어)/).selectOption(code);
+  await page.keyboard.press('Escape');
+}
+
 async function visit(page: Page, address = world): Promise<void> {
   await openPage(page, address);
   await comeBack(page);
-  await expect(page.getByText('Ready for use offline')).toBeAttached({ timeout: 40_000 });
+  await expectReady(page);
 }
 
 /** Returns the instant at which the run stands afterwards. */
@@ -81,32 +102,125 @@ test('after one visit, the page, its parts and the articles work without the ser
   const field = page.getByRole('dialog').getByRole('textbox').first();
   await expect(field).toHaveValue(/#d1:/);
   const link = await field.inputValue();
-  await openPage(page, 'index.html?lesson=lost&step=2&lang=ko');
+  await openPage(page, 'index.html?lesson=lost&step=2');
   await expect(page.locator('.lesson')).toHaveAttribute('data-step', '2');
-  await expect(page.getByText('오프라인 사용 준비 완료')).toBeAttached();
+  await expect(page.getByText('Ready for use offline')).toBeAttached();
   expect(page.workers()).not.toEqual([]);
   await openPage(page, link);
   await expect(node(page, 'n1')).toHaveAttribute('data-process', 'dead');
   await page.goto('editor/?example=failover');
   await expect(page.locator('.figure-preview img')).toBeVisible();
-  await page.goto('learn/ko/failover/');
-  await expect(page.locator('html')).toHaveAttribute('lang', 'ko');
+  await page.goto('learn/failover/');
   const answer = page.locator('details', { has: page.locator('img') }).first();
   await answer.locator('summary').click();
   await answer.locator('img').scrollIntoViewIfNeeded();
   await answer.locator('img').evaluate((picture: HTMLImageElement) => picture.decode());
-  const missing = await page.evaluate(
-    async (names) => {
-      const ask = (name: string) =>
-        fetch(`/a/${name}`).then(
-          ({ ok }) => (ok ? [] : name),
-          () => name,
-        );
-      return (await Promise.all(names.map(ask))).flat();
-    },
-    [...readdirSync(join(root, 'dist/assets')).map((name) => `assets/${name}`), 'embed.html', 'hashslot.js'],
+  const missing = await unavailable(page, [...assets(), 'embed.html', 'hashslot.js']);
+  const needed = [...workerAssets(), ...['src/web/', 'src/scene/', 'src/audit/'].flatMap(assetsWith)];
+  expect(missing.filter((path) => needed.includes(path) || !/^assets.*js$/.test(path))).toEqual([]);
+  expect(missing).toEqual(
+    expect.arrayContaining([...assetsWith('page/mainThreadEngine.ts'), ...assetsWith('i18n/ko/index.ts')]),
   );
-  expect(missing).toEqual([]);
+});
+
+test('a first visit downloads no asset twice, one engine, and not the other language', async ({
+  page,
+  server,
+}) => {
+  await visit(page);
+  const hashed = server.downloads.filter((path) => path.includes('.hashslot.'));
+  expect(hashed.filter((path, index) => hashed.indexOf(path) !== index)).toEqual([]);
+  expect(server.downloads.filter((path) => /\bko\b/.test(path) && !hashed.includes(path))).toEqual([]);
+  const engines = assetsWith('src/engine/cluster/election.ts').filter((path) =>
+    hashed.includes(`/a/${path}`),
+  );
+  expect(engines).toHaveLength(1);
+  server.stop();
+  await chooseLanguage(page, 'ko');
+  const notice = page.getByText(
+    'The language could not be loaded. To use it offline, choose it once with a network.',
+  );
+  await expect(notice).toBeVisible();
+  await chooseLanguage(page, 'en');
+  await button(page, 'Kill n1').click();
+  await expect(node(page, 'n1')).toHaveAttribute('data-process', 'dead');
+  await expect(notice).toHaveCount(0);
+  await expectReady(page);
+  await page.goto('learn/');
+  await page.getByRole('link', { name: '한국어' }).first().click();
+  await expect(heading(page, '오프라인용으로 저장되지 않은 페이지')).toBeVisible();
+});
+
+test('a language is saved whole once it is used, and stays saved across an update', async ({
+  page,
+  server,
+}) => {
+  await visit(page);
+  await chooseLanguage(page, 'ko');
+  await expect(page.getByText('오프라인용으로 저장 중')).toBeAttached();
+  await expectReady(page);
+  await chooseLanguage(page, 'en');
+  await openPage(page, world); // this tab has never shown Korean
+  server.release = 2;
+  await comeBack(page);
+  await expect(page.getByText('A new version of Hashslot is ready.')).toBeVisible({ timeout: 40_000 });
+  server.stop();
+  await openPage(page, 'index.html?lesson=lost&step=2&lang=ko');
+  await expect(page.locator('script[src*="index-"][src*="-r2."]')).toBeAttached();
+  await expect(page.locator('.lesson')).toHaveAttribute('data-step', '2');
+  await expect(page.getByText('오프라인 사용 준비 완료')).toBeAttached();
+  expect(await unavailable(page, ['learn/ko/failover/', 'glossary/ko/', 'site/search-ko.json'])).toEqual([]);
+});
+
+test('reading a written page saves its language', async ({ page }) => {
+  await visit(page);
+  await page.goto('glossary/ko/');
+  const hasSearch = () => page.evaluate(async () => !!(await caches.match('/a/site/search-ko.json')));
+  await expect.poll(hasSearch, { timeout: 40_000 }).toBe(true);
+});
+
+test('a Korean visit without a worker saves the engine that it runs, and no English pages', async ({
+  page,
+  server,
+}) => {
+  const address = `${world}&lang=ko&worker=off`;
+  await visit(page, address);
+  server.stop();
+  expect(await unavailable(page, [...assets(), 'learn/ko/', 'learn/'])).toEqual(['learn/']);
+  await openPage(page, address);
+  await expectReady(page);
+  await chooseLanguage(page, 'en');
+  await expect(page.getByText('Not saved for use offline')).toBeAttached();
+});
+
+test('saving begins when the page is idle', async ({ page, server }) => {
+  await page.addInitScript(
+    'window.idle = []; window.requestIdleCallback = (callback) => idle.push(callback)',
+  );
+  await openPage(page, world);
+  await expect.poll(() => page.evaluate('idle.length')).toBeGreaterThan(0);
+  expect(server.downloads).not.toContain('/a/hashslot-sw.js');
+  await page.evaluate('window.requestIdleCallback = setTimeout; idle.forEach((callback) => callback())');
+  await expectReady(page);
+});
+
+test('under Save-Data nothing is saved until the person asks, also without idle callbacks', async ({
+  page,
+  server,
+}) => {
+  await page.addInitScript(
+    "delete window.requestIdleCallback; Object.defineProperty(navigator.connection, 'saveData', { value: true })",
+  );
+  await openPage(page, world);
+  await button(page, 'Menu').click();
+  await expect(page.getByText('Not saved for use offline, to save data')).toBeVisible();
+  expect([await workers(page), await cacheNames(page)]).toEqual([[], []]);
+  expect(await seriousViolations(page)).toEqual([]);
+  await page.getByRole('menuitem', { name: /^Save for use offline/ }).click();
+  await expectReady(page);
+  server.stop();
+  await openPage(page, world);
+  await expectReady(page);
 });
 
 test('an update is offered and keeps the run, while another tab keeps its whole version', async ({

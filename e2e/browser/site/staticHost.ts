@@ -29,7 +29,7 @@ function built(name: string, release: number): Buffer | string | null {
 }
 
 export async function staticHost(folders: readonly string[]) {
-  const server = createServer(({ url = '' }, response) => {
+  const server = createServer(({ url = '', method }, response) => {
     const { pathname, search } = new URL(url, host.origin);
     if (host.stalls) return;
     if (pathname.endsWith('/index.html'))
@@ -39,6 +39,7 @@ export async function staticHost(folders: readonly string[]) {
     const file = path in host.own ? host.own[path] : folder && built(path.slice(folder.length), host.release);
     const isTrimmed = file && path.endsWith('/hashslot-sw.js') && !host.savesPictures;
     const body = isTrimmed ? file.toString().replaceAll(/\{path:.learn[^}]*\.svg[^}]*\},?/g, '') : file;
+    if (body && method === 'GET') host.downloads.push(path);
     const type = types[extname(path)] ?? 'text/plain';
     response.writeHead(body ? 200 : 404, { 'content-type': type, 'cache-control': 'no-cache' }).end(body);
   });
@@ -50,6 +51,8 @@ export async function staticHost(folders: readonly string[]) {
     release: 1,
     /** By path. They go before the build's files; null is a 404. */
     own: {} as Record<string, string | null>,
+    /** The path of each file that was sent, in order. */
+    downloads: [] as string[],
     /** Requests are accepted and never answered. */
     stalls: false,
     /** The pictures of the articles are two thirds of the files. Without them, a test takes half the time. */

@@ -64,10 +64,14 @@ export const labels: Labels = {
   },
   offline: {
     status: {
+      deferred: 'Not saved for use offline, to save data',
       saving: 'Saving for use offline …',
       ready: 'Ready for use offline',
       failed: 'Not saved for use offline',
     },
+    saveNow: 'Save for use offline',
+    saveNowHelp: 'Downloads about 2 MB, and later updates',
+    languageNotSaved: 'To use it offline, choose it once with a network.',
     update: 'A new version of Hashslot is ready.',
     updateNow: 'Use the new version',
     singleFile: 'Download as one file',

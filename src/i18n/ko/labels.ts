@@ -65,10 +65,14 @@ export const labels: Labels = {
   },
   offline: {
     status: {
+      deferred: '데이터 절약을 위해 오프라인용으로 저장하지 않음',
       saving: '오프라인용으로 저장 중…',
       ready: '오프라인 사용 준비 완료',
       failed: '오프라인용으로 저장하지 못함',
     },
+    saveNow: '오프라인용으로 저장',
+    saveNowHelp: '약 2MB 다운로드, 이후 업데이트도 저장',
+    languageNotSaved: '오프라인에서 쓰려면 네트워크에 연결한 뒤 한 번 선택하세요.',
     update: 'Hashslot 새 버전이 준비됐습니다.',
     updateNow: '새 버전으로 업데이트',
     singleFile: '단일 파일로 다운로드',

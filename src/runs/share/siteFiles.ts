@@ -1,7 +1,14 @@
 // Names in the built site that the build, the page, the service worker and the command line agree on.
+import type { Language } from './languages';
 
 /** The file name of the service worker. A host turns offline use off by deleting this file. */
 export const SERVICE_WORKER = 'hashslot-sw.js';
+
+/**
+ * A set of files that is saved for offline use as a whole. Every browser saves `common`, and each other group
+ * once it has used it.
+ */
+export type FileGroup = 'common' | 'mainThreadEngine' | Language;
 
 /**
  * The HTTP header with which our local servers answer a request for the service worker, to say that they have

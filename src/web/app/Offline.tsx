@@ -1,7 +1,7 @@
 // The notices below the header (load errors, storage, a new version), and the menu entries for offline use.
 import { useState } from 'react';
 import { SINGLE_FILE_META } from '../../runs/share/siteFiles';
-import { metaContent } from '../offline/register';
+import { metaContent, requestOfflineUse } from '../offline/register';
 import { StorageNotice } from '../panels/time/KeptRunBanner';
 import { useStore } from '../store';
 import { reloadWithRun } from '../store/reloadState';
@@ -38,7 +38,7 @@ export function PageNotices() {
   );
 }
 
-/** The end of the ••• menu: the single-file download, a pending update, and the offline status. */
+/** The end of the ••• menu: the single-file download, a pending update, and offline use with its status. */
 export function OfflineMenu() {
   const { offline, page } = useWords().labels;
   const { status, hasUpdate } = useOffline();
@@ -47,7 +47,7 @@ export function OfflineMenu() {
   if (!singleFile && !status) return null;
   return (
     <div className="offline-menu">
-      {(singleFile || hasUpdate) && (
+      {(singleFile || hasUpdate || status === 'deferred') && (
         <Menu>
           {singleFile && (
             <MenuLink href={singleFile} download="hashslot.html">
@@ -57,6 +57,11 @@ export function OfflineMenu() {
           {hasUpdate && (
             <MenuItem onChoose={reloadWithRun}>
               {offline.updateNow} <small>{page.reload}</small>
+            </MenuItem>
+          )}
+          {status === 'deferred' && (
+            <MenuItem onChoose={requestOfflineUse}>
+              {offline.saveNow} <small>{offline.saveNowHelp}</small>
             </MenuItem>
           )}
         </Menu>

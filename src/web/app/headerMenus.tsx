@@ -20,6 +20,7 @@ import { lessonLoader } from '../ui/lessonLoader';
 import { isMotionReduced } from '../panels/scene/Stage';
 import { useWords } from '../ui/words';
 import { parseTypedNumber } from '../ui/parseTypedNumber';
+import { languageFor } from '../../i18n';
 import type { Language } from '../../i18n';
 
 function EditorLink() {
@@ -90,8 +91,8 @@ function CheckboxSetting({ label, on, onChange }: CheckboxSettingProps) {
 }
 
 function DisplaySettings() {
-  const { labels, language } = useWords();
-  const { theme, heartbeats, motion, shortcuts } = useStore((state) => state.settings);
+  const { labels } = useWords();
+  const { theme, lang: chosenLanguage, heartbeats, motion, shortcuts } = useStore((state) => state.settings);
   const { settings } = labels;
   const set = (some: Partial<Settings>) => controls.changeSettings(some);
   return (
@@ -104,7 +105,7 @@ function DisplaySettings() {
       />
       <SelectSetting
         label={labels.page.language}
-        value={language}
+        value={languageFor(chosenLanguage, navigator.languages)} // so that a failed choice can be taken back
         choices={
           Object.fromEntries(languageCodes.map((code) => [code, languages[code].name])) as Record<
             Language,

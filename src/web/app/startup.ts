@@ -7,6 +7,7 @@ import type { Catalogue } from '../../i18n';
 import type { ShareRefusal } from '../../runs/share/refusal';
 import { parseQuery } from '../../runs/share/query';
 import type { Query, QueryProblem } from '../../runs/share/query';
+import { recordEngine } from '../offline/usage';
 import { onNextRetry, controls, reportLoadFailure, useStore, loadFailureReporter } from '../store';
 import { takeReloadState } from '../store/reloadState';
 import { restartWorkerWhenLost } from '../store/workerRecovery';
@@ -41,7 +42,7 @@ export interface StartupResult {
 export type LinkDecoder = (hash: string, query: Query) => Promise<LinkArrival | ShareRefusal>;
 
 const engine = startEngine();
-engine.catch(() => undefined); // `begin` reports it
+engine.then(recordEngine, () => undefined); // `begin` reports it
 
 /**
  * Starts the page from a URL, and follows the browser's history from then on. Resolves as soon as the texts

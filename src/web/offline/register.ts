@@ -2,13 +2,25 @@
 // Boundary: only the playground and the editor of a whole site do this, and never in an iframe. It never
 // reloads the page.
 import { SERVICE_WORKER, VERSION_META } from '../../runs/share/siteFiles';
-import { lockVersion, isWorkerHosted, isVersionCached, uninstall } from './versions';
+import type { FileGroup } from '../../runs/share/siteFiles';
+import { neededGroups, usedGroups, watchUsage } from './usage';
+import { isWorkerHosted, lockVersion, mayDownload, missingGroups, setMarker, uninstall } from './versions';
 
 export interface OfflineState {
-  /** The state of caching this tab's version of the site, or null if offline use is unavailable. */
-  readonly status: 'saving' | 'ready' | 'failed' | null;
+  /**
+   * The state of caching what this tab needs, in its version and its language, or null if offline use is
+   * unavailable. `deferred` means that the browser saves data, and the person has not asked yet.
+   */
+  readonly status: 'deferred' | 'saving' | 'ready' | 'failed' | null;
   /** Whether a newer version of the site has been cached. */
   readonly hasUpdate: boolean;
+}
+
+/** What a tab sends to the service worker. */
+export interface TabMessage {
+  readonly version: string;
+  /** The groups of files to save. */
+  readonly groups: readonly FileGroup[];
 }
 
 /** The installation of the site that this tab belongs to. */
@@ -18,19 +30,30 @@ interface SiteCopy {
   readonly report: (change: Partial<OfflineState>) => void;
 }
 
-/**
- * The delay between the first frame and the first check of the service worker's registration, so that the
- * page's own downloads go first.
- */
-const FIRST_CHECK_DELAY_MS = 1500;
+/** The least wait before a download, so that the page's own downloads go first. */
+const MIN_IDLE_WAIT_MS = 1500;
+/** How much longer to wait for idle time, which a slow device that plays a run may never have. */
+const MAX_IDLE_WAIT_MS = 10_000;
 const CHECK_EVERY_MS = 3_600_000;
 
 export const metaContent = (name: string): string | undefined =>
   document.querySelector<HTMLMetaElement>(`meta[name="${name}"]`)?.content;
 
+/** Resolves when the page is idle. WebKit cannot tell, so there it only waits. */
+async function whenIdle(): Promise<void> {
+  await new Promise((resolve) => setTimeout(resolve, MIN_IDLE_WAIT_MS));
+  if ('requestIdleCallback' in globalThis)
+    await new Promise((resolve) => requestIdleCallback(resolve, { timeout: MAX_IDLE_WAIT_MS }));
+}
+
+let onRequest = (): void => {};
+
+/** Saves the site although the browser saves data, and keeps it up to date from then on. */
+export const requestOfflineUse = (): void => onRequest();
+
 /**
  * Enables offline use, and calls `report` with each change of its status. Nothing is downloaded before
- * `started` resolves. `site` is the relative path from this page to the site's folder.
+ * `started` resolves and the page is idle. `site` is the relative path from this page to the site's folder.
  */
 export async function enableOfflineUse(
   started: Promise<void>,
@@ -39,19 +62,47 @@ export async function enableOfflineUse(
 ): Promise<void> {
   const version = metaContent(VERSION_META);
   if (!version || self !== top || !('serviceWorker' in navigator && 'locks' in navigator)) return;
-  const copy = { scope: new URL(site, location.href).href, version, report };
-  lockVersion(copy.scope, version).catch(() => null);
-  navigator.serviceWorker.addEventListener('controllerchange', () => void reportUpdate(copy));
-  if (await isVersionCached(copy.scope, version)) report({ status: 'ready' });
-  await started;
-  let lastCheck = Promise.resolve();
-  const checkNext = (): void => {
-    lastCheck = lastCheck.then(() => syncRegistration(copy)).catch(() => report({ status: 'failed' }));
+  const scope = new URL(site, location.href).href;
+  let status: OfflineState['status'] = null;
+  const copy: SiteCopy = {
+    scope,
+    version,
+    report(change) {
+      if (change.status !== undefined) status = change.status;
+      report(change);
+    },
   };
-  setTimeout(checkNext, FIRST_CHECK_DELAY_MS);
+  lockVersion(scope, version).catch(() => null);
+  navigator.serviceWorker.addEventListener('controllerchange', () => void reportUpdate(copy));
+  let lastCheck = started;
+  const checkNext = (): void => {
+    lastCheck = lastCheck.then(() => syncRegistration(copy)).catch(() => copy.report({ status: 'failed' }));
+  };
+  const followUsage = async (): Promise<void> => {
+    if (await hasNeededGroups(copy)) copy.report({ status: 'ready' });
+    else if (status === 'ready') copy.report({ status: await statusBeforeSaving(scope) });
+    await started.then(whenIdle).then(checkNext);
+  };
+  watchUsage(() => void followUsage().catch(() => null));
+  onRequest = () => {
+    copy.report({ status: 'saving' });
+    setMarker(scope, version, 'requested').then(checkNext, () => copy.report({ status: 'failed' }));
+  };
   setInterval(checkNext, CHECK_EVERY_MS);
   addEventListener('online', checkNext);
-  document.addEventListener('visibilitychange', () => document.hidden || checkNext());
+  document.addEventListener('visibilitychange', () => document.hidden || void whenIdle().then(checkNext));
+  await followUsage();
+}
+
+async function hasNeededGroups({ scope, version }: SiteCopy): Promise<boolean> {
+  const needed = neededGroups();
+  return needed !== null && (await missingGroups(scope, version, needed)).length === 0;
+}
+
+/** Returns the status of a tab that needs files which are not saved yet. */
+async function statusBeforeSaving(scope: string): Promise<OfflineState['status']> {
+  if (!navigator.onLine) return 'failed';
+  return (await mayDownload(scope)) ? 'saving' : 'deferred';
 }
 
 const isOwnWorker = (worker: ServiceWorker | null, { scope }: SiteCopy): worker is ServiceWorker =>
@@ -67,14 +118,19 @@ async function syncRegistration(copy: SiteCopy): Promise<void> {
   const hosted = navigator.onLine ? await isWorkerHosted(scope) : null;
   if (hosted === false && registration) await uninstall(registration);
   if (hosted === false || (!hosted && !registration)) return report({ status: null });
-  if (hosted) {
-    if (!(await isVersionCached(scope, version))) report({ status: 'saving' });
+  const isAllowed = await mayDownload(scope);
+  if (hosted && isAllowed) {
+    if (!(await hasNeededGroups(copy))) report({ status: 'saving' });
     if (registration) await registration.update().catch(() => null);
     else registration = await navigator.serviceWorker.register(scope + SERVICE_WORKER);
     await waitForActivation(registration.installing ?? registration.waiting);
   }
-  if (registration?.active) await exchangeVersions(registration.active, version);
-  report({ status: (await isVersionCached(scope, version)) ? 'ready' : 'failed' });
+  const groups = usedGroups();
+  if (registration?.active) await exchangeVersions(registration.active, { version, groups });
+  if (await hasNeededGroups(copy)) report({ status: 'ready' });
+  // If the tab has used another group meanwhile, the next check saves it.
+  else if (groups.length === usedGroups().length)
+    report({ status: hosted && !isAllowed ? 'deferred' : 'failed' });
 }
 
 /** Resolves when a service worker has become active, or has failed. */
@@ -88,15 +144,15 @@ const waitForActivation = (worker: ServiceWorker | null): Promise<void> =>
   });
 
 /**
- * Sends the tab's version to a service worker. Resolves with the worker's version, or with null if another
- * worker replaces it first.
+ * Sends the tab's version and groups to a service worker. Resolves with the worker's version once it has tried
+ * to save them, or with null if another worker replaces it first.
  */
-const exchangeVersions = (worker: ServiceWorker, version: string): Promise<unknown> =>
+const exchangeVersions = (worker: ServiceWorker, message: TabMessage): Promise<unknown> =>
   new Promise((resolve) => {
     const { port1, port2 } = new MessageChannel();
     port1.onmessage = ({ data }) => resolve(data);
     worker.addEventListener('statechange', () => worker.state === 'redundant' && resolve(null));
-    worker.postMessage(version, [port2]);
+    worker.postMessage(message, [port2]);
   });
 
 /**
@@ -105,6 +161,7 @@ const exchangeVersions = (worker: ServiceWorker, version: string): Promise<unkno
  */
 async function reportUpdate(copy: SiteCopy): Promise<void> {
   const { controller } = navigator.serviceWorker;
-  const latest = isOwnWorker(controller, copy) ? await exchangeVersions(controller, copy.version) : null;
+  if (!isOwnWorker(controller, copy)) return;
+  const latest = await exchangeVersions(controller, { version: copy.version, groups: usedGroups() });
   if (latest !== null) copy.report({ hasUpdate: latest !== copy.version });
 }

@@ -2,9 +2,13 @@
 // version takes over at once, since the caches of older tabs stay.
 // Boundary: it answers only for Hashslot's files. Workbox's precaching is not used: it deletes the old
 // version under open tabs, and saves whatever a host has at a listed URL.
+import { isLanguage } from '../../runs/share/languages';
+import type { FileGroup } from '../../runs/share/siteFiles';
 import { fetchWithFallback } from './fetchWithFallback';
-import { isAsset, precache, findCachedAsset } from './precache';
+import { notSavedPage } from './notSavedPage';
+import { findCachedFile, groupNames, groupsToInstall, isAsset, precache } from './precache';
 import type { PrecacheManifest } from './precache';
+import type { TabMessage } from './register';
 import { cacheName, deleteUnusedCaches, isWorkerHosted, uninstall } from './versions';
 
 // These types are declared by hand, since TypeScript cannot have those of a page and a service worker in one
@@ -15,12 +19,15 @@ interface ExtendableEvent {
 interface ServiceWorkerEvents {
   install: ExtendableEvent;
   activate: ExtendableEvent;
-  message: ExtendableEvent & MessageEvent<unknown>;
+  message: ExtendableEvent & MessageEvent<Partial<TabMessage>>;
   fetch: ExtendableEvent & { readonly request: Request; respondWith(response: Promise<Response>): void };
 }
 declare const self: {
   readonly registration: ServiceWorkerRegistration;
-  readonly clients: { claim(): Promise<void> };
+  readonly clients: {
+    claim(): Promise<void>;
+    matchAll(options: { includeUncontrolled: boolean }): Promise<readonly { readonly url: string }[]>;
+  };
   skipWaiting(): Promise<void>;
   addEventListener<Type extends keyof ServiceWorkerEvents>(
     type: Type,
@@ -32,26 +39,48 @@ declare const HASHSLOT_BUILD: PrecacheManifest;
 const build = HASHSLOT_BUILD;
 const { registration } = self;
 const { scope } = registration;
-const unhashedPaths = new Set(['index.html', ...build.optional.map(({ path }) => path)]);
+const groupOfUnhashed = new Map<string, FileGroup>([
+  ['index.html', 'common'],
+  ...groupNames(build).flatMap((group) =>
+    build.groups[group].optional.map(({ path }) => [path, group] as const),
+  ),
+]);
+
+const tabUrls = async (): Promise<readonly string[]> =>
+  (await self.clients.matchAll({ includeUncontrolled: true })).map(({ url }) => url);
+
+let lastSaving: Promise<unknown> = Promise.resolve();
+
+/** Saves groups of files. A call waits for the one before it, so that two tabs download nothing twice. */
+function save(groups: readonly FileGroup[]): Promise<void> {
+  const saving = lastSaving.then(tabUrls).then((urls) => precache(scope, build, groups, urls));
+  lastSaving = saving.catch(() => null);
+  return saving;
+}
 
 self.addEventListener('install', (event) =>
-  event.waitUntil(precache(scope, build).then(() => self.skipWaiting())),
+  event.waitUntil(
+    groupsToInstall(scope, build)
+      .then(save)
+      .then(() => self.skipWaiting()),
+  ),
 );
 
 self.addEventListener('activate', (event) => event.waitUntil(self.clients.claim()));
 
-// A tab sends its version, and gets this worker's version in reply.
+// A tab sends its version and the groups that it has used, and gets this worker's version in reply.
 self.addEventListener('message', (event) => {
   const reply = (): void => event.ports[0]?.postMessage(build.version);
-  event.waitUntil(maintainCaches(event.data === build.version).finally(reply));
+  event.waitUntil(maintainCaches(event.data).finally(reply));
 });
 
-/** Repairs this version's cache if the tab uses it, and deletes the caches that no tab needs. */
-async function maintainCaches(isSameVersion: boolean): Promise<void> {
-  if (isSameVersion) {
-    await precache(scope, build); // another script of the origin may have deleted the cache
-    await self.clients.claim(); // a hard reload bypasses the worker
-  }
+/**
+ * Saves what the tab has used, and deletes the caches that no tab needs. A tab of another version may name
+ * other groups, or none.
+ */
+async function maintainCaches({ version, groups = [] }: Partial<TabMessage>): Promise<void> {
+  if (version === build.version) await self.clients.claim(); // a hard reload bypasses the worker
+  await save(groups.filter((group) => group in build.groups));
   if (!registration.installing && !registration.waiting) await deleteUnusedCaches(scope, build.version);
 }
 
@@ -60,8 +89,14 @@ self.addEventListener('fetch', (event) => {
   if (request.method !== 'GET' || !request.url.startsWith(scope)) return;
   const path = request.url.slice(scope.length).replace(/[?#].*$/, '');
   const file = path.replace(/(^|\/)$/, '$1index.html');
-  if (isAsset(path)) event.respondWith(findCachedAsset(scope, path).then((saved) => saved ?? fetch(request)));
-  else if (unhashedPaths.has(file)) event.respondWith(networkFirst(request, file));
+  const group = groupOfUnhashed.get(file);
+  if (isAsset(path)) event.respondWith(findCachedFile(scope, path).then((saved) => saved ?? fetch(request)));
+  else if (group && isLanguage(group) && request.mode === 'navigate') {
+    // Reading a written page is a use of its language.
+    const page = networkFirst(request, file);
+    event.respondWith(page.catch(() => notSavedPage(group)));
+    event.waitUntil(page.then(() => save([group])).catch(() => null));
+  } else if (group) event.respondWith(networkFirst(request, file));
   // If another site has replaced Hashslot, no page is left to unregister the worker, so it does that itself.
   if (file === 'index.html' && navigator.onLine) event.waitUntil(uninstallIfUnhosted());
 });

@@ -3,6 +3,7 @@
 // Boundary: used by the page and by the service worker. A copy is identified by its scope, and touches no
 // other caches.
 import { NO_SERVICE_WORKER, SERVICE_WORKER } from '../../runs/share/siteFiles';
+import type { FileGroup } from '../../runs/share/siteFiles';
 
 /**
  * Returns the name of a version's cache. A URL has no spaces, so one copy's prefix never matches that of a
@@ -13,9 +14,43 @@ export const cacheName = (scope: string, version: string): string => `hashslot $
 export const cacheNames = async (scope: string): Promise<readonly string[]> =>
   (await caches.keys()).filter((name) => name.startsWith(cacheName(scope, '')));
 
-/** Whether a version is completely cached. That is so if index.html is there, since it is saved last. */
-export const isVersionCached = async (scope: string, version: string): Promise<boolean> =>
-  (await caches.match(`${scope}index.html`, { cacheName: cacheName(scope, version) })) !== undefined;
+/**
+ * An empty entry in a version's cache. It records that a group of files is complete, or that the person has
+ * asked for offline use.
+ */
+type Marker = FileGroup | 'requested';
+
+const markerUrl = (scope: string, marker: Marker): string => `${scope}hashslot-marker/${marker}`;
+
+export const hasMarker = async (scope: string, name: string, marker: Marker): Promise<boolean> =>
+  (await caches.match(markerUrl(scope, marker), { cacheName: name })) !== undefined;
+
+export async function setMarker(scope: string, version: string, marker: Marker): Promise<void> {
+  const cache = await caches.open(cacheName(scope, version));
+  await cache.put(markerUrl(scope, marker), new Response());
+}
+
+/** Returns those of the groups that are not completely cached for a version. */
+export async function missingGroups(
+  scope: string,
+  version: string,
+  groups: readonly FileGroup[],
+): Promise<readonly FileGroup[]> {
+  const saved = await Promise.all(groups.map((group) => hasMarker(scope, cacheName(scope, version), group)));
+  return groups.filter((_, index) => !saved[index]);
+}
+
+/** Whether the person has asked for offline use, in any version. */
+export async function wasRequested(scope: string): Promise<boolean> {
+  for (const name of await cacheNames(scope)) if (await hasMarker(scope, name, 'requested')) return true;
+  return false;
+}
+
+/** Whether files may be downloaded for offline use. Under Save-Data, the person has to ask first. */
+export async function mayDownload(scope: string): Promise<boolean> {
+  const { connection } = navigator as { readonly connection?: { readonly saveData?: boolean } };
+  return !connection?.saveData || wasRequested(scope);
+}
 
 /** Takes the lock that keeps a version's cache from being deleted until this tab closes. */
 export const lockVersion = (scope: string, version: string): Promise<never> =>

@@ -5,6 +5,7 @@ import { useEffect, useState } from 'react';
 import type { ReactNode } from 'react';
 import { lazyImport, reportLoadFailure, useStore } from '../store';
 import type { LazyModuleName } from '../store';
+import { useOffline } from '../store/offline';
 import { reloadWithRun } from '../store/reloadState';
 import { useDialogs } from './dialogs';
 import { useWords } from './words';
@@ -42,11 +43,19 @@ interface LoadErrorProps {
 }
 
 export function LoadError({ piece, role = 'alert' }: LoadErrorProps) {
-  const { page, pieces } = useWords().labels;
+  const { offline, page, pieces } = useWords().labels;
+  const isUnsavedLanguage = useOffline(({ status }) => status !== null && piece === 'language');
   return (
     <span className="missing" role={role}>
       {piece ? page.missingPiece(pieces[piece]) : page.missing}{' '}
-      <ReloadButton otherwise={<button type="button">{page.tryAgain}</button>} />
+      <ReloadButton
+        otherwise={
+          <>
+            {isUnsavedLanguage && `${offline.languageNotSaved} `}
+            <button type="button">{page.tryAgain}</button>
+          </>
+        }
+      />
     </span>
   );
 }

@@ -11,8 +11,8 @@ import { useWords } from './words';
 
 function useIsReachable(): boolean {
   const isOnline = useIsOnline();
-  const isCached = useOffline(({ status }) => status === 'ready');
-  return isOnline || !isCached;
+  const isPublished = useOffline(({ status }) => status !== null); // a local server answers without a network
+  return isOnline || !isPublished;
 }
 
 export const useHasArticles = (): boolean => useIsReachable() && metaContent(EDITOR_META) !== undefined;

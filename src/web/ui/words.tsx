@@ -5,6 +5,7 @@ import { DEFAULT_VERSION } from '../../engine/versions';
 import { languageFor, loadCatalogue } from '../../i18n';
 import type { Catalogue } from '../../i18n';
 import { withProgramsOf } from '../../i18n/programs';
+import { recordPageLanguage } from '../offline/usage';
 import { lazyImport, reportLoadFailure, useStore } from '../store';
 
 const CatalogueContext = createContext<Catalogue | null>(null);
@@ -44,6 +45,7 @@ export function LanguageProvider({
   useEffect(() => {
     document.documentElement.lang = words.language;
     document.title = words.labels.page.title;
+    recordPageLanguage(words.language);
   }, [words]);
   const version = useStore(({ run }) => run?.config.version ?? DEFAULT_VERSION);
   const withProgramNames = useMemo(() => withProgramsOf(version, words), [version, words]);

@@ -3,12 +3,14 @@ import { carryOutOn, movingView, views } from '../../../export/figure';
 import type { Figure, FigureOptions, MovingFigure, ExceededLimit } from '../../../export/figure';
 import { loadCatalogue } from '../../../i18n';
 import { withProgramsOf } from '../../../i18n/programs';
+import { recordUse } from '../../offline/usage';
 import type { EngineQueue } from './engineQueue';
 import type { FigureDesign } from './options';
 
 async function drawingOptionsOf({ run, choices }: FigureDesign, at: number): Promise<FigureOptions> {
   const { language, only, follow, headline, bare, mesh, width, theme, from } = choices;
   const words = withProgramsOf(run.config.version, await loadCatalogue(language));
+  recordUse(language);
   return {
     words,
     only,

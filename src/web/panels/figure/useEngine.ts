@@ -2,11 +2,19 @@
 // unmount.
 import { useEffect, useState } from 'react';
 import { startEngine } from '../../../worker/page/startEngine';
+import type { EngineConnection } from '../../../worker/page/engineConnection';
+import { recordEngine } from '../../offline/usage';
 import { createEngineQueue } from './engineQueue';
 import type { EngineQueue } from './engineQueue';
 
+async function startRecordedEngine(): Promise<EngineConnection> {
+  const engine = await startEngine();
+  recordEngine(engine);
+  return engine;
+}
+
 export function useEngine(): EngineQueue {
-  const [queue] = useState(() => createEngineQueue(startEngine));
+  const [queue] = useState(() => createEngineQueue(startRecordedEngine));
   useEffect(() => () => queue.close(), [queue]);
   return queue;
 }
