@@ -1,8 +1,8 @@
 // What is promised of the page, measured on the built site: memory, frames, React commits, and the engine's rate
 // in the worker. Results go as JSON lines to the file named in HASHSLOT_MEASUREMENTS; `npm run bench` prints them.
-import type { Page } from '@playwright/test';
+import type { Browser, Page } from '@playwright/test';
 import { parseConfig } from '../../src/engine/config';
-import { expect, openPage, test } from '../browser/fixtures';
+import { expect, moving, openPage, test } from '../browser/fixtures';
 import { heapsOf, quantile, report } from './measuring';
 import { SEED, fixedRuns } from '../../src/node/cli/bench/runs';
 import type { FixedRun } from '../../src/node/cli/bench/runs';
@@ -28,6 +28,29 @@ test('frames and memory with traffic', async ({ page }) => {
   report('page-memory', held.page / 1e6, 'MB');
   report('worker-memory', held.worker / 1e6, 'MB');
   report('tab-memory', (held.page + held.worker) / 1e6, 'MB');
+});
+
+/** Returns the seconds of processor time that all of the browser's processes have used so far. */
+async function processorSeconds(browser: Browser): Promise<number> {
+  const cdp = await browser.newBrowserCDPSession();
+  const { processInfo } = await cdp.send('SystemInfo.getProcessInfo');
+  await cdp.detach();
+  return processInfo.reduce((sum, { cpuTime }) => sum + cpuTime, 0);
+}
+
+test.describe('in motion', () => {
+  test.use(moving);
+
+  test('processor time of the idle first screen', async ({ page, browser }) => {
+    await openPage(page);
+    await page.waitForTimeout(MEASURE_MS); // the opening's slow motion ends, and the code is compiled
+    const before = await processorSeconds(browser);
+    const began = performance.now();
+    await page.waitForTimeout(2 * MEASURE_MS);
+    const used = (await processorSeconds(browser)) - before;
+    report('idle-first-screen-processor', (100_000 * used) / (performance.now() - began), '% of a core');
+    await expect(page.locator('.play')).toHaveAttribute('data-does', 'pause');
+  });
 });
 
 test('React commits while nothing changes', async ({ page }) => {
