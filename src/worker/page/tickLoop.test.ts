@@ -1,7 +1,9 @@
 // Ticks follow the page's animation frames and the engine's answers, not the other way round.
 import { describe, expect, test } from 'vitest';
+import type { Question } from '../../engine';
 import { parseConfig } from '../../engine/config';
 import type { Config } from '../../engine/config';
+import type { Note } from '../../engine/record';
 import { createTickLoop } from './tickLoop';
 import type { Frame, FromWorker, ToWorker } from '../protocol';
 import type { EngineConnection } from './engineConnection';
@@ -32,11 +34,22 @@ function pumping(place: EngineConnection['place'] = 'worker') {
     callback = null;
     next?.();
   };
-  const answer = (playing: boolean, behind = false, run = 1): void =>
-    listener({ type: 'frame', run, frame: { playing, behind } as Frame });
+  const show = (frame: Partial<Frame>, run = 1): void =>
+    listener({ type: 'frame', run, frame: { playing: true, notes: [], holding: 0, ...frame } as Frame });
+  const answer = (playing: boolean, behind = false, run = 1): void => show({ playing, behind }, run);
   const ticks = () => sent.flatMap((message) => (message.type === 'tick' ? [message.elapsed] : []));
   pump.send({ type: 'open', run: 1, config: parseConfig({}) as Config, seed: 7, timeline: [], from: 0 });
-  return { pump, page, animate, answer, ticks, drawn };
+  /** Plays for a second on a display of `hertz`, and returns the ticks. `frame` answers each of them. */
+  const playSecond = (hertz: number, frame: Partial<Frame> = {}): number[] => {
+    const before = ticks().length;
+    for (let i = 0; i < hertz; i++) {
+      const count = ticks().length;
+      animate(1000 / hertz);
+      if (ticks().length > count) show(frame);
+    }
+    return ticks().slice(before);
+  };
+  return { pump, page, animate, answer, ticks, drawn, playSecond };
 }
 
 describe('the pump', () => {
@@ -138,5 +151,43 @@ describe('the pump', () => {
     page.hidden = false;
     animate(60_000);
     expect(ticks()).toEqual([0, 100, 0]);
+  });
+});
+
+describe('an idle run', () => {
+  function idling(hertz = 60) {
+    const loop = pumping();
+    loop.playSecond(hertz);
+    loop.playSecond(hertz);
+    return loop;
+  }
+
+  test.each([30, 60, 90, 120])('gets 30 ticks a second at %i Hz, which report all of the time', (hertz) => {
+    const ticks = idling(hertz).playSecond(hertz);
+    expect(ticks).toHaveLength(30);
+    expect(ticks.reduce((sum, ms) => sum + ms)).toBeCloseTo(1000);
+  });
+
+  test('gets a tick in each animation frame for a second after a command', () => {
+    const { pump, playSecond } = idling();
+    pump.send({ type: 'act', run: 1, action: { type: 'kill', id: 'n1' } });
+    expect(playSecond(60).length).toBeGreaterThanOrEqual(59);
+    expect(playSecond(60).length).toBeLessThanOrEqual(31);
+  });
+
+  test.each<Partial<Frame>>([
+    { notes: [{ type: 'killed' } as Note] },
+    { holding: 7 },
+    { coming: true },
+    { isWaiting: true },
+    { reset: true },
+  ])('gets a tick in each animation frame while its frames have %o', (frame) => {
+    expect(idling().playSecond(60, frame).length).toBeGreaterThanOrEqual(59);
+  });
+
+  test('stays idle when a panel queries it', () => {
+    const { pump, playSecond } = idling();
+    pump.send({ type: 'look', run: 1, question: { kind: 'ledger' } as Question });
+    expect(playSecond(60)).toHaveLength(30);
   });
 });

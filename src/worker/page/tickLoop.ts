@@ -1,8 +1,8 @@
-// The page's tick loop. It sends the engine one tick per animation frame, or at once while the engine is
-// behind. It never sends a tick before the last one is answered, or while the page is hidden or nothing can
-// move.
+// The page's tick loop. It sends the engine one tick per animation frame, at once while the engine is behind,
+// and only 30 a second while the run is idle. It never sends a tick before the last one is answered, or while
+// the page is hidden or nothing can move.
 // Boundary: the clock and requestAnimationFrame are passed in.
-import type { FromWorker, RunNumber, ToWorker } from '../protocol';
+import type { Frame, FromWorker, RunNumber, ToWorker } from '../protocol';
 import type { EngineConnection } from './engineConnection';
 
 export interface TickClock {
@@ -20,6 +20,15 @@ export interface TickLoop {
 
 /** The most wall time that one tick reports, so that a tab which was hidden does not catch up. */
 const MAX_TICK_MS = 100;
+
+/** How long after the last command or event a run counts as idle. */
+const IDLE_AFTER_MS = 1000;
+
+/**
+ * The least time between two ticks of an idle run. It is below a thirtieth of a second, so that an animation
+ * frame that comes a little early still counts, at 60 Hz and at 120 Hz.
+ */
+const IDLE_TICK_MS = 28;
 
 export const pageClock: TickClock = {
   now: () => performance.now(),
@@ -42,6 +51,14 @@ const isUrgent = ({ type }: ToWorker, { place }: EngineConnection): boolean =>
 const needsNoFrame = (message: ToWorker): boolean =>
   message.type === 'grow' || (message.type === 'look' && message.question.kind === 'totals');
 
+/** Whether a frame shows more than the usual traffic: a jump, an event, slow motion, or a wait for an event. */
+const isEventful = ({ reset, behind, notes, holding, coming, isWaiting = false }: Frame): boolean =>
+  reset || behind || notes.length > 0 || holding !== 0 || coming || isWaiting;
+
+/** Whether the run is idle, and its next tick is not due yet. */
+const isTooEarly = (now: number, lastTickAt: number | null, lastEventAt: number): boolean =>
+  lastTickAt !== null && now - lastTickAt < IDLE_TICK_MS && now - lastEventAt >= IDLE_AFTER_MS;
+
 /** Whether a message is about this run, and is no panic. */
 const isRoutineMessageOf = (run: RunNumber, message: FromWorker): boolean =>
   message.type !== 'ready' && message.run === run && message.type !== 'panic';
@@ -63,16 +80,14 @@ export function createTickLoop(
    */
   let needsAnotherTick = false;
   let lastTickAt: number | null = null;
+  let lastEventAt = -Infinity;
 
   function tick(): void {
     scheduled = false;
     if (isTickPending || run === 0) return;
-    if (clock.isHidden()) {
-      lastTickAt = null; // requestAnimationFrame sleeps while hidden and wakes us when the page is seen again
-      schedule();
-      return;
-    }
     const now = clock.now();
+    if (clock.isHidden()) lastTickAt = null; // requestAnimationFrame sleeps until the page is seen again
+    if (clock.isHidden() || isTooEarly(now, lastTickAt, lastEventAt)) return schedule();
     const elapsed = lastTickAt === null ? 0 : Math.min(now - lastTickAt, MAX_TICK_MS);
     lastTickAt = now;
     isTickPending = true;
@@ -87,6 +102,7 @@ export function createTickLoop(
   }
 
   remote.listen((message) => {
+    if (message.type === 'frame' && isEventful(message.frame)) lastEventAt = clock.now();
     if (isRoutineMessageOf(beside, message)) return listener(message);
     if (message.type === 'frame') {
       isTickPending = false;
@@ -112,6 +128,7 @@ export function createTickLoop(
       else if (message.type === 'open') [run, beside] = [message.run, 0];
       remote.send(message);
       if (needsNoFrame(message)) return;
+      if (message.type !== 'look') lastEventAt = clock.now(); // open panels query the run all the time
       needsAnotherTick = isTickPending;
       schedule(isUrgent(message, remote) ? clock.soon : clock.requestFrame);
     },
