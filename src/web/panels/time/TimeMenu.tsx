@@ -3,10 +3,10 @@
 import { useState } from 'react';
 import type { ReactNode } from 'react';
 import { controls, useLive, useStore } from '../../store';
-import type { LatestFrame, StepUnit } from '../../store';
+import type { LiveValues, StepUnit } from '../../store';
 import { Menu, MenuItem } from '../../ui/menu/Menu';
 import { lazyComponent } from '../../ui/lazyComponent';
-import { PerFrameText } from '../../ui/LiveText';
+import { LiveText } from '../../ui/LiveText';
 import { useWords } from '../../ui/words';
 import { actionText } from './actionText';
 import { exactClockText } from '../../ui/clock';
@@ -80,7 +80,7 @@ const IconButton = ({ sign, label, onClick }: IconButtonProps) => (
 );
 
 const units = ['note', 'message', 'cron'] as const satisfies readonly StepUnit[];
-const instantOf = ({ at }: LatestFrame): string => exactClockText(at);
+const instantOf = ({ at }: LiveValues): string => exactClockText(at);
 
 function StepControls() {
   const [unit, setUnit] = useState<(typeof units)[number]>('note');
@@ -88,7 +88,7 @@ function StepControls() {
   return (
     <fieldset>
       <legend>
-        {texts.steps} <PerFrameText read={instantOf} />
+        {texts.steps} <LiveText read={instantOf} />
       </legend>
       <Row
         name={

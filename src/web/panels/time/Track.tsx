@@ -3,6 +3,7 @@
 // Boundary: it only displays the run and requests seeks.
 import { createRef, useEffect, useState } from 'react';
 import type { KeyboardEvent, PointerEvent } from 'react';
+import { setAttribute, setAttributes } from '../../../scene/draw/drawHelpers';
 import { frames, front, useStore } from '../../store';
 import type { LatestFrame } from '../../store';
 import { useChosenRun } from '../../store/chosenRun';
@@ -65,19 +66,23 @@ function onKeyDown(event: KeyboardEvent): void {
   pauseAt(to);
 }
 
+/**
+ * Moves the playhead and the ends of the band. They move by whole pixels of the screen, so that most frames
+ * leave the track as it is, and the browser need not draw it again.
+ */
 function positionPlayhead(
   { head, known, ahead, reach }: TrackRefs,
   at: number,
   end: number,
   width: number,
 ): void {
-  const x = (instant: number): number =>
-    Math.min(width, Math.max(0, instantToX(getTrackViewport(), instant, width)));
-  head.current?.setAttribute('transform', `translate(${instantToX(getTrackViewport(), at, width)} 0)`);
-  known.current?.setAttribute('width', String(x(Math.max(at, end))));
-  reach.current?.setAttribute('width', String(x(trackEnd(end))));
-  ahead.current?.setAttribute('x', String(x(at)));
-  ahead.current?.setAttribute('width', String(Math.max(0, x(end) - x(at))));
+  const pixelOf = (instant: number): number =>
+    Math.round(instantToX(getTrackViewport(), instant, width) * devicePixelRatio) / devicePixelRatio;
+  const x = (instant: number): number => Math.min(width, Math.max(0, pixelOf(instant)));
+  setAttribute(head.current, 'transform', `translate(${pixelOf(at)} 0)`);
+  setAttributes(known.current, { width: x(Math.max(at, end)) });
+  setAttributes(reach.current, { width: x(trackEnd(end)) });
+  setAttributes(ahead.current, { x: x(at), width: Math.max(0, x(end) - x(at)) });
 }
 
 /**
