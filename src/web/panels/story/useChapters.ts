@@ -16,11 +16,25 @@ import type { OpeningText } from '../../../i18n/chapters';
 import { useWords } from '../../ui/words';
 import { usePausedEnd } from './usePausedEnd';
 
+type Notes = Parameters<typeof chaptersOf>[0];
+type Run = Parameters<typeof chaptersOf>[1];
+
+const chapterCache = new WeakMap<Notes, { readonly run: Run; readonly chapters: readonly Chapter[] }>();
+
+/** Returns the chapters of these notes. They are made once for all the components that show them. */
+function cachedChaptersOf(notes: Notes, run: Run): readonly Chapter[] {
+  const cached = chapterCache.get(notes);
+  if (cached?.run === run) return cached.chapters;
+  const chapters = withoutFirstRedirects(chaptersOf(notes, run));
+  chapterCache.set(notes, { run, chapters });
+  return chapters;
+}
+
 export function useChapters(): readonly Chapter[] {
   const run = useRunState((state) => state.run);
   const notes = useRunState((state) => state.notes);
   const nodes = useRunState((state) => state.nodes);
-  const noted = useMemo(() => (run ? withoutFirstRedirects(chaptersOf(notes, run)) : []), [notes, run]);
+  const noted = useMemo(() => (run ? cachedChaptersOf(notes, run) : []), [notes, run]);
   const writesLost = useRunLive(({ totals }) => writesStillLost(totals));
   const counted = useMemo(() => withLostWriteCounts(noted, writesLost, nodes), [noted, writesLost, nodes]);
   return useMemo(
