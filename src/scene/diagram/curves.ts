@@ -1,7 +1,7 @@
 // Finds the curves that an arrow may take between two nodes, and ranks them by what they cross.
 // Boundary: knows only the layout, so an arrow stays where it is while the text of labels changes.
 import { pointBetween, distance, polarPoint, touchesCircle, turnTo } from './geometry';
-import type { Circle, Point, RingGeometry } from './geometry';
+import type { Point, RingGeometry } from './geometry';
 import { nodeFootprint } from './layout';
 import type { Layout, NodePosition } from './layout';
 import { pathLength, pathBetween } from './paths';
@@ -86,34 +86,39 @@ function curveAroundRing(
 /** The radius within which an arrow seems to touch the ring, in ring radii. */
 const GRAZING_RADIUS = 1.07;
 
-const isOnSlots = (dot: Circle, geometry: RingGeometry): boolean =>
-  distance(dot, geometry) > geometry.ringInner - dot.r && distance(dot, geometry) < geometry.ring + dot.r;
-
-function costOf(path: Path, ends: readonly NodePosition[], layout: Layout): number {
+/** Returns a function that gives the cost of a path between two nodes. */
+function createPathCost(ends: readonly NodePosition[], layout: Layout): (path: Path) => number {
   const { width, height, seats, labels, taken = [], geometry } = layout;
   const otherNodes = [...seats.values()].flatMap((seat) =>
     ends.includes(seat) ? [] : nodeFootprint(seat, seat.front),
   );
   const labelBoxes = [...labels.values()].map(({ box }) => box);
-  const step = pathLength(path) / path.points.length;
-  let cost = pathLength(path);
-  for (const { x, y } of path.points) {
-    const dot = { x, y, r: 3 };
-    if (x < 4 || y < 4 || x > width - 4 || y > height - 4) cost += costs.outside * step;
-    if (otherNodes.some((other) => distance(dot, other) < other.r + 7)) cost += costs.node * step;
-    if (geometry && distance(dot, geometry) < geometry.client + 4) cost += costs.client * step;
-    if (geometry && isOnSlots(dot, geometry)) cost += costs.slots * step;
-    if (geometry && isOnSlots(dot, { ...geometry, ring: geometry.ring * GRAZING_RADIUS }))
-      cost += costs.nearSlots * step;
-    if (labelBoxes.some((box) => touchesCircle(box, dot))) cost += costs.label * step;
-    if (taken.some((box) => touchesCircle(box, dot))) cost += costs.taken * step;
-  }
-  return cost;
+  return (path) => {
+    const step = pathLength(path) / path.points.length;
+    let cost = pathLength(path);
+    for (const { x, y } of path.points) {
+      const dot = { x, y, r: 3 };
+      if (x < 4 || y < 4 || x > width - 4 || y > height - 4) cost += costs.outside * step;
+      if (otherNodes.some((other) => (other.x - x) ** 2 + (other.y - y) ** 2 < (other.r + 7) ** 2))
+        cost += costs.node * step;
+      if (geometry) {
+        const radius = distance(dot, geometry);
+        const isOnBandUpTo = (outer: number) => radius > geometry.ringInner - dot.r && radius < outer + dot.r;
+        if (radius < geometry.client + 4) cost += costs.client * step;
+        if (isOnBandUpTo(geometry.ring)) cost += costs.slots * step;
+        if (isOnBandUpTo(geometry.ring * GRAZING_RADIUS)) cost += costs.nearSlots * step;
+      }
+      if (labelBoxes.some((box) => touchesCircle(box, dot))) cost += costs.label * step;
+      if (taken.some((box) => touchesCircle(box, dot))) cost += costs.taken * step;
+    }
+    return cost;
+  };
 }
 
 function rankCurves(from: NodePosition, to: NodePosition, layout: Layout): Curve[] {
   const lane = layout.lane?.(from, to, layout);
   if (lane) return [{ path: lane, cost: 0 }];
+  const costOf = createPathCost([from, to], layout);
   const curves = controlOffsets.flatMap((startOffset) =>
     controlOffsets
       .filter((endOffset) => startOffset * endOffset > 0 && Math.abs(startOffset - endOffset) < 2.5)
@@ -123,10 +128,7 @@ function rankCurves(from: NodePosition, to: NodePosition, layout: Layout): Curve
         // overlap.
         return {
           path,
-          cost:
-            costOf(path, [from, to], layout) +
-            8 * Math.abs(startOffset - endOffset) +
-            (startOffset < 0 ? 1 : 0),
+          cost: costOf(path) + 8 * Math.abs(startOffset - endOffset) + (startOffset < 0 ? 1 : 0),
         };
       }),
   );
@@ -134,7 +136,7 @@ function rankCurves(from: NodePosition, to: NodePosition, layout: Layout): Curve
   const detours = geometry
     ? detourShapes.map((shape, rank) => {
         const path = curveAroundRing(from, to, shape, geometry);
-        return { path, cost: costOf(path, [from, to], layout) + rank * geometry.ring * DETOUR_RANK_COST };
+        return { path, cost: costOf(path) + rank * geometry.ring * DETOUR_RANK_COST };
       })
     : [];
   return [...curves, ...detours].toSorted((a, b) => a.cost - b.cost);
