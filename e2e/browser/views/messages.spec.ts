@@ -23,13 +23,42 @@ async function expectRedirect(page: Page, kind: 'moved' | 'ask', text: RegExp): 
   await expect(pill(page)).toHaveCount(1);
 }
 
+/** Runs in the page. Returns the servers of the streams that have a dot of their colour on the canvas, in their lane. */
+function streamsWithCanvasDots(streams: Element[]): string[] {
+  const canvas = document.querySelector<HTMLCanvasElement>('.hs-picture + canvas');
+  const pen = canvas?.getContext('2d');
+  const hasDots = (stream: Element): boolean => {
+    const lane = stream.querySelector<SVGPathElement>('.hs-request-lane');
+    if (!pen || !lane?.getAttribute('d')) return false;
+    const { x, y, width, height } = lane.getBBox();
+    const { data } = pen.getImageData(x, y, width, height);
+    const { fill } = getComputedStyle(lane);
+    return data.some((_, at) => at % 4 === 0 && `rgb(${data.subarray(at, at + 3).join(', ')})` === fill);
+  };
+  return streams
+    .flatMap((stream) => (hasDots(stream) && stream.getAttribute('data-stream')) || [])
+    .toSorted();
+}
+
+test('dots move on the canvas, and are SVG in a printed or paused picture', async ({ page }) => {
+  const onCanvas = () => page.locator('[data-stream]').evaluateAll(streamsWithCanvasDots);
+  const inSvg = page.locator('.hs-requests[d^="M"]');
+  await openPage(page);
+  await expect.poll(onCanvas).toHaveLength(3);
+  await expect(inSvg).toHaveCount(0);
+  await page.evaluate(() => window.dispatchEvent(new Event('beforeprint')));
+  await expect(inSvg).toHaveCount(3);
+  await page.evaluate(() => window.dispatchEvent(new Event('afterprint')));
+  await expect(inSvg).toHaveCount(0);
+  await page.getByRole('button', { name: 'Pause' }).click();
+  await expect(inSvg).toHaveCount(3);
+  await expect.poll(onCanvas).toEqual([]);
+});
+
 test('the page opens on three streams; one fails at the dead master, and then leads to the new one', async ({
   page,
 }) => {
-  const streams = () =>
-    page
-      .locator('[data-stream]:has(.hs-requests[d^="M"])')
-      .evaluateAll((all) => all.map((each) => each.getAttribute('data-stream') ?? '').toSorted());
+  const streams = () => page.locator('[data-stream]').evaluateAll(streamsWithCanvasDots);
   await openPage(page);
   await expect.poll(streams).toEqual(['n1', 'n2', 'n3']);
   await expect(pill(page)).toHaveCount(0);

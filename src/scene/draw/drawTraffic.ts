@@ -3,8 +3,8 @@
 import { distance, pathThrough, pointBetween, roundToTenth, pointTowards } from '../diagram/geometry';
 import type { Point } from '../diagram/geometry';
 import { hueClass } from '../diagram/hues';
-import { REQUEST_DOT_EM } from '../signs/traffic';
-import type { StreamShape } from '../signs/traffic';
+import { CROSS_EM, READ_HOLE_EM, REQUEST_DOT_EM } from '../signs/traffic';
+import type { StreamCourse, StreamShape } from '../signs/traffic';
 import { setAttributes, setAttribute, setTextContent } from './drawHelpers';
 import type { DrawOptions, Layer } from './drawHelpers';
 
@@ -13,8 +13,6 @@ import type { DrawOptions, Layer } from './drawHelpers';
  * one.
  */
 const MAX_SEPARATE_STREAMS = 12;
-/** The diameter of the hole in the dot of a read. */
-const HOLE_EM = 0.24;
 /** How many straight pieces make each side of a lane. */
 const LANE_STEPS = 20;
 
@@ -23,7 +21,7 @@ export const dotsPath = (dots: readonly Point[]): string =>
   dots.map(({ x, y }) => `M${roundToTenth(x)} ${roundToTenth(y)}h0`).join('');
 
 function crossesPath(crosses: readonly Point[], em: number): string {
-  const size = roundToTenth(em * 0.55);
+  const size = roundToTenth(em * CROSS_EM);
   return crosses
     .map(
       ({ x, y }) =>
@@ -54,6 +52,18 @@ function lanePath({ course: { at, stop, laneFrom = 0 }, isStopped }: StreamShape
       at(laneFrom + (length * step) / LANE_STEPS, lane),
     ).filter((point, index, line) => !isRedundant(point, index, line));
   return `${pathThrough([...side(-0.5), ...side(0.5).toReversed()])}Z`;
+}
+
+const laneCache = new WeakMap<StreamCourse, { readonly isStopped: boolean; readonly path: string }>();
+
+/** Returns a stream's `lanePath`, which stays the same for many frames. */
+function cachedLanePath(stream: StreamShape): string {
+  const { course, isStopped } = stream;
+  const cached = laneCache.get(course);
+  if (cached?.isStopped === isStopped) return cached.path;
+  const path = lanePath(stream);
+  laneCache.set(course, { isStopped, path });
+  return path;
 }
 
 function drawStreamLabels(layer: Layer, streams: readonly StreamShape[], em: number): void {
@@ -96,7 +106,7 @@ export function drawTraffic(
       const barred = groupStreams.filter(({ isStopped, crosses }) => isStopped && crosses.length === 0);
       setAttribute(this, 'class', `hs-stream ${hueClass(groupStreams[0]?.shard ?? 0)}`);
       setAttribute(this, 'data-stream', mergesByColour ? null : key);
-      setAttribute(lane, 'd', mergesByColour ? '' : groupStreams.map(lanePath).join(''));
+      setAttribute(lane, 'd', mergesByColour ? '' : groupStreams.map(cachedLanePath).join(''));
       setAttributes(casing, {
         d: dotsPath(dots.filter(({ isOverSlots }) => isOverSlots)),
         'stroke-width': em * REQUEST_DOT_EM,
@@ -104,7 +114,7 @@ export function drawTraffic(
       setAttributes(requests, { d: dotsPath(coloured), 'stroke-width': em * REQUEST_DOT_EM });
       setAttributes(reads, {
         d: dotsPath(coloured.filter(({ isRead }) => isRead)),
-        'stroke-width': em * HOLE_EM,
+        'stroke-width': em * READ_HOLE_EM,
       });
       setAttributes(stop, {
         d: mergesByColour ? '' : barred.map((stream) => barPath(stream, em)).join(''),

@@ -1,6 +1,6 @@
 // Paints messages as dots on the canvas above the picture, and hit-tests them. Each kind has a colour and a
 // shape, so that colour is not the only sign.
-// Boundary: messageAnimation.ts moves the messages; all of them are repainted in each animation frame.
+// Boundary: messageAnimation.ts moves the messages; web/view/canvases.ts decides when to repaint them.
 import { messageGroupOf, isRoutineMessage } from '../diagram/flights';
 import type { MessageDotKind } from '../diagram/flights';
 import type { Point } from '../diagram/geometry';
@@ -166,16 +166,39 @@ export interface DotPaintOptions {
   readonly picked: string | null;
 }
 
+/** Returns the messages of which something is painted, a dot or a ring, each with its opacity. */
+const paintedMessages = ({ movers, routine }: MessageAnimation, picked: string | null) =>
+  movers
+    .filter((mover) => isDotVisible(mover) && (!mover.isArrow || messageName(mover) === picked))
+    .map((mover) => ({ mover, alpha: opacityOf(mover, routine) }))
+    .filter(({ alpha }) => alpha > 0);
+
+/** Returns a key that changes whenever `paintDots` would paint another picture in the same layout and palette. */
+export const dotsPictureKey = (motion: MessageAnimation, { crowded, picked }: DotPaintOptions): string =>
+  paintedMessages(motion, picked)
+    .map(({ mover, alpha }) => {
+      const { x, y } = pointAt(mover.path, mover.progress);
+      return [mover.key, x, y, alpha, mover.isArrow, crowded, picked].join();
+    })
+    .join();
+
+/** How far the paint of a message may reach from its position or its tail, px. The widest is a selection's ring. */
+export const MAX_DOT_REACH_PX = 30;
+
+/** Returns the points around which `paintDots` paints. A message that may have a tail gives its whole path. */
+export const paintedDotPoints = (motion: MessageAnimation, { picked }: DotPaintOptions): Point[] =>
+  paintedMessages(motion, picked).flatMap(({ mover: { kind, path, progress } }) =>
+    messageGroupOf(kind) === 'weight' ? path.points : pointAt(path, progress),
+  );
+
 export function paintDots(
   pen: Pen,
-  { movers, routine: routineOpacity }: MessageAnimation,
+  motion: MessageAnimation,
   palette: Palette,
   { layout, crowded, picked }: DotPaintOptions,
 ): void {
   const brush = { pen, palette, layout, scale: scaleOf(layout, palette, crowded) };
-  for (const mover of movers) {
-    const alpha = opacityOf(mover, routineOpacity);
-    if (alpha <= 0 || !isDotVisible(mover)) continue;
+  for (const { mover, alpha } of paintedMessages(motion, picked)) {
     if (!mover.isArrow) paintDot(mover, alpha, brush);
     pen.globalAlpha = 1;
     if (messageName(mover) === picked) paintSelectionRing(mover, brush);

@@ -30,6 +30,10 @@ const shardColorNames = Array.from({ length: 8 }, (_, shard) => `shard-${shard}`
 
 export const colorNames: readonly string[] = [...toneNames, ...shardColorNames];
 
+/** Returns a shard's colour. A negative shard gets the neutral one. */
+export const shardColor = ({ shards, quiet }: Palette, shard: number): string =>
+  shards[shard % shards.length] ?? quiet;
+
 /**
  * Builds a palette by asking `colorOf` for each colour. It gets the name of a custom property without its
  * `--hs-`.

@@ -5,7 +5,13 @@ import { pathThrough, pinPath, polarPoint, ringSlice } from '../diagram/geometry
 import type { RingGeometry, Point } from '../diagram/geometry';
 import { hueClass } from '../diagram/hues';
 import type { MigrationShape, SegmentShape } from '../diagram/segments';
-import { redrawChanged, setLine, animateAttributes } from '../draw/drawHelpers';
+import {
+  redrawChanged,
+  setAttributes,
+  setLine,
+  setTextContent,
+  animateAttributes,
+} from '../draw/drawHelpers';
 import type { DrawOptions, Layer } from '../draw/drawHelpers';
 import { fadeTo } from '../draw/tween';
 import type { RingLayout, RingScene, SpokeShape, ZoneShape } from './shapes';
@@ -44,14 +50,18 @@ export function drawCaption(layer: Layer, { caption, pinLabel }: RingScene, { ty
       })),
     );
   layer
-    .selectAll('text.hs-ring-caption')
+    .selectAll<SVGTextElement, unknown>('text.hs-ring-caption')
     .data(lines)
     .join('text')
-    .attr('class', 'hs-ring-caption')
-    .attr('font-size', type.facts)
-    .attr('x', ({ x }) => x.toFixed(1))
-    .attr('y', ({ y }) => y.toFixed(1))
-    .text(({ text }) => text);
+    .each(function place({ text, x, y }) {
+      setAttributes(this, {
+        class: 'hs-ring-caption',
+        'font-size': `${type.facts}`,
+        x: x.toFixed(1),
+        y: y.toFixed(1),
+      });
+      setTextContent(this, text);
+    });
 }
 
 export function drawMesh(layer: Layer, { mesh = [] }: RingScene): void {

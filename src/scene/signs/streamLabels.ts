@@ -67,7 +67,7 @@ export function withStreamLabels(original: StreamShape[], request: StreamLabelRe
       if (box.left < 0 || box.right > scene.layout.width || taken.some((other) => overlaps(box, other)))
         continue;
       taken.push(box);
-      return { ...stream, label: { text, x, y } };
+      return { ...stream, label: { text, x, y, box } };
     }
     return stream;
   });

@@ -7,7 +7,7 @@ import type { TracedRequest } from '../../engine/survey/view';
 import { createCutTest } from '../../story/state/cuts';
 import { measurePath, pathLength } from '../diagram/paths';
 import { distance, pointTowards } from '../diagram/geometry';
-import type { Point } from '../diagram/geometry';
+import type { Box, Point } from '../diagram/geometry';
 import { requestsByServer } from '../diagram/requests';
 import { isServer } from '../../story/state/servers';
 import type { ServerView, StageInput } from '../diagram/input';
@@ -43,7 +43,7 @@ export interface StreamShape {
   /** The dots. `isRead` is only set while the difference between reads and writes is the subject. */
   readonly dots: readonly (Point & { readonly isRead?: boolean; readonly isOverSlots?: true })[];
   /** The text "reads" or "writes", shown where the two go to different servers. */
-  readonly label?: Point & { readonly text: string };
+  readonly label?: Point & { readonly text: string; readonly box: Box };
   readonly crosses: readonly Point[];
   /** Whether no request gets through, so that the stream ends at its crosses, or at a bar until one fails. */
   readonly isStopped: boolean;
@@ -54,6 +54,10 @@ export const REQUEST_DOT_TRAVEL_US = 1_000_000;
 
 /** The diameter of a request's dot. */
 export const REQUEST_DOT_EM = 0.42;
+/** The diameter of the hole in the dot of a read. */
+export const READ_HOLE_EM = 0.24;
+/** The width of the cross for a failure. */
+export const CROSS_EM = 0.55;
 /** The offsets of a narrow lane's rows across the stream. Successive places for dots take them in turn. */
 export const dotRows = [-0.32, 0, 0.32] as const;
 /** The distance between two places for dots in one row. */

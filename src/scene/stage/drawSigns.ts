@@ -8,13 +8,20 @@ import { drawLosses } from '../draw/drawLosses';
 import { drawTraffic } from '../draw/drawTraffic';
 import type { Layers } from '../draw/layers';
 
+type SignShapes = Pick<StageState, 'streams' | 'arrows' | 'scene'>;
+
+/** Returns what stands out in the picture while all else is drawn fainter, or null. */
+export const focusOf = ({ arrows, scene }: SignShapes): 'arrows' | 'mesh' | null =>
+  arrows.length > 0 ? 'arrows' : scene?.mesh?.length ? 'mesh' : null;
+
 export function drawSigns(
   root: Element | null,
   layers: Layers,
-  { streams, arrows, scene }: Pick<StageState, 'streams' | 'arrows' | 'scene'>,
+  shapes: SignShapes,
   brush: DrawOptions,
 ): void {
-  setAttribute(root, 'data-focus', arrows.length > 0 ? 'arrows' : scene?.mesh?.length ? 'mesh' : null);
+  const { streams, arrows, scene } = shapes;
+  setAttribute(root, 'data-focus', focusOf(shapes));
   drawTraffic(layers.traffic, streams, brush);
   drawLosses(layers.losses, scene?.losses ?? []);
   drawArrows(

@@ -8,7 +8,7 @@ import type { ArrowShape } from '../signs/messageArrows';
 import { arrowMessagesIn, publishArrowsIn } from '../diagram/arrowMessages';
 import { withStreamLabels } from '../signs/streamLabels';
 import { freezeStreams, streamShapes } from '../signs/traffic';
-import type { StreamShape } from '../signs/traffic';
+import type { StreamCourse, StreamShape } from '../signs/traffic';
 import { isRedirectTheSubject, requestToDraw } from '../diagram/requestRays';
 import { isVoting } from '../diagram/flights';
 import { MIN_NODES_FOR_FEW_LABELS } from '../diagram/layout';
@@ -37,6 +37,8 @@ export interface StageState<L extends Layout = Layout, S extends Scene<L> = Scen
   readonly place: (request: ViewLayoutRequest) => L;
   size: { readonly width: number; readonly height: number };
   scene: S | null;
+  /** The routes of the scene's streams, by server. They are kept for as long as the scene stays the same. */
+  readonly courses: Map<string, StreamCourse | null>;
   streams: readonly StreamShape[];
   arrows: readonly ArrowShape[];
   /** The input from which the scene was made. */
@@ -61,6 +63,7 @@ export const createStageState = <L extends Layout, S extends Scene<L>>(
   place: view.createLayout(),
   size,
   scene: null,
+  courses: new Map(),
   streams: [],
   arrows: [],
   drawn: null,
@@ -185,6 +188,7 @@ export function updateStageState<L extends Layout, S extends Scene<L>>(
     const moved = view.moving?.scene(request, before);
     update = moved ? { changed: 'moving', scene: moved } : { changed: 'nothing', scene: before };
   }
+  if (update.scene !== before) staging.courses.clear();
   staging.scene = update.scene;
   const continuesLast = input.playing && layout === before?.layout && motion.generation === input.generation;
   updateMessageAnimation(motion, input, layout, update.scene.walls);
@@ -202,13 +206,15 @@ function placeSigns<L extends Layout, S extends Scene<L>>(
   { input, type, measure, exchange, quiet }: SceneRequest<L>,
   continuesLast: boolean,
 ): void {
-  const { view, motion } = staging;
+  const { view, motion, courses } = staging;
   const letters = { type, measure };
+  const courseTo = (server: string): StreamCourse | null => {
+    if (!courses.has(server)) courses.set(server, view.streamTo(server, scene, letters));
+    return courses.get(server) ?? null;
+  };
   // The arrows of a redirect would be lost among the dots of the other requests.
   const streams =
-    !quiet && isRedirectTheSubject(exchange, input)
-      ? []
-      : streamShapes(input, type.facts, (server) => view.streamTo(server, scene, letters));
+    !quiet && isRedirectTheSubject(exchange, input) ? [] : streamShapes(input, type.facts, courseTo);
   staging.streams = withStreamLabels(
     continuesLast && input.settings.reducedMotion ? freezeStreams(staging.streams, streams) : streams,
     { input, scene, ...letters, occupied: () => view.occupied(scene, letters) },

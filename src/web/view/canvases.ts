@@ -1,9 +1,13 @@
-// Manages the two canvases of a stage: the backdrop behind the picture, and the message dots above it.
+// Manages the two canvases of a stage: the backdrop behind the picture, and the moving dots above it.
 // Boundary: sizes and clears them; scene/draw paints.
+import { padBox } from '../../scene/diagram/geometry';
+import type { Box, Point } from '../../scene/diagram/geometry';
 import type { MessageAnimation } from '../../scene/diagram/messageAnimation';
 import type { Scene } from '../../scene/diagram/shapes';
-import { paintDots } from '../../scene/draw/paintDots';
+import { MAX_DOT_REACH_PX, dotsPictureKey, paintDots, paintedDotPoints } from '../../scene/draw/paintDots';
 import type { DotPaintOptions } from '../../scene/draw/paintDots';
+import { paintRequests } from '../../scene/draw/paintRequests';
+import type { RequestDots } from '../../scene/draw/paintRequests';
 import type { Palette } from '../../scene/draw/palette';
 import { fitCanvas } from './stageElements';
 import type { Backdrop } from '../../scene/stage/view';
@@ -15,6 +19,7 @@ export interface BackdropCanvas {
 
 export function createBackdropCanvas(canvas: HTMLCanvasElement, backdrop?: Backdrop): BackdropCanvas {
   const pen = canvas.getContext('2d');
+  canvas.style.visibility = 'hidden'; // the browser would blend even an empty canvas into each frame
   let size = { width: 0, height: 0 };
   let lastPainted: { readonly scene: Scene; readonly palette: Palette } | null = null;
   return {
@@ -30,6 +35,7 @@ export function createBackdropCanvas(canvas: HTMLCanvasElement, backdrop?: Backd
       if (lastPainted?.palette === palette && backdrop.isSame(lastPainted.scene, scene)) return;
       pen.clearRect(0, 0, size.width, size.height);
       backdrop.paint(pen, scene, palette);
+      canvas.style.visibility = usesBackdrop ? '' : 'hidden';
       lastPainted = usesBackdrop ? { scene, palette } : null;
     },
   };
@@ -37,23 +43,51 @@ export function createBackdropCanvas(canvas: HTMLCanvasElement, backdrop?: Backd
 
 export interface DotsCanvas {
   readonly resize: (width: number, height: number) => void;
-  readonly paint: (motion: MessageAnimation, palette: Palette, options: DotPaintOptions) => void;
+  readonly paint: (
+    requests: RequestDots | null,
+    motion: MessageAnimation,
+    palette: Palette,
+    options: DotPaintOptions,
+  ) => void;
 }
 
+/** Returns the box in whole px that holds the paint of dots at these points, or null if there are none. */
+function paintedBoxOf(points: readonly Point[]): Box | null {
+  if (points.length === 0) return null;
+  const xs = points.map(({ x }) => Math.round(x));
+  const ys = points.map(({ y }) => Math.round(y));
+  return padBox(
+    { left: Math.min(...xs), right: Math.max(...xs), top: Math.min(...ys), bottom: Math.max(...ys) },
+    MAX_DOT_REACH_PX,
+  );
+}
+
+/**
+ * Creates the canvas of dots. The browser copies and blends a canvas after every change, so it is left alone
+ * while its picture stays the same, and only its painted part is cleared.
+ */
 export function createDotsCanvas(canvas: HTMLCanvasElement): DotsCanvas {
   const pen = canvas.getContext('2d');
-  let hasDots = false;
-  let size = { width: 0, height: 0 };
+  let paintedBox: Box | null = null;
+  /** The values that the picture on the canvas was painted from. */
+  let paintedFrom: readonly unknown[] = [];
   return {
     resize(width, height) {
-      size = { width, height };
       fitCanvas(canvas, width, height);
+      paintedFrom = [];
     },
-    paint(motion, palette, options) {
-      if (!pen || (!hasDots && motion.movers.length === 0)) return;
-      pen.clearRect(0, 0, size.width, size.height);
+    paint(requests, motion, palette, options) {
+      const from = [requests, palette, options.layout, dotsPictureKey(motion, options)];
+      if (!pen || from.every((value, index) => value === paintedFrom[index])) return;
+      paintedFrom = from;
+      if (paintedBox) {
+        const { left, top, right, bottom } = paintedBox;
+        pen.clearRect(left, top, right - left, bottom - top);
+      }
+      if (requests) paintRequests(pen, requests, palette);
       paintDots(pen, motion, palette, options);
-      hasDots = motion.movers.length > 0;
+      const requestPoints = requests?.streams.flatMap(({ dots }) => dots) ?? [];
+      paintedBox = paintedBoxOf([...requestPoints, ...paintedDotPoints(motion, options)]);
     },
   };
 }

@@ -9,11 +9,14 @@ import { drawTargets, targetAt } from './targets';
 import { pointer, select } from 'd3';
 import { createBackdropCanvas, createDotsCanvas } from './canvases';
 import type { BackdropCanvas, DotsCanvas } from './canvases';
+import { setAttribute } from '../../scene/draw/drawHelpers';
 import type { DrawOptions } from '../../scene/draw/drawHelpers';
-import { drawSigns } from '../../scene/stage/drawSigns';
+import { drawSigns, focusOf } from '../../scene/stage/drawSigns';
 import { messageDotAt } from '../../scene/draw/paintDots';
+import { withoutCoveringDots } from '../../scene/draw/paintRequests';
+import type { RequestDots } from '../../scene/draw/paintRequests';
 import type { StageView } from '../../scene/stage/view';
-import { hasManyNodes } from '../../scene/diagram/flights';
+import { hasManyNodes, isRoutineMessage } from '../../scene/diagram/flights';
 import type { Layout } from '../../scene/diagram/layout';
 import { canvasMeasure } from './measure';
 import { advanceMessageAnimation } from '../../scene/diagram/messageAnimation';
@@ -69,9 +72,30 @@ interface DiagramState extends StageState {
   pickedTile: PickedTile | null;
   showsRawReply: boolean;
   palette: Palette | null;
-  /** The time of the last animation frame, wall ms. It is 0 while nothing moves. */
+  /** The dots of requests that are on the canvas. It is null while there are none, or they are in the SVG. */
+  requests: RequestDots | null;
+  isPrinting: boolean;
+  /** Whether the canvas of dots is older than the input or the palette. */
+  areDotsStale: boolean;
+  /** The time at which the dots last moved, wall ms. It is 0 while nothing moves. */
   movedAt: number;
   animationRequest: number;
+}
+
+/** The longest time for which routine messages wait for the next input before they move on. */
+const MAX_ROUTINE_WAIT_MS = 45;
+
+/** Draws the signs. The dots of requests are left for the canvas while they move, and are SVG otherwise. */
+function drawLiveSigns(state: DiagramState, input: StageInput, scene: Scene, brush: DrawOptions): void {
+  const { surface, streams, arrows } = state;
+  const em = brush.type.facts;
+  const isMoving = input.playing && !input.settings.reducedMotion && !state.isPrinting;
+  state.requests =
+    isMoving && streams.length > 0
+      ? { streams: withoutCoveringDots(streams, scene.nodes, em), em, isFaint: focusOf(state) !== null }
+      : null;
+  const inSvg = isMoving ? streams.map((stream) => ({ ...stream, dots: [] })) : streams;
+  drawSigns(surface.root, surface.layers, { streams: inSvg, arrows, scene }, brush);
 }
 
 /** Redraws the part of the picture that is out of date. */
@@ -86,15 +110,15 @@ function draw(state: DiagramState, input: StageInput): void {
     head: layout.head,
     still: resized || input.generation !== drawn?.generation || input.settings.reducedMotion,
   };
-  drawSigns(surface.root, surface.layers, state, brush);
+  drawLiveSigns(state, input, scene, brush);
   if (changed === 'nothing') return;
   if (changed === 'client') return view.request?.draw(surface.layers, scene, brush);
   if (changed === 'moving') return view.moving?.draw(surface.layers, scene, brush);
   const hasLayoutChanged = layout !== before?.layout;
   if (!drawn || !sameSettings(input, drawn)) state.palette = null;
   if (hasLayoutChanged) state.options.onWanted(view.wants?.(layout) ?? null);
-  surface.picture.setAttribute('aria-label', input.texts.stage);
-  surface.root.dataset['deployment'] = input.deployment;
+  setAttribute(surface.picture, 'aria-label', input.texts.stage);
+  setAttribute(surface.root, 'data-deployment', input.deployment);
   drawPicture(state, scene, brush);
   const letters = { type: brush.type, measure: state.measure };
   const { menus } = state.options;
@@ -118,41 +142,63 @@ function drawPicture(state: DiagramState, scene: Scene, brush: DrawOptions): voi
 
 const paletteOf = (state: DiagramState): Palette => (state.palette ??= readPalette(state.surface.root));
 
+function paintCanvasDots(state: DiagramState): void {
+  const { input, scene, requests, motion } = state;
+  if (!input || !scene) return;
+  const options = { layout: scene.layout, crowded: hasManyNodes(input), picked: input.selection };
+  state.dots.paint(requests, motion, paletteOf(state), options);
+  state.areDotsStale = false;
+}
+
 /**
- * Advances and paints the message dots for one animation frame. It requests the next one only while something
+ * Whether the dots can skip this animation frame. Routine messages move in step with the inputs, so that an
+ * idle run, which sends fewer of them, is also painted less often.
+ */
+const canDotsWait = ({ areDotsStale, movedAt, motion }: DiagramState, wallMs: number): boolean =>
+  !areDotsStale &&
+  wallMs - movedAt < MAX_ROUTINE_WAIT_MS &&
+  motion.movers.every(({ kind }) => isRoutineMessage(kind));
+
+/**
+ * Advances and paints the dots for one animation frame. It requests the next one only while something
  * moves.
  */
 function animateDots(state: DiagramState, wallMs: number): void {
-  const { input, motion, dots, scene } = state;
+  const { input, motion, scene } = state;
   state.animationRequest = 0;
   if (!input || !scene) return;
-  const { layout } = scene;
+  if (canDotsWait(state, wallMs)) return requestAnimation(state);
   const elapsed = state.movedAt === 0 ? 16 : Math.min(100, wallMs - state.movedAt);
   const reducedMotion = input.settings.reducedMotion;
   const isMoving = advanceMessageAnimation(motion, elapsed, reducedMotion);
-  dots.paint(motion, paletteOf(state), dotPaintOptions(input, layout));
+  paintCanvasDots(state);
   state.movedAt = isMoving ? wallMs : 0;
   if (isMoving) requestAnimation(state);
 }
-
-const dotPaintOptions = (input: StageInput, layout: Layout) => ({
-  layout,
-  crowded: hasManyNodes(input),
-  picked: input.selection,
-});
 
 function requestAnimation(state: DiagramState): void {
   if (state.animationRequest === 0)
     state.animationRequest = requestAnimationFrame((wallMs) => animateDots(state, wallMs));
 }
 
+const hasCanvasDots = ({ motion, requests }: DiagramState): boolean =>
+  motion.movers.length > 0 || requests !== null;
+
 function update(state: DiagramState, next: StageInput): void {
-  const hadDots = state.motion.movers.length > 0;
+  const hadDots = hasCanvasDots(state);
   if (next.generation !== state.input?.generation) state.pickedTile = null;
   state.showsRawReply &&= state.scene?.pills.some(({ tone }) => tone === 'redirected') ?? false;
   state.input = { ...next, pickedTile: state.pickedTile, showsRawReply: state.showsRawReply };
   draw(state, state.input);
-  if (hadDots || state.motion.movers.length > 0) requestAnimation(state);
+  state.areDotsStale = true;
+  if (hadDots || hasCanvasDots(state)) requestAnimation(state);
+}
+
+/** Moves the dots of requests into the SVG for printing, and back. No animation frame comes before a print. */
+function setPrinting(state: DiagramState, isPrinting: boolean): void {
+  state.isPrinting = isPrinting;
+  if (state.input) update(state, state.input);
+  paintCanvasDots(state);
 }
 
 function resize(state: DiagramState): void {
@@ -252,6 +298,9 @@ function createDiagramState(container: HTMLElement, options: DiagramOptions): Di
     pickedTile: null,
     showsRawReply: false,
     palette: null,
+    requests: null,
+    isPrinting: false,
+    areDotsStale: false,
     movedAt: 0,
     animationRequest: 0,
   };
@@ -280,9 +329,13 @@ export function createDiagram(container: HTMLElement, options: DiagramOptions): 
   const recolor = () => {
     state.palette = null;
     if (state.scene) state.bands.paint(state.scene, paletteOf(state));
-    requestAnimation(state);
+    paintCanvasDots(state);
   };
-  scheme.addEventListener('change', recolor);
+  const listening = new AbortController();
+  const { signal } = listening;
+  scheme.addEventListener('change', recolor, { signal });
+  window.addEventListener('beforeprint', () => setPrinting(state, true), { signal });
+  window.addEventListener('afterprint', () => setPrinting(state, false), { signal });
   listenToStageKeys(surface.root, (target) => onStageKey(state, target));
   select(surface.root)
     .on('click', (event: MouseEvent) => onStageClick(state, event))
@@ -294,7 +347,7 @@ export function createDiagram(container: HTMLElement, options: DiagramOptions): 
     destroy() {
       clearTimeout(warmUpTimer);
       observer.disconnect();
-      scheme.removeEventListener('change', recolor);
+      listening.abort();
       cancelAnimationFrame(state.animationRequest);
       surface.root.remove();
     },
