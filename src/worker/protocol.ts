@@ -1,7 +1,7 @@
 // The types of the messages between the page and the engine's worker. Each message carries the number of its
 // run.
-// The page advances time with ticks. It sends one per animation frame, and never before the last one is
-// answered, so frames do not pile up when the page is slow or hidden.
+// The page advances time with ticks. It never sends one before the last is answered, so frames do not pile up
+// when the page is slow or hidden.
 import type { AuthoredFields } from '../runs/share/authored';
 import type { ActionRefusal } from '../engine/actions/refusals';
 import type { Action, Instant, TimedAction } from '../engine/record';
