@@ -7,6 +7,7 @@ import type { Rolldown, UserConfig } from 'vite';
 import { viteSingleFile } from 'vite-plugin-singlefile';
 import { articles } from './scripts/vite/articles.ts';
 import { EDITOR_PAGE, editor, folderOf } from './scripts/vite/editor.ts';
+import { coreChunk, engineCore } from './scripts/vite/engineCore.ts';
 import { listWorkerFiles, writeChunkGroups } from './scripts/vite/fileGroups.ts';
 import { firstScreen } from './scripts/vite/firstScreen.ts';
 import { licences } from './scripts/vite/licences.ts';
@@ -67,7 +68,18 @@ const site = (): UserConfig => ({
     listModules(),
     writeChunkGroups(),
   ],
-  worker: { plugins: () => [listWorkerFiles(), listModules()], rolldownOptions: { checks, output: names } },
+  worker: {
+    format: 'es',
+    plugins: () => [engineCore(), listWorkerFiles(), listModules()],
+    rolldownOptions: {
+      checks,
+      output: {
+        ...names,
+        chunkFileNames: `assets/engine-${stem}.js`,
+        codeSplitting: { groups: [coreChunk] },
+      },
+    },
+  },
   build: {
     target,
     modulePreload: false, // WebKit remembers a preload that failed, even after a reload

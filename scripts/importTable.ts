@@ -172,6 +172,7 @@ const folders: Readonly<Record<string, readonly string[]>> = {
     'engine/survey/facts',
     'type:engine/survey/view',
   ],
+  'engine/parts': [...inWorld, 'engine', 'engine/actions', 'engine/survey', 'engine/insight'],
   'engine/insight': [
     ...inWorld,
     'engine/actions',
@@ -192,6 +193,7 @@ const folders: Readonly<Record<string, readonly string[]>> = {
     'type:engine/survey/facts',
     'type:engine/survey/view',
     'engine/insight',
+    'engine/parts',
   ],
   ...inOrder([...portable, ...web]),
   ...inOrder([...portable, ...audit, ...node]),
@@ -199,6 +201,7 @@ const folders: Readonly<Record<string, readonly string[]>> = {
   ...Object.fromEntries(views.map((view) => [view, viewImports])),
   'scene/sequence': [...viewImports, 'story/chapters'], // its rows are chapters
   'scene/plain': [...viewImports, 'scene/flow'], // the tour's form of Flow
+  worker: [...publicFiles, 'runs', 'engine/parts'],
   'web/panels': [...publicFiles, ...portable, ...audit, ...web.slice(0, web.indexOf('web/panels'))],
   'web/player': ['type:i18n'], // it runs in other people's pages
 };
@@ -223,6 +226,47 @@ const packages: Readonly<Record<string, readonly string[]>> = {
   sirv: ['node/cli'],
   'node:': node,
 };
+
+/** The files of the engine's optional parts, by the start of their paths. The core may import only their types. */
+const optionalPaths = {
+  shell: ['terminal/', 'actions/lab/', 'actions/terminal.ts'],
+  operator: ['operator/', 'actions/operate.ts', 'actions/convert.ts'],
+  sentinel: ['sentinel/'],
+  lua: ['lua/', 'server/scripts/'],
+  migration: ['cluster/migration/'],
+  bridge: ['cluster/wire/', 'cluster/outside.ts', 'client/sockets.ts', 'actions/bus.ts', 'actions/socket.ts'],
+  queries: ['insight/', 'survey/tiles/', 'survey/placement/'],
+  commands: [
+    'server/commands/catalogue.ts',
+    'server/commands/hrandfield.ts',
+    'server/collections/',
+    'server/streams/',
+  ],
+};
+
+/** The files in those folders that belong to the core, mostly since its observers need them. */
+const corePaths = [
+  'terminal/interactive.ts',
+  'actions/lab/dataFiles.ts',
+  'operator/state.ts',
+  ...['addresses', 'links', 'numericHost', 'periods', 'select', 'state', 'tally'].map(
+    (name) => `sentinel/${name}.ts`,
+  ),
+  ...['limits', 'scripting', 'sha1', 'shapes'].map((name) => `server/scripts/${name}.ts`),
+  ...['hooks', 'limits', 'task'].map((name) => `cluster/migration/${name}.ts`),
+  'insight/keyCopies.ts',
+  'survey/tiles/resyncs.ts',
+  ...['focus', 'keyCounts', 'sample', 'trails'].map((name) => `survey/placement/${name}.ts`),
+  'server/collections/doubles.ts',
+];
+
+const startsWithOneOf = (path: string, starts: readonly string[]): boolean =>
+  starts.some((start) => path.startsWith(`src/engine/${start}`));
+
+/** Whether a file belongs to an optional part of the engine, or installs one. */
+export const isOptionalEngineFile = (path: string): boolean =>
+  startsWithOneOf(path, ['parts/', ...Object.values(optionalPaths).flat()]) &&
+  !startsWithOneOf(path, corePaths);
 
 export const pureFolders = /^src\/(engine|runs\/timeline)\/(?!testdata\/)/;
 

@@ -135,6 +135,29 @@ export function forbiddenImports(sources: Source[], { folders, packages, folderO
   return [...new Set(found)];
 }
 
+/**
+ * Returns the imports of optional code by the files under `folder` that are not optional themselves. Types may
+ * be imported.
+ */
+export function importsOfOptionalCode(
+  sources: Source[],
+  folder: string,
+  isOptional: (path: string) => boolean,
+): string[] {
+  const paths = new Set(sources.map(({ path }) => path));
+  return sources
+    .filter(({ path }) => path.startsWith(folder) && !isOptional(path))
+    .filter(({ path }) => !isTest(path) && !path.includes('/testdata/'))
+    .flatMap((source) =>
+      importsOf(source)
+        .flatMap(({ specifier, typeOnly }) =>
+          typeOnly ? [] : (resolveImport(source.path, specifier, paths) ?? []),
+        )
+        .filter(isOptional)
+        .map((target) => `${source.path} imports ${target}`),
+    );
+}
+
 export function cycles(sources: Source[]): string[] {
   const paths = new Set(sources.map(({ path }) => path));
   const edges = new Map(

@@ -4,7 +4,7 @@ import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { dirname, join, posix } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
-import { pureFolders, table } from '../scripts/importTable';
+import { isOptionalEngineFile, pureFolders, table } from '../scripts/importTable';
 import * as tidy from '../scripts/tidy';
 import type { Source } from '../scripts/tidy';
 import { languageCodes } from './runs/share/languages';
@@ -32,6 +32,13 @@ const pages = ['index.html', 'embed.html', 'src/web/editor/index.html'].flatMap(
 describe('the house', () => {
   test('folders import what the table allows, and the engine nothing outside itself', () => {
     expect(tidy.forbiddenImports(sources, table)).toEqual([]);
+  });
+  test("the engine's core imports no optional part, except the one file that the site's worker empties", () => {
+    const entries = ['index', 'pasting', 'printing'].map((name) => `src/engine/${name}.ts`); // they only export
+    const withoutEntries = sources.filter(({ path }) => !entries.includes(path));
+    expect(tidy.importsOfOptionalCode(withoutEntries, 'src/engine/', isOptionalEngineFile)).toEqual([
+      'src/engine/create.ts imports src/engine/parts/all.ts',
+    ]);
   });
   test('no file imports itself by way of others', () => {
     expect(tidy.cycles(sources)).toEqual([]);

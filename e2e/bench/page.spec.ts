@@ -104,7 +104,7 @@ function workerRate(page: Page, { config, seconds, timeline = [] }: FixedRun): P
   return page.evaluate(
     ({ url, open }) =>
       new Promise<number>((done) => {
-        const worker = new Worker(url);
+        const worker = new Worker(url, { type: 'module' });
         let began = 0;
         worker.onmessage = ({ data }: MessageEvent<FromWorker>) => {
           if (data.type === 'ready') {

@@ -1,7 +1,7 @@
 // The main journeys in Firefox, Firefox 115 and WebKit, against the built site. Node replays their runs to the same hashes.
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { beforeAll, beforeEach, describe, expect, test, vi } from 'vitest';
+import { beforeAll, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { create } from '../../src/engine';
 import { readLink } from '../../src/runs/share/codec';
 import type { HashslotPlayer } from '../../src/web/player/element';
@@ -231,6 +231,25 @@ describe.for(browsers)('$name', { timeout: 3 * patience.timeout }, (browser) => 
     await page.click('.play', 'Pause');
     await page.send('/frame', { id: null });
     await expectSameHashInNode(await page.evaluate((element: HashslotPlayer) => element.link(), player));
+  });
+
+  test('a figure on another origin loads the parts of its run into its worker', async () => {
+    const other = await serveSite();
+    onTestFinished(() => other.close());
+    await page.goto(`${site.url}example/`);
+    await page.evaluate((address: string) => {
+      const frame = Object.assign(document.createElement('iframe'), {
+        src: address,
+        width: 800,
+        height: 600,
+      });
+      document.body.replaceChildren(frame);
+    }, `${other.url}embed.html?scenario=sentinel&speed=10`);
+    await page.send('/frame', { id: await page.find('iframe') });
+    await page.find('[data-node=s1]');
+    const files = await page.evaluate(() => performance.getEntriesByType('resource').map(({ name }) => name));
+    await page.send('/frame', { id: null });
+    expect(files.join()).not.toContain('mainThreadEngine');
   });
 
   test('a moving picture can be stopped, and gives way to the live figure', async () => {

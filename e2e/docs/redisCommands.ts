@@ -8,6 +8,9 @@ import { versionName, versions } from '../../src/engine/versions';
 import type { Version } from '../../src/engine/versions';
 import { code, paragraphs, table } from './markdown';
 import type { Regions } from './markdown';
+import { installBundledParts } from '../../src/engine/parts/all';
+
+installBundledParts();
 
 /** For commands that work only in part. */
 const remarks: Readonly<Record<string, string>> = {

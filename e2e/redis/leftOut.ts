@@ -3,6 +3,9 @@ import { clusterCommand } from '../../src/engine/cluster/commands/table';
 import { everyCommand } from '../../src/engine/server/commands/every';
 import { commandSpecs } from '../../src/engine/server/specs/all';
 import type { CommandSpec } from '../../src/engine/server/specs/parse';
+import { installBundledParts } from '../../src/engine/parts/all';
+
+installBundledParts();
 
 function isStandIn({ name }: CommandSpec): boolean {
   const [first = '', sub] = name.split('|');

@@ -1,31 +1,11 @@
-// Creates a run: validates the configuration, and lists what each kind of process does.
-import { clusterClient, plainClient, workloadClient } from './client';
-import { socketsBehaviour } from './client/sockets';
-import { clusterNode } from './cluster/node';
-import { outsideBehaviour } from './cluster/outside';
+// Creates a run, after validating its configuration and seed.
+import { behaviours } from './behaviours';
 import { checkSeed, isConfigError, parseConfig } from './config';
 import type { Config, ConfigError } from './config';
 import { wrongInWorld } from './directives';
-import type { Behaviours } from './kernel/watch';
-import { operator } from './operator';
-import { sentinel } from './sentinel';
+import { installBundledParts } from './parts/all';
 import { begin } from './simulation';
 import type { CreateOptions, Simulation } from './simulation';
-import { terminal } from './terminal';
-import { standaloneServer } from './world/standalone';
-
-const behaviours: Behaviours = {
-  node: clusterNode,
-  server: standaloneServer,
-  sentinel,
-  client: clusterClient,
-  plain: plainClient,
-  workload: workloadClient,
-  operator,
-  terminal,
-  sockets: socketsBehaviour,
-  outside: outsideBehaviour,
-};
 
 /** A refused configuration or seed: names the field and what is allowed. */
 export class ConfigRefusal extends RangeError {
@@ -42,6 +22,7 @@ export function create(
   seed: number,
   options: CreateOptions = {},
 ): Simulation {
+  installBundledParts();
   return begin(validate(input, seed), seed, behaviours, options);
 }
 

@@ -24,6 +24,10 @@ export type * from './survey/facts';
 export type * from './survey/view';
 export { answer } from './insight';
 export type * from './insight';
+export { optionalQueries } from './queries';
+export { MissingPart, partNames } from './kernel/optional';
+export type { PartName } from './kernel/optional';
+export { partsOfAction, partsOfWorld, withUsedParts } from './neededParts';
 export { seededShare } from './kernel/random';
 export {
   isIdleDirective,
@@ -59,7 +63,6 @@ export { readSpec } from './server/specs/parse';
 export { stuckRequest } from './survey/pending';
 export { waitTotalsOf } from './survey/commandWaits';
 export type { OpeningRequest, SlotSync, SyncStep } from './cluster/migration/link';
-export { createPlacementReader } from './survey/placement';
 export { strainsIn } from './survey/load/shortage';
 export { slotTableOf } from './survey/slotTables';
 export type { BelievedRange, SlotTableView } from './survey/slotTables';
@@ -67,6 +70,7 @@ export { focusIn } from './survey/data';
 export { storageOf } from './survey/storage';
 export { evictionsIn, requestsIn } from './survey/load/traffic';
 export type { PlacementReader } from './survey/placement';
+export { createPlacementReader } from './survey/placement';
 export { createTileReader } from './survey/tiles';
 export type { TileReader } from './survey/tiles';
 export { receiversOf } from './actions/receivers';

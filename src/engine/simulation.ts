@@ -3,9 +3,8 @@
 import { act } from './actions/act';
 import { drawAction } from './actions/chaos';
 import { conversionOf } from './actions/conversion';
-import { reportStep, startNodes } from './actions/convert';
-import { createLab } from './actions/lab/system';
-import type { Lab, LabHost } from './actions/lab/system';
+import type { reportStep, startNodes } from './actions/convert';
+import type { Lab, LabHost, createLab } from './actions/lab/system';
 import { configNow } from './machine/state';
 import type { Refusal } from './actions/refusals';
 import type { Actor, Context } from './actions/context';
@@ -14,6 +13,7 @@ import type { Config } from './config';
 import { copy } from './kernel/copy';
 import { createLoop } from './kernel/loop';
 import type { Loop } from './kernel/loop';
+import { optional } from './kernel/optional';
 import type { Behaviours, RunHolder, Watch } from './kernel/watch';
 import type { NoteBody, NoteNumber } from './kernel/process';
 import { combine } from './kernel/random';
@@ -43,6 +43,12 @@ import { survey } from './survey/survey';
 import type { DataView, LedgerRow, LedgerTotals, RowsWanted, Survey } from './survey/view';
 import { membersOf, namesOf } from './world/zones';
 import { addNode, buildWorld, clientFor, workloadFor } from './world/build';
+
+export const optionalLab = optional<typeof createLab>('shell');
+export const optionalConversion = optional<{
+  readonly reportStep: typeof reportStep;
+  readonly startNodes: typeof startNodes;
+}>('operator');
 
 /** An opaque copy of the whole state; restoring it any number of times continues with the same future to the bit. */
 export interface Checkpoint {
@@ -206,7 +212,7 @@ const readersOf = (held: RunHolder, config: () => Config): Readers => ({
 });
 
 function labOn(held: RunHolder, watch: Watch, host: LabHost): Lab {
-  const lab = createLab(held, host);
+  const lab = optionalLab.get()(held, host);
   watch.system = (caller) => lab.systemFor(caller);
   return lab;
 }
@@ -227,9 +233,9 @@ function hostFor(
   const own = context({ by: 'operator', causes: [cause] });
   return {
     hasSaved: () => pastOf(run).shutDown.has(processAtIndex(run, conversionOf(run)?.master ?? 0).name),
-    report: (step, slots) => reportStep(own, cause, step, slots),
+    report: (step, slots) => optionalConversion.get().reportStep(own, cause, step, slots),
     startNodes() {
-      const plan = observers.onChange(() => startNodes(own, cause));
+      const plan = observers.onChange(() => optionalConversion.get().startNodes(own, cause));
       own.loop.outboxFor(caller); // other processes have used the outbox meanwhile
       return plan;
     },

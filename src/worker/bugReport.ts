@@ -1,17 +1,24 @@
-// Builds the text of a bug report when the engine throws: the error, and the run as a transcript that
-// reproduces it.
+// Builds the `panic` message when the engine throws: the error, and the run in a form that reproduces it.
 // Boundary: nothing in here may throw again.
-import { copyRun } from '../runs/transcript/copy';
-import type { RunSoFar, ToWorker } from './protocol';
+import type { FromWorker, RunSoFar, ToWorker } from './protocol';
 
-/** Returns the report for an error that was thrown while handling `message`. `run` is null if it never began. */
-export function formatBugReport(error: string, message: ToWorker, run: RunSoFar | null): string {
-  return [error, `while it handled ${JSON.stringify(message)}`, run ? formatRunSafely(run) : ''].join('\n\n');
+/** An error that was thrown while handling `message`. `run` is null if it never began. */
+export interface Bug {
+  readonly error: string;
+  readonly message: ToWorker;
+  readonly run: RunSoFar | null;
 }
 
-function formatRunSafely(run: RunSoFar): string {
+type PrintRun = (run: RunSoFar) => string;
+
+export function panicMessageOf({ error, message, run }: Bug, print: PrintRun): FromWorker {
+  const parts = [error, `while it handled ${JSON.stringify(message)}`, run ? printSafely(run, print) : ''];
+  return { type: 'panic', run: message.run, error, report: parts.join('\n\n') };
+}
+
+function printSafely(run: RunSoFar, print: PrintRun): string {
   try {
-    return copyRun(run);
+    return print(run);
   } catch {
     return JSON.stringify(run);
   }

@@ -1,26 +1,36 @@
-// Runs background jobs in the engine's worker: running or printing a transcript, sampling a chart, and
-// trials. A job computes its own run from start to end, and sends no frames.
+// Runs background jobs in the engine's worker: running or printing a transcript, sampling a chart, tracing
+// messages, and trials. A job computes its own run from start to end, and sends no frames.
 import { sample } from '../runs/study/series';
 import type { Outcome } from '../runs/study/outcome';
 import { describeMistake, isMistake, runTranscript } from '../runs/transcript';
 import type { Script } from '../runs/transcript';
+import { copyRun } from '../runs/transcript/copy';
 import { readableTranscript } from '../runs/transcript/readable';
 import { runnerOf } from '../runs/study/runner';
-import type { TranscriptResult, FromWorker, ToWorker } from './protocol';
+import { panicMessageOf } from './bugReport';
+import type { TranscriptResult, FromWorker, Job } from './protocol';
+import type { HostOptions, Jobs } from './runHost';
+import { createTracer } from './trace/tracer';
 
-export type Job = Extract<ToWorker, { type: 'script' | 'print' | 'study' | 'chart' }>;
-
-export const isJob = (message: ToWorker): message is Job =>
-  ['script', 'print', 'study', 'chart'].includes(message.type);
-
-export function runJob(job: Job, post?: (message: FromWorker) => void): FromWorker {
-  const { run } = job;
-  const tell = (percent: number): void => post?.({ type: 'scripting', run, percent });
-  if (job.type === 'script') return { type: 'scripted', run, done: runScript(job.script, tell) };
-  if (job.type === 'print')
-    return { type: 'printed', run, transcript: readableTranscript(job.triple, job.triple.marks) };
-  if (job.type === 'chart') return { type: 'charted', run, samples: sample(job.course) };
-  return { type: 'studied', run, outcomes: runTrials(job.transcript, job.seeds) };
+export function createJobs(post: HostOptions['post']): Jobs {
+  const trace = createTracer();
+  function runJob(job: Job): FromWorker {
+    const { run } = job;
+    const tell = (percent: number): void => post({ type: 'scripting', run, percent });
+    switch (job.type) {
+      case 'script':
+        return { type: 'scripted', run, done: runScript(job.script, tell) };
+      case 'print':
+        return { type: 'printed', run, transcript: readableTranscript(job.triple, job.triple.marks) };
+      case 'chart':
+        return { type: 'charted', run, samples: sample(job.course) };
+      case 'study':
+        return { type: 'studied', run, outcomes: runTrials(job.transcript, job.seeds) };
+      case 'trace':
+        return { type: 'traced', run, trace: trace(job.wanted) };
+    }
+  }
+  return { run: runJob, reportBug: (bug) => post(panicMessageOf(bug, copyRun)) };
 }
 
 /**

@@ -2,7 +2,7 @@
 // or as one of two runs that are compared.
 // Boundary: knows only virtual time. The clock decides how fast that passes.
 import { configAtStart } from '../engine/config';
-import { answer, overLiveConnection } from '../engine';
+import { optionalQueries, overLiveConnection } from '../engine';
 import type { Answer, Question } from '../engine';
 import type { Refusal } from '../engine/actions/refusals';
 import type { Config } from '../engine/config';
@@ -224,7 +224,7 @@ export const openedMessageFields = ({
 });
 
 export const queryRun = ({ player: { simulation, log } }: OpenRun, question: Question): Answer | null =>
-  simulation.read((seen) => answer(question, { ...seen, notes: notesSoFar(log) }));
+  simulation.read((seen) => optionalQueries.get().answer(question, { ...seen, notes: notesSoFar(log) }));
 
 export const currentTotalsOf = ({ player, framing }: OpenRun): ClientTotals =>
   totalsOf(player.simulation, lastSurvey(framing, player));

@@ -123,6 +123,8 @@ export type ToWorker =
   | { readonly type: 'switchTo'; readonly run: RunNumber; readonly branch: number }
   | { readonly type: 'nameBranch'; readonly run: RunNumber; readonly branch: number; readonly name: string }
   | { readonly type: 'hash'; readonly run: RunNumber }
+  /** Loads all optional parts of the engine. With `isAwaited`, later messages wait for them. It needs no open run. */
+  | { readonly type: 'loadParts'; readonly run: RunNumber; readonly isAwaited: boolean }
   /** Runs a transcript. It needs no open run. */
   | { readonly type: 'script'; readonly run: RunNumber; readonly script: Script }
   /** Prints a run as a transcript for editing. It needs no open run. */
@@ -147,6 +149,12 @@ export type ToWorker =
       readonly run: RunNumber;
       readonly question: Question | { readonly kind: 'totals' };
     };
+
+/** A message that computes a run of its own, and sends no frames. */
+export type Job = Extract<ToWorker, { type: 'script' | 'print' | 'study' | 'chart' | 'trace' }>;
+
+/** Why a worker lacks an optional part: it could not be fetched, or the run needed it without warning. */
+export type MissingPartCause = 'downloadFailed' | 'unforeseen';
 
 export type FromWorker =
   /**
@@ -195,7 +203,14 @@ export type FromWorker =
   | { readonly type: 'charted'; readonly run: RunNumber; readonly samples: readonly Sample[] }
   | { readonly type: 'studied'; readonly run: RunNumber; readonly outcomes: readonly Outcome[] }
   /** The engine threw, and the run is closed. `report` is a text to copy, with the run as a transcript. */
-  | { readonly type: 'panic'; readonly run: RunNumber; readonly error: string; readonly report: string };
+  | {
+      readonly type: 'panic';
+      readonly run: RunNumber;
+      readonly error: string;
+      readonly report: string;
+      /** Set if the run is sound, but this worker lacks a part for it. It then answers every message with this. */
+      readonly missingPart?: MissingPartCause;
+    };
 
 /** The result of running a transcript: the run, or the mistake in the line that was refused. */
 export type TranscriptResult =

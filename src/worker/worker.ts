@@ -2,7 +2,9 @@
 // to the host, and posts the answers back.
 import { create, promises } from '../engine';
 import { signalWorkerAlive } from './page/workerLiveness';
-import { createHost } from './host';
+import { createDownloads } from './downloads';
+import { createLazyHost } from './lazyHost';
+import type { HostOptions } from './runHost';
 import type { FromWorker, ToWorker } from './protocol';
 
 /**
@@ -19,11 +21,12 @@ const scope = globalThis as unknown as WorkerScope;
 const post = (message: FromWorker, transfer: Transferable[] = []): void =>
   scope.postMessage(message, transfer);
 const checkers = import.meta.env.DEV ? promises : null;
-const host = createHost({
+const options: HostOptions = {
   post,
-  create: (config, seed, options) => create(config, seed, { ...options, checkers }),
+  create: (config, seed, given) => create(config, seed, { ...given, checkers }),
   wall: { now: () => performance.now(), sliceMs: 28, share: 0.9 }, // the page goes on drawing meanwhile
-});
+};
+const host = createLazyHost(options, createDownloads(post));
 
 scope.addEventListener('message', (event) => host.receive(event.data));
 post({ type: 'ready' });

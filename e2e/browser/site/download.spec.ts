@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { dirname } from 'node:path/posix';
 import type { Page } from '@playwright/test';
+import { isOptionalEngineFile } from '../../../scripts/importTable';
 import { modulesFile } from '../../../scripts/vite/modules';
 import {
   expect,
@@ -18,7 +19,12 @@ import { holdScripts } from '../holdScripts';
 import { slowLink } from './slowLink';
 
 /** The folders that a first visit may load, with their subfolders unless they end in `*`. Load anything else on demand: see CONTRIBUTING.md. */
-const inWorker = ['engine', 'worker', 'runs/{timeline,transcript,study,share,rediscli}', 'luaparse'];
+const inWorker = [
+  'engine', // but none of its optional parts
+  'worker/*',
+  'worker/{director,frames,key,messages,page,time}',
+  'runs/{timeline,transcript,share}',
+];
 const onPage = [
   'react',
   'react-dom',
@@ -53,9 +59,9 @@ for (const address of ['index.html?lang=ko', 'embed.html'])
     await page.waitForLoadState('networkidle');
     expect(urls.filter((url) => url.includes('/worker-'))).toHaveLength(1);
     const others = urls
-      .filter((url) => url.endsWith('.js'))
+      .filter((url) => url.endsWith('.js') && !/\/engine-(?!core-)/.test(url)) // engineParts.spec.ts has the parts
       .flatMap((url) => {
-        const allowed = (url.includes('/worker-') ? inWorker : onPage).flatMap(expand);
+        const allowed = (/\/(?:worker|engine)-/.test(url) ? inWorker : onPage).flatMap(expand);
         return modulesOf(url)
           .map((path) => path.replace(/^(?:src|node_modules)\//, ''))
           .filter(
@@ -63,6 +69,9 @@ for (const address of ['index.html?lang=ko', 'embed.html'])
           );
       });
     expect(others).toEqual([]);
+    const core = urls.filter((url) => url.includes('/engine-core-')).flatMap(modulesOf);
+    expect(core).toContain('src/engine/simulation.ts');
+    expect(core.filter(isOptionalEngineFile)).toEqual(['src/engine/parts/all.ts']); // emptied
   });
 
 test('the tour loads no other lesson, until the list is opened', async ({ page }) => {

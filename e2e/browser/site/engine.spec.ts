@@ -37,7 +37,7 @@ test('the same triple has the same hash in Node and in the worker of a browser',
   const answer = await page.evaluate(
     ({ url, open, end }) =>
       new Promise<FromWorker>((resolve) => {
-        const worker = new Worker(url);
+        const worker = new Worker(url, { type: 'module' });
         worker.addEventListener('message', ({ data }: MessageEvent<FromWorker>) => {
           // The run is shown from its end: ticks are asked for until it has got there.
           if (data.type === 'opened') worker.postMessage({ type: 'tick', run: 1, elapsed: 0 });

@@ -36,7 +36,7 @@ test.describe('each file that is loaded later may be missing: the page says so, 
     const allowed = new Set<string>();
     await page.route('**/assets/**', (route) => {
       const name = nameOf(route.request().url());
-      if (name.startsWith('worker-') || allowed.has(name)) return route.continue();
+      if (/^(?:worker|engine)-/.test(name) || allowed.has(name)) return route.continue();
       refused.add(name);
       return route.fulfill({ status: 404 });
     });

@@ -5,17 +5,14 @@ import { badLineOf } from '../server';
 import { receiversOf } from './receivers';
 import { isServer } from '../checkers/world';
 import { changeChaos } from './chaos';
-import { actOnBus } from './bus';
-import { operate } from './operate';
 import { addSentinels } from './reconfigure';
-import { actAtSocket } from './socket';
-import { toTerminal } from './terminal';
 import { checkAction } from './check';
 import { conditions } from './conditions';
 import { MAX_NODES } from '../config';
 import { checkVolume } from './ranges';
 import { tamper } from './tamper';
 import { followUnsent } from './unsent';
+import { optional } from '../kernel/optional';
 import { copyCuts } from '../kernel/paths';
 import type { NoteNumber } from '../kernel/process';
 import { endpointAt, processAtIndex } from '../kernel/state';
@@ -26,7 +23,7 @@ import type { KernelNote } from '../kernel/notes';
 import type { Action, ProcessVerb } from '../record';
 import { machineOf } from '../machine/state';
 import { hasServer } from '../world/build';
-import { addInLab, restartInLab } from './lab/byHand';
+import type { addInLab, restartInLab } from './lab/byHand';
 import { ALL_SERVERS, BESIDE_WORKLOAD, isZoneName } from '../names';
 import { hasAddress, restart, whyNotThere, whyNotVersion } from './restart';
 import type { Refusal } from './refusals';
@@ -36,14 +33,23 @@ import { workloadIn } from '../client/observe';
 import { changeConfig, indexOf, noteAction, refuse } from './context';
 import type { Context } from './context';
 
-type ActionHandlers = {
-  readonly [T in Action['type']]: (
-    context: Context,
-    action: Extract<Action, { readonly type: T }>,
-  ) => Refusal;
-};
+type ActionHandler<T extends Action['type']> = (
+  context: Context,
+  action: Extract<Action, { readonly type: T }>,
+) => Refusal;
+type TerminalHandler = ActionHandler<'type' | 'save' | 'interrupt' | 'hangup'>;
 
-const does: ActionHandlers = {
+export const optionalActions = {
+  operate: optional<ActionHandler<'operate'>>('operator'),
+  terminal: optional<TerminalHandler>('shell'),
+  lab: optional<{ readonly addInLab: typeof addInLab; readonly restartInLab: typeof restartInLab }>('shell'),
+  socket: optional<ActionHandler<'socket'>>('bridge'),
+  bus: optional<ActionHandler<'bus'>>('bridge'),
+} as const;
+
+const toTerminal: TerminalHandler = (context, action) => optionalActions.terminal.get()(context, action);
+
+const does: { readonly [T in Action['type']]: ActionHandler<T> } = {
   ...conditions,
   kill: change,
   unplug: change,
@@ -57,13 +63,13 @@ const does: ActionHandlers = {
   workload: changeWorkload,
   repoint,
   command,
-  operate,
+  operate: (context, action) => optionalActions.operate.get()(context, action),
   type: toTerminal,
   save: toTerminal,
   interrupt: toTerminal,
   hangup: toTerminal,
-  socket: actAtSocket,
-  bus: actOnBus,
+  socket: (context, action) => optionalActions.socket.get()(context, action),
+  bus: (context, action) => optionalActions.bus.get()(context, action),
 };
 
 /**
@@ -105,7 +111,9 @@ function changeProcess(context: Context, change: ProcessChange, id: string): Ref
   if (why) return why;
   const machine = machineOf(run);
   if (machine && change.type === 'restart')
-    return hasAddress(change) ? refuse('keepsPort', id) : restartInLab(context, machine, index, change);
+    return hasAddress(change)
+      ? refuse('keepsPort', id)
+      : optionalActions.lab.get().restartInLab(context, machine, index, change);
   carryOut(context, change, index);
   return null;
 }
@@ -152,7 +160,7 @@ function addNode(context: Context, action: Extract<Action, { type: 'add' }>): Re
   const { run, loop, addNode: make } = context;
   if (action.sentinels) return addSentinels(context, action.sentinels, action.version);
   const machine = machineOf(run);
-  if (machine) return addInLab(context, machine, action.version);
+  if (machine) return optionalActions.lab.get().addInLab(context, machine, action.version);
   if (run.processes.filter(({ kind }) => isServer(kind)).length >= MAX_NODES)
     return refuse('tooManyNodes', String(MAX_NODES));
   const { version = context.config.version } = action;

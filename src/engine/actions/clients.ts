@@ -1,11 +1,26 @@
 // The process `clients`, through which all real programs connect. Source: SPEC C80.
-import { createSockets } from '../client/sockets';
+import type { SocketsState } from '../client/sockets';
 import type { Address } from '../kernel/process';
 import { addProcess } from '../kernel/state';
 import { CLIENTS } from '../names';
 import type { Context } from './context';
 
 const ADDRESS: Address = { ip: '127.0.0.1', port: 59_998 }; // nothing connects to it
+
+const createSockets = (): SocketsState => ({
+  kind: 'sockets',
+  sockets: new Map(),
+  ended: new Map(),
+  errorsBy: new Map(),
+  answered: null,
+  longestWait: 0,
+  longestUnansweredWait: 0,
+  requests: 0,
+  redirects: 0,
+  errors: 0,
+  writesSent: 0,
+  writesAcknowledged: 0,
+});
 
 /** Returns the index of the process `clients`, which is created when it is first needed. */
 export function clientsIn({ run, config }: Pick<Context, 'run' | 'config'>): number {

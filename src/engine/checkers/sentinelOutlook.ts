@@ -4,7 +4,7 @@ import { listenerAt } from '../kernel/state';
 import type { RunState } from '../kernel/state';
 import { currentAddress, promotedOf } from '../sentinel/addresses';
 import type { FailoverState } from '../sentinel/state';
-import { votesFor, votesNeeded } from '../sentinel/vote';
+import { votesFor, votesNeeded } from '../sentinel/tally';
 import {
   answerOf,
   lacksPassword,

@@ -82,21 +82,6 @@ export interface SocketsState {
   writesAcknowledged: number;
 }
 
-export const createSockets = (): SocketsState => ({
-  kind: 'sockets',
-  sockets: new Map(),
-  ended: new Map(),
-  errorsBy: new Map(),
-  answered: null,
-  longestWait: 0,
-  longestUnansweredWait: 0,
-  requests: 0,
-  redirects: 0,
-  errors: 0,
-  writesSent: 0,
-  writesAcknowledged: 0,
-});
-
 /**
  * An action on a real program's connection: open it, send a command or malformed bytes, or close it. `open`
  * has the address, because only the run knows names.

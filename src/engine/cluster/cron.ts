@@ -17,7 +17,7 @@ import { NOBODY } from './slots';
 import { updateState } from './state';
 import { HANDSHAKE, LINKED, MYSELF, NOADDR, NO_CONNECTION, addressOf, hasFlag, pongReceived } from './table';
 import { meetOneSided } from './meetAgain';
-import { cronForMigrations } from './migration/watch';
+import { optionalMigration } from './migration/hooks';
 
 const RANDOM_PING_EVERY = 10; // ticks: one second
 const RANDOM_PING_CANDIDATES = 5;
@@ -36,7 +36,7 @@ export function clusterCron(node: NodeState, out: Outbox): void {
   pingWaitingReplica(node, out);
   startReplication(node, out);
   expireManualFailover(node, now, out);
-  if (cluster.migrations !== null) cronForMigrations(node, out);
+  if (cluster.migrations !== null) optionalMigration.get().cronForMigrations(node, out);
   if (!iAmMaster(cluster)) {
     stepManualFailover(node, out);
     stepElection(node, out);

@@ -19,7 +19,7 @@ import { answer, buildHeader, sendTo } from './send';
 import { NOBODY } from './slots';
 import { masterOf } from './table';
 import { takeOver } from './takeover';
-import { onManualFailover } from './migration/watch';
+import { migrationHooksOf } from './migration/hooks';
 
 const PAUSE = 2; // time limits: the old master must not take writes again before the new one is known
 
@@ -78,7 +78,7 @@ export function onMfStart(
   const { cluster, server } = node;
   if (masterOf(cluster.table, sender) !== cluster.id) return;
   resetManualFailover(node, out);
-  onManualFailover(node, packet.aside.request, out);
+  migrationHooksOf(node)?.onManualFailover(node, packet.aside.request, out);
   const causes = [packet.aside.request];
   const why = note(out, { type: 'writesPaused', for: out.ownerName(sender), causes });
   const endsAt = clock(out.now) + timeLimit(node);

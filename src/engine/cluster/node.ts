@@ -31,10 +31,7 @@ import { MEET, NOFAILOVER, busConnections, clearFlag, hasFlag, isVoter, restoreP
 import { completeShardIds } from './shardIds';
 import { copyOpenSlots, offerOpenSlots } from './openSlots';
 import { strayKeyCommands } from './commands/strayKeys';
-import { trimSlotsCommand } from './migration/importCommands';
-import { SNAPSHOT_TIMER } from './migration/snapshot';
-import { onSnapshotTimer } from './migration/source';
-import { onCopied, onFlushed, stepMigrations, takeInput } from './migration/watch';
+import { SNAPSHOT_TIMER, migrationHooksOf, takeMigrationInput, trimSlotsCommand } from './migration/hooks';
 
 export const clusterNode: Behaviour<NodeState> = {
   handle: (node, input, out) => handleServer(node, input, out, deployment),
@@ -69,9 +66,9 @@ const deployment: Deployment<NodeState> = {
   cron: clusterCron,
   beforeSleep,
   handleBus,
-  takeInput,
-  flushed: onFlushed,
-  copied: onCopied,
+  takeInput: takeMigrationInput,
+  flushed: (node, command, cause, out) => migrationHooksOf(node)?.onFlushed(node, command, cause, out),
+  copied: (node) => migrationHooksOf(node)?.onCopied(node),
 };
 
 function handleBus(node: NodeState, input: Input, out: Outbox): void {
@@ -103,7 +100,7 @@ function handleBus(node: NodeState, input: Input, out: Outbox): void {
       break;
     case 'timer':
       if (input.timer === 'acknowledged') onAcknowledged(cluster, input.key, out);
-      else if (input.timer === SNAPSHOT_TIMER) onSnapshotTimer(node, out);
+      else if (input.timer === SNAPSHOT_TIMER) migrationHooksOf(node)?.onSnapshotTimer(node, out);
       break;
     case 'accepted': // the first packet shows whose connection it is
     case 'action':
@@ -147,7 +144,7 @@ function beforeSleep(node: NodeState, out: Outbox): void {
     todo.failover = false; // E11. a manual attempt begins in the same turn
     stepElection(node, out);
   }
-  stepMigrations(node, out);
+  migrationHooksOf(node)?.stepMigrations(node, out);
   if (state || todo.state) updateState(node, out);
   if (todo.save) {
     saveConf(node.cluster);

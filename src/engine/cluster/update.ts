@@ -29,7 +29,7 @@ import { traitsOf } from '../versions';
 import { reviewOpenSlots } from './openSlots';
 import { inSameShard } from './shardIds';
 import { deleteLostKeys } from './verify';
-import { onSlotsLost } from './migration/watch';
+import { migrationHooksOf } from './migration/hooks';
 
 interface Claim {
   readonly by: number;
@@ -62,7 +62,7 @@ export function onClaim(node: NodeState, claim: Claim, out: Outbox): void {
   const doubt = without(slotsOf(cluster.ownership, claim.by), claim.slots);
   cluster.unclaimed = union(without(cluster.unclaimed, claim.slots), doubt);
   const cause = taken.count === 0 ? claim.why : adopt(cluster, claim, taken, out);
-  if (mine.count > 0) onSlotsLost(node, cause, out);
+  if (mine.count > 0) migrationHooksOf(node)?.onSlotsLost(node, cause, out);
   if (traitsOf(node.server).replicatesOpenSlots) reviewOpenSlots(cluster, { ...claim, taken, cause }, out);
   const follow = traitsOf(node.server).followsByShardId ? followShard : followSlots;
   follow(node, claim, { shard, ours, mine }, cause, out);

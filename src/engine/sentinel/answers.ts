@@ -11,7 +11,7 @@ import { closeWire, forgetWire } from './links';
 import { unsigned } from './numbers';
 import type { AnyInstance, PendingCommand, Link, Peer } from './state';
 import type { Turn } from './turn';
-import { votesFor, votesNeeded } from './vote';
+import { votesFor, votesNeeded } from './tally';
 
 type LinkInput = Extract<Input, { readonly connection: ConnectionId }>;
 

@@ -4,7 +4,7 @@ import { currentAddress, promotedOf } from './addresses';
 import { linkOf } from './links';
 import { isFailingOver } from './state';
 import type { AnyInstance, Master, SentinelState } from './state';
-import { votesFor, votesNeeded } from './vote';
+import { votesFor, votesNeeded } from './tally';
 
 export interface SentinelReport {
   readonly id: string;

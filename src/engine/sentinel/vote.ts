@@ -5,8 +5,9 @@ import { flushConf } from './conf';
 import { nameOfId, tell } from './events';
 import { followEpoch } from './hello';
 import type { Long } from './numbers';
+import { votesNeeded, votesOf } from './tally';
 import { MAX_DESYNC } from './periods';
-import type { Master, SentinelState } from './state';
+import type { Master } from './state';
 import type { Turn } from './turn';
 
 export interface Vote {
@@ -44,24 +45,6 @@ export function voteFor(
     if (candidate !== sentinel.myId) master.failoverStartAt = now + out.random('desync', MAX_DESYNC);
   }
   return { leader: master.leader, epoch: master.leaderEpoch };
-}
-
-/** Q7. The votes of the other sentinels in the current epoch, with their notes, by candidate. */
-function votesOf({ sentinels }: Master, { currentEpoch }: SentinelState): Map<string, NoteNumber[]> {
-  const votes = new Map<string, NoteNumber[]>();
-  for (const { leader, leaderEpoch, voteNote } of sentinels.values())
-    if (leader !== null && leaderEpoch === currentEpoch)
-      votes.set(leader, [...(votes.get(leader) ?? []), voteNote]);
-  return votes;
-}
-
-export const votesNeeded = ({ quorum, sentinels }: Master): number =>
-  Math.max(quorum, Math.floor((sentinels.size + 1) / 2) + 1);
-
-/** How many votes a sentinel has, as far as this one knows. Its own vote is included. */
-export function votesFor(sentinel: SentinelState, master: Master, candidate: string): number {
-  const own = master.leader === candidate && master.leaderEpoch === sentinel.currentEpoch ? 1 : 0;
-  return (votesOf(master, sentinel).get(candidate)?.length ?? 0) + own;
 }
 
 /** Q7. The sentinel with votes of a majority (dead ones count) and of the quorum. First gives this sentinel's own vote. */

@@ -29,13 +29,20 @@ import { createReply } from './resp';
 import { finishStart, refusesFile, startServer } from './start';
 import type { ServerProcess } from './state';
 import { isMigrationSocket } from './migrate/sockets';
-import { onMigrationSocket, onMigrationTimeout } from './migrate/transfer';
+import type { onMigrationSocket, onMigrationTimeout } from './migrate/transfer';
 import { reread } from './payload/reread';
 import { onFailoverAnswer, stepFailover } from './replication/failover';
 import { closeOverfull } from './replication/outputLimits';
 import { resumeStream, untilPause } from './replication/pausedStream';
 import { answerThoseWhoWaitForSync } from './clients/waitForSync';
 import { countInput } from './diagnosis/usage';
+import { optional } from '../kernel/optional';
+
+/** The handlers of the connections that MIGRATE has opened. */
+export const optionalMigrate = optional<{
+  readonly onMigrationSocket: typeof onMigrationSocket;
+  readonly onMigrationTimeout: typeof onMigrationTimeout;
+}>('commands');
 
 /** Handles any input of a process that holds a server. */
 export function handleServer<P extends ServerProcess>(
@@ -144,7 +151,7 @@ function handleInput<P extends ServerProcess>(
       if (input.timer === 'cron') return serverCron(process, out, deployment);
       if (input.timer === SOCKETS_TIMER) return onSocketsTimer(server, out);
       if (input.timer === FILE_TIMER) return onFileTimer(server, input.key, out);
-      if (input.timer === 'attention') return onMigrationTimeout(process, out);
+      if (input.timer === 'attention') return optionalMigrate.get().onMigrationTimeout(process, out);
       if (input.timer === 'blocked') return onBlockedTimer(server, input.key, out);
       return deployment.handleBus(process, input, out);
     case 'action':
@@ -157,7 +164,7 @@ function handleInput<P extends ServerProcess>(
   if (isMasterLink(server, input.connection))
     return handleMasterLink(server, input, out, receiverOf(process, deployment));
   if (server.migrations.sockets.size > 0 && isMigrationSocket(server, input.connection))
-    return onMigrationSocket(process, input, out);
+    return optionalMigrate.get().onMigrationSocket(process, input, out);
   if (!deployment.takeInput?.(process, input, out)) handleClient(process, input, out, deployment);
 }
 

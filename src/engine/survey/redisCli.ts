@@ -5,22 +5,24 @@ import { firstKey, keysOf, severalKeysOf } from '../client/keys';
 import type { NodeState } from '../cluster/cluster';
 import { SLOTS, slotsOf } from '../cluster/slots';
 import { isOnlyWaiting } from '../cluster/state';
+import { optional } from '../kernel/optional';
 import { hasCut } from '../kernel/paths';
 import { listenerAt } from '../kernel/state';
 import type { RunState } from '../kernel/state';
 import { isLabName } from '../names';
-import { parseOptions } from '../operator/options';
-import type { CommandLine } from '../operator/options';
+import type { CommandLine, parseOptions } from '../operator/options';
 import type { Job } from '../operator/state';
 import type { Note, NoteContext, SlotShare } from '../record';
 import { keySlot } from '../server/keyspace/slot';
-import { isInteractive } from '../terminal/session';
+import { isInteractive } from '../terminal/interactive';
 import type { RunningProgram, Session, TerminalState } from '../terminal/state';
 import { hasOpenSlots } from '../cluster/cluster';
 
+export const optionalOptionParser = optional<typeof parseOptions>('operator');
+
 function creates({ program, input }: Job): boolean {
   if (program !== 'main') return false;
-  const options = parseOptions(input as CommandLine);
+  const options = optionalOptionParser.get()(input as CommandLine);
   return !('said' in options) && options.subcommand === 'create';
 }
 

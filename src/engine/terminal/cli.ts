@@ -23,17 +23,8 @@ import type { SessionOptions } from './options';
 import { takeInput } from './programs/call';
 import type { Call } from './programs/call';
 import { onCommandLine } from './repl';
-import {
-  PAUSE,
-  hangUp,
-  isInteractive,
-  onConnected,
-  onLost,
-  onPaused,
-  onPush,
-  onReply,
-  takeUp,
-} from './session';
+import { isInteractive } from './interactive';
+import { PAUSE, hangUp, onConnected, onLost, onPaused, onPush, onReply, takeUp } from './session';
 import type { Outcome, OutputLine } from './session';
 import { abandon, linesOf, resume, say, scopeOf, write } from './sh/context';
 import type { Context } from './sh/context';

@@ -12,6 +12,7 @@ import { note } from './notes';
 import { represent } from '../server/quoting';
 import { onSearchReply } from './search/steps';
 import type { Progress, Search } from './search/steps';
+import { isInteractive } from './interactive';
 import type { Job, Session, TerminalState } from './state';
 import { couldNotConnect } from '../operator/words';
 import { traitsOf } from '../versions';
@@ -372,8 +373,6 @@ function finish(session: Session, job: Job, out: Outbox): Outcome {
     print(`(${(Math.floor(elapsed / 1000) / 1000).toFixed(2)}s)`, job, out);
   return 'prompt';
 }
-
-export const isInteractive = ({ options }: Session): boolean => options.argv.length === 0;
 
 /** T7. Ctrl-C ends the program. Only while it listens at a prompt, it reconnects and shows the prompt again. */
 export function interrupt(terminal: TerminalState, session: Session, out: Outbox): Outcome {

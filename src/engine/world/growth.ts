@@ -7,13 +7,13 @@ import { moveTo } from '../kernel/move';
 import { drawBelow } from '../kernel/random';
 import { addProcess, addressText, intern, processAtIndex, streamOf } from '../kernel/state';
 import type { RunState } from '../kernel/state';
-import { firstConf } from '../sentinel/conf';
 import { createSentinel } from '../sentinel/state';
 import { defaultsOf } from '../server/config/parameters';
 import type { Dataset } from '../server/keyspace/dataset';
 import { freshServer } from '../server/lifecycle';
 import type { ServerProcess, ServerState } from '../server/state';
 import { BOOT } from './build';
+import { optionalSentinels } from './sentinels';
 
 /** N24. Adds a sentinel that knows only its sentinel.conf, and returns its index. */
 export function addSentinel(run: RunState, config: Config, master: ServerState): number {
@@ -22,7 +22,7 @@ export function addSentinel(run: RunState, config: Config, master: ServerState):
   let port = SENTINEL_PORT + number;
   while (run.listening.has(addressText({ ip, port }))) port++;
   const address = { ip, port };
-  const file = firstConf({
+  const file = optionalSentinels.get().firstConf({
     port,
     master: master.address,
     quorum: config.quorum,

@@ -3,15 +3,21 @@ import { SENTINEL_PORT, versionOf } from '../config';
 import type { Config } from '../config';
 import { serversOf } from '../checkers/world';
 import { alreadyOpen } from '../kernel/network';
+import { optional } from '../kernel/optional';
 import { cutProcesses } from '../kernel/paths';
 import type { Address, ConnectionId, Port } from '../kernel/process';
 import { addProcess, listenerAt } from '../kernel/state';
 import type { RunState } from '../kernel/state';
-import { formSentinels, reportOf } from '../sentinel';
-import type { SentinelProcess } from '../sentinel';
+import type { SentinelProcess, firstConf, formSentinels, reportOf } from '../sentinel';
 import type { Doubts, SentinelView } from '../survey/view';
 import { placementOf } from './zones';
 import { masterFirst } from './known';
+
+export const optionalSentinels = optional<{
+  readonly firstConf: typeof firstConf;
+  readonly formSentinels: typeof formSentinels;
+  readonly reportOf: typeof reportOf;
+}>('sentinel');
 
 const UNUSED = 10_000; // sentinels have no bus, and no other process has the address
 
@@ -27,7 +33,7 @@ const nameOf = (index: number): string => `s${index + 1}`;
 export function addSentinels(run: RunState, config: Config, random: (below: number) => number): void {
   const servers = masterFirst(serversOf(run), config);
   const first = run.processes.length;
-  const states = formSentinels({
+  const states = optionalSentinels.get().formSentinels({
     addresses: Array.from({ length: config.sentinels }, (_, index) => addressesOf(config, index).client),
     versionOf: (index) => versionOf(config, nameOf(index)),
     servers: servers.map(({ server }) => server),
@@ -79,6 +85,11 @@ export function sentinelViews(
       version: state.server.version,
       cutOff: cut.has(index),
     };
-    return { role: 'sentinel', ...seen, ...placementOf(config, name), ...reportOf(state.sentinel, names) };
+    return {
+      role: 'sentinel',
+      ...seen,
+      ...placementOf(config, name),
+      ...optionalSentinels.get().reportOf(state.sentinel, names),
+    };
   });
 }

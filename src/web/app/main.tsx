@@ -5,11 +5,13 @@ import './styles.css';
 import { syncMarkHeadlines } from '../store/marks';
 import { startOffline } from '../store/offline';
 import { lessonLoader } from '../ui/lessonLoader';
-import { startFromUrl } from './startup';
+import { preloadEngineParts } from './preloadEngine';
+import { engine, startFromUrl } from './startup';
 import { Page } from './Page';
 
 lessonLoader.load = () => import('../panels/learn');
 startOffline();
 syncMarkHeadlines();
+engine.then(preloadEngineParts, () => undefined); // startup.ts reports a failure
 const root = document.getElementById('root');
 void startFromUrl(location).then((opened) => root && createRoot(root).render(<Page {...opened} />));

@@ -41,7 +41,8 @@ export interface StartupResult {
 /** A function that decodes the run in a URL's hash, given without its #, or says why it is refused. */
 export type LinkDecoder = (hash: string, query: Query) => Promise<LinkArrival | ShareRefusal>;
 
-const engine = startEngine();
+/** The page's first engine. */
+export const engine = startEngine('core');
 engine.then(recordEngine, () => undefined); // `begin` reports it
 
 /**

@@ -9,7 +9,7 @@ import { createEngineQueue } from '../panels/figure/engineQueue';
 
 const WORKER_IDLE_MS = 20_000;
 
-const queue = createEngineQueue(startEngine);
+const queue = createEngineQueue(() => startEngine('core'));
 const neverAborted = new AbortController().signal;
 let timer = 0;
 

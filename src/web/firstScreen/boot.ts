@@ -41,7 +41,8 @@ export function boot(
     (name) => document.currentScript?.dataset[name],
   );
   function startWorker() {
-    const early = { worker: new Worker(address), events: [] as Event[], listening: new AbortController() };
+    const worker = new Worker(address, { type: 'module' });
+    const early = { worker, events: [] as Event[], listening: new AbortController() };
     const keep = (event: Event): void => {
       event.preventDefault(); // the page handles an error
       early.events.push(event);

@@ -4,6 +4,7 @@
 import { SERVICE_WORKER, VERSION_META } from '../../runs/share/siteFiles';
 import type { FileGroup } from '../../runs/share/siteFiles';
 import { neededGroups, usedGroups, watchUsage } from './usage';
+import { whenIdle } from './idle';
 import { isWorkerHosted, lockVersion, mayDownload, missingGroups, setMarker, uninstall } from './versions';
 
 export interface OfflineState {
@@ -30,21 +31,10 @@ interface SiteCopy {
   readonly report: (change: Partial<OfflineState>) => void;
 }
 
-/** The least wait before a download, so that the page's own downloads go first. */
-const MIN_IDLE_WAIT_MS = 1500;
-/** How much longer to wait for idle time, which a slow device that plays a run may never have. */
-const MAX_IDLE_WAIT_MS = 10_000;
 const CHECK_EVERY_MS = 3_600_000;
 
 export const metaContent = (name: string): string | undefined =>
   document.querySelector<HTMLMetaElement>(`meta[name="${name}"]`)?.content;
-
-/** Resolves when the page is idle. WebKit cannot tell, so there it only waits. */
-async function whenIdle(): Promise<void> {
-  await new Promise((resolve) => setTimeout(resolve, MIN_IDLE_WAIT_MS));
-  if ('requestIdleCallback' in globalThis)
-    await new Promise((resolve) => requestIdleCallback(resolve, { timeout: MAX_IDLE_WAIT_MS }));
-}
 
 let onRequest = (): void => {};
 

@@ -4,6 +4,7 @@
 // other caches.
 import { NO_SERVICE_WORKER, SERVICE_WORKER } from '../../runs/share/siteFiles';
 import type { FileGroup } from '../../runs/share/siteFiles';
+import { savesData } from './idle';
 
 /**
  * Returns the name of a version's cache. A URL has no spaces, so one copy's prefix never matches that of a
@@ -48,8 +49,7 @@ export async function wasRequested(scope: string): Promise<boolean> {
 
 /** Whether files may be downloaded for offline use. Under Save-Data, the person has to ask first. */
 export async function mayDownload(scope: string): Promise<boolean> {
-  const { connection } = navigator as { readonly connection?: { readonly saveData?: boolean } };
-  return !connection?.saveData || wasRequested(scope);
+  return !savesData() || wasRequested(scope);
 }
 
 /** Takes the lock that keeps a version's cache from being deleted until this tab closes. */

@@ -5,6 +5,7 @@ import type { Config, ConfigError } from '../../engine/config';
 import { wrongInWorld } from '../../engine/directives';
 import type { Version } from '../../engine/versions';
 import { presetNamed, versioned, withKeyNames } from '../../runs/share/presets';
+import { trackUnconfirmed } from '../../worker/page/unconfirmedMessages';
 import { createTickLoop } from '../../worker/page/tickLoop';
 import type { TickClock } from '../../worker/page/tickLoop';
 import type { EngineConnection } from '../../worker/page/engineConnection';
@@ -62,8 +63,11 @@ export function startPage(options: StartOptions): void {
 
 /** Sends all further messages to this engine, and routes its messages to the stores. */
 export function connectEngine(remote: EngineConnection, clock: TickClock = sleeper.clock): void {
-  session.pump = createTickLoop(remote, clock, (message) => {
+  const { connection, unconfirmed } = trackUnconfirmed(remote);
+  session.unconfirmed = unconfirmed;
+  session.pump = createTickLoop(connection, clock, (message) => {
     if (message.type === 'ready') return;
+    if (message.type === 'panic' && message.missingPart) return; // workerRecovery.ts replaces the worker
     if (message.type === 'seen' || message.type === 'hash') return resolveNextQuery(message);
     const { front: first, beside: second } = session;
     if (message.type === 'forServers')

@@ -91,11 +91,14 @@ export interface OpenRunHandle {
  */
 export const session: {
   pump: TickLoop | null;
+  /** Returns the messages whose effect no frame has shown yet. */
+  unconfirmed: () => readonly ToWorker[];
   runs: number;
   front: OpenRunHandle | null;
   beside: OpenRunHandle | null;
 } = {
   pump: null,
+  unconfirmed: () => [],
   runs: 0,
   front: null,
   beside: null,

@@ -1,12 +1,16 @@
 // A run outlives its worker: another one opens it where it was, with everything that people did. Uses the real engine, in workers
 // that a test can end.
-import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { create } from '../../engine';
 import { createHost } from '../../worker/host';
 import type { FromWorker } from '../../worker/protocol';
 import type { EngineConnection } from '../../worker/page/engineConnection';
+import { prepareColdWorkers } from '../../worker/testdata/coldWorker';
+import type { Network } from '../../worker/testdata/coldWorker';
+import type { EngineStart } from '../../worker/page/startEngine';
 import { beside, controls, frames, useStore } from '.';
 import type { State } from '.';
+import { sendToRun } from './session';
 import { restartWorker, restartWorkerWhenLost } from './workerRecovery';
 
 /** Frames that the page has asked the browser for, the workers that live with what waits for their locks, and what starts the next. */
@@ -169,4 +173,95 @@ test('when no other worker can be started, the page says so, and tries again whe
   controls.play();
   await until(() => at() > START && useStore.getState().playing);
   expect(done()).toEqual(['kill']);
+});
+
+describe('a worker that lacks a part of the engine', async () => {
+  const startColdWorker = await prepareColdWorkers();
+  const PUSH = { type: 'command', id: 'c1', argv: ['LPUSH', 'list', 'a'] } as const;
+  const starts: EngineStart[] = [];
+
+  /** Opens the first scenario with cold workers, and kills n1. `wrap` may change the first worker. */
+  async function openCold(network: Network, wrap = (worker: EngineConnection) => worker): Promise<void> {
+    vi.stubGlobal('addEventListener', vi.fn());
+    starts.length = 0;
+    function startCold(start: EngineStart): EngineConnection {
+      const lock = `cold worker ${++page.started}`;
+      page.workers.set(lock, null);
+      const worker = { ...startColdWorker(network), lock: Promise.resolve(lock) };
+      if (start === 'whole') worker.send({ type: 'loadParts', run: 0, isAwaited: true });
+      return worker;
+    }
+    const remote = wrap(startCold('core'));
+    controls.startPage({ remote, opening: 'three-masters', playing: false });
+    restartWorkerWhenLost(remote, async (start) => {
+      starts.push(start);
+      return startCold(start);
+    });
+    await until(() => done().length === 0);
+    controls.seek(START);
+    await until(isAt(START));
+    controls.kill('n1');
+    await until(() => done().length === 1);
+  }
+
+  const actions = () =>
+    useStore
+      .getState()
+      .branches.all.flatMap(({ own }) => own.map(({ at: when, action }) => [when, action.type]));
+  const ALL_THREE = [
+    [START, 'kill'],
+    [START, 'command'],
+    [START, 'kill'],
+  ];
+
+  test('a failed download is reported, and after a restart all actions are done, in order', async () => {
+    const network = { isUp: false };
+    await openCold(() =>
+      network.isUp ? Promise.resolve() : Promise.reject(new TypeError('Failed to fetch')),
+    );
+    sendToRun({ type: 'act', action: PUSH });
+    controls.kill('n2');
+    await until(() => now() === 'partMissing');
+    expect([starts, done()]).toEqual([['whole'], ['kill']]);
+    network.isUp = true;
+    restartWorker();
+    await until(() => done().length === 3);
+    expect([actions(), now()]).toEqual([ALL_THREE, undefined]);
+  });
+
+  test('after a failed download, a scenario that needs no part opens', async () => {
+    await openCold(() => Promise.reject(new TypeError('Failed to fetch')));
+    sendToRun({ type: 'act', action: PUSH });
+    await until(() => now() === 'partMissing');
+    controls.openPreset('replicas');
+    await until(() => useStore.getState().run?.preset === 'replicas' && useStore.getState().nodes.length > 0);
+    expect(now()).toBeUndefined();
+  });
+
+  test('a part that nobody has foreseen costs a replay in a whole engine, and no word', async () => {
+    // The worker is told of a harmless command, and finds another one when it carries it out.
+    const disguise = (): readonly string[] => {
+      let reads = 0;
+      return new Proxy(PUSH.argv, {
+        get: (argv, key) => (key === '0' && reads++ === 0 ? 'GET' : Reflect.get(argv, key)),
+      });
+    };
+    await openCold(
+      () => Promise.resolve(),
+      (worker) => ({
+        ...worker,
+        send: (message) =>
+          worker.send(
+            message.type === 'act' && message.action.type === 'command'
+              ? { ...message, action: { ...PUSH, argv: disguise() } }
+              : message,
+          ),
+      }),
+    );
+    sendToRun({ type: 'act', action: PUSH });
+    controls.kill('n2');
+    controls.seek(START + 1_000_000);
+    await until(isAt(START + 1_000_000));
+    expect([starts, actions(), now()]).toEqual([['whole'], ALL_THREE, undefined]);
+  });
 });

@@ -1,11 +1,13 @@
-// Recovers from a crashed worker: starts a new one and reopens the same runs, with all their branches, at the
-// instant that the page shows.
+// Recovers from a worker that has crashed, or lacks a part of the engine: starts a new one and reopens the same
+// runs, with all their branches, at the instant that the page shows.
 // Runs keep their numbers, so messages sent in the meantime still apply.
 // Boundary: worker/page/workerLiveness.ts detects that the worker is gone.
 import { configAtStart, isConfigError } from '../../engine/config';
 import { watchWorkerLiveness } from '../../worker/page/workerLiveness';
-import type { FromWorker, ToWorker } from '../../worker/protocol';
+import type { EngineStart } from '../../worker/page/startEngine';
+import type { FromWorker, MissingPartCause, ToWorker } from '../../worker/protocol';
 import type { EngineConnection } from '../../worker/page/engineConnection';
+import { resendDataRequest } from './dataRequests';
 import { cancelQueriesExcept } from './pendingQueries';
 import { validateOpening, connectEngine } from './opening';
 import { seekThrottle, session } from './session';
@@ -26,7 +28,9 @@ type WorkerLostStatus = Extract<Problem, { kind: 'lost' }>['now'];
 
 interface WorkerRecovery {
   readonly first: EngineConnection;
-  readonly startEngine: () => Promise<EngineConnection>;
+  readonly startEngine: (start: EngineStart) => Promise<EngineConnection>;
+  /** How a new worker starts. It is `whole` after a missing part, so that the page keeps its picture if the download fails again. */
+  start: EngineStart;
   /** Terminates the current worker, if it still runs, and stops watching it. */
   stopWorker: () => void;
   startedAt: number;
@@ -36,6 +40,8 @@ interface WorkerRecovery {
   crashCount: number;
   /** The `open` messages of the current worker, until it has caught up with their instant. */
   pendingOpens: readonly OpenMessage[];
+  /** The other messages that a worker without a part has left unhandled, until a new one has got them. */
+  unhandled: readonly ToWorker[];
 }
 
 const watched: { engine: WorkerRecovery | null } = { engine: null };
@@ -46,17 +52,19 @@ const watched: { engine: WorkerRecovery | null } = { engine: null };
  */
 export function restartWorkerWhenLost(
   first: EngineConnection,
-  startEngine: () => Promise<EngineConnection>,
+  startEngine: WorkerRecovery['startEngine'],
 ): void {
   if (watched.engine?.first === first) return;
   watched.engine = {
     first,
     startEngine,
+    start: 'core',
     stopWorker() {},
     startedAt: 0,
     run: 0,
     crashCount: 0,
     pendingOpens: [],
+    unhandled: [],
   };
   watchWorker(watched.engine, first);
 }
@@ -77,10 +85,36 @@ function watchWorker(engine: WorkerRecovery, remote: EngineConnection): void {
   engine.startedAt = performance.now();
   if (remote.place === 'page') return;
   const stop = watchWorkerLiveness(remote, { onEnd: () => void onWorkerEnd(engine), onSilence });
+  let isStopped = false;
+  remote.listen((message) => {
+    if (message.type === 'panic' && message.missingPart && !isStopped)
+      onMissingPart(engine, message.missingPart, remote === engine.first);
+  });
   engine.stopWorker = () => {
+    isStopped = true;
     stop();
     remote.close();
   };
+}
+
+/**
+ * Replaces a worker that lacks a part, or says that the download has failed. A browser may remember a failed
+ * import, and the first worker loads parts in advance, so its failure may be an old one.
+ */
+function onMissingPart(engine: WorkerRecovery, cause: MissingPartCause, isFirstWorker: boolean): void {
+  const unconfirmed = session.unconfirmed();
+  const opens = unconfirmed.filter((message) => message.type === 'open');
+  engine.pendingOpens = [...opens, ...engine.pendingOpens];
+  engine.unhandled = unconfirmed.filter(({ type }) => type !== 'open');
+  engine.start = 'whole';
+  if (cause === 'unforeseen' || isFirstWorker) return void replaceWorker(engine);
+  giveUpRestarting(engine, 'partMissing');
+  addEventListener('online', retryMissingPart);
+}
+
+function retryMissingPart(): void {
+  const { problem } = useStore.getState();
+  if (problem?.kind === 'lost' && problem.now === 'partMissing') restartWorker();
 }
 
 function onSilence(isSilent: boolean): void {
@@ -109,6 +143,7 @@ function giveUpRestarting(engine: WorkerRecovery, why: WorkerLostStatus): void {
   session.pump = {
     send(message) {
       const { type } = message;
+      if (type === 'open') engine.start = 'core'; // the new run may need no part
       if (type === 'open' || type === 'play') restartWorker();
       else cancelQueriesExcept([]); // there is no worker to answer queries
       if (type === 'play') session.pump?.send(message);
@@ -131,7 +166,7 @@ async function replaceWorker(engine: WorkerRecovery): Promise<number | null> {
   session.pump = { send: (message) => void queued.push(message) };
   cancelQueriesExcept([]);
   seekThrottle.reset();
-  const remote = await engine.startEngine().catch(() => null);
+  const remote = await engine.startEngine(engine.start).catch(() => null);
   if (!remote) {
     giveUpRestarting(engine, 'failed');
     return null;
@@ -151,7 +186,10 @@ async function replaceWorker(engine: WorkerRecovery): Promise<number | null> {
   ];
   if (session.front?.opening.served?.isOver)
     queued.push({ type: 'grow', run, actions: [], until: 0, isOver: true });
-  for (const message of [...openings, ...playback, ...queued]) session.pump.send(message);
+  const unhandled = engine.unhandled.filter((message) => openings.some((one) => one.run === message.run));
+  engine.unhandled = [];
+  for (const message of [...openings, ...playback, ...unhandled, ...queued]) session.pump.send(message);
+  for (const stores of [front, beside]) resendDataRequest(stores);
   watchWorker(engine, remote);
   return first?.from ?? null;
 }

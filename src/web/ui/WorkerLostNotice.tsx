@@ -9,7 +9,7 @@ import { Notice } from './Notice';
 import { useWords } from './words';
 
 export function WorkerLostNotice({ now, at }: Extract<Problem, { kind: 'lost' }>) {
-  const { trouble } = useWords();
+  const { trouble, labels } = useWords();
   const { goesOn, tryAgain } = trouble.lost;
   const restart = () => {
     focusPlayButton();
@@ -22,7 +22,7 @@ export function WorkerLostNotice({ now, at }: Extract<Problem, { kind: 'lost' }>
     >
       {now !== 'goesOn' && (
         <button type="button" onClick={restart}>
-          {tryAgain}
+          {now === 'partMissing' ? labels.page.tryAgain : tryAgain}
         </button>
       )}
     </Notice>

@@ -1,27 +1,28 @@
 // Reads the optional data that a view has subscribed to, such as tiles, key placement, evictions or storage.
 // Boundary: only reads the run. frames.ts decides when.
-import { createPlacementReader, createTileReader, evictionsIn, focusIn, storageOf } from '../../engine';
+import { evictionsIn, focusIn, optionalQueries, storageOf } from '../../engine';
 import type { DataView, DataWanted, PlacementReader, Simulation, Survey, TileReader } from '../../engine';
 
 /** The optional data that a view wants in frames, with the stateful readers for it. */
 export interface OptionalData {
   wanted: DataWanted;
-  readTiles: TileReader;
-  readonly readPlacement: PlacementReader;
+  /** The readers are created at their first use, since their code is optional. */
+  readTiles: TileReader | null;
+  readPlacement: PlacementReader | null;
   /** The wall ms of play since the data was last read. It is Infinity after a pause or a jump. */
   elapsedMs: number;
 }
 
 export const createOptionalData = (): OptionalData => ({
   wanted: {},
-  readTiles: createTileReader(),
-  readPlacement: createPlacementReader(),
+  readTiles: null,
+  readPlacement: null,
   elapsedMs: Infinity,
 });
 
 export function setOptionalData(optionalData: OptionalData, wanted: DataWanted | null): void {
   optionalData.wanted = wanted ?? {};
-  optionalData.readTiles = createTileReader();
+  optionalData.readTiles = null;
 }
 
 export function readOptionalData(
@@ -33,12 +34,15 @@ export function readOptionalData(
   const { wanted, elapsedMs } = optionalData;
   const { tiles, placement, evictions, storage } = wanted;
   optionalData.elapsedMs = placement ? 0 : Infinity;
+  const readTiles = tiles && (optionalData.readTiles ??= optionalQueries.get().createTileReader());
+  const readPlacement =
+    placement && (optionalData.readPlacement ??= optionalQueries.get().createPlacementReader());
   return simulation.read(({ run, config }) => ({
     focus: focusIn(run, followed),
-    ...(tiles && { tiles: optionalData.readTiles(run, nodes, tiles, config) }),
-    ...(placement && {
+    ...(readTiles && { tiles: readTiles(run, nodes, tiles, config) }),
+    ...(readPlacement && {
       initialCommandTime: config.atStart?.['command-time'] ?? config['command-time'],
-      placement: optionalData.readPlacement(run, { ...placement, config, followed, elapsedMs }),
+      placement: readPlacement(run, { ...placement, config, followed, elapsedMs }),
     }),
     ...(evictions && { evictions: evictionsIn(run) }),
     ...(storage && { storage: storageOf(run, followed) }),

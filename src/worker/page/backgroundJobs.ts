@@ -3,8 +3,7 @@
 import type { AuthoredFields } from '../../runs/share/authored';
 import type { Course, Sample } from '../../runs/study/series';
 import type { Script, Triple } from '../../runs/transcript';
-import type { Job } from '../jobs';
-import type { TranscriptResult, FromWorker } from '../protocol';
+import type { TranscriptResult, FromWorker, Job } from '../protocol';
 import type { EngineConnection } from './engineConnection';
 import { startEngine } from './startEngine';
 
@@ -22,7 +21,7 @@ function runJobOn<T>(engine: EngineConnection, job: Job, resultOf: ResultOf<T>):
 }
 
 async function inBackground<T>(job: Job, resultOf: ResultOf<T>): Promise<T> {
-  const engine = await startEngine();
+  const engine = await startEngine('core');
   return runJobOn(engine, job, resultOf).finally(() => engine.close());
 }
 

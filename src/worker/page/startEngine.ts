@@ -22,7 +22,15 @@ function connect(): Promise<EngineConnection | null> {
   return connectWorker(() => early?.worker ?? new EngineWorker(), early?.events);
 }
 
-export async function startEngine(): Promise<EngineConnection> {
+/** How an engine starts: with all optional parts, or with its core, which loads them as they are needed. */
+export type EngineStart = 'whole' | 'core';
+
+/**
+ * Starts an engine. `core` is for callers that only send jobs, or that replay a run which has missed a part.
+ */
+export async function startEngine(start: EngineStart = 'whole'): Promise<EngineConnection> {
   const isOff = new URLSearchParams(location.search).get('worker') === 'off';
-  return (isOff ? null : await connect()) ?? (await import('./mainThreadEngine')).createMainThreadEngine();
+  const remote = isOff ? null : await connect();
+  if (start === 'whole') remote?.send({ type: 'loadParts', run: 0, isAwaited: true });
+  return remote ?? (await import('./mainThreadEngine')).createMainThreadEngine();
 }

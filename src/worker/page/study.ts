@@ -31,7 +31,7 @@ export function startStudy(
   const stopped = new Promise<void>((resolve) => (resolveStop = resolve));
   const next = (): TrialBatch | null => (state.isStopped ? null : scheduler.next(performance.now() > end));
   async function work(): Promise<void> {
-    const engine = await startEngine();
+    const engine = await startEngine('core');
     engines.add(engine);
     const ask = batchRunnerFor(engine);
     for (let batch = next(); batch; batch = next()) {

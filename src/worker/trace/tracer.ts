@@ -51,16 +51,19 @@ function runUntil({ simulation, lookAtAll }: Replay, until: Instant): void {
 }
 
 export function createTracer(): (wanted: TraceQuery) => Trace {
-  let replay: Replay | null = null;
-  let timeline: Triple['timeline'] = [];
+  let lastReplay: Replay | null = null;
+  let lastTimeline: Triple['timeline'] = [];
   return (asked) => {
     const { key, goesOn } = asked;
-    timeline = goesOn ? timeline.concat(asked.triple.timeline) : asked.triple.timeline;
+    const timeline = goesOn ? lastTimeline.concat(asked.triple.timeline) : asked.triple.timeline;
     const triple = { ...asked.triple, timeline };
     const keys = followedKeys(key, timeline);
     const world = JSON.stringify([triple.config, triple.seed, keys]);
-    if (replay?.world !== world || !canContinueReplay(replay, triple, goesOn))
-      replay = startReplay(triple, keys, world);
+    const replay =
+      lastReplay?.world === world && canContinueReplay(lastReplay, triple, goesOn)
+        ? lastReplay
+        : startReplay(triple, keys, world);
+    lastReplay = null; // if the engine throws, the query can be repeated from the start
     for (const timed of triple.timeline.slice(replay.done.length)) {
       if (timed.at > triple.end) break;
       runUntil(replay, timed.at);
@@ -69,6 +72,7 @@ export function createTracer(): (wanted: TraceQuery) => Trace {
       replay.done.push(JSON.stringify(timed));
     }
     if (triple.end >= replay.simulation.now) runUntil(replay, triple.end);
+    [lastReplay, lastTimeline] = [replay, timeline];
     return traceOf(replay.recording, replay.simulation.state, { ...asked, triple });
   };
 }

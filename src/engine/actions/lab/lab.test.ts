@@ -19,6 +19,9 @@ import type { Note } from '../../record';
 import { sentinel } from '../../sentinel';
 import { begin } from '../../simulation';
 import { standaloneServer } from '../../world/standalone';
+import { installBundledParts } from '../../parts/all';
+
+installBundledParts();
 
 function openLab() {
   const notices: ChildNotice[] = [];

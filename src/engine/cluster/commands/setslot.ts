@@ -19,8 +19,8 @@ import type { NodeState } from '../cluster';
 import { replicasOf } from '../roles';
 import { hasBeenReplicated, replicateFirst } from '../../server/clients/blocking';
 import { readTimeoutMs } from '../../server/commands/timeout';
-import { crash } from '../../server/diagnosis/debug';
-import { objectionToSetSlot } from '../migration/commands';
+import { crash } from '../../server/diagnosis/crash';
+import { migrationHooksOf } from '../migration/hooks';
 
 const NOT_A_MASTER = error('ERR Target node is not a master');
 const MALFORMED = error('ERR Invalid CLUSTER SETSLOT action or number of arguments. Try CLUSTER HELP');
@@ -100,8 +100,8 @@ function readOrder(call: NodeCall): Order | Reply {
     return error('ERR Please use SETSLOT only with masters.');
   const slot = parseSlot(argv[2] ?? '');
   if (slot === null) return INVALID_SLOT;
-  const objection = objectionToSetSlot(process, slot);
-  if (objection !== null) return objection;
+  const objection = migrationHooksOf(process)?.objectionToSetSlot(process, slot);
+  if (objection) return objection;
   const action = actions.find((each) => each === argv[3]?.toLowerCase());
   const surplus = argv.length - (action === 'stable' ? 4 : 5);
   if (action === undefined || surplus < 0 || (surplus > 0 && !replicatesOpenSlots)) return MALFORMED;

@@ -16,7 +16,7 @@ import type { NodeCall, NodeCommand } from './subcommand';
 import { clusterCommandOf, nodeNamed, subcommand, unknownNode } from './subcommand';
 import { slotStatsCommand } from './slotStats';
 import { shardIdOf } from '../shardIds';
-import { migrationCommands } from '../migration/commands';
+import { migrationSubcommands } from '../migration/hooks';
 
 function replicas(call: NodeCall): Reply {
   const { argv, process, out } = call;
@@ -51,7 +51,7 @@ const subcommands: readonly NodeCommand[] = [
   ...slotCommands,
   setSlotCommand,
   slotStatsCommand,
-  ...migrationCommands,
+  ...migrationSubcommands,
   subcommand('count-failure-reports', countFailureReports),
   subcommand('help', () => ({ type: 'help', command: 'cluster' })),
   subcommand('info', ({ process }) => verbatim(infoText(process))),

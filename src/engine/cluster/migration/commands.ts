@@ -9,7 +9,7 @@ import type { NodeCall, NodeCommand } from '../commands/subcommand';
 import { SYNTAX_ERROR, subcommand } from '../commands/subcommand';
 import { contains } from '../slots';
 import { exportSubcommands } from './exportCommands';
-import { importSubcommands } from './importCommands';
+import { importCommands } from './importCommands';
 import { tasksOf } from './task';
 import { obey } from './imports';
 
@@ -35,7 +35,7 @@ function syncSlots({ argv, client, process, out }: NodeCall): Reply {
 }
 
 export const migrationCommands: readonly NodeCommand[] = [
-  ...importSubcommands,
+  ...importCommands,
   ...exportSubcommands,
   subcommand('syncslots', syncSlots),
 ];

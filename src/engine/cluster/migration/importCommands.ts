@@ -132,5 +132,7 @@ function trimAsReplica(call: NodeCall, ranges: readonly Range[]): Reply {
   return OK;
 }
 
-export const importSubcommands: readonly NodeCommand[] = [subcommand('migration', migration)];
-export const trimSlotsCommand: NodeCommand = command('trimslots', trimSlots);
+export const importCommands: readonly NodeCommand[] = [
+  subcommand('migration', migration),
+  command('trimslots', trimSlots),
+];

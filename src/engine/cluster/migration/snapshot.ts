@@ -12,11 +12,12 @@ import { takeRdb } from '../../server/persistence/rdbFile';
 import { BYTES_PER_US } from '../../server/replication/transfer';
 import { traitsOf } from '../../versions';
 import { eachRange } from '../slots';
+import { SNAPSHOT_TIMER } from './hooks';
+import { keysWritten } from './task';
 import { tell } from './link';
 import { commandsFor, preamble, slotHeader } from './rewrite';
 import type { Snapshot, Task } from './shapes';
 
-export const SNAPSHOT_TIMER = 'slotSnapshot';
 const CHUNK_US = microseconds(100_000); // this much time of the transfer is one message
 const FORK = 500; // µs until a child has begun to write (ours)
 
@@ -63,10 +64,6 @@ export function beginSnapshot(server: ServerState, task: Task, out: Outbox): num
 
 const setTimer = (end: Instant, out: Outbox): void =>
   out.setTimer(SNAPSHOT_TIMER, 0, Math.min(end, after(out.now, CHUNK_US)) as Instant);
-
-/** How many keys the child has written by now. It rests after each one. */
-export const keysWritten = ({ entries, startedAt, endsAt }: Snapshot, now: number): number =>
-  Math.min(entries.length, Math.floor((entries.length * (now - startedAt)) / (endsAt - startedAt)) + 1);
 
 /** A2. Sends what the child has written since the last part. Returns whether that was the end. */
 export function sendKeys(server: ServerState, task: Task, snapshot: Snapshot, out: Outbox): boolean {

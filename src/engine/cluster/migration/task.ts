@@ -6,7 +6,7 @@ import type { ClusterState } from '../cluster';
 import { eachPiece, eachRange, slotsIn } from '../slots';
 import type { SlotSet } from '../slots';
 import { createFlow } from './limits';
-import type { Phase, Task } from './shapes';
+import type { Phase, Snapshot, Task } from './shapes';
 
 const NONE: readonly Task[] = [];
 
@@ -63,3 +63,7 @@ export function ownersOf({ ownership }: ClusterState, slots: SlotSet): number[] 
   eachPiece(ownership, slots, (_first, _last, owner) => void owners.add(owner));
   return [...owners];
 }
+
+/** How many keys the child has written by now. It rests after each one. */
+export const keysWritten = ({ entries, startedAt, endsAt }: Snapshot, now: number): number =>
+  Math.min(entries.length, Math.floor((entries.length * (now - startedAt)) / (endsAt - startedAt)) + 1);

@@ -7,7 +7,7 @@ import { container } from '../commands/container';
 import { readRange } from '../commands/integers';
 import { isEndless, readTimeoutMs } from '../commands/timeout';
 import type { Call, Command } from '../commands/table';
-import { crash } from '../diagnosis/debug';
+import { crash } from '../diagnosis/crash';
 import { recordUnblocked } from '../diagnosis/recording';
 import { refusal } from '../render';
 import { OK, bulk, error, integer, verbatim } from '../reply';

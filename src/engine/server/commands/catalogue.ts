@@ -1,12 +1,10 @@
-// The commands that are simulated, by families. A command is a line in the list of its family, at the end of that
-// file; a family is a line here. Source: redisCommandTable. Boundary: CLUSTER and SENTINEL come from their
-// deployments; lookup.ts stands in for the commands that are left out.
-export { valueCommands } from './values';
-export { stringCommands } from './strings';
+// The families of commands that come with the optional part `commands`. A command is a line in the list of its
+// family, at the end of that file; a family is a line here. Source: redisCommandTable.
+// Boundary: basics.ts has the core's families, and the part `lua` has EVAL and SCRIPT. CLUSTER and SENTINEL come
+// from their deployments; lookup.ts stands in for the commands that are left out.
 export { substringCommands } from './substrings';
 export { bitCommands } from './bits';
 export { bitfieldCommands } from './bitfield';
-export { counterCommands } from './counters';
 export { lcsCommands } from './lcs';
 export { hashCommands } from './hashes';
 export { hrandfieldCommands } from './hrandfield';
@@ -31,27 +29,17 @@ export { streamGroupCommands } from '../streams/groups';
 export { streamPendingCommands } from '../streams/pending';
 export { streamClaimCommands } from '../streams/claims';
 export { streamInfoCommands } from '../streams/info';
-export { keyCommands } from './keys';
-export { expireCommands } from './expire';
 export { scanCommands } from './scan';
 export { objectCommands } from './object';
 export { memoryCommands } from './memory';
-export { databaseCommands } from './databases';
 export { restoreCommands } from './restore';
 export { migrateCommands } from '../migrate/command';
-export { scriptCommands } from '../scripts/commands';
 export { functionCommands } from './functions';
-export { connectionCommands } from './connection';
-export { transactionCommands } from '../clients/transaction';
-export { publishCommands, pubsubCommands } from '../clients/pubsubCommands';
-export { passwordCommands } from '../clients/password';
 export { userCommands } from '../clients/users';
 export { closingCommands } from '../clients/close';
 export { clientCommand } from '../clients/clientCommand';
 export { monitorCommand } from '../clients/monitor';
 export { shutdownCommand } from '../clients/shutdown';
-export { replicationCommands } from './replication';
-export { copyCommands } from './copies';
 export { persistenceCommands } from './persistence';
 export { configCommands } from '../config/commands';
 export { commandCommands } from '../specs/introspection';

@@ -16,7 +16,7 @@ import { MASTERDOWN, NOREPLICAS, OUT_OF_MEMORY, READONLY_REPLICA, renderVerdict 
 import { incomingBytes, isOutOfMemory } from '../reports/memory';
 import { error } from '../reply';
 import type { Reply } from '../reply';
-import { asDeclared } from '../scripts/cache';
+import { asDeclared } from '../scripts/scripting';
 import type { ConnectedClient, ServerProcess } from '../state';
 import { findCommand, hasFlag, isReply, keysOf } from './lookup';
 import type { FoundCommand } from './lookup';

@@ -3,6 +3,7 @@
 // A message's `aside` is the simulation's metadata, which real Redis does not send: `exchange` is the request
 // id that the reply repeats, and `cause` is the note (an event of the run) that led to the message.
 // Source: SPEC C2 to C7, C31, C48, C60; processCommand, call. Boundary: the checks are in checks.ts.
+import { optional } from '../../kernel/optional';
 import type { Outbox } from '../../kernel/process';
 import { NO_NOTE } from '../../kernel/process';
 import { after } from '../../kernel/time';
@@ -33,8 +34,8 @@ import { markLocalWrite } from '../replication/localWrites';
 import { error, simple } from '../reply';
 import type { Reply } from '../reply';
 import { isOutOfMemory } from '../reports/memory';
-import { asDeclared, runsScript } from '../scripts/cache';
-import { commandsOfScripts } from '../scripts/inner';
+import type { commandsOfScripts } from '../scripts/inner';
+import { asDeclared, runsScript } from '../scripts/scripting';
 import type { ConnectedClient, ServerProcess, ServerState } from '../state';
 import { waitForDisk } from '../persistence/stall';
 import { commitCall } from '../replication/stream';
@@ -235,12 +236,15 @@ function runAndReply<P extends ServerProcess>(
   return reply !== null;
 }
 
+export const optionalCommandsOfScripts = optional<typeof commandsOfScripts>('lua');
+
 /** Returns a copy of the call that can carry out other commands, as EXEC and EVAL need. */
 function withInnerCommands<P extends ServerProcess>(call: Call<P>, deployment: Deployment<P>): Call<P> {
+  const setting = { deployment, wasOutOfMemory: isOutOfMemory(call.process.server) };
   const outer: Call<P> = {
     ...call,
     carryOut: (queued) => runQueued(outer, queued, deployment),
-    inScript: commandsOfScripts({ deployment, wasOutOfMemory: isOutOfMemory(call.process.server) }, run),
+    inScript: (...inner) => optionalCommandsOfScripts.get()(setting, run)(...inner),
   };
   return outer;
 }

@@ -120,4 +120,4 @@ export function commandOf<P extends ServerProcess>(spec: CommandSpec, run: Comma
 }
 
 /** Commands by lower-case name. */
-export type Library = ReadonlyMap<string, Command<ServerProcess>>;
+export type Library = Pick<ReadonlyMap<string, Command<ServerProcess>>, 'get'>;

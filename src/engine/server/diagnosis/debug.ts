@@ -1,6 +1,5 @@
 // DEBUG: subcommands that slow a server down or end it. Source: SPEC C32, C59, C60; debugCommand in debug.c.
 // Boundary: subcommands that look into the allocator, the files or the protocol are not simulated, and their answer says so.
-import type { NoteNumber } from '../../kernel/process';
 import { traitsOf } from '../../versions';
 import type { ChangeList } from '../../versions';
 import { command } from '../commands/table';
@@ -8,12 +7,12 @@ import type { Call, Command } from '../commands/table';
 import { encodingOf, referencesTo } from '../keyspace/encoding';
 import { databaseOf } from '../keyspace/changes';
 import { findEntry } from '../keyspace/dataset';
-import { note } from '../notes';
 import { writePayload } from '../payload/write';
 import { notSimulated, refusal } from '../render';
 import { OK, error, simple } from '../reply';
 import type { Reply } from '../reply';
 import type { ServerProcess } from '../state';
+import { crash } from './crash';
 import { loadAppendOnlyFile, reload } from './reload';
 
 type ServerCall = Call<ServerProcess>;
@@ -80,13 +79,6 @@ function sleep(call: ServerCall): Reply {
   if (Number.isFinite(seconds) && seconds > 0) call.time += Math.floor(seconds * MICROSECONDS);
   call.process.server.times.asleep += call.time;
   return OK;
-}
-
-/** C59. Ends the process as a kill does. */
-export function crash({ cause, out }: ServerCall): null {
-  const causes: readonly NoteNumber[] = [cause];
-  out.exit(note(out, { type: 'exited', how: 'crash', causes }));
-  return null;
 }
 
 /** R13. DEBUG SET-ACTIVE-EXPIRE. If this is off, the cron does not delete expired keys. */

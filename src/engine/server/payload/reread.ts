@@ -1,12 +1,15 @@
 // What reading a file makes of values that were held in another way than a new one would be: a hash table that has become small,
 // a number that was put together. Source: SPEC D16; rdbLoadObject. Boundary: the same keys and contents, whoever has read them.
+import { optional } from '../../kernel/optional';
 import { encodingOf } from '../keyspace/encoding';
 import { databaseAt, eachEntry, putEntry } from '../keyspace/dataset';
 import type { Entry } from '../keyspace/dataset';
 import type { Parameters } from '../config/parameters';
 import type { ServerState } from '../state';
-import { readValue } from './read';
-import { writeObject } from './write';
+import type { readBack } from './readBack';
+
+/** Only the part `commands` can make a value that is no string. */
+export const optionalReadBack = optional<typeof readBack>('commands');
 
 /** D16. Gives every value the encoding that it would have after being saved and read back. */
 export function reread({ dataset, lruClock, parameters }: ServerState): void {
@@ -18,7 +21,7 @@ export function reread({ dataset, lruClock, parameters }: ServerState): void {
 }
 
 /** Returns a value as it is after being saved and read back. Lists and streams are held in one way only. */
-const valueRead = ({ value, encoding }: Entry, parameters: Parameters): Entry['value'] =>
-  typeof value === 'string' || value.type === 'list' || value.type === 'stream'
-    ? value
-    : readValue({ text: writeObject({ value, encoding }), at: 0 }, parameters);
+const valueRead = (entry: Entry, parameters: Parameters): Entry['value'] =>
+  typeof entry.value === 'string' || entry.value.type === 'list' || entry.value.type === 'stream'
+    ? entry.value
+    : optionalReadBack.get()(entry, parameters);

@@ -96,15 +96,12 @@ function readShebang(server: ServerState, text: string): ScriptFlag[] | Reply | 
   return flags;
 }
 
-export const runsScript = (name: string): boolean => name.startsWith('eval');
-
-/** J5. The command as the checks see it: a shebang says whether it writes, needs memory, and accepts stale data. */
-export function asDeclared<P extends ServerProcess>(
+/** J5. Returns EVAL or its like with the flags of its script: a shebang says whether it writes, needs memory, and accepts stale data. */
+export function withShebangFlags<P extends ServerProcess>(
   found: FoundCommand<P>,
   server: ServerState,
   argv: readonly string[],
 ): FoundCommand<P> {
-  if (!runsScript(found.name)) return found;
   const [, given = ''] = argv;
   const declared = found.name.startsWith('evalsha')
     ? findScript(server, given)?.flags

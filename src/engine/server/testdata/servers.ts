@@ -29,6 +29,9 @@ import type { PushMessage, ReplyMessage } from '../messages';
 import type { ServerProcess } from '../state';
 import { bulk } from '../reply';
 import type { Reply } from '../reply';
+import { installBundledParts } from '../../parts/all';
+
+installBundledParts();
 
 interface Shard extends ServerProcess {
   server: ServerState;

@@ -1,7 +1,6 @@
 // The atomic slot migrations that a node takes part in, by its own belief. Source: SPEC A1 to A7. Boundary: reads only.
 import type { SeenNode } from '../../checkers/world';
-import { keysWritten } from '../../cluster/migration/snapshot';
-import { rangesOf, tasksOf } from '../../cluster/migration/task';
+import { keysWritten, rangesOf, tasksOf } from '../../cluster/migration/task';
 import type { Phase, Task } from '../../cluster/migration/shapes';
 import type { RunState } from '../../kernel/state';
 import type { MigrationView } from '../view';

@@ -16,10 +16,16 @@ export interface EngineQueue {
  */
 const ABORT_GRACE_MS = 300;
 
-/** Wraps an engine so that each call of `listen` replaces the previous listener. */
-function withOneListener(engine: EngineConnection): EngineConnection {
+/**
+ * Wraps an engine so that each call of `listen` replaces the previous listener. `onMissingPart` is called when
+ * the engine can do no further job.
+ */
+function withOneListener(engine: EngineConnection, onMissingPart: () => void): EngineConnection {
   let currentListener = (_: FromWorker): void => undefined;
-  engine.listen((message) => currentListener(message));
+  engine.listen((message) => {
+    currentListener(message);
+    if (message.type === 'panic' && message.missingPart) onMissingPart();
+  });
   return { ...engine, listen: (listener) => void (currentListener = listener) };
 }
 
@@ -34,10 +40,12 @@ export function createEngineQueue(start: () => Promise<EngineConnection>): Engin
 
   async function carryOut<T>(job: (engine: EngineConnection) => Promise<T>, signal: AbortSignal): Promise<T> {
     signal.throwIfAborted();
-    const engine = await (starting ??= start().then(withOneListener)).catch((error: unknown) => {
-      starting = null;
-      throw error;
-    });
+    const engine = await (starting ??= start().then((started) => withOneListener(started, close))).catch(
+      (error: unknown) => {
+        starting = null;
+        throw error;
+      },
+    );
     signal.throwIfAborted();
     const finished = new AbortController();
     const abandoned = new Promise<never>((_, reject) => {

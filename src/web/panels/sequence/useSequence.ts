@@ -28,7 +28,7 @@ interface TraceJobResult extends TraceJob {
  * request runs at a time; of those that arrive meanwhile, only the last is sent.
  */
 function startTracer(onAnswer: (result: TraceJobResult | Error) => void) {
-  const starting = startEngine();
+  const starting = startEngine('core');
   starting.catch((reason: unknown) => onAnswer(new Error(String(reason))));
   const engine = bufferedConnection(starting);
   const queue: TraceJob[] = [];

@@ -1,0 +1,38 @@
+// What each kind of process does. Some kinds come with an optional part.
+import { clusterClient, plainClient, workloadClient } from './client';
+import { clusterNode } from './cluster/node';
+import { optional } from './kernel/optional';
+import type { Behaviour } from './kernel/process';
+import type { Behaviours } from './kernel/watch';
+import { standaloneServer } from './world/standalone';
+
+export const optionalBehaviours = {
+  sentinel: optional<Behaviour<unknown>>('sentinel'),
+  operator: optional<Behaviour<unknown>>('operator'),
+  terminal: optional<Behaviour<unknown>>('shell'),
+  sockets: optional<Behaviour<unknown>>('bridge'),
+  outside: optional<Behaviour<unknown>>('bridge'),
+} as const;
+
+export const behaviours: Behaviours = {
+  node: clusterNode,
+  server: standaloneServer,
+  client: clusterClient,
+  plain: plainClient,
+  workload: workloadClient,
+  get sentinel() {
+    return optionalBehaviours.sentinel.get();
+  },
+  get operator() {
+    return optionalBehaviours.operator.get();
+  },
+  get terminal() {
+    return optionalBehaviours.terminal.get();
+  },
+  get sockets() {
+    return optionalBehaviours.sockets.get();
+  },
+  get outside() {
+    return optionalBehaviours.outside.get();
+  },
+};

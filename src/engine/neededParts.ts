@@ -1,0 +1,44 @@
+// Foresees which optional parts a world or an action needs, so that they can be loaded before it runs.
+// Boundary: a part that is forgotten here costs a replay of the run, and never changes it.
+import { migrationSubcommands } from './cluster/migration/hooks';
+import type { Config } from './config';
+import type { PartName } from './kernel/optional';
+import type { Action } from './record';
+import { partOfCommand } from './server/commands/every';
+
+/** The parts that each part may use. A shell or a real client can send any command. */
+const usedBy: Readonly<Record<PartName, readonly PartName[]>> = {
+  commands: [],
+  queries: [],
+  lua: ['commands'],
+  migration: ['commands'],
+  sentinel: ['commands'],
+  operator: ['migration', 'commands'],
+  shell: ['operator', 'migration', 'lua', 'commands'],
+  bridge: ['migration', 'lua', 'commands'],
+};
+
+/** Returns a part together with the parts that it may use. */
+export const withUsedParts = (part: PartName): readonly PartName[] => [part, ...usedBy[part]];
+
+export function partsOfWorld({ lab, deployment }: Config): readonly PartName[] {
+  if (lab) return ['sentinel', ...withUsedParts('shell')];
+  return deployment === 'sentinel' ? withUsedParts('sentinel') : [];
+}
+
+function partsOfCommand([first = '', second = '']: readonly string[]): readonly PartName[] {
+  const name = first.toLowerCase();
+  const isMigrating = migrationSubcommands.some((each) => each.name === second.toLowerCase());
+  if (name === 'trimslots' || (name === 'cluster' && isMigrating)) return withUsedParts('migration');
+  const part = name === 'cluster' ? null : partOfCommand(name);
+  return part === null ? [] : withUsedParts(part);
+}
+
+export function partsOfAction(action: Action): readonly PartName[] {
+  if (action.type === 'command') return partsOfCommand(action.argv);
+  if (action.type === 'add') return action.sentinels === undefined ? [] : withUsedParts('sentinel');
+  if (action.type === 'operate')
+    return [...withUsedParts('operator'), ...(action.argv[0] === 'call' ? withUsedParts('lua') : [])];
+  if (action.type === 'socket' || action.type === 'bus') return withUsedParts('bridge');
+  return ['type', 'save', 'interrupt', 'hangup'].includes(action.type) ? withUsedParts('shell') : [];
+}

@@ -1,0 +1,10 @@
+// A command that crashes its server. Source: SPEC C59.
+import type { Call } from '../commands/table';
+import { note } from '../notes';
+import type { ServerProcess } from '../state';
+
+/** C59. Ends the process as a kill does. */
+export function crash({ cause, out }: Call<ServerProcess>): null {
+  out.exit(note(out, { type: 'exited', how: 'crash', causes: [cause] }));
+  return null;
+}

@@ -1,0 +1,11 @@
+// What the checks of a command need to know of scripts. The flags of a shebang come with the optional part `lua`.
+import { optional } from '../../kernel/optional';
+import type { withShebangFlags } from './cache';
+
+export const optionalShebangFlags = optional<typeof withShebangFlags>('lua');
+
+export const runsScript = (name: string): boolean => name.startsWith('eval');
+
+/** J5. Returns the command as the checks see it. That differs only for a script with a shebang. */
+export const asDeclared: typeof withShebangFlags = (found, server, argv) =>
+  runsScript(found.name) ? optionalShebangFlags.get()(found, server, argv) : found;

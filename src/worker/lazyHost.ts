@@ -1,0 +1,115 @@
+// The host in a Web Worker. It begins with the engine's core, and loads an optional part when a message needs
+// it. That message and all later ones wait meanwhile, so actions keep their order and their virtual time.
+// Boundary: the downloads are passed in. If one fails, the page replaces this worker: see web/store/workerRecovery.ts.
+import { MissingPart, partNames, partsOfAction, partsOfWorld, withUsedParts } from '../engine';
+import type { PartName, TimedAction } from '../engine';
+import { revive } from '../runs/timeline';
+import { panicMessageOf } from './bugReport';
+import type { FromWorker, MissingPartCause, ToWorker } from './protocol';
+import { createRunHost, isJob } from './runHost';
+import type { Host, HostOptions, Jobs } from './runHost';
+
+/** The code that the worker loads on demand: a part of the engine, or its own jobs. */
+export type LazyCode = PartName | 'jobs';
+
+export interface Downloads {
+  /** Downloads a part of the engine, and installs it. */
+  installPart(part: PartName): Promise<void>;
+  loadJobs(): Promise<Jobs>;
+}
+
+type Failure = Omit<Extract<FromWorker, { type: 'panic' }>, 'type' | 'run'>;
+
+const allCode: readonly LazyCode[] = [...partNames, 'jobs'];
+
+const partsOfTimeline = (timeline: readonly TimedAction[]): PartName[] =>
+  timeline.flatMap(({ action }) => partsOfAction(action));
+
+/** Returns the code that must be there before a message is handled. */
+function codeNeededBy(message: ToWorker): readonly LazyCode[] {
+  if (isJob(message)) return ['jobs'];
+  if (message.type === 'act') return partsOfAction(message.action);
+  if (message.type === 'look') return message.question.kind === 'totals' ? [] : ['queries'];
+  if (message.type === 'want') return message.wanted?.tiles || message.wanted?.placement ? ['queries'] : [];
+  if (message.type === 'grow') return partsOfTimeline(message.actions);
+  if (message.type === 'replaceTimeline') return partsOfTimeline(message.timeline);
+  if (message.type === 'loadParts') return message.isAwaited ? allCode : [];
+  if (message.type !== 'open') return [];
+  const branches = message.branches ? revive(message.branches).all : [];
+  const timelines = [message.timeline, ...branches.map(({ actions }) => actions)];
+  return [...partsOfWorld(message.config), ...timelines.flatMap(partsOfTimeline)];
+}
+
+/** Whether a message changes no open run, so that it can be handled again after it has missed a part. */
+const isRepeatable = (message: ToWorker): boolean => isJob(message) || message.type === 'look';
+
+/** Keeps track of the code that has arrived. */
+function createLoader(downloads: Downloads, post: HostOptions['post']) {
+  const loaded = new Set<LazyCode>();
+  let loadedJobs: Jobs | null = null;
+  const missingOf = (names: readonly LazyCode[]): LazyCode[] =>
+    [...new Set(names)].filter((name) => !loaded.has(name));
+  async function loadOne(name: LazyCode): Promise<void> {
+    if (name === 'jobs') {
+      const arrived = await downloads.loadJobs();
+      loadedJobs ??= arrived;
+    } else await downloads.installPart(name);
+    loaded.add(name);
+  }
+  const load = (names: readonly LazyCode[]) => Promise.all(missingOf(names).map(loadOne));
+  const jobs: Jobs = {
+    run(job) {
+      if (!loadedJobs) throw new Error('a job has come before its code');
+      return loadedJobs.run(job);
+    },
+    reportBug: (bug) =>
+      void load(['jobs']).then(
+        () => loadedJobs?.reportBug(bug),
+        () => post(panicMessageOf(bug, JSON.stringify)),
+      ),
+  };
+  return { jobs, missingOf, load };
+}
+
+export function createLazyHost(options: HostOptions, downloads: Downloads): Host {
+  const loader = createLoader(downloads, options.post);
+  const host = createRunHost(options, loader.jobs);
+  let waiting: ToWorker[] = [];
+  let isLoading = false;
+  let failure: Failure | null = null;
+
+  function stop(message: ToWorker, missingPart: MissingPartCause, reason: unknown): void {
+    failure = { error: String(reason), report: String(reason), missingPart };
+    receive(message);
+  }
+
+  function resume(): void {
+    const messages = waiting;
+    [isLoading, waiting] = [false, []];
+    for (const message of messages) receive(message);
+  }
+
+  function waitFor(code: readonly LazyCode[], message: ToWorker): void {
+    isLoading = true;
+    waiting.push(message);
+    loader.load(code).then(resume, (reason: unknown) => stop(message, 'downloadFailed', reason));
+  }
+
+  function receive(message: ToWorker): void {
+    if (failure) return options.post({ type: 'panic', run: message.run, ...failure });
+    if (isLoading) return void waiting.push(message);
+    const missing = loader.missingOf(codeNeededBy(message));
+    if (missing.length > 0) return waitFor(missing, message);
+    // A failed download is reported only when a message needs it.
+    if (message.type === 'loadParts') return void loader.load(allCode).catch(() => undefined);
+    try {
+      host.receive(message);
+    } catch (error) {
+      if (!(error instanceof MissingPart)) throw error;
+      if (isRepeatable(message)) waitFor(withUsedParts(error.part), message);
+      else stop(message, 'unforeseen', error);
+    }
+  }
+
+  return { receive };
+}

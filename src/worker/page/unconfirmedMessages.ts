@@ -1,0 +1,32 @@
+// Remembers the messages to the engine whose effect no frame has shown yet, so that a new worker can be sent
+// them again. The engine works in order, so a frame confirms everything before its tick.
+import type { ToWorker } from '../protocol';
+import type { EngineConnection } from './engineConnection';
+
+export interface TrackedConnection {
+  readonly connection: EngineConnection;
+  /** Returns the unconfirmed messages, oldest first, without ticks, queries and the growth of a served run. */
+  unconfirmed(this: void): readonly ToWorker[];
+}
+
+export function trackUnconfirmed(remote: EngineConnection): TrackedConnection {
+  let sent: ToWorker[] = [];
+  const connection: EngineConnection = {
+    get place() {
+      return remote.place;
+    },
+    send(message) {
+      if (!['look', 'hash', 'grow'].includes(message.type)) sent.push(message);
+      remote.send(message);
+    },
+    listen: (listener) =>
+      remote.listen((message) => {
+        const tick = sent.findIndex(({ type }) => type === 'tick');
+        if (message.type === 'frame' && message.run === sent[tick]?.run) sent = sent.slice(tick + 1);
+        else if (message.type === 'panic' && !message.missingPart) sent = [];
+        listener(message);
+      }),
+    close: () => remote.close(),
+  };
+  return { connection, unconfirmed: () => sent.filter(({ type }) => type !== 'tick') };
+}

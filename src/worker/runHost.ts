@@ -1,0 +1,173 @@
+// The engine's host: it handles the page's messages, keeps the open runs, and answers each tick with one
+// frame per run. Real time exists only in src/worker and src/node/bridge.
+// Boundary: uses no DOM or worker API. The wall clock and the engine are passed in, so it runs in a worker,
+// on a page and in tests.
+import { MissingPart } from '../engine';
+import type { CreateSimulation } from '../runs/timeline';
+import { createClock, addComparedRun, finishSeek, tickClock } from './time/clock';
+import type { PlaybackClock, WallTimeBudget } from './time/clockState';
+import type { Bug } from './bugReport';
+import { followKey, wantData } from './frames/frames';
+import type { FromWorker, Job, RunNumber, ToWorker } from './protocol';
+import { extendServedRun } from './servedRun';
+import {
+  applyUserAction,
+  actionToRecord,
+  queryRun,
+  nameBranch,
+  openedMessageFields,
+  hashAndTripleOf,
+  currentTotalsOf,
+  tripleOf,
+} from './openRun';
+import type { OpenRun } from './openRun';
+import { handlePlaybackMessage, switchBranchAndSeek, playUntilReply } from './time/playbackControls';
+
+export interface HostOptions {
+  readonly post: (message: FromWorker, transfer?: Transferable[]) => void;
+  readonly create: CreateSimulation;
+  readonly wall: WallTimeBudget;
+}
+
+export interface Host {
+  receive(message: ToWorker): void;
+}
+
+/** The work that needs no open run: see jobs.ts. */
+export interface Jobs {
+  run(job: Job): FromWorker;
+  /** Posts a `panic` message, with the run as a transcript. */
+  reportBug(bug: Bug): void;
+}
+
+export const isJob = (message: ToWorker): message is Job =>
+  ['script', 'print', 'study', 'chart', 'trace'].includes(message.type);
+
+interface HostedRun {
+  readonly clock: PlaybackClock;
+  readonly side: OpenRun;
+}
+
+interface HostState extends HostOptions {
+  readonly runs: Map<RunNumber, HostedRun>;
+}
+
+/** Creates a host. It answers an error with a `panic` message, but lets MissingPart through to its caller. */
+export function createRunHost(options: HostOptions, jobs: Jobs): Host {
+  const host: HostState = { ...options, runs: new Map() };
+  return {
+    receive(message) {
+      const hosted = host.runs.get(message.run);
+      try {
+        if (message.type === 'open') openRun(host, message);
+        else if (isJob(message)) options.post(jobs.run(message));
+        else if (message.type === 'loadParts') return;
+        else if (hosted) handleRunMessage(host, hosted, message);
+        // The page matches answers to queries by their order, so every query must get an answer.
+        else if (message.type === 'look') options.post({ type: 'seen', run: message.run, answer: null });
+      } catch (error) {
+        if (error instanceof MissingPart) throw error;
+        host.runs.delete(message.run);
+        const broken = message.type === 'tick' ? hosted?.clock.playback.running : hosted?.side;
+        const text = error instanceof Error ? (error.stack ?? error.message) : String(error);
+        jobs.reportBug({ error: text, message, run: broken ? tripleOf(broken) : null });
+      }
+    },
+  };
+}
+
+function openRun(host: HostState, message: Extract<ToWorker, { type: 'open' }>): void {
+  const { runs, create, wall, post } = host;
+  const clock = runs.get(message.beside ?? 0)?.clock;
+  // Close all other runs, except the first one if the new run is compared with it.
+  for (const [number, { side }] of runs) if (side !== clock?.sides[0]) runs.delete(number);
+  const hosted = clock
+    ? { clock, side: addComparedRun(clock, message, create) }
+    : hostedRunOf(createClock(message, { create, wall }));
+  runs.set(message.run, hosted);
+  post({ type: 'opened', run: message.run, ...openedMessageFields(hosted.side) });
+}
+
+const hostedRunOf = (clock: PlaybackClock): HostedRun => ({ clock, side: clock.sides[0] });
+
+const answerQuery = (side: OpenRun, { question }: Extract<ToWorker, { type: 'look' }>) =>
+  question.kind === 'totals'
+    ? { answer: null, totals: currentTotalsOf(side) }
+    : { answer: queryRun(side, question) };
+
+function handleRunMessage(
+  host: HostState,
+  hosted: HostedRun,
+  message: Exclude<ToWorker, Job | { type: 'open' | 'loadParts' }>,
+): void {
+  const { clock, side } = hosted;
+  const { run } = message;
+  switch (message.type) {
+    case 'grow':
+      if (!side.served) return;
+      side.served.isOver = message.isOver;
+      if (extendServedRun(side.served, message.actions, message.until)) side.framing.strip.changed = true;
+      return;
+    case 'act': {
+      if (side.served) {
+        const action = actionToRecord(side, message.action);
+        return host.post({ type: 'forServers', run, action, isLive: clock.playback.isLive });
+      }
+      finishSeek(clock);
+      const refusal = applyUserAction(side, message.action, message.continuesPress);
+      if (refusal) host.post({ type: 'refused', run, error: refusal });
+      else {
+        clock.playback.steppedTo = 0;
+        if (message.isTyped && message.action.type === 'command')
+          clock.pendingReplies.set(message.action.id, 0);
+        if (message.isTyped) playUntilReply(clock, 1, message.lingers);
+        if (message.action.type === 'type' || message.action.type === 'interrupt') playUntilReply(clock);
+      }
+      return;
+    }
+    case 'follow':
+      return followKey(side.framing, message.key);
+    case 'want':
+      return wantData(side.framing, message.wanted);
+    case 'tick':
+      return answerTick(host, clock, message.elapsed);
+    case 'hash':
+      host.post({ type: 'hash', run, ...hashAndTripleOf(side, host.create) });
+      return;
+    case 'look':
+      return host.post({ type: 'seen', run, ...answerQuery(side, message) });
+    case 'restart':
+    case 'replaceTimeline':
+    case 'undo':
+    case 'redo':
+    case 'switchTo':
+      return switchBranchAndSeek(clock, side, message);
+    case 'nameBranch':
+      return nameBranch(side, message.branch, message.name);
+    case 'close':
+      return closeRun(host, hosted, run);
+    default:
+      handlePlaybackMessage(clock, message);
+  }
+}
+
+/**
+ * Advances the clock and posts one frame per run. The first run's frame comes last, so the page has all
+ * frames when that one arrives.
+ */
+function answerTick({ runs, post }: HostState, clock: PlaybackClock, elapsed: number): void {
+  const frames = tickClock(clock, elapsed);
+  const numbers = new Map([...runs].map(([number, { side }]) => [side, number]));
+  for (const [i, side] of [...clock.sides.entries()].toReversed()) {
+    const frame = frames[i];
+    const run = numbers.get(side);
+    if (frame && run !== undefined)
+      post({ type: 'frame', run, frame }, [frame.metrics.buffer, frame.flights.buffer] as Transferable[]);
+  }
+}
+
+function closeRun({ runs }: HostState, { clock, side }: HostedRun, run: RunNumber): void {
+  runs.delete(run);
+  const at = clock.sides.indexOf(side);
+  if (at > 0) clock.sides.splice(at, 1);
+}

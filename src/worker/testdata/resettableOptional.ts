@@ -1,0 +1,16 @@
+// Takes the place of engine/kernel/optional.ts in the bundle of coldWorker.ts, so that parts can be uninstalled.
+// A new copy of the engine for each run would be several times slower, until the JIT has compiled it.
+import { optional as declare } from '../../engine/kernel/optional';
+import type { Optional, PartName } from '../../engine/kernel/optional';
+
+export { MissingPart, partNames } from '../../engine/kernel/optional';
+
+const declared: Optional<unknown>[] = [];
+
+export function optional(part: PartName): Optional<unknown> {
+  const code = declare(part);
+  declared.push(code);
+  return code;
+}
+
+export const uninstallParts = (): void => declared.forEach((code) => code.install(undefined));
