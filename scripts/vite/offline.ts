@@ -89,7 +89,7 @@ function prepare(): PrecacheManifest {
     'meta name="theme-color" content="#0f1318" media="(prefers-color-scheme: dark)"',
   );
   const assets = filesIn('assets');
-  const parts = assets.filter((path) => /^assets\/(?!worker-|embed-).*\.js$/.test(path));
+  const parts = assets.filter((path) => /^assets\/(?!worker-|engine-|embed-).*\.js$/.test(path));
   addToPage(`meta name="${LAZY_MODULES_META}" content="${parts.join(' ')}"`);
   const others = [
     MANIFEST,

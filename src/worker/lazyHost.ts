@@ -35,6 +35,7 @@ function codeNeededBy(message: ToWorker): readonly LazyCode[] {
   if (message.type === 'replaceTimeline') return partsOfTimeline(message.timeline);
   if (message.type === 'loadParts') return message.isAwaited ? allCode : [];
   if (message.type !== 'open') return [];
+  if (message.servedUntil !== undefined) return allCode; // its server may stop, and the page goes on
   const branches = message.branches ? revive(message.branches).all : [];
   const timelines = [message.timeline, ...branches.map(({ actions }) => actions)];
   return [...partsOfWorld(message.config), ...timelines.flatMap(partsOfTimeline)];
