@@ -4,9 +4,11 @@ import { builtInLessons } from '../../src/lessons/known';
 import { grouped } from '../../src/lessons/order';
 import { playgroundPath } from '../../src/runs/share/sitePaths';
 import { table } from './markdown';
+import { learnTextsOf } from '../../src/i18n/learn';
 
 /** `page` is the playground's file, from the page of the manual. */
-export function course({ language, learn }: Catalogue, head: readonly string[], page: string): string {
+export function course({ language }: Catalogue, head: readonly string[], page: string): string {
+  const learn = learnTextsOf({ language });
   const lessons = [...builtInLessons(language)].map(([name, lesson]) => ({ name, lesson }));
   return table(
     head,

@@ -11,6 +11,7 @@ import type { Regions } from './markdown';
 import { examples, groups } from './noteExamples';
 import type { FieldsOf } from './noteExamples';
 import { migrationFailures } from '../../src/i18n/en/migration/notes';
+import { readingTextsOf } from '../../src/i18n/reading';
 
 const subjects: Readonly<Record<string, string>> = {
   clients: 'A real client',
@@ -84,7 +85,7 @@ const whys: Choices<'why'> = {
   epochBumped: { BUMPEPOCH: true, SETSLOT: true, TAKEOVER: true, MIGRATION: true },
   slotMigrationFailed: migrationFailures,
   gaveUp: { hops: true, timeout: true, unreachable: true },
-  writeLost: catalogue.reading.ledger.why,
+  writeLost: readingTextsOf(catalogue).ledger.why,
 };
 
 const choicesTable = (field: string, choices: Partial<Record<NoteType, object>>): string =>

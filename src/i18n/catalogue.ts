@@ -1,4 +1,5 @@
-// The shape of a language: every text that the page can show. A language in which one is missing does not compile.
+// The shape of a language: the texts that the page starts with. A language in which one is missing does not compile.
+// Boundary: the texts of lazy panels load with them; see byLanguage.ts.
 import type { ActionRefusal } from '../engine/actions/refusals';
 import type { ConfigError } from '../engine/config';
 import type { Note, NoteType } from '../engine/record';
@@ -17,24 +18,17 @@ import type { StageTexts } from './stage';
 import type { Text } from './text';
 import type { Language } from '../runs/share/languages';
 import type { ChapterTexts } from './chapters';
-import type { ClassTexts } from './class';
 import type { CommandTexts } from './commands';
 import type { CompareTexts } from './compare';
-import type { DetailsTexts } from './details';
 import type { ChartTexts } from './charts';
 import type { TopicTexts } from './topics';
 import type { TrafficTexts } from './traffic';
-import type { LearnTexts } from './learn';
-import type { NetworkTexts } from './network';
-import type { ReadingTexts } from './reading';
 import type { ScenarioTexts } from './scenarios';
 import type { SequenceTexts } from './sequence';
 import type { ShareTexts } from './share';
 import type { KeyTexts } from './key';
 import type { SlotTexts } from './slots';
-import type { TerminalTexts } from './terminal';
 import type { TimeTexts } from './time';
-import type { WritesTexts } from './writes';
 import type { ArticleTexts } from './articles';
 import type { EmbedTexts } from './embed';
 import type { ServedTexts } from './served';
@@ -122,22 +116,15 @@ export interface Catalogue {
   readonly gestures: GestureTexts;
   readonly stage: StageTexts;
   readonly chapters: ChapterTexts;
-  readonly classTexts: ClassTexts;
   readonly compare: CompareTexts;
-  readonly details: DetailsTexts;
   readonly charts: ChartTexts;
   readonly traffic: TrafficTexts;
-  readonly learn: LearnTexts;
-  readonly network: NetworkTexts;
-  readonly reading: ReadingTexts;
   readonly sequence: SequenceTexts;
   readonly share: ShareTexts;
   readonly slots: SlotTexts;
   readonly key: KeyTexts;
   readonly commands: CommandTexts;
-  readonly terminal: TerminalTexts;
   readonly time: TimeTexts;
-  readonly writes: WritesTexts;
   readonly articles: ArticleTexts;
   readonly served: ServedTexts;
   readonly start: StartTexts;

@@ -102,6 +102,11 @@ export interface Labels {
     readonly whoTookPart: string;
     readonly why: string;
     readonly whyNot: string;
+    /**
+     * Says in the story that a server had the last copy of replaced writes. `writes` is null if their number is
+     * not known.
+     */
+    readonly droppedWrites: (server: string, writes: number | null, hasLock: boolean) => string;
   };
   readonly counters: {
     readonly name: string;

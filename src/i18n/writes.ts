@@ -1,5 +1,8 @@
 // The shape of a language's texts for writes and what became of them.
 // Boundary: reading.ts explains why a write was lost.
+import { byLanguage } from './byLanguage';
+import { writes as en } from './en/writes';
+import { writes as ko } from './ko/writes';
 
 type Place = 'everywhere' | 'someReplicas' | 'masterOnly' | 'otherMaster' | 'elsewhere' | 'superseded';
 
@@ -14,11 +17,6 @@ export interface WritesTexts {
    * writes that the master lacks.
    */
   readonly replaced: (writes: number, isMore: boolean) => string;
-  /**
-   * Says in the story that a server had the last copy of replaced writes. `writes` is null if their number is
-   * not known.
-   */
-  readonly dropped: (server: string, writes: number | null, hasLock: boolean) => string;
   readonly metrics: Readonly<
     Record<'acknowledged' | 'lost', string> & Record<'requests' | 'redirects', (count: number) => string>
   >;
@@ -61,3 +59,5 @@ export interface WritesTexts {
    */
   readonly failed: (why: string) => string;
 }
+
+export const writesTextsOf = byLanguage<WritesTexts>({ en, ko });

@@ -20,7 +20,7 @@ function told(lines: string) {
   const byChapter = droppedWritesByChapter(chapters, dropped);
   const said = chapters.flatMap(({ key, summary }) =>
     (byChapter.get(key) ?? []).map(
-      (each) => `${summary.type}: ${en.writes.dropped(each.node, each.writes, each.hasLock)}`,
+      (each) => `${summary.type}: ${en.labels.story.droppedWrites(each.node, each.writes, each.hasLock)}`,
     ),
   );
   return { said, total: simulation.ledger().superseded };

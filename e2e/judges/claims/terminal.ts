@@ -11,6 +11,7 @@ import type { Fork, Screen } from '../screens';
 import type { ClaimJudge, Statement } from './claim';
 import { firstFalse } from './headlines/truth';
 import type { Clauses } from './headlines/truth';
+import { terminalTextsOf } from '../../../src/i18n/terminal';
 
 /** "A few seconds", µs. */
 const SOON = 8_000_000;
@@ -108,7 +109,7 @@ function statementsOf(note: Note, screens: Screens, screen: Screen): Statement[]
       .filter(([, { says }]) => says.test(line))
       .map(([kind, { claim }]) => ({
         kind,
-        text: (words) => words.terminal.printed(line),
+        text: (words) => terminalTextsOf(words).printed(line),
         check: () => firstFalse(claim(line, note, screen)),
       })),
   );

@@ -17,22 +17,15 @@ import { scenarios } from './scenarios';
 import { topics } from './topics';
 import { trouble } from './trouble';
 import { chapters } from './chapters';
-import { classTexts } from './class';
 import { commands } from './commands';
 import { compare } from './compare';
-import { details } from './details';
 import { charts } from './charts';
 import { traffic } from './traffic';
 import { key } from './key';
-import { learn } from './learn';
-import { network } from './network';
-import { reading } from './reading';
 import { sequence } from './sequence';
 import { share } from './share';
 import { slots } from './slots';
-import { terminal } from './terminal';
 import { time } from './time';
-import { writes } from './writes';
 import { articles } from './articles';
 import { served } from './served';
 import { start } from './start';
@@ -69,22 +62,15 @@ export const catalogue: Catalogue = {
   menus,
   stage,
   chapters,
-  classTexts,
   compare,
-  details,
   charts,
   traffic,
   key,
   commands,
-  learn,
-  network,
-  reading,
   sequence,
   share,
   slots,
-  terminal,
   time,
-  writes,
   articles,
   served,
   start,

@@ -1,5 +1,6 @@
 // The fixed texts of the page in English.
 import type { Labels } from '../labels';
+import { count } from './format';
 
 export const labels: Labels = {
   page: {
@@ -98,6 +99,8 @@ export const labels: Labels = {
     whoTookPart: 'Select to see who took part',
     why: 'Why?',
     whyNot: 'Why not?',
+    droppedWrites: (server, n, hasLock) =>
+      `${n === null ? 'Some acknowledged writes' : count(n, 'acknowledged write', 'acknowledged writes')} that only ${server} had ${n === 1 ? 'was replaced or has expired, so it does' : 'were replaced or have expired, so they do'} not count as lost.${hasLock ? ' A lock may have had two holders.' : ''}`,
   },
   counters: {
     name: 'Counters',

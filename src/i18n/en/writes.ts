@@ -20,8 +20,6 @@ export const writes: WritesTexts = {
   lost: (n) => `${count(n, 'acknowledged write is', 'acknowledged writes are')} lost.`,
   atRisk: (n) =>
     `${count(n, 'acknowledged write is', 'acknowledged writes are')} at risk: as things stand, the master will not have ${n === 1 ? 'it' : 'them'} in the end.`,
-  dropped: (server, n, hasLock) =>
-    `${n === null ? 'Some acknowledged writes' : count(n, 'acknowledged write', 'acknowledged writes')} that only ${server} had ${n === 1 ? 'was replaced or has expired, so it does' : 'were replaced or have expired, so they do'} not count as lost.${hasLock ? ' A lock may have had two holders.' : ''}`,
   metrics: {
     requests: (n) => (n === 1 ? 'request' : 'requests'),
     acknowledged: 'acknowledged',

@@ -1,6 +1,7 @@
 // The fixed texts of the page in Korean.
 import { josa } from '../josa';
 import type { Labels } from '../labels';
+import { number } from './format';
 
 export const labels: Labels = {
   page: {
@@ -99,6 +100,8 @@ export const labels: Labels = {
     whoTookPart: '선택하면 관련 노드를 강조합니다',
     why: '이유',
     whyNot: '안 된 이유',
+    droppedWrites: (server, n, hasLock) =>
+      `OK를 받고 ${server}에만 있던 쓰기 ${n === null ? '일부' : `${number(n)}개`}는 대체되거나 만료돼 유실로 세지 않습니다.${hasLock ? ' 두 클라이언트가 같은 락을 잡았을 수 있습니다.' : ''}`,
   },
   counters: {
     name: '집계',

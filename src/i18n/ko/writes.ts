@@ -17,8 +17,6 @@ export const writes: WritesTexts = {
     `${isMore ? '그 밖에' : '다만'} ${number(n)}개는 마스터에 없는 채로 대체되거나 만료됐습니다.`,
   lost: (n) => `OK를 받고도 유실된 쓰기가 ${number(n)}개 있습니다.`,
   atRisk: (n) => `OK를 받은 쓰기 ${number(n)}개가 유실될 수 있습니다.`,
-  dropped: (server, n, hasLock) =>
-    `OK를 받고 ${server}에만 있던 쓰기 ${n === null ? '일부' : `${number(n)}개`}는 대체되거나 만료돼 유실로 세지 않습니다.${hasLock ? ' 두 클라이언트가 같은 락을 잡았을 수 있습니다.' : ''}`,
   metrics: {
     requests: () => '요청',
     acknowledged: 'OK 받은 쓰기',

@@ -11,6 +11,7 @@ import { lessonFolder, renderLessonDocument, pathTo } from './pageTemplate';
 import type { SiteConfig } from './pageTemplate';
 import { playgroundPath } from '../../runs/share/sitePaths';
 import type { Catalogue } from '../../i18n';
+import { learnTextsOf } from '../../i18n/learn';
 import { escapeHtml } from '../../runs/share/escapeHtml';
 
 type LessonEntry = Pick<Article, 'name' | 'lesson'>;
@@ -26,7 +27,8 @@ export const hasStaticPage = (name: string): boolean =>
 export const thumbnailPath = (topic: string): string => `learn/topics/${topic}.svg`;
 
 export function contentsPage(words: Catalogue, entries: readonly LessonEntry[], site: SiteConfig): string {
-  const { language, articles: texts, learn, scenarios } = words;
+  const { language, articles: texts, scenarios } = words;
+  const learn = learnTextsOf(words);
   const root = pathTo(lessonFolder(language, null), '');
   const playgroundHref = (query: Record<string, string>): string =>
     escapeHtml(root + playgroundPath(language, query));

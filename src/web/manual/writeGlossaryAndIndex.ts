@@ -23,6 +23,7 @@ import { demoOfTerm, glossaryPage } from './glossary';
 import style from './glossary.css?raw';
 import { errorsByTerm, synonyms } from './synonyms';
 import { glossaries } from '../../i18n/glossaries';
+import { learnTextsOf } from '../../i18n/learn';
 
 type ReadFile = (path: string) => string | null;
 
@@ -67,7 +68,7 @@ const lessonPassages = (words: Catalogue): Passage[] =>
     const termSynonyms = termIds.flatMap((id) =>
       demoOfTerm(id, words).href === entry.href ? (synonyms[words.language][id] ?? []) : [],
     );
-    const group = name.startsWith('puzzle-') ? [words.learn.groups.puzzles] : [];
+    const group = name.startsWith('puzzle-') ? [learnTextsOf(words).groups.puzzles] : [];
     const compared = isTour ? [COMPARISON_PHRASE[words.language]] : [];
     return [
       {

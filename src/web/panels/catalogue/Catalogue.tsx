@@ -14,6 +14,7 @@ import { LessonEntryLink, LessonItem, openLessonEntry, useLessonEntries } from '
 import type { LessonWithProgress } from '../learn/lessonLinks';
 import { VersionChoice } from '../worlds/VersionChoice';
 import { ScenarioButton, TopicCards } from './TopicCards';
+import { learnTextsOf } from '../../../i18n/learn';
 
 interface LessonsProps {
   readonly lessons: readonly LessonWithProgress[];
@@ -60,7 +61,8 @@ function DialogButton(props: {
 
 /** The ways to begin. The main button is the next lesson of a student, and otherwise the tour. */
 function StartRow({ lessons, next }: LessonsProps & { readonly next: LessonWithProgress | undefined }) {
-  const { topics, scenarios, learn, slotless } = useWords();
+  const { topics, scenarios, slotless } = useWords();
+  const learn = learnTextsOf(useWords());
   const tour = lessons.find(({ lesson }) => lesson.isTour);
   const upNext = next !== tour && next;
   return (
@@ -83,7 +85,8 @@ function StartRow({ lessons, next }: LessonsProps & { readonly next: LessonWithP
 }
 
 function CourseOrder({ lessons, isOpen }: LessonsProps & { readonly isOpen: boolean }) {
-  const { topics, learn } = useWords();
+  const { topics } = useWords();
+  const learn = learnTextsOf(useWords());
   return (
     <details className="course-order" open={isOpen}>
       <summary>{topics.course}</summary>
@@ -104,7 +107,8 @@ function CourseOrder({ lessons, isOpen }: LessonsProps & { readonly isOpen: bool
 }
 
 export function CatalogueDialog() {
-  const { topics, learn } = useWords();
+  const { topics } = useWords();
+  const learn = learnTextsOf(useWords());
   const isPresenting = useStore(({ presenting }) => presenting);
   const lessons = useLessonEntries();
   const { lesson: requested } = parseQuery(location.search);

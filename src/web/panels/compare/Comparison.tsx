@@ -12,6 +12,7 @@ import { ComparedMetricCell, useAreInStep, useCostMetrics, useMetricLabels } fro
 import { MitigationResult } from './MitigationResult';
 import { WorldLetter, useComparedWorldName } from './worldNames';
 import { WhyDifferent } from './WhyDifferent';
+import { terminalTextsOf } from '../../../i18n/terminal';
 
 const bothStores = [front, beside] as const;
 
@@ -114,7 +115,8 @@ export function ComparedCounters() {
  */
 export function ComparedRunSwitch({ isTerminal = false }: { readonly isTerminal?: boolean }) {
   const stores = useChosenRun();
-  const { compare: texts, terminal } = useWords();
+  const { compare: texts } = useWords();
+  const terminal = terminalTextsOf(useWords());
   const names = [useComparedWorldName(front), useComparedWorldName(beside)];
   return (
     <fieldset className="whose">

@@ -9,6 +9,7 @@ import { useRunState, useRunStores } from '../../ui/runStores';
 import { toBelievedFrame } from './believedFrame';
 import { useDisputes } from './useDisputes';
 import { useWords } from '../../ui/words';
+import { detailsTextsOf } from '../../../i18n/details';
 
 const BELIEFS_POLL_MS = 200;
 
@@ -30,7 +31,7 @@ function useBeliefsInStore(as: string, stores: RunStores): void {
 
 function BannerContent({ as }: { readonly as: string }) {
   const stores = useRunStores();
-  const texts = useWords().details.beliefs;
+  const texts = detailsTextsOf(useWords()).beliefs;
   useBeliefsInStore(as, stores);
   const disputes = useDisputes();
   return (

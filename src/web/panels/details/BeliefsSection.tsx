@@ -1,6 +1,7 @@
 // The Beliefs section of the Details panel: a matrix of which process suspects which, and the facts on which
 // running processes disagree.
 import { slotsText } from '../../../i18n';
+import { detailsTextsOf } from '../../../i18n/details';
 import type { Dispute, HealthOpinion } from '../../store';
 import { useWords } from '../../ui/words';
 import { useDisputes } from './useDisputes';
@@ -20,7 +21,7 @@ function SuspicionMatrix({
   readonly about: readonly string[];
   readonly rows: SuspicionRows;
 }) {
-  const { beliefs: texts } = useWords().details;
+  const { beliefs: texts } = detailsTextsOf(useWords());
   const suspected = about.map((_, at) => rows.some(({ holds }) => !isUnsuspected(holds[at] ?? 'ok')));
   if (!suspected.includes(true)) return <p className="muted">{texts.nobodySuspects}</p>;
   const columns = about.flatMap((name, at) =>
@@ -60,7 +61,7 @@ type SuspicionRows = readonly { readonly by: string; readonly holds: readonly He
 /** One disputed fact, with each opinion and the processes that hold it. */
 function DisputeItem({ dispute: { topic, about, says } }: { readonly dispute: Dispute }) {
   const words = useWords();
-  const { beliefs: texts } = words.details;
+  const { beliefs: texts } = detailsTextsOf(words);
   const describeOpinion = (what: string): string => {
     if (topic === 'state') return texts.states[what as HealthOpinion] ?? what;
     if (topic === 'slots') return what || texts.nobody;
@@ -91,7 +92,7 @@ function DisputeItem({ dispute: { topic, about, says } }: { readonly dispute: Di
 }
 
 export function BeliefsSection() {
-  const { beliefs: texts } = useWords().details;
+  const { beliefs: texts } = detailsTextsOf(useWords());
   const answer = useDisputes();
   if (!answer) return null;
   const { about, suspicions, disputes } = answer;

@@ -3,6 +3,7 @@ import { useEffect, useState } from 'react';
 import type { ReactNode } from 'react';
 import { useRunState } from '../../ui/runStores';
 import { useWords } from '../../ui/words';
+import { detailsTextsOf } from '../../../i18n/details';
 
 interface ValueHistory<T> {
   readonly note: number;
@@ -54,7 +55,7 @@ interface Props {
  * value.
  */
 export function ChangeHighlight({ value, children }: Props) {
-  const texts = useWords().details;
+  const texts = detailsTextsOf(useWords());
   const before = useValueBeforeNote(value);
   const hasChanged = before !== value;
   return (

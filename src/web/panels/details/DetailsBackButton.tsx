@@ -6,6 +6,7 @@ import { parseLinkOrMessage } from '../../../story/state/selectionNames';
 import { useRunState } from '../../ui/runStores';
 import { useEscape } from '../../ui/useEscape';
 import { useWords } from '../../ui/words';
+import { detailsTextsOf } from '../../../i18n/details';
 
 /**
  * Whether the focus is in the Details panel. A selection made there extends the history; one on the stage
@@ -51,7 +52,7 @@ function useSelectionHistory(selection: string): readonly string[] {
 }
 
 export function DetailsBackButton({ selection }: { readonly selection: string }) {
-  const { all } = useWords().details;
+  const { all } = detailsTextsOf(useWords());
   const previous = useSelectionHistory(selection).at(-1) ?? null;
   const showsBeliefs = useRunState((state) => state.as !== null); // Escape leaves that view first
   const goBack = useCallback(() => controls.select(previous), [previous]);

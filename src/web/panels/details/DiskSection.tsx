@@ -1,6 +1,7 @@
 // The Disk section of a server's details: its RDB and AOF files, and how many keys would survive a kill or a
 // power loss now.
 import { stamp } from '../../../i18n';
+import { detailsTextsOf } from '../../../i18n/details';
 import { useQuery } from '../../ui/useQuery';
 import { useWords } from '../../ui/words';
 import { ChangeHighlight } from './ChangeHighlight';
@@ -8,7 +9,7 @@ import { ReportLines } from './ReportSection';
 
 export function DiskSection({ name, slotted }: { readonly name: string; readonly slotted: boolean }) {
   const { number } = useWords();
-  const { disk: texts } = useWords().details;
+  const { disk: texts } = detailsTextsOf(useWords());
   const disk = useQuery({ kind: 'disk', name });
   if (!disk) return null;
   const { rdb, aof, child, inMemory, afterKill, afterOutage } = disk;

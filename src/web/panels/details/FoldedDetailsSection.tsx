@@ -1,6 +1,7 @@
 // A collapsible section of the Details panel.
 import type { ReactNode } from 'react';
 import type { DetailsSection } from '../../../i18n';
+import { detailsTextsOf } from '../../../i18n/details';
 import { FoldableSection } from '../../ui/FoldableSection';
 import { useWords } from '../../ui/words';
 
@@ -15,7 +16,7 @@ interface Props {
  * not change.
  */
 export const FoldedDetailsSection = ({ name, open = false, children }: Props) => (
-  <FoldableSection id={`inspect ${name}`} name={useWords().details.sections[name]} open={open}>
+  <FoldableSection id={`inspect ${name}`} name={detailsTextsOf(useWords()).sections[name]} open={open}>
     {children}
   </FoldableSection>
 );

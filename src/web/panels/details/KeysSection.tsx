@@ -7,6 +7,7 @@ import { toBytes } from '../../../runs/transcript/bytes';
 import { useQuery } from '../../ui/useQuery';
 import { useWords } from '../../ui/words';
 import { ScrollRegion } from './ScrollRegion';
+import { detailsTextsOf } from '../../../i18n/details';
 
 interface TableProps {
   readonly rows: readonly SeenKey[];
@@ -16,7 +17,7 @@ interface TableProps {
 
 function KeyRow({ row, slotted }: { readonly row: SeenKey; readonly slotted: boolean }) {
   const words = useWords();
-  const { keys: texts, facts } = words.details;
+  const { keys: texts, facts } = detailsTextsOf(words);
   const size = words.number(row.length);
   const { key, type, slot, ttl, value } = row;
   const ttlText = ttl === null ? texts.forever : ttl < 0 ? texts.over : words.length(ttl * 1000);
@@ -40,7 +41,7 @@ function KeyRow({ row, slotted }: { readonly row: SeenKey; readonly slotted: boo
 }
 
 function KeyTable({ rows, slotted, label }: TableProps) {
-  const { keys: texts } = useWords().details;
+  const { keys: texts } = detailsTextsOf(useWords());
   const columns = (['key', 'type', 'slot', 'ttl'] as const).filter((column) => slotted || column !== 'slot');
   return (
     <ScrollRegion className="details-table" label={label}>
@@ -68,7 +69,7 @@ interface PaginationProps {
 }
 
 function Pagination({ keysPage: { page, pages }, onPage }: PaginationProps) {
-  const { keys: texts } = useWords().details;
+  const { keys: texts } = detailsTextsOf(useWords());
   return (
     <div className="details-tools">
       <button type="button" disabled={page === 0} aria-label={texts.before} onClick={() => onPage(page - 1)}>
@@ -89,7 +90,7 @@ function Pagination({ keysPage: { page, pages }, onPage }: PaginationProps) {
 
 export function KeysSection({ name, slotted }: { readonly name: string; readonly slotted: boolean }) {
   const words = useWords();
-  const { keys: texts } = words.details;
+  const { keys: texts } = detailsTextsOf(words);
   const [match, setMatch] = useState('*');
   const [page, setPage] = useState(0);
   const [db, setDb] = useState(0);

@@ -9,6 +9,7 @@ import { FoldableSection } from '../../ui/FoldableSection';
 import { useQuery } from '../../ui/useQuery';
 import { useWords } from '../../ui/words';
 import { WireSection } from './WireSection';
+import { detailsTextsOf } from '../../../i18n/details';
 
 type LinkEnds = readonly [string, string];
 const isCutNow = ({ ways }: SeenLink): boolean => ways.some(({ cut }) => cut);
@@ -16,7 +17,7 @@ const isCutNow = ({ ways }: SeenLink): boolean => ways.some(({ cut }) => cut);
 /** A table of the link's network conditions, with a column for each direction. */
 function DirectionsTable({ link: { ways } }: { readonly link: SeenLink }) {
   const words = useWords();
-  const { link: texts } = words.details;
+  const { link: texts } = detailsTextsOf(words);
   const percent = (share: number) => `${words.number(share * 100)} %`;
   const rows: readonly (readonly [string, (way: SeenLink['ways'][number]) => string])[] = [
     [texts.cut, ({ cut }) => (cut ? texts.isCut : texts.isOpen)],
@@ -60,7 +61,7 @@ function DirectionsTable({ link: { ways } }: { readonly link: SeenLink }) {
  */
 function useEndFacts(): (end: SeenEnd) => readonly (readonly [string, string])[] {
   const words = useWords();
-  const { link: texts } = words.details;
+  const { link: texts } = detailsTextsOf(words);
   const ago = (ms: number | null, fallback: string) =>
     ms === null ? fallback : texts.ago(words.length(ms * 1000));
   return (end) => {
@@ -93,7 +94,7 @@ function useEndFacts(): (end: SeenEnd) => readonly (readonly [string, string])[]
 }
 
 function EndKnowledge({ link }: { readonly link: SeenLink }) {
-  const { link: texts } = useWords().details;
+  const { link: texts } = detailsTextsOf(useWords());
   const factsOf = useEndFacts();
   return link.ends.map((name) => {
     const facts = link.known.filter((end) => end.name === name).flatMap(factsOf);
@@ -117,7 +118,7 @@ function EndKnowledge({ link }: { readonly link: SeenLink }) {
 }
 
 function LinkActions({ ends: [a, b], link }: { readonly ends: LinkEnds; readonly link: SeenLink }) {
-  const { link: texts } = useWords().details;
+  const { link: texts } = detailsTextsOf(useWords());
   return (
     <div className="details-actions">
       {isCutNow(link) ? (
@@ -139,7 +140,7 @@ function LinkActions({ ends: [a, b], link }: { readonly ends: LinkEnds; readonly
 }
 
 function Connections({ link: { connections } }: { readonly link: SeenLink }) {
-  const { link: texts } = useWords().details;
+  const { link: texts } = detailsTextsOf(useWords());
   if (connections.length === 0) return <p className="muted">{texts.nothing}</p>;
   return (
     <ul className="details-list">
@@ -153,7 +154,7 @@ function Connections({ link: { connections } }: { readonly link: SeenLink }) {
 }
 
 export function LinkDetails({ ends }: { readonly ends: LinkEnds }) {
-  const { says, link: texts, sections } = useWords().details;
+  const { says, link: texts, sections } = detailsTextsOf(useWords());
   const link = useQuery({ kind: 'links', of: ends })?.links[0];
   if (!link) return <h2>{ends.join(' ↔ ')}</h2>;
   return (
@@ -181,7 +182,7 @@ export function LinkDetails({ ends }: { readonly ends: LinkEnds }) {
 
 /** The Links section of a process's details: a button for each of its links. */
 export function LinksSection({ name }: { readonly name: string }) {
-  const { link: texts } = useWords().details;
+  const { link: texts } = detailsTextsOf(useWords());
   const answer = useQuery({ kind: 'links', of: [name] });
   if (!answer) return null;
   if (answer.links.length === 0) return <p className="muted">{texts.nobody}</p>;

@@ -3,9 +3,10 @@
 import { useQuery } from '../../ui/useQuery';
 import { useWords } from '../../ui/words';
 import { ScrollRegion } from './ScrollRegion';
+import { detailsTextsOf } from '../../../i18n/details';
 
 export function LogSection({ name }: { readonly name: string }) {
-  const { log: texts, sections } = useWords().details;
+  const { log: texts, sections } = detailsTextsOf(useWords());
   const log = useQuery({ kind: 'log', name });
   if (!log) return null;
   const { lines, total } = log;

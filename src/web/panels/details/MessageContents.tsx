@@ -2,6 +2,7 @@
 import { useId, useState } from 'react';
 import type { FormEvent } from 'react';
 import { readable } from '../../../i18n/wire';
+import { detailsTextsOf } from '../../../i18n/details';
 import { controls } from '../../store';
 import type { SeenMessage } from '../../store';
 import { parseTypedNumber } from '../../ui/parseTypedNumber';
@@ -20,7 +21,7 @@ interface Props {
 }
 
 function DelayForm({ message: { number, arrivesAt }, onDelay }: Props) {
-  const { wire: texts } = useWords().details;
+  const { wire: texts } = detailsTextsOf(useWords());
   const [typed, setTyped] = useState('1000');
   const [isInvalid, setInvalid] = useState(false);
   const id = useId();
@@ -61,7 +62,7 @@ function DelayForm({ message: { number, arrivesAt }, onDelay }: Props) {
  * hides loss from both ends; here it is allowed on the bus so that the user can see the effect.
  */
 export function TamperControls({ message, onDelay }: Props) {
-  const { wire: texts } = useWords().details;
+  const { wire: texts } = detailsTextsOf(useWords());
   const { number, bus } = message;
   return (
     <div className="details-tamper">
@@ -87,7 +88,7 @@ export function TamperControls({ message, onDelay }: Props) {
 
 /** A message's fields, and its gossip entries if it has any. */
 export function MessageFields({ message: { says, gossip } }: Props) {
-  const { wire: texts } = useWords().details;
+  const { wire: texts } = detailsTextsOf(useWords());
   return (
     <>
       <dl className="facts">

@@ -6,6 +6,7 @@ import { controls } from '../../store';
 import type { SeenMessage } from '../../store';
 import { linkName, messageName } from '../../../story/state/selectionNames';
 import { readable } from '../../../i18n/wire';
+import { detailsTextsOf } from '../../../i18n/details';
 import { FoldableSection } from '../../ui/FoldableSection';
 import { useQuery } from '../../ui/useQuery';
 import { useRunLive } from '../../ui/runStores';
@@ -51,7 +52,7 @@ const messageSubject = ({ says }: SeenMessage): string =>
 export function MessageDetails(props: Props) {
   const { from, to, arrivesAt } = props;
   const words = useWords();
-  const { says, raw, change, wire: texts, link: linkTexts } = words.details;
+  const { says, raw, change, wire: texts, link: linkTexts } = detailsTextsOf(words);
   const { message, isThere, at, lastAt } = useSelectedMessage(props);
   const now = useRunLive((live) => live.at);
   const isNotSentYet = now < (lastAt ?? arrivesAt); // otherwise it has arrived or was dropped

@@ -20,6 +20,7 @@ import { StreamSection } from './StreamSection';
 import { WatchedSection } from './WatchedSection';
 import { WireSection } from './WireSection';
 import { useWords } from '../../ui/words';
+import { detailsTextsOf } from '../../../i18n/details';
 
 const ReplicaWhyNot = lazyComponent(() => import('../story/why').then((module) => module.ReplicaWhyNot));
 
@@ -58,7 +59,7 @@ function ServerSections({ name, slotted }: { readonly name: string; readonly slo
 }
 
 export function NodeDetails({ node }: { readonly node: NodeView }) {
-  const { says } = useWords().details;
+  const { says } = detailsTextsOf(useWords());
   const world = useStatusContext();
   const { slotted } = world;
   const { name, role } = node;

@@ -6,6 +6,7 @@ import type { ReactNode } from 'react';
 import { versionName } from '../../../engine/versions';
 import { percentOf, slotsText, stamp } from '../../../i18n';
 import type { TermId } from '../../../i18n';
+import { detailsTextsOf } from '../../../i18n/details';
 import type { NodeView, LatestFrame, SentinelView, ServerView } from '../../store';
 import { isServer } from '../../../story/state/servers';
 import { keyCountInFrame, lagText, memoryInFrame, offsetInFrame } from './metrics';
@@ -80,7 +81,7 @@ const MB = 1024 * 1024;
 /** Returns functions that format a server's offset, key count, lag and memory from the latest frame. */
 function useMetricFormatters(node: ServerView) {
   const words = useWords();
-  const { facts } = words.details;
+  const { facts } = detailsTextsOf(words);
   return {
     offset: useCallback((latest: LatestFrame) => words.number(offsetInFrame(latest, node)), [node, words]),
     keys: useCallback((latest: LatestFrame) => words.number(keyCountInFrame(latest, node)), [node, words]),
@@ -93,7 +94,7 @@ function useMetricFormatters(node: ServerView) {
 }
 
 function ServerFacts({ node }: { readonly node: ServerView }) {
-  const { facts: labels, slots } = useWords().details;
+  const { facts: labels, slots } = detailsTextsOf(useWords());
   const { keys, lag } = useMetricFormatters(node);
   const nodes = useRunState((state) => state.nodes);
   const replicas = nodes.flatMap((other) =>
@@ -121,7 +122,7 @@ function ServerFacts({ node }: { readonly node: ServerView }) {
 /** The few main facts of a node, without those that its heading already gives. */
 export function NodeFacts({ node }: { readonly node: NodeView }) {
   const words = useWords();
-  const { facts: labels } = words.details;
+  const { facts: labels } = detailsTextsOf(words);
   const { suspectedBy, state } = node;
   return (
     <dl className="facts">
@@ -144,7 +145,7 @@ export function NodeFacts({ node }: { readonly node: NodeView }) {
 
 function ClusterFacts({ node }: { readonly node: ServerView }) {
   const words = useWords();
-  const { facts: labels } = words.details;
+  const { facts: labels } = detailsTextsOf(words);
   const { election } = node;
   return (
     <>
@@ -178,7 +179,7 @@ function ClusterFacts({ node }: { readonly node: ServerView }) {
 
 function ReplicationFacts({ node }: { readonly node: ServerView }) {
   const words = useWords();
-  const { facts: labels } = words.details;
+  const { facts: labels } = detailsTextsOf(words);
   const { offset, memory } = useMetricFormatters(node);
   const slotted = useRunState((state) => state.run?.config.deployment === 'cluster');
   const link = node.linkUp ? labels.linkUp : labels.linkDown;
@@ -211,7 +212,7 @@ function ReplicationFacts({ node }: { readonly node: ServerView }) {
 /** The remaining facts of a node, for the collapsed section. */
 export function MoreNodeFacts({ node }: { readonly node: NodeView }) {
   const words = useWords();
-  const { facts: labels } = words.details;
+  const { facts: labels } = detailsTextsOf(words);
   return (
     <dl className="facts">
       <Fact name={labels.process}>{words.process[node.process]}</Fact>

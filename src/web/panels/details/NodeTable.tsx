@@ -8,6 +8,7 @@ import { useRunState } from '../../ui/runStores';
 import { TermButton } from '../../ui/Term';
 import { useWords } from '../../ui/words';
 import { lagText, offsetInFrame } from './metrics';
+import { detailsTextsOf } from '../../../i18n/details';
 
 const useIsCluster = (): boolean => useRunState((state) => state.run?.config.deployment === 'cluster');
 
@@ -20,7 +21,7 @@ const formatVerdicts = ({ verdicts, tilt }: SentinelView): string =>
 
 function OffsetAndLagCells({ node }: { readonly node: ServerView }) {
   const words = useWords();
-  const { facts } = words.details;
+  const { facts } = detailsTextsOf(words);
   const offset = useCallback(
     (latest: LatestFrame) => words.number(offsetInFrame(latest, node)),
     [words, node],
@@ -72,7 +73,7 @@ const Row = memo(function Row({ node }: { readonly node: NodeView }) {
 
 export function NodeTable() {
   const { slotless } = useWords();
-  const { facts: names, table } = useWords().details;
+  const { facts: names, table } = detailsTextsOf(useWords());
   const slotted = useIsCluster();
   const nodes = useRunState((state) => state.nodes);
   return (

@@ -7,6 +7,7 @@ import { useRunState } from '../../ui/runStores';
 import { useValueBeforeNote } from './ChangeHighlight';
 import { ScrollRegion } from './ScrollRegion';
 import { useWords } from '../../ui/words';
+import { detailsTextsOf } from '../../../i18n/details';
 
 type ReportKind = Extract<Question, { readonly kind: 'report' }>['which'];
 
@@ -29,7 +30,7 @@ function splitReportLine(line: string, which: ReportKind): readonly [name: strin
 }
 
 export function ReportLines({ name, which }: { readonly name: string; readonly which: ReportKind }) {
-  const texts = useWords().details;
+  const texts = detailsTextsOf(useWords());
   const text = useQuery({ kind: 'report', name, which })?.text;
   const before = useValueBeforeNote(text);
   const nodes = useRunState((state) => state.nodes);

@@ -2,10 +2,11 @@
 import { controls } from '../../store';
 import { useRunState, useRunStores } from '../../ui/runStores';
 import { useWords } from '../../ui/words';
+import { detailsTextsOf } from '../../../i18n/details';
 
 export function SeeAsButton({ name }: { readonly name: string }) {
   const stores = useRunStores();
-  const { beliefs } = useWords().details;
+  const { beliefs } = detailsTextsOf(useWords());
   const isOn = useRunState((state) => state.as === name);
   return (
     <button

@@ -8,9 +8,10 @@ import { LinksSection } from './LinkDetails';
 import { FoldedDetailsSection } from './FoldedDetailsSection';
 import { SeeAsButton } from './SeeAsButton';
 import { WireSection } from './WireSection';
+import { detailsTextsOf } from '../../../i18n/details';
 
 function SlotTable({ name }: { readonly name: string }) {
-  const { client: texts } = useWords().details;
+  const { client: texts } = detailsTextsOf(useWords());
   const ring = useQuery({ kind: 'beliefs', as: name })?.ring ?? [];
   return (
     <section>
@@ -29,7 +30,7 @@ function SlotTable({ name }: { readonly name: string }) {
 
 export function SelectedClientDetails({ name }: { readonly name: string }) {
   const words = useWords();
-  const { says, client: texts } = words.details;
+  const { says, client: texts } = detailsTextsOf(words);
   const slotted = useRunState((state) => state.run?.config.deployment === 'cluster');
   const client = useRunLive(({ clients }) => clients.find((each) => each.name === name));
   if (!client) return null;

@@ -4,6 +4,7 @@
 import { useState } from 'react';
 import type { KeyboardEvent } from 'react';
 import { readable } from '../../../i18n/wire';
+import { detailsTextsOf } from '../../../i18n/details';
 import { controls } from '../../store';
 import type { SeenSetting } from '../../store';
 import { toBytes } from '../../../runs/transcript/bytes';
@@ -64,7 +65,7 @@ interface RowProps {
 
 function SettingRow({ node, row, isRunning }: RowProps) {
   const stores = useRunStores();
-  const { settings: texts, was } = useWords().details;
+  const { settings: texts, was } = detailsTextsOf(useWords());
   const { parameter, usual, inFile, fixed, words } = row;
   const value = readable(row.value);
   const before = useValueBeforeNote(value);
@@ -118,7 +119,7 @@ function SettingRow({ node, row, isRunning }: RowProps) {
 }
 
 export function SettingsSection({ name }: { readonly name: string }) {
-  const { settings: texts, notRunning } = useWords().details;
+  const { settings: texts, notRunning } = detailsTextsOf(useWords());
   const settings = useQuery({ kind: 'settings', name });
   const [filter, setFilter] = useState('');
   const [onlyChanged, setOnlyChanged] = useState(false);

@@ -5,11 +5,12 @@ import { controls } from '../../store';
 import { useQuery } from '../../ui/useQuery';
 import { useRunState } from '../../ui/runStores';
 import { useWords } from '../../ui/words';
+import { detailsTextsOf } from '../../../i18n/details';
 
 const SLOTS = 16_384;
 
 export function SlotRangeDetails({ slots }: { readonly slots: readonly [first: number, last: number] }) {
-  const { says, slots: texts } = useWords().details;
+  const { says, slots: texts } = detailsTextsOf(useWords());
   const { number } = useWords();
   const ring = useRunState((state) => state.ring);
   const nodes = useRunState((state) => state.nodes);

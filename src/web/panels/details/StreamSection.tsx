@@ -1,6 +1,7 @@
 // The Stream section of a server's details: the latest commands of its replication stream, and each replica's
 // offset.
 import { commandText } from '../../../i18n/wire';
+import { detailsTextsOf } from '../../../i18n/details';
 import { useQuery } from '../../ui/useQuery';
 import { useWords } from '../../ui/words';
 import { ScrollRegion } from './ScrollRegion';
@@ -9,7 +10,7 @@ const MAX_STREAM_COMMANDS = 20;
 
 export function StreamSection({ name }: { readonly name: string }) {
   const words = useWords();
-  const { stream: texts } = words.details;
+  const { stream: texts } = detailsTextsOf(words);
   const stream = useQuery({ kind: 'stream', name, count: MAX_STREAM_COMMANDS });
   if (!stream) return null;
   const { replid, offset, firstByte, commands, replicas } = stream;

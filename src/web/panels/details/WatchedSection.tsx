@@ -3,10 +3,11 @@ import { useQuery } from '../../ui/useQuery';
 import { useWords } from '../../ui/words';
 import { ChangeHighlight } from './ChangeHighlight';
 import { ScrollRegion } from './ScrollRegion';
+import { detailsTextsOf } from '../../../i18n/details';
 
 export function WatchedSection({ name }: { readonly name: string }) {
   const words = useWords();
-  const { watched: texts, notRunning, link } = words.details;
+  const { watched: texts, notRunning, link } = detailsTextsOf(words);
   const answer = useQuery({ kind: 'watched', name });
   if (!answer) return null;
   if (answer.rows === null) return <p className="muted">{notRunning(name)}</p>;

@@ -4,6 +4,7 @@ import type { SeenMessage } from '../../store';
 import { useQuery } from '../../ui/useQuery';
 import { useWords } from '../../ui/words';
 import { MessageFields, TamperControls } from './MessageContents';
+import { detailsTextsOf } from '../../../i18n/details';
 
 const MAX_LISTED_MESSAGES = 30;
 
@@ -16,7 +17,7 @@ interface RowProps {
 
 function MessageRow({ message, now, isOpen, toggle }: RowProps) {
   const words = useWords();
-  const { wire: texts } = words.details;
+  const { wire: texts } = detailsTextsOf(words);
   const { from, to, what, arrivesAt, number } = message;
   return (
     <li data-message={number}>
@@ -39,7 +40,7 @@ function MessageRow({ message, now, isOpen, toggle }: RowProps) {
  */
 export function WireSection({ of }: { readonly of: readonly string[] }) {
   const words = useWords();
-  const { wire: texts } = words.details;
+  const { wire: texts } = detailsTextsOf(words);
   const [expanded, setExpanded] = useState<number | null>(null);
   const wire = useQuery({ kind: 'wire', of, count: MAX_LISTED_MESSAGES });
   if (!wire) return null;

@@ -12,9 +12,11 @@ import { BeliefsSection } from './BeliefsSection';
 import { NodeTable } from './NodeTable';
 import { FoldedDetailsSection } from './FoldedDetailsSection';
 import { WireSection } from './WireSection';
+import { detailsTextsOf } from '../../../i18n/details';
 
 function ClientTable() {
-  const { details: texts, number, labels } = useWords();
+  const { number, labels } = useWords();
+  const texts = detailsTextsOf(useWords());
   const hasPrograms = useHasRealClients();
   // When real programs are connected, the page's own connections are hidden, because they would look like the
   // programs'.

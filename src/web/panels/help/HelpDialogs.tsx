@@ -2,6 +2,7 @@
 import { fidelity as en } from '../../../i18n/en/fidelity';
 import type { Fidelity } from '../../../i18n/fidelity';
 import { fidelity as ko } from '../../../i18n/ko/fidelity';
+import { readingTextsOf } from '../../../i18n/reading';
 import { ModalDialog } from '../../ui/ModalDialog';
 import { useWords } from '../../ui/words';
 
@@ -10,7 +11,7 @@ export function ShortcutsDialog() {
   return (
     <ModalDialog title={labels.page.keys}>
       <dl className="keys">
-        {useWords().reading.keys.map(([keys, description]) => (
+        {readingTextsOf(useWords()).keys.map(([keys, description]) => (
           <div key={keys}>
             <dt>
               <kbd>{keys}</kbd>

@@ -2,6 +2,7 @@
 // the input for the student to complete.
 import { useWords } from '../../ui/words';
 import { withUnbrokenOptions } from './Prose';
+import { learnTextsOf } from '../../../i18n/learn';
 
 interface Props {
   readonly chips: readonly string[];
@@ -13,7 +14,7 @@ interface Props {
 const elideLongArguments = (chip: string): string => chip.replaceAll(/"[^"]{24,}"/g, '"…"');
 
 export function CommandChips({ chips, send, fill }: Props) {
-  const texts = useWords().learn;
+  const texts = learnTextsOf(useWords());
   const press = (chip: string): void => (chip.endsWith('…') ? fill(chip.slice(0, -1)) : send(chip));
   return (
     <div className="command-chips" role="group" aria-label={texts.commands}>

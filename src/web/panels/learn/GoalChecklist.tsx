@@ -8,6 +8,8 @@ import type { StepProps } from './lessons';
 import { Prose } from './Prose';
 import type { GoalStatus } from './useGoalStatus';
 import { studentWorkStore, workInStep } from './studentWork';
+import { classTextsOf } from '../../../i18n/class';
+import { learnTextsOf } from '../../../i18n/learn';
 
 interface Props extends StepProps {
   readonly status: GoalStatus;
@@ -31,7 +33,7 @@ export function AttemptResult({
   status: { failure },
   state: { isReached, isGoalUnmet, phase },
 }: Props) {
-  const texts = useWords().learn;
+  const texts = learnTextsOf(useWords());
   const isPresenting = useStore(({ presenting }) => presenting);
   if (failure) {
     const { missed, deadEnd, isAstray } = failure;
@@ -56,7 +58,8 @@ export function AttemptResult({
 
 /** The checklist of a task's goal. Each fact is ticked while it holds. */
 export function GoalChecklist({ place, status: { facts, isSeen, hasBegun, isInterrupted } }: Props) {
-  const { learn: texts, classTexts } = useWords();
+  const texts = learnTextsOf(useWords());
+  const classTexts = classTextsOf(useWords());
   const wasSolved = useZustand(
     studentWorkStore,
     (all) => place.seed !== null && workInStep(all, place).solved !== undefined,

@@ -13,6 +13,8 @@ import { locatedStepsOf } from './lessons';
 import type { StepProps } from './lessons';
 import { leaveLessons, openInPlayground } from './navigation';
 import { StudentNumberForm, useCanStartStep } from './StudentIdentity';
+import { classTextsOf } from '../../../i18n/class';
+import { learnTextsOf } from '../../../i18n/learn';
 
 interface Props extends StepProps {
   readonly lesson: Lesson;
@@ -24,7 +26,7 @@ interface Props extends StepProps {
  * puzzle shows its number of moves instead.
  */
 function LessonProgressBar({ lesson, located, place, state }: Props) {
-  const { learn } = useWords();
+  const learn = learnTextsOf(useWords());
   const puzzle = located.step.challenge?.puzzle;
   if (puzzle)
     return <p className="lesson-score">{learn.puzzle.score(state.moves.length, puzzle.best.length)}</p>;
@@ -48,7 +50,8 @@ function LessonProgressBar({ lesson, located, place, state }: Props) {
 }
 
 function LessonMenu({ lesson, place, menu }: Props) {
-  const { labels, classTexts } = useWords();
+  const { labels } = useWords();
+  const classTexts = classTextsOf(useWords());
   const dialogs = useDialogs();
   const offersHandIn = useCanStartStep(place) && place.seed === null && !lesson.isTour;
   return (
@@ -69,7 +72,9 @@ function LessonMenu({ lesson, place, menu }: Props) {
 
 export function LessonHeader(props: Props) {
   const { lesson, located, place, state } = props;
-  const { learn, tour, classTexts } = useWords();
+  const { tour } = useWords();
+  const learn = learnTextsOf(useWords());
+  const classTexts = classTextsOf(useWords());
   const dialogs = useDialogs();
   const isPresenting = useStore(({ presenting }) => presenting);
   const isAdmitted = useCanStartStep(place) || lesson.isTour === true;

@@ -26,6 +26,7 @@ import { useStepState } from './stepState';
 import { StudentPrompt, useCanStartStep } from './StudentIdentity';
 import { StepTitle } from './StepTitle';
 import { useSceneSetup } from './useSceneSetup';
+import { learnTextsOf } from '../../../i18n/learn';
 
 interface Props {
   readonly lesson: Read;
@@ -61,7 +62,7 @@ function useTitleAndPrefetch({ lesson, place: { seed } }: Props, located: Locate
 
 /** Shows an error if a line of the lesson cannot be run, or if the URL names a step that does not exist. */
 function LessonErrors({ lesson, place }: Props) {
-  const texts = useWords().learn;
+  const texts = learnTextsOf(useWords());
   const error = useZustand(lessonPlaybackError);
   if (error) return <p className="refused">{texts.cannotPlay(error.line, error.column, error.message)}</p>;
   const requestedStep = parseQuery(location.search).step;

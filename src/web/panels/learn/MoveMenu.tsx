@@ -12,6 +12,7 @@ import { buildPuzzleBoard, possibleMovesAt, tapBehaviorOf } from './puzzleBoard'
 import type { LocatedStep, StepProps } from './lessons';
 import { puzzleLabels } from './moveText';
 import { canMove, makeMove } from './puzzleMoves';
+import { learnTextsOf } from '../../../i18n/learn';
 
 /**
  * Returns the puzzle's moves with the servers they belong to, and their labels. Both are empty if the step is
@@ -52,7 +53,8 @@ interface Props extends StepProps {
 const close = (): void => controls.select(null);
 
 export function MoveMenu({ located, place, state, layout, server }: Props) {
-  const { offers, learn } = useWords();
+  const { offers } = useWords();
+  const learn = learnTextsOf(useWords());
   const { board, labels } = usePuzzleBoard(located);
   const moves = possibleMovesAt(board, server);
   const make = (move: number): void => {

@@ -13,6 +13,7 @@ import { useStepState } from './stepState';
 import { useGoalStatus } from './useGoalStatus';
 import { useLesson } from './useLesson';
 import { useSceneSetup } from './useSceneSetup';
+import { learnTextsOf } from '../../../i18n/learn';
 
 function TaskStatus({ challenge, ...props }: StepProps & { readonly challenge: Challenge }) {
   const status = useGoalStatus(props, challenge);
@@ -53,7 +54,7 @@ export function PlaygroundTask() {
 }
 
 export function BackToLesson() {
-  const texts = useWords().learn;
+  const texts = learnTextsOf(useWords());
   const step = useCurrentStep();
   if (!step) return null;
   const { place, located } = step;

@@ -10,6 +10,7 @@ import { SuccessBadge } from './SuccessBadge';
 import type { StepProps } from './lessons';
 import { ScrollPane } from './ScrollPane';
 import { Prose } from './Prose';
+import { learnTextsOf } from '../../../i18n/learn';
 
 function challengeUrl({ id, step }: LessonPlace, moves: readonly number[]): string {
   const url = new URL(lessonAddress(location.href, id, false));
@@ -25,7 +26,7 @@ const select = (field: HTMLInputElement | null): void => field?.select();
  * refuses to copy.
  */
 function ChallengeLink({ address }: { readonly address: string }) {
-  const texts = useWords().learn.puzzle;
+  const texts = learnTextsOf(useWords()).puzzle;
   const [isCopied, setCopied] = useState<boolean | null>(null);
   return (
     <div className="puzzle-link" role="status">
@@ -53,7 +54,7 @@ export function PuzzleSolved({
   state: { moves },
   puzzle,
 }: StepProps & { readonly puzzle: Puzzle }) {
-  const texts = useWords().learn.puzzle;
+  const texts = learnTextsOf(useWords()).puzzle;
   const heading = useRef<HTMLHeadingElement>(null);
   useEffect(() => heading.current?.focus({ preventScroll: true }), []);
   const isPerfect = moves.length <= puzzle.best.length;

@@ -17,6 +17,7 @@ import { InlineMarkdown, Prose } from './Prose';
 import { canMove, makeMove, replayMoves } from './puzzleMoves';
 import { PuzzleSolved } from './PuzzleSolved';
 import { useDebouncedHeadline } from './useDebouncedHeadline';
+import { learnTextsOf } from '../../../i18n/learn';
 
 interface Props extends StepProps {
   readonly puzzle: Rules;
@@ -24,7 +25,7 @@ interface Props extends StepProps {
 
 /** The challenge from a friend's link: their number of moves, and a button that plays their solution. */
 function FriendChallenge({ located, puzzle, place, moves }: Props & { readonly moves: readonly number[] }) {
-  const texts = useWords().learn.puzzle;
+  const texts = learnTextsOf(useWords()).puzzle;
   if (!couldSolve(puzzle, moves)) return <p className="refused">{texts.wrongLink}</p>;
   return (
     <div className="puzzle-dare">
@@ -40,7 +41,7 @@ function FriendChallenge({ located, puzzle, place, moves }: Props & { readonly m
  * Says what is true in place of the first unmet fact of the goal. It skips a sentence that equals `headline`.
  */
 function UnmetGoalText({ located, headline }: Pick<Props, 'located'> & { readonly headline: string }) {
-  const { learn } = useWords();
+  const learn = learnTextsOf(useWords());
   const goal = (located.step.challenge?.goal ?? []).map(({ fact }) => fact);
   const results = useQuery({ kind: 'facts', facts: goal })?.facts;
   const nodes = useStore((state) => state.nodes);
@@ -80,7 +81,7 @@ function MoveOutcome({ located, state: { phase, moves } }: Props) {
 }
 
 function MoveButtons({ located, place, state, puzzle }: Props) {
-  const texts = useWords().learn.puzzle;
+  const texts = learnTextsOf(useWords()).puzzle;
   const { board, labels } = usePuzzleBoard(located);
   const names = useStore(({ nodes }) => nodes).map(({ name }) => name);
   const serversWithMoves = names.filter((name) => possibleMovesAt(board, name).length > 0);
@@ -117,7 +118,7 @@ function MoveButtons({ located, place, state, puzzle }: Props) {
 export function PuzzleStep(props: Props) {
   const { step } = props.located;
   const { phase, moves, isReached, challengeMoves } = props.state;
-  const texts = useWords().learn.puzzle;
+  const texts = learnTextsOf(useWords()).puzzle;
   if (isReached && phase === 'asked') return <PuzzleSolved {...props} />;
   if (phase === 'answered')
     return (

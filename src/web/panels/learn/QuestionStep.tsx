@@ -12,10 +12,11 @@ import { updateStepState } from './stepState';
 import { StepTerminal } from './StepTerminal';
 import { StepTrafficSlider } from './StepTrafficSlider';
 import { usePlayOnFirstAction, useStepTimeRange } from './useLesson';
+import { learnTextsOf } from '../../../i18n/learn';
 
 /** Shows the chosen answer and the right one, each with its explanation. */
 function AnswerComparison({ located: { step }, state }: StepProps) {
-  const texts = useWords().learn;
+  const texts = learnTextsOf(useWords());
   if (!step.question) return null;
   if (state.hasOtherOutcome) return <p className="refused">{texts.other}</p>;
   const { text, answers } = step.question;
@@ -50,7 +51,8 @@ function AnswerComparison({ located: { step }, state }: StepProps) {
 function StepExplanation(props: StepProps) {
   const { located, place, state } = props;
   const { question, text, because } = located.step;
-  const { length, learn: texts } = useWords();
+  const { length } = useWords();
+  const texts = learnTextsOf(useWords());
   const missed = useStepTimeRange(located, place)?.missed ?? [];
   const showsMissed = !question || state.hasOtherOutcome; // otherwise the lesson intends it, as when no replica is promoted
   const answer = useRef<HTMLDivElement>(null);

@@ -29,6 +29,8 @@ import { makeMove, playBestSolution, skipPlayback, undoMove } from './puzzleMove
 import { updateStepState } from './stepState';
 import { useLessonClickerKeys } from './useLessonClickerKeys';
 import { firstAnswer, studentWorkStore } from './studentWork';
+import { classTextsOf } from '../../../i18n/class';
+import { learnTextsOf } from '../../../i18n/learn';
 
 const lessonAfter = (id: string): string | undefined =>
   lessonNames.includes(id) ? lessonNames[lessonNames.indexOf(id) + 1] : undefined;
@@ -37,7 +39,9 @@ type ButtonHandlers = Readonly<Record<StepButton, readonly [label: string, act: 
 
 /** Returns the label and click handler of every button that a step can have. */
 function useButtonHandlers({ located, place, state }: StepProps): ButtonHandlers {
-  const { learn, tour, classTexts } = useWords();
+  const { tour } = useWords();
+  const learn = learnTextsOf(useWords());
+  const classTexts = classTextsOf(useWords());
   const dialogs = useDialogs();
   const acted = useStore(hasActed);
   const open = (name: string | undefined) => name && goToStep(firstStepPlace(name, place.seed));

@@ -7,6 +7,7 @@ import { keepsRunning } from './lessons';
 import type { StepProps } from './lessons';
 import { goToStep, playStepEvent } from './navigation';
 import { replayLastMove } from './puzzleMoves';
+import { learnTextsOf } from '../../../i18n/learn';
 
 /**
  * Returns a function that replays the last event or puzzle move, or null if there is none. In a tour, the
@@ -27,7 +28,7 @@ function findReplay({ located, place, state }: StepProps): (() => Promise<void>)
  */
 export function StepPlaybackButtons({ mayRestart, ...props }: StepProps & { readonly mayRestart: boolean }) {
   const { located, place, state } = props;
-  const { learn } = useWords();
+  const learn = learnTextsOf(useWords());
   const acted = useStore(hasActed);
   const { challenge } = located.step;
   const isTask = challenge !== null && !challenge.puzzle;

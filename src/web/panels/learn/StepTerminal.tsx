@@ -15,6 +15,8 @@ import type { TerminalInputHandle } from '../terminal/TerminalScreen';
 import { pendingWindowScreen, defaultTerminalTarget } from '../terminal/windows';
 import { hasActed } from '../time/hasActed';
 import { CommandChips } from './CommandChips';
+import { learnTextsOf } from '../../../i18n/learn';
+import { terminalTextsOf } from '../../../i18n/terminal';
 
 /** The target that means "any server": redis-cli then follows redirects. */
 const ANY_SERVER = '';
@@ -53,7 +55,7 @@ function useTargetServer(follows: boolean, subject: string | undefined) {
 }
 
 function TargetSelect({ nodes, follows, chosen, choose }: ReturnType<typeof useTargetServer>) {
-  const { learn } = useWords();
+  const learn = learnTextsOf(useWords());
   return (
     <label>
       {learn.sendTo}{' '}
@@ -71,7 +73,7 @@ function TargetSelect({ nodes, follows, chosen, choose }: ReturnType<typeof useT
 
 /** The button that skips a few seconds ahead, since the run plays slowly even while little happens. */
 function SkipAheadButton() {
-  const { learn } = useWords();
+  const learn = learnTextsOf(useWords());
   const skip = (): void => {
     controls.seek((frames.current()?.at ?? 0) + SKIP_SECONDS * 1e6);
     controls.play();
@@ -99,7 +101,7 @@ interface Props {
 }
 
 function InterruptButton({ onPress }: { readonly onPress: () => void }) {
-  const { terminal } = useWords();
+  const terminal = terminalTextsOf(useWords());
   return (
     <button type="button" className="quiet" onClick={onPress}>
       {terminal.interrupt}
@@ -111,7 +113,9 @@ export function StepTerminal(props: Props) {
   const { follows = false, subject, isReadOnly = false, isHidden, chips, input: parentInput, onSend } = props;
   const ownInput = useRef<TerminalInputHandle>(null);
   const input = parentInput ?? ownInput;
-  const { labels, learn, terminal } = useWords();
+  const { labels } = useWords();
+  const learn = learnTextsOf(useWords());
+  const terminal = terminalTextsOf(useWords());
   const texts = useMemo(() => ({ ...terminal, held: learn.held, still: '' }), [terminal, learn]); // the first line starts time
   const { screens, generation } = useTerminalScreens(useRunStores());
   const playing = useRunState((state) => state.playing);

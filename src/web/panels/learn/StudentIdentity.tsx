@@ -16,6 +16,7 @@ import { eraseProgress } from './progress';
 import { stepStateAt, useStepState } from './stepState';
 import { useLesson } from './useLesson';
 import { claimWork, eraseWork, firstAnswer, studentNumberOf, studentWorkStore } from './studentWork';
+import { classTextsOf } from '../../../i18n/class';
 
 interface Props {
   readonly place: LessonPlace;
@@ -50,7 +51,7 @@ export function StudentNumberForm({
   hasFocus = false,
   onTyped,
 }: NumberProps) {
-  const texts = useWords().classTexts.student;
+  const texts = classTextsOf(useWords()).student;
   const lesson = useLesson(place)?.lesson;
   const [typed, setTyped] = useState(String(place.seed ?? ''));
   const [isInvalid, setInvalid] = useState(false);
@@ -103,7 +104,7 @@ export function StudentNumberForm({
  * student's number.
  */
 export function NewStudentButton({ place, onBegun }: Props & { readonly onBegun?: () => void }) {
-  const texts = useWords().classTexts.student;
+  const texts = classTextsOf(useWords()).student;
   const [isConfirming, setConfirming] = useState(false);
   const begin = () => {
     eraseWork(place.seed);
@@ -146,7 +147,7 @@ export function WorkOwnerPrompt({
   number,
   onBegun,
 }: Props & { readonly number: number | 'none'; readonly onBegun?: () => void }) {
-  const texts = useWords().classTexts.student;
+  const texts = classTextsOf(useWords()).student;
   const currentNumber = place.seed ?? 0;
   const continueAs = (seed: number): void => {
     onBegun?.();
@@ -199,7 +200,7 @@ export function useCanStartStep(place: LessonPlace): boolean {
  * student who changes an answer that the first one counts.
  */
 export function StudentPrompt({ place, isTask }: Props & { readonly isTask: boolean }) {
-  const texts = useWords().classTexts.student;
+  const texts = classTextsOf(useWords()).student;
   const conflictingNumber = useConflictingNumber(place);
   const isAdmitted = useCanStartStep(place);
   const isPresenting = useStore(({ presenting }) => presenting);

@@ -11,6 +11,7 @@ import type { LocatedStep } from './lessons';
 import { solutionTimeRange } from './timeRanges';
 import { withUnbrokenOptions } from './Prose';
 import type { WrapCode } from './Prose';
+import { learnTextsOf } from '../../../i18n/learn';
 
 interface Props {
   readonly located: LocatedStep;
@@ -26,7 +27,7 @@ export function TaskSolution({ located, place: { seed }, wrap = (_, code) => cod
   ).value;
   if (!solved || isMistake(solved)) return null;
   return (
-    <section className="solution" aria-label={words.learn.tabs.solution}>
+    <section className="solution" aria-label={learnTextsOf(words).tabs.solution}>
       <ol>
         {movesOf(located.part, located.step, solved.lengths, nodes).map((move, i) => (
           <li key={i}>

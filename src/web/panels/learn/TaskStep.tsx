@@ -18,6 +18,7 @@ import { stepStateAt } from './stepState';
 import { StepTerminal } from './StepTerminal';
 import { StepTrafficSlider } from './StepTrafficSlider';
 import { useGoalStatus } from './useGoalStatus';
+import { learnTextsOf } from '../../../i18n/learn';
 
 /** Whether a code span is one command line with arguments. A bare command name does not count. */
 const isInsertableCommand = (code: string): boolean =>
@@ -28,7 +29,7 @@ const isInsertableCommand = (code: string): boolean =>
  * `input`.
  */
 function useCommandInsertion() {
-  const texts = useWords().learn;
+  const texts = learnTextsOf(useWords());
   const input = useRef<TerminalInputHandle>(null);
   const wrap: WrapCode = (line, code) =>
     isInsertableCommand(line) ? (

@@ -10,6 +10,7 @@ import { Prose } from './Prose';
 import type { WrapCode } from './Prose';
 import { updateStepState } from './stepState';
 import type { StepState } from './stepState';
+import { learnTextsOf } from '../../../i18n/learn';
 
 interface Props extends StepProps {
   readonly text: readonly string[];
@@ -21,7 +22,7 @@ interface Props extends StepProps {
 }
 
 export function TaskTabs({ located, place, state: { hints, tab }, text, goal, solution, wrap }: Props) {
-  const { tabs: names } = useWords().learn;
+  const { tabs: names } = learnTextsOf(useWords());
   const hasBegun = useStore(hasActed);
   const revealedHints = located.step.challenge?.hints.slice(0, hints) ?? [];
   const tabs: StepState['tab'][] = [

@@ -10,6 +10,7 @@ import { useStore } from '../../store';
 import { useWords } from '../../ui/words';
 import { firstStepPlace, goToStep, currentLessonPlace } from './navigation';
 import { useLessonProgress } from './progress';
+import { learnTextsOf } from '../../../i18n/learn';
 
 /** A built-in lesson, with the student's progress in it. */
 export interface LessonWithProgress {
@@ -61,7 +62,8 @@ export function LessonEntryLink({
 }
 
 function LengthOrProgress({ lesson, steps }: LessonWithProgress) {
-  const { learn: texts, topics } = useWords();
+  const { topics } = useWords();
+  const texts = learnTextsOf(useWords());
   const done = steps.filter(Boolean).length;
   const puzzle = puzzleOf(lesson);
   const length = puzzle

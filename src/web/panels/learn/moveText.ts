@@ -2,6 +2,7 @@
 // page's own offers where they fit. Pure.
 import type { Action } from '../../../engine/record';
 import type { Catalogue } from '../../../i18n';
+import { learnTextsOf } from '../../../i18n/learn';
 import type { Part, Puzzle } from '../../../lessons/lesson';
 import { actionsOf } from '../../../lessons/play/solution';
 import type { Move, TaskButton } from '../../../lessons/play/solution';
@@ -14,7 +15,7 @@ function actionLabel(words: Catalogue, action: Action, nodes: readonly { name: s
   if (who === '*' || whom === '*' || more.length > 0) return actionText(words, action);
   if (to.length === 1)
     return action.type === 'cut'
-      ? words.learn.cutLink(who, whom)
+      ? learnTextsOf(words).cutLink(who, whom)
       : words.offers.names.healLink({ who, whom, amount: 0 });
   const isFromAll = nodes.length > 0 && nodes.every(({ name }) => name === who || to.includes(name));
   return actionText(words, isFromAll ? { ...action, to: ['*'] } : action);
@@ -32,7 +33,7 @@ export const puzzleLabels = (words: Catalogue, part: Part, { moves }: Puzzle): r
 
 /** Describes one step of a task's solution: wait, press a button, move the slider, or type. */
 export function solutionMoveText(words: Catalogue, move: Move, nodes: readonly { name: string }[]): string {
-  const { learn } = words;
+  const learn = learnTextsOf(words);
   if (move.type === 'await') return learn.awaitFailover;
   if (move.type === 'press') return learn.press(taskButtonLabel(words, move, nodes));
   if (move.type === 'slide') return learn.slide(move.rate);

@@ -10,12 +10,14 @@ import { ChaosForm } from './ChaosForm';
 import { CutForm } from './CutForm';
 import { LinkConditionsForm } from './LinkConditionsForm';
 import { CurrentWorkloadForm } from './CurrentWorkloadForm';
+import { detailsTextsOf } from '../../../i18n/details';
+import { networkTextsOf } from '../../../i18n/network';
 
 /**
  * The section with the form for a link's conditions. The first two of `names` are preselected as its ends.
  */
 export function LinkFormSection({ names }: { readonly names: readonly string[] }) {
-  const texts = useWords().network;
+  const texts = networkTextsOf(useWords());
   const config = useRunState(({ run }) => run?.config);
   return (
     <FoldableSection id="network lines" name={texts.link.title}>
@@ -25,7 +27,7 @@ export function LinkFormSection({ names }: { readonly names: readonly string[] }
 }
 
 export function WorkloadFormSection() {
-  const texts = useWords().network;
+  const texts = networkTextsOf(useWords());
   const config = useRunState(({ run }) => run?.config);
   return (
     <FoldableSection id="network traffic" name={texts.traffic.title}>
@@ -43,7 +45,7 @@ const useIsFormerToolOpen = (...tools: readonly string[]): boolean =>
 
 export function SlotsFormSection() {
   const startsOpen = useIsFormerToolOpen('slots');
-  const { move } = useWords().details.slots;
+  const { move } = detailsTextsOf(useWords()).slots;
   const isSlotted = useRunState(({ run }) => run?.config.deployment === 'cluster');
   return (
     isSlotted && (
@@ -59,7 +61,7 @@ export function SlotsFormSection() {
  * may not draw a link or client to select.
  */
 export function WorldFormSections() {
-  const texts = useWords().network;
+  const texts = networkTextsOf(useWords());
   const startsOpen = useIsFormerToolOpen('network', 'steer');
   const processes = useRunState(({ run }) => run?.processes) ?? [];
   const names = processes.filter((name) => hasSeat(name) || isClientName(name) || isTrafficName(name));

@@ -113,7 +113,7 @@ function ChapterItem({ chapter, entry, isLast, explains, dropped, onOpen }: Chap
       {text.line !== '' && <p>{text.line}</p>}
       {dropped?.map(({ node, note, writes, hasLock }) => (
         <p key={`${node} ${note}`} className="chapter-dropped">
-          {words.writes.dropped(node, writes, hasLock)}
+          {words.labels.story.droppedWrites(node, writes, hasLock)}
         </p>
       ))}
       {explains !== null && <SlotExplanation of={explains} />}

@@ -4,6 +4,7 @@ import { useTerminalRequests } from './keyFieldHandover';
 import { useState } from 'react';
 import type { KeyboardEvent } from 'react';
 import type { TerminalTexts } from '../../../i18n';
+import { terminalTextsOf } from '../../../i18n/terminal';
 import type { Screen } from '../../../runs/rediscli';
 import { controls } from '../../store';
 import { isOpenedByUser } from '../../ui/focus';
@@ -251,7 +252,7 @@ function TerminalWindow({ terminal, screen, isNew, texts }: WindowProps) {
 }
 
 export function TerminalTool({ showsClients = false }: { readonly showsClients?: boolean }) {
-  const texts = useWords().terminal;
+  const texts = terminalTextsOf(useWords());
   const terminal = useTerminalWindows(showsClients);
   useTerminalRequests(terminal);
   const [isNew, setNew] = useState(shouldAutofocus);

@@ -2,6 +2,7 @@
 import type { ReactNode } from 'react';
 import { CLIENTS } from '../../../engine/names';
 import { commandText } from '../../../i18n/wire';
+import { writesTextsOf } from '../../../i18n/writes';
 import type { AnswerTo } from '../../store';
 import { useQuery } from '../../ui/useQuery';
 import { useHasRealClients } from '../../ui/runStatus';
@@ -17,7 +18,8 @@ interface Props {
 }
 
 function TallyTable({ title, tally: { top, others, otherWrites }, nameOf }: Props) {
-  const { number, writes } = useWords();
+  const { number } = useWords();
+  const writes = writesTextsOf(useWords());
   return (
     <table>
       <caption>{title}</caption>
@@ -43,7 +45,8 @@ function TallyTable({ title, tally: { top, others, otherWrites }, nameOf }: Prop
 }
 
 export function LostWriteTallies() {
-  const { writes, served } = useWords();
+  const { served } = useWords();
+  const writes = writesTextsOf(useWords());
   const hasPrograms = useHasRealClients();
   const losses = useQuery({ kind: 'losses' }, LOSSES_POLL_MS);
   if (!losses) return null;

@@ -4,6 +4,7 @@ import { CLIENTS } from '../../../engine/names';
 import { stamp } from '../../../i18n';
 import type { WritesTexts } from '../../../i18n';
 import { commandText, readable } from '../../../i18n/wire';
+import { readingTextsOf } from '../../../i18n/reading';
 import { echoedLine } from '../../../runs/rediscli/echo';
 import type { LedgerPage } from '../../store';
 import { useRunState } from '../../ui/runStores';
@@ -52,7 +53,7 @@ interface Props {
  * run) only if `hasMissingWrites` is set.
  */
 function useFateOf(texts: WritesTexts, hasMissingWrites: boolean): (row: LedgerEntry) => WriteFate {
-  const { why } = useWords().reading.ledger;
+  const { why } = readingTextsOf(useWords()).ledger;
   const notes = useRunState((state) => (hasMissingWrites ? state.notes : null));
   return (row) => {
     const { by, failed, lost, since: keyFate, isReplaced } = row;

@@ -3,6 +3,7 @@
 import { useState } from 'react';
 import type { ReactNode } from 'react';
 import type { WritesTexts } from '../../../i18n';
+import { writesTextsOf } from '../../../i18n/writes';
 import { ledgerCsv } from '../../../runs/share/ledgerCsv';
 import { controls } from '../../store';
 import type { LedgerPage, RunStores } from '../../store';
@@ -58,7 +59,8 @@ interface CountsProps {
 }
 
 function Counts({ title, counts }: CountsProps) {
-  const { number, writes } = useWords();
+  const { number } = useWords();
+  const writes = writesTextsOf(useWords());
   return (
     <section>
       <h3>{title}</h3>
@@ -175,7 +177,7 @@ function WriteListSection({ page, texts }: Props) {
 }
 
 export function WritesTool() {
-  const texts = useWords().writes;
+  const texts = writesTextsOf(useWords());
   const hasPrograms = useHasRealClients();
   // All write counts come from one answer, so that they belong to the same instant.
   const page = useQuery({ kind: 'ledger', count: 1, lostOnly: false }, LEDGER_POLL_MS);

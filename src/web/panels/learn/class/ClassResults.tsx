@@ -22,6 +22,7 @@ import { checkNumber } from '../../../../lessons/class/verdict';
 import type { JudgedWork, Row } from '../../../../lessons/class/verdict';
 import { copyToClipboard } from '../../../ui/clipboard';
 import { useWords } from '../../../ui/words';
+import { classTextsOf } from '../../../../i18n/class';
 
 const TableHead = ({ names }: { readonly names: readonly string[] }) => (
   <thead>
@@ -46,7 +47,7 @@ interface ResultRowProps {
  * `row`.
  */
 function ResultRow({ cells, columns, row }: ResultRowProps) {
-  const { open } = useWords().classTexts.handed;
+  const { open } = classTextsOf(useWords()).handed;
   const isReached = row?.verdict.kind === 'judged' && row.verdict.reached === true;
   return (
     <tr data-goal={row ? (isReached ? 'reached' : 'open') : 'missing'}>
@@ -101,7 +102,7 @@ function QuestionTallyTable({
 }
 
 function CopyTableButton({ table }: { readonly table: Table }) {
-  const { handed } = useWords().classTexts;
+  const { handed } = classTextsOf(useWords());
   const [copied, setCopied] = useState<string | null>(null);
   const text = printTable(table, '\t');
   const copyAll = async () => setCopied((await copyToClipboard(text)) ? text : null);
@@ -124,7 +125,8 @@ interface Props {
 
 /** The result tables. Missing students and the tallies of the questions appear once all links are checked. */
 export function ClassResults({ rows, list, roster, own }: Props) {
-  const { classTexts: texts, language } = useWords();
+  const { language } = useWords();
+  const texts = classTextsOf(useWords());
   const isDone = rows.length === list.links.length;
   const titled = (verdict: JudgedWork) => lessonTitle(verdict, own, builtInLessons(language));
   const lines = [

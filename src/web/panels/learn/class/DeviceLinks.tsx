@@ -5,6 +5,7 @@ import { saveBlob } from '../../../ui/saveFile';
 import { useWords } from '../../../ui/words';
 import { ShareSection } from '../../share/dialogControls';
 import { deleteHandedInLinks, loadHandedInLinks } from './handedInLinks';
+import { classTextsOf } from '../../../../i18n/class';
 
 /**
  * Lets the teacher check, download or delete the links stored on this device. `add` appends them to the list
@@ -15,7 +16,7 @@ export function DeviceLinks({
 }: {
   readonly add: (links: readonly string[], ownLessons: readonly string[]) => void;
 }) {
-  const { device: texts, student } = useWords().classTexts;
+  const { device: texts, student } = classTextsOf(useWords());
   const [stored, setStored] = useState(loadHandedInLinks);
   const [isConfirming, setConfirming] = useState(false);
   if (stored.length === 0) return null;

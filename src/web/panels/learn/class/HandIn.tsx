@@ -27,9 +27,10 @@ import { lessonKey, studentWorkStore } from '../studentWork';
 import { storeHandedInLink } from './handedInLinks';
 import { buildSubmission } from './submission';
 import type { Submission } from './submission';
+import { classTextsOf } from '../../../../i18n/class';
 
 function SubmissionSummary({ submission: { task, goal, isOtherSeed } }: { readonly submission: Submission }) {
-  const { handIn: texts, student } = useWords().classTexts;
+  const { handIn: texts, student } = classTextsOf(useWords());
   const hasHadNumber = useZustand(studentWorkStore, ({ number }) => number !== null);
   const answered = task.said.filter((answer) => answer !== null).length;
   return (
@@ -58,7 +59,7 @@ interface LinkProps {
 }
 
 function SubmissionLink({ address, place: { id, seed }, isStale, isBlank }: LinkProps) {
-  const texts = useWords().classTexts.handIn;
+  const texts = classTextsOf(useWords()).handIn;
   const [lastCopy, setLastCopy] = useState<{ readonly address: string; readonly isCopied: boolean }>();
   const key = useZustand(studentWorkStore, ({ by }) => `${by} ${seed} ${lessonKey(id)}`);
   const keep = useCallback(
@@ -85,7 +86,7 @@ const hasNoWork = ({ task, goal }: Submission): boolean =>
   task.said.every((answer) => answer === null) && goal !== 'reached' && goal !== 'kept';
 
 function HandInForm({ lesson, place }: { readonly lesson: Lesson; readonly place: LessonPlace }) {
-  const { handIn: texts, student } = useWords().classTexts;
+  const { handIn: texts, student } = classTextsOf(useWords());
   const { close } = useDialogs();
   const { phase } = useStepState(place);
   const storedWork = useZustand(studentWorkStore);
@@ -130,7 +131,7 @@ function HandInForm({ lesson, place }: { readonly lesson: Lesson; readonly place
 }
 
 export function HandInDialog() {
-  const texts = useWords().classTexts.handIn;
+  const texts = classTextsOf(useWords()).handIn;
   const place = useStore(({ opened }) => opened?.world.lesson ?? null);
   const lesson = useLesson(place && { ...place, seed: null })?.lesson;
   return (

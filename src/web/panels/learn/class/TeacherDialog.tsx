@@ -19,6 +19,7 @@ import {
 import { readTeacherFile, useDroppedFiles, useSessionText, useCustomLessons } from './teacherInputs';
 import { useGrading } from './useGrading';
 import { ClassResults } from './ClassResults';
+import { classTextsOf } from '../../../../i18n/class';
 
 interface FilesProps {
   readonly setList: (change: (before: string) => string) => void;
@@ -31,7 +32,8 @@ interface FilesProps {
  * appended to those already there.
  */
 function FileImport({ setList, setLesson, setNames }: FilesProps) {
-  const { classTexts, share } = useWords();
+  const { share } = useWords();
+  const classTexts = classTextsOf(useWords());
   const [refused, setRefused] = useState<readonly [string, ShareRefusal] | null>(null);
   const importFiles = useCallback(
     (files: readonly File[]) => {
@@ -85,7 +87,7 @@ const withLinks = (text: string, links: readonly string[]): string =>
 const scrollToResults = (element: HTMLElement | null): void => element?.scrollIntoView({ block: 'start' });
 
 function GradingForm() {
-  const { handed } = useWords().classTexts;
+  const { handed } = classTextsOf(useWords());
   const [text, setText] = useSessionText('links');
   const [range, setRange] = useSessionText('numbers');
   const [names, setNames] = useSessionText('names');
@@ -139,7 +141,7 @@ function GradingForm() {
 }
 
 export function TeacherDialog() {
-  const { title } = useWords().classTexts.handed;
+  const { title } = classTextsOf(useWords()).handed;
   return (
     <ModalDialog wide title={title}>
       <GradingForm />

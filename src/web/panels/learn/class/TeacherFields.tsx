@@ -10,6 +10,7 @@ import { ShareSection } from '../../share/dialogControls';
 import { CopyFeedback, useCopyState } from '../../../ui/copyFeedback';
 import { LessonLink } from '../../share/LessonLink';
 import type { CustomLessons } from './teacherInputs';
+import { classTextsOf } from '../../../../i18n/class';
 
 export type TextFieldState = readonly [value: string, set: (value: string) => void];
 
@@ -68,7 +69,7 @@ export function RosterSection({
   readonly range: TextFieldState;
   readonly names: TextFieldState;
 }) {
-  const { handed } = useWords().classTexts;
+  const { handed } = classTextsOf(useWords());
   const isWrong = parseStudentNumberRange(range[0]) === undefined;
   return (
     <ShareSection heading={handed.list}>
@@ -94,7 +95,8 @@ export function ImportStatus({
   readonly own: CustomLessons;
   readonly students: number;
 }) {
-  const { classTexts, share } = useWords();
+  const { share } = useWords();
+  const classTexts = classTextsOf(useWords());
   const { namesFound, ownFound, ownWrong } = classTexts.handed;
   const errorText = error && (isMistake(error) ? ownWrong(error.line, error.message) : share.why(error));
   const found = lessons.map(({ title }) => ownFound(plainText(title)));
@@ -107,7 +109,8 @@ export function ImportStatus({
 
 /** The section in which the teacher picks a lesson and copies its link for the class. */
 export function GiveLessonSection({ own }: { readonly own: CustomLessons }) {
-  const { classTexts, language } = useWords();
+  const { language } = useWords();
+  const classTexts = classTextsOf(useWords());
   const copying = useCopyState();
   const id = useId();
   const [selected, setSelected] = useState('');
