@@ -4,7 +4,7 @@ import { catalogue } from '../../src/i18n/en';
 import { guard } from '../../src/runs/share/compared';
 import { deploymentOf, firstPresets, presets } from '../../src/runs/share/presets';
 import { printTime, printTimed } from '../../src/runs/transcript';
-import { printDirective } from '../../src/runs/transcript/directives';
+import { printDirective } from '../../src/runs/transcript/printSettings';
 import { printWorld } from '../../src/runs/transcript/world';
 import { block, code, entries, paragraphs, table } from './markdown';
 import type { Regions } from './markdown';

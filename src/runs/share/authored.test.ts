@@ -12,7 +12,8 @@ import { nameless } from './nameless';
 import { hasNames } from './privateNames';
 import { limits } from './refusal';
 import { RULES } from './rules';
-import { printRun, readRun } from './run';
+import { printRun } from './printRun';
+import { readRun } from './run';
 import type { SharedRun } from './run';
 import { readView } from './sharedView';
 

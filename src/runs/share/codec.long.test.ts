@@ -12,7 +12,8 @@ import { base } from './base';
 import { printLink, readLink } from './codec';
 import { printFile, readFile } from './file';
 import { limits } from './refusal';
-import { printRun, readRun } from './run';
+import { printRun } from './printRun';
+import { readRun } from './run';
 import type { SharedRun } from './run';
 
 const plain: SharedRun = {

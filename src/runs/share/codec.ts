@@ -5,7 +5,8 @@
 import { crc32 } from './crc32';
 import { limits } from './refusal';
 import type { ShareRefusal } from './refusal';
-import { mayFit, printRun, readRun } from './run';
+import { printRun } from './printRun';
+import { mayFit, readRun } from './run';
 import type { SharedRun } from './run';
 
 const CHECK_BYTES = 4;

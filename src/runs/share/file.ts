@@ -3,7 +3,8 @@
 import { jsonMistake, placeOf } from './jsonMistake';
 import { isRefusal, limits } from './refusal';
 import type { ShareRefusal } from './refusal';
-import { printRun, readRun } from './run';
+import { printRun } from './printRun';
+import { readRun } from './run';
 import type { SharedRun } from './run';
 
 export const FILE_ENDING = '.hashslot.json';

@@ -7,7 +7,8 @@ import { parseConfig } from '../../engine';
 import type { Config, TimedAction } from '../../engine';
 import type { PrintedBranch } from '../timeline';
 import { printTimed } from '../transcript/timed';
-import { printKept, readKept } from './kept';
+import { printKept } from './printRun';
+import { readKept } from './kept';
 import type { KeptRun } from './kept';
 
 const kill = (at: number, id: string): TimedAction =>

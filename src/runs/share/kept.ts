@@ -1,14 +1,12 @@
 // The run as it is saved for the next visit: its triple with all branches, in the format of a shared run, read by the same
-// schema. Boundary: text in and out; the page stores it.
+// schema. Boundary: printRun.ts writes it, and the page stores it.
 import type { PrintedBranch } from '../timeline';
-import { printTimed } from '../transcript/timed';
 import { authoredIn } from './authored';
 import type { AuthoredFields } from './authored';
 import { presetNamed } from './presets';
 import { isRefusal, limits } from './refusal';
-import { printRun, readRun } from './run';
+import { readRun } from './run';
 import type { SharedRun } from './run';
-import { readView } from './sharedView';
 
 export interface KeptRun
   extends AuthoredFields, Pick<SharedRun, 'rules' | 'config' | 'seed' | 'at' | 'hash'> {
@@ -21,20 +19,6 @@ export interface KeptRun
   readonly actedAt?: number;
   /** The second run, if the user was comparing two worlds. */
   readonly beside?: KeptRun;
-}
-
-export function printKept({ preset, current, given, branches, actedAt, beside, ...kept }: KeptRun): string {
-  const run = printRun({ ...kept, timeline: [], view: readView(null) });
-  const printed = branches.map((branch) => ({ ...branch, own: branch.own.map(printTimed) }));
-  return JSON.stringify({
-    actedAt,
-    ...run,
-    preset,
-    current,
-    given,
-    branches: printed,
-    comparedWith: beside && printKept(beside),
-  });
 }
 
 /** Parses a stored run. Returns null if the text is none, or one that the present engine cannot run. */

@@ -1,6 +1,6 @@
 // Decides whether a run has names or addresses of somebody's own servers. Boundary: nameless.ts replaces them.
 import type { Config } from '../../engine/config';
-import { printServer } from '../transcript/servers';
+import { printServer } from '../transcript/printSettings';
 import { presets } from './presets';
 import type { SharedRun } from './run';
 

@@ -1,14 +1,15 @@
 // A run as it is shared: the triple, the instant and the view, and the run's hash. Written as JSON, read by a schema.
-// Source: the triple of ARCHITECTURE.md; actions are lines of a transcript. Boundary: codec.ts packs, file.ts makes files.
-import { wrongDirective } from '../../engine';
-import { checkSeed, configAtStart, configFields, isConfigError, parseConfig } from '../../engine/config';
+// Source: the triple of ARCHITECTURE.md; actions are lines of a transcript.
+// Boundary: printRun.ts writes, codec.ts packs, file.ts makes files.
+import { wrongInWorld } from '../../engine';
+import { checkSeed, configFields, isConfigError, parseConfig } from '../../engine/config';
 import type { Config, ConfigError } from '../../engine/config';
 import type { TimedAction } from '../../engine/record';
 import { isMistake } from '../transcript/script';
 import type { Mistake } from '../transcript/script';
-import { printServer, readServer } from '../transcript/servers';
-import { parseTimed, printTimed } from '../transcript/timed';
-import { printAuthored, readAuthored } from './authored';
+import { readServer } from '../transcript/servers';
+import { parseTimed } from '../transcript/timed';
+import { readAuthored } from './authored';
 import type { AuthoredFields } from './authored';
 import { base } from './base';
 import { asConfiguredUnder, asTypedUnder } from './oldLines';
@@ -40,27 +41,6 @@ export const mayFit = ({ timeline }: SharedRun, bytes: number): boolean =>
   timeline.length <= limits.actions &&
   timeline.reduce((sum, { action }) => sum + ('argv' in action ? action.argv.join('').length : 0), 0) <=
     bytes;
-
-export function printRun(run: SharedRun): Fields {
-  const { rules, config, seed, timeline, at, hash, view, beside } = run;
-  const chosen = Object.entries(configAtStart(config)).filter(
-    ([field, value]) => field !== 'servers' && value !== base[field],
-  );
-  const { parameters, ...fields } = Object.fromEntries(chosen);
-  const hasParameters = Object.keys(parameters as object).length > 0;
-  const servers = config.servers.map(printServer);
-  return {
-    rules,
-    config: { ...fields, ...(hasParameters && { parameters }), ...(servers.length > 0 && { servers }) },
-    seed,
-    timeline: timeline.map(printTimed),
-    at,
-    hash,
-    view,
-    ...printAuthored(run),
-    ...(beside && { beside: printRun(beside) }),
-  };
-}
 
 const isObject = (value: unknown): value is Fields =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
@@ -120,8 +100,8 @@ function readConfig(input: unknown): Config | ShareRefusal {
   if (count > limits.nodes) return { why: 'tooManyNodes', count, limit: limits.nodes };
   const config = parseConfig(fields);
   if (isConfigError(config)) return wrong(config);
-  const directive = wrongDirective(config.parameters, config.version);
-  return directive ? wrong(directive) : config;
+  const error = wrongInWorld(config);
+  return error ? wrong(error) : config;
 }
 
 /** Reads the list of servers. Each is a line as in a transcript, or an object. */

@@ -1,12 +1,9 @@
 // Converts the values of redis.conf directives from a transcript's spelling, and recognises directives that
 // are accepted but change nothing. Source: rule X3 of engine/SPEC.md.
-// Boundary: directives.ts validates and prints. This file is separate because the terminal needs only this
+// Boundary: directives.ts validates. This file is separate because the terminal needs only this
 // much.
 import { isIdleDirective } from '../../engine/directives';
-
-/** Matches the names of directives whose value is a list of words. */
-export const listDirectiveNames =
-  /^(?:bind|save|shutdown-on-sig(?:int|term)|client-output-buffer-limit|latency-tracking-info-percentiles|oom-score-adj-values)$/;
+import { listDirectiveNames } from './printSettings';
 
 /**
  * Converts a value from a transcript's spelling to that of redis.conf. Lists have commas

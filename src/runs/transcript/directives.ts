@@ -1,9 +1,8 @@
-// Parses and prints redis.conf directives as a transcript writes them, such as `save=3600,1,300,100`.
+// Parses redis.conf directives as a transcript writes them, such as `save=3600,1,300,100`.
 // Source: the transcript format; redis.conf 7.0. Boundary: the engine says which values are valid.
 import { wrongDirective } from '../../engine/directives';
-import { listDirectiveNames, toConfValue } from './directiveValues';
+import { toConfValue } from './directiveValues';
 import { TranscriptSyntaxError } from './script';
-import { printValue } from './settings';
 
 const NOT_SIMULATED = 'not simulated'; // the engine's own refusals begin with this
 
@@ -19,10 +18,3 @@ export function parseDirective(name: string, value: string, column: number): str
   if (wrong) throw new TranscriptSyntaxError(column, `${name}: ${wrong.allowed}, not ${value}`);
   return text;
 }
-
-/**
- * Prints a directive and its redis.conf value as a transcript's `name=value`. The inverse of
- * `parseDirective`.
- */
-export const printDirective = ([name, text]: readonly [string, string]): string =>
-  `${name}=${name === 'save' && text === '' ? 'no' : listDirectiveNames.test(name) ? text.replaceAll(' ', ',') : printValue(text)}`;

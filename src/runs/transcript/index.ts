@@ -17,6 +17,7 @@ export type { FinishedTranscript, RunOptions } from './run';
 export { describeMistake, isMistake } from './script';
 export { describeNotText, isNotText, readText } from './saved';
 export type { NotTextReason } from './saved';
-export { parseServer, printServer } from './servers';
+export { printServer } from './printSettings';
+export { parseServer } from './servers';
 export { parseActionLine, parseTimed, printTimed } from './timed';
 export type { Line, LineHint, Mistake, Script, Statement, Triple, SeededWorld } from './script';

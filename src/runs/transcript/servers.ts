@@ -1,13 +1,12 @@
-// A server of a world that lists its servers, as a line behind the world's, both ways:
+// Parses a server of a world that lists its servers, from a line behind the world's:
 // server cache-3 10.0.0.4:6379 master=cache-0 zone=b. Source: the transcript format. Boundary: engine/servers.ts checks the list.
 import type { GivenServer, PlacedServer } from '../../engine/servers';
-import { parseDirective, printDirective } from './directives';
+import { parseDirective } from './directives';
 import { parseInteger } from './quantities';
 import { TranscriptSyntaxError } from './script';
 import type { Mistake, Token } from './script';
 import { settingsOf } from './settings';
 
-const BUS_OFFSET = 10_000;
 const own = ['master', 'slots', 'epoch', 'zone', 'host', 'bus', 'unlinked', 'full', 'version'];
 
 /** Parses a `server` line, or throws. `tokens` are the words after `server`. */
@@ -70,25 +69,4 @@ export function readServer(text: string): GivenServer | Mistake {
     if (!(wrong instanceof TranscriptSyntaxError)) throw wrong;
     return { line: 1, column: wrong.column, message: wrong.message };
   }
-}
-
-export function printServer(server: PlacedServer): string {
-  const { name, ip, port, bus, master, slots, epoch, zone, host, unlinked, full, version, parameters } =
-    server;
-  const ranges = slots.map(([first, last]) => (first === last ? first : `${first}-${last}`));
-  return [
-    'server',
-    name,
-    ip.includes(':') ? `[${ip}]:${port}` : `${ip}:${port}`,
-    ...(bus === port + BUS_OFFSET ? [] : [`bus=${bus}`]),
-    ...(version === undefined ? [] : [`version=${version}`]),
-    ...(zone === null ? [] : [`zone=${zone}`]),
-    ...(host === null ? [] : [`host=${host}`]),
-    ...(master === null ? [] : [`master=${master}`]),
-    `epoch=${epoch}`,
-    ...(ranges.length > 0 ? [`slots=${ranges.join(',')}`] : []),
-    ...(unlinked === undefined ? [] : [`unlinked=${unlinked}`]),
-    ...(full === undefined ? [] : [`full=${full}`]),
-    ...Object.entries(parameters).map(printDirective),
-  ].join(' ');
 }

@@ -13,8 +13,8 @@ import {
 import type { Config, ConfigError, ConfigField as Field } from '../../engine/config';
 import { parseInteger, parsePercent, parseTime, printPercent, printTime, TIME_EXAMPLE } from './quantities';
 import type { GivenServer } from '../../engine/servers';
-import { parseDirective, printDirective } from './directives';
-import { printServer } from './servers';
+import { parseDirective } from './directives';
+import { printDirective, printServer } from './printSettings';
 import { TranscriptSyntaxError } from './script';
 import { settingsOf } from './settings';
 import type { Token, SeededWorld } from './script';

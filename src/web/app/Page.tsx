@@ -190,9 +190,9 @@ function showsLessonPage({ settings, opened, presenting }: State): boolean {
   return defaultPanelOf(opened?.world) === 'lesson' && (openPanelOf(settings) === 'lesson' || presenting);
 }
 
-function PageContent({ fallen, query }: StartupResult) {
+function PageContent({ fallen, query, stored = null }: StartupResult) {
   const showsLessons = useStore((state) => (state.opened ? showsLessonPage(state) : query.lesson !== null));
-  useEffect(startAutosave, []);
+  useEffect(() => startAutosave(stored), [stored]);
   useCatalogueForUnknownLesson(query);
   return (
     <>

@@ -7,6 +7,7 @@ import { startOffline } from '../store/offline';
 import { lessonLoader } from '../ui/lessonLoader';
 import { preloadEngineParts } from './preloadEngine';
 import { engine, startFromUrl } from './startup';
+import type { LinkDecoder } from './startup';
 import { Page } from './Page';
 
 lessonLoader.load = () => import('../panels/learn');
@@ -14,4 +15,9 @@ startOffline();
 syncMarkHeadlines();
 engine.then(preloadEngineParts, () => undefined); // startup.ts reports a failure
 const root = document.getElementById('root');
-void startFromUrl(location).then((opened) => root && createRoot(root).render(<Page {...opened} />));
+const decodeLink: LinkDecoder = async (hash, query) =>
+  (await import('../panels/share/openInput')).prepareLink(hash, query);
+startFromUrl(location, 'two', decodeLink).then(
+  (opened) => root && createRoot(root).render(<Page {...opened} />),
+  reportError, // the script in the head then says that the page could not be loaded
+);

@@ -1,21 +1,21 @@
 // The startup of index.html and embed.html: parses the URL, chooses language and theme, starts the engine and
 // opens the first run.
 // Boundary: renders nothing.
-import { runToReturnTo } from '../panels/time/autosave';
 import { english, languageFor, loadCatalogue } from '../../i18n';
 import type { Catalogue } from '../../i18n';
+import type { KeptRun } from '../../runs/share/kept';
 import type { ShareRefusal } from '../../runs/share/refusal';
 import { parseQuery } from '../../runs/share/query';
 import type { Query, QueryProblem } from '../../runs/share/query';
 import { recordEngine } from '../offline/usage';
 import { onNextRetry, controls, reportLoadFailure, useStore, loadFailureReporter } from '../store';
-import { takeReloadState } from '../store/reloadState';
+import { hasReloadState } from '../store/reloadState';
+import { savedRunTexts } from '../store/runStorage';
 import { restartWorkerWhenLost } from '../store/workerRecovery';
 import { currentAuditEntry, wasShowingAudit } from '../store/auditHistory';
 import { bufferedConnection } from '../../worker/page/engineConnection';
 import { startEngine } from '../../worker/page/startEngine';
 import { openFromUrl } from '../panels/share/addressHistory';
-import { prepareLink } from '../panels/share/openInput';
 import type { LinkArrival } from '../panels/share/openInput';
 import {
   applyDisplayParameters,
@@ -36,6 +36,8 @@ export interface StartupResult {
   /** The reason why the run in the URL was refused, or null. After a refusal, no run is open. */
   readonly refusal: ShareRefusal | null;
   readonly query: Query;
+  /** The run that an earlier visit has saved, which the playground offers to reopen. */
+  readonly stored?: KeptRun | null;
 }
 
 /** A function that decodes the run in a URL's hash, given without its #, or says why it is refused. */
@@ -48,11 +50,12 @@ engine.then(recordEngine, () => undefined); // `begin` reports it
 /**
  * Starts the page from a URL, and follows the browser's history from then on. Resolves as soon as the texts
  * have loaded, without waiting for the engine. `panes` says whether the page may show two runs side by side.
+ * Rejects if the code for a link or a saved run cannot be loaded.
  */
 export async function startFromUrl(
   { search, hash }: Pick<Location, 'search' | 'hash'>,
-  panes: 'one' | 'two' = 'two',
-  arriveAt: LinkDecoder = prepareLink,
+  panes: 'one' | 'two',
+  arriveAt: LinkDecoder,
 ): Promise<StartupResult> {
   const query = parseQuery(search);
   hasUrlChanged(); // remembers the current URL
@@ -60,7 +63,8 @@ export async function startFromUrl(
     // The URL omits real server names, so two pasted clusters may have the same one.
     if (hasUrlChanged() || currentAuditEntry()) void openFromUrl(panes);
   });
-  const savedRuns = takeReloadState() ?? (panes === 'two' ? runToReturnTo() : null);
+  const hasSavedRun = hasReloadState() || (panes === 'two' && savedRunTexts().length > 0);
+  const { savedRuns = null, stored = null } = hasSavedRun ? await readSavedRuns(panes) : {};
   let isResumed = false;
   const beginOrResume = (fromUrl: FirstRun): void => {
     isResumed = savedRuns !== null && resumeAfterReload(savedRuns, fromUrl, startFirstRun);
@@ -85,7 +89,14 @@ export async function startFromUrl(
       .then(() => reopenAuditAfterReload(isResumed))
       .catch(loadFailureReporter('yours'));
   if (query.version && query.lesson !== null) await started?.catch(() => undefined); // a missing lesson is reported elsewhere
-  return { first, fallen: urlProblemsOf(query, hash), refusal: null, query };
+  return { first, fallen: urlProblemsOf(query, hash), refusal: null, query, stored };
+}
+
+/** Returns the runs to resume after a reload, and the run to offer. A figure has none in storage. */
+async function readSavedRuns(panes: 'one' | 'two') {
+  const { findKept, runToReturnTo, takeReloadState } = await import('../store/savedRuns');
+  if (panes === 'one') return { savedRuns: takeReloadState(), stored: null };
+  return { savedRuns: takeReloadState() ?? runToReturnTo(), stored: findKept() };
 }
 
 /**

@@ -1,7 +1,8 @@
 // Saves a figure's state as JSON before its iframe is unloaded far outside the viewport, and restores it in
 // the next iframe. The element holds the text in between.
 // Boundary: the next iframe must already have opened the same URL.
-import { printKept, readKept } from '../../runs/share/kept';
+import { printKept } from '../../runs/share/printRun';
+import { readKept } from '../../runs/share/kept';
 import { controls, frames, useStore } from '../store';
 import type { State } from '../store';
 import { toSavedRun } from '../store/reloadState';

@@ -2,7 +2,6 @@
 // for comparison.
 import { MAX_SEED, checkSeed, isConfigError, parseConfig } from '../../engine/config';
 import type { Config, ConfigError } from '../../engine/config';
-import { wrongInWorld } from '../../engine/directives';
 import type { Version } from '../../engine/versions';
 import { presetNamed, versioned, withKeyNames } from '../../runs/share/presets';
 import { trackUnconfirmed } from '../../worker/page/unconfirmedMessages';
@@ -174,11 +173,10 @@ export function openWithPlayback(
 
 /**
  * Parses an opening's config and checks its seed. Returns the config, or the error, which is also shown on
- * the page.
+ * the page. It does not check lines of redis.conf: see worldCheck.ts.
  */
-export function validateOpening({ config, seed }: Opening): Config | ConfigError {
-  const parsed = checkSeed(seed) ?? parseConfig(withDebugEnabled(config));
-  const result = isConfigError(parsed) ? parsed : (wrongInWorld(parsed) ?? parsed);
+export function validateOpening({ config, seed }: Pick<Opening, 'config' | 'seed'>): Config | ConfigError {
+  const result = checkSeed(seed) ?? parseConfig(withDebugEnabled(config));
   if (isConfigError(result)) useStore.setState({ problem: { kind: 'config', error: result } });
   return result;
 }
@@ -261,9 +259,12 @@ export function restartWithNewSeed(): void {
 
 /**
  * Reopens the current world and seed with another Redis version for every server and sentinel. A world that
- * it is compared with stays open.
+ * it is compared with stays open. If `check` finds an error in the new world, the current one is kept.
  */
-export function reopenOnVersion(version: Version): ConfigError | null {
+export function reopenOnVersion(
+  version: Version,
+  check: (world: Opening) => ConfigError | null,
+): ConfigError | null {
   const current = currentOpening();
   if (!current) return null;
   const { lesson: _, marks: _marks, ...opening } = current;
@@ -272,7 +273,7 @@ export function reopenOnVersion(version: Version): ConfigError | null {
   const entry = auditHistoryEntries.get(opening.timeline);
   if (entry) auditHistoryEntries.set(world.timeline, entry); // it is still a run of that pasted cluster
   const other = useStore.getState().compared === null ? session.beside?.opening : null;
-  const error = openAndCloseTools(world, []);
+  const error = check(world) ?? openAndCloseTools(world, []);
   if (other && !error) openBeside({ ...freshOpening(other), from: world.from });
   return error;
 }

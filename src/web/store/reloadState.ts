@@ -1,9 +1,9 @@
 // Keeps the open runs across a reload that the page itself offers. They are saved in `history.state`, which
 // works even if storage is blocked or full.
-// Boundary: app/resumeAfterReload.ts reopens them.
+// Boundary: savedRuns.ts reads them, and app/resumeAfterReload.ts reopens them.
 import { configAtStart } from '../../engine/config';
 import { authoredIn } from '../../runs/share/authored';
-import { printKept, readKept } from '../../runs/share/kept';
+import { printKept } from '../../runs/share/printRun';
 import type { KeptRun } from '../../runs/share/kept';
 import { RULES } from '../../runs/share/rules';
 import { beside, front, useStore } from './stores';
@@ -69,26 +69,6 @@ export function reloadWithRun(): void {
   }
 }
 
-/**
- * Returns the runs that `reloadWithRun` saved and removes them, so a later call returns null. They are
- * validated, because another version of the page may have saved them.
- */
-export function takeReloadState(): ReloadState | null {
-  const { handedOver, ...rest } = (history.state ?? {}) as Record<string, unknown>;
-  if (!handedOver) return null;
-  history.replaceState(rest, '');
-  const { first, second, compared, setUp, isFree, speed, director } = handedOver as Record<string, unknown>;
-  const [firstRun, secondRun = null] = [first, second].map((text) =>
-    typeof text === 'string' ? readKept(text) : null,
-  );
-  if (!firstRun) return null;
-  return {
-    first: firstRun,
-    second: secondRun,
-    compared: secondRun && typeof compared === 'number' ? compared : null,
-    setUp: Array.isArray(setUp) ? setUp.filter((at) => typeof at === 'number') : undefined,
-    isFree: isFree === true,
-    speed: typeof speed === 'number' && speed > 0 ? speed : 1,
-    director: director !== false,
-  };
-}
+/** Whether `reloadWithRun` has saved runs for this visit. */
+export const hasReloadState = (): boolean =>
+  Boolean((history.state as { handedOver?: unknown } | null)?.handedOver);

@@ -21,6 +21,7 @@ import { branchName, toBranchTree } from '../time/actionText';
 import { compareWithCurrent } from '../time/branchComparison';
 import { ComparisonMetrics } from './ComparisonMetrics';
 import { openBeside } from './openBeside';
+import { checkWorld } from '../../store/worldCheck';
 
 const pairNames = Object.keys(pairs) as PairName[];
 
@@ -34,7 +35,8 @@ function compareSuggestedPair(pair: PairName, { seed, config }: RunInfo): void {
     preset: name,
   };
   const other = first && otherWorld(choice, first);
-  if (first && other) controls.compareWorlds(first, { ...other, from: first.from });
+  if (first && other && !checkWorld(first) && !checkWorld(other))
+    controls.compareWorlds(first, { ...other, from: first.from });
 }
 
 function compareWithVariant({ config, seed }: RunInfo, variant: Variant): void {

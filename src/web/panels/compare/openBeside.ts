@@ -5,12 +5,14 @@ import { translateAction } from '../../../story/offers/translation';
 import { controls, front, useStore } from '../../store';
 import type { Opening } from '../../store';
 import { filterUserActions } from '../time/actionText';
+import { checkWorld } from '../../store/worldCheck';
 
 /**
  * Starts a comparison with `other`, and repeats the user's actions in it, translated to its version.
  * `isRepeated` selects the actions to repeat.
  */
 export function openBeside(other: Opening, isRepeated: (action: Action) => boolean = () => true): void {
+  if (checkWorld(other)) return;
   const { strip, branches } = useStore.getState();
   const mainCluster = controls.clusterIn(front);
   const version = versionOfWorld(other);

@@ -2,7 +2,7 @@
 // Boundary: it only listens for the events; src/runs/share parses the contents.
 import { useEffect, useState } from 'react';
 import { DropOverlay } from './DropOverlay';
-import { openFile, openPasted } from './openInput';
+import { loadOpenInput } from './lazyOpenInput';
 
 const hasFiles = ({ dataTransfer }: DragEvent): boolean => dataTransfer?.types.includes('Files') ?? false;
 
@@ -29,11 +29,11 @@ export function DropTarget() {
       event.preventDefault();
       setDragging(false);
       const [file, ...others] = event.dataTransfer?.files ?? [];
-      if (file) void openFile(file, others);
+      if (file) void loadOpenInput().then(({ openFile }) => openFile(file, others));
     });
     const paste = (event: ClipboardEvent) => {
       const text = textPastedOutsideFields(event);
-      if (text !== '') void openPasted(text);
+      if (text !== '') void loadOpenInput().then(({ openPasted }) => openPasted(text));
     };
     addEventListener('paste', paste, { signal: listeners.signal });
     return () => listeners.abort();

@@ -5,7 +5,6 @@ import { returnToRun } from '../time/autosave';
 import type { Config } from '../../../engine/config';
 import { isSameWorld, namingFields, queryOf, runOf, setKeyNamesParameter } from '../../../runs/share/address';
 import { authoredUpTo } from '../../../runs/share/authored';
-import { printLink } from '../../../runs/share/codec';
 import type { RunStart } from '../../../runs/share/compared';
 import { presetNamed } from '../../../runs/share/presets';
 import { TOUR, isLessonLink, parseQuery, printKey, printQuery } from '../../../runs/share/query';
@@ -18,7 +17,7 @@ import { withoutDetails } from '../../store/panel';
 import type { LessonPlace, Opening, State } from '../../store';
 import { applyDisplayParameters, isSharedRunHash, hasUrlChanged, firstRunFromUrl } from '../../ui/pageUrl';
 import { lessonLoader } from '../../ui/lessonLoader';
-import { prepareLink } from './openInput';
+import { loadOpenInput } from './lazyOpenInput';
 import { anonymizeRun } from '../../store/replay';
 import { currentAuditEntry, auditHistoryEntries } from '../../store/auditHistory';
 import type { AuditHistoryEntry } from '../../store/auditHistory';
@@ -40,7 +39,9 @@ export async function openFromUrl(panes: 'one' | 'two'): Promise<void> {
   if (lessonLoader.load && (query.lesson !== null || isLessonLink(link)))
     if (await (await lazyImport(lessonLoader.load, loadFailureReporter('lessons'))).follow(query, link))
       return;
-  const arrival = isSharedRunHash(hash) ? await prepareLink(hash.slice(1), query) : null;
+  const arrival = isSharedRunHash(hash)
+    ? await (await loadOpenInput()).prepareLink(hash.slice(1), query)
+    : null;
   const isRefused = arrival && 'why' in arrival;
   if (isRefused || !useStore.getState().opened) return location.reload(); // a page without a run says why a link was refused
   const { opening, beside, ...pace } = arrival?.start ?? (await firstRunFromUrl(query, panes));
@@ -113,6 +114,7 @@ function needsNewHistoryEntry(
  * never has the names of a user's servers.
  */
 async function linkWithoutNames(run: SharedRun): Promise<string | null> {
+  const { printLink } = await import('../../../runs/share/codec');
   const lazy: { engine?: Promise<EngineConnection> } = {};
   try {
     return await printLink(await anonymizeRun(run, () => (lazy.engine ??= startEngine())));

@@ -84,7 +84,7 @@ export function KeptRunBanner() {
   const count = kept.branches.reduce((sum, { own }) => sum + own.length, 0) - kept.given;
   const run = texts.kept(preset ? scenarios[preset.name].title : labels.own, count, clockText(kept.at));
   return (
-    <Banner onOpen={() => reopenKeptRun(kept)} onDiscard={discardOfferedRun}>
+    <Banner onOpen={() => reopenKeptRun(kept)} onDiscard={() => void discardOfferedRun()}>
       <span>{serverVersionsText(kept)}</span>
       <span className="kept-run" title={run}>{` · ${run}`}</span>
     </Banner>

@@ -6,6 +6,7 @@ import { readKept } from '../../../runs/share/kept';
 import { controls, frames, useStore } from '../../store';
 import { createHost } from '../../../worker/host';
 import type { FromWorker } from '../../../worker/protocol';
+import { findKept } from '../../store/savedRuns';
 import { discardOfferedRun, reopenKeptRun, startAutosave, offeredRun } from './autosave';
 import { savedRunTexts } from '../../store/runStorage';
 
@@ -51,7 +52,7 @@ beforeEach(() => {
     playing: false,
   });
   settle();
-  page.stop = startAutosave();
+  page.stop = startAutosave(findKept());
 });
 afterEach(() => {
   page.stop();
@@ -124,15 +125,15 @@ test('the first action in the next run ends the offer, also in a run that was op
   expect(offeredRun.getState()).toMatchObject({ preset: 'smallest' }); // it was not thrown away
 });
 
-test('what was kept in the last visit is offered, and gone when it is discarded', () => {
+test('what was kept in the last visit is offered, and gone when it is discarded', async () => {
   act('n1');
   vi.advanceTimersByTime(1000);
   page.stop();
   controls.openPreset('three-masters'); // like a new visit
   settle();
-  page.stop = startAutosave();
+  page.stop = startAutosave(findKept());
   expect(offeredRun.getState()).toMatchObject({ preset: 'three-masters', at: frames.current()?.at });
-  discardOfferedRun();
+  await discardOfferedRun();
   expect(savedRunTexts()).toEqual([]);
 });
 
@@ -166,10 +167,10 @@ test('a damaged run is passed over, and nothing is offered in its place that is 
   vi.advanceTimersByTime(1000);
   page.stop();
   sessionStorage.setItem('hashslot.run', '{"rules":2,"conf');
-  page.stop = startAutosave();
+  page.stop = startAutosave(findKept());
   expect(offeredRun.getState()).toMatchObject({ preset: 'three-masters' }); // the latest run of all tabs
   page.stop();
   localStorage.setItem('hashslot.run', '[]');
-  page.stop = startAutosave();
+  page.stop = startAutosave(findKept());
   expect(offeredRun.getState()).toBeNull();
 });

@@ -2,15 +2,13 @@
 // and Back restore it. When another run replaces it, the page offers to reopen it until the user's next
 // action. A new tab is offered the run in which the user acted last.
 // Boundary: a run is saved only after the user's first action; store/runStorage.ts does the storing.
-import type { ReloadState } from '../../store/reloadState';
 import { isConfigError } from '../../../engine/config';
-import { currentAuditEntry } from '../../store/auditHistory';
 import { authoredIn } from '../../../runs/share/authored';
-import { printKept, readKept } from '../../../runs/share/kept';
+import { printKept } from '../../../runs/share/printRun';
 import type { KeptRun } from '../../../runs/share/kept';
 import { presetNamed } from '../../../runs/share/presets';
 import { RULES, isSameRun } from '../../../runs/share/rules';
-import { beside, controls, frames, defaultPanelOf, useStore } from '../../store';
+import { beside, controls, frames, defaultPanelOf, lazyImport, useStore } from '../../store';
 import type { Opening, State } from '../../store';
 import { toSavedRun } from '../../store/reloadState';
 import { hasRunLoaded } from '../../store/opening';
@@ -19,13 +17,10 @@ import { hasActed } from './hasActed';
 import { createStore } from 'zustand';
 import {
   saveRunAddress,
-  savedRunTextAt,
   discardLatestRun,
   discardTabRun,
   saveRunText,
-  savedRunTexts,
   savePlaybackText,
-  loadPlaybackText,
 } from '../../store/runStorage';
 
 const SAVE_INTERVAL_MS = 1000;
@@ -80,23 +75,15 @@ function offerOwnRun({ run, opened }: State): void {
   if (own) offeredRun.setState(own, true);
 }
 
-/** Returns the first stored run that can be parsed. Damaged ones are skipped. */
-function findKept(): KeptRun | null {
-  for (const text of savedRunTexts()) {
-    const kept = readKept(text);
-    if (kept) return kept;
-  }
-  return null;
-}
-
-export function discardOfferedRun(): void {
+export async function discardOfferedRun(): Promise<void> {
   const run = offeredRun.getState();
   forget(run);
+  if (!hasActed(useStore.getState())) discardTabRun(); // else the present run is saved there
+  const { readKept } = await lazyImport(() => import('../../../runs/share/kept'));
   discardLatestRun((text) => {
     const latest = readKept(text);
     return run !== null && latest !== null && latest.actedAt === run.actedAt && isSameWorld(latest, run);
   });
-  if (!hasActed(useStore.getState())) discardTabRun(); // else the present run is saved there
 }
 
 /**
@@ -121,25 +108,6 @@ function toLeftRun(state: State): KeptRun | null {
   if (!run || run.at >= at || hasRunLoaded(state.run?.number)) return run;
   const due = { at, hash: null };
   return { ...run, ...due, ...(run.beside && { beside: { ...run.beside, ...due } }) };
-}
-
-/**
- * Returns the saved run to restore after a reload or after Back from another page, or null. A pasted cluster
- * is restored by auditHistory.ts instead.
- */
-export function runToReturnTo(): ReloadState | null {
-  const [visit] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[];
-  const isReturn = visit?.type === 'reload' || visit?.type === 'back_forward';
-  const first = isReturn && !currentAuditEntry() ? readKept(savedRunTextAt(location.href) ?? '') : null;
-  if (!first) return null;
-  const second = first.beside ? { ...first.beside, at: first.at } : null;
-  const [playing, director, speed] = loadPlaybackText().split(' ');
-  const playback = {
-    playing: playing === 'true',
-    director: director !== 'false',
-    speed: Number(speed) > 0 ? Number(speed) : 1,
-  };
-  return { first, second, compared: null, setUp: undefined, isFree: true, ...playback };
 }
 
 /**
@@ -176,8 +144,8 @@ function saveRun(run: KeptRun | null): void {
   if (isRefused && run.actedAt && storageNotice.getState() === 'none') storageNotice.setState('shown', true);
 }
 
-/** Starts autosaving the run, and offers a stored one. Returns a function that stops saving. */
-export function startAutosave(): () => void {
+/** Starts autosaving the run, and offers the `stored` one. Returns a function that stops saving. */
+export function startAutosave(stored: KeptRun | null): () => void {
   // A run that is still replaying towards its saved instant must not be saved with an earlier one.
   function present(): KeptRun | null {
     const state = useStore.getState();
@@ -187,7 +155,7 @@ export function startAutosave(): () => void {
 
   // A page that has restored its saved run does not offer it as well.
   const branches = useStore.getState().opened?.world.branches;
-  const found = branches && hasActed({ branches }) ? null : findKept();
+  const found = branches && hasActed({ branches }) ? null : stored;
   leftRuns.runs = found ? [found] : [];
   offeredRun.setState(found, true);
   function save(): void {

@@ -22,7 +22,8 @@ async function importPage() {
   const store = await import('../../store');
   const keeping = await import('./autosave');
   const { resumeAfterReload } = await import('../../app/resumeAfterReload');
-  return { ...store, ...keeping, resumeAfterReload };
+  const reading = await import('../../store/savedRuns');
+  return { ...store, ...keeping, ...reading, resumeAfterReload };
 }
 
 const nothing = () => undefined;
@@ -58,7 +59,7 @@ class Tab {
   }
 
   load(navigation: 'navigate' | 'reload'): void {
-    const { controls, startAutosave, resumeAfterReload, runToReturnTo } = this.page;
+    const { controls, startAutosave, resumeAfterReload, runToReturnTo, findKept } = this.page;
     vi.spyOn(performance, 'getEntriesByType').mockReturnValue([{ type: navigation } as never]);
     let say: (message: FromWorker) => void = nothing;
     const wall = { now: () => 0, sliceMs: 1, share: 0 };
@@ -76,7 +77,7 @@ class Tab {
     this.frames = [];
     if (!handed || !resumeAfterReload(handed, { opening }, begin)) begin({ opening });
     this.settle();
-    this.stopSaving = startAutosave();
+    this.stopSaving = startAutosave(findKept());
   }
 
   leave(): void {
@@ -175,13 +176,13 @@ test('a new tab is offered the run with the last action, whatever both tabs have
   );
 });
 
-function inTwoTabs(check: (older: Tab, newer: Tab) => void): void {
+async function inTwoTabs(check: (older: Tab, newer: Tab) => void | Promise<void>): Promise<void> {
   const { left, right } = openBrowser();
   left.focus().set('old');
   left.play();
   right.focus().set('new');
   right.play();
-  check(left, right);
+  await check(left, right);
   for (const tab of [left, right]) tab.focus().leave();
 }
 
@@ -205,12 +206,12 @@ test('an action counts as the last one although the clock was set back', () =>
   }));
 
 test('discarding an offer leaves the run that another tab has kept since', () =>
-  inTwoTabs((older, newer) => {
+  inTwoTabs(async (older, newer) => {
     older.focus().close();
     expect(older.page.offeredRun.getState()).toMatchObject<Partial<KeptRun>>({ seed: 1 });
     newer.focus().set('newest');
     newer.close();
-    older.focus().page.discardOfferedRun();
+    await older.focus().page.discardOfferedRun();
     expect(latestText()).toContain('SET newest 1');
   }));
 

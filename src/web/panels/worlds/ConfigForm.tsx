@@ -12,6 +12,7 @@ import { controls, useStore } from '../../store';
 import { ModalDialog } from '../../ui/ModalDialog';
 import { useWords } from '../../ui/words';
 import { parseTypedNumber } from '../../ui/parseTypedNumber';
+import { checkWorld } from '../../store/worldCheck';
 
 type PersistenceChoice = 'nothing' | 'rdb' | 'aof';
 const persistenceChoices: readonly PersistenceChoice[] = ['nothing', 'rdb', 'aof'];
@@ -134,7 +135,8 @@ function useConfigForm() {
     const config = readConfig(new FormData(event.currentTarget));
     const checked = parseConfig(config);
     const formError = isConfigError(checked) ? toFieldError(checked) : checkMasterCount(config);
-    const error = formError ? null : controls.openConfig(config, run?.seed ?? 7);
+    const seed = run?.seed ?? 7;
+    const error = formError ? null : (checkWorld({ config, seed }) ?? controls.openConfig(config, seed));
     setRefused(formError ?? (error && toFieldError(error)));
     if (error) controls.dismissProblem();
     if (!formError && !error) event.currentTarget.closest('dialog')?.close();

@@ -8,6 +8,7 @@ import { presetNamed, runsOn } from '../../../runs/share/presets';
 import { controls, defaultPanelOf, useStore } from '../../store';
 import { countChangedActions, chosenVersion } from '../../store/version';
 import { useWords } from '../../ui/words';
+import { checkWorld } from '../../store/worldCheck';
 
 export function VersionChoice() {
   const { labels, slotless, trouble } = useWords();
@@ -25,7 +26,7 @@ export function VersionChoice() {
   const help = isInLesson ? texts.lesson : [limit, comparison && texts[comparison]].filter(Boolean).join(' ');
 
   function choose(version: Version): void {
-    const error = controls.reopenOnVersion(version);
+    const error = controls.reopenOnVersion(version, checkWorld);
     if (error) controls.dismissProblem();
     setRefused(error);
     const reopened = controls.currentOpening();

@@ -1,0 +1,8 @@
+// Loads the code that opens links, files and pasted text, which a visit without them does not need.
+import { lazyImport, reportLoadFailure } from '../../store';
+
+export const loadOpenInput = () =>
+  lazyImport(
+    () => import('./openInput'),
+    () => reportLoadFailure(),
+  );
