@@ -1,5 +1,5 @@
 // The shape of a language: the texts that the page starts with. A language in which one is missing does not compile.
-// Boundary: the texts of lazy panels load with them; see byLanguage.ts.
+// Boundary: the texts of lazy panels load with them; see `byLanguage`.
 import type { ActionRefusal } from '../engine/actions/refusals';
 import type { ConfigError } from '../engine/config';
 import type { Note, NoteType } from '../engine/record';
@@ -195,6 +195,15 @@ export interface TroubleTexts {
   /** The message for an invalid value in the URL, which counts as not given. */
   readonly valueFellBack: (error: ConfigError) => string;
 }
+
+/**
+ * Returns a function that picks texts in a catalogue's language. It is for texts that only a lazy panel shows:
+ * they are not in the catalogue, and load with that panel, in all languages.
+ */
+export const byLanguage =
+  <Texts>(texts: Readonly<Record<Language, Texts>>) =>
+  ({ language }: Pick<Catalogue, 'language'>): Texts =>
+    texts[language];
 
 /** The text of any note. The table has a function for each type, but the compiler cannot follow that. */
 export const noteText = ({ notes }: Catalogue, note: Note): Text =>

@@ -1,6 +1,6 @@
 // The shape of a language's texts for classes: the student's number, handing in a run, and the table of what a class has handed in.
 import type { JudgedWork, Remark, WorkVerdict } from '../lessons/class/verdict';
-import { byLanguage } from './byLanguage';
+import { byLanguage } from './catalogue';
 import { classTexts as en } from './en/class';
 import { classTexts as ko } from './ko/class';
 

@@ -2,7 +2,7 @@
 import type { HealthOpinion, SeenConnection } from '../engine';
 import type { Blocker, SentinelView, ServerView } from '../engine/survey/view';
 import type { Status, WatchStatus } from './stage';
-import { byLanguage } from './byLanguage';
+import { byLanguage } from './catalogue';
 import { details as en } from './en/details';
 import { details as ko } from './ko/details';
 

@@ -1,7 +1,7 @@
 // The shape of a language's texts for lessons. Boundary: the lessons themselves are in src/lessons.
 import type { Fact } from '../engine';
 import type { LessonGroup } from '../lessons/order';
-import { byLanguage } from './byLanguage';
+import { byLanguage } from './catalogue';
 import { learn as en } from './en/learn';
 import { learn as ko } from './ko/learn';
 

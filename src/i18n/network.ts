@@ -1,6 +1,6 @@
 // The shape of a language's texts for the forms for cuts, links, workload and chaos.
 import type { ChaosAction } from '../engine/record';
-import { byLanguage } from './byLanguage';
+import { byLanguage } from './catalogue';
 import { network as en } from './en/network';
 import { network as ko } from './ko/network';
 

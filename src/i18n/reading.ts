@@ -2,7 +2,7 @@
 import type { LossReason } from '../engine/survey/view';
 import type { Traits } from '../engine/versions';
 import type { TermId } from './terms';
-import { byLanguage } from './byLanguage';
+import { byLanguage } from './catalogue';
 import { reading as en } from './en/reading';
 import { reading as ko } from './ko/reading';
 

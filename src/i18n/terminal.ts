@@ -1,6 +1,6 @@
 // Texts around terminals. What redis-cli prints is the same in every language.
 import type { Hint } from '../runs/share/refusal';
-import { byLanguage } from './byLanguage';
+import { byLanguage } from './catalogue';
 import { terminal as en } from './en/terminal';
 import { terminal as ko } from './ko/terminal';
 

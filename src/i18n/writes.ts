@@ -1,6 +1,6 @@
 // The shape of a language's texts for writes and what became of them.
 // Boundary: reading.ts explains why a write was lost.
-import { byLanguage } from './byLanguage';
+import { byLanguage } from './catalogue';
 import { writes as en } from './en/writes';
 import { writes as ko } from './ko/writes';
 
