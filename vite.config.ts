@@ -10,6 +10,7 @@ import { EDITOR_PAGE, editor, folderOf } from './scripts/vite/editor.ts';
 import { coreChunk, engineCore } from './scripts/vite/engineCore.ts';
 import { listWorkerFiles, writeChunkGroups } from './scripts/vite/fileGroups.ts';
 import { firstScreen } from './scripts/vite/firstScreen.ts';
+import { flatImports } from './scripts/vite/flatImports.ts';
 import { licences } from './scripts/vite/licences.ts';
 import { metadata } from './scripts/vite/metadata.ts';
 import { listModules } from './scripts/vite/modules.ts';
@@ -61,6 +62,7 @@ const site = (): UserConfig => ({
     metadata(),
     notStarted(),
     firstScreen(),
+    flatImports(),
     thumbnails(),
     contentSecurityPolicy(sitePolicy),
     licences(),
