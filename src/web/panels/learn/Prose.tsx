@@ -7,7 +7,7 @@ import type { Markup } from '../../../lessons/format/markdown';
 import { TextWithTerms } from '../../ui/Term';
 import { useWords } from '../../ui/words';
 import { markTerms, buildTermMatcher } from './glossaryTerms';
-import { glossaries } from '../../../i18n/glossaries';
+import { useLessonTools } from './lazyLessonTools';
 
 /** The Markdown link reference definitions of the open lesson. */
 export const LinkDefinitionsContext = createContext('');
@@ -76,9 +76,10 @@ interface Props {
 }
 
 export function Prose({ text, wrap, hasTerms = true }: Props) {
-  const glossary = glossaries[useWords().language];
+  const { language } = useWords();
+  const glossary = useLessonTools(hasTerms)?.glossaries[language];
   const definitions = use(LinkDefinitionsContext);
-  const terms = useMemo(() => buildTermMatcher(glossary), [glossary]);
+  const terms = useMemo(() => glossary && buildTermMatcher(glossary), [glossary]);
   const blocks = useMemo(() => parseBlocks(text, { definitions }), [text, definitions]);
   const markedTerms = new Set<TermId>();
   return (
@@ -86,7 +87,7 @@ export function Prose({ text, wrap, hasTerms = true }: Props) {
       <div className="prose">
         {renderLessonMarkup(
           blocks,
-          hasTerms ? (each) => markTerms(each, terms, markedTerms) : undefined,
+          hasTerms && terms ? (each) => markTerms(each, terms, markedTerms) : undefined,
           wrap,
         )}
       </div>

@@ -9,7 +9,7 @@ import { ScrollPane } from './ScrollPane';
 import { InlineMarkdown, Prose } from './Prose';
 import { PredictionQuestion } from './PredictionQuestion';
 import { updateStepState } from './stepState';
-import { StepTerminal } from './StepTerminal';
+import { LazyStepTerminal } from './lazyLessonTools';
 import { StepTrafficSlider } from './StepTrafficSlider';
 import { usePlayOnFirstAction, useStepTimeRange } from './useLesson';
 import { learnTextsOf } from '../../../i18n/learn';
@@ -81,7 +81,7 @@ function StepExplanation(props: StepProps) {
 function InvestigationTerminal({ located, place, state }: StepProps) {
   usePlayOnFirstAction();
   return (
-    <StepTerminal
+    <LazyStepTerminal
       chips={located.step.chips}
       isHidden={state.isDiagnosing}
       onSend={(server) => updateStepState(place, { server })}
@@ -93,7 +93,7 @@ export function QuestionStep(props: StepProps) {
   const { located, place, state } = props;
   const { text, question, does } = located.step;
   const terminal = !located.isTour && state.phase !== 'asked' && usesTerminal(located) && (
-    <StepTerminal isReadOnly />
+    <LazyStepTerminal isReadOnly />
   );
   const isInvestigating = isInvestigation(located);
   if (state.phase === 'answered')

@@ -5,7 +5,6 @@ import { isClientName } from '../../../engine/names';
 import type { Challenge as Wanted } from '../../../lessons/lesson';
 import { actionsOf, buttonsOf, hasTerminal } from '../../../lessons/play/solution';
 import { useWords } from '../../ui/words';
-import { startsWithRedisCommand } from '../terminal/screens';
 import type { TerminalInputHandle } from '../terminal/TerminalScreen';
 import { TaskTabs } from './TaskTabs';
 import { TaskActionButtons } from './TaskActionButtons';
@@ -15,13 +14,13 @@ import { ScrollPane } from './ScrollPane';
 import type { WrapCode } from './Prose';
 import { TaskSolution } from './TaskSolution';
 import { stepStateAt } from './stepState';
-import { StepTerminal } from './StepTerminal';
+import { LazyStepTerminal, useLessonTools } from './lazyLessonTools';
 import { StepTrafficSlider } from './StepTrafficSlider';
 import { useGoalStatus } from './useGoalStatus';
 import { learnTextsOf } from '../../../i18n/learn';
 
 /** Whether a code span is one command line with arguments. A bare command name does not count. */
-const isInsertableCommand = (code: string): boolean =>
+const isInsertableCommand = (code: string, startsWithRedisCommand: (line: string) => boolean): boolean =>
   /^\S+ .+$/.test(code) && (startsWithRedisCommand(code) || /^(?:redis|valkey)-(?:cli|server) /.test(code));
 
 /**
@@ -31,8 +30,9 @@ const isInsertableCommand = (code: string): boolean =>
 function useCommandInsertion() {
   const texts = learnTextsOf(useWords());
   const input = useRef<TerminalInputHandle>(null);
+  const tools = useLessonTools();
   const wrap: WrapCode = (line, code) =>
-    isInsertableCommand(line) ? (
+    tools && isInsertableCommand(line, tools.startsWithRedisCommand) ? (
       <button
         type="button"
         className="insert"
@@ -101,7 +101,7 @@ export function TaskStep({ challenge, ...props }: StepProps & { readonly challen
       <StepTrafficSlider {...props} />
       <TaskActionButtons buttons={buttons} />
       {isTyped && (
-        <StepTerminal
+        <LazyStepTerminal
           chips={state.tab === 'solution' ? undefined : step.chips}
           follows={follows}
           subject={subject}

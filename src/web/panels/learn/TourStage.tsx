@@ -13,8 +13,8 @@ import { requestViewData } from '../../store/dataRequests';
 import { isSlideMode } from '../../ui/slideMode';
 import { useWords } from '../../ui/words';
 import { createDiagram } from '../../view/diagram';
-import { isMotionReduced } from '../scene/Stage';
-import { stageViews } from '../../../scene/views';
+import { isMotionReduced, useStageViews } from '../scene/Stage';
+import { LoadError } from '../../ui/LoadError';
 import type { StageViewName } from '../../../runs/share/query';
 import { createBendAnimation } from '../../view/bend';
 import { useAuthorOptions } from '../../store/authorOptions';
@@ -47,15 +47,23 @@ function usePlainWords() {
  */
 const unusedPrerenderedStill = [prerenderedTourPicture];
 
-export function TourStage({ deployment, view }: Props) {
+/** Returns the named view, once it has loaded. The tour begins with Flow, so the others wait for the engine. */
+function useTourView(name: StageViewName) {
+  const isRunning = useStore(({ run }) => run !== null);
+  const { value, isMissing } = useStageViews(isRunning || name !== 'flow');
+  return { view: name === 'flow' ? plainFlow : value?.[name], isMissing };
+}
+
+export function TourStage({ deployment, view: name }: Props) {
+  const { view, isMissing } = useTourView(name);
   const words = useWords();
   const texts = usePlainWords();
   const [bend] = useState(createBendAnimation);
   const container = useRef<HTMLDivElement>(null);
   useEffect(() => {
-    if (!container.current) return;
+    if (!container.current || !view) return;
     const diagram = createDiagram(container.current, {
-      view: view === 'flow' ? plainFlow : stageViews[view],
+      view,
       onLayout: (layout, input) => bend(container.current, layout, input),
       onSelect: () => undefined,
       onWanted: (wanted) => requestViewData(front, wanted),
@@ -101,5 +109,5 @@ export function TourStage({ deployment, view }: Props) {
     };
   }, [deployment, view, bend, texts, words]);
   useEffect(() => () => requestViewData(front, null), []);
-  return <div ref={container} className="stage" />;
+  return !view && isMissing ? <LoadError /> : <div ref={container} className="stage" />;
 }

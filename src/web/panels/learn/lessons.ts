@@ -19,6 +19,7 @@ import { isMistake } from '../../../runs/transcript';
 import type { Mistake } from '../../../runs/transcript';
 import { lazyImport, loadFailureReporter } from '../../store';
 import type { LessonPlace } from '../../store';
+import { loadLessonTools } from './lazyLessonTools';
 import type { StepState } from './stepState';
 
 /** The cache of parsed custom lessons, by their link. */
@@ -35,7 +36,10 @@ export async function findLesson(
   language: Language,
   seed: number | null = null,
 ): Promise<Lesson | ShareRefusal | null> {
-  const lesson = await loadUnrotatedLesson(id, language);
+  const [lesson] = await Promise.all([
+    loadUnrotatedLesson(id, language),
+    id !== TOUR && lazyImport(loadLessonTools, loadFailureReporter('lessons')),
+  ]);
   return lesson && !isRefusal(lesson) ? lessonFor(lesson, seed) : lesson;
 }
 

@@ -220,6 +220,10 @@ function DiagramHost({
 
 let views: Readonly<Record<StageViewName, StageView>> | null = null;
 const loadViews = () => import('../../../scene/views').then(({ stageViews }) => (views = stageViews));
+const loadedViews = () => Promise.resolve(views);
+
+/** Returns the table of views like `useLazyImport`. Loading begins when `isWanted`. */
+export const useStageViews = (isWanted = true) => useLazyImport(isWanted ? loadViews : loadedViews, views);
 
 /**
  * Lazy loads the views other than the ring, and then draws the named one. If they cannot be loaded, it draws
@@ -227,7 +231,7 @@ const loadViews = () => import('../../../scene/views').then(({ stageViews }) => 
  */
 function LazyViewHost(props: Props) {
   const stores = useRunStores();
-  const { value, isMissing } = useLazyImport(loadViews, views);
+  const { value, isMissing } = useStageViews();
   useEffect(() => () => requestViewData(stores, null), [stores]);
   return value || isMissing ? <DiagramHost {...props} view={value?.[props.name] ?? ring} /> : null;
 }
