@@ -27,6 +27,9 @@ const customLessonCache = new Map<string, Lesson>();
 export const cacheCustomLesson = (link: string, lesson: Lesson): void =>
   void customLessonCache.set(link, lesson);
 
+/** Loads the code that a lesson may show in its first step, and the tour does not. */
+const preloadLessonCode = () => Promise.all([loadLessonTools(), import('../../../scene/views')]);
+
 /**
  * Loads a lesson by its name or link, with its servers rotated for `seed`. Returns null for an unknown name,
  * and a refusal for a bad link.
@@ -38,7 +41,7 @@ export async function findLesson(
 ): Promise<Lesson | ShareRefusal | null> {
   const [lesson] = await Promise.all([
     loadUnrotatedLesson(id, language),
-    id !== TOUR && lazyImport(loadLessonTools, loadFailureReporter('lessons')),
+    id !== TOUR && lazyImport(preloadLessonCode, loadFailureReporter('lessons')),
   ]);
   return lesson && !isRefusal(lesson) ? lessonFor(lesson, seed) : lesson;
 }
