@@ -19,8 +19,9 @@ import { settings } from './settings';
 import { failovers, timing } from './timing';
 import { traits } from './traits';
 import { fidelity } from '../../src/i18n/en/fidelity';
+import { readingTextsOf } from '../../src/i18n/reading';
 
-const keysIn = ({ reading }: typeof en) => reading.keys.map(([key, does]) => [`\`${key}\``, does]);
+const keysIn = (words: typeof en) => readingTextsOf(words).keys.map(([key, does]) => [`\`${key}\``, does]);
 const differences = fidelity.differ.each.map(({ why }) => `- ${why}`);
 
 export const pages: Readonly<Record<string, Regions>> = {

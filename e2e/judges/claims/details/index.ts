@@ -22,6 +22,7 @@ import { firstFalse } from '../headlines/truth';
 import { truthOf } from '../labels/truth';
 import type { Truth } from '../labels/truth';
 import { linkKinds, ofLink } from './links';
+import { detailsTextsOf } from '../../../../src/i18n/details';
 
 const ask = <Q extends Question>(question: Q, { run: { simulation, notes } }: Screen) =>
   simulation.read((seen) => answer(question, { ...seen, notes })) as AnswerTo<Q> | null;
@@ -38,7 +39,7 @@ function ofClient({ name, requests, errors, master }: ClientView, truth: Truth, 
   return [
     {
       kind: 'client',
-      text: ({ details }) => details.says.client(name, requests, errors),
+      text: (words) => detailsTextsOf(words).says.client(name, requests, errors),
       check: () =>
         firstFalse({
           'it has counted so many': requests === own.requests && errors === own.errors,
@@ -59,7 +60,10 @@ function ofClient({ name, requests, errors, master }: ClientView, truth: Truth, 
         }
       : {
           kind: 'writesTo',
-          text: ({ details }) => `${name}: ${details.client.writesTo} ${master ?? details.client.unknown}`,
+          text: (words) => {
+            const { writesTo, unknown } = detailsTextsOf(words).client;
+            return `${name}: ${writesTo} ${master ?? unknown}`;
+          },
           check: () => firstFalse({ 'its writes go there': master === target }),
         },
   ];
@@ -104,8 +108,8 @@ function ofStretch(
   }
   return {
     kind: owner === null ? 'slots:unowned' : blocker ? 'slots:failing' : 'slots:served',
-    text: ({ details }) =>
-      `${details.says.slots(rangesText([slots]), owner, blocker, readsFail)} (${replicas.join()}; ${keys})`,
+    text: (words) =>
+      `${detailsTextsOf(words).says.slots(rangesText([slots]), owner, blocker, readsFail)} (${replicas.join()}; ${keys})`,
     check: () =>
       firstFalse(
         truth.slotted

@@ -9,6 +9,7 @@ import type { Statement } from '../claim';
 import { firstFalse, indexOf } from '../headlines/truth';
 import type { Clauses } from '../headlines/truth';
 import type { Truth } from '../labels/truth';
+import { detailsTextsOf } from '../../../../src/i18n/details';
 
 const startsMigration = /^(?:MIGRATE|CLUSTER MIGRATESLOTS|CLUSTER MIGRATION IMPORT) /i;
 
@@ -95,18 +96,20 @@ export function ofLink(link: SeenLink, truth: Truth, screen: Screen): Statement[
   return [
     {
       kind: `cut:${cut}`,
-      text: ({ details }) => details.says.link(...link.ends, cut),
+      text: (words) => detailsTextsOf(words).says.link(...link.ends, cut),
       check: () => firstFalse({ 'so many directions are cut': countCuts() === cuts[cut] }),
     },
     ...link.connections.map((said): Statement => ({
       kind: `connection:${said.what}`,
-      text: ({ details: { link: texts } }) =>
-        `${texts.what[said.what]} · ${said.from} → ${said.to} · ${texts.state[said.state]}`,
+      text: (words) => {
+        const { what, state } = detailsTextsOf(words).link;
+        return `${what[said.what]} · ${said.from} → ${said.to} · ${state[said.state]}`;
+      },
       check: () => firstFalse({ 'that is its purpose': purposes[said.what](said, truth, screen) }),
     })),
     ...link.known.map((said): Statement => ({
       kind: `knows:${said.as}`,
-      text: ({ details }) => `${details.link.knows(said.name, said.of)}: ${JSON.stringify(said)}`,
+      text: (words) => `${detailsTextsOf(words).link.knows(said.name, said.of)}: ${JSON.stringify(said)}`,
       check: () => firstFalse((knows[said.as] as LinkEndClaim<SeenEnd['as']>)(said, truth, screen)),
     })),
   ];

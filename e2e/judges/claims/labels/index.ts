@@ -26,6 +26,7 @@ import type { Truth } from './truth';
 import { isVersionOf } from './version';
 import { wordingClauses } from './wordings';
 import { isPromoted } from '../../../../src/story/state/servers';
+import { detailsTextsOf } from '../../../../src/i18n/details';
 
 /** What an accessible name says besides role and state. */
 function spoken(node: NodeView, world: StatusContext, truth: Truth): Clauses {
@@ -77,7 +78,7 @@ function ofServer(node: ServerView, screen: Screen, world: StatusContext, truth:
     },
     {
       kind: plain.kind,
-      text: ({ details }) => details.says.server(node, plain),
+      text: (words) => detailsTextsOf(words).says.server(node, plain),
       check: () =>
         plain.kind === status.kind ? null : firstFalse(states[plain.kind]({ ...said, status: plain }, truth)),
     },
@@ -89,8 +90,8 @@ function ofSentinel(node: SentinelView, screen: Screen, world: StatusContext, tr
   const wordings = [en, ko].map(({ slotless }) => slotless.stage.sentinel?.state(node, status) ?? []);
   return {
     kind: `sentinel:${status.kind}`,
-    text: ({ slotless, details }) =>
-      `${node.name}: ${slotless.stage.sentinel?.state(node, status)[0] ?? ''} (${details.says.sentinel(node, status)})`,
+    text: (words) =>
+      `${node.name}: ${words.slotless.stage.sentinel?.state(node, status)[0] ?? ''} (${detailsTextsOf(words).says.sentinel(node, status)})`,
     check: () =>
       firstFalse({
         ...watchKinds[status.kind]({ name: node.name, node, status, screen }, truth),

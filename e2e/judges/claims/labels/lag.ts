@@ -7,6 +7,7 @@ import { METRIC_STRIDE } from '../../../../src/worker/protocol';
 import type { Clauses } from '../headlines/truth';
 import type { LabelFacts } from './shared';
 import type { Truth } from './truth';
+import { detailsTextsOf } from '../../../../src/i18n/details';
 
 /** The whole ledger is too slow to read at every screen, and a replica that lacks writes lacks the latest. */
 const LATEST = 40;
@@ -59,7 +60,7 @@ export function headAbove(name: string, truth: Truth): string {
 function detailsOf({ node, screen }: LabelFacts): string {
   const metrics = new Float64Array((node.index + 1) * METRIC_STRIDE);
   metrics.set([node.offset, node.lag ?? NaN, node.keys, 0, node.behind ?? NaN], node.index * METRIC_STRIDE);
-  return lagText(en, en.details.facts, { nodes: screen.look.nodes, metrics }, node);
+  return lagText(en, detailsTextsOf(en).facts, { nodes: screen.look.nodes, metrics }, node);
 }
 
 /** What the label, the accessible name, the details and the table say of a lag. The link's mark has the label's figure. */

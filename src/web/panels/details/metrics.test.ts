@@ -3,6 +3,7 @@ import { catalogue as en } from '../../../i18n/en';
 import { METRIC_STRIDE } from '../../../worker/protocol';
 import type { ServerView } from '../../store';
 import { lagText } from './metrics';
+import { detailsTextsOf } from '../../../i18n/details';
 
 /** n3 copies n2, which copies n1. */
 function lagOfN3(dead: string, behind: number): string {
@@ -19,7 +20,7 @@ function lagOfN3(dead: string, behind: number): string {
   });
   const metrics = new Float64Array(3 * METRIC_STRIDE).fill(Number.NaN);
   metrics[2 * METRIC_STRIDE + 4] = behind;
-  return lagText(en, en.details.facts, { nodes, metrics }, nodes[2] as ServerView);
+  return lagText(en, detailsTextsOf(en).facts, { nodes, metrics }, nodes[2] as ServerView);
 }
 
 test('a replica falls no further behind a dead master', () => {
