@@ -34,6 +34,7 @@ const publicFiles = [
   'engine/actions/fields',
   'engine/actions/ranges',
   'engine/actions/refusals',
+  'engine/client/programs',
   'engine/survey/facts',
   'engine/survey/view',
   'engine/server/keyspace/slot',

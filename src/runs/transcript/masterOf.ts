@@ -1,6 +1,6 @@
 // `master-of:KEY` stands for a server in an action. Source: the transcript format.
 // Boundary: it is replaced before the action is carried out, so a timeline has only real names.
-import { keySlot } from '../../engine';
+import { keySlot } from '../../engine/server/keyspace/slot';
 import type { Simulation } from '../../engine';
 import { rowOf } from '../../engine/actions/fields';
 import type { Config } from '../../engine/config';

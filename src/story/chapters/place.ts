@@ -1,6 +1,6 @@
 // Decides the chapter of each note: its type, and the process that it is about. Null means a routine note,
 // which is in no chapter. The compiler demands a row for every new type of note.
-import { failureIn, isAftermath } from '../../engine';
+import { failureIn, isAftermath } from '../../engine/client/programs';
 import type { NoteOf } from '../../i18n/catalogue';
 import type { ActionNote } from '../../engine/record';
 import { OPERATOR } from '../../i18n/wire';

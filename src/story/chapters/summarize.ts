@@ -3,7 +3,7 @@
 // The page gets only some notes of a kind (worker/frames/noteFilter.ts), so totals come from a note's context,
 // never from counting.
 import { isRefusal } from '../../runs/rediscli/scriptError';
-import { failureIn } from '../../engine';
+import { failureIn } from '../../engine/client/programs';
 import type { ChapterSummary } from '../../i18n/chapters';
 import type { Side } from '../../i18n/cut';
 import { commandText, replyText } from '../../i18n/wire';

@@ -1,6 +1,6 @@
 // The offers about the durability of writes: WAIT, min-replicas-to-write, persistence and the memory limit.
 // Pure.
-import { keySlot } from '../../engine';
+import { keySlot } from '../../engine/server/keyspace/slot';
 import type { Action } from '../../engine/record';
 import type { ServerView } from '../state/run';
 import { hasSlots } from '../state/servers';
