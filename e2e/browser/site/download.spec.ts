@@ -74,7 +74,9 @@ for (const address of ['index.html?lang=ko', 'embed.html'])
     expect(core.filter(isOptionalEngineFile)).toEqual(['src/engine/parts/all.ts']); // emptied
   });
 
-test('the tour loads no other lesson, until the list is opened', async ({ page }) => {
+test('the tour loads no terminal and no glossary, and no other lesson until the list is opened', async ({
+  page,
+}) => {
   const urls: string[] = [];
   page.on('request', (request) => urls.push(request.url()));
   const lessons = () =>
@@ -85,6 +87,10 @@ test('the tour loads no other lesson, until the list is opened', async ({ page }
   await page.goto('?tour&step=compare');
   await expect(mainButton(page)).toBeVisible();
   expect(lessons()).toEqual(['tour']);
+  const modules = urls.filter((url) => url.endsWith('.js') && !url.includes('/worker-')).flatMap(modulesOf);
+  expect(modules.filter((path) => /commandDocs|glossar(?:y|ies)\.ts|panels\/terminal/.test(path))).toEqual(
+    [],
+  );
   await page.getByRole('button', { name: 'Lessons' }).click();
   await expect(page.locator('.topic img').first()).toBeVisible();
   expect(lessons()).toContain('failover');
