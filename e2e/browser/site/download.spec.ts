@@ -18,7 +18,7 @@ import {
 import { holdScripts } from '../holdScripts';
 import { slowLink } from './slowLink';
 
-/** The folders that a first visit may load, with their subfolders unless they end in `*`. Load anything else on demand: see CONTRIBUTING.md. */
+/** The folders that a first visit may load, with their subfolders unless they end in `*`, and single files. Load anything else on demand: see CONTRIBUTING.md. */
 const inWorker = [
   'engine', // but none of its optional parts
   'worker/*',
@@ -31,18 +31,36 @@ const onPage = [
   'scheduler',
   'zustand',
   'd3-{selection,interpolate,color,ease}',
-  'engine/*', // the tables and formats that the page shares with it
-  'engine/{actions,client,server,survey,terminal,versions}',
+  'engine/{config,ipAddress,names,rangeCheck,servers,versions}', // the tables and formats that the page shares with it
+  'engine/actions/{fields,notes,ranges}',
+  'engine/{client/programs,server/quoting,server/keyspace/slot,terminal/format,terminal/outputs}',
   'worker/*',
   'worker/{director,frames,messages,page,time}',
-  'runs/{timeline,transcript,share,rediscli}',
-  'i18n',
+  'runs/timeline',
+  'runs/rediscli/{echo,head,printable,scriptError}',
+  'runs/share/{address,authored,base,compared,defaultView,followedKeys,languages,presets,printRun,privateNames}',
+  'runs/share/{query,refusal,rules,scenarios,sharedView,siteFiles,sitePaths,stageViewNames,topics,traffic}',
+  'runs/transcript/{actions,bytes,fileKinds,marks,masterOf,notes,outputLimits,packed,printSettings}',
+  'runs/transcript/{listDirectives,processes,quantities,script,settings,timed,values,words}',
+  'i18n', // but not `lazyTexts`
   'story/{state,key,chapters,headline,outcome,sentence,offers}',
   'scene/*',
   'scene/{diagram,clients,signs,draw,stage,ring}',
-  'web/{app,embed,firstScreen,offline,player,store,ui,view}',
-  'web/panels/{act,gestures,key,present,scene,sequence,share,story,time}',
+  'web/{app,firstScreen,offline,store,ui,view}',
+  'web/panels/{act,gestures,key,present,scene,sequence,story,time}',
+  'web/panels/share/{AddressSync,DropOverlay,DropTarget,RefusedLinkPage,ShareNotices,addressHistory,lazyOpenInput}',
 ];
+/** What a figure loads besides, mostly to read its transcript or link. */
+const inFigure = [
+  'engine/{directives,actions/refusals,server/config,server/commands/integers}',
+  'engine/server/{reply,longReply,keyspace/sequence}',
+  'runs/{transcript,share}',
+  'web/{embed,player}',
+  'web/panels/share/{matchPreset,openInput}',
+];
+/** Matches the texts that load with their panels. */
+const lazyTexts =
+  /^i18n\/\w+\/(?:class|details|facts|figure|glossary|learn|network|reading|terminal|why|writes)\.ts$/;
 
 const modulesOf = (url: string): string[] => JSON.parse(readFileSync(modulesFile(url), 'utf8')) as string[];
 
@@ -61,11 +79,20 @@ for (const address of ['index.html?lang=ko', 'embed.html'])
     const others = urls
       .filter((url) => url.endsWith('.js') && !/\/engine-(?!core-)/.test(url)) // engineParts.spec.ts has the parts
       .flatMap((url) => {
-        const allowed = (/\/(?:worker|engine)-/.test(url) ? inWorker : onPage).flatMap(expand);
+        const allowed = (
+          /\/(?:worker|engine)-/.test(url)
+            ? inWorker
+            : [...onPage, ...(address === 'embed.html' ? inFigure : [])]
+        ).flatMap(expand);
         return modulesOf(url)
           .map((path) => path.replace(/^(?:src|node_modules)\//, ''))
           .filter(
-            (path) => !allowed.some((folder) => path.startsWith(folder) || folder === `${dirname(path)}/*/`),
+            (path) =>
+              lazyTexts.test(path) ||
+              !allowed.some(
+                (folder) =>
+                  path.replace(/\.tsx?$/, '/').startsWith(folder) || folder === `${dirname(path)}/*/`,
+              ),
           );
       });
     expect(others).toEqual([]);
@@ -87,7 +114,9 @@ test('the tour loads no terminal and no glossary, and no other lesson until the 
   await page.goto('?tour&step=compare');
   await expect(mainButton(page)).toBeVisible();
   expect(lessons()).toEqual(['tour']);
-  const modules = urls.filter((url) => url.endsWith('.js') && !url.includes('/worker-')).flatMap(modulesOf);
+  const modules = urls
+    .filter((url) => url.endsWith('.js') && !/\/(?:worker|engine)-/.test(url))
+    .flatMap(modulesOf);
   expect(modules.filter((path) => /commandDocs|glossar(?:y|ies)\.ts|panels\/terminal/.test(path))).toEqual(
     [],
   );

@@ -168,6 +168,18 @@ test('the table of a class that did not arrive comes with a reload', async ({ pa
   complaints.splice(0);
 });
 
+test('a saved run whose reader did not arrive is kept for the next reload', async ({ page, complaints }) => {
+  await openPage(page, world);
+  await button(page, 'Kill n1').click();
+  await expect(node(page, 'n1')).toHaveAttribute('data-process', 'dead');
+  await page.route(/assets\/savedRuns-/, (route) => route.fulfill({ status: 404 }), { times: 1 });
+  await page.reload();
+  await expect(page.getByRole('alert')).toHaveText(/could not start.*reload/);
+  await page.reload();
+  await expect(node(page, 'n1')).toHaveAttribute('data-process', 'dead');
+  complaints.splice(0);
+});
+
 test('an engine that did not arrive is asked for again', async ({ page, complaints }) => {
   await page.route(/assets\/mainThreadEngine-/, (route) => route.fulfill({ status: 404 }));
   await page.goto(`${world}&worker=off`);
