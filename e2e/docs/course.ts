@@ -4,7 +4,7 @@ import { builtInLessons } from '../../src/lessons/known';
 import { grouped } from '../../src/lessons/order';
 import { playgroundPath } from '../../src/runs/share/sitePaths';
 import { table } from './markdown';
-import { learnTextsOf } from '../../src/i18n/learn';
+import { learnTextsOf } from '../../src/i18n/lazy/learn';
 
 /** `page` is the playground's file, from the page of the manual. */
 export function course({ language }: Catalogue, head: readonly string[], page: string): string {

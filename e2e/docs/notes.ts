@@ -11,7 +11,7 @@ import type { Regions } from './markdown';
 import { examples, groups } from './noteExamples';
 import type { FieldsOf } from './noteExamples';
 import { migrationFailures } from '../../src/i18n/en/migration/notes';
-import { readingTextsOf } from '../../src/i18n/reading';
+import { readingTextsOf } from '../../src/i18n/lazy/reading';
 
 const subjects: Readonly<Record<string, string>> = {
   clients: 'A real client',

@@ -19,7 +19,7 @@ import { settings } from './settings';
 import { failovers, timing } from './timing';
 import { traits } from './traits';
 import { fidelity } from '../../src/i18n/en/fidelity';
-import { readingTextsOf } from '../../src/i18n/reading';
+import { readingTextsOf } from '../../src/i18n/lazy/reading';
 
 const keysIn = (words: typeof en) => readingTextsOf(words).keys.map(([key, does]) => [`\`${key}\``, does]);
 const differences = fidelity.differ.each.map(({ why }) => `- ${why}`);

@@ -1,5 +1,5 @@
 // The shape of a language: the texts that the page starts with. A language in which one is missing does not compile.
-// Boundary: the texts of lazy panels load with them; see `byLanguage`.
+// Boundary: the texts of lazy panels load with them, from the folder `lazy`.
 import type { ActionRefusal } from '../engine/actions/refusals';
 import type { ConfigError } from '../engine/config';
 import type { Note, NoteType } from '../engine/record';

@@ -1,8 +1,5 @@
 // The shape of a language's texts for writes and what became of them.
 // Boundary: reading.ts explains why a write was lost.
-import { byLanguage } from './catalogue';
-import { writes as en } from './en/writes';
-import { writes as ko } from './ko/writes';
 
 type Place = 'everywhere' | 'someReplicas' | 'masterOnly' | 'otherMaster' | 'elsewhere' | 'superseded';
 
@@ -59,5 +56,3 @@ export interface WritesTexts {
    */
   readonly failed: (why: string) => string;
 }
-
-export const writesTextsOf = byLanguage<WritesTexts>({ en, ko });

@@ -11,7 +11,7 @@ import type { Fork, Screen } from '../screens';
 import type { ClaimJudge, Statement } from './claim';
 import { firstFalse } from './headlines/truth';
 import type { Clauses } from './headlines/truth';
-import { terminalTextsOf } from '../../../src/i18n/terminal';
+import { terminalTextsOf } from '../../../src/i18n/lazy/terminal';
 
 /** "A few seconds", µs. */
 const SOON = 8_000_000;

@@ -5,7 +5,7 @@ import type { Simulation } from '../../engine';
 import { loadCatalogue } from '../../i18n';
 import { describeMistake, isMistake, parseTranscript, runTranscript } from '../../runs/transcript';
 import { parseFact } from './facts';
-import { learnTextsOf } from '../../i18n/learn';
+import { learnTextsOf } from '../../i18n/lazy/learn';
 
 const SLOWED = 'command-time=10ms connections=4 seed=7';
 

@@ -3,7 +3,7 @@
 // Boundary: directives.ts validates. This file is separate because the terminal needs only this
 // much.
 import { isIdleDirective } from '../../engine/directives';
-import { listDirectiveNames } from './printSettings';
+import { listDirectiveNames } from './listDirectives';
 
 /**
  * Converts a value from a transcript's spelling to that of redis.conf. Lists have commas

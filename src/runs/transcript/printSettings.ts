@@ -1,13 +1,10 @@
 // Prints redis.conf directives and listed servers as a transcript writes them.
 // Boundary: directives.ts and servers.ts parse them. That needs the tables of redis.conf, and printing does not.
 import type { PlacedServer } from '../../engine/servers';
+import { listDirectiveNames } from './listDirectives';
 import { printValue } from './settings';
 
 const BUS_OFFSET = 10_000;
-
-/** Matches the names of directives whose value is a list of words. */
-export const listDirectiveNames =
-  /^(?:bind|save|shutdown-on-sig(?:int|term)|client-output-buffer-limit|latency-tracking-info-percentiles|oom-score-adj-values)$/;
 
 /**
  * Prints a directive and its redis.conf value as a transcript's `name=value`. The inverse of

@@ -11,7 +11,7 @@ import { lessonFolder, renderLessonDocument, pathTo } from './pageTemplate';
 import type { SiteConfig } from './pageTemplate';
 import { playgroundPath } from '../../runs/share/sitePaths';
 import type { Catalogue } from '../../i18n';
-import { learnTextsOf } from '../../i18n/learn';
+import { learnTextsOf } from '../../i18n/lazy/learn';
 import { escapeHtml } from '../../runs/share/escapeHtml';
 
 type LessonEntry = Pick<Article, 'name' | 'lesson'>;

@@ -23,7 +23,7 @@ import { demoOfTerm, glossaryPage } from './glossary';
 import style from './glossary.css?raw';
 import { errorsByTerm, synonyms } from './synonyms';
 import { glossaries } from '../../i18n/glossaries';
-import { learnTextsOf } from '../../i18n/learn';
+import { learnTextsOf } from '../../i18n/lazy/learn';
 
 type ReadFile = (path: string) => string | null;
 

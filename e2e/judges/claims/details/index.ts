@@ -22,7 +22,7 @@ import { firstFalse } from '../headlines/truth';
 import { truthOf } from '../labels/truth';
 import type { Truth } from '../labels/truth';
 import { linkKinds, ofLink } from './links';
-import { detailsTextsOf } from '../../../../src/i18n/details';
+import { detailsTextsOf } from '../../../../src/i18n/lazy/details';
 
 const ask = <Q extends Question>(question: Q, { run: { simulation, notes } }: Screen) =>
   simulation.read((seen) => answer(question, { ...seen, notes })) as AnswerTo<Q> | null;

@@ -9,7 +9,7 @@ import type { Statement } from '../claim';
 import { firstFalse, indexOf } from '../headlines/truth';
 import type { Clauses } from '../headlines/truth';
 import type { Truth } from '../labels/truth';
-import { detailsTextsOf } from '../../../../src/i18n/details';
+import { detailsTextsOf } from '../../../../src/i18n/lazy/details';
 
 const startsMigration = /^(?:MIGRATE|CLUSTER MIGRATESLOTS|CLUSTER MIGRATION IMPORT) /i;
 

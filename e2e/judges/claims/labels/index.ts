@@ -26,7 +26,7 @@ import type { Truth } from './truth';
 import { isVersionOf } from './version';
 import { wordingClauses } from './wordings';
 import { isPromoted } from '../../../../src/story/state/servers';
-import { detailsTextsOf } from '../../../../src/i18n/details';
+import { detailsTextsOf } from '../../../../src/i18n/lazy/details';
 
 /** What an accessible name says besides role and state. */
 function spoken(node: NodeView, world: StatusContext, truth: Truth): Clauses {

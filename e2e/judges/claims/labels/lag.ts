@@ -7,7 +7,7 @@ import { METRIC_STRIDE } from '../../../../src/worker/protocol';
 import type { Clauses } from '../headlines/truth';
 import type { LabelFacts } from './shared';
 import type { Truth } from './truth';
-import { detailsTextsOf } from '../../../../src/i18n/details';
+import { detailsTextsOf } from '../../../../src/i18n/lazy/details';
 
 /** The whole ledger is too slow to read at every screen, and a replica that lacks writes lacks the latest. */
 const LATEST = 40;

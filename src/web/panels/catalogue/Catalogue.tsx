@@ -14,7 +14,7 @@ import { LessonEntryLink, LessonItem, openLessonEntry, useLessonEntries } from '
 import type { LessonWithProgress } from '../learn/lessonLinks';
 import { VersionChoice } from '../worlds/VersionChoice';
 import { ScenarioButton, TopicCards } from './TopicCards';
-import { learnTextsOf } from '../../../i18n/learn';
+import { learnTextsOf } from '../../../i18n/lazy/learn';
 
 interface LessonsProps {
   readonly lessons: readonly LessonWithProgress[];

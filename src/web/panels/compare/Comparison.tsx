@@ -12,7 +12,7 @@ import { ComparedMetricCell, useAreInStep, useCostMetrics, useMetricLabels } fro
 import { MitigationResult } from './MitigationResult';
 import { WorldLetter, useComparedWorldName } from './worldNames';
 import { WhyDifferent } from './WhyDifferent';
-import { terminalTextsOf } from '../../../i18n/terminal';
+import { terminalTextsOf } from '../../../i18n/lazy/terminal';
 
 const bothStores = [front, beside] as const;
 

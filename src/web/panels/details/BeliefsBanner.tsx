@@ -9,7 +9,7 @@ import { useRunState, useRunStores } from '../../ui/runStores';
 import { toBelievedFrame } from './believedFrame';
 import { useDisputes } from './useDisputes';
 import { useWords } from '../../ui/words';
-import { detailsTextsOf } from '../../../i18n/details';
+import { detailsTextsOf } from '../../../i18n/lazy/details';
 
 const BELIEFS_POLL_MS = 200;
 

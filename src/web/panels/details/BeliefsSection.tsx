@@ -1,7 +1,7 @@
 // The Beliefs section of the Details panel: a matrix of which process suspects which, and the facts on which
 // running processes disagree.
 import { slotsText } from '../../../i18n';
-import { detailsTextsOf } from '../../../i18n/details';
+import { detailsTextsOf } from '../../../i18n/lazy/details';
 import type { Dispute, HealthOpinion } from '../../store';
 import { useWords } from '../../ui/words';
 import { useDisputes } from './useDisputes';

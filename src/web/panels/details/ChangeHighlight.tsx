@@ -3,7 +3,7 @@ import { useEffect, useState } from 'react';
 import type { ReactNode } from 'react';
 import { useRunState } from '../../ui/runStores';
 import { useWords } from '../../ui/words';
-import { detailsTextsOf } from '../../../i18n/details';
+import { detailsTextsOf } from '../../../i18n/lazy/details';
 
 interface ValueHistory<T> {
   readonly note: number;

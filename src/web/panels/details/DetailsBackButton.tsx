@@ -6,7 +6,7 @@ import { parseLinkOrMessage } from '../../../story/state/selectionNames';
 import { useRunState } from '../../ui/runStores';
 import { useEscape } from '../../ui/useEscape';
 import { useWords } from '../../ui/words';
-import { detailsTextsOf } from '../../../i18n/details';
+import { detailsTextsOf } from '../../../i18n/lazy/details';
 
 /**
  * Whether the focus is in the Details panel. A selection made there extends the history; one on the stage

@@ -1,7 +1,7 @@
 // The Disk section of a server's details: its RDB and AOF files, and how many keys would survive a kill or a
 // power loss now.
 import { stamp } from '../../../i18n';
-import { detailsTextsOf } from '../../../i18n/details';
+import { detailsTextsOf } from '../../../i18n/lazy/details';
 import { useQuery } from '../../ui/useQuery';
 import { useWords } from '../../ui/words';
 import { ChangeHighlight } from './ChangeHighlight';

@@ -1,7 +1,7 @@
 // A collapsible section of the Details panel.
 import type { ReactNode } from 'react';
 import type { DetailsSection } from '../../../i18n';
-import { detailsTextsOf } from '../../../i18n/details';
+import { detailsTextsOf } from '../../../i18n/lazy/details';
 import { FoldableSection } from '../../ui/FoldableSection';
 import { useWords } from '../../ui/words';
 

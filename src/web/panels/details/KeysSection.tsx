@@ -7,7 +7,7 @@ import { toBytes } from '../../../runs/transcript/bytes';
 import { useQuery } from '../../ui/useQuery';
 import { useWords } from '../../ui/words';
 import { ScrollRegion } from './ScrollRegion';
-import { detailsTextsOf } from '../../../i18n/details';
+import { detailsTextsOf } from '../../../i18n/lazy/details';
 
 interface TableProps {
   readonly rows: readonly SeenKey[];

@@ -9,7 +9,7 @@ import { FoldableSection } from '../../ui/FoldableSection';
 import { useQuery } from '../../ui/useQuery';
 import { useWords } from '../../ui/words';
 import { WireSection } from './WireSection';
-import { detailsTextsOf } from '../../../i18n/details';
+import { detailsTextsOf } from '../../../i18n/lazy/details';
 
 type LinkEnds = readonly [string, string];
 const isCutNow = ({ ways }: SeenLink): boolean => ways.some(({ cut }) => cut);

@@ -3,7 +3,7 @@
 import { useQuery } from '../../ui/useQuery';
 import { useWords } from '../../ui/words';
 import { ScrollRegion } from './ScrollRegion';
-import { detailsTextsOf } from '../../../i18n/details';
+import { detailsTextsOf } from '../../../i18n/lazy/details';
 
 export function LogSection({ name }: { readonly name: string }) {
   const { log: texts, sections } = detailsTextsOf(useWords());

@@ -2,7 +2,7 @@
 import { useId, useState } from 'react';
 import type { FormEvent } from 'react';
 import { readable } from '../../../i18n/wire';
-import { detailsTextsOf } from '../../../i18n/details';
+import { detailsTextsOf } from '../../../i18n/lazy/details';
 import { controls } from '../../store';
 import type { SeenMessage } from '../../store';
 import { parseTypedNumber } from '../../ui/parseTypedNumber';

@@ -6,7 +6,7 @@ import { controls } from '../../store';
 import type { SeenMessage } from '../../store';
 import { linkName, messageName } from '../../../story/state/selectionNames';
 import { readable } from '../../../i18n/wire';
-import { detailsTextsOf } from '../../../i18n/details';
+import { detailsTextsOf } from '../../../i18n/lazy/details';
 import { FoldableSection } from '../../ui/FoldableSection';
 import { useQuery } from '../../ui/useQuery';
 import { useRunLive } from '../../ui/runStores';

@@ -20,7 +20,7 @@ import { StreamSection } from './StreamSection';
 import { WatchedSection } from './WatchedSection';
 import { WireSection } from './WireSection';
 import { useWords } from '../../ui/words';
-import { detailsTextsOf } from '../../../i18n/details';
+import { detailsTextsOf } from '../../../i18n/lazy/details';
 
 const ReplicaWhyNot = lazyComponent(() => import('../story/why').then((module) => module.ReplicaWhyNot));
 

@@ -6,7 +6,7 @@ import type { ReactNode } from 'react';
 import { versionName } from '../../../engine/versions';
 import { percentOf, slotsText, stamp } from '../../../i18n';
 import type { TermId } from '../../../i18n';
-import { detailsTextsOf } from '../../../i18n/details';
+import { detailsTextsOf } from '../../../i18n/lazy/details';
 import type { NodeView, LatestFrame, SentinelView, ServerView } from '../../store';
 import { isServer } from '../../../story/state/servers';
 import { keyCountInFrame, lagText, memoryInFrame, offsetInFrame } from './metrics';

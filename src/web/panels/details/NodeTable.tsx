@@ -8,7 +8,7 @@ import { useRunState } from '../../ui/runStores';
 import { TermButton } from '../../ui/Term';
 import { useWords } from '../../ui/words';
 import { lagText, offsetInFrame } from './metrics';
-import { detailsTextsOf } from '../../../i18n/details';
+import { detailsTextsOf } from '../../../i18n/lazy/details';
 
 const useIsCluster = (): boolean => useRunState((state) => state.run?.config.deployment === 'cluster');
 

@@ -7,7 +7,7 @@ import { useRunState } from '../../ui/runStores';
 import { useValueBeforeNote } from './ChangeHighlight';
 import { ScrollRegion } from './ScrollRegion';
 import { useWords } from '../../ui/words';
-import { detailsTextsOf } from '../../../i18n/details';
+import { detailsTextsOf } from '../../../i18n/lazy/details';
 
 type ReportKind = Extract<Question, { readonly kind: 'report' }>['which'];
 

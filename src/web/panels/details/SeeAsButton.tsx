@@ -2,7 +2,7 @@
 import { controls } from '../../store';
 import { useRunState, useRunStores } from '../../ui/runStores';
 import { useWords } from '../../ui/words';
-import { detailsTextsOf } from '../../../i18n/details';
+import { detailsTextsOf } from '../../../i18n/lazy/details';
 
 export function SeeAsButton({ name }: { readonly name: string }) {
   const stores = useRunStores();

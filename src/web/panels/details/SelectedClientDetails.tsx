@@ -8,7 +8,7 @@ import { LinksSection } from './LinkDetails';
 import { FoldedDetailsSection } from './FoldedDetailsSection';
 import { SeeAsButton } from './SeeAsButton';
 import { WireSection } from './WireSection';
-import { detailsTextsOf } from '../../../i18n/details';
+import { detailsTextsOf } from '../../../i18n/lazy/details';
 
 function SlotTable({ name }: { readonly name: string }) {
   const { client: texts } = detailsTextsOf(useWords());

@@ -4,7 +4,7 @@
 import { useState } from 'react';
 import type { KeyboardEvent } from 'react';
 import { readable } from '../../../i18n/wire';
-import { detailsTextsOf } from '../../../i18n/details';
+import { detailsTextsOf } from '../../../i18n/lazy/details';
 import { controls } from '../../store';
 import type { SeenSetting } from '../../store';
 import { toBytes } from '../../../runs/transcript/bytes';

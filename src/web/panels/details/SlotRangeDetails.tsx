@@ -5,7 +5,7 @@ import { controls } from '../../store';
 import { useQuery } from '../../ui/useQuery';
 import { useRunState } from '../../ui/runStores';
 import { useWords } from '../../ui/words';
-import { detailsTextsOf } from '../../../i18n/details';
+import { detailsTextsOf } from '../../../i18n/lazy/details';
 
 const SLOTS = 16_384;
 

@@ -3,7 +3,7 @@ import { useQuery } from '../../ui/useQuery';
 import { useWords } from '../../ui/words';
 import { ChangeHighlight } from './ChangeHighlight';
 import { ScrollRegion } from './ScrollRegion';
-import { detailsTextsOf } from '../../../i18n/details';
+import { detailsTextsOf } from '../../../i18n/lazy/details';
 
 export function WatchedSection({ name }: { readonly name: string }) {
   const words = useWords();

@@ -4,7 +4,7 @@ import type { SeenMessage } from '../../store';
 import { useQuery } from '../../ui/useQuery';
 import { useWords } from '../../ui/words';
 import { MessageFields, TamperControls } from './MessageContents';
-import { detailsTextsOf } from '../../../i18n/details';
+import { detailsTextsOf } from '../../../i18n/lazy/details';
 
 const MAX_LISTED_MESSAGES = 30;
 

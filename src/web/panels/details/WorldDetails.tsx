@@ -12,7 +12,7 @@ import { BeliefsSection } from './BeliefsSection';
 import { NodeTable } from './NodeTable';
 import { FoldedDetailsSection } from './FoldedDetailsSection';
 import { WireSection } from './WireSection';
-import { detailsTextsOf } from '../../../i18n/details';
+import { detailsTextsOf } from '../../../i18n/lazy/details';
 
 function ClientTable() {
   const { number, labels } = useWords();

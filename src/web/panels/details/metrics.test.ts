@@ -3,7 +3,7 @@ import { catalogue as en } from '../../../i18n/en';
 import { METRIC_STRIDE } from '../../../worker/protocol';
 import type { ServerView } from '../../store';
 import { lagText } from './metrics';
-import { detailsTextsOf } from '../../../i18n/details';
+import { detailsTextsOf } from '../../../i18n/lazy/details';
 
 /** n3 copies n2, which copies n1. */
 function lagOfN3(dead: string, behind: number): string {

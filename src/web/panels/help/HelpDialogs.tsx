@@ -2,7 +2,7 @@
 import { fidelity as en } from '../../../i18n/en/fidelity';
 import type { Fidelity } from '../../../i18n/fidelity';
 import { fidelity as ko } from '../../../i18n/ko/fidelity';
-import { readingTextsOf } from '../../../i18n/reading';
+import { readingTextsOf } from '../../../i18n/lazy/reading';
 import { ModalDialog } from '../../ui/ModalDialog';
 import { useWords } from '../../ui/words';
 

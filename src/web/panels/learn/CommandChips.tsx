@@ -1,8 +1,8 @@
 // Buttons with the commands that a step suggests. A click sends the command. One that ends with … is put into
 // the input for the student to complete.
 import { useWords } from '../../ui/words';
-import { withUnbrokenOptions } from './Prose';
-import { learnTextsOf } from '../../../i18n/learn';
+import { withUnbrokenOptions } from './unbrokenOptions';
+import { learnTextsOf } from '../../../i18n/lazy/learn';
 
 interface Props {
   readonly chips: readonly string[];

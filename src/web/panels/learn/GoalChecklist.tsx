@@ -8,8 +8,8 @@ import type { StepProps } from './lessons';
 import { Prose } from './Prose';
 import type { GoalStatus } from './useGoalStatus';
 import { studentWorkStore, workInStep } from './studentWork';
-import { classTextsOf } from '../../../i18n/class';
-import { learnTextsOf } from '../../../i18n/learn';
+import { classTextsOf } from '../../../i18n/lazy/class';
+import { learnTextsOf } from '../../../i18n/lazy/learn';
 
 interface Props extends StepProps {
   readonly status: GoalStatus;

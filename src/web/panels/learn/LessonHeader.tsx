@@ -13,8 +13,8 @@ import { locatedStepsOf } from './lessons';
 import type { StepProps } from './lessons';
 import { leaveLessons, openInPlayground } from './navigation';
 import { StudentNumberForm, useCanStartStep } from './StudentIdentity';
-import { classTextsOf } from '../../../i18n/class';
-import { learnTextsOf } from '../../../i18n/learn';
+import { classTextsOf } from '../../../i18n/lazy/class';
+import { learnTextsOf } from '../../../i18n/lazy/learn';
 
 interface Props extends StepProps {
   readonly lesson: Lesson;

@@ -26,7 +26,7 @@ import { useStepState } from './stepState';
 import { StudentPrompt, useCanStartStep } from './StudentIdentity';
 import { StepTitle } from './StepTitle';
 import { useSceneSetup } from './useSceneSetup';
-import { learnTextsOf } from '../../../i18n/learn';
+import { learnTextsOf } from '../../../i18n/lazy/learn';
 
 interface Props {
   readonly lesson: Read;

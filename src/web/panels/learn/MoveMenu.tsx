@@ -12,7 +12,7 @@ import { buildPuzzleBoard, possibleMovesAt, tapBehaviorOf } from './puzzleBoard'
 import type { LocatedStep, StepProps } from './lessons';
 import { puzzleLabels } from './moveText';
 import { canMove, makeMove } from './puzzleMoves';
-import { learnTextsOf } from '../../../i18n/learn';
+import { learnTextsOf } from '../../../i18n/lazy/learn';
 
 /**
  * Returns the puzzle's moves with the servers they belong to, and their labels. Both are empty if the step is

@@ -13,7 +13,7 @@ import { useStepState } from './stepState';
 import { useGoalStatus } from './useGoalStatus';
 import { useLesson } from './useLesson';
 import { useSceneSetup } from './useSceneSetup';
-import { learnTextsOf } from '../../../i18n/learn';
+import { learnTextsOf } from '../../../i18n/lazy/learn';
 
 function TaskStatus({ challenge, ...props }: StepProps & { readonly challenge: Challenge }) {
   const status = useGoalStatus(props, challenge);

@@ -8,6 +8,7 @@ import { TextWithTerms } from '../../ui/Term';
 import { useWords } from '../../ui/words';
 import { markTerms, buildTermMatcher } from './glossaryTerms';
 import { useLessonTools } from './lazyLessonTools';
+import { withUnbrokenOptions } from './unbrokenOptions';
 
 /** The Markdown link reference definitions of the open lesson. */
 export const LinkDefinitionsContext = createContext('');
@@ -15,21 +16,6 @@ export const LinkDefinitionsContext = createContext('');
 /** The attributes that make a link open in a new tab, so that the run is not lost. */
 const newTab = { target: '_blank', rel: 'noreferrer' };
 const tagsWithoutTerms = new Set(['a', 'strong']);
-
-/**
- * Wraps each `--option` in a span that does not break. A line break after its hyphens would hide how to type
- * it.
- */
-export const withUnbrokenOptions = (code: string): ReactNode =>
-  code.split(/(--[\w-]{1,24})/).map((part, i) =>
-    i % 2 === 0 ? (
-      part
-    ) : (
-      <span key={i} className="option">
-        {part}
-      </span>
-    ),
-  );
 
 /** Wraps a rendered code span, for example in a button. `text` is its plain text. */
 export type WrapCode = (text: string, code: ReactNode) => ReactNode;

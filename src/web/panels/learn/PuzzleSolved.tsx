@@ -10,7 +10,7 @@ import { SuccessBadge } from './SuccessBadge';
 import type { StepProps } from './lessons';
 import { ScrollPane } from './ScrollPane';
 import { Prose } from './Prose';
-import { learnTextsOf } from '../../../i18n/learn';
+import { learnTextsOf } from '../../../i18n/lazy/learn';
 
 function challengeUrl({ id, step }: LessonPlace, moves: readonly number[]): string {
   const url = new URL(lessonAddress(location.href, id, false));

@@ -17,7 +17,7 @@ import { InlineMarkdown, Prose } from './Prose';
 import { canMove, makeMove, replayMoves } from './puzzleMoves';
 import { PuzzleSolved } from './PuzzleSolved';
 import { useDebouncedHeadline } from './useDebouncedHeadline';
-import { learnTextsOf } from '../../../i18n/learn';
+import { learnTextsOf } from '../../../i18n/lazy/learn';
 
 interface Props extends StepProps {
   readonly puzzle: Rules;

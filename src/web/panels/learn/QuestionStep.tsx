@@ -12,7 +12,7 @@ import { updateStepState } from './stepState';
 import { LazyStepTerminal } from './lazyLessonTools';
 import { StepTrafficSlider } from './StepTrafficSlider';
 import { usePlayOnFirstAction, useStepTimeRange } from './useLesson';
-import { learnTextsOf } from '../../../i18n/learn';
+import { learnTextsOf } from '../../../i18n/lazy/learn';
 
 /** Shows the chosen answer and the right one, each with its explanation. */
 function AnswerComparison({ located: { step }, state }: StepProps) {

@@ -29,8 +29,8 @@ import { makeMove, playBestSolution, skipPlayback, undoMove } from './puzzleMove
 import { updateStepState } from './stepState';
 import { useLessonClickerKeys } from './useLessonClickerKeys';
 import { firstAnswer, studentWorkStore } from './studentWork';
-import { classTextsOf } from '../../../i18n/class';
-import { learnTextsOf } from '../../../i18n/learn';
+import { classTextsOf } from '../../../i18n/lazy/class';
+import { learnTextsOf } from '../../../i18n/lazy/learn';
 
 const lessonAfter = (id: string): string | undefined =>
   lessonNames.includes(id) ? lessonNames[lessonNames.indexOf(id) + 1] : undefined;

@@ -7,7 +7,7 @@ import { keepsRunning } from './lessons';
 import type { StepProps } from './lessons';
 import { goToStep, playStepEvent } from './navigation';
 import { replayLastMove } from './puzzleMoves';
-import { learnTextsOf } from '../../../i18n/learn';
+import { learnTextsOf } from '../../../i18n/lazy/learn';
 
 /**
  * Returns a function that replays the last event or puzzle move, or null if there is none. In a tour, the

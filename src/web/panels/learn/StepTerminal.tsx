@@ -15,8 +15,8 @@ import type { TerminalInputHandle } from '../terminal/TerminalScreen';
 import { pendingWindowScreen, defaultTerminalTarget } from '../terminal/windows';
 import { hasActed } from '../time/hasActed';
 import { CommandChips } from './CommandChips';
-import { learnTextsOf } from '../../../i18n/learn';
-import { terminalTextsOf } from '../../../i18n/terminal';
+import { learnTextsOf } from '../../../i18n/lazy/learn';
+import { terminalTextsOf } from '../../../i18n/lazy/terminal';
 
 /** The target that means "any server": redis-cli then follows redirects. */
 const ANY_SERVER = '';

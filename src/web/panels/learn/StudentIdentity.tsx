@@ -16,7 +16,7 @@ import { eraseProgress } from './progress';
 import { stepStateAt, useStepState } from './stepState';
 import { useLesson } from './useLesson';
 import { claimWork, eraseWork, firstAnswer, studentNumberOf, studentWorkStore } from './studentWork';
-import { classTextsOf } from '../../../i18n/class';
+import { classTextsOf } from '../../../i18n/lazy/class';
 
 interface Props {
   readonly place: LessonPlace;

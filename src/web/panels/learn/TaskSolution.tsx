@@ -9,9 +9,9 @@ import { useWords } from '../../ui/words';
 import { solutionMoveText } from './moveText';
 import type { LocatedStep } from './lessons';
 import { solutionTimeRange } from './timeRanges';
-import { withUnbrokenOptions } from './Prose';
+import { withUnbrokenOptions } from './unbrokenOptions';
 import type { WrapCode } from './Prose';
-import { learnTextsOf } from '../../../i18n/learn';
+import { learnTextsOf } from '../../../i18n/lazy/learn';
 
 interface Props {
   readonly located: LocatedStep;

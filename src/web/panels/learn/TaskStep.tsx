@@ -17,7 +17,7 @@ import { stepStateAt } from './stepState';
 import { LazyStepTerminal, useLessonTools } from './lazyLessonTools';
 import { StepTrafficSlider } from './StepTrafficSlider';
 import { useGoalStatus } from './useGoalStatus';
-import { learnTextsOf } from '../../../i18n/learn';
+import { learnTextsOf } from '../../../i18n/lazy/learn';
 
 /** Whether a code span is one command line with arguments. A bare command name does not count. */
 const isInsertableCommand = (code: string, startsWithRedisCommand: (line: string) => boolean): boolean =>

@@ -10,7 +10,7 @@ import { Prose } from './Prose';
 import type { WrapCode } from './Prose';
 import { updateStepState } from './stepState';
 import type { StepState } from './stepState';
-import { learnTextsOf } from '../../../i18n/learn';
+import { learnTextsOf } from '../../../i18n/lazy/learn';
 
 interface Props extends StepProps {
   readonly text: readonly string[];

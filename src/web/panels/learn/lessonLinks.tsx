@@ -10,7 +10,7 @@ import { useStore } from '../../store';
 import { useWords } from '../../ui/words';
 import { firstStepPlace, goToStep, currentLessonPlace } from './navigation';
 import { useLessonProgress } from './progress';
-import { learnTextsOf } from '../../../i18n/learn';
+import { learnTextsOf } from '../../../i18n/lazy/learn';
 
 /** A built-in lesson, with the student's progress in it. */
 export interface LessonWithProgress {

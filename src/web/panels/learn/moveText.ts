@@ -2,7 +2,7 @@
 // page's own offers where they fit. Pure.
 import type { Action } from '../../../engine/record';
 import type { Catalogue } from '../../../i18n';
-import { learnTextsOf } from '../../../i18n/learn';
+import { learnTextsOf } from '../../../i18n/lazy/learn';
 import type { Part, Puzzle } from '../../../lessons/lesson';
 import { actionsOf } from '../../../lessons/play/solution';
 import type { Move, TaskButton } from '../../../lessons/play/solution';

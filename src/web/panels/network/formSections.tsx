@@ -10,8 +10,8 @@ import { ChaosForm } from './ChaosForm';
 import { CutForm } from './CutForm';
 import { LinkConditionsForm } from './LinkConditionsForm';
 import { CurrentWorkloadForm } from './CurrentWorkloadForm';
-import { detailsTextsOf } from '../../../i18n/details';
-import { networkTextsOf } from '../../../i18n/network';
+import { detailsTextsOf } from '../../../i18n/lazy/details';
+import { networkTextsOf } from '../../../i18n/lazy/network';
 
 /**
  * The section with the form for a link's conditions. The first two of `names` are preselected as its ends.

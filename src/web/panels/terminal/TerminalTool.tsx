@@ -4,7 +4,7 @@ import { useTerminalRequests } from './keyFieldHandover';
 import { useState } from 'react';
 import type { KeyboardEvent } from 'react';
 import type { TerminalTexts } from '../../../i18n';
-import { terminalTextsOf } from '../../../i18n/terminal';
+import { terminalTextsOf } from '../../../i18n/lazy/terminal';
 import type { Screen } from '../../../runs/rediscli';
 import { controls } from '../../store';
 import { isOpenedByUser } from '../../ui/focus';

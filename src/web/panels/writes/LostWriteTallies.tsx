@@ -2,7 +2,7 @@
 import type { ReactNode } from 'react';
 import { CLIENTS } from '../../../engine/names';
 import { commandText } from '../../../i18n/wire';
-import { writesTextsOf } from '../../../i18n/writes';
+import { writesTextsOf } from '../../../i18n/lazy/writes';
 import type { AnswerTo } from '../../store';
 import { useQuery } from '../../ui/useQuery';
 import { useHasRealClients } from '../../ui/runStatus';

@@ -4,7 +4,7 @@ import { CLIENTS } from '../../../engine/names';
 import { stamp } from '../../../i18n';
 import type { WritesTexts } from '../../../i18n';
 import { commandText, readable } from '../../../i18n/wire';
-import { readingTextsOf } from '../../../i18n/reading';
+import { readingTextsOf } from '../../../i18n/lazy/reading';
 import { echoedLine } from '../../../runs/rediscli/echo';
 import type { LedgerPage } from '../../store';
 import { useRunState } from '../../ui/runStores';

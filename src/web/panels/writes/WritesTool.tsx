@@ -3,7 +3,7 @@
 import { useState } from 'react';
 import type { ReactNode } from 'react';
 import type { WritesTexts } from '../../../i18n';
-import { writesTextsOf } from '../../../i18n/writes';
+import { writesTextsOf } from '../../../i18n/lazy/writes';
 import { ledgerCsv } from '../../../runs/share/ledgerCsv';
 import { controls } from '../../store';
 import type { LedgerPage, RunStores } from '../../store';

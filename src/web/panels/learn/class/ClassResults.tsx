@@ -22,7 +22,7 @@ import { checkNumber } from '../../../../lessons/class/verdict';
 import type { JudgedWork, Row } from '../../../../lessons/class/verdict';
 import { copyToClipboard } from '../../../ui/clipboard';
 import { useWords } from '../../../ui/words';
-import { classTextsOf } from '../../../../i18n/class';
+import { classTextsOf } from '../../../../i18n/lazy/class';
 
 const TableHead = ({ names }: { readonly names: readonly string[] }) => (
   <thead>

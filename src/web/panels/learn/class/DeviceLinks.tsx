@@ -5,7 +5,7 @@ import { saveBlob } from '../../../ui/saveFile';
 import { useWords } from '../../../ui/words';
 import { ShareSection } from '../../share/dialogControls';
 import { deleteHandedInLinks, loadHandedInLinks } from './handedInLinks';
-import { classTextsOf } from '../../../../i18n/class';
+import { classTextsOf } from '../../../../i18n/lazy/class';
 
 /**
  * Lets the teacher check, download or delete the links stored on this device. `add` appends them to the list

@@ -27,7 +27,7 @@ import { lessonKey, studentWorkStore } from '../studentWork';
 import { storeHandedInLink } from './handedInLinks';
 import { buildSubmission } from './submission';
 import type { Submission } from './submission';
-import { classTextsOf } from '../../../../i18n/class';
+import { classTextsOf } from '../../../../i18n/lazy/class';
 
 function SubmissionSummary({ submission: { task, goal, isOtherSeed } }: { readonly submission: Submission }) {
   const { handIn: texts, student } = classTextsOf(useWords());

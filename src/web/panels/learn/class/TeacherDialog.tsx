@@ -19,7 +19,7 @@ import {
 import { readTeacherFile, useDroppedFiles, useSessionText, useCustomLessons } from './teacherInputs';
 import { useGrading } from './useGrading';
 import { ClassResults } from './ClassResults';
-import { classTextsOf } from '../../../../i18n/class';
+import { classTextsOf } from '../../../../i18n/lazy/class';
 
 interface FilesProps {
   readonly setList: (change: (before: string) => string) => void;

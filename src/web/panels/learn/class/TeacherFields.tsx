@@ -10,7 +10,7 @@ import { ShareSection } from '../../share/dialogControls';
 import { CopyFeedback, useCopyState } from '../../../ui/copyFeedback';
 import { LessonLink } from '../../share/LessonLink';
 import type { CustomLessons } from './teacherInputs';
-import { classTextsOf } from '../../../../i18n/class';
+import { classTextsOf } from '../../../../i18n/lazy/class';
 
 export type TextFieldState = readonly [value: string, set: (value: string) => void];
 
