@@ -39,9 +39,10 @@ export async function findLesson(
   language: Language,
   seed: number | null = null,
 ): Promise<Lesson | ShareRefusal | null> {
+  const isOtherLesson = id !== TOUR && (lessonNames.includes(id) || isLessonLink(id));
   const [lesson] = await Promise.all([
     loadUnrotatedLesson(id, language),
-    id !== TOUR && lazyImport(preloadLessonCode, loadFailureReporter('lessons')),
+    isOtherLesson && lazyImport(preloadLessonCode, loadFailureReporter('lessons')),
   ]);
   return lesson && !isRefusal(lesson) ? lessonFor(lesson, seed) : lesson;
 }
