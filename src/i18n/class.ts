@@ -1,8 +1,5 @@
 // The shape of a language's texts for classes: the student's number, handing in a run, and the table of what a class has handed in.
 import type { JudgedWork, Remark, WorkVerdict } from '../lessons/class/verdict';
-import { byLanguage } from './catalogue';
-import { classTexts as en } from './en/class';
-import { classTexts as ko } from './ko/class';
 
 export type UnjudgedVerdict = Exclude<WorkVerdict, { readonly kind: 'judged' }>;
 
@@ -124,5 +121,3 @@ export interface ClassTexts {
   /** The text of a remark on a row. `lesson` is the name of the row's lesson. */
   readonly remark: (remark: Remark, lesson: string) => string;
 }
-
-export const classTextsOf = byLanguage<ClassTexts>({ en, ko });

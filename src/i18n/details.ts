@@ -2,9 +2,6 @@
 import type { HealthOpinion, SeenConnection } from '../engine';
 import type { Blocker, SentinelView, ServerView } from '../engine/survey/view';
 import type { Status, WatchStatus } from './stage';
-import { byLanguage } from './catalogue';
-import { details as en } from './en/details';
-import { details as ko } from './ko/details';
 
 export type DetailsSection =
   | 'beliefs'
@@ -241,5 +238,3 @@ export interface DetailsTexts {
     readonly nodesConf: string;
   };
 }
-
-export const detailsTextsOf = byLanguage<DetailsTexts>({ en, ko });

@@ -1,9 +1,6 @@
 // The shape of a language's texts for lessons. Boundary: the lessons themselves are in src/lessons.
 import type { Fact } from '../engine';
 import type { LessonGroup } from '../lessons/order';
-import { byLanguage } from './catalogue';
-import { learn as en } from './en/learn';
-import { learn as ko } from './ko/learn';
 
 export interface PuzzleTexts {
   /** Gives a puzzle's length in the list of lessons, as its fewest moves: "3 moves". */
@@ -139,5 +136,3 @@ export interface LearnTexts {
   /** Words a fact that holds now as a sentence. */
   readonly standing: (fact: Fact, isCluster: boolean) => string;
 }
-
-export const learnTextsOf = byLanguage<LearnTexts>({ en, ko });

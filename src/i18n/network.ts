@@ -1,8 +1,5 @@
 // The shape of a language's texts for the forms for cuts, links, workload and chaos.
 import type { ChaosAction } from '../engine/record';
-import { byLanguage } from './catalogue';
-import { network as en } from './en/network';
-import { network as ko } from './ko/network';
 
 export interface NetworkTexts {
   readonly cut: {
@@ -50,5 +47,3 @@ export interface NetworkTexts {
   /** The message for a number outside its range. */
   readonly range: (least: string, most: string) => string;
 }
-
-export const networkTextsOf = byLanguage<NetworkTexts>({ en, ko });

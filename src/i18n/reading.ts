@@ -2,9 +2,6 @@
 import type { LossReason } from '../engine/survey/view';
 import type { Traits } from '../engine/versions';
 import type { TermId } from './terms';
-import { byLanguage } from './catalogue';
-import { reading as en } from './en/reading';
-import { reading as ko } from './ko/reading';
 
 export interface GlossaryEntry {
   /** The word on the page, with Redis's own word if that differs. */
@@ -32,5 +29,3 @@ export interface ReadingTexts {
   readonly ledger: { readonly why: Readonly<Record<LossReason, string>> };
   readonly keys: readonly (readonly [keys: string, what: string])[];
 }
-
-export const readingTextsOf = byLanguage<ReadingTexts>({ en, ko });

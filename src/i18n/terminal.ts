@@ -1,8 +1,5 @@
 // Texts around terminals. What redis-cli prints is the same in every language.
 import type { Hint } from '../runs/share/refusal';
-import { byLanguage } from './catalogue';
-import { terminal as en } from './en/terminal';
-import { terminal as ko } from './ko/terminal';
 
 export interface TerminalTexts {
   readonly windows: string;
@@ -40,5 +37,3 @@ export interface TerminalTexts {
    */
   readonly odd: (hint: Hint) => string;
 }
-
-export const terminalTextsOf = byLanguage<TerminalTexts>({ en, ko });
