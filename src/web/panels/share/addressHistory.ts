@@ -114,7 +114,7 @@ function needsNewHistoryEntry(
  * never has the names of a user's servers.
  */
 async function linkWithoutNames(run: SharedRun): Promise<string | null> {
-  const { printLink } = await import('../../../runs/share/codec');
+  const { printLink } = await lazyImport(() => import('../../../runs/share/codec'));
   const lazy: { engine?: Promise<EngineConnection> } = {};
   try {
     return await printLink(await anonymizeRun(run, () => (lazy.engine ??= startEngine())));
