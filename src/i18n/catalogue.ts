@@ -181,6 +181,7 @@ export interface TroubleTexts {
     readonly goesOn: (at: string) => string;
     readonly stopped: string;
     readonly failed: string;
+    readonly loading: string;
     readonly partMissing: string;
     readonly silent: string;
     readonly tryAgain: string;

@@ -1,6 +1,6 @@
 // The host in a Web Worker. It begins with the engine's core, and loads an optional part when a message needs
 // it. That message and all later ones wait meanwhile, so actions keep their order and their virtual time.
-// Boundary: the downloads are passed in. If one fails, the page replaces this worker: see web/store/workerRecovery.ts.
+// Boundary: the downloads are passed in. If one fails, the page decides what happens: see web/store/workerRecovery.ts.
 import { MissingPart, partNames, partsOfAction, partsOfWorld, withUsedParts } from '../engine';
 import type { PartName, TimedAction } from '../engine';
 import { revive } from '../runs/timeline';
@@ -44,6 +44,9 @@ function codeNeededBy(message: ToWorker): readonly LazyCode[] {
 /** Whether a message changes no open run, so that it can be handled again after it has missed a part. */
 const isRepeatable = (message: ToWorker): boolean => isJob(message) || message.type === 'look';
 
+/** Whether a run can go on without this message. */
+const isSkippable = ({ type }: ToWorker): boolean => type === 'act' || type === 'look' || type === 'want';
+
 /** Keeps track of the code that has arrived. */
 function createLoader(downloads: Downloads, post: HostOptions['post']) {
   const loaded = new Set<LazyCode>();
@@ -73,10 +76,11 @@ function createLoader(downloads: Downloads, post: HostOptions['post']) {
 }
 
 export function createLazyHost(options: HostOptions, downloads: Downloads): Host {
-  const loader = createLoader(downloads, options.post);
+  const { post } = options;
+  const loader = createLoader(downloads, post);
   const host = createRunHost(options, loader.jobs);
+  /** The message that needs a part, and those behind it. It is empty while nothing waits. */
   let waiting: ToWorker[] = [];
-  let isLoading = false;
   let failure: Failure | null = null;
 
   function stop(message: ToWorker, missingPart: MissingPartCause, reason: unknown): void {
@@ -84,30 +88,44 @@ export function createLazyHost(options: HostOptions, downloads: Downloads): Host
     receive(message);
   }
 
-  function resume(): void {
-    const messages = waiting;
-    [isLoading, waiting] = [false, []];
+  function resume(messages: readonly ToWorker[]): void {
+    waiting = [];
     for (const message of messages) receive(message);
   }
 
-  function waitFor(code: readonly LazyCode[], message: ToWorker): void {
-    isLoading = true;
-    waiting.push(message);
-    loader.load(code).then(resume, (reason: unknown) => stop(message, 'downloadFailed', reason));
+  async function waitFor(code: readonly LazyCode[], message: ToWorker): Promise<void> {
+    const { run } = message;
+    waiting = [message];
+    post({ type: 'loading', run, isLoading: true });
+    const failed = await loader.load(code).then(
+      () => null,
+      (reason: unknown) => ({ reason }),
+    );
+    post({ type: 'loading', run, isLoading: false });
+    if (!failed) resume(waiting);
+    else if (isSkippable(message)) post({ type: 'stalled', run, message });
+    else stop(message, 'downloadFailed', failed.reason);
+  }
+
+  function skipStalled(): void {
+    const [stalled, ...later] = waiting;
+    if (stalled?.type === 'look') post({ type: 'seen', run: stalled.run, answer: null });
+    resume(later);
   }
 
   function receive(message: ToWorker): void {
-    if (failure) return options.post({ type: 'panic', run: message.run, ...failure });
-    if (isLoading) return void waiting.push(message);
+    if (failure) return post({ type: 'panic', run: message.run, ...failure });
+    if (message.type === 'skipStalled') return skipStalled();
+    if (waiting.length > 0) return void waiting.push(message);
     const missing = loader.missingOf(codeNeededBy(message));
-    if (missing.length > 0) return waitFor(missing, message);
+    if (missing.length > 0) return void waitFor(missing, message);
     // A failed download is reported only when a message needs it.
     if (message.type === 'loadParts') return void loader.load(allCode).catch(() => undefined);
     try {
       host.receive(message);
     } catch (error) {
       if (!(error instanceof MissingPart)) throw error;
-      if (isRepeatable(message)) waitFor(withUsedParts(error.part), message);
+      if (isRepeatable(message)) void waitFor(withUsedParts(error.part), message);
       else stop(message, 'unforeseen', error);
     }
   }

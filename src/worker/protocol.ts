@@ -125,6 +125,8 @@ export type ToWorker =
   | { readonly type: 'hash'; readonly run: RunNumber }
   /** Loads all optional parts of the engine. With `isAwaited`, later messages wait for them. It needs no open run. */
   | { readonly type: 'loadParts'; readonly run: RunNumber; readonly isAwaited: boolean }
+  /** Answers `stalled`: drops the message that waits for the missing part, and goes on with the later ones. */
+  | { readonly type: 'skipStalled'; readonly run: RunNumber }
   /** Runs a transcript. It needs no open run. */
   | { readonly type: 'script'; readonly run: RunNumber; readonly script: Script }
   /** Prints a run as a transcript for editing. It needs no open run. */
@@ -181,6 +183,10 @@ export type FromWorker =
       readonly action: Action;
       readonly isLive: boolean;
     }
+  /** A download of parts has begun or ended. Meanwhile, all messages wait. */
+  | { readonly type: 'loading'; readonly run: RunNumber; readonly isLoading: boolean }
+  /** The part that this message needs could not be downloaded. All messages wait for `skipStalled`. */
+  | { readonly type: 'stalled'; readonly run: RunNumber; readonly message: ToWorker }
   | { readonly type: 'frame'; readonly run: RunNumber; readonly frame: Frame }
   /** The hash of the run at the end of `triple`, once everything of that instant has happened. */
   | { readonly type: 'hash'; readonly run: RunNumber; readonly hash: string; readonly triple: RunSoFar }

@@ -61,7 +61,7 @@ export function createRunHost(options: HostOptions, jobs: Jobs): Host {
       try {
         if (message.type === 'open') openRun(host, message);
         else if (isJob(message)) options.post(jobs.run(message));
-        else if (message.type === 'loadParts') return;
+        else if (message.type === 'loadParts' || message.type === 'skipStalled') return;
         else if (hosted) handleRunMessage(host, hosted, message);
         // The page matches answers to queries by their order, so every query must get an answer.
         else if (message.type === 'look') options.post({ type: 'seen', run: message.run, answer: null });
@@ -98,7 +98,7 @@ const answerQuery = (side: OpenRun, { question }: Extract<ToWorker, { type: 'loo
 function handleRunMessage(
   host: HostState,
   hosted: HostedRun,
-  message: Exclude<ToWorker, Job | { type: 'open' | 'loadParts' }>,
+  message: Exclude<ToWorker, Job | { type: 'open' | 'loadParts' | 'skipStalled' }>,
 ): void {
   const { clock, side } = hosted;
   const { run } = message;

@@ -9,6 +9,8 @@ test('measuring losses does not download a second copy of the engine', async ({ 
   await page.getByRole('button', { name: 'Try an example' }).click();
   await expect(page.locator('.yours-losses')).toContainText(/Back after \d/);
   const texts = await Promise.all([...scripts].map(async (url) => (await page.request.get(url)).text()));
-  // Only the engine has this reply.
-  expect(texts.filter((text) => text.includes('increment or decrement would overflow'))).toHaveLength(1);
+  // Only the engine's core has this reply.
+  expect(
+    texts.filter((text) => text.includes('The cluster is down and only accepts read commands')),
+  ).toHaveLength(1);
 });

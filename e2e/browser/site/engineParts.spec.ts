@@ -60,27 +60,31 @@ test('a command waits for its part, and a later action waits behind it', async (
   await node(page, 'n2').click();
   await page.getByRole('menuitem', { name: 'Kill n2' }).first().click();
   await expect(node(page, 'n2')).toHaveAttribute('data-process', 'up');
+  await expect(page.locator('.trouble')).toContainText('waiting for a part of the simulation');
   arrive();
   await expect(node(page, 'n2')).toHaveAttribute('data-process', 'dead');
   await expect(page.locator('.panel')).toContainText(/EVAL[^]*n2/);
+  await expect(page.locator('.trouble')).toHaveText('');
 });
 
-test('if a part does not arrive, the page says so, keeps the run, and tries again', async ({
+test('if a part does not arrive, the page says so, plays on, and tries again', async ({
   page,
   complaints,
 }) => {
   await page.route(LUA, (route) => route.abort());
   await openPage(page, '?speed=10');
-  await failOver(page);
   await typeInKeyField(page, SCRIPT);
   const notice = page.locator('.trouble');
   await expect(notice).toContainText('A part of the simulation could not be loaded. Your run is kept.');
+  await page.keyboard.press('Escape');
+  await node(page, 'n1').click();
+  await page.getByRole('menuitem', { name: 'Kill n1' }).first().click();
   await expect(node(page, 'n4')).toHaveAttribute('data-role', 'master');
   expect(await seriousViolations(page)).toEqual([]);
   await page.unroute(LUA);
   await notice.getByRole('button', { name: 'Try again' }).click();
   await expect(notice).toHaveText('');
   await expect(page.locator('.panel')).toContainText('EVAL');
-  await expect(node(page, 'n1')).toHaveAttribute('data-process', 'dead');
+  await expect(node(page, 'n4')).toHaveAttribute('data-role', 'master');
   complaints.splice(0); // the browser itself reports the scripts that did not load
 });

@@ -190,6 +190,30 @@ test('an engine that did not arrive is asked for again', async ({ page, complain
   complaints.splice(0);
 });
 
+test('without a network, asking again for the engine does not lose the page', async ({
+  page,
+  complaints,
+}) => {
+  await page.route(/assets\/mainThreadEngine-/, (route) => route.abort());
+  await page.goto(`${world}&worker=off`);
+  await expect(missing(page)).toBeVisible();
+  await page.route('**', (route) => route.abort());
+  await Promise.all([page.waitForEvent('requestfailed'), click(page)]);
+  await expect(missing(page)).toBeVisible();
+  await page.unrouteAll();
+  await click(page);
+  await firstFrame(page);
+  complaints.splice(0);
+});
+
+test('a view that did not arrive is reported', async ({ page, complaints }) => {
+  await openPage(page, world);
+  await page.route(/assets\/views-/, (route) => route.abort());
+  await page.getByRole('radio', { name: 'Shards' }).check();
+  await expect(missing(page)).toBeVisible();
+  complaints.splice(0);
+});
+
 test('without a network a click says so; with it, the next one opens', async ({
   page,
   context,

@@ -39,10 +39,14 @@ function slowWorker(failing: readonly LazyCode[] = []) {
   return { worker, downloads };
 }
 
-/** Sends the messages at once, and returns the worker's hash after them, or its panic. */
+/** Sends the messages at once, and returns the worker's hash after them, or why it has none. */
 function hashAfter(worker: EngineConnection, messages: readonly ToWorker[]) {
-  return new Promise<Extract<FromWorker, { type: 'hash' | 'panic' }>>((resolve) => {
-    worker.listen((message) => (message.type === 'hash' || message.type === 'panic') && resolve(message));
+  return new Promise<Extract<FromWorker, { type: 'hash' | 'panic' | 'stalled' }>>((resolve) => {
+    worker.listen(
+      (message) =>
+        (message.type === 'hash' || message.type === 'panic' || message.type === 'stalled') &&
+        resolve(message),
+    );
     for (const message of [...messages, { type: 'hash', run: 1 } as const]) worker.send(message);
   });
 }
@@ -123,7 +127,7 @@ describe('from a cold core, the hash is that of the whole engine', () => {
     const { config, now } = walk.simulation;
     const run = { config: configAtStart(config), seed, timeline: walk.timeline, at: now };
     const answer = await hashAfter(slowWorker().worker, acting(run));
-    if (answer.type === 'panic') throw new Error(answer.error);
+    if (answer.type !== 'hash') throw new Error(JSON.stringify(answer));
     expect(answer.triple.timeline.map(({ at }) => at)).toEqual(run.timeline.map(({ at }) => at));
     expect(answer.hash).toBe(replayed({ ...answer.triple, at: now }).hash);
   });
@@ -134,7 +138,7 @@ test('a failed download is reported as such, and never reaches a client as a rep
   const heard: FromWorker[] = [];
   worker.listen((message) => heard.push(message));
   const answer = await hashAfter(worker, acting(runOf({}, 'client c1 EVAL "return 1" 0')));
-  expect(answer).toMatchObject({ type: 'panic', missingPart: 'downloadFailed' });
+  expect(answer).toMatchObject({ type: 'stalled', message: { type: 'act' } });
   const notes = heard.flatMap((message) => (message.type === 'frame' ? message.frame.notes : []));
   expect(notes.filter(({ type }) => type === 'command' || type === 'answered')).toEqual([]);
 });

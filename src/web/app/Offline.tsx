@@ -44,10 +44,11 @@ export function OfflineMenu() {
   const { status, hasUpdate } = useOffline();
   const isOnline = useIsOnline();
   const singleFile = isOnline && metaContent(SINGLE_FILE_META);
+  const canSave = status === 'deferred' || status === 'failed';
   if (!singleFile && !status) return null;
   return (
     <div className="offline-menu">
-      {(singleFile || hasUpdate || status === 'deferred') && (
+      {(singleFile || hasUpdate || canSave) && (
         <Menu>
           {singleFile && (
             <MenuLink href={singleFile} download="hashslot.html">
@@ -59,7 +60,7 @@ export function OfflineMenu() {
               {offline.updateNow} <small>{page.reload}</small>
             </MenuItem>
           )}
-          {status === 'deferred' && (
+          {canSave && (
             <MenuItem onChoose={requestOfflineUse}>
               {offline.saveNow} <small>{offline.saveNowHelp}</small>
             </MenuItem>

@@ -8,7 +8,15 @@ import type { ShareRefusal } from '../../runs/share/refusal';
 import { parseQuery } from '../../runs/share/query';
 import type { Query, QueryProblem } from '../../runs/share/query';
 import { recordEngine } from '../offline/usage';
-import { onNextRetry, controls, reportLoadFailure, useStore, loadFailureReporter } from '../store';
+import {
+  onNextRetry,
+  controls,
+  lazyImport,
+  reportLoadFailure,
+  useStore,
+  loadFailureReporter,
+} from '../store';
+import { checkSite } from '../store/lazyImport';
 import { hasReloadState } from '../store/reloadState';
 import { savedRunTexts } from '../store/runStorage';
 import { restartWorkerWhenLost } from '../store/workerRecovery';
@@ -111,12 +119,12 @@ async function reopenAuditAfterReload(isRunResumed: boolean): Promise<void> {
 }
 
 /**
- * Reports that the engine could not be loaded, and reloads the page at the next retry. There is no run to
- * lose yet.
+ * Reports that the engine could not be loaded, and reloads the page at the first retry at which the site
+ * answers. There is no run to lose yet.
  */
 function reportMissingEngine(): void {
   reportLoadFailure('engine');
-  onNextRetry(() => location.reload());
+  onNextRetry(() => void lazyImport(checkSite, loadFailureReporter('engine')).then(() => location.reload()));
 }
 
 /**

@@ -40,6 +40,8 @@ export function receiveMessage(
       store.setState({ problem: { kind: 'panic', report: message.report }, playing: false });
       return;
     case 'ready':
+    case 'loading':
+    case 'stalled':
     case 'forServers':
     case 'hash':
     case 'scripting':

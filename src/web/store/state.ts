@@ -41,11 +41,11 @@ export type Problem =
   /**
    * The engine's worker died or does not answer. `now` is what happened next: `goesOn`, the run continues
    * from `at` (µs) in a new worker; `stopped`, the page has given up restarting; `failed`, no new worker
-   * could be started; `partMissing`, a part of the engine could not be downloaded; `silent`, the worker may be busy or gone.
+   * could be started; `loading`, the run waits for a part of the engine; `partMissing`, a part of the engine could not be downloaded; `silent`, the worker may be busy or gone.
    */
   | {
       readonly kind: 'lost';
-      readonly now: 'goesOn' | 'stopped' | 'failed' | 'partMissing' | 'silent';
+      readonly now: 'goesOn' | 'stopped' | 'failed' | 'loading' | 'partMissing' | 'silent';
       readonly at: number;
     };
 

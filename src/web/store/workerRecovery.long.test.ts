@@ -8,10 +8,10 @@ import type { EngineConnection } from '../../worker/page/engineConnection';
 import { prepareColdWorkers } from '../../worker/testdata/coldWorker';
 import type { Network } from '../../worker/testdata/coldWorker';
 import type { EngineStart } from '../../worker/page/startEngine';
-import { beside, controls, frames, useStore } from '.';
+import { beside, controls, frames, front, useStore } from '.';
 import type { State } from '.';
 import { sendToRun } from './session';
-import { restartWorker, restartWorkerWhenLost } from './workerRecovery';
+import { restartWorker, restartWorkerWhenLost, retryMissingPart } from './workerRecovery';
 
 /** Frames that the page has asked the browser for, the workers that live with what waits for their locks, and what starts the next. */
 const page = {
@@ -214,24 +214,36 @@ describe('a worker that lacks a part of the engine', async () => {
     [START, 'kill'],
   ];
 
-  test('a failed download is reported, and after a restart all actions are done, in order', async () => {
-    const network = { isUp: false };
-    await openCold(() =>
-      network.isUp ? Promise.resolve() : Promise.reject(new TypeError('Failed to fetch')),
-    );
+  const unreliable = (network: { failures: number }) => () =>
+    network.failures-- > 0 ? Promise.reject(new TypeError('Failed to fetch')) : Promise.resolve();
+
+  test('after one failed download, a new worker does all actions in order, and nothing is said', async () => {
+    await openCold(unreliable({ failures: 1 }));
     sendToRun({ type: 'act', action: PUSH });
     controls.kill('n2');
-    await until(() => now() === 'partMissing');
-    expect([starts, done()]).toEqual([['whole'], ['kill']]);
-    network.isUp = true;
-    restartWorker();
     await until(() => done().length === 3);
-    expect([actions(), now()]).toEqual([ALL_THREE, undefined]);
+    expect([starts, actions(), now()]).toEqual([['whole'], ALL_THREE, undefined]);
   });
 
-  test('after a failed download, a scenario that needs no part opens', async () => {
-    await openCold(() => Promise.reject(new TypeError('Failed to fetch')));
+  test('without a network, the run goes on without the action, and trying again does it', async () => {
+    const network = { failures: Infinity };
+    await openCold(unreliable(network));
     sendToRun({ type: 'act', action: PUSH });
+    controls.kill('n2');
+    await until(() => done().length === 2);
+    expect([done(), now()]).toEqual([['kill', 'kill'], 'partMissing']);
+    expect(await controls.query(front, { kind: 'slots' })).toBeNull();
+    controls.seek(2 * START);
+    await until(isAt(2 * START));
+    network.failures = 0;
+    retryMissingPart();
+    await until(() => done().length === 3);
+    expect([actions().at(-1), now()]).toEqual([[2 * START, 'command'], undefined]);
+  });
+
+  test('a scenario whose part does not arrive is reported, and one that needs no part opens', async () => {
+    await openCold(unreliable({ failures: Infinity }));
+    controls.openPreset('sentinel');
     await until(() => now() === 'partMissing');
     controls.openPreset('replicas');
     await until(() => useStore.getState().run?.preset === 'replicas' && useStore.getState().nodes.length > 0);

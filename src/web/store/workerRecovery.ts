@@ -6,6 +6,7 @@ import { configAtStart, isConfigError } from '../../engine/config';
 import { watchWorkerLiveness } from '../../worker/page/workerLiveness';
 import type { EngineStart } from '../../worker/page/startEngine';
 import type { FromWorker, MissingPartCause, ToWorker } from '../../worker/protocol';
+import { whenAnswering } from '../../worker/page/engineConnection';
 import type { EngineConnection } from '../../worker/page/engineConnection';
 import { resendDataRequest } from './dataRequests';
 import { cancelQueriesExcept } from './pendingQueries';
@@ -23,6 +24,8 @@ import type { RunStores } from './stores';
 const MAX_RESTARTS_IN_A_ROW = 3;
 const EARLY_CRASH_MS = 5 * 60_000;
 
+const LOADING_NOTICE_AFTER_MS = 1000;
+
 type OpenMessage = Extract<ToWorker, { type: 'open' }>;
 type WorkerLostStatus = Extract<Problem, { kind: 'lost' }>['now'];
 
@@ -33,6 +36,8 @@ interface WorkerRecovery {
   start: EngineStart;
   /** Terminates the current worker, if it still runs, and stops watching it. */
   stopWorker: () => void;
+  /** Whether the current worker can go on with its runs. */
+  isWorkerSound: boolean;
   startedAt: number;
   /** The number of the run whose workers died soon after starting. */
   run: number;
@@ -60,6 +65,7 @@ export function restartWorkerWhenLost(
     startEngine,
     start: 'core',
     stopWorker() {},
+    isWorkerSound: true,
     startedAt: 0,
     run: 0,
     crashCount: 0,
@@ -86,35 +92,100 @@ function watchWorker(engine: WorkerRecovery, remote: EngineConnection): void {
   if (remote.place === 'page') return;
   const stop = watchWorkerLiveness(remote, { onEnd: () => void onWorkerEnd(engine), onSilence });
   let isStopped = false;
+  const onLoading = createLoadingNotice();
   remote.listen((message) => {
-    if (message.type === 'panic' && message.missingPart && !isStopped)
+    if (isStopped) return;
+    if (message.type === 'loading') onLoading(message.isLoading);
+    if (message.type === 'stalled') {
+      onLoading(true);
+      void onStalled(engine, remote, message.message).then(() => onLoading(false));
+    }
+    if (message.type === 'panic' && message.missingPart)
       onMissingPart(engine, message.missingPart, remote === engine.first);
   });
+  engine.isWorkerSound = true;
   engine.stopWorker = () => {
     isStopped = true;
+    engine.isWorkerSound = false;
+    onLoading(false);
     stop();
     remote.close();
   };
 }
 
-/**
- * Replaces a worker that lacks a part, or says that the download has failed. A browser may remember a failed
- * import, and the first worker loads parts in advance, so its failure may be an old one.
- */
-function onMissingPart(engine: WorkerRecovery, cause: MissingPartCause, isFirstWorker: boolean): void {
+function isShowing(now: WorkerLostStatus): boolean {
+  const { problem } = useStore.getState();
+  return problem?.kind === 'lost' && problem.now === now;
+}
+
+/** Returns a function that is told when the run begins and ends waiting for a download. A long wait is shown. */
+function createLoadingNotice(): (isLoading: boolean) => void {
+  let timer: ReturnType<typeof setTimeout> | undefined;
+  const show = () => useStore.getState().problem === null && reportWorkerLost('loading');
+  return (isLoading) => {
+    clearTimeout(timer);
+    if (isLoading) timer = setTimeout(show, LOADING_NOTICE_AFTER_MS);
+    else if (isShowing('loading')) useStore.setState({ problem: null });
+  };
+}
+
+/** Keeps the messages that the current worker has not handled, for the next one. */
+function keepUnhandled(engine: WorkerRecovery): void {
   const unconfirmed = session.unconfirmed();
   const opens = unconfirmed.filter((message) => message.type === 'open');
   engine.pendingOpens = [...opens, ...engine.pendingOpens];
-  engine.unhandled = unconfirmed.filter(({ type }) => type !== 'open');
+  engine.unhandled = [...engine.unhandled, ...unconfirmed.filter(({ type }) => type !== 'open')];
+}
+
+/**
+ * Starts a worker with all parts beside the current one, and moves the runs there once it has them. A browser
+ * may remember a failed import, so only a new worker can try again. Returns whether that has worked.
+ */
+async function moveToWholeWorker(engine: WorkerRecovery): Promise<boolean> {
+  const { stopWorker } = engine;
+  const whole = await engine.startEngine('whole').then(whenAnswering, () => null);
+  if (engine.stopWorker !== stopWorker) {
+    whole?.close(); // the worker has been replaced meanwhile
+    return true;
+  }
+  if (!whole) return false;
+  keepUnhandled(engine);
+  if (isShowing('partMissing')) useStore.setState({ problem: null });
+  await replaceWorker(engine, whole);
+  return true;
+}
+
+/**
+ * Handles an action or a query whose part could not be downloaded. If a new worker cannot get it either, the
+ * run goes on without that message, and an action is kept for the next try.
+ */
+async function onStalled(engine: WorkerRecovery, remote: EngineConnection, stalled: ToWorker): Promise<void> {
+  if (!isShowing('partMissing')) {
+    engine.unhandled = []; // closing the notice has given up the earlier actions
+    if (await moveToWholeWorker(engine)) return;
+  }
+  if (stalled.type === 'act') engine.unhandled = [...engine.unhandled, stalled];
+  remote.send({ type: 'skipStalled', run: stalled.run });
+  reportWorkerLost('partMissing');
+  addEventListener('online', retryMissingPart);
+}
+
+/** Replaces a worker whose run cannot go on without a part, or says that the download has failed. */
+function onMissingPart(engine: WorkerRecovery, cause: MissingPartCause, isFirstWorker: boolean): void {
+  keepUnhandled(engine);
   engine.start = 'whole';
+  // The first worker loads parts in advance, so its failure may be an old one.
   if (cause === 'unforeseen' || isFirstWorker) return void replaceWorker(engine);
   giveUpRestarting(engine, 'partMissing');
   addEventListener('online', retryMissingPart);
 }
 
-function retryMissingPart(): void {
-  const { problem } = useStore.getState();
-  if (problem?.kind === 'lost' && problem.now === 'partMissing') restartWorker();
+/** Tries again to load the part that the page reports as missing. */
+export function retryMissingPart(): void {
+  const { engine } = watched;
+  if (!engine || !isShowing('partMissing')) return;
+  if (engine.isWorkerSound) void moveToWholeWorker(engine);
+  else restartWorker();
 }
 
 function onSilence(isSilent: boolean): void {
@@ -154,10 +225,10 @@ function giveUpRestarting(engine: WorkerRecovery, why: WorkerLostStatus): void {
 }
 
 /**
- * Starts a new worker and reopens the runs in it. Returns the instant from which the run continues, or null
+ * Reopens the runs in a new worker, or in `ready`. Returns the instant from which the run continues, or null
  * if no run is open or no worker starts.
  */
-async function replaceWorker(engine: WorkerRecovery): Promise<number | null> {
+async function replaceWorker(engine: WorkerRecovery, ready?: EngineConnection): Promise<number | null> {
   const openings = reopenMessages(engine).map(withServed);
   const { playing, isLive, speed, director: on, selection, as, followed: key } = useStore.getState();
   engine.pendingOpens = openings;
@@ -166,7 +237,7 @@ async function replaceWorker(engine: WorkerRecovery): Promise<number | null> {
   session.pump = { send: (message) => void queued.push(message) };
   cancelQueriesExcept([]);
   seekThrottle.reset();
-  const remote = await engine.startEngine(engine.start).catch(() => null);
+  const remote = ready ?? (await engine.startEngine(engine.start).catch(() => null));
   if (!remote) {
     giveUpRestarting(engine, 'failed');
     return null;

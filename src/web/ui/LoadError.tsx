@@ -5,6 +5,7 @@ import { useEffect, useState } from 'react';
 import type { ReactNode } from 'react';
 import { lazyImport, reportLoadFailure, useStore } from '../store';
 import type { LazyModuleName } from '../store';
+import { checkSite } from '../store/lazyImport';
 import { useOffline } from '../store/offline';
 import { reloadWithRun } from '../store/reloadState';
 import { useDialogs } from './dialogs';
@@ -19,11 +20,7 @@ export function ReloadButton({ otherwise = null }: { readonly otherwise?: ReactN
   const [isReachable, setReachable] = useState(false);
   useEffect(() => {
     let isMounted = true;
-    const ask = async () => {
-      const { ok } = await fetch(location.pathname, { method: 'HEAD', cache: 'no-store' });
-      if (!ok) throw new Error('the site does not answer');
-    };
-    void lazyImport(ask, () => isMounted).then(() => setReachable(true));
+    void lazyImport(checkSite, () => isMounted).then(() => setReachable(true));
     return () => {
       isMounted = false;
     };

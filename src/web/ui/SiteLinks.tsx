@@ -57,7 +57,9 @@ export function SiteMenuLinks() {
       ([label, address]) =>
         address && (
           <MenuLink key={label} href={address} target="_blank">
-            {label} {newTabSign}
+            <span>
+              {label} {newTabSign}
+            </span>
           </MenuLink>
         ),
     );

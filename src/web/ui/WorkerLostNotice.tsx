@@ -2,7 +2,7 @@
 // restart.
 import { controls } from '../store';
 import type { Problem } from '../store';
-import { restartWorker } from '../store/workerRecovery';
+import { restartWorker, retryMissingPart } from '../store/workerRecovery';
 import { clockText } from './clock';
 import { focusPlayButton } from './focus';
 import { Notice } from './Notice';
@@ -13,14 +13,15 @@ export function WorkerLostNotice({ now, at }: Extract<Problem, { kind: 'lost' }>
   const { goesOn, tryAgain } = trouble.lost;
   const restart = () => {
     focusPlayButton();
-    restartWorker();
+    if (now === 'partMissing') retryMissingPart();
+    else restartWorker();
   };
   return (
     <Notice
       text={now === 'goesOn' ? goesOn(clockText(at)) : trouble.lost[now]}
       onClose={controls.dismissProblem}
     >
-      {now !== 'goesOn' && (
+      {now !== 'goesOn' && now !== 'loading' && (
         <button type="button" onClick={restart}>
           {now === 'partMissing' ? labels.page.tryAgain : tryAgain}
         </button>

@@ -48,6 +48,22 @@ const isReady = (worker: WorkerLike): Promise<boolean> =>
     );
   });
 
+/**
+ * Resolves to the engine once it has handled all messages so far, such as one that loads its parts. If it
+ * fails instead, it is closed, and the result is null.
+ */
+export const whenAnswering = (engine: EngineConnection): Promise<EngineConnection | null> =>
+  new Promise((resolve) => {
+    let isSettled = false;
+    engine.listen(({ type }) => {
+      if (isSettled || (type !== 'seen' && type !== 'panic')) return;
+      isSettled = true;
+      if (type === 'panic') engine.close();
+      resolve(type === 'seen' ? engine : null);
+    });
+    engine.send({ type: 'look', run: 0, question: { kind: 'totals' } });
+  });
+
 type ReadyMessage = Extract<FromWorker, { type: 'ready' }>;
 
 function connectionOver(worker: WorkerLike, past: readonly Event[]): EngineConnection {

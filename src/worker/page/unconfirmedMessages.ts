@@ -16,7 +16,7 @@ export function trackUnconfirmed(remote: EngineConnection): TrackedConnection {
       return remote.place;
     },
     send(message) {
-      if (!['look', 'hash', 'grow'].includes(message.type)) sent.push(message);
+      if (!['look', 'hash', 'grow', 'skipStalled'].includes(message.type)) sent.push(message);
       remote.send(message);
     },
     listen: (listener) =>

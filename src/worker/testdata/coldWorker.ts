@@ -36,7 +36,7 @@ async function bundle(): Promise<typeof ColdEntry> {
   return runInThisContext(`(() => { ${built?.output[0].code}\nreturn cold; })()`) as typeof ColdEntry;
 }
 
-/** Bundles the worker, and returns a function that starts one. Only the latest one may be used. */
+/** Bundles the worker, and returns a function that starts one. Starting one uninstalls the parts of all others. */
 export async function prepareColdWorkers(): Promise<StartColdWorker> {
   const { create, createDownloads, createLazyHost, uninstallParts } = await bundle();
   return (network) => {

@@ -5,7 +5,7 @@ import { stageMenus, withoutRemovedServers } from './stageMenus';
 import { closeMenu } from '../../store/menu';
 import { useEffect, useMemo, useRef, useState } from 'react';
 import type { Catalogue, StageTexts } from '../../../i18n';
-import { controls, front } from '../../store';
+import { controls, front, reportLoadFailure } from '../../store';
 import type { LatestFrame, RunStores, State } from '../../store';
 import { useAuthorOptions } from '../../store/authorOptions';
 import { promptBox } from '../../store/promptBox';
@@ -226,12 +226,13 @@ const loadedViews = () => Promise.resolve(views);
 export const useStageViews = (isWanted = true) => useLazyImport(isWanted ? loadViews : loadedViews, views);
 
 /**
- * Lazy loads the views other than the ring, and then draws the named one. If they cannot be loaded, it draws
- * the ring.
+ * Lazy loads the views other than the ring, and then draws the named one. If they cannot be loaded, it says
+ * so and draws the ring.
  */
 function LazyViewHost(props: Props) {
   const stores = useRunStores();
   const { value, isMissing } = useStageViews();
+  useEffect(() => void (isMissing && reportLoadFailure()), [isMissing]);
   useEffect(() => () => requestViewData(stores, null), [stores]);
   return value || isMissing ? <DiagramHost {...props} view={value?.[props.name] ?? ring} /> : null;
 }

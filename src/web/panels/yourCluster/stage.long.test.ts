@@ -16,6 +16,7 @@ import { showVerdict } from './stage';
 import { useYourCluster } from './state';
 
 const starts = vi.hoisted(() => {
+  vi.resetModules(); // an earlier file may have imported the real `startEngine`
   vi.stubGlobal('addEventListener', () => {});
   return [] as (() => void)[];
 });
