@@ -207,9 +207,8 @@ test('without a network, asking again for the engine does not lose the page', as
 });
 
 test('a view that did not arrive is reported', async ({ page, complaints }) => {
-  await openPage(page, world);
   await page.route(/assets\/views-/, (route) => route.abort());
-  await page.getByRole('radio', { name: 'Shards' }).check();
+  await openPage(page, `${world}&view=shards`);
   await expect(missing(page)).toBeVisible();
   complaints.splice(0);
 });
