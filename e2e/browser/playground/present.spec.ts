@@ -25,17 +25,16 @@ const smallTexts = (): string[] =>
 
 /** Presses Page Down until the large button suggests this, then takes it. Look and press are one task, since the run plays. */
 async function clickThrough(page: Page, action: string): Promise<void> {
-  await expect(async () => {
-    await page.evaluate(
-      () =>
-        document.querySelector('.present-skip') &&
+  const press = () =>
+    page.evaluate((wanted) => {
+      const isSuggested = document.querySelector('.present-next')?.textContent.includes(wanted) ?? false;
+      if (isSuggested || document.querySelector('.present-skip'))
         document.activeElement?.dispatchEvent(
           new KeyboardEvent('keydown', { key: 'PageDown', bubbles: true }),
-        ),
-    );
-    await expect(page.locator('.present-next')).toContainText(action, { timeout: 300 });
-  }).toPass({ intervals: [0], timeout: 30_000 });
-  await page.keyboard.press('PageDown');
+        );
+      return isSuggested;
+    }, action);
+  await expect.poll(press, { intervals: [300], timeout: 30_000 }).toBe(true);
   await expect(page.locator('.present-next', { hasText: action })).toHaveCount(0);
 }
 
