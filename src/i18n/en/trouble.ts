@@ -56,7 +56,7 @@ export const trouble: TroubleTexts = {
   lost: {
     goesOn: (at) => `The simulation stopped unexpectedly. Your run is back at ${at}.`,
     stopped: 'The simulation keeps stopping in this run, so it is not restarted automatically.',
-    failed: 'The simulation stopped and could not be restarted.',
+    failed: 'The simulation stopped and could not be restarted. Check your connection.',
     loading: 'The run is waiting for a part of the simulation to load …',
     partMissing: 'A part of the simulation could not be loaded. Your run is kept. Check your connection.',
     silent: 'The simulation has not answered for a minute. It may still be computing.',

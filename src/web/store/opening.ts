@@ -5,6 +5,7 @@ import type { Config, ConfigError } from '../../engine/config';
 import type { Version } from '../../engine/versions';
 import { presetNamed, versioned, withKeyNames } from '../../runs/share/presets';
 import { trackUnconfirmed } from '../../worker/page/unconfirmedMessages';
+import type { FromWorker } from '../../worker/protocol';
 import { createTickLoop } from '../../worker/page/tickLoop';
 import type { TickClock } from '../../worker/page/tickLoop';
 import type { EngineConnection } from '../../worker/page/engineConnection';
@@ -60,29 +61,45 @@ export function startPage(options: StartOptions): void {
   }
 }
 
-/** Sends all further messages to this engine, and routes its messages to the stores. */
-export function connectEngine(remote: EngineConnection, clock: TickClock = sleeper.clock): void {
+/**
+ * Sends all further messages to this engine, and routes its messages to the stores. With `isReplay`, the page
+ * keeps its picture until the engine has caught up with it.
+ */
+export function connectEngine(
+  remote: EngineConnection,
+  clock: TickClock = sleeper.clock,
+  isReplay = false,
+): void {
   const { connection, unconfirmed } = trackUnconfirmed(remote);
   session.unconfirmed = unconfirmed;
+  let held: FromWorker[] | null = isReplay ? [] : null;
   session.pump = createTickLoop(connection, clock, (message) => {
-    if (message.type === 'ready') return;
-    if (message.type === 'panic' && message.missingPart) return; // workerRecovery.ts replaces the worker
-    if (message.type === 'seen' || message.type === 'hash') return resolveNextQuery(message);
-    const { front: first, beside: second } = session;
-    if (message.type === 'forServers')
-      return message.run === first?.run
-        ? first.opening.served?.act(message.action, message.isLive)
-        : undefined;
-    if (message.type === 'frame' && !message.frame.behind) seekThrottle.onArrival();
-    if (message.run === first?.run || message.run === 0)
-      receiveMessage(front, message, first?.opening.preset ?? null, first?.opening.setUp);
-    else if (message.run === second?.run)
-      receiveMessage(beside, message, second.opening.preset, second.opening.setUp);
-    const hasLoaded = message.type === 'frame' && !message.frame.behind && !first?.opening.postponed;
-    if (message.run !== first?.run || !(hasLoaded || message.type === 'panic')) return;
-    runLoading.run = first.run;
-    for (const resolve of runLoading.waiting.splice(0)) resolve();
+    if (!held) return routeMessage(message);
+    held.push(message);
+    const isThere = message.type === 'frame' && message.run === session.front?.run && !message.frame.behind;
+    if (!isThere && message.type !== 'panic') return;
+    const messages = held;
+    held = null;
+    messages.forEach(routeMessage);
   });
+}
+
+function routeMessage(message: FromWorker): void {
+  if (message.type === 'ready') return;
+  if (message.type === 'panic' && message.missingPart) return; // workerRecovery.ts replaces the worker
+  if (message.type === 'seen' || message.type === 'hash') return resolveNextQuery(message);
+  const { front: first, beside: second } = session;
+  if (message.type === 'forServers')
+    return message.run === first?.run ? first.opening.served?.act(message.action, message.isLive) : undefined;
+  if (message.type === 'frame' && !message.frame.behind) seekThrottle.onArrival();
+  if (message.run === first?.run || message.run === 0)
+    receiveMessage(front, message, first?.opening.preset ?? null, first?.opening.setUp);
+  else if (message.run === second?.run)
+    receiveMessage(beside, message, second.opening.preset, second.opening.setUp);
+  const hasLoaded = message.type === 'frame' && !message.frame.behind && !first?.opening.postponed;
+  if (message.run !== first?.run || !(hasLoaded || message.type === 'panic')) return;
+  runLoading.run = first.run;
+  for (const resolve of runLoading.waiting.splice(0)) resolve();
 }
 
 /**

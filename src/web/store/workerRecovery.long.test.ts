@@ -1,6 +1,6 @@
 // A run outlives its worker: another one opens it where it was, with everything that people did. Uses the real engine, in workers
 // that a test can end.
-import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
+import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { create } from '../../engine';
 import { createHost } from '../../worker/host';
 import type { FromWorker } from '../../worker/protocol';
@@ -178,6 +178,8 @@ test('when no other worker can be started, the page says so, and tries again whe
 describe('a worker that lacks a part of the engine', async () => {
   const startColdWorker = await prepareColdWorkers();
   const PUSH = { type: 'command', id: 'c1', argv: ['LPUSH', 'list', 'a'] } as const;
+  /** A jump takes it several frames. */
+  const slowComputer = { now: () => performance.now() * 100, sliceMs: 28, share: 0 };
   const starts: EngineStart[] = [];
 
   /** Opens the first scenario with cold workers, and kills n1. `wrap` may change the first worker. */
@@ -187,7 +189,7 @@ describe('a worker that lacks a part of the engine', async () => {
     function startCold(start: EngineStart): EngineConnection {
       const lock = `cold worker ${++page.started}`;
       page.workers.set(lock, null);
-      const worker = { ...startColdWorker(network), lock: Promise.resolve(lock) };
+      const worker = { ...startColdWorker(network, slowComputer), lock: Promise.resolve(lock) };
       if (start === 'whole') worker.send({ type: 'loadParts', run: 0, isAwaited: true });
       return worker;
     }
@@ -232,13 +234,28 @@ describe('a worker that lacks a part of the engine', async () => {
     controls.kill('n2');
     await until(() => done().length === 2);
     expect([done(), now()]).toEqual([['kill', 'kill'], 'partMissing']);
-    expect(await controls.query(front, { kind: 'slots' })).toBeNull();
     controls.seek(2 * START);
     await until(isAt(2 * START));
     network.failures = 0;
     retryMissingPart();
     await until(() => done().length === 3);
     expect([actions().at(-1), now()]).toEqual([[2 * START, 'command'], undefined]);
+  });
+
+  test('a query without its part gets no answer, and the picture holds still while a new worker catches up', async () => {
+    const network = { failures: Infinity };
+    await openCold(unreliable(network));
+    expect(await controls.query(front, { kind: 'slots' })).toBeNull();
+    controls.seek(10 * START);
+    await until(isAt(10 * START));
+    const before = frames.current();
+    const shown = new Set<number>();
+    onTestFinished(frames.subscribe(() => queueMicrotask(() => shown.add(at()))));
+    network.failures = 0;
+    retryMissingPart();
+    await until(() => now() === undefined && frames.current() !== before && at() === 10 * START);
+    expect([...shown]).toEqual([10 * START]);
+    expect(await controls.query(front, { kind: 'slots' })).toMatchObject({ kind: 'slots' });
   });
 
   test('a scenario whose part does not arrive is reported, and one that needs no part opens', async () => {

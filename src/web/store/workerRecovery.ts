@@ -242,11 +242,13 @@ async function replaceWorker(engine: WorkerRecovery, ready?: EngineConnection): 
     giveUpRestarting(engine, 'failed');
     return null;
   }
-  connectEngine(remote);
+  connectEngine(remote, undefined, ready !== undefined);
   const [first] = openings;
   remote.listen((message) => {
     if (message.type === 'opened' && message.run === first?.run) useStore.setState({ selection, as }); // opening a run clears both
-    if (hasCaughtUp(message, first)) engine.pendingOpens = [];
+    if (!hasCaughtUp(message, first) || engine.pendingOpens.length === 0) return;
+    engine.pendingOpens = [];
+    if (ready) useStore.setState({ selection, as }); // the page has heard of the opening only now
   });
   const run = first?.run ?? 0;
   const playback: readonly ToWorker[] = [

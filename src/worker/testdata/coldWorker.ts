@@ -8,12 +8,13 @@ import { engineCore } from '../../../scripts/vite/engineCore';
 import type { LazyCode } from '../lazyHost';
 import type { EngineConnection } from '../page/engineConnection';
 import type { FromWorker } from '../protocol';
+import type { WallTimeBudget } from '../time/clockState';
 import type * as ColdEntry from './coldEntry';
 
 /** Called when a download begins. It ends when the promise is settled. */
 export type Network = (code: LazyCode) => Promise<void>;
 
-export type StartColdWorker = (network: Network) => EngineConnection;
+export type StartColdWorker = (network: Network, wall?: WallTimeBudget) => EngineConnection;
 
 const RESETTABLE = normalizePath(join(import.meta.dirname, 'resettableOptional.ts'));
 
@@ -39,14 +40,14 @@ async function bundle(): Promise<typeof ColdEntry> {
 /** Bundles the worker, and returns a function that starts one. Starting one uninstalls the parts of all others. */
 export async function prepareColdWorkers(): Promise<StartColdWorker> {
   const { create, createDownloads, createLazyHost, uninstallParts } = await bundle();
-  return (network) => {
+  return (network, wall = { now: () => 0, sliceMs: Infinity, share: 0 }) => {
     uninstallParts();
     const listeners: ((message: FromWorker) => void)[] = [];
     const post = (message: FromWorker): void =>
       queueMicrotask(() => listeners.forEach((listener) => listener(message)));
     const downloads = createDownloads(post);
     const host = createLazyHost(
-      { create, post, wall: { now: () => 0, sliceMs: Infinity, share: 0 } },
+      { create, post, wall },
       {
         installPart: (part) => network(part).then(() => downloads.installPart(part)),
         loadJobs: () => network('jobs').then(() => downloads.loadJobs()),
