@@ -5,7 +5,7 @@ import { MissingPart, partNames, partsOfAction, partsOfWorld, withUsedParts } fr
 import type { PartName, TimedAction } from '../engine';
 import { revive } from '../runs/timeline';
 import { panicMessageOf } from './bugReport';
-import type { FromWorker, MissingPartCause, ToWorker } from './protocol';
+import type { FromWorker, MissingPartCause, RunNumber, ToWorker } from './protocol';
 import { createRunHost, isJob } from './runHost';
 import type { Host, HostOptions, Jobs } from './runHost';
 
@@ -72,7 +72,10 @@ function createLoader(downloads: Downloads, post: HostOptions['post']) {
         () => post(panicMessageOf(bug, JSON.stringify)),
       ),
   };
-  return { jobs, missingOf, load };
+  /** Loads all code in advance. A failed download is reported only when a message needs it. */
+  const preload = (run: RunNumber): Promise<void> =>
+    Promise.allSettled(missingOf(allCode).map(loadOne)).then(() => post({ type: 'preloaded', run }));
+  return { jobs, missingOf, load, preload };
 }
 
 export function createLazyHost(options: HostOptions, downloads: Downloads): Host {
@@ -119,8 +122,7 @@ export function createLazyHost(options: HostOptions, downloads: Downloads): Host
     if (waiting.length > 0) return void waiting.push(message);
     const missing = loader.missingOf(codeNeededBy(message));
     if (missing.length > 0) return void waitFor(missing, message);
-    // A failed download is reported only when a message needs it.
-    if (message.type === 'loadParts') return void loader.load(allCode).catch(() => undefined);
+    if (message.type === 'loadParts' && !message.isAwaited) return void loader.preload(message.run);
     try {
       host.receive(message);
     } catch (error) {

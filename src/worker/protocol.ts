@@ -187,6 +187,8 @@ export type FromWorker =
   | { readonly type: 'loading'; readonly run: RunNumber; readonly isLoading: boolean }
   /** The part that this message needs could not be downloaded. All messages wait for `skipStalled`. */
   | { readonly type: 'stalled'; readonly run: RunNumber; readonly message: ToWorker }
+  /** Answers a `loadParts` that was not awaited, when its downloads have ended in any way. */
+  | { readonly type: 'preloaded'; readonly run: RunNumber }
   | { readonly type: 'frame'; readonly run: RunNumber; readonly frame: Frame }
   /** The hash of the run at the end of `triple`, once everything of that instant has happened. */
   | { readonly type: 'hash'; readonly run: RunNumber; readonly hash: string; readonly triple: RunSoFar }

@@ -11,9 +11,8 @@ import type { LinkDecoder } from './startup';
 import { Page } from './Page';
 
 lessonLoader.load = () => import('../panels/learn');
-startOffline();
+startOffline(engine.then(preloadEngineParts, () => undefined)); // startup.ts reports a failed start
 syncMarkHeadlines();
-engine.then(preloadEngineParts, () => undefined); // startup.ts reports a failure
 const root = document.getElementById('root');
 const decodeLink: LinkDecoder = async (hash, query) =>
   (await import('../panels/share/openInput')).prepareLink(hash, query);

@@ -2,13 +2,29 @@
 // Boundary: only the playground does this. A figure fetches a part when its run needs it.
 import type { EngineConnection } from '../../worker/page/engineConnection';
 import { savesData, whenIdle } from '../offline/idle';
-import { useStore } from '../store';
+import { controls, useStore } from '../store';
 
-export function preloadEngineParts(engine: EngineConnection): void {
-  if (savesData()) return;
-  const unsubscribe = useStore.subscribe(({ nodes }) => {
-    if (nodes.length === 0) return;
-    unsubscribe();
-    void whenIdle().then(() => engine.send({ type: 'loadParts', run: 0, isAwaited: false }));
+/** A worker that has been replaced never answers. */
+const MAX_WAIT_MS = 20_000;
+
+const whenOpened = (): Promise<void> =>
+  new Promise((resolve) => {
+    const unsubscribe = useStore.subscribe(({ run }) => {
+      if (!run) return;
+      unsubscribe();
+      resolve();
+    });
+  });
+
+/** Resolves when the downloads have ended, or at once if there are none to do. */
+export async function preloadEngineParts(engine: EngineConnection): Promise<void> {
+  if (savesData() || engine.place === 'page') return;
+  await whenOpened();
+  await controls.whenRunLoaded();
+  await whenIdle();
+  await new Promise<void>((resolve) => {
+    setTimeout(resolve, MAX_WAIT_MS);
+    engine.listen(({ type }) => type === 'preloaded' && resolve());
+    engine.send({ type: 'loadParts', run: 0, isAwaited: false });
   });
 }

@@ -8,8 +8,11 @@ import { useStore } from './stores';
 
 export const useOffline = create<OfflineState>(() => ({ status: null, hasUpdate: false }));
 
-/** Starts caching the site for offline use. The download waits until the first run is on screen. */
-export function startOffline(): void {
+/**
+ * Starts caching the site for offline use. The download waits until the first run is on screen, and for
+ * `preloaded`: files that are still on their way would be downloaded twice.
+ */
+export function startOffline(preloaded: Promise<void>): void {
   const opened = new Promise<void>((resolve) => {
     const stop = useStore.subscribe(({ run }) => {
       if (!run) return;
@@ -17,5 +20,6 @@ export function startOffline(): void {
       resolve();
     });
   });
-  enableOfflineUse(opened.then(whenRunLoaded), useOffline.setState).catch(() => null); // a browser may forbid all storage
+  const started = opened.then(whenRunLoaded).then(() => preloaded);
+  enableOfflineUse(started, useOffline.setState).catch(() => null); // a browser may forbid all storage
 }

@@ -42,6 +42,7 @@ export function receiveMessage(
     case 'ready':
     case 'loading':
     case 'stalled':
+    case 'preloaded':
     case 'forServers':
     case 'hash':
     case 'scripting':
