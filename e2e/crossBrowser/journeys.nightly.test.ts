@@ -236,7 +236,7 @@ describe.for(browsers)('$name', { timeout: 3 * patience.timeout }, (browser) => 
   test('a figure on another origin loads the parts of its run into its worker', async () => {
     const other = await serveSite();
     onTestFinished(() => other.close());
-    await page.goto(`${site.url}example/`);
+    await page.goto('about:blank'); // our own pages allow no frame of another origin
     await page.evaluate((address: string) => {
       const frame = Object.assign(document.createElement('iframe'), {
         src: address,
