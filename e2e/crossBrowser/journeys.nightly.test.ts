@@ -244,6 +244,7 @@ describe.for(browsers)('$name', { timeout: 3 * patience.timeout }, (browser) => 
         height: 600,
       });
       document.body.replaceChildren(frame);
+      return new Promise((resolve) => frame.addEventListener('load', () => resolve(null)));
     }, `${other.url}embed.html?scenario=sentinel&speed=10`);
     await page.send('/frame', { id: await page.find('iframe') });
     await page.find('[data-node=s1]');
