@@ -58,23 +58,6 @@ for (const [name, file] of Object.entries({ page: 'index.html', figure: 'embed.h
     report(`${name}-download`, link.sent.reduce((sum, { bytes }) => sum + bytes, 0) / VISITS / 1000, 'kB');
   });
 
-test.describe('with its service worker', () => {
-  test.use({ hasServiceWorkers: true });
-
-  test('what a page has fetched when it is ready for use offline', async ({ context, site }) => {
-    const link = await slowLink(site, 100_000_000, { cachesAssets: true });
-    const page = await context.newPage();
-    await openPage(page, link.url);
-    await page.getByText('Ready for use offline').waitFor({ state: 'attached', timeout: 120_000 });
-    link.close();
-    report(
-      'page-download-for-offline-use',
-      link.sent.reduce((sum, { bytes }) => sum + bytes, 0) / 1000,
-      'kB',
-    );
-  });
-});
-
 interface Visit {
   readonly path: string;
   /** The selector of an element that is pressed as soon as it is there. */
