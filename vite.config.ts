@@ -7,7 +7,7 @@ import type { Rolldown, UserConfig } from 'vite';
 import { viteSingleFile } from 'vite-plugin-singlefile';
 import { articles } from './scripts/vite/articles.ts';
 import { EDITOR_PAGE, editor, folderOf } from './scripts/vite/editor.ts';
-import { coreChunk, engineCore } from './scripts/vite/engineCore.ts';
+import { coreChunk, engineCore, hostAsEntry } from './scripts/vite/engineCore.ts';
 import { listWorkerFiles, writeChunkGroups } from './scripts/vite/fileGroups.ts';
 import { firstScreen } from './scripts/vite/firstScreen.ts';
 import { flatImports } from './scripts/vite/flatImports.ts';
@@ -72,7 +72,7 @@ const site = (): UserConfig => ({
   ],
   worker: {
     format: 'es',
-    plugins: () => [engineCore(), listWorkerFiles(), listModules()],
+    plugins: () => [engineCore(), hostAsEntry(), flatImports(), listWorkerFiles(), listModules()],
     rolldownOptions: {
       checks,
       output: {

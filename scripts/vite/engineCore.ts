@@ -1,10 +1,13 @@
-// Builds the site's worker with the engine's core alone. Its optional parts become files of their own.
-import { join } from 'node:path';
+// Builds the site's worker as a tiny entry, one file with the engine's core, and a file for each optional part.
+import { basename, join } from 'node:path';
 import { normalizePath } from 'vite';
 import type { Plugin, Rolldown } from 'vite';
 import { root } from '../install.mjs';
 
-const ALL_PARTS = normalizePath(join(root, 'src/engine/parts/all.ts'));
+const idOf = (path: string): string => normalizePath(join(root, path));
+const ALL_PARTS = idOf('src/engine/parts/all.ts');
+const WORKER_ENTRY = idOf('src/worker/worker.ts');
+const WORKER_HOST = idOf('src/worker/workerHost.ts');
 
 /** Leaves the optional parts out of `create`. Only src/worker/downloads.ts imports them then. */
 export const engineCore = (): Plugin => ({
@@ -14,11 +17,36 @@ export const engineCore = (): Plugin => ({
 });
 
 /**
- * Puts the core into one file beside the worker's entry. No part may import the entry itself: WebKit would run
- * it a second time.
+ * Builds the worker's host as a second entry, and points the worker's import at its file. For an ordinary
+ * dynamic import, the bundler would add a small file of its own, which costs a round trip.
+ */
+export function hostAsEntry(): Plugin {
+  const placeholder = 'hashslot:worker-host';
+  return {
+    name: 'hashslot:host-as-entry',
+    enforce: 'pre',
+    buildStart() {
+      this.emitFile({ type: 'chunk', id: WORKER_HOST, preserveSignature: 'allow-extension' });
+    },
+    resolveId: (_, importer) =>
+      normalizePath(importer ?? '') === WORKER_ENTRY ? { id: placeholder, external: true } : null,
+    renderChunk(code, _chunk, _options, { chunks }) {
+      if (!code.includes(placeholder)) return null;
+      const core = Object.values(chunks).find(({ moduleIds }) =>
+        moduleIds.map(normalizePath).includes(WORKER_HOST),
+      );
+      if (!core) throw new Error("no chunk has the worker's host");
+      return { code: code.replace(placeholder, `./${basename(core.fileName)}`), map: null };
+    },
+  };
+}
+
+/**
+ * Puts the host and all that it imports statically into one file. No part may import the worker's entry:
+ * WebKit would run it a second time.
  */
 export const coreChunk: Rolldown.CodeSplittingGroup = {
   name: 'core',
   tags: ['$initial'],
-  test: (id) => !normalizePath(id).endsWith('/src/worker/worker.ts'),
+  test: (id) => normalizePath(id) !== WORKER_ENTRY,
 };

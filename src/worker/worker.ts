@@ -1,33 +1,10 @@
-// The entry point of the Web Worker that runs the engine off the main thread. It passes the page's messages
-// to the host, and posts the answers back.
-import { create, promises } from '../engine';
-import { signalWorkerAlive } from './page/workerLiveness';
-import { createDownloads } from './downloads';
-import { createLazyHost } from './lazyHost';
-import type { HostOptions } from './runHost';
-import type { FromWorker, ToWorker } from './protocol';
+// The entry point of the Web Worker that runs the engine off the main thread. It only downloads workerHost.ts,
+// which has the engine's core.
+// Boundary: it imports nothing statically, so that it is small enough to start before the page's script.
 
-/**
- * The members of a worker's global scope that are used here. The compiler's DOM library knows only the page's
- * scope.
- */
-interface WorkerScope {
-  postMessage(message: FromWorker, transfer?: Transferable[]): void;
-  addEventListener(type: 'message', listener: (event: MessageEvent<ToWorker>) => void): void;
-}
+/** Loads the host. The page sees a failure as the worker's `error` event. */
+const loadHost = (): void => void import('./workerHost').catch(reportError);
 
-const scope = globalThis as unknown as WorkerScope;
-// A worker's messages go to the page that made it, so there is no target origin, which the lint rule asks for.
-const post = (message: FromWorker, transfer: Transferable[] = []): void =>
-  scope.postMessage(message, transfer);
-const checkers = import.meta.env.DEV ? promises : null;
-const options: HostOptions = {
-  post,
-  create: (config, seed, given) => create(config, seed, { ...given, checkers }),
-  wall: { now: () => performance.now(), sliceMs: 28, share: 0.9 }, // the page goes on drawing meanwhile
-};
-const host = createLazyHost(options, createDownloads(post));
-
-scope.addEventListener('message', (event) => host.receive(event.data));
-post({ type: 'ready' });
-signalWorkerAlive(post);
+// The page's head starts a worker of this name, and sends it a message when the connection is free.
+if (self.name === 'waiting') addEventListener('message', loadHost, { once: true });
+else loadHost();

@@ -47,7 +47,7 @@ test('the same triple has the same hash in Node and in the worker of a browser',
             );
           if (data.type === 'hash' || data.type === 'panic' || data.type === 'refused') resolve(data);
         });
-        worker.postMessage(open);
+        worker.addEventListener('message', () => worker.postMessage(open), { once: true }); // once it is ready
       }),
     {
       url: `${site}assets/${script}`,
@@ -68,12 +68,13 @@ test.describe('where no worker can be started', () => {
     await expectLife(page);
   });
 
-  test('because it fails after its start, the engine runs elsewhere', async ({ page, complaints }) => {
-    await page.route('**/assets/worker-*.js', (route) => route.abort());
-    await openPage(page, FAST);
-    await expectLife(page);
-    complaints.splice(0); // the browser itself reports the script that did not load
-  });
+  for (const file of ['worker', 'engine-core'])
+    test(`because ${file} does not arrive, the engine runs elsewhere`, async ({ page, complaints }) => {
+      await page.route(`**/assets/${file}-*.js`, (route) => route.abort());
+      await openPage(page, FAST);
+      await expectLife(page);
+      complaints.splice(0); // the browser itself reports the script that did not load
+    });
 
   test('because it is switched off in the address, the engine runs on the page', async ({ page }) => {
     await openPage(page, `${FAST}&worker=off`);

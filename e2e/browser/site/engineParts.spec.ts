@@ -24,6 +24,20 @@ async function failOver(page: Page): Promise<void> {
   await expect(node(page, 'n4')).toHaveAttribute('data-role', 'master');
 }
 
+test("the worker starts before the page's script has arrived, and fetches the core after it", async ({
+  page,
+}) => {
+  const fetched = fetchedParts(page);
+  const arrive = await holdScripts(page, /assets\/shared-/);
+  const starting = page.waitForEvent('worker');
+  await page.goto('?autoplay=no', { waitUntil: 'commit' });
+  expect(await (await starting).evaluate('self.name')).toBe('waiting');
+  expect(fetched).toEqual([]);
+  arrive();
+  await expect(node(page, 'n1')).toHaveAttribute('data-role', 'master');
+  expect(fetched[0]).toBe('core');
+});
+
 test('the playground fetches all parts once it runs', async ({ page }) => {
   const fetched = fetchedParts(page);
   await openPage(page, '?autoplay=no');

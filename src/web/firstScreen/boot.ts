@@ -40,24 +40,25 @@ export function boot(
   const [address = '', script = ''] = ['worker', 'script'].map(
     (name) => document.currentScript?.dataset[name],
   );
+  // The worker starts now, while the main thread is idle, but downloads the engine only after the page's script,
+  // so that they do not compete. A slow device then runs that script while the engine arrives.
   function startWorker() {
-    const worker = new Worker(address, { type: 'module' });
+    const worker = new Worker(address, { type: 'module', name: 'waiting' });
     const early = { worker, events: [] as Event[], listening: new AbortController() };
     const keep = (event: Event): void => {
       event.preventDefault(); // the page handles an error
       early.events.push(event);
     };
-    for (const type of ['message', 'error']) early.worker.addEventListener(type, keep, early.listening);
-    Object.assign(window, { earlyWorker: early });
+    for (const type of ['message', 'error']) worker.addEventListener(type, keep, early.listening);
+    const scriptLoaded = new Promise<void>((loadEngine) => {
+      Object.assign(window, { earlyWorker: { ...early, loadEngine } });
+      new PerformanceObserver((list) => {
+        if (list.getEntries().some(({ name }) => name.endsWith(script))) loadEngine();
+      }).observe({ type: 'resource', buffered: true });
+    });
+    void scriptLoaded.then(() => worker.postMessage('load', []));
   }
-  // The worker starts only when the page's script has downloaded, so that they do not compete. A slow device
-  // then runs that script while the worker's arrives.
-  if (query.get('worker') !== 'off')
-    new PerformanceObserver((list, observer) => {
-      if (!list.getEntries().some(({ name }) => name.endsWith(script))) return;
-      observer.disconnect();
-      if (!('earlyWorker' in window)) attempt(startWorker);
-    }).observe({ type: 'resource', buffered: true });
+  if (query.get('worker') !== 'off') attempt(startWorker);
   const saved: Record<string, unknown> = attempt(() => JSON.parse(localStorage['hashslot.settings'])) ?? {};
   const chosen = (name: string): string => String(query.get(name) ?? saved[name]).toLowerCase();
   const tags = [chosen('lang'), ...navigator.languages].map((tag) => tag.replace(/[-_].*/, ''));

@@ -8,6 +8,8 @@ interface EarlyWorker {
   readonly worker: Worker;
   readonly events: readonly Event[];
   readonly listening: AbortController;
+  /** Lets the worker download the engine. A second call does nothing. */
+  loadEngine(): void;
 }
 
 /**
@@ -17,8 +19,9 @@ interface EarlyWorker {
 function connect(): Promise<EngineConnection | null> {
   const page = globalThis as { earlyWorker?: EarlyWorker };
   const early = page.earlyWorker;
-  page.earlyWorker = undefined; // the property tells the head not to start one now
+  page.earlyWorker = undefined;
   early?.listening.abort();
+  early?.loadEngine();
   return connectWorker(() => early?.worker ?? new EngineWorker(), early?.events);
 }
 
