@@ -69,6 +69,12 @@ const runs: Record<string, RunToPlay> = {
     [8, 'add'],
     [9, 'operator scale-out'],
   ),
+  'a reshard that leaves each master one range': scenario(
+    'three-masters',
+    5,
+    [0.5, 'client c1 SET pet cat'],
+    [1.3, 'operator reshard n1 --cluster-from n2 --cluster-to n1 --cluster-slots 300 --cluster-yes'],
+  ),
   'heavy traffic': scenario('hot-key', 10),
   'a new master under heavy traffic': scenario('scale-out', 12, [7, 'add'], [7, 'operator scale-out']),
   'too much data': scenario('too-big', 24, [16, 'node n1 CONFIG SET maxmemory 14mb']),

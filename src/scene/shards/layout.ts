@@ -122,9 +122,11 @@ const isHeavy = ({ data, whatIf }: StageInput): boolean => data?.isHeavy === tru
 /** Whether squares represent the keys. Until the worker has counted them, a workload is taken to have many. */
 const hasSquares = (input: StageInput): boolean => input.data?.placement?.hasManyKeys ?? hasWorkload(input);
 
-/** Whether slots are moving, or have moved, so that a master has several ranges. */
-const hasMovedSlots = ({ ring, nodes }: StageInput): boolean =>
-  new Set(ring.map(({ shard }) => shard)).size < ring.length || nodes.some(isMigrating);
+/** Whether slots are moving or have moved, or a master has several ranges. */
+const hasMovedSlots = ({ ring, nodes, data }: StageInput): boolean =>
+  data?.placement?.hasMigrated === true ||
+  nodes.some(isMigrating) ||
+  new Set(ring.map(({ shard }) => shard)).size < ring.length;
 
 /**
  * Whether the cards need lines for names beside their squares: for a followed key, a slot that a person

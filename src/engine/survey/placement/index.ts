@@ -65,6 +65,7 @@ export function createPlacementReader(): PlacementReader {
       servers: shown,
       hasManyKeys: expectedKeys > FEW_KEYS || shown.some(({ count }) => count > FEW_KEYS),
       hasTypedKeys: trails.typed.size > 0,
+      hasMigrated: trails.migrations.length > 0,
       plannedKeys: planned,
       peakKeys: Math.max(peak, ...shown.map(({ count }) => count)),
       keysEvicted: keysEvictedIn(run),

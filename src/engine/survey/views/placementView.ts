@@ -51,6 +51,8 @@ export interface PlacementView {
   readonly hasManyKeys: boolean;
   /** Whether a person's commands have named any key so far. */
   readonly hasTypedKeys: boolean;
+  /** Whether any slot or key has begun to migrate so far. */
+  readonly hasMigrated: boolean;
   /** The number of keys that each of the first masters has at the start, or gets from the first workload. */
   readonly plannedKeys: number;
   /** The largest number of keys that one server has had so far. */
