@@ -12,7 +12,13 @@ import type { MeasureText } from '../diagram/fontSizes';
 import { computeRingLayout, chooseRingGeometry, chooseUprightRing } from './layout';
 import type { RingArrangement } from './layout';
 import type { RingLayoutRequest } from './ringGeometry';
-import { clusterAngles, slotlessAngles, largestSlotArcs, angleOutsideArc } from './nodePositions';
+import {
+  chainedReplicas,
+  clusterAngles,
+  slotlessAngles,
+  largestSlotArcs,
+  angleOutsideArc,
+} from './nodePositions';
 import type { NodeAngles, SlotArcs } from './nodePositions';
 import type { RingLayout } from './shapes';
 
@@ -20,6 +26,8 @@ export interface RingLayoutCache {
   input: StageInput | null;
   nodesKey: string;
   angles: NodeAngles;
+  /** The master of each replica in a chain when the angles were chosen, by the replica's name. */
+  chainMasters: ReadonlyMap<string, string | null>;
   stageKey: string;
   arrangement: RingArrangement | null;
   layoutKey: string;
@@ -35,6 +43,7 @@ export const createLayoutCache = (): RingLayoutCache => ({
   input: null,
   nodesKey: '',
   angles: new Map(),
+  chainMasters: new Map(),
   stageKey: '',
   arrangement: null,
   layoutKey: '',
@@ -98,8 +107,14 @@ function updateAngles(cache: RingLayoutCache, { deployment, nodes, ring, playing
   const nodesKey = `${deployment} ${nodes.map((node) => `${node.name}:${shardOf(node)}:${node.zone}`).join()}`;
   const slotArcs = largestSlotArcs(ring);
   const isSame = nodesKey === cache.nodesKey;
-  if (isSame && deployment === 'cluster' && playing && areNearTheirSlots(nodes, cache.angles, slotArcs))
-    return;
+  const chained = chainedReplicas(nodes);
+  // A new chain needs another order. One that ends, as when a sentinel corrects it, does not.
+  const stillFit =
+    deployment === 'cluster'
+      ? areNearTheirSlots(nodes, cache.angles, slotArcs)
+      : chained.every(({ name, master }) => cache.chainMasters.get(name) === master);
+  if (isSame && playing && stillFit) return;
+  cache.chainMasters = new Map(chained.map(({ name, master }) => [name, master]));
   const angles = deployment === 'cluster' ? clusterAngles(nodes, slotArcs) : slotlessAngles(nodes);
   if (isSame && [...angles].every(([name, angle]) => cache.angles.get(name) === angle)) return;
   cache.nodesKey = nodesKey;

@@ -149,13 +149,22 @@ export function clusterAngles(nodes: readonly NodeView[], slotArcs: SlotArcs): N
   );
 }
 
+/** Returns the replicas of other replicas. The first server is always on top, so it is left out. */
+export function chainedReplicas(nodes: readonly NodeView[]): ServerView[] {
+  const others = nodes
+    .filter(isServer)
+    .toSorted((a, b) => a.index - b.index)
+    .slice(1);
+  const replicas = new Set(others.flatMap(({ name, role }) => (role === 'replica' ? name : [])));
+  return others.filter(({ master }) => master !== null && replicas.has(master));
+}
+
 /**
  * Orders servers so that a replica of a replica is beyond its master, as seen from the first server. Anywhere
  * else, its arrow would run against another one.
  */
 function withChains(servers: readonly ServerView[]): readonly ServerView[] {
-  const replicas = new Set(servers.slice(1).flatMap(({ name, role }) => (role === 'replica' ? name : [])));
-  const chained = servers.slice(1).filter(({ master }) => master !== null && replicas.has(master));
+  const chained = chainedReplicas(servers);
   const chainOf = (node: ServerView): ServerView[] => [
     node,
     ...chained.filter(({ master }) => master === node.name).flatMap(chainOf),
