@@ -7,7 +7,7 @@ import { createCutTest, networkPartitionOf } from '../../story/state/cuts';
 import { lagToReport } from './lag';
 import { rivalriesIn } from './rivals';
 import type { Rivalry } from './rivals';
-import { isRetired, isServer, nonMemberNames } from '../../story/state/servers';
+import { hasSlots, isRetired, isServer, nonMemberNames } from '../../story/state/servers';
 import type { NodeLook, Tone } from './shapes';
 import type {
   Deployment,
@@ -156,8 +156,9 @@ export function standingOf(node: ServerView, context: StatusContext): ServerRole
   if (isDeadWithUnservedSlots(node, context)) return 'dead';
   if (context.slotted || slots.length > 0 || (chosen && node.process !== 'dead')) return 'master';
   if (spare) return 'spare';
-  if (context.owners.size === 0) return 'master';
-  return node.process === 'dead' ? 'former' : 'second';
+  // Sentinels may give the keys to a server that calls itself a replica, and so is not among `owners`.
+  if (node.process === 'dead') return [...context.nodes.values()].some(hasSlots) ? 'former' : 'master';
+  return context.owners.size === 0 ? 'master' : 'second';
 }
 
 /**
