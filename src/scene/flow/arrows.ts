@@ -29,6 +29,8 @@ interface RoutedMessage {
 const DOT_DISTANCE_PX = 5;
 /** The distance that an arrow's words keep from other things where they can, in px. */
 const WORDS_CLEARANCE_PX = 4;
+/** The space between an arrow's words and the edges of their box, in em. */
+const wordsPadding = { x: 0.45, y: 0.14 };
 
 /** Returns the boxes of Flow's client cards, texts and tiles. Node labels and value chips are not included. */
 export const flowOccupiedBoxes = (scene: FlowScene, letters: Typography): Box[] => [
@@ -70,13 +72,21 @@ export const rayBoxes = ({ rays }: FlowScene): Box[] =>
 const runsThrough = ({ dots }: RoutedMessage, box: Box): boolean =>
   dots.some((dot) => touchesCircle(box, dot));
 
+/** Whether an arrow passes behind the letters in a box of words, and does not merely touch its edge. */
+function passesBehind({ dots }: RoutedMessage, box: Box, em: number): boolean {
+  const [x, y] = [wordsPadding.x * em, wordsPadding.y * em];
+  const letters = { left: box.left + x, right: box.right - x, top: box.top + y, bottom: box.bottom - y };
+  return dots.some((dot) => touchesCircle(letters, { ...dot, r: 0.1 }));
+}
+
 /** Returns the fullest wording that has room on an arrow, as near to its middle as possible. */
 function wordsOn(
-  { dots }: RoutedMessage,
+  arrow: RoutedMessage,
   wordings: readonly string[],
   isFree: (box: Box) => boolean,
   { type, measure }: Typography,
 ): ArrowWords | null {
+  const { dots } = arrow;
   const halfHeight = type.facts * 0.72;
   const tip = dots.slice(-1).map((dot) => ({ ...dot, r: type.facts * 0.8 }));
   const places = dots
@@ -87,10 +97,11 @@ function wordsOn(
     { lift: 0, shift: 0 },
     { lift: halfHeight * 0.8, shift: 0 },
     { lift: 0, shift: type.facts },
+    { lift: 0, shift: type.facts * 0.7 },
   ];
   for (const { lift, shift } of offsets)
     for (const text of wordings) {
-      const halfWidth = (measure(text, 'strong', type.facts) + type.facts * 0.9) / 2;
+      const halfWidth = measure(text, 'strong', type.facts) / 2 + type.facts * wordsPadding.x;
       const free = places
         .map(({ x, y }) => ({
           left: x - halfWidth - shift,
@@ -98,7 +109,8 @@ function wordsOn(
           top: y - halfHeight - lift,
           bottom: y + halfHeight - lift,
         }))
-        .filter((each) => !tip.some((circle) => touchesCircle(each, circle)) && isFree(each));
+        .filter((each) => !tip.some((circle) => touchesCircle(each, circle)) && isFree(each))
+        .filter((each) => passesBehind(arrow, each, type.facts));
       const box = free.find((each) => isFree(padBox(each, WORDS_CLEARANCE_PX))) ?? free[0];
       if (box) return { text, box };
     }
@@ -106,9 +118,9 @@ function wordsOn(
 }
 
 /**
- * Returns the arrows of messages, which come in the order of their importance. A lane has two tracks. A less
- * important arrow is left out if it would cross another's words, or has no room for its own. A "no answer"
- * is left out where a cut link already joins its ends.
+ * Returns the arrows of messages, which come in the order of their importance. A lane has two tracks. An arrow is
+ * left out if it would cross the words of a more important one, or has no words to show or share. A "no
+ * answer" is left out where a cut link already joins its ends.
  */
 export function flowArrows(
   messages: readonly ArrowMessage[],
@@ -141,18 +153,19 @@ export function flowArrows(
     const next = at === 0 ? routeOn(bundles[1] ?? [], 1) : [];
     const isAlsoFreeOfNext = (box: Box) => isFree(box) && !next.some((arrow) => runsThrough(arrow, box));
     const own: ArrowWords[] = [];
-    const accepted = arrows.filter((arrow) => {
-      if (others.some(({ box }) => runsThrough(arrow, box))) return false;
-      if (own.some(({ box }) => runsThrough(arrow, box))) return true;
+    const hasWords = (arrow: RoutedMessage) =>
+      own.some(({ box }) => passesBehind(arrow, box, letters.type.facts));
+    const unobstructed = arrows.filter((arrow) => !others.some(({ box }) => runsThrough(arrow, box)));
+    for (const arrow of unobstructed) {
+      if (hasWords(arrow)) continue;
       const wordings = arrowWordings(arrow.message, texts);
       const found =
         wordsOn(arrow, wordings, isAlsoFreeOfNext, letters) ?? wordsOn(arrow, wordings, isFree, letters);
-      if (!found) return at === 0 && !['report', 'noAnswer'].includes(arrow.message.kind);
+      if (!found) continue;
       own.push(found);
       words.set(arrow.message, found);
-      return true;
-    });
-    drawn.push(...accepted);
+    }
+    drawn.push(...unobstructed.filter(hasWords));
   }
   const leftOut = routeOn(messages, 1).filter((arrow) =>
     drawn.every((each) => each.message !== arrow.message),

@@ -1,0 +1,38 @@
+// Each arrow that Flow draws has words on its line, also on half of a phone's stage.
+import { expect, test } from 'vitest';
+import { catalogue as en } from '../../i18n/en';
+import { catalogue as ko } from '../../i18n/ko';
+import { estimateTextWidth } from '../diagram/fontSizes';
+import { padBox, touchesCircle } from '../diagram/geometry';
+import { pointAt } from '../diagram/paths';
+import type { ArrowShape } from '../signs/messageArrows';
+import { createStageState, updateStageState } from '../stage/stageState';
+import { inputAfter } from '../testdata/afterTranscript';
+import { flow } from '.';
+
+const isOn = ({ path }: ArrowShape, { words }: ArrowShape): boolean =>
+  words !== null &&
+  Array.from({ length: 101 }, (_, step) => pointAt(path, step / 100)).some((point) =>
+    touchesCircle(padBox(words.box, -1), { ...point, r: 0.1 }),
+  );
+
+test.for([en, ko])('each vote that is drawn has words on it: $language', ({ slotless }) => {
+  const input = inputAfter(
+    'sentinel replicas=2 rate=100 down-after-milliseconds=1000 seed=2',
+    'run until=2s',
+    'cut n1 w1 | n2 n3 s1 s2 s3',
+    'run until=+elected-leader',
+  );
+  const votes = [180, 200, 290].flatMap((height) => {
+    const staging = createStageState({ width: 195, height }, estimateTextWidth, flow);
+    updateStageState(staging, { ...input, texts: slotless.stage }, 1);
+    const drawn = staging.arrows.filter(({ isLeftOut }) => !isLeftOut);
+    const wordless = drawn.filter((arrow) => !drawn.some((other) => isOn(arrow, other)));
+    expect(
+      wordless.map(({ from }) => from),
+      `${height} px`,
+    ).toEqual([]);
+    return drawn;
+  });
+  expect(votes).not.toEqual([]);
+});
