@@ -81,6 +81,23 @@ function placesInRow({ at }: StreamCourse, em: number): number {
   return 2 * Math.max(1, Math.round(pathLength(measurePath(points)) / (2 * DOT_PITCH_EM * em)));
 }
 
+interface LaneGrid {
+  readonly em: number;
+  readonly rows: readonly number[];
+  readonly places: number;
+}
+
+const gridCache = new WeakMap<StreamCourse, LaneGrid>();
+
+/** Returns a lane's rows and its places in each row, which stay the same for many frames. */
+function laneGridOf(course: StreamCourse, em: number): LaneGrid {
+  const cached = gridCache.get(course);
+  if (cached?.em === em) return cached;
+  const grid = { em, rows: rowsOn(course, em), places: placesInRow(course, em) };
+  gridCache.set(course, grid);
+  return grid;
+}
+
 interface DotOptions {
   readonly now: number;
   readonly em: number;
@@ -97,8 +114,7 @@ function dotsOf(
   course: StreamCourse,
   { now, em, isStopped, marksReads }: DotOptions,
 ): StreamShape['dots'] {
-  const rows = rowsOn(course, em);
-  const places = placesInRow(course, em);
+  const { rows, places } = laneGridOf(course, em);
   const intervalUs = REQUEST_DOT_TRAVEL_US / (rows.length * places);
   const byInterval = new Map<number, TracedRequest>();
   for (const request of requests) {
@@ -112,11 +128,9 @@ function dotsOf(
     if (share >= (isStopped || failedAt >= 0 ? course.stop - CROSS_CLEARANCE / places : 1)) return [];
     const row = rows[interval % rows.length] ?? 0;
     const isOverSlots = course.overSlots && share > course.overSlots[0] && share < course.overSlots[1];
-    return {
-      ...course.at(share, row, slot),
-      ...(marksReads && { isRead }),
-      ...(isOverSlots && { isOverSlots }),
-    };
+    const point = course.at(share, row, slot);
+    if (!marksReads && !isOverSlots) return point;
+    return { ...point, ...(marksReads && { isRead }), ...(isOverSlots && { isOverSlots }) };
   });
 }
 

@@ -74,6 +74,8 @@ interface DiagramState extends StageState {
   palette: Palette | null;
   /** The dots of requests that are on the canvas. It is null while there are none, or they are in the SVG. */
   requests: RequestDots | null;
+  /** The values that the signs in the SVG were drawn from. It is empty if the SVG has the dots, too. */
+  signsFrom: readonly unknown[];
   isPrinting: boolean;
   /** Whether the canvas of dots is older than the input or the palette. */
   areDotsStale: boolean;
@@ -85,15 +87,29 @@ interface DiagramState extends StageState {
 /** The longest time for which routine messages wait for the next input before they move on. */
 const MAX_ROUTINE_WAIT_MS = 45;
 
+/** Returns the values that the signs depend on, apart from the dots of requests. */
+const signDependencies = ({ scene, streams, arrows }: DiagramState): readonly unknown[] => [
+  scene,
+  arrows.length > 0 && arrows,
+  ...streams.flatMap(({ course, isStopped, crosses, label }) => [
+    course,
+    isStopped,
+    crosses.length,
+    label && JSON.stringify(label),
+  ]),
+];
+
 /** Draws the signs. The dots of requests are left for the canvas while they move, and are SVG otherwise. */
 function drawLiveSigns(state: DiagramState, input: StageInput, scene: Scene, brush: DrawOptions): void {
-  const { surface, streams, arrows } = state;
+  const { surface, streams, arrows, signsFrom: before } = state;
   const em = brush.type.facts;
   const isMoving = input.playing && !input.settings.reducedMotion && !state.isPrinting;
   state.requests =
     isMoving && streams.length > 0
       ? { streams: withoutCoveringDots(streams, scene.nodes, em), em, isFaint: focusOf(state) !== null }
       : null;
+  const from = (state.signsFrom = isMoving ? signDependencies(state) : []);
+  if (isMoving && from.length === before.length && from.every((value, at) => value === before[at])) return;
   const inSvg = isMoving ? streams.map((stream) => ({ ...stream, dots: [] })) : streams;
   drawSigns(surface.root, surface.layers, { streams: inSvg, arrows, scene }, brush);
 }
@@ -299,6 +315,7 @@ function createDiagramState(container: HTMLElement, options: DiagramOptions): Di
     showsRawReply: false,
     palette: null,
     requests: null,
+    signsFrom: [],
     isPrinting: false,
     areDotsStale: false,
     movedAt: 0,
