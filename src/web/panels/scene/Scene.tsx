@@ -21,7 +21,7 @@ import { useHasKeyField } from './StageControls';
 import { UnsimulatedNotice } from './UnsimulatedNotice';
 import { ErrorBoundary, lazyComponent } from '../../ui/lazyComponent';
 import { SequenceView } from '../sequence';
-import { beside, defaultPanelOf, useStore } from '../../store';
+import { beside, defaultPanelOf, reportLoadFailure, useStore } from '../../store';
 import { useLessonStepDisplay } from '../../store/lessonStepDisplay';
 import { viewBeside } from '../../store/views';
 import { KeyField } from '../key/KeyField';
@@ -112,9 +112,18 @@ function useHasMenus({ acts = true, looks = true }: Props): boolean {
   return isFree && looks && acts === true;
 }
 
+/** Stands in for a menu that could not be loaded. It reports that and closes the menu, so that the next press tries again. */
+function MenuLoadError() {
+  useEffect(() => {
+    reportLoadFailure();
+    closeMenu();
+  }, []);
+  return null;
+}
+
 const TargetMenu = lazyComponent(
   () => import('../menus/TargetMenu').then((module) => module.TargetMenu),
-  null,
+  <MenuLoadError />,
 );
 
 /**
