@@ -17,12 +17,18 @@ export type Chunk = Pick<
 /** The groups of the files that are not in `common`, by path. */
 export type GroupsByPath = Readonly<Record<string, readonly FileGroup[]>>;
 
-/** The module that a page imports dynamically to use a group. English comes with the page. */
-const entryModules = new Map<FileGroup, string>([
-  ['mainThreadEngine', '/src/worker/page/mainThreadEngine.ts'],
+/** The modules that a page imports dynamically to use a group. English is common, since a page falls back to it. */
+const entryModules = new Map<FileGroup, readonly string[]>([
+  ['mainThreadEngine', ['/src/worker/page/mainThreadEngine.ts']],
   ...languageCodes
     .filter((code) => code !== 'en')
-    .map((code) => [code, `/src/i18n/${code}/index.ts`] as const),
+    .map(
+      (code) =>
+        [
+          code,
+          ['i18n', 'lessons', 'audit/texts'].map((folder) => `/src/${folder}/${code}/index.ts`),
+        ] as const,
+    ),
 ]);
 
 function chunkOf(module: string, chunks: readonly Chunk[]): string {
@@ -35,13 +41,15 @@ function chunkOf(module: string, chunks: readonly Chunk[]): string {
 }
 
 /**
- * Returns the groups of the chunks that a page can reach only by importing a group's entry module. A file of
+ * Returns the groups of the chunks that a page can reach only by importing a group's entry modules. A file of
  * the worker stays in `common`, even if the main thread's engine has the very same one.
  */
 export function groupChunks(chunks: readonly Chunk[], workerFiles: ReadonlySet<string>): GroupsByPath {
   const byName = new Map(chunks.map((chunk) => [chunk.fileName, chunk]));
-  const entries = new Map([...entryModules].map(([group, module]) => [group, chunkOf(module, chunks)]));
-  const groupEntries = new Set(entries.values());
+  const entries = new Map(
+    [...entryModules].map(([group, modules]) => [group, modules.map((module) => chunkOf(module, chunks))]),
+  );
+  const groupEntries = new Set([...entries.values()].flat());
   const reachableFrom = (starts: readonly string[]): ReadonlySet<string> => {
     const found = new Set(starts);
     for (const name of found) {
@@ -53,8 +61,8 @@ export function groupChunks(chunks: readonly Chunk[], workerFiles: ReadonlySet<s
   };
   const common = reachableFrom(chunks.filter(({ isEntry }) => isEntry).map(({ fileName }) => fileName));
   const groups: Record<string, FileGroup[]> = {};
-  for (const [group, entry] of entries)
-    for (const name of reachableFrom([entry]))
+  for (const [group, starts] of entries)
+    for (const name of reachableFrom(starts))
       if (!common.has(name) && !workerFiles.has(name)) (groups[name] ??= []).push(group);
   return groups;
 }

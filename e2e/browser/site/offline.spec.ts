@@ -116,11 +116,14 @@ test('after one visit, the page, its parts and the articles work without the ser
   await answer.locator('img').scrollIntoViewIfNeeded();
   await answer.locator('img').evaluate((picture: HTMLImageElement) => picture.decode());
   const missing = await unavailable(page, [...assets(), 'embed.html', 'hashslot.js']);
-  const needed = [...workerAssets(), ...['src/web/', 'src/scene/', 'src/audit/'].flatMap(assetsWith)];
-  expect(missing.filter((path) => needed.includes(path) || !/^assets.*js$/.test(path))).toEqual([]);
-  expect(missing).toEqual(
-    expect.arrayContaining([...assetsWith('page/mainThreadEngine.ts'), ...assetsWith('i18n/ko/index.ts')]),
+  const korean = ['i18n/ko/index.ts', 'lessons/ko/failover.md', 'audit/texts/ko/findings.ts'].flatMap(
+    assetsWith,
   );
+  const needed = [...workerAssets(), ...['src/web/', 'src/scene/', 'src/audit/'].flatMap(assetsWith)].filter(
+    (path) => !assetsWith('audit/texts/ko/index.ts').includes(path),
+  );
+  expect(missing.filter((path) => needed.includes(path) || !/^assets.*js$/.test(path))).toEqual([]);
+  expect(missing).toEqual(expect.arrayContaining([...assetsWith('page/mainThreadEngine.ts'), ...korean]));
 });
 
 test('a first visit downloads no asset twice, one engine, and not the other language', async ({

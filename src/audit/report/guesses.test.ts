@@ -14,12 +14,18 @@ import { create } from '../../engine';
 import type { Action, Config, Instant } from '../../engine';
 import { readDeployment } from '../../engine/insight/deployment';
 import { broadcastCommand } from '../../story/offers/broadcastSettings';
+import { auditTexts } from '../texts';
 import { composeGuessesOf } from './guesses';
 
 const topOf = (compose: string): string => compose.slice(0, compose.indexOf('name: hashslot'));
 function commented(model: Model, { config = model.config, words = catalogue, past = [] as Action[] } = {}) {
   const deployment = past.length > 0 ? deploymentAfter(config, past) : deploymentAtStart(config);
-  const guesses = composeGuessesOf(model, { config, deployment, words, hasNames: true });
+  const guesses = composeGuessesOf(model, {
+    config,
+    deployment,
+    words: { ...words, ...auditTexts[words.language] },
+    hasNames: true,
+  });
   return topOf(composeOf(deployment, words.language, guesses).compose);
 }
 
@@ -69,7 +75,7 @@ test.each(samples)('without names, the comment on $file has none', (sample) => {
   const { lines } = composeGuessesOf(sample.model, {
     config: { ...config, servers },
     deployment: deploymentAtStart({ ...config, servers }),
-    words: catalogue,
+    words: { ...catalogue, ...auditTexts.en },
     hasNames: false,
   });
   expect(secretsIn(lines.join('\n'), sample)).toEqual([]);

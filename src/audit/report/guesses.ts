@@ -4,7 +4,7 @@ import { assumedSettingsOf, hideNames, modelOf, splitNames } from '../verdict';
 import type { Assumption, AssumptionKey, Model } from '../verdict';
 import type { Config } from '../../engine/config';
 import type { Catalogue } from '../../i18n';
-import { auditTexts } from '../texts';
+import type { AuditTexts } from '../texts/types';
 import type { Guesses } from '../../export/compose';
 import { deploymentAtStart } from '../../export/compose/atStart';
 import type { ExportedDeployment } from '../../export/compose/deployment';
@@ -63,7 +63,7 @@ function changedSettings({ config, deployment }: ComposeSource): ReadonlySet<str
  */
 export function composeGuessesOf(
   named: Model,
-  source: ComposeSource & { readonly words: Catalogue },
+  source: ComposeSource & { readonly words: Catalogue & AuditTexts },
 ): Guesses {
   const { config, words, hasNames } = source;
   const changed = changedSettings(source);
@@ -73,7 +73,7 @@ export function composeGuessesOf(
   const isKept = (key: string): boolean =>
     !changed.has(key) && config[key as keyof Config] === named.config[key as keyof Config];
   const sentence = (one: Assumption): string =>
-    auditTexts[words.language].yours.assumption({
+    words.yours.assumption({
       ...one,
       names: rename(one.names),
       value: one.input.type === 'servers' ? rename(splitNames(one.value)).join() : one.value,

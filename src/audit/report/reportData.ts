@@ -7,7 +7,7 @@ import { planFix } from '../fix';
 import { endOfLoss, endOfRestart, restartLosesData } from '../trials/result';
 import { findingsOf } from '../findings/findings';
 import type { CommandStep } from '../findings/findings';
-import type { AuditTexts } from '../texts';
+import type { AuditTexts } from '../texts/types';
 import { findingText, noFindingsText } from '../texts/findings';
 import { restartResultOf, lossResultOf, currentVerdict } from '../trials/rows';
 import type { AuditResults } from '../trials/rows';

@@ -1,6 +1,7 @@
 // Renders the open tool in the side panel, in place of the story. Each tool is lazy loaded.
 import type { ComponentType } from 'react';
 import type { Panel, LazyModuleName } from '../store';
+import { importAuditTool } from '../panels/yourCluster/lazyAudit';
 import { LoadError } from '../ui/LoadError';
 import { lazyComponent } from '../ui/lazyComponent';
 
@@ -21,9 +22,7 @@ const toolComponents: Readonly<Record<ToolPanelName, ReturnType<typeof lazyCompo
   compare: lazyTool('compare', () =>
     import('../panels/compare/CompareTool').then((module) => module.CompareTool),
   ),
-  yours: lazyTool('yours', () =>
-    import('../panels/yourCluster/YourClusterTool').then((module) => module.YourClusterTool),
-  ),
+  yours: lazyTool('yours', () => importAuditTool().then((module) => module.YourClusterTool)),
 };
 
 export function CurrentTool({ tool }: { readonly tool: ToolPanelName }) {

@@ -20,16 +20,14 @@ import { CurrentTool, PlaygroundTask } from './CurrentTool';
 import type { ToolPanelName } from './CurrentTool';
 import { Guide } from '../panels/story/Guide';
 import { Story } from '../panels/story/Story';
+import { importAuditTool } from '../panels/yourCluster/lazyAudit';
 import { useWords } from '../ui/words';
 
 const Details = lazyComponent(() => import('../panels/details').then((module) => module.Details));
 const SettingsTab = lazyComponent(() =>
   import('../panels/menus/SettingsTab').then((module) => module.SettingsTab),
 );
-const YourClusterTabs = lazyComponent(
-  () => import('../panels/yourCluster/YourClusterTool').then((module) => module.YourClusterTabs),
-  null,
-);
+const YourClusterTabs = lazyComponent(() => importAuditTool().then((module) => module.YourClusterTabs), null);
 const importComparison = () => import('../panels/compare/Comparison');
 const ComparisonSummary = lazyComponent(
   () => importComparison().then((module) => module.ComparisonSummary),

@@ -1,7 +1,7 @@
 // The startup of index.html and embed.html: parses the URL, chooses language and theme, starts the engine and
 // opens the first run.
 // Boundary: renders nothing.
-import { english, languageFor, loadCatalogue } from '../../i18n';
+import { languageFor } from '../../i18n';
 import type { Catalogue } from '../../i18n';
 import type { KeptRun } from '../../runs/share/kept';
 import type { ShareRefusal } from '../../runs/share/refusal';
@@ -25,6 +25,8 @@ import { bufferedConnection } from '../../worker/page/engineConnection';
 import { startEngine } from '../../worker/page/startEngine';
 import { openFromUrl } from '../panels/share/addressHistory';
 import type { LinkArrival } from '../panels/share/openInput';
+import { importAuditControls } from '../panels/yourCluster/lazyAudit';
+import { loadLanguage } from '../ui/languageLoading';
 import {
   applyDisplayParameters,
   isSharedRunHash,
@@ -83,7 +85,7 @@ export async function startFromUrl(
   applyDisplayParameters(query);
   syncThemeAttribute();
   const { lang } = useStore.getState().settings;
-  const first = await loadCatalogue(languageFor(lang, navigator.languages)).catch(() => english);
+  const first = await loadLanguage(languageFor(lang, navigator.languages)).catch(() => loadLanguage('en'));
   document.documentElement.lang = first.language;
   const arrived = await arrival;
   if (arrived && 'why' in arrived) return { first, fallen: [], refusal: arrived, query };
@@ -112,7 +114,7 @@ async function readSavedRuns(panes: 'one' | 'two') {
  * verdict. If a run was resumed, that run stays on screen.
  */
 async function reopenAuditAfterReload(isRunResumed: boolean): Promise<void> {
-  const { restoreAudit, showVerdict } = await import('../panels/yourCluster/controls');
+  const { restoreAudit, showVerdict } = await importAuditControls();
   if (!restoreAudit() || isRunResumed) return;
   showVerdict();
   controls.showPanel('yours');

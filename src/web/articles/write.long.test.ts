@@ -3,7 +3,7 @@ import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { basename, join, posix } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { drawThumbnails } from '../../export/thumbnails';
-import { readLink } from '../../runs/share/codec';
+import { readLink } from '../../runs/share/readLink';
 import { languageCodes } from '../../runs/share/languages';
 import { SITE_SCRIPT, SITE_STYLES, sectionsIn } from '../../runs/share/sitePaths';
 import { exampleArticles } from '../manual/example';
@@ -14,7 +14,9 @@ const root = join(import.meta.dirname, '../../..');
 const lessonsIn = (language: string): ReadonlyMap<string, string> => {
   const folder = join(root, 'src/lessons', language);
   return new Map(
-    readdirSync(folder).map((file) => [basename(file, '.md'), readFileSync(join(folder, file), 'utf8')]),
+    readdirSync(folder)
+      .filter((file) => file.endsWith('.md'))
+      .map((file) => [basename(file, '.md'), readFileSync(join(folder, file), 'utf8')]),
   );
 };
 

@@ -2,11 +2,12 @@
 import { createContext, useContext, useEffect, useMemo, useState } from 'react';
 import type { ReactNode } from 'react';
 import { DEFAULT_VERSION } from '../../engine/versions';
-import { languageFor, loadCatalogue } from '../../i18n';
+import { languageFor } from '../../i18n';
 import type { Catalogue } from '../../i18n';
 import { withProgramsOf } from '../../i18n/programs';
 import { recordPageLanguage } from '../offline/usage';
 import { lazyImport, reportLoadFailure, useStore } from '../store';
+import { loadLanguage } from './languageLoading';
 
 const CatalogueContext = createContext<Catalogue | null>(null);
 
@@ -34,7 +35,7 @@ export function LanguageProvider({
   useEffect(() => {
     if (language === words.language) return;
     let isActive = true;
-    const load = () => loadCatalogue(language);
+    const load = () => loadLanguage(language);
     void lazyImport(load, () => isActive && reportLoadFailure('language')).then(
       (loaded) => isActive && setWords(loaded),
     );

@@ -2,7 +2,7 @@
 import type { MouseEvent, ReactNode } from 'react';
 import { plainText } from '../../../lessons/format/markdown';
 import { puzzleOf } from '../../../lessons/format/puzzle';
-import { builtInLessons } from '../../../lessons/known';
+import { loadedLessons } from '../../../lessons/lazyLessons';
 import type { Lesson } from '../../../lessons/lesson';
 import { stepsDone, storedStep } from '../../../lessons/places';
 import { versionsOf } from '../../../lessons/versions';
@@ -84,7 +84,7 @@ export const LessonItem = ({ entry }: { readonly entry: LessonWithProgress }) =>
 export function useLessonEntries(): readonly LessonWithProgress[] {
   const { language } = useWords();
   const progress = useLessonProgress();
-  return [...builtInLessons(language)].map(([name, lesson]) => ({
+  return [...loadedLessons(language)].map(([name, lesson]) => ({
     name,
     lesson,
     steps: stepsDone(versionsOf(name), progress[name] ?? 0),

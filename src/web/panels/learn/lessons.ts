@@ -1,6 +1,7 @@
 // Loads built-in and custom lessons, and answers questions about their steps.
 // Boundary: it opens no run.
 import type { Language } from '../../../i18n';
+import { loadLessons, loadedLesson } from '../../../lessons/lazyLessons';
 import { lessonNames } from '../../../lessons/order';
 import { tourIn } from '../../../lessons/tour';
 import { versionsOf } from '../../../lessons/versions';
@@ -50,11 +51,8 @@ export async function findLesson(
 async function loadUnrotatedLesson(id: string, language: Language): Promise<Lesson | ShareRefusal | null> {
   if (id === TOUR) return tourIn(language);
   if (lessonNames.includes(id)) {
-    const { builtInLesson } = await lazyImport(
-      () => import('../../../lessons/known'),
-      loadFailureReporter('lessons'),
-    );
-    return builtInLesson(language, id);
+    await lazyImport(() => loadLessons(language), loadFailureReporter('lessons'));
+    return loadedLesson(language, id);
   }
   if (!isLessonLink(id)) return null;
   const cached = customLessonCache.get(id);

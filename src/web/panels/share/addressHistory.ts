@@ -22,6 +22,7 @@ import { anonymizeRun } from '../../store/replay';
 import { currentAuditEntry, auditHistoryEntries } from '../../store/auditHistory';
 import type { AuditHistoryEntry } from '../../store/auditHistory';
 import { filterUserActions } from '../time/actionText';
+import { importAuditControls } from '../yourCluster/lazyAudit';
 
 type OpenedRuns = State['opened'];
 
@@ -63,10 +64,7 @@ export async function openFromUrl(panes: 'one' | 'two'): Promise<void> {
 async function restoreAuditEntry(): Promise<boolean> {
   const entry = currentAuditEntry();
   if (!entry) return false;
-  const { returnToAudit } = await lazyImport(
-    () => import('../yourCluster/controls'),
-    loadFailureReporter('yours'),
-  );
+  const { returnToAudit } = await lazyImport(importAuditControls, loadFailureReporter('yours'));
   if (currentAuditEntry()?.yours !== entry.yours) return true; // the user has navigated meanwhile
   if (!returnToAudit(entry.yours)) return false;
   controls.showPanel('yours');

@@ -46,7 +46,10 @@ function pastedSource(): ComposeSource {
 
 /** Saves a compose.yaml for a run of the deployment, or by default for the deployment as it was pasted. */
 export function saveCompose(words: Catalogue, source = pastedSource()): void {
-  const guesses = composeGuessesOf(auditForExport(true).audit.model, { ...source, words });
+  const guesses = composeGuessesOf(auditForExport(true).audit.model, {
+    ...source,
+    words: withAuditTexts(words),
+  });
   saveTextFile(
     'compose.yaml',
     'application/yaml',

@@ -1,5 +1,4 @@
 // Shows the audited deployment on the stage: paused with its verdict, or playing one of its runs.
-import { auditTexts } from '../../../audit/texts';
 import {
   rulingApplies,
   crashScenario,
@@ -23,6 +22,7 @@ import { frames, useStore } from '../../store/stores';
 import { saveAuditAddress, auditHistoryEntries } from '../../store/auditHistory';
 import { reportRunFailure, useYourCluster } from './state';
 import type { YourClusterState } from './state';
+import { auditTextsIn } from './words';
 
 /**
  * Returns the function that gives the stage the verdict's headline and highlights. It caches its result for
@@ -35,7 +35,7 @@ function stageVerdictOf({ audit, rows, summaries, open }: YourClusterState): Sta
   const loss = row?.loss ?? (verdict.type === 'fatal' ? verdict.loss : null);
   const cache = new Map<string, ReturnType<StageVerdict>>();
   return ({ language }) => {
-    const texts = auditTexts[language].yours;
+    const texts = auditTextsIn(language).yours;
     const cached = cache.get(language);
     if (cached) return cached;
     const { title: headline, line } = texts.verdict(audit, verdict, summary);
@@ -108,7 +108,7 @@ useStore.subscribe(({ verdict, opened }, before) => {
   const facts =
     audit && !verdict && opened && auditHistoryEntries.has(opened.world.timeline) ? unsimulatedIn(audit) : [];
   useStore.setState({
-    unsimulated: facts.length > 0 ? ({ language }) => auditTexts[language].yours.unsimulated(facts) : null,
+    unsimulated: facts.length > 0 ? ({ language }) => auditTextsIn(language).yours.unsimulated(facts) : null,
   });
 });
 

@@ -1,14 +1,20 @@
 // Merges the page's text catalogue with the audit's texts.
 import { useMemo } from 'react';
-import { auditTexts } from '../../../audit/texts';
-import type { AuditTexts } from '../../../audit/texts';
-import type { Catalogue } from '../../../i18n';
+import { texts as english } from '../../../audit/texts/en';
+import type { AuditTexts } from '../../../audit/texts/types';
+import type { Catalogue, Language } from '../../../i18n';
 import { useWords } from '../../ui/words';
+import { auditTranslations } from './lazyAudit';
 import { useYourCluster } from './state';
 
 export type AuditWords = Catalogue & AuditTexts;
 
-export const withAuditTexts = (words: Catalogue): AuditWords => ({ ...words, ...auditTexts[words.language] });
+export const auditTextsIn = (language: Language): AuditTexts => auditTranslations.get(language) ?? english;
+
+export const withAuditTexts = (words: Catalogue): AuditWords => ({
+  ...words,
+  ...auditTextsIn(words.language),
+});
 
 export function useAuditWords(): AuditWords {
   const words = useWords();

@@ -12,7 +12,7 @@ import {
   titleOf,
 } from '../../../../export/classTable';
 import type { Cells, Column, Table } from '../../../../export/classTable';
-import { builtInLessons } from '../../../../lessons/known';
+import { loadedLessons } from '../../../../lessons/lazyLessons';
 import { versionsOf } from '../../../../lessons/versions';
 import type { Lesson } from '../../../../lessons/lesson';
 import type { PastedList } from '../../../../lessons/class/pasted';
@@ -128,7 +128,7 @@ export function ClassResults({ rows, list, roster, own }: Props) {
   const { language } = useWords();
   const texts = classTextsOf(useWords());
   const isDone = rows.length === list.links.length;
-  const titled = (verdict: JudgedWork) => lessonTitle(verdict, own, builtInLessons(language));
+  const titled = (verdict: JudgedWork) => lessonTitle(verdict, own, loadedLessons(language));
   const lines = [
     ...linesOf(
       rows.map((row) => checkNumber(row, roster)),
@@ -140,7 +140,7 @@ export function ClassResults({ rows, list, roster, own }: Props) {
   ];
   const columns = columnsOf(lines);
   const tallies = useMemo(
-    () => (isDone ? tally(rows, { versionsOf, own }, builtInLessons(language)) : []),
+    () => (isDone ? tally(rows, { versionsOf, own }, loadedLessons(language)) : []),
     [isDone, rows, own, language],
   );
   return (

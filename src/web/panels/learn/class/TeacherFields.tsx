@@ -1,7 +1,7 @@
 // The fields of the teacher's dialog: the class roster, the status of custom lessons, and the lesson link to
 // give out.
 import { useId, useState } from 'react';
-import { builtInLessons } from '../../../../lessons/known';
+import { loadedLessons } from '../../../../lessons/lazyLessons';
 import { plainText } from '../../../../lessons/format/markdown';
 import type { NumberRange } from '../../../../lessons/class/roster';
 import { isMistake } from '../../../../runs/transcript';
@@ -116,7 +116,7 @@ export function GiveLessonSection({ own }: { readonly own: CustomLessons }) {
   const [selected, setSelected] = useState('');
   const choices = [
     ...own.lessons.flatMap((lesson, i) => (own.links[i] ? [[own.links[i], lesson] as const] : [])),
-    ...[...builtInLessons(language)].filter(([, { isTour }]) => !isTour),
+    ...[...loadedLessons(language)].filter(([, { isTour }]) => !isTour),
   ];
   const [chosen = ''] = choices.find(([name]) => name === selected) ?? choices[0] ?? [];
   return (

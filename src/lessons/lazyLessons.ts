@@ -1,0 +1,27 @@
+// Loads the built-in lessons for a page, one language at a time. known.ts has all languages, for Node.
+import type { Language } from '../runs/share/languages';
+import type { Lesson } from './lesson';
+import { lessonNames } from './order';
+
+type LessonReader = (language: Language, name: string) => Lesson;
+
+const importers: Readonly<Record<Language, () => Promise<{ readonly readLesson: LessonReader }>>> = {
+  en: () => import('./en'),
+  ko: () => import('./ko'),
+};
+const readers = new Map<Language, LessonReader>();
+
+export async function loadLessons(language: Language): Promise<void> {
+  readers.set(language, (await importers[language]()).readLesson);
+}
+
+/** Returns a built-in lesson. Throws unless `loadLessons` has loaded its language. */
+export function loadedLesson(language: Language, name: string): Lesson {
+  const readLesson = readers.get(language);
+  if (!readLesson) throw new Error(`the lessons are not loaded in ${language}`);
+  return readLesson(language, name);
+}
+
+/** Returns all built-in lessons by name, in the order of the course. */
+export const loadedLessons = (language: Language): ReadonlyMap<string, Lesson> =>
+  new Map(lessonNames.map((name) => [name, loadedLesson(language, name)]));
