@@ -25,24 +25,35 @@ const target = Object.entries(minimumVersions).map(([browser, version]) => `${br
 
 const checks = { bundlerTimings: false }; // a slow computer is no reason for a warning
 
-/** Whether the playground imports the module statically, directly or by way of others. */
-function isInPlayground(id: string, context: Rolldown.ChunkingContext): boolean {
+/** Whether the module `entry` imports the module statically, directly or by way of others. */
+function isImportedBy(entry: string, id: string, context: Rolldown.ChunkingContext): boolean {
   const modules = new Set([id]);
   for (const each of modules) {
-    if (each.endsWith('/src/web/app/main.tsx')) return true;
+    if (each.endsWith(entry)) return true;
     for (const importer of context.getModuleInfo(each)?.importers ?? []) modules.add(importer);
   }
   return false;
 }
 
+/** Returns a chunk group for the modules that a page begins with, if another script needs them too. */
+const initialGroup = (name: string, entry: string) => ({
+  name: (id: string, context: Rolldown.ChunkingContext) => (isImportedBy(entry, id, context) ? name : null),
+  tags: ['$initial' as const],
+  minShareCount: 2,
+});
+
 /**
  * What both pages begin with is one file, where by default it would be forty. A second file has what only
- * figures and their editor begin with, such as the transcript parser.
+ * figures begin with, and a third the readers of transcripts and links, with all that they import.
  */
-const initialGroups = [
-  (id: string, context: Rolldown.ChunkingContext) => (isInPlayground(id, context) ? 'shared' : null),
-  'figures',
-].map((name) => ({ name, tags: ['$initial' as const], minShareCount: 2 }));
+const chunkGroups = [
+  initialGroup('shared', '/src/web/app/main.tsx'),
+  initialGroup('figures', '/src/web/embed/main.tsx'),
+  {
+    name: 'readers',
+    test: /[\\/](?:figureScript|transcriptLink|readLink|transcript[\\/](?:hints|saved))\.ts$/,
+  },
+];
 
 const stem = `[name]-[hash].${ASSET_MARK}`;
 const script = ({ moduleIds }: Rolldown.PreRenderedChunk): string => `${folderOf(moduleIds)}/${stem}.js`;
@@ -89,7 +100,7 @@ const site = (): UserConfig => ({
     rolldownOptions: {
       input: { index: 'index.html', embed: 'embed.html', editor: EDITOR_PAGE },
       checks,
-      output: { ...names, codeSplitting: { groups: initialGroups } },
+      output: { ...names, codeSplitting: { groups: chunkGroups } },
     },
   },
 });

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { beforeAll, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { create } from '../../src/engine';
-import { readLink } from '../../src/runs/share/codec';
+import { readLink } from '../../src/runs/share/readLink';
 import type { HashslotPlayer } from '../../src/web/player/element';
 import { blogPost } from '../browser/figures/blogPost';
 import * as inPage from './inPage';

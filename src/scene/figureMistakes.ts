@@ -6,9 +6,13 @@ import { hasSeat, withoutConnection } from '../engine/names';
 import type { Action, NoteType } from '../engine/record';
 import { parseQuery } from '../runs/share/query';
 import { countsAfter, countsAtStart } from '../runs/timeline/growth';
-import { isMistake, isNoteType, orMarks, parseActionLine, processesIn } from '../runs/transcript';
 import type { Mark, Mistake } from '../runs/transcript';
+import { orMarks } from '../runs/transcript/marks';
+import { processesIn } from '../runs/transcript/masterOf';
+import { isNoteType } from '../runs/transcript/notes';
 import { isMasterOf } from '../runs/transcript/processes';
+import { isMistake } from '../runs/transcript/script';
+import { parseActionLine } from '../runs/transcript/timed';
 import { noteWeightOf } from '../worker/director/weights';
 
 export const checkedFigureFields = ['from', 'until', 'actions', 'selected', 'only'] as const;

@@ -43,21 +43,17 @@ const onPage = [
   'runs/transcript/{actions,bytes,fileKinds,marks,masterOf,notes,outputLimits,packed,printSettings}',
   'runs/transcript/{listDirectives,processes,quantities,script,settings,timed,values,words}',
   'i18n', // but not `lazyTexts`
+  'lessons/{lazyLessons,order}',
   'story/{state,key,chapters,headline,outcome,sentence,offers}',
   'scene/*',
   'scene/{diagram,clients,signs,draw,stage,ring}',
   'web/{app,firstScreen,offline,store,ui,view}',
   'web/panels/{act,gestures,key,present,scene,sequence,story,time}',
   'web/panels/share/{AddressSync,DropOverlay,DropTarget,RefusedLinkPage,ShareNotices,addressHistory,lazyOpenInput}',
+  'web/panels/yourCluster/lazyAudit',
 ];
-/** What a figure loads besides, mostly to read its transcript or link. */
-const inFigure = [
-  'engine/{directives,actions/refusals,server/config,server/commands/integers}',
-  'engine/server/{reply,longReply,keyspace/sequence}',
-  'runs/{transcript,share}',
-  'web/{embed,player}',
-  'web/panels/share/{matchPreset,openInput}',
-];
+/** What a figure loads besides. It has no reader of transcripts or links until its URL holds one. */
+const inFigure = ['engine/actions/refusals', 'runs/share/{codec,crc32,leadIn,totals}', 'web/{embed,player}'];
 /** Matches the texts that load with their panels. */
 const lazyTexts =
   /^i18n\/\w+\/(?:class|details|facts|figure|glossary|learn|network|reading|terminal|why|writes)\.ts$/;
@@ -100,6 +96,23 @@ for (const address of ['index.html?lang=ko', 'embed.html'])
     expect(core).toContain('src/engine/simulation.ts');
     expect(core.filter(isOptionalEngineFile)).toEqual(['src/engine/parts/all.ts']); // emptied
   });
+
+test("a figure with a transcript asks for its reader before the page's script has arrived, and for no script later", async ({
+  page,
+}) => {
+  const scripts: string[] = [];
+  page.on('request', (request) => {
+    if (/assets\/(?!worker-|engine-).*\.js$/.test(request.url())) scripts.push(request.url());
+  });
+  const arrive = await holdScripts(page, /assets\/shared-.*\.js$/);
+  await page.goto(`embed.html#t1:${btoa('cluster masters=4 replicas=0')}`, { waitUntil: 'commit' });
+  await expect.poll(() => scripts.flatMap(modulesOf)).toContain('src/runs/transcript/parse.ts');
+  await page.waitForFunction(() => document.readyState !== 'loading');
+  const early = [...scripts];
+  arrive();
+  await expect(node(page, 'n4')).toHaveAttribute('data-role', 'master');
+  expect(scripts).toEqual(early);
+});
 
 test('the tour loads no terminal and no glossary, and no other lesson until the list is opened', async ({
   page,

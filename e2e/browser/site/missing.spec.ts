@@ -142,6 +142,26 @@ test.describe('each file that is loaded later may be missing: the page says so, 
     complaints.splice(0);
   });
 
+  test('the menu that adds servers', async ({ page, complaints }) => {
+    await openPage(page, world);
+    await expect(button(page, 'More')).toBeVisible();
+    const open = await withoutFiles(page);
+    await open(page.getByRole('menu'), () => page.locator('.add-server').click());
+    complaints.splice(0);
+  });
+
+  test('the Sequence view', async ({ page, complaints }) => {
+    await openPage(page, world);
+    await expect(button(page, 'More')).toBeVisible();
+    const open = await withoutFiles(page);
+    const choose = async () => {
+      await button(page, /^Sequence$/).click();
+      expect((await missing(page).boundingBox())?.x).toBeGreaterThan(8);
+    };
+    await open(page.locator('.sequence-diagram'), choose, () => click(page));
+    complaints.splice(0);
+  });
+
   test('a language', async ({ page, complaints }) => {
     await openPage(page, world);
     await expect(button(page, 'More')).toBeVisible();
@@ -177,6 +197,21 @@ test('a saved run whose reader did not arrive is kept for the next reload', asyn
   await expect(page.getByRole('alert')).toHaveText(/could not start.*reload/);
   await page.reload();
   await expect(node(page, 'n1')).toHaveAttribute('data-process', 'dead');
+  complaints.splice(0);
+});
+
+test("a figure says so if its transcript's reader did not arrive, and a click loads it", async ({
+  page,
+  complaints,
+}) => {
+  await page.route(/assets\/openTranscript-/, (route) => route.fulfill({ status: 404 }));
+  await page.goto(`embed.html#t1:${btoa('cluster masters=4 replicas=0')}`);
+  await expect(page.getByRole('alert')).toHaveText(/could not start.*reload/);
+  await page.unroute(/assets\/openTranscript-/);
+  await expect(async () => {
+    await page.mouse.click(1, 1);
+    expect(await node(page, 'n4').count()).toBe(1);
+  }).toPass();
   complaints.splice(0);
 });
 

@@ -11,7 +11,7 @@ import { configAtStart } from '../../../src/engine/config';
 import { builtInLessons } from '../../../src/lessons/known';
 import { engineOver } from '../../../src/lessons/play/replay';
 import { scriptOf } from '../../../src/lessons/play/script';
-import { readLink } from '../../../src/runs/share/codec';
+import { readLink } from '../../../src/runs/share/readLink';
 import { FILE_ENDING, readFile } from '../../../src/runs/share/file';
 import { presets } from '../../../src/runs/share/presets';
 import { isRefusal } from '../../../src/runs/share/refusal';

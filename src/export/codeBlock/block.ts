@@ -1,6 +1,7 @@
 // A ```hashslot block as the element with its still, for any Markdown parser. Boundary: the plugins find the blocks and write the HTML.
 import { rulesNamedIn } from '../../runs/share/blockRules';
-import { leadIn, parseFigureScript } from '../../runs/share/figureScript';
+import { parseFigureScript } from '../../runs/share/figureScript';
+import { leadIn } from '../../runs/share/leadIn';
 import { isLanguage, languageCodes } from '../../runs/share/languages';
 import { asWrittenUnder } from '../../runs/share/oldTranscripts';
 import { limits } from '../../runs/share/refusal';

@@ -3,7 +3,7 @@
 import { gzipSync, strToU8 } from 'fflate';
 import { catalogue as en } from '../../i18n/en';
 import { catalogue as ko } from '../../i18n/ko';
-import { leadIn } from '../../runs/share/figureScript';
+import { leadIn } from '../../runs/share/leadIn';
 import { NO_HEADLINE, stageViewNames } from '../../runs/share/query';
 import type { Query } from '../../runs/share/query';
 import { headlineAt } from '../../runs/transcript';

@@ -1,7 +1,8 @@
 // Reads a figure back from each form that Hashslot writes. The editor, the playground and the command line all use this.
 // Boundary: gives the transcript or the run, with the options. Each caller takes the options that apply to it.
 import { transcriptOfBlock } from '../../runs/share/blockRules';
-import { isTranscriptLink, readLink } from '../../runs/share/codec';
+import { isTranscriptLink } from '../../runs/share/codec';
+import { readLink } from '../../runs/share/readLink';
 import { withSettings } from '../../runs/share/figureScript';
 import { parseQuery } from '../../runs/share/query';
 import { isRefusal, wrongLine } from '../../runs/share/refusal';

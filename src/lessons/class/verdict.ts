@@ -1,6 +1,6 @@
 // Judges what a class has handed in: replays each run, and compares it with the lesson and with the runs before it. The page and the
 // command line call the same function. Boundary: verdicts are data; src/i18n has the words.
-import { readLink } from '../../runs/share/codec';
+import { readLink } from '../../runs/share/readLink';
 import type { ShareRefusal } from '../../runs/share/refusal';
 import { isRefusal } from '../../runs/share/refusal';
 import type { SharedRun } from '../../runs/share/run';

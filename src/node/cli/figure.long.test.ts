@@ -2,7 +2,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, expect, test, vi } from 'vitest';
-import { readLink } from '../../runs/share/codec';
+import { readLink } from '../../runs/share/readLink';
 import { printFile } from '../../runs/share/file';
 import type { SharedRun } from '../../runs/share/run';
 import { spellings } from '../../runs/transcript/testdata/spellings';

@@ -4,7 +4,7 @@ import { figuresIn, readFigure, transcriptOf } from '../../export/reader';
 import type { Form, Options } from '../../export/reader';
 import { english } from '../../i18n';
 import { linksIn } from '../../lessons/class/pasted';
-import { readLink } from '../../runs/share/codec';
+import { readLink } from '../../runs/share/readLink';
 import { parseQuery } from '../../runs/share/query';
 import type { View } from '../../runs/share/query';
 import { isRefusal } from '../../runs/share/refusal';

@@ -6,7 +6,8 @@ import { copyRun, headlineAt, parseTranscript, runTranscript } from '../transcri
 import type { FinishedTranscript, Script } from '../transcript';
 import { readableTranscript } from '../transcript/readable';
 import { authoredIn, authoredOf, authoredUpTo } from './authored';
-import { printLink, readLink } from './codec';
+import { printLink } from './codec';
+import { readLink } from './readLink';
 import { printFile, readFile } from './file';
 import { nameless } from './nameless';
 import { hasNames } from './privateNames';

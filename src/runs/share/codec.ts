@@ -1,12 +1,11 @@
 // A run as the hash of an address: codec:length.payload. The payload is base64url of a CRC-32 and of JSON, deflated (d1)
 // or as it is (j1, where a browser cannot deflate). A lesson (l1) and a figure's transcript (f1) are packed in the same way.
 // Source: RFC 1951, RFC 4648 §5.
-// Boundary: texts and bytes; what the JSON says is run.ts.
+// Boundary: texts and bytes; readLink.ts reads the run in the JSON.
 import { crc32 } from './crc32';
 import { limits } from './refusal';
 import type { ShareRefusal } from './refusal';
-import { printRun } from './printRun';
-import { mayFit, readRun } from './run';
+import { printRun, mayFit } from './printRun';
 import type { SharedRun } from './run';
 
 const CHECK_BYTES = 4;
@@ -50,18 +49,6 @@ export const readLessonLink = (text: string): Promise<{ readonly text: string } 
   unpack(text, ['l1']);
 
 export const isTranscriptLink = (text: string): boolean => /^f1(?::|%(?:25)*3a)/i.test(text);
-
-/** Decodes the run in the hash of a URL, or says why it cannot. `text` is the hash without its #. */
-export async function readLink(text: string): Promise<SharedRun | ShareRefusal> {
-  const unpacked = await unpack(text, ['d1', 'j1']);
-  if ('why' in unpacked) return unpacked;
-  try {
-    return readRun(JSON.parse(unpacked.text));
-  } catch (error) {
-    if (error instanceof SyntaxError) return { why: 'damaged' };
-    throw error;
-  }
-}
 
 export async function unpack(
   input: string,

@@ -1,17 +1,10 @@
-// A transcript as a figure: how long it may be, and where it starts. The element and the Markdown plugins both go by this.
-import type { TimedAction } from '../../engine/record';
+// A transcript as a figure: its settings, and how long it may be. The element and the Markdown plugins both go by this.
 import { isMistake, linesOf, parseTranscript, unfenced } from '../transcript';
 import type { Mistake, Script } from '../transcript';
 import { isStatement } from '../transcript/parse';
 import { withSetting } from '../transcript/world';
 import { MAX_START_US } from './query';
 import type { Query } from './query';
-
-/** How long before its first action a figure starts, so that readers see the healthy state first. */
-const LEAD_US = 1_000_000;
-
-/** Returns the instant at which a figure starts: shortly before the first action. */
-export const leadIn = ([first]: readonly TimedAction[]): number => Math.max(0, (first?.at ?? 0) - LEAD_US);
 
 /** A setting that replaces the one of the same name in a transcript's first line. */
 export type Setting = readonly [name: string, value: string];

@@ -6,8 +6,15 @@ import { printTimed } from '../transcript/timed';
 import { printAuthored } from './authored';
 import { base } from './base';
 import type { KeptRun } from './kept';
+import { limits } from './refusal';
 import type { SharedRun } from './run';
 import { readView } from './sharedView';
+
+/** Whether the run may fit into so many bytes, without printing it: a real program's commands can have many megabytes. */
+export const mayFit = ({ timeline }: SharedRun, bytes: number): boolean =>
+  timeline.length <= limits.actions &&
+  timeline.reduce((sum, { action }) => sum + ('argv' in action ? action.argv.join('').length : 0), 0) <=
+    bytes;
 
 export function printRun(run: SharedRun): Readonly<Record<string, unknown>> {
   const { rules, config, seed, timeline, at, hash, view, beside } = run;

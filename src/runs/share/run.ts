@@ -36,12 +36,6 @@ export interface SharedRun extends AuthoredFields {
 
 type Fields = Readonly<Record<string, unknown>>;
 
-/** Whether the run may fit into so many bytes, without printing it: a real program's commands can have many megabytes. */
-export const mayFit = ({ timeline }: SharedRun, bytes: number): boolean =>
-  timeline.length <= limits.actions &&
-  timeline.reduce((sum, { action }) => sum + ('argv' in action ? action.argv.join('').length : 0), 0) <=
-    bytes;
-
 const isObject = (value: unknown): value is Fields =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 

@@ -1,6 +1,6 @@
 // Navigates an embedded figure to another URL without a reload, when its host page asks for that.
 // Boundary: startup.ts opens the first URL.
-import { leadIn } from '../../runs/share/figureScript';
+import { leadIn } from '../../runs/share/leadIn';
 import { presetNamed } from '../../runs/share/presets';
 import { parseQuery } from '../../runs/share/query';
 import type { Query } from '../../runs/share/query';

@@ -13,7 +13,7 @@ import { useWords } from '../ui/words';
 import { filterUserActions } from '../panels/time/actionText';
 import { replay } from './figureEnd';
 import { linkToRun, playgroundUrl } from './playgroundUrl';
-import { hasTranscript } from './openTranscript';
+import { hasTranscript } from './figureHash';
 
 /**
  * The link that opens the figure's run in the playground. It reuses the iframe's own URL, unless the run is a

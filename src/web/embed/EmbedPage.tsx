@@ -24,7 +24,7 @@ import { Clicker } from './Clicker';
 import { applyDisplayOptions, applyHostColours } from './displayOptions';
 import { isScripted, watchEnd } from './figureEnd';
 import { AttributeMistakeNotices, TranscriptMistakePage } from './AuthorMistakes';
-import { hasTranscript } from './openTranscript';
+import { hasTranscript } from './figureHash';
 import { renderStageReplacement } from './views';
 
 const moreKeys = { f: toggleFullScreen };

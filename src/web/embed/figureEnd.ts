@@ -3,7 +3,7 @@
 // If the event that `until` names never happens, it does not stop the figure.
 import { figureEndStore } from '../store/figureEndStore';
 import type { TimedAction } from '../../engine/record';
-import { leadIn } from '../../runs/share/figureScript';
+import { leadIn } from '../../runs/share/leadIn';
 import { OUTCOME } from '../../runs/share/query';
 import type { Query } from '../../runs/share/query';
 import { keepsScheduledActions } from '../../worker/time/scheduledActions';

@@ -4,7 +4,7 @@
 // iframe.
 import type { ShareRefusal } from '../../runs/share/refusal';
 import { inSeconds, printTotals } from '../../runs/share/totals';
-import { describeMistake } from '../../runs/transcript';
+import { describeMistake } from '../../runs/transcript/script';
 import { MAX_MESSAGE_TEXT_LENGTH, parseMessageToIframe } from '../player/messages';
 import type { MessageToIframe, MessageToHost } from '../player/messages';
 import { controls, frames, useLive, useStore } from '../store';
@@ -17,11 +17,10 @@ import { performLine, sendCommand } from './command';
 import { cueHandlers } from './cues';
 import { replay } from './figureEnd';
 import { endGlide } from './glide';
-import { saveFigure, restoreFigure } from './savedFigure';
 import { forwardKeys } from './keyForwarding';
 import { linkToRun } from './playgroundUrl';
 import { keepAwakeDuring, cancelAutoplay } from './visibility';
-import { hasTranscript } from './openTranscript';
+import { hasTranscript } from './figureHash';
 
 interface OpenResult {
   readonly refusal: ShareRefusal | null;
@@ -38,6 +37,9 @@ type PostToHost = (message: MessageToHost) => void;
 
 const SECOND_US = 1_000_000;
 const POST_EVERY_MS = 200;
+
+/** Loads the code that saves and restores a figure. If that fails, the host page's request is refused. */
+const loadSavedFigure = () => import('./savedFigure');
 
 /**
  * Serves the host page on this port: handles its messages, and starts sending it time, state, notes and
@@ -66,9 +68,10 @@ export function serveHostPage(port: MessagePort, { first, show }: FigureLoader):
         endGlide();
         return waitUntilOpen(show({ search, hash: run && `#${run}` }), post);
       });
-    } else if (message?.type === 'restore')
+    } else if (message?.type === 'restore') {
+      loadSavedFigure().catch(() => undefined); // while the engine starts; `handleRestore` reports a failure
       opening = opening.then((isOpen) => isOpen && handleRestore(message, post));
-    else if (message?.type === 'unusedKey') onUnusedKey(message.key);
+    } else if (message?.type === 'unusedKey') onUnusedKey(message.key);
     else if (message) void opening.then((isOpen) => isOpen && handleRequest(message, post));
   };
   reportTime(post);
@@ -97,7 +100,7 @@ async function handleRestore(
   post: PostToHost,
 ): Promise<boolean> {
   const opening = (async () => {
-    const selection = restoreFigure(kept);
+    const selection = (await loadSavedFigure()).restoreFigure(kept);
     await waitForState(({ run }) => run !== null);
     controls.select(selection);
   })();
@@ -167,7 +170,11 @@ function handleRequest(
       );
     }
     case 'keep':
-      return postAnswer(message.id, Promise.resolve().then(saveFigure), post);
+      return postAnswer(
+        message.id,
+        loadSavedFigure().then(({ saveFigure }) => saveFigure()),
+        post,
+      );
     case 'link':
       return postAnswer(message.id, linkToRun().then(orTooLarge), post);
   }

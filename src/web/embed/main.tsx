@@ -9,7 +9,7 @@ import { watchHashMismatch } from './authorWarnings';
 import { listenForHostPort } from './hostHandshake';
 import { navigateEmbed } from '../app/navigateEmbed';
 import { watchVisibility } from './visibility';
-import { loadFigureFromHash } from './openTranscript';
+import { loadFigureFromHash } from './figureHash';
 
 const container = document.getElementById('root');
 const root = container && createRoot(container);

@@ -3,7 +3,8 @@
 import { isTranscriptLink } from '../../runs/share/codec';
 import { isRefusal, wrongLine } from '../../runs/share/refusal';
 import { authoredOf } from '../../runs/share/authored';
-import { leadIn, parseFigureScript } from '../../runs/share/figureScript';
+import { parseFigureScript } from '../../runs/share/figureScript';
+import { leadIn } from '../../runs/share/leadIn';
 import type { Setting } from '../../runs/share/figureScript';
 import { parseQuery } from '../../runs/share/query';
 import type { Query } from '../../runs/share/query';
@@ -26,11 +27,8 @@ import { controls } from '../store';
 import { warnAuthor, warnOfHashMismatch } from './authorWarnings';
 import { keepAwakeDuring, playWhenVisible } from './visibility';
 
-export const hasTranscript = (): boolean =>
-  location.hash.startsWith(`#${TRANSCRIPT_HASH_PREFIX}`) || isTranscriptLink(location.hash.slice(1));
-
 /** Loads what the hash of a figure's URL holds: a transcript, or else a shared run. */
-export const loadFigureFromHash: LinkDecoder = async (hash, query) => {
+export const openFigureHash: LinkDecoder = async (hash, query) => {
   if (!hash.startsWith(TRANSCRIPT_HASH_PREFIX) && !isTranscriptLink(hash)) return prepareLink(hash, query);
   const read = isTranscriptLink(hash)
     ? await readTranscriptLink(hash)

@@ -37,7 +37,7 @@ export function boot(
       return undefined; // fails in a sandbox, where the page has a fallback
     }
   };
-  const [address = '', script = ''] = ['worker', 'script'].map(
+  const [address = '', script = '', readers = ''] = ['worker', 'script', 'readers'].map(
     (name) => document.currentScript?.dataset[name],
   );
   // The worker starts now, while the main thread is idle, but downloads the engine only after the page's script,
@@ -65,7 +65,8 @@ export function boot(
   const lang = tags.find((tag) => languages.includes(tag)) ?? 'en';
   const theme = /^(?:light|dark|projector)$/.exec(chosen('theme'))?.[0] ?? 'auto';
   Object.assign(document.documentElement, { lang }).dataset['theme'] = theme;
-  const isPlain = !/:|%|.{40}/.test(location.hash) && !history.state?.handedOver;
+  const hasRunInHash = /:|%|.{40}/.test(location.hash);
+  const isPlain = !hasRunInHash && !history.state?.handedOver;
   const found = screens.find(
     ({ allows, needsOneOf }) =>
       isPlain &&
@@ -75,9 +76,13 @@ export function boot(
   const isLesson = query.has('tour') || query.has('lesson') || location.hash.startsWith('#l1');
   const names = [found?.name, isLesson ? 'lesson' : 'placeholder'];
   const panelWidth = Number(saved['panelWidth']) || 380;
-  document.addEventListener('readystatechange', () => showScreen(names, panelWidth, fitStage), {
-    once: true,
-  });
+  function onParsed(): void {
+    showScreen(names, panelWidth, fitStage);
+    // The scripts that read a figure's hash download beside the page's own, which they may import and so start.
+    for (const src of (hasRunInHash && readers.match(/\S+/g)) || [])
+      document.head.append(Object.assign(document.createElement('script'), { type: 'module', src }));
+  }
+  document.addEventListener('readystatechange', onParsed, { once: true });
 }
 
 /**

@@ -4,7 +4,7 @@ import { useEffect, useState } from 'react';
 import { printTranscriptLink } from '../../../runs/share/transcriptLink';
 import { MAX_START_US, printKey } from '../../../runs/share/query';
 import { limits } from '../../../runs/share/refusal';
-import { mayFit } from '../../../runs/share/run';
+import { mayFit } from '../../../runs/share/printRun';
 import type { SharedRun } from '../../../runs/share/run';
 import { EDITOR_META } from '../../../runs/share/siteFiles';
 import { toBytes } from '../../../runs/transcript/bytes';

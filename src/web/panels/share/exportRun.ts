@@ -6,7 +6,7 @@ import { printLink } from '../../../runs/share/codec';
 import { FILE_ENDING, printFile } from '../../../runs/share/file';
 import { limits } from '../../../runs/share/refusal';
 import { RULES } from '../../../runs/share/rules';
-import { mayFit } from '../../../runs/share/run';
+import { mayFit } from '../../../runs/share/printRun';
 import type { SharedRun } from '../../../runs/share/run';
 import { setUpIn } from '../../../runs/share/sharedView';
 import { beside, controls, front, lazyImport, loadFailureReporter, useStore } from '../../store';

@@ -3,7 +3,8 @@
 // copy of a served run.
 // Boundary: a refusal is returned as a value, and leaves the page's run as it is.
 import { authoredIn, authoredOf } from '../../../runs/share/authored';
-import { isTranscriptLink, readLink } from '../../../runs/share/codec';
+import { isTranscriptLink } from '../../../runs/share/codec';
+import { readLink } from '../../../runs/share/readLink';
 import { idleAction } from '../../../runs/share/idle';
 import { isLessonLink, parseKey, parseQuery } from '../../../runs/share/query';
 import type { Query } from '../../../runs/share/query';
@@ -25,6 +26,7 @@ import {
 import type { Mistake, Script } from '../../../runs/transcript';
 import type { Opening, RunRecord, SharedRunInfo, StartOptions } from '../../store';
 import { lessonLoader } from '../../ui/lessonLoader';
+import { importAuditControls } from '../yourCluster/lazyAudit';
 import { withTranscriptDefaults, findMatchingPreset } from './matchPreset';
 import { runTranscriptInBackground } from '../../../worker/page/backgroundJobs';
 import type { TranscriptResult } from '../../../worker/protocol';
@@ -143,8 +145,7 @@ function applyFigureOptions(search = ''): void {
   if (view && view !== 'terminal' && view !== 'key') useStore.setState({ view });
 }
 
-const loadAuditControls = () =>
-  lazyImport(() => import('../yourCluster/controls'), loadFailureReporter('yours'));
+const loadAuditControls = () => lazyImport(importAuditControls, loadFailureReporter('yours'));
 
 async function openLogs(sources: readonly (File | string)[]): Promise<void> {
   const { auditPastedText, restoreAudit, importLogs } = await loadAuditControls();

@@ -1,0 +1,18 @@
+// Loads the code that reads the hash of a figure's URL. A figure of a built-in scenario has no hash, and does not
+// need that code.
+// Boundary: firstScreen/boot.ts requests the same scripts early, so that a transcript does not wait for them.
+import { isTranscriptLink } from '../../runs/share/codec';
+import type { LinkDecoder } from '../app/startup';
+import { TRANSCRIPT_HASH_PREFIX } from '../player/messages';
+import { lazyImport, reportLoadFailure } from '../store';
+
+export const hasTranscript = (): boolean =>
+  location.hash.startsWith(`#${TRANSCRIPT_HASH_PREFIX}`) || isTranscriptLink(location.hash.slice(1));
+
+export const loadFigureFromHash: LinkDecoder = async (hash, query) => {
+  const { openFigureHash } = await lazyImport(
+    () => import('./openTranscript'),
+    () => reportLoadFailure(),
+  );
+  return openFigureHash(hash, query);
+};
