@@ -50,7 +50,7 @@ const onPage = [
   'web/{app,firstScreen,offline,store,ui,view}',
   'web/panels/{act,gestures,key,present,scene,sequence,story,time}',
   'web/panels/share/{AddressSync,DropOverlay,DropTarget,RefusedLinkPage,ShareNotices,addressHistory,lazyOpenInput}',
-  'web/panels/yourCluster/lazyAudit',
+  'web/panels/yourCluster/{lazyAudit,translations}',
 ];
 /** What a figure loads besides. It has no reader of transcripts or links until its URL holds one. */
 const inFigure = ['engine/actions/refusals', 'runs/share/{codec,crc32,leadIn,totals}', 'web/{embed,player}'];

@@ -4,8 +4,8 @@ import { texts as english } from '../../../audit/texts/en';
 import type { AuditTexts } from '../../../audit/texts/types';
 import type { Catalogue, Language } from '../../../i18n';
 import { useWords } from '../../ui/words';
-import { auditTranslations } from './lazyAudit';
 import { useYourCluster } from './state';
+import { auditTranslations } from './translations';
 
 export type AuditWords = Catalogue & AuditTexts;
 

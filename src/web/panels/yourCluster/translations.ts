@@ -1,0 +1,12 @@
+// Loads and holds the audit's texts in other languages than English, which comes with the audit's code.
+import type { AuditTexts } from '../../../audit/texts/types';
+import type { Language } from '../../../i18n';
+
+const importers: Readonly<Record<Exclude<Language, 'en'>, () => Promise<{ readonly texts: AuditTexts }>>> = {
+  ko: () => import('../../../audit/texts/ko'),
+};
+export const auditTranslations = new Map<Language, AuditTexts>();
+
+export async function loadTranslation(language: Language): Promise<void> {
+  if (language !== 'en') auditTranslations.set(language, (await importers[language]()).texts);
+}
