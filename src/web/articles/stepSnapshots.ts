@@ -10,7 +10,7 @@ import { lengthsFrom, movesOf } from '../../lessons/play/solution';
 import type { Move } from '../../lessons/play/solution';
 import { toBytes } from '../../runs/transcript/bytes';
 import { describeMistake, isMistake, runTranscript } from '../../runs/transcript';
-import type { Mistake, Triple } from '../../runs/transcript';
+import type { FinishedTranscript, Mistake, Triple } from '../../runs/transcript';
 import { defaultView } from '../../runs/share/defaultView';
 import type { StageViewName } from '../../runs/share/query';
 
@@ -29,8 +29,10 @@ export interface StepSnapshot extends Seen {
 
 /** Runs a part of a lesson, and returns a snapshot of the end of each step. */
 export function takeStepSnapshots(part: Part): readonly StepSnapshot[] {
-  const script = validate(scriptOf(part, { steps: part.steps.length }));
-  const { triple, instants, acted } = validate(runTranscript(script));
+  // The solution of the last step comes after all steps, so one run serves both.
+  const whole = runSolved(part, part.steps.length);
+  const solvedRunOf = (count: number) => (count === part.steps.length ? whole : runSolved(part, count));
+  const { triple, instants, acted } = whole;
   const steps = beginnings(part).map((lines) => ({
     end: instants[lines - 1] ?? triple.end,
     timeline: triple.timeline.slice(0, acted[lines - 1]),
@@ -55,7 +57,7 @@ export function takeStepSnapshots(part: Part): readonly StepSnapshot[] {
         ...(i < first ? { keyView: null, follows: null } : { follows: key }),
         triple: { ...triple, ...step },
         from: steps[i]?.end ?? step.end,
-        moves: solutionMovesAt(part, i, observation),
+        moves: part.steps[i]?.challenge ? solutionMovesAt(part, i, solvedRunOf(i + 1), observation) : [],
       });
     }
     return moments;
@@ -63,10 +65,18 @@ export function takeStepSnapshots(part: Part): readonly StepSnapshot[] {
   return carryOut(takeSnapshots());
 }
 
-function solutionMovesAt(part: Part, index: number, { nodes }: Seen): readonly Move[] {
+/** Runs the first steps of a part, and then the solution of the last of them, if it has one. */
+const runSolved = (part: Part, steps: number): FinishedTranscript =>
+  validate(runTranscript(validate(scriptOf(part, { steps, solved: true }))));
+
+function solutionMovesAt(
+  part: Part,
+  index: number,
+  { instants }: FinishedTranscript,
+  { nodes }: Seen,
+): readonly Move[] {
   const step = part.steps[index];
-  if (!step?.challenge) return [];
-  const { instants } = validate(runTranscript(validate(scriptOf(part, { steps: index + 1, solved: true }))));
+  if (!step) return [];
   return movesOf(part, step, lengthsFrom(instants, beginnings(part)[index + 1] ?? 0), nodes);
 }
 
