@@ -9,7 +9,7 @@ import type { StillDrawing } from '../../scene/stage/still';
 import { subjectOfAuthorText } from '../../story/headline/subjects/authored';
 import { drawnBounds } from './drawnBounds';
 import { movingLimits } from './figure';
-import type { Figure, FigureOptions, FigureRun, MovingFigure, ExceededLimit } from './figure';
+import type { Figure, FigureOptions, FigureRun, FigureTheme, MovingFigure, ExceededLimit } from './figure';
 import { createFlipbook } from './flipbook';
 import { authored, footHeight, surroundOf, headHeight, paragraphOf, widthOf } from './surround';
 import { inputFrom, saidAt, seenIn, versionsAt } from './moment';
@@ -19,6 +19,7 @@ import { watch } from './watch';
 import type { Moment, Watcher } from './watch';
 import type { Work } from './work';
 import { PATTERN_CSS } from '../../scene/draw/streamPatterns';
+import type { SvgPrinter } from '../../scene/draw/svgPrinter';
 
 /** The most headlines in the description of a moving figure. It names the first ones and the last one. */
 const MAX_DESCRIBED_HEADLINES = 10;
@@ -64,6 +65,15 @@ function stageHeight(run: FigureRun, last: Moment, { bare, only }: FigureOptions
   });
 }
 
+const printers = new Map<FigureTheme, SvgPrinter>();
+
+/** Returns the printer that all figures of a theme share. It caches which style rules apply to an element. */
+function printerFor(theme: FigureTheme): SvgPrinter {
+  const printer = printers.get(theme) ?? stagePrinter(theme);
+  printers.set(theme, printer);
+  return printer;
+}
+
 /**
  * Returns the functions that draw single moments of a figure, and print them as a file. `height` is that of
  * the stage, px.
@@ -84,7 +94,7 @@ function createStudio(
     hasMesh: options.mesh === true,
     isKeyless: isKeylessRun(run.config, run.timeline),
   };
-  const printer = stagePrinter(theme);
+  const printer = printerFor(theme);
   const draw = createStillRenderer({ width, height }, printer, view);
   /**
    * Draws the watcher's last moment. A view may be drawn twice, since the first drawing tells which data it

@@ -3,6 +3,7 @@
 import { inputFrom, saidAt, seenIn } from '../../export/figure/moment';
 import type { Catalogue } from '../../i18n';
 import { createStillRenderer, stagePrinter } from '../../scene/stage/still';
+import type { StillSize } from '../../scene/stage/still';
 import { stageViews } from '../../scene/views';
 import type { StepSnapshot } from './stepSnapshots';
 
@@ -22,24 +23,20 @@ export interface StepPicture {
 export const wideSize = { width: 640, height: 430 } as const;
 const narrowSize = { width: 350, height: 390 } as const;
 
-/** Returns a function that renders a snapshot as a wide and a narrow SVG, with its captions. */
-export function createStepPainter(words: Catalogue): (moment: StepSnapshot) => StepPicture {
-  const painterOf = (size: typeof wideSize | typeof narrowSize) => {
-    const printer = stagePrinter('target');
-    return (moment: StepSnapshot, title: string) => {
-      const input = { ...inputFrom(moment, words), hasMesh: moment.hasMesh };
-      const { layers, scene } = createStillRenderer(size, printer, stageViews[moment.view])(input);
-      return {
-        seen: seenIn(scene, input),
-        svg: printer.file({ ...size, title, body: layers.flat().join('') }),
-      };
+/** One printer serves all pictures, since it caches which style rules apply to an element. */
+const printer = stagePrinter('target');
+
+/** Renders a snapshot as a wide and a narrow SVG, with its captions. */
+export function paintStep(moment: StepSnapshot, words: Catalogue): StepPicture {
+  const { headline, line } = saidAt(moment, words, false);
+  const paint = (size: StillSize) => {
+    const input = { ...inputFrom(moment, words), hasMesh: moment.hasMesh };
+    const { layers, scene } = createStillRenderer(size, printer, stageViews[moment.view])(input);
+    return {
+      seen: seenIn(scene, input),
+      svg: printer.file({ ...size, title: headline, body: layers.flat().join('') }),
     };
   };
-  const wide = painterOf(wideSize);
-  const narrow = painterOf(narrowSize);
-  return (moment) => {
-    const { headline, line } = saidAt(moment, words, false);
-    const { svg, seen } = wide(moment, headline);
-    return { headline, line, seen, wide: svg, narrow: narrow(moment, headline).svg };
-  };
+  const { svg, seen } = paint(wideSize);
+  return { headline, line, seen, wide: svg, narrow: paint(narrowSize).svg };
 }

@@ -21,7 +21,7 @@ import style from './learn.css?raw';
 import { takeStepSnapshots } from './stepSnapshots';
 import type { StepSnapshot } from './stepSnapshots';
 import { allPaths } from './pathFilter';
-import { createStepPainter } from './stepPicture';
+import { paintStep } from './stepPicture';
 import { sharedStyles } from './sharedStyles';
 import { pageTitles } from './titles';
 
@@ -100,15 +100,12 @@ async function createStepFigures(
   words: Catalogue,
 ): Promise<readonly StepFigure[]> {
   const steps = parts.flatMap((part) => {
-    const paint = createStepPainter(words);
     const isCase = part.steps.some(({ hidesStory }) => hidesStory);
-    return part.steps.map(({ does }) => ({ does, isCase, paint }));
+    return part.steps.map(({ does }) => ({ does, isCase }));
   });
-  const illustratedSteps = steps.flatMap(({ does, isCase, paint }, i) =>
-    !isCase && (does || i === 0) ? [{ i, paint }] : [],
-  );
+  const illustratedSteps = steps.flatMap(({ does, isCase }, i) => (!isCase && (does || i === 0) ? [i] : []));
   return Promise.all(
-    illustratedSteps.map(async ({ i, paint }) => {
+    illustratedSteps.map(async (i) => {
       const moment = moments[i];
       if (!moment) throw new Error(`step ${i + 1} was not lived through`);
       return {
@@ -116,7 +113,7 @@ async function createStepFigures(
         follows: moment.follows,
         view: moment.view,
         hasMesh: moment.hasMesh,
-        ...paint(moment),
+        ...paintStep(moment, words),
         ...(await playerAttributesOf(moment)),
       };
     }),
