@@ -32,8 +32,10 @@ interface Watch {
 function speedUpClock(rate: number): void {
   const now = performance.now.bind(performance);
   const requestFrame = requestAnimationFrame.bind(window);
-  performance.now = () => now() * rate;
-  window.requestAnimationFrame = (callback) => requestFrame((time) => callback(time * rate));
+  const start = now();
+  const spedUp = (time: number): number => start + (time - start) * rate;
+  performance.now = () => spedUp(now());
+  window.requestAnimationFrame = (callback) => requestFrame((time) => callback(spedUp(time)));
 }
 
 export const test = base.extend<Watch, Origins>({
@@ -90,6 +92,10 @@ export const moving = { contextOptions: { reducedMotion: 'no-preference' } } as 
 
 /** For journeys that wait for outcomes. A state that passes by itself may be over before they look. */
 export const fastClock = { clockRate: 6 } as const;
+
+/** Switches to the fast clock until the page is loaded again. Call it once, after the last state that passes by itself. */
+export const switchToFastClock = (page: Page): Promise<void> =>
+  page.evaluate(speedUpClock, fastClock.clockRate);
 
 /** The end of a title in a loop over sizes or languages. The first runs before a merge, and its repeats at night. */
 export const nightlyUnless = (isFirst: boolean): string => (isFirst ? '' : ' @nightly');

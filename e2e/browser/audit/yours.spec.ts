@@ -1,7 +1,7 @@
 // An engineer pastes CLUSTER NODES and learns that zone a must not fail.
 import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
-import { openTool, expect, node, openPage, seriousViolations, test } from '../fixtures';
+import { openTool, expect, node, openPage, seriousViolations, switchToFastClock, test } from '../fixtures';
 
 const id = (digit: number): string => String(digit).repeat(40);
 /** Two of three masters in zone a. */
@@ -57,6 +57,7 @@ test('the verdict stands still on the stage until one watches the loss, and come
   await expect(page.locator('.prompt')).toHaveCount(0);
   await press(page, /^Lose zone c/);
   await expect(page.locator('.stage')).toContainText(/zone c\s*is\s*lost/);
+  await switchToFastClock(page);
 
   await press(page, 'Watch zone c fail');
   await expect(node(page, 'cache-4')).toHaveAttribute('data-process', 'dead');

@@ -1,6 +1,15 @@
 // The main job, by hand: kill a master, see it replaced, bring it back; and what becomes of a master that is frozen or cut off.
 import type { Page } from '@playwright/test';
-import { expect, jumpTo, moving, node, openPage, seriousViolations, test } from '../fixtures';
+import {
+  expect,
+  jumpTo,
+  moving,
+  node,
+  openPage,
+  seriousViolations,
+  switchToFastClock,
+  test,
+} from '../fixtures';
 
 test.use(moving);
 
@@ -26,6 +35,7 @@ test('kill a master: it is suspected, failed and replaced, the client is redirec
   await expect(node(page, 'n1')).toHaveAttribute('data-process', 'dead');
   await expect(node(page, 'n1')).toHaveAttribute('data-state', 'suspected');
   await expect(node(page, 'n1')).toHaveAttribute('data-state', 'failed');
+  await switchToFastClock(page);
   await expect(node(page, 'n4')).toHaveAttribute('data-role', 'master', told);
   await expect(node(page, 'n4')).toHaveAttribute('data-slots', '0-5460');
   await expect(node(page, 'n1')).toHaveAttribute('data-slots', '');
@@ -81,6 +91,7 @@ test('cut a master off and heal the cut: the majority replaces it, and it learns
   await button(page, 'Play').click(); // at the director's pace
   await expect(sentence).toContainText(/^n3 is back/);
   await expect(sentence).toContainText('n3 is a replica of n6 now', told);
+  await switchToFastClock(page);
   await expect(node(page, 'n3')).not.toHaveAttribute('data-claims', /.*/);
   await expect(node(page, 'n3')).toHaveAttribute('data-state', 'up');
 });

@@ -9,6 +9,7 @@ import {
   openPage,
   openTool,
   seriousViolations,
+  switchToFastClock,
   test,
 } from '../fixtures';
 
@@ -174,6 +175,7 @@ test('seeing it again, starting over and another seed throw nothing away', async
   };
   await page.keyboard.press('w');
   await expect(node(page, 'n4')).toHaveAttribute('data-role', 'replica');
+  await switchToFastClock(page); // without an action, the menu of the time bar appears only in a long run
   await choose(/^Start again From/);
   await expect(node(page, 'n1')).toHaveAttribute('data-process', 'up');
   await expectBranches(page, 2);

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from '@playwright/test';
 import { root } from '../../../scripts/install.mjs';
-import { expectBranches, expect, node, openPage, test } from '../fixtures';
+import { expectBranches, expect, node, openPage, switchToFastClock, test } from '../fixtures';
 
 const back = (page: Page) => page.getByRole('button', { name: 'Back to your run', exact: true });
 
@@ -68,6 +68,7 @@ test('a run that plays goes on after a reload', async ({ page }) => {
   await page.getByRole('button', { name: 'Kill n1' }).click();
   await expect.poll(() => latestRun(page)).toContain('kill n1');
   await page.reload();
+  await switchToFastClock(page);
   await expect(page.locator('.headline')).toContainText('n4', { timeout: 30_000 });
 });
 

@@ -2,7 +2,7 @@
 import type { Page } from '@playwright/test';
 import type { Config } from '../../../src/engine';
 import { RULES } from '../../../src/runs/share/rules';
-import { expect, node, openPage, openTab, seriousViolations, test } from '../fixtures';
+import { expect, node, openPage, openTab, seriousViolations, switchToFastClock, test } from '../fixtures';
 import { answer, create, parseConfig, printLink } from '../prebuilt';
 
 const told = { timeout: 40_000 };
@@ -162,6 +162,7 @@ test('a server shows only what it was sent or has answered, in letters, and its 
   await page.locator('input[type="file"]').setInputFiles(file);
   await openTab(page, 'Details');
   const said = panel(page).getByRole('log');
+  await switchToFastClock(page);
   await expect(said).toContainText('PONG', told);
   await expect.soft(said).toContainText(/c1> GET \{b\}이름answered by n1"김철수김철수/);
   await row(page, 'n1').getByRole('button').click();

@@ -3,7 +3,7 @@ import type { Page } from '@playwright/test';
 import type { Config } from '../../../src/engine';
 import { RULES } from '../../../src/runs/share/rules';
 import type { SharedRun } from '../../../src/runs/share/run';
-import { expect, jumpTo, moving, node, openPage, test } from '../fixtures';
+import { expect, jumpTo, moving, node, openPage, switchToFastClock, test } from '../fixtures';
 import { create, parseConfig, printLink } from '../prebuilt';
 
 test.use(moving);
@@ -66,6 +66,7 @@ test('the page opens on three streams; one fails at the dead master, and then le
   await expect(node(page, 'n1')).toHaveAttribute('data-failing', /^[1-9]/);
   await expect(node(page, 'n2')).toHaveAttribute('data-failing', '0');
   await expect(node(page, 'n2')).toHaveAttribute('data-failing', /^[1-9]/, told); // the cluster is down
+  await switchToFastClock(page);
   await expect.poll(streams, told).toEqual(['n2', 'n3', 'n4']);
 });
 
