@@ -26,8 +26,10 @@ test.each([
 });
 
 test("the catalogue's pictures are as in the whole site", async () => {
+  const paths = [THUMBNAILS_MODULE, 'learn/topics/failover.svg'];
+  expect(paths.map(sectionOf)).toEqual(['thumbnails', 'thumbnails']); // the first request writes both
   const whole = await writtenFolder('thumbnails');
-  for (const path of [THUMBNAILS_MODULE, 'learn/topics/failover.svg'])
+  for (const path of paths)
     expect(await (await fetch(server.url + path)).text()).toBe(readFileSync(join(whole, path), 'utf8'));
 });
 
