@@ -36,6 +36,7 @@ export function firstScreen(): Plugin {
           boot,
           fitPicture: fit,
           showFirstScreen: show,
+          startEarlyWorker,
           bootOptions,
           renderFirstScreens: templates,
         } = await writer;
@@ -45,7 +46,8 @@ export function firstScreen(): Plugin {
         if (!shared) throw new Error('the build has no shared script');
         const page = basename(filename) === 'embed.html' ? 'embed' : 'index';
         const readers = page === 'embed' && chunk ? hashReaders(bundle, chunk) : [];
-        const script = `<script data-worker="./${worker}" data-script="${shared}" data-readers="${readers.join(' ')}">(${boot.toString()})(${JSON.stringify(bootOptions)}, ${show.toString()}, ${fit.toString()})</script>`;
+        const helpers = [show, fit, startEarlyWorker].map(String).join(', ');
+        const script = `<script data-worker="./${worker}" data-script="${shared}" data-readers="${readers.join(' ')}">(${boot.toString()})(${JSON.stringify(bootOptions)}, ${helpers})</script>`;
         // Not modulepreload: WebKit remembers a preload that failed, even after a reload.
         const imported = (chunk?.imports ?? []).map(
           (name) => `<script type="module" crossorigin src="./${name}"></script>`,

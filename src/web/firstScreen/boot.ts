@@ -1,6 +1,7 @@
 // The inline script in the <head> of both pages, which runs before their bundles have arrived. It starts the
 // worker, chooses theme and language, and shows the prerendered first screen.
 // Boundary: the build inlines the source of these functions, so they use only their arguments and globals.
+import type { startEarlyWorker } from '../../worker/page/earlyWorker';
 
 /** The rule for which URLs get a prerendered screen. */
 export interface UrlRule {
@@ -21,13 +22,14 @@ export interface BootOptions {
 }
 
 /**
- * Starts the page before its bundles have arrived. It gets `showFirstScreen` and `fitPicture` as arguments,
- * since each function is inlined separately.
+ * Starts the page before its bundles have arrived. It gets the functions that it calls as arguments, since
+ * each is inlined separately.
  */
 export function boot(
   { parameters, screens, languages }: BootOptions,
   showScreen: typeof showFirstScreen,
   fitStage: typeof fitPicture,
+  startWorker: typeof startEarlyWorker,
 ): void {
   const query = new URLSearchParams(location.search);
   const attempt = <T>(work: () => T): T | undefined => {
@@ -40,25 +42,7 @@ export function boot(
   const [address = '', script = '', readers = ''] = ['worker', 'script', 'readers'].map(
     (name) => document.currentScript?.dataset[name],
   );
-  // The worker starts now, while the main thread is idle, but downloads the engine only after the page's script,
-  // so that they do not compete. A slow device then runs that script while the engine arrives.
-  function startWorker() {
-    const worker = new Worker(address, { type: 'module', name: 'waiting' });
-    const early = { worker, events: [] as Event[], listening: new AbortController() };
-    const keep = (event: Event): void => {
-      event.preventDefault(); // the page handles an error
-      early.events.push(event);
-    };
-    for (const type of ['message', 'error']) worker.addEventListener(type, keep, early.listening);
-    const scriptLoaded = new Promise<void>((loadEngine) => {
-      Object.assign(window, { earlyWorker: { ...early, loadEngine } });
-      new PerformanceObserver((list) => {
-        if (list.getEntries().some(({ name }) => name.endsWith(script))) loadEngine();
-      }).observe({ type: 'resource', buffered: true });
-    });
-    void scriptLoaded.then(() => worker.postMessage('load', []));
-  }
-  if (query.get('worker') !== 'off') attempt(startWorker);
+  if (query.get('worker') !== 'off') attempt(() => startWorker(address, script));
   const saved: Record<string, unknown> = attempt(() => JSON.parse(localStorage['hashslot.settings'])) ?? {};
   const chosen = (name: string): string => String(query.get(name) ?? saved[name]).toLowerCase();
   const tags = [chosen('lang'), ...navigator.languages].map((tag) => tag.replace(/[-_].*/, ''));

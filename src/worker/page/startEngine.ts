@@ -1,20 +1,13 @@
 // Starts the engine for a page: in a Web Worker if possible, or else on the main thread. `?worker=off` in the
 // URL skips the worker, for browsers in which it starts but misbehaves.
+import type { EarlyWorker } from './earlyWorker';
 import { connectWorker } from './engineConnection';
 import type { EngineConnection } from './engineConnection';
 import EngineWorker from '../worker?worker';
 
-interface EarlyWorker {
-  readonly worker: Worker;
-  readonly events: readonly Event[];
-  readonly listening: AbortController;
-  /** Lets the worker download the engine. A second call does nothing. */
-  loadEngine(): void;
-}
-
 /**
  * Connects to a new worker, or resolves to null if it cannot start. The first call reuses the worker that the
- * page's head has started (web/firstScreen/boot.ts), with its events so far.
+ * page's head has started (earlyWorker.ts), with its events so far.
  */
 function connect(): Promise<EngineConnection | null> {
   const page = globalThis as { earlyWorker?: EarlyWorker };
