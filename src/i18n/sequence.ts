@@ -31,6 +31,8 @@ export type SequenceEvent =
   | 'noReplica'
   | 'aborts'
   | 'pauses'
+  | 'takesSlots'
+  | 'stopsMigration'
   | 'clusterDown'
   | 'clusterUp'
   | 'noAnswer'

@@ -74,6 +74,7 @@ const messageTones: Partial<Readonly<Record<MessageMeaning['type'], RowTone>>> =
   redirect: 'redirected',
   copy: 'frozen',
   snapshot: 'frozen',
+  missedWrites: 'frozen',
 };
 
 function messageText(says: MessageMeaning, { sequence }: Catalogue): string {
@@ -117,6 +118,8 @@ const noteEvents: Partial<Readonly<Record<Note['type'], readonly [SequenceEvent,
   manualFailoverTimedOut: ['aborts', 'failed'],
   writesPaused: ['pauses', 'frozen'],
   slotMigrationPaused: ['pauses', 'frozen'],
+  slotsTakenOver: ['takesSlots', 'agreed'],
+  slotMigrationFailed: ['stopsMigration', 'failed'],
   promoted: ['master', 'agreed'],
   becameMaster: ['master', 'agreed'],
   demoted: ['replica', 'ink'],

@@ -109,12 +109,14 @@ function replyMeaning(
 }
 
 const syncSteps: Partial<Readonly<Record<SyncStep, MessageMeaning>>> = {
+  accepted: { type: 'slotAccepted' },
   begin: { type: 'slotSnapshot' },
   keys: { type: 'slotSnapshot' },
-  lastKeys: { type: 'slotSnapshot' },
+  lastKeys: { type: 'slotSnapshotEnd' },
   writes: { type: 'slotWrites' },
   caughtUp: { type: 'slotCaughtUp' },
   paused: { type: 'slotPause' },
+  ready: { type: 'slotReady' },
   go: { type: 'slotHandover' },
 };
 
