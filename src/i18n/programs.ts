@@ -3,6 +3,7 @@
 import { traitsOf } from '../engine/versions';
 import type { Version } from '../engine/versions';
 import type { Catalogue } from './catalogue';
+import { withOverrides } from './overrides';
 
 /** The same texts, however deep they are, and whatever their functions return. */
 function mapped<T>(texts: T, change: (text: string) => string): T {
@@ -11,18 +12,32 @@ function mapped<T>(texts: T, change: (text: string) => string): T {
   if (typeof texts === 'function') return ((...values: unknown[]) => each(texts(...values))) as T;
   if (Array.isArray(texts)) return texts.map(each) as T;
   if (typeof texts !== 'object' || texts === null) return texts;
-  return Object.fromEntries(Object.entries(texts).map(([name, part]) => [name, each(part)])) as T;
+  return withMappedParts(texts, Object.keys(texts) as (keyof T)[], change);
+}
+
+/** Returns the texts with the named parts changed. A getter stays one, since its text follows the terminology. */
+function withMappedParts<T extends object>(
+  texts: T,
+  names: readonly (keyof T)[],
+  change: (text: string) => string,
+): T {
+  const parts = {};
+  for (const name of names) {
+    const get = () => mapped(texts[name], change);
+    const isGetter = Object.getOwnPropertyDescriptor(texts, name)?.get !== undefined;
+    Object.defineProperty(parts, name, { enumerable: true, ...(isGetter ? { get } : { value: get() }) });
+  }
+  return withOverrides(texts, parts);
 }
 
 export function withProgramsOf(version: Version, words: Catalogue): Catalogue {
   const prefix = traitsOf({ version }).programPrefix;
   if (prefix === 'redis') return words;
   const rename = (text: string): string => text.replaceAll(/\bredis(?=-(?:cli|server)\b)/g, prefix);
-  const renamed = <Texts>(texts: Texts, ...names: readonly (keyof Texts)[]): Texts => ({
-    ...texts,
-    ...Object.fromEntries(names.map((name) => [name, mapped(texts[name], rename)])),
-  });
-  const renamedStage = (stage: Catalogue['stage']) => ({ ...stage, clients: renamed(stage.clients, 'cli') });
+  const renamed = <Texts extends object>(texts: Texts, ...names: readonly (keyof Texts)[]): Texts =>
+    withMappedParts(texts, names, rename);
+  const renamedStage = (stage: Catalogue['stage']) =>
+    withOverrides(stage, { clients: renamed(stage.clients, 'cli') });
   const { summaries } = words.chapters;
   // The rest of this line is a reply, which stays as it came.
   const line: typeof summaries.asked.line = (asked) => {

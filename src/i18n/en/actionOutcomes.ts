@@ -3,6 +3,7 @@ import type { ActionOutcomeTexts, SettingReach, SlotTransfer } from '../actionOu
 import { count, list, number } from './format';
 import { size } from './load';
 import { capital, does, few, names } from './said';
+import { roleNoun } from './roleNoun';
 
 const MAX_NAMED_KEYS = 4;
 const fractions = ['half', 'a third', 'a quarter', 'a fifth', 'a sixth'];
@@ -18,7 +19,7 @@ function holders({ nodes, total, areSentinels }: SettingReach): string {
 function moved({ from, to, slotCount: slots }: SlotTransfer): string {
   const fraction = fractions.find((_, at) => Math.abs(slots - 16_384 / (at + 2)) < 8);
   const taken = from.length > 1 && fraction ? `${fraction} of the slots` : count(slots, 'slot', 'slots');
-  return `${names(to, 'masters')} took ${taken}${from.length === 1 ? ` from ${names(from)}` : ''}`;
+  return `${names(to, roleNoun.masters)} took ${taken}${from.length === 1 ? ` from ${names(from)}` : ''}`;
 }
 
 function ownKeys(keys: readonly string[]): string {
@@ -43,7 +44,9 @@ export const actionOutcomes: ActionOutcomeTexts = {
       `The key ${key} is hot: ${node} gets ${share > 0.99 ? 'all' : `${Math.round(share * 100)} % of the`} requests`,
     evenKeys: 'Clients now use all keys evenly',
     readsFrom: {
-      master: 'Clients now read from masters only',
+      get master() {
+        return `Clients now read from ${roleNoun.masters} only`;
+      },
       replica: 'Clients now read from replicas',
       any: 'Clients now read from replicas, too',
     },
@@ -56,18 +59,18 @@ export const actionOutcomes: ActionOutcomeTexts = {
     memory: (of) =>
       of
         ? `${of.node} uses about ${number(of.percent)} % of its ${size(of.limit)}.`
-        : 'No master has a memory limit.',
+        : `No ${roleNoun.master} has a memory limit.`,
   },
   job: {
     running: 'This is under way.',
     joinsAsReplica: (node, master) => ({
       headline: `${node} joins to become a replica of ${master}`,
-      line: 'Every new node starts as a master without slots. It follows once it knows the others.',
+      line: `Every new node starts as a ${roleNoun.master} without slots. It follows once it knows the others.`,
     }),
     moved,
     left: (node) => ({
       headline: `${node} has left the cluster`,
-      line: 'Other masters have taken its slots.',
+      line: `Other ${roleNoun.masters} have taken its slots.`,
     }),
     ownKeys,
     keysFollow: 'The keys in a slot move with it.',
@@ -75,15 +78,18 @@ export const actionOutcomes: ActionOutcomeTexts = {
       headline: 'The rebalance moved no slots',
       line:
         skipped.length > 0
-          ? `It skips masters without slots, such as ${skipped[0]}, unless you add --cluster-use-empty-masters.`
-          : 'The masters already have their shares.',
+          ? `It skips ${roleNoun.masters} without slots, such as ${skipped[0]}, unless you add --cluster-use-empty-masters.`
+          : `The ${roleNoun.masters} already have their shares.`,
     }),
-    finished: (tool) => ({ headline: `${tool} has finished`, line: 'No slot has changed its master.' }),
+    finished: (tool) => ({
+      headline: `${tool} has finished`,
+      line: `No slot has changed its ${roleNoun.master}.`,
+    }),
     failed: (tool) => `${tool} has failed`,
     refusals: {
       notEmpty: (tool, node) => `${tool} has failed: ${node} is not empty`,
       unreachable: (tool, node) => `${tool} has failed: ${node} cannot be reached`,
-      tooFewNodes: (tool) => `${tool} has failed: it needs at least three masters`,
+      tooFewNodes: (tool) => `${tool} has failed: it needs at least three ${roleNoun.masters}`,
       unhealthy: (tool) => `${tool} has failed: the cluster needs a repair first`,
     },
     stopped: 'You stopped the job',

@@ -32,6 +32,7 @@ import { isClientName, isTerminalName } from '../../engine/names';
 import { migration } from './migration/story';
 import { whyChosen } from './replicaChoice';
 import { resyncChapters } from './resync';
+import { roleNoun } from './roleNoun';
 
 const are = (names: readonly string[]): string => (names.length === 1 ? 'is' : 'are');
 const s = (names: readonly string[]): string => (names.length === 1 ? 's' : '');
@@ -125,14 +126,14 @@ const keyIsBack = ({
     : `The deleted key ${printable(undeleted)} is back: ${node} has not carried out the DEL.`;
 
 function whyUnfit({ unfit }: SummaryOf<'noneChosen'>): string {
-  if (unfit.length === 0) return 'It knew no replica. Only the master can tell it of them.';
+  if (unfit.length === 0) return `It knew no replica. Only the ${roleNoun.master} can tell it of them.`;
   const [silent, priority, linkDown] = ['silent', 'priority', 'linkDown'].map((reason) =>
     some(unfit.flatMap(({ node, why }) => (why === reason ? node : []))),
   );
   return sentences(
     silent && `It had no working contact with ${silent}.`,
     priority && `replica-priority was 0 on ${priority}.`,
-    linkDown && `${linkDown} had lost the master too long ago.`,
+    linkDown && `${linkDown} had lost the ${roleNoun.master} too long ago.`,
   );
 }
 
@@ -187,13 +188,13 @@ export const summaries: ChapterTexts['summaries'] = {
     line: ({ why }) =>
       ({
         dataTooOld: 'Its data was too old.',
-        neverSynced: 'It had not synced since it started or changed masters.',
-        noSlots: 'Its master had no slots.',
+        neverSynced: `It had not synced since it started or changed ${roleNoun.masters}.`,
+        noSlots: `Its ${roleNoun.master} had no slots.`,
         forbidden: 'cluster-replica-no-failover forbade it.',
       })[why],
   },
   promoted: {
-    title: ({ node }) => `${node} becomes master`,
+    title: ({ node }) => `${node} becomes ${roleNoun.master}`,
     line: (said) => sentences(whyChosen(said), keyIsBack(said), inherits(said)),
   },
   stranded: {
@@ -212,12 +213,12 @@ export const summaries: ChapterTexts['summaries'] = {
         : `${node} ${{ failed: 'learns that it was replaced', planned: 'hands over as planned', drained: 'has given away its last slot' }[how]}`,
     line: ({ node, master, how }) =>
       how === 'converted'
-        ? `${node} was replaced, but still acted as a master.`
+        ? `${node} was replaced, but still acted as a ${roleNoun.master}.`
         : `It becomes a replica of ${master}.`,
   },
   minority: {
     title: ({ nodes, first, overAt }) =>
-      `${inTurn(nodes, first)} ${overAt === undefined ? `see${s(nodes)}` : 'saw'} no majority of working masters`,
+      `${inTurn(nodes, first)} ${overAt === undefined ? `see${s(nodes)}` : 'saw'} no majority of working ${roleNoun.masters}`,
     line: ({ nodes, refusesReads, overAt }) =>
       sentences(
         `${nodes.length === 1 ? 'It' : 'They'} refuse${overAt === undefined ? s(nodes) : 'd'} ${requests(refusesReads)}.`,
@@ -228,7 +229,7 @@ export const summaries: ChapterTexts['summaries'] = {
     title: ({ nodes, first, refusesReads, overAt }) =>
       `${inTurn(nodes, first)} refuse${overAt === undefined ? s(nodes) : 'd'} ${requests(refusesReads)}`,
     line: ({ nodes, overAt }) =>
-      `As far as ${nodes.length === 1 ? 'it' : 'they'} ${overAt === undefined ? `know${s(nodes)}, not every slot has` : 'knew, not every slot had'} a working master.`,
+      `As far as ${nodes.length === 1 ? 'it' : 'they'} ${overAt === undefined ? `know${s(nodes)}, not every slot has` : 'knew, not every slot had'} a working ${roleNoun.master}.`,
   },
   resumed: {
     title: ({ nodes }) => `${some(nodes)} no longer answer${s(nodes)} CLUSTERDOWN`,
@@ -240,7 +241,8 @@ export const summaries: ChapterTexts['summaries'] = {
         ? `${some(by)} count${s(by)} ${node} as down`
         : `${some(by)} get${s(by)} ${symptom === 'error' ? 'only errors' : 'no answer'} from ${node}`,
     line({ node, by, symptom, needsOthers }) {
-      if (symptom === 'isReplica') return `${node} should be the master, but says that it is a replica.`;
+      if (symptom === 'isReplica')
+        return `${node} should be the ${roleNoun.master}, but says that it is a replica.`;
       if (symptom === 'error')
         return `${node} answers PING with an error. A sentinel counts that as down, too.`;
       if (symptom === 'pausedAll') return `${node} has paused all commands, also PING.`;
@@ -282,7 +284,7 @@ export const summaries: ChapterTexts['summaries'] = {
   },
   chosen: {
     title: ({ by, node, step }) =>
-      step === 'done' ? `${by} makes ${node} the master` : `${by} chooses ${node}`,
+      step === 'done' ? `${by} makes ${node} the ${roleNoun.master}` : `${by} chooses ${node}`,
     line: (chosen) =>
       ({
         chosen: 'Among the suitable replicas, priority decides, then the most data.',
@@ -292,12 +294,13 @@ export const summaries: ChapterTexts['summaries'] = {
   },
   noneChosen: { title: ({ by }) => `${by} found no replica to promote`, line: whyUnfit },
   told: {
-    title: ({ to, by, isAll }) => `${isAll ? 'The sentinels' : some(by)} name${s(by)} ${to} as the master`,
+    title: ({ to, by, isAll }) =>
+      `${isAll ? 'The sentinels' : some(by)} name${s(by)} ${to} as the ${roleNoun.master}`,
     line: ({ to, by }) => `Clients that ask ${by.length === 1 ? 'it' : 'them'} are sent to ${to}.`,
   },
   converted: {
     title: ({ node, master }) => `A sentinel makes ${node} a replica of ${master}`,
-    line: ({ node }) => `It does not accept ${node} as the master.`,
+    line: ({ node }) => `It does not accept ${node} as the ${roleNoun.master}.`,
   },
   tilt: {
     title: ({ node }) => `${node} enters TILT mode`,
@@ -308,7 +311,7 @@ export const summaries: ChapterTexts['summaries'] = {
         ending(overAt),
       ),
   },
-  master: { title: ({ node }) => `${node} becomes master`, line: keyIsBack },
+  master: { title: ({ node }) => `${node} becomes ${roleNoun.master}`, line: keyIsBack },
   follows,
   ...resyncChapters,
   keysLost,
@@ -347,7 +350,7 @@ export const summaries: ChapterTexts['summaries'] = {
   forgotten: { title: ({ node, by }) => `${some(by)} forget${s(by)} ${node}` },
   leftShard: {
     title: ({ node, master }) => `${node} stops following ${master}`,
-    line: () => 'It drops its data and becomes a master of its own.',
+    line: () => `It drops its data and becomes a ${roleNoun.master} of its own.`,
   },
   reset: {
     title: ({ node, how }) =>

@@ -2,13 +2,16 @@
 import type { ChapterTexts } from '../chapters';
 import { at, count, list, number } from './format';
 import { summaries } from './chapterSummaries';
+import { roleNoun } from './roleNoun';
 
 export const chapters: ChapterTexts = {
   summaries,
   operatorOutcomes: {
     finished: 'It has finished its checks and repairs.',
     failed: 'It has ended with an error.',
-    harmless: 'Its error is harmless: the emptied master is a replica now, and refused SETSLOT.',
+    get harmless() {
+      return `Its error is harmless: the emptied ${roleNoun.master} is a replica now, and refused SETSLOT.`;
+    },
   },
   withTerm: (title, term) => `${title} (${term === 'fullResync' ? 'full resync' : term})`,
   ownKeys: {
@@ -23,30 +26,40 @@ export const chapters: ChapterTexts = {
   },
   paused: 'Paused. Press Play to see what follows.',
   ahead: {
-    killMaster: 'You kill a master',
+    get killMaster() {
+      return `You kill a ${roleNoun.master}`;
+    },
     killReplica: 'You kill a replica',
     gossip: 'All nodes learn of the new one by gossip. Slots wait for that.',
     newcomerReady: 'The new node reports the cluster as ok. Slots wait for that.',
     suspect: 'Others suspect it',
-    agree: 'A majority of masters agrees',
+    get agree() {
+      return `A majority of ${roleNoun.masters} agrees`;
+    },
     elect: 'They elect its replica',
-    takeOver: 'The replica becomes master',
+    get takeOver() {
+      return `The replica becomes ${roleNoun.master}`;
+    },
     clientsFollow: 'Clients follow',
     sentinelMisses: 'A sentinel notices',
     sentinelsMiss: 'Sentinels notice',
     sentinelsAgree: 'A quorum agrees',
     sentinelLeads: 'A sentinel leads the failover',
     sentinelPromotes: 'It promotes the best replica',
-    clientsTold: 'It announces the new master',
+    get clientsTold() {
+      return `It announces the new ${roleNoun.master}`;
+    },
     promoteByHand: 'You promote a replica',
-    repoint: 'You point the clients at the master',
+    get repoint() {
+      return `You point the clients at the ${roleNoun.master}`;
+    },
     restart: 'You bring the server back',
   },
   never: {
     nobodyLeft: () => ({ title: 'No failover: no node is running', line: '' }),
     noMajority: ({ node, have, need }) => ({
       title: 'No majority: no replica can be elected',
-      line: `Replacing ${node} takes ${count(need, 'vote', 'votes')}, and ${have === 0 ? 'no other master runs' : `only ${count(have, 'other master runs', 'other masters run')}`}.`,
+      line: `Replacing ${node} takes ${count(need, 'vote', 'votes')}, and ${have === 0 ? `no other ${roleNoun.master} runs` : `only ${count(have, `other ${roleNoun.master} runs`, `other ${roleNoun.masters} run`)}`}.`,
     }),
     noAgreement: ({ node }) => ({
       title: `${node} will not be replaced`,
@@ -59,7 +72,7 @@ export const chapters: ChapterTexts = {
     noReplica: ({ node }) => ({ title: 'No replica can take over', line: `${node} has no running replica.` }),
     replicaCutOff: ({ node, need }) => ({
       title: 'No replica can be elected',
-      line: `No replica of ${node} reaches the ${count(need, 'master', 'masters')} whose votes it needs.`,
+      line: `No replica of ${node} reaches the ${count(need, roleNoun.master, roleNoun.masters)} whose votes it needs.`,
     }),
     dataTooOld: ({ node }) => ({
       title: 'No replica may take over',
@@ -89,7 +102,7 @@ export const chapters: ChapterTexts = {
     }),
     replicaStale: () => ({
       title: 'No replica may take over',
-      line: 'A replica runs, but it lost its master too long ago.',
+      line: `A replica runs, but it lost its ${roleNoun.master} too long ago.`,
     }),
     replicaUnknown: () => ({
       title: 'No replica can take over',
@@ -103,28 +116,50 @@ export const chapters: ChapterTexts = {
   start: {
     cluster: {
       title: 'A cluster at work',
-      line: 'Each server knows only what it has heard. Kill a master: the others have to notice, agree and vote.',
+      get line() {
+        return `Each server knows only what it has heard. Kill a ${roleNoun.master}: the others have to notice, agree and vote.`;
+      },
     },
     anyCluster: { title: 'A cluster at work', line: 'Each server knows only what it has heard.' },
     sentinel: {
-      title: 'A master under watch',
-      line: 'The sentinels ask every server whether it is there. Kill the master: it takes a quorum of them to replace it.',
+      get title() {
+        return `A ${roleNoun.master} under watch`;
+      },
+      get line() {
+        return `The sentinels ask every server whether it is there. Kill the ${roleNoun.master}: it takes a quorum of them to replace it.`;
+      },
     },
     lowQuorum: {
-      title: 'A master under watch',
-      line: 'The sentinels ask every server whether it is there. Kill the master: a quorum can declare it down, but it takes a majority to replace it.',
+      get title() {
+        return `A ${roleNoun.master} under watch`;
+      },
+      get line() {
+        return `The sentinels ask every server whether it is there. Kill the ${roleNoun.master}: a quorum can declare it down, but it takes a majority to replace it.`;
+      },
     },
     oneSentinel: {
-      title: 'A master under watch',
-      line: 'One sentinel asks every server whether it is there. Kill the master: the sentinel decides alone, and promotes a replica.',
+      get title() {
+        return `A ${roleNoun.master} under watch`;
+      },
+      get line() {
+        return `One sentinel asks every server whether it is there. Kill the ${roleNoun.master}: the sentinel decides alone, and promotes a replica.`;
+      },
     },
     oneReplica: {
-      title: 'A master and its replica',
-      line: 'The master answers a write first and sends it to its replica afterwards. If it dies, you have to promote the replica and point the clients at it.',
+      get title() {
+        return `A ${roleNoun.master} and its replica`;
+      },
+      get line() {
+        return `The ${roleNoun.master} answers a write first and sends it to its replica afterwards. If it dies, you have to promote the replica and point the clients at it.`;
+      },
     },
     replication: {
-      title: 'A master and its replicas',
-      line: 'The master answers a write first and sends it to its replicas afterwards. If it dies, you have to promote one and point the clients at it.',
+      get title() {
+        return `A ${roleNoun.master} and its replicas`;
+      },
+      get line() {
+        return `The ${roleNoun.master} answers a write first and sends it to its replicas afterwards. If it dies, you have to promote one and point the clients at it.`;
+      },
     },
     standalone: {
       title: 'One server, all keys',

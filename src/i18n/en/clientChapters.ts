@@ -3,6 +3,7 @@ import { BESIDE_WORKLOAD } from '../../engine/names';
 import type { SummaryOf } from '../chapters';
 import type { LateAnswer } from '../course';
 import { at, length } from './format';
+import { roleNoun } from './roleNoun';
 
 export const otherClientLine = (name: string): string =>
   `It went through another client (${name})${name === BESIDE_WORKLOAD ? ', which is on the same side of each cut as the background clients' : ''}.`;
@@ -22,13 +23,13 @@ export const followed = {
   line: ({ by, to, isRedirect, isRefused }: SummaryOf<'followed'>) =>
     (isRedirect
       ? `A MOVED reply sent a client to ${to}.`
-      : `A client learned from ${by} that ${by === to ? 'it' : to} is the master now.`) +
+      : `A client learned from ${by} that ${by === to ? 'it' : to} is the ${roleNoun.master} now.`) +
     (isRefused ? ` ${to} still answered CLUSTERDOWN at that time.` : ''),
 };
 
 export const resumption = (why: SummaryOf<'resumed'>['why']): string =>
   why === 'minority'
-    ? 'A master that saw no majority waits a while before it serves again.'
+    ? `A ${roleNoun.master} that saw no majority waits a while before it serves again.`
     : 'cluster_state is ok again.';
 
 export const unanswered = {

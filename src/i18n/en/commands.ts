@@ -2,6 +2,7 @@
 import type { CommandReport, CommandTexts } from '../commands';
 import { sentences } from '../sentences';
 import { count, list } from './format';
+import { roleNoun } from './roleNoun';
 
 const MAX_NAMED_KEYS = 3;
 
@@ -28,7 +29,7 @@ const returned = (meaning?: string) => (report: CommandReport) => {
     line: sentences(
       meaning,
       keys.length > 1 ? `${node} answered for ${named(keys)}.` : !isLong && `${node} answered.`,
-      isReplica && 'It is a replica, so it may be behind its master.',
+      isReplica && `It is a replica, so it may be behind its ${roleNoun.master}.`,
       isLong && answer(report),
     ),
   };
@@ -45,11 +46,13 @@ export const commands: CommandTexts = {
       line: reply,
     }),
     wrote: ({ reply }) => ({ headline: 'The script failed, but its write stays', line: reply }),
-    readOnly: refusal(
-      'a replica is read-only',
-      'It answered READONLY. Send writes to the master.',
-      'the write',
-    ),
+    get readOnly() {
+      return refusal(
+        'a replica is read-only',
+        `It answered READONLY. Send writes to the ${roleNoun.master}.`,
+        'the write',
+      );
+    },
     wrongType: refusal(
       'the key holds another type',
       'It answered WRONGTYPE. TYPE shows what a key holds, and DEL frees its name.',
@@ -127,7 +130,9 @@ export const commands: CommandTexts = {
           : `${command} counts only keys that exist. You named ${named(keys)}.`,
     }),
     flushed: flushed('Any replicas of it do the same.'),
-    flushedInCluster: flushed('Any replicas of it do the same. Other masters keep their keys.'),
+    get flushedInCluster() {
+      return flushed(`Any replicas of it do the same. Other ${roleNoun.masters} keep their keys.`);
+    },
     noTtl: returned('The key exists, and has no expiry time.'),
     noKeyForTtl: returned('The key does not exist.'),
     confirmed: ({ node, count: confirmed }) => ({

@@ -1,6 +1,7 @@
 // English: two worlds side by side.
 import type { CompareTexts, Difference } from '../compare';
 import { inSeconds } from '../format';
+import { roleNoun } from './roleNoun';
 
 const seconds = (us: number): string => `${inSeconds(us)} s`;
 
@@ -33,14 +34,18 @@ export const compare: CompareTexts = {
     },
     clusterGuarded: {
       title: 'Lose writes, or refuse them?',
-      text: 'A master is cut off. In one world it still answers OK, in the other it refuses writes without a replica.',
+      get text() {
+        return `A ${roleNoun.master} is cut off. In one world it still answers OK, in the other it refuses writes without a replica.`;
+      },
     },
     aloneSentinel: {
       title: 'One server, or a watched group?',
       text: 'Kill n1: the single server stays down until you restart it.',
     },
     aloneCluster: {
-      title: 'One server, or three masters?',
+      get title() {
+        return `One server, or three ${roleNoun.masters}?`;
+      },
       text: 'Both get the same traffic. Drag it up, and see which one is overloaded first.',
     },
     reshardAtomic: {
@@ -61,7 +66,9 @@ export const compare: CompareTexts = {
     patient: '15 s until a silent node is suspected',
     hasty: '1 s until a silent node is suspected',
     noReplicas: 'No replicas',
-    twoReplicas: 'Two replicas for each master',
+    get twoReplicas() {
+      return `Two replicas for each ${roleNoun.master}`;
+    },
     partial: 'Keep serving when some slots are lost',
     distant: '50 ms from machine to machine',
     logged: 'Every write logged on disk',

@@ -2,6 +2,7 @@
 import type { DetailsTexts, MessageSummary } from '../details';
 import { count, list, number } from './format';
 import { summaries } from './summaries';
+import { roleNoun } from './roleNoun';
 
 const messages: Readonly<Record<string, (summary: MessageSummary) => string>> = {
   ping: ({ from, to }) => `${from} asks ${to} whether it is there`,
@@ -45,7 +46,9 @@ export const details: DetailsTexts = {
     offset: 'Offset',
     lag: 'Lag',
     follows: 'Follows',
-    link: 'Link to master',
+    get link() {
+      return `Link to ${roleNoun.master}`;
+    },
     linkUp: 'up',
     linkDown: 'down',
     copying: (percent) => `copying, ${percent}`,
@@ -59,7 +62,9 @@ export const details: DetailsTexts = {
     behind: (seconds) => `${seconds} s`,
     lacksWrites: 'lacks writes',
     hasNoKeys: 'is empty',
-    followsOld: 'follows the old master',
+    get followsOld() {
+      return `follows the old ${roleNoun.master}`;
+    },
     ownWrites: 'changed locally by clients',
   },
   table: { caption: 'All nodes in the picture', name: 'Node' },
@@ -137,7 +142,8 @@ export const details: DetailsTexts = {
     topics: {
       slots: (range) => `Who has slots ${range}?`,
       state: (about) => `What is the state of ${about}?`,
-      role: (about) => (about === 'master' ? 'Who is the master?' : `What is the role of ${about}?`),
+      role: (about) =>
+        about === 'master' ? `Who is the ${roleNoun.master}?` : `What is the role of ${about}?`,
       clusterState: () => 'Is the cluster up?',
       epoch: () => 'Which epoch is it?',
     },
@@ -209,9 +215,13 @@ export const details: DetailsTexts = {
     pongReceived: 'Last answer to a ping',
     never: 'never',
     ago: (length) => `${length} ago`,
-    replica: 'Replica, as its master has it',
+    get replica() {
+      return `Replica, as its ${roleNoun.master} has it`;
+    },
     acknowledged: 'Acknowledged offset',
-    master: 'Its link to its master',
+    get master() {
+      return `Its link to its ${roleNoun.master}`;
+    },
     heard: 'Last heard',
     verdict: 'Verdict',
     up: 'up',
@@ -233,7 +243,9 @@ export const details: DetailsTexts = {
     writesTo: 'Sends writes to',
   },
   slots: {
-    owner: 'Master',
+    get owner() {
+      return roleNoun.Master;
+    },
     replicas: 'Replicas',
     keys: 'Keys',
     share: 'Of all slots',

@@ -1,5 +1,6 @@
 // The glossary's entries for error replies, in English.
 import type { Glossary } from '../reading';
+import { roleNoun } from './roleNoun';
 
 export const errorTerms = {
   moved: {
@@ -24,12 +25,14 @@ export const errorTerms = {
   },
   clusterdown: {
     word: 'CLUSTERDOWN',
-    meaning:
-      'The answer of a node that considers the cluster down: some slot has no working owner, or it reaches only a minority of the masters. Every node decides this for itself, so nodes may disagree for a while.',
+    get meaning() {
+      return `The answer of a node that considers the cluster down: some slot has no working owner, or it reaches only a minority of the ${roleNoun.masters}. Every node decides this for itself, so nodes may disagree for a while.`;
+    },
   },
   readonly: {
     word: 'READONLY',
-    meaning:
-      'The error with which a replica refuses a write. After a failover, it usually means that the client still uses the old master. In a cluster, a command of the same name allows reads from a replica.',
+    get meaning() {
+      return `The error with which a replica refuses a write. After a failover, it usually means that the client still uses the old ${roleNoun.master}. In a cluster, a command of the same name allows reads from a replica.`;
+    },
   },
 } satisfies Partial<Glossary>;

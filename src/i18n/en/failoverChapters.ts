@@ -3,6 +3,7 @@ import type { ChapterTexts, SummaryOf } from '../chapters';
 import { sentences } from '../sentences';
 import { some } from './clauses';
 import { count, length, number } from './format';
+import { roleNoun } from './roleNoun';
 
 const electionSteps = {
   waits: 'prepares to ask for votes',
@@ -13,8 +14,12 @@ const electionSteps = {
 } as const;
 
 const orders = {
-  FAILOVER: 'It first asks the master to pause writes, so that it can catch up.',
-  FORCE: 'It does not wait for the master.',
+  get FAILOVER() {
+    return `It first asks the ${roleNoun.master} to pause writes, so that it can catch up.`;
+  },
+  get FORCE() {
+    return `It does not wait for the ${roleNoun.master}.`;
+  },
   TAKEOVER: 'It does not ask for votes.',
 } as const;
 
@@ -45,7 +50,7 @@ export const failoverChapters = {
     line: ({ by, silence, retryPause }) =>
       sentences(
         by.length === 0
-          ? 'Only the suspicions of masters count.'
+          ? `Only the suspicions of ${roleNoun.masters} count.`
           : `${by.length === 1 ? 'It has' : 'They have'} heard nothing for ${silence >= 1_000_000 ? count(Math.floor(silence / 1_000_000), 'second', 'seconds') : length(silence)}.`,
         retryPause !== undefined &&
           `Valkey pauses ${length(retryPause)} between attempts to reconnect, so it tends to notice later than Redis.`,
@@ -53,11 +58,11 @@ export const failoverChapters = {
   },
   failed: {
     title: ({ node, have }) =>
-      have <= 1 ? `${node} counts as failed` : `The masters agree: ${node} has failed`,
+      have <= 1 ? `${node} counts as failed` : `The ${roleNoun.masters} agree: ${node} has failed`,
     line: ({ have, masters, isStranger }) =>
       isStranger
         ? 'A node with another ID answers at its address. Valkey needs no majority then.'
-        : `${number(have)} of ${count(masters, 'master', 'masters')} ${have === 1 ? 'says' : 'say'} so. Replicas do not count.`,
+        : `${number(have)} of ${count(masters, roleNoun.master, roleNoun.masters)} ${have === 1 ? 'says' : 'say'} so. Replicas do not count.`,
   },
   election: {
     title: ({ node, step }) => `${node} ${electionSteps[step]}`,

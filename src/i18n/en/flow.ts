@@ -1,6 +1,7 @@
 // Flow, in English.
 import type { FlowTexts } from '../flow';
 import { count, length, number } from './format';
+import { roleNoun } from './roleNoun';
 
 export const flow: FlowTexts = {
   clients: 'clients',
@@ -70,7 +71,7 @@ export const flow: FlowTexts = {
   noClients: ['no clients', 'here'],
   others: (others, areMasters) =>
     areMasters
-      ? count(others, 'other master', 'other masters')
+      ? count(others, `other ${roleNoun.master}`, `other ${roleNoun.masters}`)
       : count(others, 'other server', 'other servers'),
   report: (from, about) => `${from} reports ${about} as down`,
   inZones: (zones) => `in ${zones.length > 1 ? 'zones' : 'zone'} ${zones.join(', ')}`,

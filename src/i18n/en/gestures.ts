@@ -1,6 +1,7 @@
 // Growing and shrinking on the stage, in English.
 import type { GestureTexts } from '../gestures';
 import { count, list, number } from './format';
+import { roleNoun } from './roleNoun';
 
 const slotCount = (n: number): string => count(n, 'slot', 'slots');
 const keyCount = (n: number): string => count(n, 'key', 'keys');
@@ -15,19 +16,19 @@ export const gestures: GestureTexts = {
   leavesBare: (master) => `${master} is left without a replica.`,
   nextSteps: 'Next steps',
   cancelled: 'Cancelled. Nothing was sent.',
-  chooseMaster: (node) => `Choose a master for ${node} …`,
+  chooseMaster: (node) => `Choose a ${roleNoun.master} for ${node} …`,
   refusals: {
     busy: () => 'redis-cli --cluster is still at work. Wait for it, or stop it.',
     stopped: (node) => `${node} is not running.`,
     openSlot: (node) => `A slot is still open for a move on ${node}. Repair that first.`,
     migrating: (node) => `${node} is busy with an atomic migration. Wait for it, or cancel it.`,
     unsettled: () => 'Slots can be dragged only while all nodes are well and agree.',
-    noTarget: (node) => `Drop ${node} on its new master.`,
-    notEmpty: () => 'Drop the slots on a master that has none.',
+    noTarget: (node) => `Drop ${node} on its new ${roleNoun.master}.`,
+    notEmpty: () => `Drop the slots on a ${roleNoun.master} that has none.`,
     outside: (node) => `${node} is not part of the cluster. Add it first.`,
     sentinel: (_, other) => `${other} is a sentinel, and has no data to copy.`,
     already: (node, other) => `${node} is a replica of ${other} already.`,
-    replica: (_, other) => `${other} is a replica. In a cluster, only masters have replicas.`,
+    replica: (_, other) => `${other} is a replica. In a cluster, only ${roleNoun.masters} have replicas.`,
     noSlots: (_, other) => `${other} has no slots, so there is nothing to copy.`,
     circle: (node, other) => `${other} copies ${node}. They would copy each other.`,
     cut: (node, other) => `The link between ${node} and ${other} is cut.`,
@@ -35,7 +36,9 @@ export const gestures: GestureTexts = {
   },
   undoing: {
     will: 'The sentinels will undo this, once their failover-timeout has passed.',
-    may: 'Sentinels point the replicas that they know at their own master, so they may undo this.',
+    get may() {
+      return `Sentinels point the replicas that they know at their own ${roleNoun.master}, so they may undo this.`;
+    },
   },
   progress: 'Progress',
   reading: 'Reading the cluster',
@@ -70,6 +73,7 @@ export const gestures: GestureTexts = {
     linked: (node, master) => `${node} is a replica of ${master}`,
     unlinked: (node, master) => `${node} follows ${master}, but its link is down`,
   },
-  elsewhere: (node, wanted, master) => `${node} was told to copy ${wanted}, but its master is ${master}`,
+  elsewhere: (node, wanted, master) =>
+    `${node} was told to copy ${wanted}, but its ${roleNoun.master} is ${master}`,
   copying: (node, master, percent) => `${node} copies the data of ${master}: ${percent} %`,
 };

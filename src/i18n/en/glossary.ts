@@ -1,6 +1,8 @@
 // The glossary in English: what a term means everywhere, then in each deployment and version with a rule of its own.
 import type { Glossary } from '../reading';
 import { errorTerms } from './errorTerms';
+import { failoverTerms } from './failoverTerms';
+import { roleNoun } from './roleNoun';
 
 export const glossary: Glossary = {
   ...errorTerms,
@@ -14,18 +16,28 @@ export const glossary: Glossary = {
     meaning: 'The name under which Redis keeps a value. After SET name Ada, the key name has the value Ada.',
   },
   master: {
-    word: 'master',
+    get word() {
+      return roleNoun.master;
+    },
     meaning: 'A server that takes writes, and sends them on to its replicas if it has any.',
-    cluster:
-      'In a cluster, it answers for the hash slots that it owns. Only masters that own slots count towards the quorum and may vote.',
-    sentinel: 'Here one master holds all keys. Clients ask the sentinels for its address.',
-    replication: 'Here one master holds all keys, and clients are configured with its address.',
+    get cluster() {
+      return `In a cluster, it answers for the hash slots that it owns. Only ${roleNoun.masters} that own slots count towards the quorum and may vote.`;
+    },
+    get sentinel() {
+      return `Here one ${roleNoun.master} holds all keys. Clients ask the sentinels for its address.`;
+    },
+    get replication() {
+      return `Here one ${roleNoun.master} holds all keys, and clients are configured with its address.`;
+    },
   },
   replica: {
     word: 'replica (slave)',
-    meaning: 'A server that keeps a copy of one master’s data. Redis’s own output still says slave.',
-    cluster:
-      'In a cluster, it answers MOVED, except for reads on a connection that has sent READONLY. When its master has failed, it may ask the masters for votes and replace it.',
+    get meaning() {
+      return `A server that keeps a copy of one ${roleNoun.master}’s data. Redis’s own output still says slave.`;
+    },
+    get cluster() {
+      return `In a cluster, it answers MOVED, except for reads on a connection that has sent READONLY. When its ${roleNoun.master} has failed, it may ask the ${roleNoun.masters} for votes and replace it.`;
+    },
     sentinel:
       'Here it answers reads, and by default refuses writes. It never takes over by itself: a sentinel promotes it.',
     replication:
@@ -33,23 +45,27 @@ export const glossary: Glossary = {
   },
   replication: {
     word: 'replication',
-    meaning:
-      'A master sends each write to its replicas, so they hold copies of its data. It answers the client without waiting for them, so a replica may lack the latest writes.',
+    get meaning() {
+      return `A ${roleNoun.master} sends each write to its replicas, so they hold copies of its data. It answers the client without waiting for them, so a replica may lack the latest writes.`;
+    },
   },
   cluster: {
     word: 'cluster',
-    meaning:
-      'Redis Cluster: several masters that divide the keys among them by hash slot, usually each with replicas. The nodes watch each other and replace a failed master without sentinels.',
+    get meaning() {
+      return `Redis Cluster: several ${roleNoun.masters} that divide the keys among them by hash slot, usually each with replicas. The nodes watch each other and replace a failed ${roleNoun.master} without sentinels.`;
+    },
   },
   shard: {
     word: 'shard, sharding',
-    meaning:
-      'A shard is one master with its replicas. Sharding divides the keys among several shards, as a cluster does. It adds room, whereas a replica adds a copy.',
+    get meaning() {
+      return `A shard is one ${roleNoun.master} with its replicas. Sharding divides the keys among several shards, as a cluster does. It adds room, whereas a replica adds a copy.`;
+    },
   },
   slot: {
     word: 'slot (hash slot)',
-    meaning:
-      'A cluster divides all keys into 16,384 groups, called hash slots, and each slot is owned by one master. A key’s name decides its slot: CRC16 modulo 16384. If the name contains {…}, only the part inside counts, so that related keys can share a slot. Why 16,384? Each heartbeat carries one bit for each slot: that is only 2 kB, and enough slots for about 1,000 masters.',
+    get meaning() {
+      return `A cluster divides all keys into 16,384 groups, called hash slots, and each slot is owned by one ${roleNoun.master}. A key’s name decides its slot: CRC16 modulo 16384. If the name contains {…}, only the part inside counts, so that related keys can share a slot. Why 16,384? Each heartbeat carries one bit for each slot: that is only 2 kB, and enough slots for about 1,000 ${roleNoun.masters}.`;
+    },
   },
   clusterBus: {
     word: 'cluster bus',
@@ -72,94 +88,7 @@ export const glossary: Glossary = {
     meaning:
       'cluster-node-timeout: how long a node may stay silent before a peer suspects it. Redis’s default is 15 s; here it is 5 s unless the scenario says otherwise. Several other waits are multiples of it.',
   },
-  pfail: {
-    word: 'PFAIL',
-    meaning:
-      'Possible failure: the opinion of one node in a cluster. It has waited for an answer to its ping, and heard nothing else from that peer, for longer than the node timeout. Nothing changes for clients until enough masters agree. CLUSTER NODES shows it as fail?.',
-    variant: {
-      trait: 'limitsReconnects',
-      is: true,
-      meaning:
-        'Possible failure: the opinion of one node in a cluster. It has waited for an answer to its ping, and heard nothing else from that peer, for longer than the node timeout. A ping needs a connection, and a small Valkey cluster retries a closed port only every twentieth of the node timeout. So with a long timeout it suspects a killed node later than Redis does.',
-    },
-  },
-  fail: {
-    word: 'FAIL',
-    meaning:
-      'Agreed failure in a cluster. A node that suspects a peer marks it FAIL once a majority of masters has reported the same within twice the node timeout, and tells all nodes at once. They accept this and do not count again.',
-    variant: {
-      trait: 'strangerFails',
-      is: true,
-      meaning:
-        'Agreed failure in a cluster. A node that suspects a peer marks it FAIL once a majority of the masters with slots has reported the same within twice the node timeout, and tells all nodes at once. Valkey needs no majority if a node with another ID answers at the peer’s address.',
-    },
-  },
-  quorum: {
-    word: 'quorum',
-    meaning: 'How many processes must agree before a master counts as failed.',
-    cluster:
-      'In a cluster, it is a majority of the masters that own slots: size / 2 + 1. That many turn PFAIL into FAIL, and that many votes win an election. Failed masters still count in the size.',
-    sentinel:
-      'For sentinels, it is a setting. To carry out the failover, one of them also needs the votes of a majority of all sentinels.',
-  },
-  failover: {
-    word: 'failover',
-    meaning: 'A replica becomes the master in place of the old one, usually because that one has failed.',
-    cluster:
-      'In a cluster, no process directs it: every node acts on what it has heard. Its steps are suspicion, agreement, election and promotion.',
-    sentinel:
-      'The sentinels agree that the master is down, and elect a leader. It promotes a replica, and points the other replicas at it.',
-    replication:
-      'Without sentinels, a person has to promote a replica, and point the other replicas and the clients at it.',
-    standalone: 'A single server has no replica, so it has no failover.',
-  },
-  election: {
-    word: 'election',
-    meaning: 'A vote on which process may act when a master has failed.',
-    cluster:
-      'In a cluster, a replica whose master is FAIL waits 500 ms, up to 499 ms at random, and a second for each rank; then it raises the epoch and asks all masters for their vote. Without a majority in twice the node timeout (at least 2 s) it expires; a new one may start after twice that time.',
-    sentinel:
-      'The sentinels elect one of themselves as the leader. It needs a majority of all sentinels, and at least the quorum. Then it chooses the replica.',
-    variant: {
-      trait: 'electionDelay',
-      is: 'scaled',
-      meaning:
-        'In a cluster, a replica whose master is FAIL raises the epoch and asks all masters for their vote. On Valkey the one that is first in line asks at once. Others wait one step (a thirtieth of the node timeout, at most 500 ms), up to one more at random, and more for their ranks. Without a majority the next try comes after four node timeouts (at least 4 s), or as soon as another node has won that epoch.',
-    },
-  },
-  rank: {
-    word: 'rank',
-    meaning:
-      'In a cluster: how many other replicas of the same master have a higher replication offset. Each rank makes a replica wait a second longer, so that the one with the most data usually asks first.',
-    variant: {
-      trait: 'electionDelay',
-      is: 'scaled',
-      meaning:
-        'In a cluster: how many other replicas of the same master have a higher replication offset, or the same offset and a smaller node ID. Each rank costs two steps of the election’s delay. The shard rank counts failed shards with a smaller shard ID, and costs one step each. A replica with data and both ranks 0 is first in line once all replicas of its master have seen the FAIL.',
-    },
-  },
-  vote: {
-    word: 'vote',
-    meaning: 'The consent of one process to a candidate in an election.',
-    cluster:
-      'In a cluster, a master votes at most once in an epoch, and only if it sees the candidate’s master as FAIL itself, has not voted for a replica of that master within twice the node timeout, and knows no newer owner of the slots.',
-    sentinel:
-      'Only sentinels vote. Each votes once in an epoch: for the first sentinel that asks, or for itself if it starts first.',
-    variant: {
-      trait: 'votePause',
-      is: 0,
-      meaning:
-        'In a cluster, a master votes at most once in an epoch, and only if it knows no newer owner of the slots. It must see the candidate’s master as FAIL itself, unless the candidate is first in line. Valkey has no pause between votes, but a restarted master gives none in its first two seconds.',
-    },
-  },
-  promotion: {
-    word: 'promotion',
-    meaning: 'A replica becomes a master, with the data that it has.',
-    cluster:
-      'In a cluster, a candidate with a majority of votes promotes itself. It takes the election’s epoch as its config epoch, takes the slots of the old master, and tells all nodes with a pong.',
-    sentinel: 'The leader of the sentinels chooses the replica, and sends it REPLICAOF NO ONE.',
-    replication: 'A person sends it REPLICAOF NO ONE.',
-  },
+  ...failoverTerms,
   epoch: {
     word: 'epoch',
     meaning:
@@ -167,26 +96,33 @@ export const glossary: Glossary = {
   },
   configEpoch: {
     word: 'config epoch',
-    meaning: 'The version number of a claim about who is the master. The higher one wins.',
-    cluster:
-      'In a cluster, each master has one for its slots. If two masters have the same, the one with the smaller node ID takes a new epoch.',
-    sentinel:
-      'For sentinels, it is the epoch of the failover that chose the master. A sentinel that hears of a higher one switches to that master.',
+    get meaning() {
+      return `The version number of a claim about who is the ${roleNoun.master}. The higher one wins.`;
+    },
+    get cluster() {
+      return `In a cluster, each ${roleNoun.master} has one for its slots. If two ${roleNoun.masters} have the same, the one with the smaller node ID takes a new epoch.`;
+    },
+    get sentinel() {
+      return `For sentinels, it is the epoch of the failover that chose the ${roleNoun.master}. A sentinel that hears of a higher one switches to that ${roleNoun.master}.`;
+    },
   },
   update: {
     word: 'UPDATE',
-    meaning:
-      'A message to a cluster node whose slots are out of date. It names the owner with the higher config epoch. That is how a master that comes back learns that it was replaced.',
+    get meaning() {
+      return `A message to a cluster node whose slots are out of date. It names the owner with the higher config epoch. That is how a ${roleNoun.master} that comes back learns that it was replaced.`;
+    },
   },
   offset: {
     word: 'offset',
-    meaning:
-      'How many bytes of its replication stream a master has written, or a replica has processed. Within one history, the difference shows how far behind the replica is.',
+    get meaning() {
+      return `How many bytes of its replication stream a ${roleNoun.master} has written, or a replica has processed. Within one history, the difference shows how far behind the replica is.`;
+    },
   },
   lag: {
     word: 'lag',
-    meaning:
-      'Bytes that the master has written and the replica has not processed yet. If the master dies now and the replica takes over, the writes in them are lost, acknowledged or not. As a time, it is the age of the oldest acknowledged write that the replica lacks; 0.0 s means that it has them all.',
+    get meaning() {
+      return `Bytes that the ${roleNoun.master} has written and the replica has not processed yet. If the ${roleNoun.master} dies now and the replica takes over, the writes in them are lost, acknowledged or not. As a time, it is the age of the oldest acknowledged write that the replica lacks; 0.0 s means that it has them all.`;
+    },
   },
   replid: {
     word: 'replid',
@@ -195,13 +131,15 @@ export const glossary: Glossary = {
   },
   fullResync: {
     word: 'full resync',
-    meaning:
-      'The replica drops its data and receives a snapshot of everything from its master, then the stream from there on. The more data, the longer it takes.',
+    get meaning() {
+      return `The replica drops its data and receives a snapshot of everything from its ${roleNoun.master}, then the stream from there on. The more data, the longer it takes.`;
+    },
   },
   acknowledged: {
     word: 'acknowledged write',
-    meaning:
-      'A write that the master has answered without an error, such as with OK. The answer waits for no replica, and by default not for the disk. So a crash or a failover can lose writes that a client thinks are safe.',
+    get meaning() {
+      return `A write that the ${roleNoun.master} has answered without an error, such as with OK. The answer waits for no replica, and by default not for the disk. So a crash or a failover can lose writes that a client thinks are safe.`;
+    },
   },
   atomicMigration: {
     word: 'atomic slot migration',
@@ -221,10 +159,12 @@ export const glossary: Glossary = {
   minority: {
     word: 'minority',
     meaning: 'The side of a network split that has too few votes for a majority.',
-    cluster:
-      'In a cluster, it can neither agree on FAIL nor elect a master, and its masters stop taking writes after about the node timeout. Writes they acknowledged until then may be lost.',
-    sentinel:
-      'Its sentinels cannot elect a leader. By default, a master on that side goes on taking writes, which may be lost.',
+    get cluster() {
+      return `In a cluster, it can neither agree on FAIL nor elect a ${roleNoun.master}, and its ${roleNoun.masters} stop taking writes after about the node timeout. Writes they acknowledged until then may be lost.`;
+    },
+    get sentinel() {
+      return `Its sentinels cannot elect a leader. By default, a ${roleNoun.master} on that side goes on taking writes, which may be lost.`;
+    },
   },
   nodesConf: {
     word: 'nodes.conf',
@@ -238,8 +178,9 @@ export const glossary: Glossary = {
   },
   replicaof: {
     word: 'REPLICAOF',
-    meaning:
-      'REPLICAOF host port makes a server copy another; REPLICAOF NO ONE makes it a master with what it has.',
+    get meaning() {
+      return `REPLICAOF host port makes a server copy another; REPLICAOF NO ONE makes it a ${roleNoun.master} with what it has.`;
+    },
     cluster: 'A node of a cluster refuses it. There, use CLUSTER REPLICATE and CLUSTER FAILOVER.',
     sentinel: 'The sentinels send it during a failover.',
     replication: 'Without sentinels, a person has to send it to each server.',
@@ -252,8 +193,9 @@ export const glossary: Glossary = {
   },
   minReplicas: {
     word: 'min-replicas-to-write',
-    meaning:
-      'A master refuses writes (NOREPLICAS) unless at least this many replicas have answered within min-replicas-max-lag seconds. A split brain then loses fewer writes, but the master refuses more of them.',
+    get meaning() {
+      return `A ${roleNoun.master} refuses writes (NOREPLICAS) unless at least this many replicas have answered within min-replicas-max-lag seconds. A split brain then loses fewer writes, but the ${roleNoun.master} refuses more of them.`;
+    },
   },
   wait: {
     word: 'WAIT',
@@ -272,8 +214,9 @@ export const glossary: Glossary = {
   },
   sentinel: {
     word: 'Sentinel',
-    meaning:
-      'A process that pings the servers, agrees with other sentinels that a master is down, and carries out a failover. Clients ask it where the master is: SENTINEL GET-MASTER-ADDR-BY-NAME. How many do you need? At least three, so that a majority remains when one fails.',
+    get meaning() {
+      return `A process that pings the servers, agrees with other sentinels that a ${roleNoun.master} is down, and carries out a failover. Clients ask it where the ${roleNoun.master} is: SENTINEL GET-MASTER-ADDR-BY-NAME. How many do you need? At least three, so that a majority remains when one fails.`;
+    },
   },
   sdown: {
     word: 'sdown',
@@ -282,13 +225,15 @@ export const glossary: Glossary = {
   },
   odown: {
     word: 'odown',
-    meaning:
-      'Objectively down: a sentinel marks a master odown once enough sentinels, itself included, see it as sdown. Only a master can be odown, and only then does a failover start.',
+    get meaning() {
+      return `Objectively down: a sentinel marks a ${roleNoun.master} odown once enough sentinels, itself included, see it as sdown. Only a ${roleNoun.master} can be odown, and only then does a failover start.`;
+    },
   },
   sentinelQuorum: {
     word: 'quorum of sentinels',
-    meaning:
-      'How many sentinels must agree that a master is down before one of them tries a failover. It is set in sentinel.conf. To become the leader, a sentinel also needs the votes of a majority of all known sentinels, dead ones included.',
+    get meaning() {
+      return `How many sentinels must agree that a ${roleNoun.master} is down before one of them tries a failover. It is set in sentinel.conf. To become the leader, a sentinel also needs the votes of a majority of all known sentinels, dead ones included.`;
+    },
   },
   leader: {
     word: 'leader',
@@ -302,13 +247,16 @@ export const glossary: Glossary = {
   },
   splitBrain: {
     word: 'split brain',
-    meaning:
-      'Two masters for the same keys at once: the old one behind a cut, and the promoted one. When one becomes a replica, the writes that only it had are lost, acknowledged or not.',
+    get meaning() {
+      return `Two ${roleNoun.masters} for the same keys at once: the old one behind a cut, and the promoted one. When one becomes a replica, the writes that only it had are lost, acknowledged or not.`;
+    },
     cluster:
       'In a cluster, the old one stops taking writes after about the node timeout, and gives way when the cut heals.',
     sentinel:
       'By default, the old one goes on taking writes. When the cut heals, the sentinels make it a replica.',
-    replication: 'Without sentinels, both stay masters until a person chooses one.',
+    get replication() {
+      return `Without sentinels, both stay ${roleNoun.masters} until a person chooses one.`;
+    },
   },
   scaleUp: {
     word: 'scale up',
@@ -317,8 +265,9 @@ export const glossary: Glossary = {
   },
   scaleOut: {
     word: 'scale out',
-    meaning:
-      'To grow by adding servers, as in a cluster. There, a new master takes slots from the others, and with them a share of the keys and the load.',
+    get meaning() {
+      return `To grow by adding servers, as in a cluster. There, a new ${roleNoun.master} takes slots from the others, and with them a share of the keys and the load.`;
+    },
   },
   maxmemory: {
     word: 'maxmemory',
@@ -327,13 +276,15 @@ export const glossary: Glossary = {
   },
   hotKey: {
     word: 'hot key',
-    meaning:
-      'A key that gets a large share of all requests. A key lives on one master, so more masters cannot share its load.',
+    get meaning() {
+      return `A key that gets a large share of all requests. A key lives on one ${roleNoun.master}, so more ${roleNoun.masters} cannot share its load.`;
+    },
   },
   zone: {
     word: 'zone',
-    meaning:
-      'A named group of machines that fail together: a rack, a data centre. A master and its replica are placed in different zones, and a zone can be killed or cut off as a whole.',
+    get meaning() {
+      return `A named group of machines that fail together: a rack, a data centre. A ${roleNoun.master} and its replica are placed in different zones, and a zone can be killed or cut off as a whole.`;
+    },
   },
   hashTag: {
     word: 'hash tag',
@@ -342,27 +293,32 @@ export const glossary: Glossary = {
   },
   resharding: {
     word: 'resharding',
-    meaning:
-      'Moving slots with their keys from one master of a cluster to another, while clients go on working. A new master has no keys until it gets slots in this way.',
+    get meaning() {
+      return `Moving slots with their keys from one ${roleNoun.master} of a cluster to another, while clients go on working. A new ${roleNoun.master} has no keys until it gets slots in this way.`;
+    },
   },
   backlog: {
     word: 'backlog',
-    meaning:
-      'The latest part of the replication stream, which a master keeps in memory (repl-backlog-size). A replica that has missed more than this needs a full resync.',
+    get meaning() {
+      return `The latest part of the replication stream, which a ${roleNoun.master} keeps in memory (repl-backlog-size). A replica that has missed more than this needs a full resync.`;
+    },
   },
   partialResync: {
     word: 'partial resync',
-    meaning:
-      'After a short break, a replica gets only the writes that it has missed, from its master’s backlog. It keeps its data.',
+    get meaning() {
+      return `After a short break, a replica gets only the writes that it has missed, from its ${roleNoun.master}’s backlog. It keeps its data.`;
+    },
   },
   manualFailover: {
     word: 'manual failover',
-    meaning:
-      'A change of master that a person asks for, as before an upgrade. With CLUSTER FAILOVER, the master holds back writes until the replica has caught up, so none is lost.',
+    get meaning() {
+      return `A change of ${roleNoun.master} that a person asks for, as before an upgrade. With CLUSTER FAILOVER, the ${roleNoun.master} holds back writes until the replica has caught up, so none is lost.`;
+    },
   },
   replicaMigration: {
     word: 'replica migration',
-    meaning:
-      'In a cluster, a master that has lost its last replica gets one from a master that has a replica to spare.',
+    get meaning() {
+      return `In a cluster, a ${roleNoun.master} that has lost its last replica gets one from a ${roleNoun.master} that has a replica to spare.`;
+    },
   },
 };

@@ -3,6 +3,7 @@ import type { ConversionStep, GrowthSummary, GrowthTexts, KeyPlaces } from '../g
 import type { HeadlineText } from '../situation';
 import { length, list, number } from './format';
 import { capital, few, names } from './said';
+import { roleNoun } from './roleNoun';
 
 const said = (headline: string, line: string): HeadlineText => ({ headline, line });
 
@@ -23,7 +24,7 @@ function steps(of: GrowthSummary): HeadlineText {
         of.sentinels === 1
           ? `A sentinel now watches ${node}`
           : `${capital(few(of.sentinels))} sentinels now watch ${node}`,
-        'The application was reconfigured to ask a sentinel for the master.',
+        `The application was reconfigured to ask a sentinel for the ${roleNoun.master}.`,
       );
     case 'stopping':
       return said(
@@ -38,17 +39,20 @@ function steps(of: GrowthSummary): HeadlineText {
     case 'resumed':
       return said('The change continues', 'What is done already stays.');
     case 'copying':
-      return said('The replicas copy their masters', 'The slots move once each replica has its copy.');
+      return said(
+        `The replicas copy their ${roleNoun.masters}`,
+        'The slots move once each replica has its copy.',
+      );
     case 'moving':
       return said(
-        'The keys spread over three masters',
+        `The keys spread over three ${roleNoun.masters}`,
         of.isAtomic
           ? `${number(of.slots)} slots move by atomic migration. Key by key would be far slower.`
           : `Only ${number(of.slots)} slots with keys move, but key by key: far slower than atomic migration.`,
       );
     case 'done':
       return said(
-        of.hasLost ? 'It is a cluster now, but data was lost' : 'The same keys, on three masters',
+        of.hasLost ? 'It is a cluster now, but data was lost' : `The same keys, on three ${roleNoun.masters}`,
         `The change took ${length(of.unserved)} without service.${of.hasLost ? '' : ' It lost no write.'}`,
       );
     case 'stopped':

@@ -6,7 +6,7 @@ import { growth } from './growth';
 import { initialKeys } from './initialKeys';
 import { lab } from './lab';
 import { labels } from './labels';
-import { slotsOf, stage, state, stateOf } from './stage';
+import { role, slotsOf, stage, state, stateOf } from './stage';
 import { slotless } from './slotless';
 import { notes } from './notes';
 import { menus } from './menus';
@@ -32,6 +32,7 @@ import { start } from './start';
 import { tour } from './tour';
 import { embed } from './embed';
 import { inLostZone } from './said';
+import { roleNoun } from './roleNoun';
 
 /** Returns the subject of a sentence, which is empty for `-`: the network and the run itself. */
 const subject = (who: string): string => (who === '-' ? '' : who);
@@ -88,9 +89,9 @@ export const catalogue: Catalogue = {
       : `${list(others)} too`,
   length,
   number,
-  masters: (n) => count(n, 'master', 'masters'),
+  masters: (n) => count(n, roleNoun.master, roleNoun.masters),
   replicas: (n) => count(n, 'replica', 'replicas'),
-  role: { master: 'master', replica: 'replica', sentinel: 'sentinel' },
+  role,
   state,
   process: { up: 'runs', frozen: 'frozen', dead: 'dead' },
   stateOf,

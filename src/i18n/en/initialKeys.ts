@@ -3,6 +3,7 @@ import type { SummaryOf } from '../chapters';
 import type { InitialKeysTexts } from '../initialKeys';
 import { count, number } from './format';
 import { lossOf } from './said';
+import { roleNoun } from './roleNoun';
 
 /** Says how many of a server's keys were deleted: "42 of its 60 keys". */
 function shareOfKeys(deleted: number, loaded: number): string {
@@ -11,7 +12,7 @@ function shareOfKeys(deleted: number, loaded: number): string {
 }
 
 const foreignSlots = (keys: number): string =>
-  keys === 1 ? 'Another master owns its slot.' : 'Other masters own their slots.';
+  keys === 1 ? `Another ${roleNoun.master} owns its slot.` : `Other ${roleNoun.masters} own their slots.`;
 
 export const initialKeys: InitialKeysTexts = {
   incomplete: 'Clients are served, but data is missing',

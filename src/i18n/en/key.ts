@@ -4,6 +4,7 @@ import { hasTag } from '../../engine/server/keyspace/slot';
 import { sentences } from '../sentences';
 import { lateLine, otherClientLine } from './clientChapters';
 import { at, count, list, number } from './format';
+import { roleNoun } from './roleNoun';
 
 const MAX_NAMED_SERVERS = 3;
 
@@ -18,7 +19,10 @@ const slotOf = (slot: number | null): string | null => (slot === null ? null : `
 function lossOf(lacked: LackedWrites | undefined, name = 'it'): string | undefined {
   if (!lacked) return undefined;
   const { by, client, firstAt, lastAt, count: all, lost, isPartial } = lacked;
-  const fate = lost === all ? 'lost' : `not on the master${lost > 0 ? `, ${number(lost)} of them lost` : ''}`;
+  const fate =
+    lost === all
+      ? 'lost'
+      : `not on the ${roleNoun.master}${lost > 0 ? `, ${number(lost)} of them lost` : ''}`;
   const when = at(firstAt) === at(lastAt) ? `at ${at(lastAt)}` : `from ${at(firstAt)} to ${at(lastAt)}`;
   if (all === 1)
     return `A write to ${name} is ${fate}: ${list(by)} had acknowledged it ${client ? `to ${client} ` : ''}${when}.`;
@@ -98,14 +102,14 @@ export const key: KeyTexts = {
     rivals: ({ key: name, master, now, node, value }) => {
       const line = `${has({ node: master, value: now })} ${has({ node, value })}`;
       return {
-        headline: `Two masters disagree about ${name}`,
+        headline: `Two ${roleNoun.masters} disagree about ${name}`,
         line,
-        aside: `Two masters disagree about ${name}: ${line}`,
+        aside: `Two ${roleNoun.masters} disagree about ${name}: ${line}`,
       };
     },
     promoted: ({ key: name, master, value }) => ({
       headline: `${yours(name)} survived`,
-      line: `${master} is its master now, and has ${value}.`,
+      line: `${master} is its ${roleNoun.master} now, and has ${value}.`,
       aside: `${yours(name)} survived: ${master} has ${value}.`,
     }),
     loaded: ({ key: name, master, value }) => ({
@@ -141,7 +145,7 @@ export const key: KeyTexts = {
       aside: lossOf(lacked, name),
     }),
   },
-  promotedWithoutWrite: (master) => `${master} is the new master, without your last write`,
+  promotedWithoutWrite: (master) => `${master} is the new ${roleNoun.master}, without your last write`,
   chapters: {
     set: ({ key: name, value, node, slot, sentTo, notSentTo, otherClient, late }) => ({
       title: `You set ${name} to ${value}`,
@@ -168,7 +172,7 @@ export const key: KeyTexts = {
     promoted: ({ key: name, value, node, arrivedAfterKill }) => ({
       title: `${yours(name)} survived`,
       line: sentences(
-        `${node} had ${value} when it became master.`,
+        `${node} had ${value} when it became ${roleNoun.master}.`,
         arrivedAfterKill &&
           'It arrived after the kill: what a process has already sent is still delivered, unless its power is cut.',
       ),
@@ -195,7 +199,7 @@ export const key: KeyTexts = {
     }),
     undone: ({ key: name, node }) => ({
       title: `${yours(name)} went back`,
-      line: `Its master ${node} lacked what your failed script had written. That write was never acknowledged.`,
+      line: `Its ${roleNoun.master} ${node} lacked what your failed script had written. That write was never acknowledged.`,
     }),
   },
   stream: (length, isOther) =>
@@ -229,6 +233,6 @@ export const key: KeyTexts = {
     [
       value === null ? `has no key ${name}` : `${name} is ${value}`,
       ...(ttl === null ? [] : [`expires in ${count(ttl, 'second', 'seconds')}`]),
-      ...(differs ? ['not as on the key’s master'] : []),
+      ...(differs ? [`not as on the key’s ${roleNoun.master}`] : []),
     ].join(', '),
 };

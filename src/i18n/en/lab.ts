@@ -2,6 +2,7 @@
 import { isLabName } from '../../engine/names';
 import type { LabTexts } from '../lab';
 import { list } from './format';
+import { roleNoun } from './roleNoun';
 
 export const lab: LabTexts = {
   situations: {
@@ -10,7 +11,7 @@ export const lab: LabTexts = {
       line: 'Type redis-server & in the terminal, or paste the lines of a tutorial.',
     }),
     waiting: ({ node, address }) => ({
-      headline: `${node} waits for its master`,
+      headline: `${node} waits for its ${roleNoun.master}`,
       line: `No server runs at ${address}.`,
     }),
     apart: ({ nodes }) => ({

@@ -5,6 +5,7 @@ import type { OfferTexts } from '../offers';
 import type { HeadlineText } from '../situation';
 import { count, number } from './format';
 import { capital, does, few, names } from './said';
+import { roleNoun } from './roleNoun';
 
 type LoadSituationOf<K extends LoadSituation['type']> = Extract<LoadSituation, { readonly type: K }>;
 
@@ -16,7 +17,9 @@ const futilities: Readonly<Record<Futility, string>> = {
   noSpeed: 'More memory makes no server faster.',
   noRoom: 'A replica adds no room: it holds the same keys.',
   noWrites: 'A replica takes no writes, and those alone are too many.',
-  oneKey: 'No new master can split a hot key: it stays in one slot.',
+  get oneKey() {
+    return `No new ${roleNoun.master} can split a hot key: it stays in one slot.`;
+  },
 };
 
 /** The line that is shown while a remedy takes effect, and if it is not enough. */
@@ -24,7 +27,9 @@ const efforts: Readonly<Record<Remedy, string>> = {
   faster: 'Even at the higher speed, requests are still waiting.',
   larger: 'The memory limit has been raised.',
   replicas: 'Replicas share the reads, but requests are still waiting.',
-  master: 'A new master takes a share of the slots.',
+  get master() {
+    return `A new ${roleNoun.master} takes a share of the slots.`;
+  },
 };
 
 function trouble({
@@ -34,7 +39,7 @@ function trouble({
 }: Pick<LoadSituationOf<'strained'>, 'kind' | 'nodes' | 'hotKey'>): HeadlineText {
   if (kind === 'eviction')
     return {
-      headline: `${does(nodes, 'is full and evicts', 'are full and evict', 'masters')} old keys`,
+      headline: `${does(nodes, 'is full and evicts', 'are full and evict', roleNoun.masters)} old keys`,
       line: 'At maxmemory, each new key pushes out another.',
     };
   return hotKey === null
@@ -44,7 +49,7 @@ function trouble({
       }
     : {
         headline: `One hot key overloads ${names(nodes, 'servers')}`,
-        line: `Requests for ${hotKey} fill the queue. A key has only one master.`,
+        line: `Requests for ${hotKey} fill the queue. A key has only one ${roleNoun.master}.`,
       };
 }
 
@@ -54,7 +59,8 @@ const cures = {
 } as const;
 
 function sharing({ masters, readers, isAboutMemory }: LoadSituationOf<'balanced'>): HeadlineText {
-  const owners = masters.length === 1 ? names(masters) : `${capital(few(masters.length))} masters`;
+  const owners =
+    masters.length === 1 ? names(masters) : `${capital(few(masters.length))} ${roleNoun.masters}`;
   if (readers > 0)
     return {
       headline: `${owners} and ${readers === 1 ? 'a replica' : `${few(readers)} replicas`} share the load`,
@@ -106,12 +112,12 @@ export const loadChapters: Pick<ChapterTexts['summaries'], 'traffic' | 'strain' 
         faster: `Scale up: ${does(nodes, 'is', 'are', 'servers')} faster`,
         larger: `Scale up: ${does(nodes, 'has', 'have', 'servers')} more memory`,
         replicas: `Clients read from ${nodes.length > 0 ? `a new replica, ${names(nodes)}` : 'replicas, too'}`,
-        master: `Scale out: ${nodes.length > 0 ? names(nodes) : 'a new master'} joins`,
+        master: `Scale out: ${nodes.length > 0 ? names(nodes) : `a new ${roleNoun.master}`} joins`,
       })[remedy],
     line({ remedy, nodes, amount, isDone, futile }) {
       if (futile) return futilities[futile];
       if (remedy === 'master') return isDone ? 'It has taken its share of the slots, with their keys.' : '';
-      if (remedy === 'replicas') return 'Writes still go to the master.';
+      if (remedy === 'replicas') return `Writes still go to the ${roleNoun.master}.`;
       if (amount === 0) return '';
       return remedy === 'larger'
         ? `maxmemory is now ${size(amount)}.`
@@ -126,8 +132,8 @@ export const loadOffers = {
   faster: ({ who, amount }) => `Scale up: make ${servers(who, amount)} twice as fast`,
   larger: ({ who, amount }) => `Scale up: give ${servers(who, amount)} twice the memory`,
   readReplicas: ({ who, whom }) => (whom ? `Read from a new replica of ${who}` : 'Read from replicas'),
-  scaleOut: () => 'Scale out: add a master',
-  split: () => 'Split it into three masters',
+  scaleOut: () => `Scale out: add a ${roleNoun.master}`,
+  split: () => `Split it into three ${roleNoun.masters}`,
   moreTraffic: ({ amount }) =>
     amount > 0 ? `Raise the traffic to ${number(amount)} a second` : 'Double the traffic',
   moreData: () => 'Double the data',

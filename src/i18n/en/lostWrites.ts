@@ -2,16 +2,27 @@
 import type { LossReason } from '../../engine/survey/view';
 import type { SummaryOf } from '../chapters';
 import { mayOmitOverwrites } from '../loss';
+import { roleNoun } from './roleNoun';
 
 const losses = {
-  unreplicated: 'The master had acknowledged them, but no running replica had them yet.',
-  minority: 'Their master took them while it was cut off from others.',
-  slotGone: 'Their slot went to another master without its keys.',
+  get unreplicated() {
+    return `The ${roleNoun.master} had acknowledged them, but no running replica had them yet.`;
+  },
+  get minority() {
+    return `Their ${roleNoun.master} took them while it was cut off from others.`;
+  },
+  get slotGone() {
+    return `Their slot went to another ${roleNoun.master} without its keys.`;
+  },
   unsynced: 'They were not on disk yet.',
-  unreadableFile: 'They were in a full copy that the new master cannot read.',
+  get unreadableFile() {
+    return `They were in a full copy that the new ${roleNoun.master} cannot read.`;
+  },
   unreadFile:
     'They were in a file that a restart does not load. In redis.conf, appendonly chooses between AOF and RDB.',
-  emptyMaster: 'The master came back empty, and its replica copied that.',
+  get emptyMaster() {
+    return `The ${roleNoun.master} came back empty, and its replica copied that.`;
+  },
   memoryOnly: 'They were only in the memory of a process that ended.',
   copiedOver: 'The last server with them became a copy of one without them.',
   diskGone: 'Their last copy was removed from a disk.',
@@ -21,14 +32,24 @@ const losses = {
 
 /** Why a single write was lost. */
 const singleLosses: Readonly<Record<LossReason, string>> = {
-  ...losses,
-  unreplicated: 'The master had acknowledged it, but no running replica had it yet.',
-  minority: 'Its master took it while cut off from others.',
-  slotGone: 'Its slot went to another master without its keys.',
+  get unreplicated() {
+    return `The ${roleNoun.master} had acknowledged it, but no running replica had it yet.`;
+  },
+  get minority() {
+    return `Its ${roleNoun.master} took it while cut off from others.`;
+  },
+  get slotGone() {
+    return `Its slot went to another ${roleNoun.master} without its keys.`;
+  },
   unsynced: 'It was not on disk yet.',
-  unreadableFile: 'It was in a full copy that the new master cannot read.',
+  get unreadableFile() {
+    return `It was in a full copy that the new ${roleNoun.master} cannot read.`;
+  },
   unreadFile:
     'It was in a file that a restart does not load. In redis.conf, appendonly chooses between AOF and RDB.',
+  get emptyMaster() {
+    return losses.emptyMaster;
+  },
   memoryOnly: 'It was only in the memory of a process that ended.',
   copiedOver: 'The last server with it became a copy of one without it.',
   diskGone: 'Its last copy was removed from a disk.',
@@ -39,12 +60,20 @@ const singleLosses: Readonly<Record<LossReason, string>> = {
 /** Why some of the writes were lost, when there are several reasons. */
 const partialLosses: Readonly<Record<LossReason, string>> = {
   unreplicated: 'Some had not reached a running replica yet.',
-  minority: 'Some were taken while their master was cut off from others.',
-  slotGone: 'Some were in a slot that went to another master without its keys.',
+  get minority() {
+    return `Some were taken while their ${roleNoun.master} was cut off from others.`;
+  },
+  get slotGone() {
+    return `Some were in a slot that went to another ${roleNoun.master} without its keys.`;
+  },
   unsynced: 'Some were not on disk yet.',
-  unreadableFile: 'Some were in a full copy that the new master cannot read.',
+  get unreadableFile() {
+    return `Some were in a full copy that the new ${roleNoun.master} cannot read.`;
+  },
   unreadFile: 'Some were in a file that a restart does not load.',
-  emptyMaster: 'Some vanished when a replica copied its empty master.',
+  get emptyMaster() {
+    return `Some vanished when a replica copied its empty ${roleNoun.master}.`;
+  },
   memoryOnly: 'Some were only in the memory of a process that ended.',
   copiedOver: 'Some were on a server that became a copy of one without them.',
   diskGone: 'Some had their last copy removed from a disk.',
@@ -65,7 +94,7 @@ function whoCopied(node: string, until: string | null, writes: number): string {
   const copied = `replaced its data with that of a server without ${them}.`;
   return until === null
     ? `Only ${node} still had ${them}. Then ${node} ${copied}`
-    : `${node} took ${them} from connected clients while it was a master. At ${until} it became a replica, and then ${copied}`;
+    : `${node} took ${them} from connected clients while it was a ${roleNoun.master}. At ${until} it became a replica, and then ${copied}`;
 }
 
 function whoDropped(node: string, master: string, writes: number): string {

@@ -20,6 +20,7 @@ import { conversionSteps } from './growth';
 import { operations } from './operations';
 import { sentinelNotes } from './sentinel';
 import { isVersion, versionName } from '../../engine/versions';
+import { roleNoun } from './roleNoun';
 
 const pfail = term('pfail', 'PFAIL');
 const fail = term('fail', 'FAIL');
@@ -27,24 +28,38 @@ const epoch = term('epoch', 'epoch');
 const votes = term('vote', 'votes');
 
 const voteRefusals: Readonly<Record<NoteOf<'voteRefused'>['why'], string>> = {
-  notMaster: 'it is not a master with slots',
+  get notMaster() {
+    return `it is not a ${roleNoun.master} with slots`;
+  },
   starting: 'it has just started, and first waits for news',
   oldEpoch: 'the request is from an older epoch',
   alreadyVoted: 'it has already voted in this epoch',
   notReplica: 'it does not know the candidate as a replica',
-  masterUp: 'it does not see the master as FAIL itself',
-  tooSoon: 'it voted for a replica of that master a moment ago',
+  get masterUp() {
+    return `it does not see the ${roleNoun.master} as FAIL itself`;
+  },
+  get tooSoon() {
+    return `it voted for a replica of that ${roleNoun.master} a moment ago`;
+  },
   slotEpoch: 'it knows a newer owner of the slots',
 };
 
 const losses: Readonly<Record<NoteOf<'writeLost'>['why'], string>> = {
   unreplicated: 'no replica had received it',
-  minority: 'the master was cut off from others',
-  slotGone: 'its slot went to another master without its keys',
+  get minority() {
+    return `the ${roleNoun.master} was cut off from others`;
+  },
+  get slotGone() {
+    return `its slot went to another ${roleNoun.master} without its keys`;
+  },
   unsynced: 'it was not on disk yet',
-  unreadableFile: 'it was in a full copy that the new master cannot read',
+  get unreadableFile() {
+    return `it was in a full copy that the new ${roleNoun.master} cannot read`;
+  },
   unreadFile: 'it was in a file that a restart does not load',
-  emptyMaster: 'the master came back empty, and its replica copied that',
+  get emptyMaster() {
+    return `the ${roleNoun.master} came back empty, and its replica copied that`;
+  },
   memoryOnly: 'it was only in the memory of a process that ended',
   copiedOver: 'the last server with it became a copy of one without it',
   diskGone: 'the last copy was removed from a disk',
@@ -121,7 +136,7 @@ export const notes: NoteTexts = {
           : 'short values',
       distribution ? `${distribution} distribution` : '',
       readFrom
-        ? `reads from ${{ master: 'masters', replica: 'replicas', any: 'all servers' }[readFrom]}`
+        ? `reads from ${{ master: roleNoun.masters, replica: 'replicas', any: 'all servers' }[readFrom]}`
         : '',
     ];
     return say`set the workload to ${changed.filter((part) => part !== '').join(', ')}`;
@@ -153,9 +168,9 @@ export const notes: NoteTexts = {
   fullResync: ({ master, bytes }) =>
     say`copies everything from ${master} (${term('fullResync', 'full resync')}, ${count(bytes, 'byte', 'bytes')})`,
   failoverStarted: () => say`takes no writes, so that a replica can take over`,
-  failoverAborted: () => say`remains the master`,
+  failoverAborted: () => say`remains the ${roleNoun.master}`,
   becameReplica: ({ master }) => say`was told to be a replica of ${master}`,
-  becameMaster: () => say`was told to be a master`,
+  becameMaster: () => say`was told to be a ${roleNoun.master}`,
   saved: ({ keys }) => say`has saved ${count(keys, 'key', 'keys')} to dump.rdb`,
   aofRewritten: ({ keys }) => say`has rewritten its append-only file: ${count(keys, 'key', 'keys')}`,
   loaded: ({ from, keys }) =>
@@ -179,9 +194,9 @@ export const notes: NoteTexts = {
   ...delays,
   electionRefused: ({ why, age, limit }) => {
     if (why === 'forbidden') return say`may not ask for votes: cluster-replica-no-failover forbids it`;
-    if (why === 'noSlots') return say`may not ask for votes: its master has no slots`;
+    if (why === 'noSlots') return say`may not ask for votes: its ${roleNoun.master} has no slots`;
     return wasNever(age)
-      ? say`may not ask for votes: it has not reached its master since it started`
+      ? say`may not ask for votes: it has not reached its ${roleNoun.master} since it started`
       : say`may not ask for votes: its data is ${length(age)} old, ${length(limit)} is the limit`;
   },
   electionStarted: ({ epoch: at, needed }) => say`asks for ${votes} in ${epoch} ${at}: ${needed} needed`,
@@ -195,7 +210,7 @@ export const notes: NoteTexts = {
   voteCounted: ({ from, votes: have, needed }) =>
     say`counts the vote of ${from}: ${count(have, 'vote', 'votes')}, ${needed} needed`,
   promoted: ({ epoch: at, slots }) =>
-    say`is ${term('promotion', 'promoted')}: master of ${slotsText(slots) || 'no slots'} in ${epoch} ${at}`,
+    say`is ${term('promotion', 'promoted')}: ${roleNoun.master} of ${slotsText(slots) || 'no slots'} in ${epoch} ${at}`,
   demoted: ({ master, context }) =>
     say`has ${context?.isManual || context?.isDrained ? 'handed' : 'lost'} its slots to ${master} and becomes its ${term('replica', 'replica')}`,
   slotsUpdated: ({ owner, slots }) => say`learns that ${owner} owns ${namedSlots(slots)}`,
@@ -206,7 +221,7 @@ export const notes: NoteTexts = {
   clusterDown: ({ why }) =>
     why === 'uncovered'
       ? say`considers the cluster ${term('clusterdown', 'down')}: some slots have no working owner`
-      : say`considers the cluster ${term('clusterdown', 'down')}: it sees no ${term('minority', 'majority')} of working masters`,
+      : say`considers the cluster ${term('clusterdown', 'down')}: it sees no ${term('minority', 'majority')} of working ${roleNoun.masters}`,
   clusterUp: () => say`considers the cluster up again`,
 
   reply: ({ from, process, reply }) =>
@@ -243,7 +258,7 @@ export const notes: NoteTexts = {
   slotTableUpdated: ({ from, changed }) =>
     say`asks ${from} for the ${term('slotTable', 'slot table')}: ${count(changed, 'slot', 'slots')} changed`,
   foundMaster: ({ master, from }) =>
-    say`finds its master ${master}: ${from} named it, and ${master} confirms`,
+    say`finds its ${roleNoun.master} ${master}: ${from} named it, and ${master} confirms`,
   staleRead: ({ from, key, behind }) =>
     say`reads an old value of ${printable(key)} from ${from}: its own write of ${length(behind)} ago is missing`,
   writeAcknowledged: ({ by, key }) =>

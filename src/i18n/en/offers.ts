@@ -5,6 +5,7 @@ import { loadOffers } from './load';
 import { isTrafficName, isZoneName } from '../../engine/names';
 import { versionName } from '../../engine/versions';
 import { zoneName } from '../stage';
+import { roleNoun } from './roleNoun';
 
 const named = (who: string): string => (isZoneName(who) ? `zone ${zoneName(who)}` : who);
 /**
@@ -30,18 +31,18 @@ export const offers: OfferTexts = {
     unplug: ({ who }) => `Cut the power to ${who}`,
     processor: ({ who, amount }) => `Run ${who} at ${time(amount)} a command`,
     stallDisk: ({ who, amount }) => `Stall the disk of ${who} for ${time(amount)}`,
-    promote: ({ who }) => `Make ${who} the master`,
-    promoteUnasked: ({ who, whom }) => `Make ${who} the master without asking ${whom}`,
-    promoteUnvoted: ({ who }) => `Make ${who} the master without a vote`,
+    promote: ({ who }) => `Make ${who} the ${roleNoun.master}`,
+    promoteUnasked: ({ who, whom }) => `Make ${who} the ${roleNoun.master} without asking ${whom}`,
+    promoteUnvoted: ({ who }) => `Make ${who} the ${roleNoun.master} without a vote`,
     detach: ({ who, whom }) => `Detach ${who} from ${whom}`,
     follow: ({ who, whom }) => `Make ${who} a replica of ${whom}`,
     replace: ({ who }) => `Force a failover of ${who} without a vote`,
     repoint: ({ who }) => `Point the clients at ${who}`,
-    switchOver: ({ who }) => `Make ${who} the master and point the clients at it`,
+    switchOver: ({ who }) => `Make ${who} the ${roleNoun.master} and point the clients at it`,
     rewatch: ({ who, amount }) =>
       amount > 0
-        ? `Make ${who} the master, and start all sentinels to watch it`
-        : `Make ${who} the master and point the sentinels at it`,
+        ? `Make ${who} the ${roleNoun.master}, and start all sentinels to watch it`
+        : `Make ${who} the ${roleNoun.master} and point the sentinels at it`,
     join: ({ who }) => `Add ${who} to the cluster`,
     joinAsReplica: ({ who, whom }) => `Add ${who} as a replica of ${whom}`,
     meet: ({ who, whom }) => `Introduce ${who} to ${whom}`,
@@ -88,13 +89,13 @@ export const offers: OfferTexts = {
     unplugAll: () => 'Cut the power to all servers',
     chaos: ({ amount }) => (amount > 0 ? 'Start random faults' : 'Stop random faults'),
     hotKey: ({ amount }) => (amount > 0 ? 'Make one key hot' : 'Use all keys evenly'),
-    readFrom: ({ amount }) => (amount > 0 ? 'Read from replicas too' : 'Read from masters only'),
+    readFrom: ({ amount }) => (amount > 0 ? 'Read from replicas too' : `Read from ${roleNoun.masters} only`),
     valueSize: ({ amount }) => (amount > 0 ? `Write large values (${size(amount)})` : 'Write short values'),
     snapshot: () => 'Take a snapshot',
     moveSlots: ({ whom, amount }) =>
       amount > 1 ? `Move ${count(amount, 'slot', 'slots')} to ${whom}` : `Move its slot to ${whom}`,
     newReplica: ({ who }) => `Add a replica of ${who}`,
-    newMaster: () => 'Add a master, with its share of the slots',
+    newMaster: () => `Add a ${roleNoun.master}, with its share of the slots`,
     newSentinels: () => 'Add three sentinels',
     makeCluster: ({ amount }) => (amount > 0 ? 'Continue making it a cluster' : 'Make it a cluster'),
     scaleIn: ({ who, amount }) =>
@@ -112,7 +113,9 @@ export const offers: OfferTexts = {
   costlyIn: (name, world) => `${name} (may lose data in ${world})`,
   groups: {
     process: 'Its process and links',
-    role: 'Master and replicas',
+    get role() {
+      return `${roleNoun.Master} and replicas`;
+    },
     members: 'Members and slots',
     promises: 'Safety, disk and memory',
     machine: 'Its machine',

@@ -7,6 +7,7 @@ import { say, term } from '../text';
 import type { Text } from '../text';
 import { count, namedSlots, number } from './format';
 import { migrationNotes } from './migration/notes';
+import { roleNoun } from './roleNoun';
 
 const configEpoch = term('configEpoch', 'config epoch');
 
@@ -37,7 +38,8 @@ export const operations: Pick<NoteTexts, OperationNote> = {
       ? say`forgets ${about}, and ignores gossip about it for a while`
       : say`forgets ${about}, because ${from} has forgotten it`,
   meetRepeated: ({ to }) => say`sends MEET to ${to}, which answers but does not connect back`,
-  leftShard: ({ master }) => say`leaves ${master}, drops its data and becomes a master without slots`,
+  leftShard: ({ master }) =>
+    say`leaves ${master}, drops its data and becomes a ${roleNoun.master} without slots`,
   openSlotInherited: (note) =>
     note.how === 'migrating'
       ? say`keeps slot ${note.slot} open: its keys now go to ${note.with}`
@@ -77,7 +79,7 @@ export const operations: Pick<NoteTexts, OperationNote> = {
       : say`shuts down without a ${term('failover', 'failover')}: no replica has confirmed all its data`,
   writesPaused: (note) => say`takes no writes for a while, so that ${note.for} can catch up and replace it`,
   manualFailoverReady: ({ offset }) =>
-    say`has everything that its master wrote, up to ${term('offset', 'offset')} ${number(offset)}`,
+    say`has everything that its ${roleNoun.master} wrote, up to ${term('offset', 'offset')} ${number(offset)}`,
   manualFailoverTimedOut: () => say`gives up the manual ${term('failover', 'failover')}: it took too long`,
   writesResumed: () => say`ends its pause of writes`,
   epochBumped: ({ epoch, why }) => say`takes ${configEpoch} ${epoch}, ${bumps[why]}`,

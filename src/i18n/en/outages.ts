@@ -4,11 +4,14 @@ import type { Outage, OutageTexts } from '../outage';
 import type { HeadlineText } from '../situation';
 import { endings } from './conditions';
 import { few, isAway } from './said';
+import { roleNoun } from './roleNoun';
 
 const pauses = {
   command: 'CLIENT PAUSE is in force.',
   failover: 'It was told to hand over to a replica.',
-  slotMigration: 'It is handing slots over to another master.',
+  get slotMigration() {
+    return `It is handing slots over to another ${roleNoun.master}.`;
+  },
   shutdown: 'It waits for replicas, then shuts down.',
 } as const;
 
@@ -45,7 +48,7 @@ const causes: OutageTexts = {
       ? `min-replicas-to-write does not count ${chained.node}, which copies ${chained.master}.`
       : 'Too few replicas keep up (min-replicas-to-write).',
   ],
-  noOwner: () => ['Some slots have no master', ''],
+  noOwner: () => [`Some slots have no ${roleNoun.master}`, ''],
   dead: ({ node, away }) => [isAway([node], away ?? 'killed'), ''],
   frozen: ({ node }) => [isAway([node], 'frozen'), ''],
   unreachable: ({ node, alsoUnreachable: more, onlyAnswers }) => [
@@ -57,15 +60,18 @@ const causes: OutageTexts = {
     'TCP has not resent the lost packets yet.',
   ],
   slowLink: ({ node }) => [`A client's link to ${node} is too slow`, 'Answers do not arrive in time.'],
-  oldAddress: () => ['A client still uses an old address', 'It has not learned where the master is now.'],
+  oldAddress: () => [
+    'A client still uses an old address',
+    `It has not learned where the ${roleNoun.master} is now.`,
+  ],
   announcedAddress: ({ node }) => [`${node} announces a wrong address`, 'Clients are sent there.'],
-  noSentinel: () => ['A client cannot find the master', 'It reaches no sentinel that names one.'],
+  noSentinel: () => [`A client cannot find the ${roleNoun.master}`, 'It reaches no sentinel that names one.'],
   clusterDown: ({ node }) => [`${node} answers CLUSTERDOWN`, ''],
   redirectLoop: () => ['A slot move is only half set up', 'The target does not import the slot.'],
-  readOnly: ({ node }) => [`A client is sent to replica ${node}`, 'It needs a master.'],
+  readOnly: ({ node }) => [`A client is sent to replica ${node}`, `It needs a ${roleNoun.master}.`],
   masterDown: ({ node }) => [
     `Replica ${node} refuses to answer`,
-    'It has no link to its master (replica-serve-stale-data).',
+    `It has no link to its ${roleNoun.master} (replica-serve-stale-data).`,
   ],
   noAuth: ({ node }) => [`${node} asks for a password`, 'The client has none (requirepass).'],
   maxClients: ({ node }) => [`${node} accepts no more connections`, 'It has reached maxclients.'],

@@ -13,6 +13,7 @@ import type {
 } from '../situation';
 import { count, length, list, number } from './format';
 import { zoneName } from '../stage';
+import { roleNoun } from './roleNoun';
 
 const small = 'none one two three four five six seven eight nine ten eleven twelve'.split(' ');
 
@@ -94,7 +95,7 @@ export function lineIsCut(cut: CutLine): HeadlineText {
 
 export const awaitsCopy = ({ nodes, master }: AwaitsCopySituation): HeadlineText => ({
   headline: `${does(nodes, 'waits for its', 'wait for their', 'replicas')} first copy from ${master}`,
-  line: 'A master may wait a few seconds for more replicas before it sends its data.',
+  line: `A ${roleNoun.master} may wait a few seconds for more replicas before it sends its data.`,
 });
 
 export const repeatedCopy = ({ node, master, attempts, cause }: RepeatedCopy): HeadlineText => ({

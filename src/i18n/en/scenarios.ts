@@ -1,5 +1,6 @@
 // The texts of the scenarios, in English.
 import type { ScenarioTexts } from '../scenarios';
+import { roleNoun } from './roleNoun';
 
 const slowed = 'slowed to about 100 requests a second, so that you can watch them.';
 
@@ -25,8 +26,12 @@ export const scenarios: ScenarioTexts = {
     },
   },
   replicas: {
-    title: 'One master, two replicas',
-    summary: 'Kill the master and promote one by hand',
+    get title() {
+      return `One ${roleNoun.master}, two replicas`;
+    },
+    get summary() {
+      return `Kill the ${roleNoun.master} and promote one by hand`;
+    },
   },
   'stale-reads': {
     title: 'Stale reads',
@@ -62,10 +67,14 @@ export const scenarios: ScenarioTexts = {
   },
   sentinel: {
     title: 'Three sentinels',
-    summary: 'Kill the master: the sentinels agree, elect a leader, promote',
+    get summary() {
+      return `Kill the ${roleNoun.master}: the sentinels agree, elect a leader, promote`;
+    },
   },
   'two-masters': {
-    title: 'Two masters at once',
+    get title() {
+      return `Two ${roleNoun.masters} at once`;
+    },
     summary: 'Each side of a cut takes writes of its own',
     opening: {
       title: 'The network is about to be cut',
@@ -74,7 +83,9 @@ export const scenarios: ScenarioTexts = {
   },
   'split-brain': {
     title: 'Split brain',
-    summary: 'The old master is cut off and takes writes that will be lost',
+    get summary() {
+      return `The old ${roleNoun.master} is cut off and takes writes that will be lost`;
+    },
     opening: {
       title: 'The network is about to be cut',
       line: 'The clients stay with n1 and keep writing to it. The other side promotes a replica, so these writes will be lost.',
@@ -85,7 +96,9 @@ export const scenarios: ScenarioTexts = {
     summary: 'The same, limited by min-replicas-to-write',
     opening: {
       title: 'The network is about to be cut',
-      line: 'The old master soon refuses writes, because no replica confirms them. So few are lost.',
+      get line() {
+        return `The old ${roleNoun.master} soon refuses writes, because no replica confirms them. So few are lost.`;
+      },
     },
   },
   'too-few-sentinels': {
@@ -97,32 +110,48 @@ export const scenarios: ScenarioTexts = {
     summary: 'A sentinel and a server in each of three zones',
     opening: {
       title: 'A sentinel in each of three zones',
-      line: 'Kill the zone of the master: the sentinels of the two others are a majority and replace the master.',
+      get line() {
+        return `Kill the zone of the ${roleNoun.master}: the sentinels of the two others are a majority and replace the ${roleNoun.master}.`;
+      },
     },
   },
   'three-masters': {
-    title: 'Three masters, three replicas',
+    get title() {
+      return `Three ${roleNoun.masters}, three replicas`;
+    },
     summary: 'The usual small cluster',
   },
   'six-masters-two-replicas': {
-    title: 'Six masters, two replicas each',
+    get title() {
+      return `Six ${roleNoun.masters}, two replicas each`;
+    },
     summary: 'Ranks decide which replica asks for votes first',
     opening: {
-      title: 'Two replicas for each master',
-      line: 'Kill a master: the replica that has more of its data asks for votes first.',
+      get title() {
+        return `Two replicas for each ${roleNoun.master}`;
+      },
+      get line() {
+        return `Kill a ${roleNoun.master}: the replica that has more of its data asks for votes first.`;
+      },
     },
   },
   smallest: {
     title: 'The smallest cluster',
-    summary: 'Three masters without replicas',
+    get summary() {
+      return `Three ${roleNoun.masters} without replicas`;
+    },
     opening: {
-      title: 'Three masters without replicas',
+      get title() {
+        return `Three ${roleNoun.masters} without replicas`;
+      },
       line: 'Kill one: the others agree that it has failed, but there is no replica to take over.',
     },
   },
   'lagging-replica': {
     title: 'Lost writes',
-    summary: 'A master dies while its replicas lag',
+    get summary() {
+      return `A ${roleNoun.master} dies while its replicas lag`;
+    },
     opening: {
       title: 'Replicas that are behind',
       line: 'n1 answers OK before they have the write. Kill n1: some acknowledged writes are lost.',
@@ -140,13 +169,19 @@ export const scenarios: ScenarioTexts = {
     title: 'Zones',
     summary: 'Three zones: kill one, or cut it off',
     opening: {
-      title: 'A master in each of three zones',
-      line: 'Kill a whole zone: the masters of the two others are a majority and replace it.',
+      get title() {
+        return `A ${roleNoun.master} in each of three zones`;
+      },
+      get line() {
+        return `Kill a whole zone: the ${roleNoun.masters} of the two others are a majority and replace it.`;
+      },
     },
   },
   'spare-replica': {
     title: 'A spare replica',
-    summary: 'It moves to a master that has lost its own',
+    get summary() {
+      return `It moves to a ${roleNoun.master} that has lost its own`;
+    },
     opening: {
       title: 'n1 has a replica to spare',
       line: 'Kill n5, the only replica of n2: one of n1’s two takes its place.',
@@ -157,7 +192,9 @@ export const scenarios: ScenarioTexts = {
     summary: 'An old replica looks well until it needs a full copy',
     opening: {
       title: 'An upgrade is about to begin',
-      line: 'The replicas restart on a newer version and take over. Then n1, still on Redis 7.0, restarts and needs a full copy from its new master.',
+      get line() {
+        return `The replicas restart on a newer version and take over. Then n1, still on Redis 7.0, restarts and needs a full copy from its new ${roleNoun.master}.`;
+      },
     },
   },
   'hash-tags': {
@@ -199,13 +236,27 @@ export const scenarios: ScenarioTexts = {
   },
   'scale-out': {
     title: 'A cluster grows',
-    summary: 'Three masters are overloaded: scale out to four',
-    opening: { title: 'Three masters, before a rush', line: `Each is ${slowed}` },
+    get summary() {
+      return `Three ${roleNoun.masters} are overloaded: scale out to four`;
+    },
+    opening: {
+      get title() {
+        return `Three ${roleNoun.masters}, before a rush`;
+      },
+      line: `Each is ${slowed}`,
+    },
   },
   'hot-key': {
     title: 'A hot key',
-    summary: 'One key overloads its master, however many there are',
-    opening: { title: 'Three masters, each with a replica', line: `Each server is ${slowed}` },
+    get summary() {
+      return `One key overloads its ${roleNoun.master}, however many there are`;
+    },
+    opening: {
+      get title() {
+        return `Three ${roleNoun.masters}, each with a replica`;
+      },
+      line: `Each server is ${slowed}`,
+    },
   },
   grow: {
     title: 'Start with one server',

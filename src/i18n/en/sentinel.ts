@@ -4,11 +4,14 @@ import type { NoteTexts, SentinelNoteType } from '../catalogue';
 import { readable } from '../wire';
 import { say, term } from '../text';
 import { count as counted } from './format';
+import { roleNoun } from './roleNoun';
 
 const sdown = term('sdown', 'SDOWN');
 const odown = term('odown', 'ODOWN');
 const epoch = term('epoch', 'epoch');
 const tilt = term('tilt', 'TILT');
+
+const reportedRole = (role: string): string => (role === 'master' ? roleNoun.master : role);
 
 export const sentinelNotes: Pick<NoteTexts, SentinelNoteType> = {
   '+monitor': ({ about, quorum }) =>
@@ -17,7 +20,7 @@ export const sentinelNotes: Pick<NoteTexts, SentinelNoteType> = {
   '+reset-master': ({ about }) => say`forgets the replicas and sentinels of ${about}`,
   '+sdown': ({ about, context }) =>
     context?.symptom === 'isReplica'
-      ? say`has heard for too long that its master ${about} is a replica: ${sdown}`
+      ? say`has heard for too long that its ${roleNoun.master} ${about} is a replica: ${sdown}`
       : say`has had no ${context?.symptom === 'error' ? 'valid ' : ''}answer from ${about} for too long: ${sdown}`,
   '-sdown': ({ about }) => say`no longer counts ${about} as down: no more ${sdown}`,
   downReported: ({ about, by, count, quorum }) =>
@@ -39,18 +42,19 @@ export const sentinelNotes: Pick<NoteTexts, SentinelNoteType> = {
       : say`is elected to lead the failover of ${note.about} in ${epoch} ${note.epoch}`,
   '+failover-state-select-slave': ({ about }) => say`looks for the best replica of ${about}`,
   '+selected-slave': ({ about }) => say`chooses ${about}`,
-  '+failover-state-send-slaveof-noone': ({ about }) => say`is about to make ${about} a master`,
+  '+failover-state-send-slaveof-noone': ({ about }) => say`is about to make ${about} a ${roleNoun.master}`,
   '+failover-state-wait-promotion': ({ about }) =>
-    say`tells ${about} to become a master, and waits until it confirms`,
-  '+promoted-slave': (note) => say`sees that ${note.about} is a master (config epoch ${note.epoch})`,
+    say`tells ${about} to become a ${roleNoun.master}, and waits until it confirms`,
+  '+promoted-slave': (note) =>
+    say`sees that ${note.about} is a ${roleNoun.master} (config epoch ${note.epoch})`,
   '+failover-state-reconf-slaves': () =>
-    say`names the new master from now on, and turns to the other replicas`,
-  '+slave-reconf-sent': ({ about }) => say`tells ${about} to copy the new master`,
-  '+slave-reconf-inprog': ({ about }) => say`sees that ${about} connects to the new master`,
-  '+slave-reconf-done': ({ about }) => say`sees that ${about} follows the new master`,
+    say`names the new ${roleNoun.master} from now on, and turns to the other replicas`,
+  '+slave-reconf-sent': ({ about }) => say`tells ${about} to copy the new ${roleNoun.master}`,
+  '+slave-reconf-inprog': ({ about }) => say`sees that ${about} connects to the new ${roleNoun.master}`,
+  '+slave-reconf-done': ({ about }) => say`sees that ${about} follows the new ${roleNoun.master}`,
   '-slave-reconf-sent-timeout': ({ about }) => say`stops waiting for ${about}`,
   '+slave-reconf-sent-be': ({ about }) =>
-    say`tells ${about} to copy the new master, and does not wait for it`,
+    say`tells ${about} to copy the new ${roleNoun.master}, and does not wait for it`,
   '+failover-end': ({ about }) => say`has replaced ${about}`,
   '+failover-end-for-timeout': ({ about }) => say`ends the failover of ${about}: it took too long`,
   '-failover-abort-not-elected': ({ about }) => say`gives up replacing ${about}: it was not elected in time`,
@@ -60,19 +64,25 @@ export const sentinelNotes: Pick<NoteTexts, SentinelNoteType> = {
     say`gives up replacing ${about}: it could not ask it in time to hand over`,
   '-failover-abort-slave-timeout': ({ about }) =>
     say`gives up replacing ${about}: the chosen replica has not confirmed its promotion in time`,
-  '+switch-master': ({ from, to }) => say`tells its subscribers: the master is ${to}, not ${from}`,
+  '+switch-master': ({ from, to }) =>
+    say`tells its subscribers: the ${roleNoun.master} is ${to}, not ${from}`,
   '+config-update-from': (note) =>
     say`takes the newer configuration of ${note.about} (config epoch ${note.epoch})`,
   '+slave': ({ about }) => say`watches ${about} as a replica`,
   '+sentinel': ({ about }) => say`finds another sentinel: ${about}`,
   '+reboot': ({ about }) => say`sees that ${about} was restarted`,
-  '+role-change': ({ about, role }) => say`sees that ${about} is a ${role} now, as in its own list`,
-  '-role-change': ({ about, role }) => say`sees that ${about} is a ${role} now, unlike in its own list`,
-  '+convert-to-slave': ({ about }) => say`tells ${about}, which acts as a master, to copy the current one`,
-  '+fix-slave-config': ({ about }) => say`tells ${about}, which copies another server, to copy the master`,
+  '+role-change': ({ about, role }) =>
+    say`sees that ${about} is a ${reportedRole(role)} now, as in its own list`,
+  '-role-change': ({ about, role }) =>
+    say`sees that ${about} is a ${reportedRole(role)} now, unlike in its own list`,
+  '+convert-to-slave': ({ about }) =>
+    say`tells ${about}, which acts as a ${roleNoun.master}, to copy the current one`,
+  '+fix-slave-config': ({ about }) =>
+    say`tells ${about}, which copies another server, to copy the ${roleNoun.master}`,
   '+sentinel-address-switch': ({ about }) => say`finds ${about} at another address`,
   '+sentinel-invalid-addr': ({ about }) => say`forgets ${about}: another sentinel is at its address`,
-  '+sentinel-address-update': ({ about }) => say`has updated the address of ${about} for all masters`,
+  '+sentinel-address-update': ({ about }) =>
+    say`has updated the address of ${about} for all ${roleNoun.masters}`,
   '+tilt': () => say`has paused too long between two checks, and only watches for now (${tilt})`,
   '-tilt': () => say`leaves ${tilt} and acts again`,
   '+set': ({ option, value }) => say`was told to set ${readable(option)} to ${readable(value)}`,

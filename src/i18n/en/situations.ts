@@ -3,11 +3,12 @@ import { hasLoss } from '../loss';
 import type { SituationTexts } from '../catalogue';
 import { rangeText } from '../format';
 import { sentences } from '../sentences';
-import type { RefusedRequests, SituationOf } from '../situation';
+import type { SituationOf } from '../situation';
 import { count as counted, number } from './format';
 import { loadSituations } from './load';
 import { outage } from './outages';
 import { redirected } from './redirects';
+import { briefly, refusal } from './refusedRequests';
 import {
   atRisk,
   awaitsCopy,
@@ -29,41 +30,15 @@ import {
 } from './said';
 import { migrating } from './migration/story';
 import { lagging, resyncs } from './resync';
+import { roleNoun } from './roleNoun';
 
 const STEADY = 'Every slot was served all the time.';
 
-const masters = (n: number): string => some(n, 'master', 'masters');
+const masters = (n: number): string => some(n, roleNoun.master, roleNoun.masters);
 
 const USABLE = 'Every key can still be used.';
 
 const busyWith = (command: string | null): string => (command ? `busy with ${command}` : 'busy');
-
-/** Says which requests fail: "The cluster refuses all reads and writes." */
-function refusal(refused: RefusedRequests, gone: readonly string[] = [], when = ''): string {
-  if (refused === 'none') return '';
-  const what = {
-    all: 'the cluster refuses all reads and writes.',
-    writes: 'the cluster refuses all writes.',
-    own: `the keys of ${names(gone, 'masters')} cannot be read or written.`,
-    everyRequest: 'all reads and writes fail.',
-    someReads: 'all writes and some reads fail.',
-    everyKey: 'writes fail for all keys.',
-    some: 'some requests fail.',
-  }[refused];
-  return capital(sentences(when, what));
-}
-
-/** The short forms of `refusal`, for use after a long sentence: a phone shows two lines. */
-const briefly: Readonly<Record<RefusedRequests, string>> = {
-  all: 'All requests fail.',
-  writes: 'All writes fail.',
-  everyRequest: 'All requests fail.',
-  someReads: 'Writes and some reads fail.',
-  everyKey: 'All writes fail.',
-  own: 'Requests for some keys fail.',
-  some: 'Requests for some keys fail.',
-  none: '',
-};
 
 const stopping = {
   all: 'the whole cluster is down',
@@ -72,8 +47,9 @@ const stopping = {
 };
 
 function sharing({ masters: owners, replicas, each, stops }: SituationOf<'quiet'>): string {
-  if (replicas === 0) return `There are no replicas. If a master fails, ${stopping[stops]} until it is back.`;
-  const asking = 'Clients ask the master that owns the key.';
+  if (replicas === 0)
+    return `There are no replicas. If a ${roleNoun.master} fails, ${stopping[stops]} until it is back.`;
+  const asking = `Clients ask the ${roleNoun.master} that owns the key.`;
   if (each === 1) return `${owners === 1 ? 'It' : 'Each'} has a replica that follows it. ${asking}`;
   if (each !== null)
     return `${owners === 1 ? 'It' : 'Each'} has ${few(each)} replicas that follow it. ${asking}`;
@@ -90,7 +66,7 @@ function missing({ nodes, partly, timeout, scripted, atRisk: open }: SituationOf
 }
 
 function silence({ node, how, command }: SituationOf<'suspected'>): string {
-  if (how === 'partly') return `Other masters get no answer from ${node}`;
+  if (how === 'partly') return `Other ${roleNoun.masters} get no answer from ${node}`;
   if (how === 'busy') return `${node} is ${busyWith(command)} and does not answer`;
   return `${node} does not answer${how === 'isolated' ? ' the other nodes' : ''}`;
 }
@@ -98,8 +74,8 @@ function silence({ node, how, command }: SituationOf<'suspected'>): string {
 function suspicion({ have, need, atRisk: open }: SituationOf<'suspected'>): string {
   if (open > 0) return `Clients still reach it. ${atRisk(open)}`;
   if (have === 0)
-    return `No master suspects it yet. ${capital(masters(need))} must agree that it has failed.`;
-  const so = `${capital(some(have, 'master suspects', 'masters suspect'))} it.`;
+    return `No ${roleNoun.master} suspects it yet. ${capital(masters(need))} must agree that it has failed.`;
+  const so = `${capital(some(have, `${roleNoun.master} suspects`, `${roleNoun.masters} suspect`))} it.`;
   return have < need
     ? `${so} When ${few(need)} agree, it counts as failed.`
     : `${so} Once they have told each other, it counts as failed.`;
@@ -115,8 +91,12 @@ function voting({ nodes, masters: gone, need, yes, refused }: SituationOf<'asksV
 }
 
 const returns = {
-  claims: 'It was replaced, but still thinks it is a master.',
-  kept: 'A master with slots stays FAIL for at least 2 × node timeout.',
+  get claims() {
+    return `It was replaced, but still thinks it is a ${roleNoun.master}.`;
+  },
+  get kept() {
+    return `A ${roleNoun.master} with slots stays FAIL for at least 2 × node timeout.`;
+  },
   doubted: 'Not all nodes have accepted it again yet.',
   waits: 'It waits a moment for news from the others before it serves its keys.',
 } as const;
@@ -124,7 +104,9 @@ const returns = {
 export const situations: SituationTexts = {
   quiet: (world) => ({
     headline:
-      world.masters === 1 ? 'One master has all keys' : `${capital(masters(world.masters))} share all keys`,
+      world.masters === 1
+        ? `One ${roleNoun.master} has all keys`
+        : `${capital(masters(world.masters))} share all keys`,
     line: sharing(world),
   }),
   ready: ({ masters: owners, replicas, waiting: uncopied }) => ({
@@ -142,13 +124,13 @@ export const situations: SituationTexts = {
   unowned: ({ count, range, down, reads, refused }) => ({
     headline:
       range && count === 1
-        ? `Slot ${range[0]} has no master`
-        : `${range ? `Slots ${rangeText(range)}` : `${number(count)} slots`} have no master`,
+        ? `Slot ${range[0]} has no ${roleNoun.master}`
+        : `${range ? `Slots ${rangeText(range)}` : `${number(count)} slots`} have no ${roleNoun.master}`,
     line:
       refused !== 'some' && refused !== 'own' && refused !== 'none'
         ? refusal(refused)
         : down.length > 0
-          ? `Keys that belong there cannot be used, and ${does(down, 'refuses', 'refuse', 'masters')} all ${reads ? 'reads and ' : ''}writes.`
+          ? `Keys that belong there cannot be used, and ${does(down, 'refuses', 'refuse', roleNoun.masters)} all ${reads ? 'reads and ' : ''}writes.`
           : 'Keys that belong there cannot be read or written.',
   }),
   lagging,
@@ -165,12 +147,12 @@ export const situations: SituationTexts = {
   wrongPassword,
 
   unnoticed: (gone) => ({
-    headline: `${isAway(gone.nodes, gone.away, 'masters')}${gone.partly ? ' from other masters' : ''}`,
+    headline: `${isAway(gone.nodes, gone.away, roleNoun.masters)}${gone.partly ? ` from other ${roleNoun.masters}` : ''}`,
     line: missing(gone),
   }),
   suspected: (suspect) => ({ headline: silence(suspect), line: suspicion(suspect) }),
   failed: ({ nodes, candidate, busy, unaware }) => ({
-    headline: `The masters agree: ${does(nodes, 'has', 'have')} failed`,
+    headline: `The ${roleNoun.masters} agree: ${does(nodes, 'has', 'have')} failed`,
     line: sentences(
       busy ? 'It is only busy, but they cannot tell.' : '',
       unaware
@@ -202,18 +184,18 @@ export const situations: SituationTexts = {
     line: sentences('They look for each other at the old ones.', refusal(refused)),
   }),
   noQuorum: ({ nodes, have, need, refused }) => ({
-    headline: `${names(nodes, 'masters')} cannot be replaced`,
+    headline: `${names(nodes, roleNoun.masters)} cannot be replaced`,
     line: sentences(
       `That takes the ${need === 1 ? 'vote' : 'votes'} of ${masters(need)}, and ${have === 0 ? 'none' : `only ${few(have)}`} can vote.`,
       briefly[refused],
     ),
   }),
   minority: ({ nodes, refused }) => ({
-    headline: does(nodes, 'hears from no majority', 'hear from no majority', 'masters'),
-    line: sentences('Too few masters can agree on a failover.', refusal(refused, nodes)),
+    headline: does(nodes, 'hears from no majority', 'hear from no majority', roleNoun.masters),
+    line: sentences(`Too few ${roleNoun.masters} can agree on a failover.`, refusal(refused, nodes)),
   }),
   noReplica: ({ nodes, refused }) => ({
-    headline: `No replica can replace ${names(nodes, 'masters')}`,
+    headline: `No replica can replace ${names(nodes, roleNoun.masters)}`,
     line: sentences(
       `${nodes.length === 1 ? 'It has' : 'They have'} no running replica.`,
       refusal(refused, nodes),
@@ -229,7 +211,7 @@ export const situations: SituationTexts = {
   dataTooOld: ({ node, replica, never }) => ({
     headline: `${replica} may not replace ${node}`,
     line: never
-      ? `It has not synced with ${node} since it started or changed masters.`
+      ? `It has not synced with ${node} since it started or changed ${roleNoun.masters}.`
       : `It was without ${node} for too long: its data is too old.`,
   }),
   forbidden: ({ node, replica }) => ({
@@ -237,8 +219,11 @@ export const situations: SituationTexts = {
     line: 'Its setting cluster-replica-no-failover keeps it from asking for votes.',
   }),
   forgotten: ({ node, away, by, refused }) => ({
-    headline: `${isAway([node], away)}, and ${does(by, 'has', 'have', 'masters')} forgotten it`,
-    line: sentences('CLUSTER FORGET has left too few masters to vote for a replica.', briefly[refused]),
+    headline: `${isAway([node], away)}, and ${does(by, 'has', 'have', roleNoun.masters)} forgotten it`,
+    line: sentences(
+      `CLUSTER FORGET has left too few ${roleNoun.masters} to vote for a replica.`,
+      briefly[refused],
+    ),
   }),
   retry: ({ replica, have, need }) => ({
     headline: `${replica} did not get enough votes`,
@@ -246,13 +231,15 @@ export const situations: SituationTexts = {
   }),
 
   switchover: ({ nodes, old }) => ({
-    headline: does(nodes, 'is the new master', 'are new masters', 'replicas'),
+    headline: does(nodes, `is the new ${roleNoun.master}`, `are new ${roleNoun.masters}`, 'replicas'),
     line: old
       ? `A client still tries ${old}, which does not take its writes.`
-      : 'The other masters serve again once they hear of it.',
+      : `The other ${roleNoun.masters} serve again once they hear of it.`,
   }),
   promoted: ({ nodes, busy, ...cost }) => ({
-    headline: cost.overlaps ? SERVED_AGAIN : does(nodes, 'is the new master', 'are new masters', 'replicas'),
+    headline: cost.overlaps
+      ? SERVED_AGAIN
+      : does(nodes, `is the new ${roleNoun.master}`, `are new ${roleNoun.masters}`, 'replicas'),
     line: sentences(
       busy?.node ? `${busy.node} was ${busyWith(busy.command)} for too long.` : '',
       costOf(cost, STEADY),
@@ -299,7 +286,7 @@ export const situations: SituationTexts = {
           ),
   }),
   handedOver: ({ node, master, ...cost }) => ({
-    headline: cost.overlaps ? SERVED_AGAIN : `${node} is the new master`,
+    headline: cost.overlaps ? SERVED_AGAIN : `${node} is the new ${roleNoun.master}`,
     line: cost.overlaps
       ? costOf(cost, '')
       : `It was told to take over from ${master}. ${costOf(cost, 'No outage.')}`,
@@ -314,7 +301,7 @@ export const situations: SituationTexts = {
   }),
   migrating,
   moving: ({ from, to }) => ({
-    headline: from && to ? `Slots move from ${from} to ${to}` : 'Slots move between masters',
+    headline: from && to ? `Slots move from ${from} to ${to}` : `Slots move between ${roleNoun.masters}`,
     line: 'Every key can still be used. If a key has moved already, its client is redirected (ASK).',
   }),
   openSlot: ({ from, to }) => ({
@@ -326,7 +313,7 @@ export const situations: SituationTexts = {
       ? {
           headline: `${counted(cost.atRisk, 'acknowledged write is', 'acknowledged writes are')} at risk`,
           line: sentences(
-            `As things stand, clients will not find ${cost.atRisk === 1 ? 'it on the master of its slot' : 'them on the masters of their slots'}.`,
+            `As things stand, clients will not find ${cost.atRisk === 1 ? `it on the ${roleNoun.master} of its slot` : `them on the ${roleNoun.masters} of their slots`}.`,
             cost.lost + cost.keysLost > 0 ? lossOf({ ...cost, atRisk: 0 }) : '',
           ),
         }
@@ -375,7 +362,7 @@ export const situations: SituationTexts = {
       const line = open > 0 ? `${owns}. ${atRisk(open)}` : `${owns}, so every key can still be used.`;
       return { headline: isAway(nodes, away), line };
     }
-    const goesOn = `${does(left, 'goes', 'go', 'masters')} on ${alone ? 'without a replica' : 'with fewer replicas'}.`;
+    const goesOn = `${does(left, 'goes', 'go', roleNoun.masters)} on ${alone ? 'without a replica' : 'with fewer replicas'}.`;
     return { headline: replicaIsAway(nodes, away), line: `${USABLE} ${open > 0 ? atRisk(open) : goesOn}` };
   },
   orphaned: ({ node, master, count: has, isDue }) => ({
@@ -385,12 +372,12 @@ export const situations: SituationTexts = {
     line: isDue ? 'A spare replica waits five seconds before it moves.' : USABLE,
   }),
   clusterDown: ({ why, nodes, everywhere, reads }) => ({
-    headline: `${everywhere ? 'The cluster refuses' : does(nodes, 'refuses', 'refuse', 'masters')} all ${reads ? 'reads and ' : ''}writes`,
+    headline: `${everywhere ? 'The cluster refuses' : does(nodes, 'refuses', 'refuse', roleNoun.masters)} all ${reads ? 'reads and ' : ''}writes`,
     line: {
-      uncovered: `${everywhere ? 'Its masters know' : nodes.length === 1 ? 'It knows' : 'They know'} no working master for some slots.`,
-      openImport: 'A slot move was left open. The importing node knows no working master for that slot.',
-      minority: 'A master stops when it has lost contact with the majority of masters.',
-      waiting: 'After a start or a loss of contact, a master waits a moment before it serves.',
+      uncovered: `${everywhere ? `Its ${roleNoun.masters} know` : nodes.length === 1 ? 'It knows' : 'They know'} no working ${roleNoun.master} for some slots.`,
+      openImport: `A slot move was left open. The importing node knows no working ${roleNoun.master} for that slot.`,
+      minority: `A ${roleNoun.master} stops when it has lost contact with the majority of ${roleNoun.masters}.`,
+      waiting: `After a start or a loss of contact, a ${roleNoun.master} waits a moment before it serves.`,
     }[why],
   }),
 };

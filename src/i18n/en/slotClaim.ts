@@ -1,6 +1,7 @@
 // The words for slots that move, or that two masters claim, in English.
 import type { ChapterTexts, SummaryOf } from '../chapters';
 import { count, length, number } from './format';
+import { roleNoun } from './roleNoun';
 
 export const claimed: ChapterTexts['summaries']['claimed'] = {
   title: ({ node, slot, rival, step }) =>
@@ -21,7 +22,7 @@ export const moves = { opened: 'A slot is opened to move', moving: 'Slots move',
 
 const unevenLine = (uneven: SummaryOf<'moved'>['uneven']): string =>
   uneven
-    ? ` But the masters are uneven: ${uneven[0].node} has ${count(uneven[0].slots, 'slot', 'slots')}, ${uneven[1].node} has ${number(uneven[1].slots)}.`
+    ? ` But the ${roleNoun.masters} are uneven: ${uneven[0].node} has ${count(uneven[0].slots, 'slot', 'slots')}, ${uneven[1].node} has ${number(uneven[1].slots)}.`
     : '';
 
 const stateLine = ({ from, step, hasFailed, emptied, uneven }: SummaryOf<'moved'>): string =>

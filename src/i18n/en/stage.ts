@@ -29,6 +29,15 @@ import { clients } from './clients';
 import { flow } from './flow';
 import { count, list, namedSlots, number } from './format';
 import { shards } from './shards';
+import { roleNoun } from './roleNoun';
+
+export const role: Readonly<Record<NodeView['role'], string>> = {
+  get master() {
+    return roleNoun.master;
+  },
+  replica: 'replica',
+  sentinel: 'sentinel',
+};
 
 export const state: Readonly<Record<NodeView['state'], string>> = {
   up: 'up',
@@ -53,7 +62,9 @@ export const stateOf = (node: NodeView): string =>
 const lagNotes = {
   lacksWrites: 'lacks some writes',
   hasNoKeys: 'is empty',
-  followsOld: 'follows the old master',
+  get followsOld() {
+    return `follows the old ${roleNoun.master}`;
+  },
   ownWrites: 'changed locally by clients',
 };
 
@@ -86,7 +97,7 @@ function serverName(node: ServerView, status: Status): string {
   const slots = node.slots.map(([first, last]) => (first === last ? `${first}` : `${first} to ${last}`));
   return [
     node.name,
-    node.master === null ? node.role : `${node.role} of ${node.master}`,
+    node.master === null ? role[node.role] : `${role[node.role]} of ${node.master}`,
     stateOf(node),
     node.process === 'up' || node.state === node.process ? '' : `its process is ${node.process}`,
     node.cutOff ? 'cut off' : '',
@@ -112,13 +123,21 @@ export const inZone = ({ zone }: NodeView, role: string): string =>
   zone === null ? role : `zone ${zoneName(zone)} · ${role}`;
 
 export const roles: Readonly<Record<Exclude<ServerRoleLabel, 'replica'>, string>> = {
-  master: 'master',
+  get master() {
+    return roleNoun.master;
+  },
   candidate: 'candidate',
   left: 'has left',
-  former: 'former master',
+  get former() {
+    return `former ${roleNoun.master}`;
+  },
   dead: 'dead',
-  second: 'second master',
-  promoted: 'new master',
+  get second() {
+    return `second ${roleNoun.master}`;
+  },
+  get promoted() {
+    return `new ${roleNoun.master}`;
+  },
   spare: 'new server',
 };
 
@@ -159,7 +178,7 @@ export const states: Readonly<Record<StateKind, StateText>> = {
   suspected: ({ process }, { doubt }) => [
     process === 'frozen'
       ? 'frozen and suspected'
-      : `suspected · needs ${doubt?.need ?? 0} ${doubt?.need === 1 ? 'master' : 'masters'}`,
+      : `suspected · needs ${doubt?.need ?? 0} ${doubt?.need === 1 ? roleNoun.master : roleNoun.masters}`,
     'suspected',
   ],
   failed: ({ downBecause }) =>
@@ -221,13 +240,13 @@ export const states: Readonly<Record<StateKind, StateText>> = {
     `copies everything: ${percentOf(copying ?? 0)}`,
     `copies ${percentOf(copying ?? 0)}`,
   ],
-  noMaster: () => ['cannot find its master', 'no master'],
+  noMaster: () => [`cannot find its ${roleNoun.master}`, `no ${roleNoun.master}`],
   awaitsCopy: () => ['waits for its first copy', 'waits for first copy', 'waits for copy'],
   parted: () => ['not replicating'],
   behind: (_, { behind }) => [`${seconds(behind ?? 0)} s behind`],
   lacksWrites: () => [lagNotes.lacksWrites, 'lacks writes'],
   hasNoKeys: () => [lagNotes.hasNoKeys],
-  followsOld: () => [lagNotes.followsOld, 'follows old master'],
+  followsOld: () => [lagNotes.followsOld, `follows old ${roleNoun.master}`],
   ownWrites: () => [lagNotes.ownWrites, 'changed locally'],
   keepsUp: () => [],
   up: () => [],
@@ -259,7 +278,7 @@ export const stage: StageTexts = {
           ? 'replica'
           : `replica of ${node.master}`
         : standing === 'former' && ['all', 'some'].includes(node.relations.writers ?? '')
-          ? 'old master' // it still acts as one
+          ? `old ${roleNoun.master}` // it still acts as one
           : roles[standing],
     ),
   state: withTimer(states, timers),
@@ -276,7 +295,9 @@ export const stage: StageTexts = {
   scriptFailed: 'script failed',
   wroteAndFailed: 'wrote, failed',
   stale: (from) => `from ${from}: old`,
-  seeks: 'who is master?',
+  get seeks() {
+    return `who is ${roleNoun.master}?`;
+  },
   migrationEnds: ['gives slots', 'gets slots'],
   redirectTo: (server, how) => (how === 'moved' ? `to ${server}` : server),
   says: (kind, about) =>
@@ -285,7 +306,7 @@ export const stage: StageTexts = {
       report: [`${about} is down`, `${about} down`],
       voteRequest: ['vote for me?', 'vote?'],
       vote: ['✓ votes yes', '✓ yes', 'yes'],
-      promote: ['be the master', 'take over'],
+      promote: [`be the ${roleNoun.master}`, 'take over'],
       update: ['not yours any more', 'step down'],
       handover: ['let me take over?', 'my turn?'],
       publish: ['passes it on', 'PUBLISH'],
@@ -295,8 +316,8 @@ export const stage: StageTexts = {
   voteShortage: ({ have, need }, role) =>
     role === 'master'
       ? [
-          `refuses: needs ${need} masters, reaches ${have}`,
-          `needs ${need} masters, has ${have}`,
+          `refuses: needs ${need} ${roleNoun.masters}, reaches ${have}`,
+          `needs ${need} ${roleNoun.masters}, has ${have}`,
           'no majority',
         ]
       : [

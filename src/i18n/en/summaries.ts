@@ -3,7 +3,8 @@ import type { Blocker, NodeView, OutageCause, SentinelView, ServerView } from '.
 import type { DetailsTexts } from '../details';
 import type { SharedKind, StateKind, Status, WatchKind } from '../stage';
 import { namedSlots } from './format';
-import { slotsOf } from './stage';
+import { role as roleNames, slotsOf } from './stage';
+import { roleNoun } from './roleNoun';
 
 const causes: Readonly<Record<OutageCause, (node: string) => string>> = {
   loading: (node) => `${node} is loading its data`,
@@ -20,12 +21,12 @@ const causes: Readonly<Record<OutageCause, (node: string) => string>> = {
   retransmission: () => 'TCP has not sent them again yet',
   slowLink: (node) => `the link to ${node} is too slow`,
   oldAddress: () => 'clients use an old address',
-  noSentinel: () => 'a client reaches no sentinel that names a master',
+  noSentinel: () => `a client reaches no sentinel that names a ${roleNoun.master}`,
   clusterDown: (node) => `${node} answers CLUSTERDOWN`,
-  announcedAddress: () => 'a master announces a wrong address',
+  announcedAddress: () => `a ${roleNoun.master} announces a wrong address`,
   redirectLoop: () => 'a slot migrates to a node that does not import it',
   readOnly: (node) => `clients go to the replica ${node}`,
-  masterDown: (node) => `${node} has lost its master`,
+  masterDown: (node) => `${node} has lost its ${roleNoun.master}`,
   noAuth: (node) => `${node} asks for a password`,
   maxClients: (node) => `${node} has too many clients`,
 };
@@ -54,8 +55,8 @@ const shared: Readonly<Record<SharedKind, (node: NodeView, status: Pick<Status, 
 };
 
 function role({ name, role: own, master, linkUp }: ServerView): string {
-  if (master === null) return `${name} is a ${own}`;
-  return linkUp ? `${name} follows ${master}` : `${name} has lost its master ${master}`;
+  if (master === null) return `${name} is a ${roleNames[own]}`;
+  return linkUp ? `${name} follows ${master}` : `${name} has lost its ${roleNoun.master} ${master}`;
 }
 
 const servers: Readonly<Record<StateKind, DetailsTexts['says']['server']>> = {
@@ -85,10 +86,11 @@ const servers: Readonly<Record<StateKind, DetailsTexts['says']['server']>> = {
   deposed: ({ name }) => `${name} was replaced, and does not know it yet`,
   stillWrites: ({ name }) => `${name} was replaced, but still takes writes`,
   someWrites: ({ name }) => `${name} takes the writes of some clients only`,
-  allWrites: ({ name }) => `${name} is the master`,
-  noWrites: ({ name }) => `${name} is a master, but no client writes to it`,
-  barred: ({ name }) => `${name} is a master, but a client is cut off from it`,
-  blocked: ({ name }, { blocker, readsFail }) => `${name} is a master, but ${failing(blocker, readsFail)}`,
+  allWrites: ({ name }) => `${name} is the ${roleNoun.master}`,
+  noWrites: ({ name }) => `${name} is a ${roleNoun.master}, but no client writes to it`,
+  barred: ({ name }) => `${name} is a ${roleNoun.master}, but a client is cut off from it`,
+  blocked: ({ name }, { blocker, readsFail }) =>
+    `${name} is a ${roleNoun.master}, but ${failing(blocker, readsFail)}`,
   serves: (node) =>
     `${node.name} ${node.clusterState === 'ok' && node.claims === null ? 'serves' : 'owns'} ${namedSlots(slotsOf(node))}`,
   empty: ({ name }) => `${name} owns no slots`,
@@ -100,19 +102,20 @@ const servers: Readonly<Record<StateKind, DetailsTexts['says']['server']>> = {
   cannotCopy: ({ name, master }) => `${name} cannot read the format of the full copy of ${master}`,
   copiesAgain: ({ name, copyLoop }) => `${name} needs a full copy again: ${copyLoop?.attempts} have begun`,
   copying: ({ name, master }) => `${name} copies everything from ${master}`,
-  noMaster: ({ name }) => `${name} cannot find its master`,
+  noMaster: ({ name }) => `${name} cannot find its ${roleNoun.master}`,
   awaitsCopy: ({ name, master }) => `${name} waits for its first copy from ${master}`,
   parted: ({ name, master }) => `${name} is a replica of ${master}, but is not replicating now`,
   behind: ({ name }) => `${name} lacks acknowledged writes`,
   lacksWrites: ({ name }) => `${name} lacks acknowledged writes`,
   hasNoKeys: ({ name }) => `${name} is empty: it lacks acknowledged writes`,
-  ownWrites: ({ name }) => `${name} has taken writes that its master does not have`,
-  followsOld: ({ name }) => `${name} follows the old master`,
+  ownWrites: ({ name }) => `${name} has taken writes that its ${roleNoun.master} does not have`,
+  followsOld: ({ name }) => `${name} follows the old ${roleNoun.master}`,
   keepsUp: role,
   up: role,
 };
 
-const watches = ({ name, follows }: SentinelView): string => `${name} watches ${follows ?? 'no master'}`;
+const watches = ({ name, follows }: SentinelView): string =>
+  `${name} watches ${follows ?? `no ${roleNoun.master}`}`;
 
 const sentinels: Readonly<Record<WatchKind, DetailsTexts['says']['sentinel']>> = {
   ...shared,

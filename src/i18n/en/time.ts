@@ -1,6 +1,7 @@
 // Time in English: the track, branches, and the run that was kept.
 import type { TimeTexts } from '../time';
 import { count } from './format';
+import { roleNoun } from './roleNoun';
 
 const units = { note: 'note', message: 'message', cron: 'tenth of a second' } as const;
 
@@ -23,10 +24,10 @@ export const time: TimeTexts = {
     lead: (who) => `${who} asks to lead the failover`,
     elected: (who) => `${who} is elected to lead the failover`,
     forced: (who) => `${who} begins a forced failover`,
-    promoted: (who) => `${who} becomes master`,
+    promoted: (who) => `${who} becomes ${roleNoun.master}`,
     lost: () => 'acknowledged writes are lost',
     reset: (who) => `${who} is reset and forgets all other nodes`,
-    migrated: (who) => `${who} moves to another master`,
+    migrated: (who) => `${who} moves to another ${roleNoun.master}`,
     released: (who) => `${who} unassigns slots`,
     busy: (who) => `${who} is busy`,
     loading: (who) => `${who} loads its data`,

@@ -1,11 +1,14 @@
 // The catalogue and the legend, in English.
 import type { TopicTexts } from '../topics';
 import { count } from './format';
+import { roleNoun } from './roleNoun';
 
 export const topics: TopicTexts = {
   title: 'What do you want to see?',
   questions: {
-    failover: 'What happens when a master dies?',
+    get failover() {
+      return `What happens when a ${roleNoun.master} dies?`;
+    },
     loss: 'Can a write get lost?',
     slots: 'Which server gets my key?',
     load: 'What if one server is too slow?',
@@ -15,7 +18,9 @@ export const topics: TopicTexts = {
     replication: 'What is a replica for?',
     resync: 'How does a replica catch up?',
     sentinel: 'What does Sentinel do?',
-    splitBrain: 'Can there be two masters?',
+    get splitBrain() {
+      return `Can there be two ${roleNoun.masters}?`;
+    },
     operations: 'What keeps a cluster running?',
   },
   next: (question) => `Next: ${question}`,
@@ -36,11 +41,15 @@ export const topics: TopicTexts = {
     lost: 'A message that never arrives',
   },
   signs: {
-    master: 'A master',
+    get master() {
+      return `A ${roleNoun.master}`;
+    },
     replica: 'A replica',
     dead: 'A dead server',
     sentinel: 'A sentinel',
-    replication: 'Replication, from master to replica',
+    get replication() {
+      return `Replication, from ${roleNoun.master} to replica`;
+    },
     requests: 'Requests (a hollow dot is a read)',
     failures: 'Requests that fail',
     cut: 'A cut in the network',

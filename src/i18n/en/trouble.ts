@@ -1,6 +1,7 @@
 // What went wrong, in English.
 import type { RefusalReason } from '../../engine/actions/refusals';
 import type { TroubleTexts } from '../catalogue';
+import { roleNoun } from './roleNoun';
 
 const actionRefused: Readonly<Record<RefusalReason, (about: string, allowed: string) => string>> = {
   unknown: (about) => `there is no ${about}`,
@@ -25,7 +26,7 @@ const actionRefused: Readonly<Record<RefusalReason, (about: string, allowed: str
       ? `there are ${about} nodes already`
       : `there are ${about} servers, and at most ${allowed} can become a cluster`,
   addressTaken: (about) => `another process listens at ${about}`,
-  findsMaster: () => 'clients of a cluster or of sentinels find their master by themselves',
+  findsMaster: () => `clients of a cluster or of sentinels find their ${roleNoun.master} by themselves`,
   noBus: (about) => `${about} has no bus`,
   noServer: () => 'there is no server yet',
   mixedProducts: () => 'Redis 8.8 and Valkey 9.1 in one cluster are not simulated.',
@@ -37,9 +38,9 @@ const actionRefused: Readonly<Record<RefusalReason, (about: string, allowed: str
   isCut: () => 'the network is cut: heal it first',
   notRunning: (about) => `${about} does not run: bring it back first`,
   unsettled: (about) => `clients cannot write to ${about}, or a failover is not finished`,
-  mixedVersions: (about) => `${about} has another version than its master`,
+  mixedVersions: (about) => `${about} has another version than its ${roleNoun.master}`,
   otherDatabase: (about) => `${about} has keys outside database 0, and a cluster has only that one`,
-  otherMaster: (about) => `${about} does not copy the master, so its keys would be lost`,
+  otherMaster: (about) => `${about} does not copy the ${roleNoun.master}, so its keys would be lost`,
   hasPassword: (about) => `${about} needs a password, which make-cluster does not send`,
   cannotStart: (about) => `the server does not start: ${about}`,
 };

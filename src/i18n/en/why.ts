@@ -2,6 +2,7 @@
 import type { WhyTexts } from '../why';
 import { wasNever } from '../format';
 import { count, length, number } from './format';
+import { roleNoun } from './roleNoun';
 
 const ms = (milliseconds: number): string => length(milliseconds * 1000);
 
@@ -20,7 +21,7 @@ export const why: WhyTexts = {
       case 'slotTableUpdated':
         return `${note.process} asks by itself which node has which slots.`;
       case 'foundMaster':
-        return `${note.process} looked for its master by itself.`;
+        return `${note.process} looked for its ${roleNoun.master} by itself.`;
       case '+role-change':
       case '-role-change':
         return `${note.process} read it in the INFO of ${note.about}.`;
@@ -39,17 +40,17 @@ export const why: WhyTexts = {
       held === 'fail'
         ? `it sees ${master} as FAIL`
         : held === 'pfail'
-          ? `it must see ${master} as FAIL · it only suspects it, and ${reports} of ${count(needed, 'master', 'masters')} report it`
+          ? `it must see ${master} as FAIL · it only suspects it, and ${reports} of ${count(needed, roleNoun.master, roleNoun.masters)} report it`
           : `it must see ${master} as FAIL · it sees ${master} as up`,
     allowed: () => 'cluster-replica-no-failover is off',
     masterHasSlots: ({ master, slots }) =>
       slots > 0
-        ? `${master || 'its master'} has ${count(slots, 'slot', 'slots')}`
-        : `${master || 'its master'} must have slots · it has none`,
+        ? `${master || `its ${roleNoun.master}`} has ${count(slots, 'slot', 'slots')}`
+        : `${master || `its ${roleNoun.master}`} must have slots · it has none`,
     dataAge: ({ age, limit }) => {
       if (limit === null) return 'its data may be of any age';
       return wasNever(age * 1000)
-        ? `its data must be at most ${ms(limit)} old · it has not reached its master since it started`
+        ? `its data must be at most ${ms(limit)} old · it has not reached its ${roleNoun.master} since it started`
         : `its data is ${ms(age)} old, ${ms(limit)} is the limit`;
     },
     delay({ met, left, rank, shardRank }) {
@@ -74,9 +75,9 @@ export const why: WhyTexts = {
         : `${without} no owner that is not FAIL, which cluster-require-full-coverage allows`;
     },
     majority: ({ reachable, needed }) =>
-      `it must reach ${count(needed, 'master', 'masters')} · it reaches ${reachable}`,
+      `it must reach ${count(needed, roleNoun.master, roleNoun.masters)} · it reaches ${reachable}`,
     isMaster: ({ met, master }) =>
-      met ? 'it is a master' : `it must be a master · it is a replica of ${master}`,
+      met ? `it is a ${roleNoun.master}` : `it must be a ${roleNoun.master} · it is a replica of ${master}`,
     loaded: ({ met, loaded, bytes, left }) =>
       met
         ? 'its data is in memory'
@@ -85,8 +86,8 @@ export const why: WhyTexts = {
       `used_memory ${met ? 'is' : 'must be'} at most maxmemory · ${number(used)} of ${number(limit)} B, maxmemory-policy ${policy}`,
     masterLink: ({ met, master, state, down }) =>
       met
-        ? `its link to ${master || 'its master'} is up`
-        : `its link to ${master || 'its master'} must be up (replica-serve-stale-data no) · it is ${state}${down === null ? '' : `, down for ${ms(down)}`}`,
+        ? `its link to ${master || `its ${roleNoun.master}`} is up`
+        : `its link to ${master || `its ${roleNoun.master}`} must be up (replica-serve-stale-data no) · it is ${state}${down === null ? '' : `, down for ${ms(down)}`}`,
     slotIsSettled: ({ slot, how, peer, keys }) =>
       how === 'migrating'
         ? `all keys of the command must be here · slot ${slot} is moving to ${peer}, ${count(keys, 'key is', 'keys are')} left here`

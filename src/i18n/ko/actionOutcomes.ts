@@ -4,6 +4,7 @@ import { josa } from '../josa';
 import { list, number } from './format';
 import { size } from './load';
 import { names } from './said';
+import { roleNoun } from './roleNoun';
 
 const MAX_NAMED_KEYS = 4;
 
@@ -16,7 +17,7 @@ function holders({ nodes, total, areSentinels }: SettingReach): string {
 function moved({ from, to, slotCount: slots }: SlotTransfer): string {
   const parts = [2, 3, 4, 5, 6].find((each) => Math.abs(slots - 16_384 / each) < 8);
   const taken = from.length > 1 && parts ? `전체 슬롯의 ${parts}분의 1을` : `슬롯 ${number(slots)}개를`;
-  return `${josa(names(to, '마스터'), '이/가')} ${from.length === 1 ? `${list(from)}의 ` : ''}${taken} 넘겨받았습니다`;
+  return `${josa(names(to, roleNoun.master), '이/가')} ${from.length === 1 ? `${list(from)}의 ` : ''}${taken} 넘겨받았습니다`;
 }
 
 function ownKeys(keys: readonly string[]): string {
@@ -43,7 +44,9 @@ export const actionOutcomes: ActionOutcomeTexts = {
       `핫 키 ${key}: ${share > 0.99 ? '모든 요청이' : `요청의 ${Math.round(share * 100)}%가`} ${node}에 몰립니다`,
     evenKeys: '이제 모든 키를 고르게 사용합니다',
     readsFrom: {
-      master: '이제 마스터에서만 읽습니다',
+      get master() {
+        return `이제 ${roleNoun.master}에서만 읽습니다`;
+      },
       replica: '이제 레플리카에서 읽습니다',
       any: '이제 레플리카에서도 읽습니다',
     },
@@ -56,18 +59,18 @@ export const actionOutcomes: ActionOutcomeTexts = {
     memory: (of) =>
       of
         ? `${josa(of.node, '이/가')} 메모리 한도 ${size(of.limit)} 중 약 ${number(of.percent)}%를 사용 중입니다.`
-        : '메모리 한도가 설정된 마스터는 없습니다.',
+        : `메모리 한도가 설정된 ${roleNoun.master}는 없습니다.`,
   },
   job: {
     running: '작업이 진행 중입니다.',
     joinsAsReplica: (node, master) => ({
       headline: `${josa(node, '을/를')} ${master}의 레플리카로 추가하는 중입니다`,
-      line: '새 노드는 슬롯 없는 마스터로 시작하고, 클러스터에 합류한 뒤 레플리카가 됩니다.',
+      line: `새 노드는 슬롯 없는 ${roleNoun.master}로 시작하고, 클러스터에 합류한 뒤 레플리카가 됩니다.`,
     }),
     moved,
     left: (node) => ({
       headline: `${josa(node, '을/를')} 클러스터에서 제거했습니다`,
-      line: '슬롯은 다른 마스터가 넘겨받았습니다.',
+      line: `슬롯은 다른 ${roleNoun.master}가 넘겨받았습니다.`,
     }),
     ownKeys,
     keysFollow: '슬롯에 속한 키도 함께 이동합니다.',
@@ -75,15 +78,18 @@ export const actionOutcomes: ActionOutcomeTexts = {
       headline: '리밸런싱으로 이동한 슬롯이 없습니다',
       line:
         skipped.length > 0
-          ? `--cluster-use-empty-masters 옵션이 없으면 ${skipped[0]}처럼 슬롯이 없는 마스터는 제외됩니다.`
-          : '슬롯이 이미 마스터마다 알맞게 배분돼 있습니다.',
+          ? `--cluster-use-empty-masters 옵션이 없으면 ${skipped[0]}처럼 슬롯이 없는 ${roleNoun.master}는 제외됩니다.`
+          : `슬롯이 이미 ${roleNoun.master}마다 알맞게 배분돼 있습니다.`,
     }),
-    finished: (tool) => ({ headline: `${tool} 작업이 끝났습니다`, line: '마스터가 바뀐 슬롯은 없습니다.' }),
+    finished: (tool) => ({
+      headline: `${tool} 작업이 끝났습니다`,
+      line: `${roleNoun.master}가 바뀐 슬롯은 없습니다.`,
+    }),
     failed: (tool) => `${tool} 작업이 실패했습니다`,
     refusals: {
       notEmpty: (tool, node) => `${node} 노드가 비어 있지 않아 ${tool} 작업이 실패했습니다`,
       unreachable: (tool, node) => `${node}에 연결할 수 없어 ${tool} 작업이 실패했습니다`,
-      tooFewNodes: (tool) => `마스터가 3대 미만이라 ${tool} 작업이 실패했습니다`,
+      tooFewNodes: (tool) => `${roleNoun.master}가 3대 미만이라 ${tool} 작업이 실패했습니다`,
       unhealthy: (tool) => `클러스터에 문제가 남아 있어 ${tool} 작업이 실패했습니다`,
     },
     stopped: '작업을 중단했습니다',

@@ -23,6 +23,7 @@ import { isClientName, isTerminalName } from '../../engine/names';
 import { migration } from './migration/story';
 import { whyChosen } from './replicaChoice';
 import { resyncChapters } from './resync';
+import { roleNoun } from './roleNoun';
 
 const done: Readonly<Record<ProcessEvent, string>> = {
   killed: '강제 종료했습니다',
@@ -100,14 +101,14 @@ const keyIsBack = ({
 
 function whyUnfit({ unfit }: SummaryOf<'noneChosen'>): string {
   if (unfit.length === 0)
-    return '레플리카 목록이 비어 있었습니다. 이 목록은 마스터에서만 받아 올 수 있습니다.';
+    return `레플리카 목록이 비어 있었습니다. 이 목록은 ${roleNoun.master}에서만 받아 올 수 있습니다.`;
   const [silent, priority, linkDown] = ['silent', 'priority', 'linkDown'].map((reason) =>
     some(unfit.flatMap(({ node, why }) => (why === reason ? node : []))),
   );
   return sentences(
     silent && `${josa(silent, '과/와')} 정상적으로 통신하지 못했습니다.`,
     priority && `${priority}의 replica-priority가 0이었습니다.`,
-    linkDown && `${josa(linkDown, '은/는')} 마스터와 너무 오래 끊겨 있었습니다.`,
+    linkDown && `${josa(linkDown, '은/는')} ${roleNoun.master}와 너무 오래 끊겨 있었습니다.`,
   );
 }
 
@@ -165,7 +166,7 @@ export const summaries: ChapterTexts['summaries'] = {
       `${by.length > 2 ? '다른 노드가' : subject(by)} ${node} ${was === 'suspected' ? '장애 의심을' : was === 'failed' ? '장애 판정을' : '다운 판단을'} 해제했습니다`,
     line: ({ wasKept }) =>
       wasKept
-        ? '슬롯을 맡은 마스터는 먼저 응답하더라도 최소 노드 타임아웃의 2배 동안 FAIL로 남습니다. 레플리카가 승격할 시간을 주기 위해서입니다.'
+        ? `슬롯을 맡은 ${roleNoun.master}는 먼저 응답하더라도 최소 노드 타임아웃의 2배 동안 FAIL로 남습니다. 레플리카가 승격할 시간을 주기 위해서입니다.`
         : '',
   },
   oldAddress: {
@@ -177,13 +178,13 @@ export const summaries: ChapterTexts['summaries'] = {
     line: ({ why }) =>
       ({
         dataTooOld: '데이터가 너무 오래된 상태였습니다.',
-        neverSynced: '시작하거나 마스터를 바꾼 뒤 동기화하지 못한 상태였습니다.',
-        noSlots: '마스터가 맡은 슬롯이 없었습니다.',
+        neverSynced: `시작하거나 ${roleNoun.master}를 바꾼 뒤 동기화하지 못한 상태였습니다.`,
+        noSlots: `${roleNoun.master}가 맡은 슬롯이 없었습니다.`,
         forbidden: 'cluster-replica-no-failover 설정으로 금지돼 있었습니다.',
       })[why],
   },
   promoted: {
-    title: ({ node }) => `${josa(node, '이/가')} 새 마스터가 됐습니다`,
+    title: ({ node }) => `${josa(node, '이/가')} 새 ${roleNoun.master}가 됐습니다`,
     line: (said) => sentences(whyChosen(said), keyIsBack(said), inherits(said)),
   },
   stranded: {
@@ -200,7 +201,7 @@ export const summaries: ChapterTexts['summaries'] = {
         ? `네트워크 단절로 클라이언트가 ${to}에 연결하지 못합니다`
         : isWaiting || isRefused
           ? `클라이언트 하나가 ${to} 주소를 안내받습니다`
-          : '클라이언트가 새 마스터로 이동합니다',
+          : `클라이언트가 새 ${roleNoun.master}로 이동합니다`,
     line: ({ by, to, isRedirect, isRefused }) =>
       (isRedirect
         ? `클라이언트가 MOVED 응답으로 ${to} 주소를 알게 됐습니다.`
@@ -211,35 +212,36 @@ export const summaries: ChapterTexts['summaries'] = {
     title: ({ node, master, how }) =>
       how === 'converted'
         ? `센티널이 ${josa(node, '을/를')} ${master}의 레플리카로 전환했습니다`
-        : `${josa(node, '이/가')} ${{ failed: '새 마스터를 확인했습니다', planned: '계획대로 마스터 역할을 넘겼습니다', drained: '마지막 슬롯을 넘겼습니다' }[how]}`,
+        : `${josa(node, '이/가')} ${{ failed: `새 ${roleNoun.master}를 확인했습니다`, planned: `계획대로 ${roleNoun.master} 역할을 넘겼습니다`, drained: '마지막 슬롯을 넘겼습니다' }[how]}`,
     line: ({ node, master, how }) =>
       how === 'converted'
-        ? `${josa(node, '은/는')} 교체된 뒤에도 마스터로 동작하고 있었습니다.`
+        ? `${josa(node, '은/는')} 교체된 뒤에도 ${roleNoun.master}로 동작하고 있었습니다.`
         : `${master}의 레플리카가 됩니다.`,
   },
   minority: {
     title: ({ nodes, first }) =>
-      `${inTurn(nodes, first, '은/는')} 정상 마스터가 과반수에 못 미친다고 판단했습니다`,
+      `${inTurn(nodes, first, '은/는')} 정상 ${roleNoun.master}가 과반수에 못 미친다고 판단했습니다`,
     line: ({ refusesReads, overAt }) =>
       sentences(`그래서 ${refuses(refusesReads, overAt !== undefined)}.`, ending(overAt)),
   },
   uncovered: {
     title: ({ nodes, first, refusesReads, overAt }) =>
       `${inTurn(nodes, first, '이/가')} ${refuses(refusesReads, overAt !== undefined)}`,
-    line: () => '정상 마스터가 없는 슬롯이 있다고 판단했습니다.',
+    line: () => `정상 ${roleNoun.master}가 없는 슬롯이 있다고 판단했습니다.`,
   },
   resumed: {
     title: ({ nodes }) => `${subject(nodes)} CLUSTERDOWN 상태에서 벗어났습니다`,
     line: ({ why }) =>
       why === 'minority'
-        ? '과반수와 통신하지 못했던 마스터는 잠시 기다린 뒤 요청을 다시 처리합니다.'
+        ? `과반수와 통신하지 못했던 ${roleNoun.master}는 잠시 기다린 뒤 요청을 다시 처리합니다.`
         : 'cluster_state가 ok로 돌아왔습니다.',
   },
   missed: {
     title: ({ node, by, symptom }) =>
       `${subject(by)} ${node}${symptom === 'error' ? '에서 오류 응답만 받습니다' : symptom === 'isReplica' ? ' 상태를 다운으로 판단했습니다' : ' 무응답을 감지했습니다'}`,
     line({ node, symptom, needsOthers }) {
-      if (symptom === 'isReplica') return `마스터여야 할 ${josa(node, '이/가')} 레플리카라고 응답합니다.`;
+      if (symptom === 'isReplica')
+        return `${roleNoun.master}여야 할 ${josa(node, '이/가')} 레플리카라고 응답합니다.`;
       if (symptom === 'error')
         return `${josa(node, '이/가')} PING에 오류로 응답합니다. 센티널은 이 경우도 다운으로 판단합니다.`;
       if (symptom === 'pausedAll')
@@ -293,12 +295,12 @@ export const summaries: ChapterTexts['summaries'] = {
   noneChosen: { title: ({ by }) => `${josa(by, '이/가')} 승격할 레플리카를 찾지 못했습니다`, line: whyUnfit },
   told: {
     title: ({ to, by, isAll }) =>
-      `${isAll ? '센티널이' : subject(by)} ${josa(to, '을/를')} 새 마스터로 안내합니다`,
-    line: ({ to }) => `마스터 주소를 묻는 클라이언트에 ${to} 주소를 알려 줍니다.`,
+      `${isAll ? '센티널이' : subject(by)} ${josa(to, '을/를')} 새 ${roleNoun.master}로 안내합니다`,
+    line: ({ to }) => `${roleNoun.master} 주소를 묻는 클라이언트에 ${to} 주소를 알려 줍니다.`,
   },
   converted: {
     title: ({ node, master }) => `센티널이 ${josa(node, '을/를')} ${master}의 레플리카로 전환했습니다`,
-    line: ({ node }) => `이 센티널은 ${josa(node, '을/를')} 마스터로 인정하지 않습니다.`,
+    line: ({ node }) => `이 센티널은 ${josa(node, '을/를')} ${roleNoun.master}로 인정하지 않습니다.`,
   },
   tilt: {
     title: ({ node }) => `${josa(node, '이/가')} TILT 모드로 들어갔습니다`,
@@ -309,7 +311,7 @@ export const summaries: ChapterTexts['summaries'] = {
         ending(overAt),
       ),
   },
-  master: { title: ({ node }) => `${josa(node, '이/가')} 마스터가 됐습니다`, line: keyIsBack },
+  master: { title: ({ node }) => `${josa(node, '이/가')} ${roleNoun.master}가 됐습니다`, line: keyIsBack },
   follows,
   ...resyncChapters,
   keysLost,
@@ -345,7 +347,7 @@ export const summaries: ChapterTexts['summaries'] = {
   forgotten: { title: ({ node, by }) => `${subject(by)} ${josa(node, '을/를')} 노드 목록에서 제거했습니다` },
   leftShard: {
     title: ({ node, master }) => `${josa(node, '이/가')} ${master} 복제를 멈췄습니다`,
-    line: () => '데이터를 지우고 별도의 마스터가 됐습니다.',
+    line: () => `데이터를 지우고 별도의 ${roleNoun.master}가 됐습니다.`,
   },
   reset: {
     title: ({ node, how }) =>

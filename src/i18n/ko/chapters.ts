@@ -3,14 +3,16 @@ import type { ChapterTexts } from '../chapters';
 import { josa } from '../josa';
 import { at, list, number } from './format';
 import { summaries } from './chapterSummaries';
+import { roleNoun } from './roleNoun';
 
 export const chapters: ChapterTexts = {
   summaries,
   operatorOutcomes: {
     finished: '점검과 복구 작업을 마쳤습니다.',
     failed: '명령이 오류로 종료됐습니다.',
-    harmless:
-      '이 오류는 문제가 되지 않습니다. 슬롯을 모두 넘긴 마스터가 레플리카가 되어 SETSLOT을 거부한 것입니다.',
+    get harmless() {
+      return `이 오류는 문제가 되지 않습니다. 슬롯을 모두 넘긴 ${roleNoun.master}가 레플리카가 되어 SETSLOT을 거부한 것입니다.`;
+    },
   },
   withTerm: (title, term) =>
     title.includes(term) ? title : `${title}(${term === 'fullResync' ? 'full resync' : term})`,
@@ -26,7 +28,9 @@ export const chapters: ChapterTexts = {
   },
   paused: '일시 정지 중입니다. 재생하면 결과를 볼 수 있습니다.',
   ahead: {
-    killMaster: '마스터 강제 종료',
+    get killMaster() {
+      return `${roleNoun.master} 강제 종료`;
+    },
     killReplica: '레플리카 강제 종료',
     gossip: '가십으로 모든 노드에 새 노드 전파 · 슬롯 분배는 그다음',
     newcomerReady: '새 노드의 클러스터 상태가 ok로 전환 · 슬롯 분배는 그다음',
@@ -40,7 +44,9 @@ export const chapters: ChapterTexts = {
     sentinelsAgree: '장애 합의',
     sentinelLeads: '페일오버 리더 선출',
     sentinelPromotes: '레플리카 승격',
-    clientsTold: '새 마스터 안내',
+    get clientsTold() {
+      return `새 ${roleNoun.master} 안내`;
+    },
     promoteByHand: '레플리카 수동 승격',
     repoint: '클라이언트 접속 주소 변경',
     restart: '서버 재시작',
@@ -49,7 +55,7 @@ export const chapters: ChapterTexts = {
     nobodyLeft: () => ({ title: '실행 중인 노드가 없어 페일오버 불가', line: '' }),
     noMajority: ({ node, have, need }) => ({
       title: '과반수 부족으로 승격 불가',
-      line: `${node} 페일오버에는 ${need}표가 필요한데, 실행 중인 다른 마스터가 ${have === 0 ? '없습니다' : `${have}대뿐입니다`}.`,
+      line: `${node} 페일오버에는 ${need}표가 필요한데, 실행 중인 다른 ${roleNoun.master}가 ${have === 0 ? '없습니다' : `${have}대뿐입니다`}.`,
     }),
     noAgreement: ({ node }) => ({
       title: `${node} 페일오버 불가`,
@@ -65,7 +71,7 @@ export const chapters: ChapterTexts = {
     }),
     replicaCutOff: ({ node, need }) => ({
       title: '레플리카 단절로 승격 불가',
-      line: `${node}의 레플리카가 투표에 필요한 마스터 ${need}대와 통신하지 못합니다.`,
+      line: `${node}의 레플리카가 투표에 필요한 ${roleNoun.master} ${need}대와 통신하지 못합니다.`,
     }),
     dataTooOld: ({ node }) => ({
       title: '승격할 수 있는 레플리카 없음',
@@ -95,7 +101,7 @@ export const chapters: ChapterTexts = {
     }),
     replicaStale: () => ({
       title: '승격할 수 있는 레플리카 없음',
-      line: '레플리카가 실행 중이지만 마스터와 너무 오래 끊겨 있었습니다.',
+      line: `레플리카가 실행 중이지만 ${roleNoun.master}와 너무 오래 끊겨 있었습니다.`,
     }),
     replicaUnknown: () => ({
       title: '승격할 수 있는 레플리카 없음',
@@ -109,28 +115,50 @@ export const chapters: ChapterTexts = {
   start: {
     cluster: {
       title: '클러스터 정상 동작 중',
-      line: '노드는 직접 받은 메시지만으로 판단합니다. 마스터를 종료하면 나머지가 감지하고, 합의하고, 투표해야 합니다.',
+      get line() {
+        return `노드는 직접 받은 메시지만으로 판단합니다. ${roleNoun.master}를 종료하면 나머지가 감지하고, 합의하고, 투표해야 합니다.`;
+      },
     },
     anyCluster: { title: '동작 중인 클러스터', line: '노드는 직접 받은 메시지만으로 판단합니다.' },
     sentinel: {
-      title: '센티널이 감시하는 마스터',
-      line: '센티널은 모든 서버의 응답을 확인합니다. 마스터를 종료하면 쿼럼을 채워야 레플리카를 승격합니다.',
+      get title() {
+        return `센티널이 감시하는 ${roleNoun.master}`;
+      },
+      get line() {
+        return `센티널은 모든 서버의 응답을 확인합니다. ${roleNoun.master}를 종료하면 쿼럼을 채워야 레플리카를 승격합니다.`;
+      },
     },
     lowQuorum: {
-      title: '센티널이 감시하는 마스터',
-      line: '센티널은 모든 서버의 응답을 확인합니다. 마스터를 종료하면 장애 판정에는 쿼럼이, 레플리카 승격에는 과반수가 필요합니다.',
+      get title() {
+        return `센티널이 감시하는 ${roleNoun.master}`;
+      },
+      get line() {
+        return `센티널은 모든 서버의 응답을 확인합니다. ${roleNoun.master}를 종료하면 장애 판정에는 쿼럼이, 레플리카 승격에는 과반수가 필요합니다.`;
+      },
     },
     oneSentinel: {
-      title: '센티널이 감시하는 마스터',
-      line: '센티널 1대가 모든 서버의 응답을 확인합니다. 마스터를 종료하면 단독으로 판단해 레플리카를 승격합니다.',
+      get title() {
+        return `센티널이 감시하는 ${roleNoun.master}`;
+      },
+      get line() {
+        return `센티널 1대가 모든 서버의 응답을 확인합니다. ${roleNoun.master}를 종료하면 단독으로 판단해 레플리카를 승격합니다.`;
+      },
     },
     oneReplica: {
-      title: '마스터와 레플리카',
-      line: '마스터는 쓰기에 먼저 응답하고 나중에 복제합니다. 마스터가 종료되면 레플리카를 직접 승격하고 클라이언트 접속 주소도 바꿔야 합니다.',
+      get title() {
+        return `${roleNoun.master}와 레플리카`;
+      },
+      get line() {
+        return `${roleNoun.master}는 쓰기에 먼저 응답하고 나중에 복제합니다. ${roleNoun.master}가 종료되면 레플리카를 직접 승격하고 클라이언트 접속 주소도 바꿔야 합니다.`;
+      },
     },
     replication: {
-      title: '마스터와 레플리카',
-      line: '마스터는 쓰기에 먼저 응답하고 나중에 복제합니다. 마스터가 종료되면 레플리카를 직접 승격하고 클라이언트 접속 주소도 바꿔야 합니다.',
+      get title() {
+        return `${roleNoun.master}와 레플리카`;
+      },
+      get line() {
+        return `${roleNoun.master}는 쓰기에 먼저 응답하고 나중에 복제합니다. ${roleNoun.master}가 종료되면 레플리카를 직접 승격하고 클라이언트 접속 주소도 바꿔야 합니다.`;
+      },
     },
     standalone: {
       title: '단일 서버(Standalone)',

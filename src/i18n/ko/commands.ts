@@ -3,6 +3,7 @@ import type { CommandReport, CommandTexts } from '../commands';
 import { josa } from '../josa';
 import { sentences } from '../sentences';
 import { list } from './format';
+import { roleNoun } from './roleNoun';
 
 const MAX_NAMED_KEYS = 3;
 
@@ -36,7 +37,7 @@ const returned = (meaning?: string) => (report: CommandReport) => {
       keys.length > 1
         ? `${subject(node)} ${named(keys)}에 대해 응답했습니다.`
         : !isLong && `${subject(node)} 응답했습니다.`,
-      isReplica && '레플리카이므로 마스터보다 오래된 값일 수 있습니다.',
+      isReplica && `레플리카이므로 ${roleNoun.master}보다 오래된 값일 수 있습니다.`,
       isLong && answer(report),
     ),
   };
@@ -56,7 +57,13 @@ export const commands: CommandTexts = {
       line: reply,
     }),
     wrote: ({ reply }) => ({ headline: '스크립트는 실패했지만 쓴 내용은 남습니다', line: reply }),
-    readOnly: refusal('레플리카는 읽기 전용이라', 'READONLY 오류입니다. 쓰기는 마스터에 보내세요.', '쓰기를'),
+    get readOnly() {
+      return refusal(
+        '레플리카는 읽기 전용이라',
+        `READONLY 오류입니다. 쓰기는 ${roleNoun.master}에 보내세요.`,
+        '쓰기를',
+      );
+    },
     wrongType: refusal(
       '키의 타입이 달라',
       'WRONGTYPE 오류입니다. TYPE 명령으로 타입을 확인하거나 DEL 명령으로 키를 지우세요.',
@@ -131,7 +138,9 @@ export const commands: CommandTexts = {
           : `${command} 명령은 존재하는 키만 셉니다. ${named(keys)}를 지정했습니다.`,
     }),
     flushed: flushed('레플리카가 있으면 레플리카에서도 삭제됩니다.'),
-    flushedInCluster: flushed('레플리카가 있으면 레플리카에서도 삭제됩니다. 다른 마스터의 키는 남습니다.'),
+    get flushedInCluster() {
+      return flushed(`레플리카가 있으면 레플리카에서도 삭제됩니다. 다른 ${roleNoun.master}의 키는 남습니다.`);
+    },
     noTtl: returned('키는 있지만 만료 시간이 없다는 뜻입니다.'),
     noKeyForTtl: returned('키가 없다는 뜻입니다.'),
     confirmed: ({ node, count }) => ({

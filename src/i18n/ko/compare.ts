@@ -2,6 +2,7 @@
 import type { CompareTexts, Difference } from '../compare';
 import { inSeconds } from '../format';
 import { josa } from '../josa';
+import { roleNoun } from './roleNoun';
 
 const seconds = (us: number): string => `${inSeconds(us)}초`;
 
@@ -36,14 +37,18 @@ export const compare: CompareTexts = {
     },
     clusterGuarded: {
       title: '쓰기 유실과 쓰기 거부',
-      text: '마스터 1대가 네트워크에서 차단됩니다. 한쪽은 계속 OK로 응답하고, 다른 쪽은 레플리카 없이는 쓰기를 거부합니다.',
+      get text() {
+        return `${roleNoun.master} 1대가 네트워크에서 차단됩니다. 한쪽은 계속 OK로 응답하고, 다른 쪽은 레플리카 없이는 쓰기를 거부합니다.`;
+      },
     },
     aloneSentinel: {
       title: '단일 서버와 센티널',
       text: 'n1을 강제 종료해 보세요. 단일 서버는 재시작할 때까지 복구되지 않습니다.',
     },
     aloneCluster: {
-      title: '서버 1대와 마스터 3대',
+      get title() {
+        return `서버 1대와 ${roleNoun.master} 3대`;
+      },
       text: '양쪽에 같은 트래픽을 보냅니다. 트래픽을 늘려 어느 쪽이 먼저 한계에 닿는지 확인하세요.',
     },
     reshardAtomic: {
@@ -64,7 +69,9 @@ export const compare: CompareTexts = {
     patient: '응답이 15초 없으면 장애 의심',
     hasty: '응답이 1초 없으면 장애 의심',
     noReplicas: '레플리카 없음',
-    twoReplicas: '마스터마다 레플리카 2대',
+    get twoReplicas() {
+      return `${roleNoun.master}마다 레플리카 2대`;
+    },
     partial: '일부 슬롯이 없어도 서비스 유지',
     distant: '서버 간 지연 50ms',
     logged: '모든 쓰기를 디스크에 기록(AOF)',

@@ -3,6 +3,7 @@ import type { DetailsTexts, MessageSummary } from '../details';
 import { josa } from '../josa';
 import { list, number } from './format';
 import { summaries } from './summaries';
+import { roleNoun } from './roleNoun';
 
 const messages: Readonly<Record<string, (summary: MessageSummary) => string>> = {
   ping: ({ from, to }) => `${from} → ${to}: 응답 확인(PING)`,
@@ -45,8 +46,12 @@ export const details: DetailsTexts = {
     currentEpoch: '현재 에포크',
     offset: '오프셋',
     lag: '복제 지연',
-    follows: '복제 중인 마스터',
-    link: '마스터 연결',
+    get follows() {
+      return `복제 중인 ${roleNoun.master}`;
+    },
+    get link() {
+      return `${roleNoun.master} 연결`;
+    },
     linkUp: '연결됨',
     linkDown: '끊김',
     copying: (percent) => `복사 중, ${percent}`,
@@ -59,7 +64,9 @@ export const details: DetailsTexts = {
     behind: (seconds) => `${seconds}초`,
     lacksWrites: '쓰기 누락',
     hasNoKeys: '비어 있음',
-    followsOld: '이전 마스터를 따름',
+    get followsOld() {
+      return `이전 ${roleNoun.master}를 따름`;
+    },
     ownWrites: '직접 쓰기로 변경됨',
     bytes: (bytes) => `${bytes} B`,
   },
@@ -135,7 +142,7 @@ export const details: DetailsTexts = {
     topics: {
       slots: (range) => `슬롯 ${range} 담당 노드`,
       state: (about) => `${about}의 상태`,
-      role: (about) => (about === 'master' ? '마스터' : `${about}의 역할`),
+      role: (about) => (about === 'master' ? roleNoun.master : `${about}의 역할`),
       clusterState: () => '클러스터 상태',
       epoch: () => '현재 에포크',
     },
@@ -208,9 +215,13 @@ export const details: DetailsTexts = {
     pongReceived: '마지막 PING 응답',
     never: '없음',
     ago: (length) => `${length} 전`,
-    replica: '마스터에 기록된 레플리카 상태',
+    get replica() {
+      return `${roleNoun.master}에 기록된 레플리카 상태`;
+    },
     acknowledged: '복제를 확인한 오프셋',
-    master: '마스터 연결',
+    get master() {
+      return `${roleNoun.master} 연결`;
+    },
     heard: '마지막 수신',
     verdict: '판단',
     up: '정상',
@@ -232,7 +243,9 @@ export const details: DetailsTexts = {
     writesTo: '쓰기 대상',
   },
   slots: {
-    owner: '마스터',
+    get owner() {
+      return roleNoun.master;
+    },
     replicas: '레플리카',
     keys: '키',
     share: '전체 슬롯 중',

@@ -1,5 +1,6 @@
 // The glossary's entries for error replies, in Korean.
 import type { Glossary } from '../reading';
+import { roleNoun } from './roleNoun';
 
 export const errorTerms = {
   moved: {
@@ -24,12 +25,14 @@ export const errorTerms = {
   },
   clusterdown: {
     word: 'CLUSTERDOWN',
-    meaning:
-      '클러스터를 다운으로 판단한 노드의 응답입니다. 정상 마스터가 없는 슬롯이 있거나 마스터 과반수와 통신할 수 없다는 뜻입니다. 노드마다 따로 판단하므로 한동안 결과가 다를 수 있습니다.',
+    get meaning() {
+      return `클러스터를 다운으로 판단한 노드의 응답입니다. 정상 ${roleNoun.master}가 없는 슬롯이 있거나 ${roleNoun.master} 과반수와 통신할 수 없다는 뜻입니다. 노드마다 따로 판단하므로 한동안 결과가 다를 수 있습니다.`;
+    },
   },
   readonly: {
     word: 'READONLY',
-    meaning:
-      '레플리카가 쓰기를 거부할 때의 오류입니다. 페일오버 뒤에 나온다면 대개 클라이언트가 아직 이전 마스터에 접속해 있는 것입니다. 클러스터에서는 같은 이름의 명령으로 레플리카 읽기를 허용합니다.',
+    get meaning() {
+      return `레플리카가 쓰기를 거부할 때의 오류입니다. 페일오버 뒤에 나온다면 대개 클라이언트가 아직 이전 ${roleNoun.master}에 접속해 있는 것입니다. 클러스터에서는 같은 이름의 명령으로 레플리카 읽기를 허용합니다.`;
+    },
   },
 } satisfies Partial<Glossary>;

@@ -4,6 +4,7 @@ import { sentences } from '../sentences';
 import { josa } from '../josa';
 import { some, subject } from './clauses';
 import { length } from './format';
+import { roleNoun } from './roleNoun';
 
 const electionSteps = {
   waits: '투표 요청을 준비합니다',
@@ -14,8 +15,12 @@ const electionSteps = {
 } as const;
 
 const orders = {
-  FAILOVER: '복제를 따라잡을 수 있도록 먼저 마스터에 쓰기 중지를 요청합니다.',
-  FORCE: '마스터를 기다리지 않습니다.',
+  get FAILOVER() {
+    return `복제를 따라잡을 수 있도록 먼저 ${roleNoun.master}에 쓰기 중지를 요청합니다.`;
+  },
+  get FORCE() {
+    return `${roleNoun.master}를 기다리지 않습니다.`;
+  },
   TAKEOVER: '투표를 요청하지 않습니다.',
 } as const;
 
@@ -45,7 +50,7 @@ export const failoverChapters = {
     line: ({ by, silence, retryPause }) =>
       sentences(
         by.length === 0
-          ? '마스터의 판단만 집계됩니다.'
+          ? `${roleNoun.master}의 판단만 집계됩니다.`
           : `${silence >= 1_000_000 ? `${Math.floor(silence / 1_000_000)}초` : length(silence)} 이상 응답이 없었습니다.`,
         retryPause !== undefined &&
           `Valkey는 재연결을 ${length(retryPause)} 간격으로 시도하므로 대개 Redis보다 늦게 감지합니다.`,
@@ -56,7 +61,7 @@ export const failoverChapters = {
     line: ({ have, masters, isStranger }) =>
       isStranger
         ? '같은 주소에서 ID가 다른 노드가 응답합니다. 이 경우 Valkey는 과반수 동의 없이 확정합니다.'
-        : `마스터 ${masters}대 중 ${have}대가 동의했습니다. 레플리카는 집계되지 않습니다.`,
+        : `${roleNoun.master} ${masters}대 중 ${have}대가 동의했습니다. 레플리카는 집계되지 않습니다.`,
   },
   election: {
     title: ({ node, step }) => `${josa(node, '이/가')} ${electionSteps[step]}`,

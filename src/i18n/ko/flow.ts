@@ -1,6 +1,7 @@
 // Flow, in Korean.
 import type { FlowTexts } from '../flow';
 import { length, number } from './format';
+import { roleNoun } from './roleNoun';
 
 export const flow: FlowTexts = {
   clients: '클라이언트',
@@ -60,7 +61,7 @@ export const flow: FlowTexts = {
   lostPlace: (place) => `${place} 장애`,
   outside: '클러스터 밖',
   noClients: ['클라이언트', '없음'],
-  others: (others, areMasters) => `다른 ${areMasters ? '마스터' : '서버'} ${number(others)}대`,
+  others: (others, areMasters) => `다른 ${areMasters ? roleNoun.master : '서버'} ${number(others)}대`,
   report: (from, about) => `${from}: ${about} 장애 보고`,
   inZones: (zones) => `존 ${zones.join(', ')}에 있음`,
   shown: (shown) => `${number(shown)}대만 표시`,

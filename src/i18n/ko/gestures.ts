@@ -2,6 +2,7 @@
 import type { GestureTexts } from '../gestures';
 import { josa } from '../josa';
 import { list, number } from './format';
+import { roleNoun } from './roleNoun';
 
 const moved = (slots: number, keys: number): string => `슬롯 ${number(slots)}개, 키 ${number(keys)}개 이동`;
 
@@ -15,20 +16,20 @@ export const gestures: GestureTexts = {
   leavesBare: (master) => `${master}에는 레플리카가 남지 않습니다.`,
   nextSteps: '다음 단계',
   cancelled: '취소했습니다. 명령은 보내지 않았습니다.',
-  chooseMaster: (node) => `${node}의 마스터 선택 …`,
+  chooseMaster: (node) => `${node}의 ${roleNoun.master} 선택 …`,
   refusals: {
     busy: () => 'redis-cli --cluster 명령이 실행 중입니다. 끝날 때까지 기다리거나 중단하세요.',
     stopped: (node) => `${josa(node, '이/가')} 실행 중이 아닙니다.`,
     openSlot: (node) => `${node}에 이동이 끝나지 않은 슬롯이 있습니다. 먼저 복구하세요.`,
     migrating: (node) => `${node}에서 원자적 마이그레이션이 진행 중입니다. 기다리거나 취소하세요.`,
     unsettled: () => '모든 노드가 정상이고 슬롯 정보가 일치할 때만 경계를 옮길 수 있습니다.',
-    noTarget: (node) => `${josa(node, '을/를')} 새 마스터 위에 놓으세요.`,
-    notEmpty: () => '슬롯이 없는 마스터 위에 놓으세요.',
+    noTarget: (node) => `${josa(node, '을/를')} 새 ${roleNoun.master} 위에 놓으세요.`,
+    notEmpty: () => `슬롯이 없는 ${roleNoun.master} 위에 놓으세요.`,
     outside: (node) => `${josa(node, '은/는')} 클러스터에 속해 있지 않습니다. 먼저 추가하세요.`,
     sentinel: (_, other) => `${josa(other, '은/는')} 센티널이라 복제할 데이터가 없습니다.`,
     already: (node, other) => `${josa(node, '은/는')} 이미 ${other}의 레플리카입니다.`,
     replica: (_, other) =>
-      `${josa(other, '은/는')} 레플리카입니다. 클러스터에서는 마스터만 복제할 수 있습니다.`,
+      `${josa(other, '은/는')} 레플리카입니다. 클러스터에서는 ${roleNoun.master}만 복제할 수 있습니다.`,
     noSlots: (_, other) => `${other}에는 슬롯이 없어 복제할 데이터가 없습니다.`,
     circle: (node, other) => `${josa(other, '이/가')} ${node}의 레플리카여서 순환 복제가 됩니다.`,
     cut: (node, other) => `${node} ↔ ${other} 링크가 차단돼 있습니다.`,
@@ -37,7 +38,9 @@ export const gestures: GestureTexts = {
   },
   undoing: {
     will: 'failover-timeout이 지나면 센티널이 원래대로 되돌립니다.',
-    may: '센티널은 감시 중인 레플리카를 현재 마스터에 연결하므로 이 변경을 되돌릴 수 있습니다.',
+    get may() {
+      return `센티널은 감시 중인 레플리카를 현재 ${roleNoun.master}에 연결하므로 이 변경을 되돌릴 수 있습니다.`;
+    },
   },
   progress: '진행 상황',
   reading: '클러스터 상태 확인 중',
@@ -73,6 +76,7 @@ export const gestures: GestureTexts = {
     linked: (node, master) => `${josa(node, '은/는')} ${master}의 레플리카`,
     unlinked: (node, master) => `${josa(node, '은/는')} ${master}의 레플리카 · 복제 연결 없음`,
   },
-  elsewhere: (node, wanted, master) => `${node}에 ${wanted} 복제 명령 전송 · 현재 마스터는 ${master}`,
+  elsewhere: (node, wanted, master) =>
+    `${node}에 ${wanted} 복제 명령 전송 · 현재 ${roleNoun.master}는 ${master}`,
   copying: (node, master, percent) => `${josa(node, '이/가')} ${master}의 데이터 복사 중 ${percent}%`,
 };

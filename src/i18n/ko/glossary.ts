@@ -1,6 +1,9 @@
 // The glossary in Korean: what a term means everywhere, then in each deployment and version with a rule of its own.
 import type { Glossary } from '../reading';
+import { currentTerminology } from '../terminology';
 import { errorTerms } from './errorTerms';
+import { failoverTerms } from './failoverTerms';
+import { roleNoun } from './roleNoun';
 
 export const glossary: Glossary = {
   ...errorTerms,
@@ -15,44 +18,58 @@ export const glossary: Glossary = {
       'Redis가 값을 저장할 때 붙이는 이름입니다. SET name Ada 명령을 실행하면 name 키의 값이 Ada가 됩니다.',
   },
   master: {
-    word: '마스터(master)',
+    get word() {
+      return `${roleNoun.master}(${currentTerminology()})`;
+    },
     meaning: '쓰기를 처리하는 서버입니다. 레플리카가 있으면 그 쓰기를 레플리카에 복제합니다.',
-    cluster:
-      '클러스터에서는 맡은 해시 슬롯의 키만 처리합니다. 슬롯을 맡은 마스터만 과반수에 포함되고 투표할 수 있습니다.',
-    sentinel:
-      '이 구성에서는 마스터 1대가 모든 키를 저장합니다. 클라이언트는 센티널에서 마스터 주소를 조회합니다.',
-    replication:
-      '이 구성에서는 마스터 1대가 모든 키를 저장합니다. 마스터 주소는 클라이언트에 직접 설정합니다.',
+    get cluster() {
+      return `클러스터에서는 맡은 해시 슬롯의 키만 처리합니다. 슬롯을 맡은 ${roleNoun.master}만 과반수에 포함되고 투표할 수 있습니다.`;
+    },
+    get sentinel() {
+      return `이 구성에서는 ${roleNoun.master} 1대가 모든 키를 저장합니다. 클라이언트는 센티널에서 ${roleNoun.master} 주소를 조회합니다.`;
+    },
+    get replication() {
+      return `이 구성에서는 ${roleNoun.master} 1대가 모든 키를 저장합니다. ${roleNoun.master} 주소는 클라이언트에 직접 설정합니다.`;
+    },
   },
   replica: {
     word: '레플리카(replica, slave)',
-    meaning: '마스터 1대의 데이터를 복제하는 서버입니다. Redis 출력에는 아직 slave로 표시됩니다.',
-    cluster:
-      '클러스터에서는 READONLY를 보낸 연결의 읽기만 처리하고, 나머지 키 요청에는 MOVED로 응답합니다. 마스터에 장애가 나면 투표를 요청해 새 마스터가 될 수 있습니다.',
-    sentinel:
-      '이 구성에서는 읽기를 처리하고, 쓰기는 기본적으로 거부합니다. 스스로 마스터가 되지 않으며 센티널이 승격시킵니다.',
-    replication:
-      '이 구성에서는 읽기를 처리하고, 쓰기는 기본적으로 거부합니다. 스스로 마스터가 되지 않으므로 사람이 REPLICAOF NO ONE으로 승격시켜야 합니다.',
+    get meaning() {
+      return `${roleNoun.master} 1대의 데이터를 복제하는 서버입니다. Redis 출력에는 아직 slave로 표시됩니다.`;
+    },
+    get cluster() {
+      return `클러스터에서는 READONLY를 보낸 연결의 읽기만 처리하고, 나머지 키 요청에는 MOVED로 응답합니다. ${roleNoun.master}에 장애가 나면 투표를 요청해 새 ${roleNoun.master}가 될 수 있습니다.`;
+    },
+    get sentinel() {
+      return `이 구성에서는 읽기를 처리하고, 쓰기는 기본적으로 거부합니다. 스스로 ${roleNoun.master}가 되지 않으며 센티널이 승격시킵니다.`;
+    },
+    get replication() {
+      return `이 구성에서는 읽기를 처리하고, 쓰기는 기본적으로 거부합니다. 스스로 ${roleNoun.master}가 되지 않으므로 사람이 REPLICAOF NO ONE으로 승격시켜야 합니다.`;
+    },
   },
   replication: {
     word: '복제(replication)',
-    meaning:
-      '마스터가 모든 쓰기를 레플리카에 보내 같은 데이터를 유지하는 방식입니다. 레플리카를 기다리지 않고 클라이언트에 응답하므로, 레플리카에는 최신 쓰기가 없을 수 있습니다.',
+    get meaning() {
+      return `${roleNoun.master}가 모든 쓰기를 레플리카에 보내 같은 데이터를 유지하는 방식입니다. 레플리카를 기다리지 않고 클라이언트에 응답하므로, 레플리카에는 최신 쓰기가 없을 수 있습니다.`;
+    },
   },
   cluster: {
     word: '클러스터(cluster)',
-    meaning:
-      '클러스터는 마스터 여러 대가 해시 슬롯 단위로 키를 나눠 맡는 구성이며, 보통 마스터마다 레플리카를 둡니다. 노드끼리 서로 감시하므로 센티널 없이 페일오버합니다.',
+    get meaning() {
+      return `클러스터는 ${roleNoun.master} 여러 대가 해시 슬롯 단위로 키를 나눠 맡는 구성이며, 보통 ${roleNoun.master}마다 레플리카를 둡니다. 노드끼리 서로 감시하므로 센티널 없이 페일오버합니다.`;
+    },
   },
   shard: {
     word: '샤드, 샤딩(shard, sharding)',
-    meaning:
-      '샤드는 마스터 1대와 그 레플리카의 묶음입니다. 클러스터처럼 키를 여러 샤드에 나눠 저장하는 방식이 샤딩입니다. 레플리카와 달리 샤드를 늘리면 저장 용량이 늘어납니다.',
+    get meaning() {
+      return `샤드는 ${roleNoun.master} 1대와 그 레플리카의 묶음입니다. 클러스터처럼 키를 여러 샤드에 나눠 저장하는 방식이 샤딩입니다. 레플리카와 달리 샤드를 늘리면 저장 용량이 늘어납니다.`;
+    },
   },
   slot: {
     word: '슬롯(해시 슬롯, hash slot)',
-    meaning:
-      '클러스터의 모든 키는 해시 슬롯 16,384개 중 하나에 속합니다. 슬롯 번호는 키의 CRC16을 16384로 나눈 나머지입니다. 키에 {…}가 있으면 그 안의 문자열만 계산하므로 관련된 키를 한 슬롯에 모을 수 있습니다. 슬롯마다 담당 마스터가 1대 있습니다. 하트비트에는 슬롯마다 1비트가 실리는데, 16,384개면 2kB에 그치면서 마스터 약 1,000대에 나누기에도 충분합니다.',
+    get meaning() {
+      return `클러스터의 모든 키는 해시 슬롯 16,384개 중 하나에 속합니다. 슬롯 번호는 키의 CRC16을 16384로 나눈 나머지입니다. 키에 {…}가 있으면 그 안의 문자열만 계산하므로 관련된 키를 한 슬롯에 모을 수 있습니다. 슬롯마다 담당 ${roleNoun.master}가 1대 있습니다. 하트비트에는 슬롯마다 1비트가 실리는데, 16,384개면 2kB에 그치면서 ${roleNoun.master} 약 1,000대에 나누기에도 충분합니다.`;
+    },
   },
   clusterBus: {
     word: '클러스터 버스(cluster bus)',
@@ -75,94 +92,7 @@ export const glossary: Glossary = {
     meaning:
       '클러스터에서 응답이 얼마나 오래 없으면 장애를 의심할지 정하는 설정(cluster-node-timeout)입니다. Redis 기본값은 15초이고, 여기서는 시나리오에 따로 없으면 5초입니다. 다른 여러 대기 시간도 이 값을 기준으로 정해집니다.',
   },
-  pfail: {
-    word: '장애 의심(PFAIL)',
-    meaning:
-      '클러스터 노드 1대가 내린 장애 의심(possible failure)입니다. PING에 대한 응답도, 다른 메시지도 노드 타임아웃 넘게 받지 못했다는 뜻입니다. 과반수가 동의하기 전까지 클라이언트에는 영향이 없습니다. CLUSTER NODES에는 fail?로 표시됩니다.',
-    variant: {
-      trait: 'limitsReconnects',
-      is: true,
-      meaning:
-        '클러스터 노드 1대가 내린 장애 의심(possible failure)입니다. PING에 대한 응답도, 다른 메시지도 노드 타임아웃 넘게 받지 못했다는 뜻입니다. PING은 연결이 있어야 보낼 수 있는데, 작은 Valkey 클러스터는 닫힌 포트에 노드 타임아웃의 1/20 간격으로만 재연결합니다. 그래서 타임아웃이 길면 강제 종료된 노드를 Redis보다 늦게 의심합니다.',
-    },
-  },
-  fail: {
-    word: '장애 확정(FAIL)',
-    meaning:
-      '클러스터에서 합의로 확정된 장애입니다. 장애를 의심하는 노드가 노드 타임아웃의 2배 안에 마스터 과반수의 보고를 모으면 FAIL로 표시하고 모든 노드에 알립니다. 알림을 받은 노드는 다시 집계하지 않고 그대로 반영합니다.',
-    variant: {
-      trait: 'strangerFails',
-      is: true,
-      meaning:
-        '클러스터에서 합의로 확정된 장애입니다. 장애를 의심하는 노드가 노드 타임아웃의 2배 안에 슬롯을 맡은 마스터 과반수의 보고를 모으면 FAIL로 표시하고 모든 노드에 알립니다. Valkey는 같은 주소에서 ID가 다른 노드가 응답하면 과반수 없이 바로 확정합니다.',
-    },
-  },
-  quorum: {
-    word: '과반수(majority)',
-    meaning: '투표권이 있는 프로세스 전체의 절반을 넘는 수입니다.',
-    cluster:
-      '클러스터에서는 슬롯을 맡은 마스터의 과반수, 즉 size / 2 + 1입니다. PFAIL이 FAIL로 확정될 때와 선거에서 이길 때 모두 이만큼의 동의가 필요합니다. 장애가 난 마스터도 size에 포함됩니다. 로그에는 quorum으로 나오지만, 설정으로 정하는 센티널의 쿼럼과는 다릅니다.',
-    sentinel:
-      '센티널이 리더로 선출되려면 종료된 센티널까지 포함한 전체의 과반수가 필요합니다. 다운 판단에 필요한 수인 쿼럼은 별도의 설정입니다.',
-  },
-  failover: {
-    word: '페일오버(failover)',
-    meaning: '레플리카가 기존 마스터를 대신해 새 마스터가 되는 과정으로, 장애 조치라고도 합니다.',
-    cluster:
-      '클러스터에서는 장애 의심, 장애 확정, 선거, 승격 순으로 진행됩니다. 중앙에서 지휘하는 프로세스는 없고, 각 노드가 받은 메시지에 따라 동작합니다.',
-    sentinel:
-      '센티널이 마스터 다운에 합의하고 리더를 선출합니다. 리더는 레플리카 1대를 승격시키고, 나머지 레플리카를 새 마스터에 연결합니다.',
-    replication:
-      '센티널이 없으면 사람이 레플리카를 승격시키고, 나머지 레플리카와 클라이언트를 새 마스터에 연결해야 합니다.',
-    standalone: '단일 서버에는 레플리카가 없어 페일오버도 없습니다.',
-  },
-  election: {
-    word: '선거(election)',
-    meaning: '마스터에 장애가 났을 때 페일오버를 맡을 프로세스를 투표로 정하는 절차입니다.',
-    cluster:
-      '클러스터에서는 마스터가 FAIL이 되면 레플리카는 500ms에 무작위 시간(최대 499ms)과 순위당 1초를 더한 만큼 기다린 뒤, 에포크를 올리고 모든 마스터에 투표를 요청합니다. 노드 타임아웃의 2배(최소 2초) 안에 과반수를 얻지 못하면 선거는 끝나고, 그 2배의 시간이 지나면 다시 시도할 수 있습니다.',
-    sentinel:
-      '센티널 중 1대를 리더로 선출합니다. 전체 센티널의 과반수와 쿼럼을 모두 채워야 하며, 승격할 레플리카는 리더가 고릅니다.',
-    variant: {
-      trait: 'electionDelay',
-      is: 'scaled',
-      meaning:
-        '클러스터에서는 마스터가 FAIL이 되면 레플리카는 에포크를 올리고 모든 마스터에 투표를 요청합니다. Valkey에서는 최우선 순위의 레플리카가 바로 요청합니다. 나머지는 단위 시간(노드 타임아웃의 1/30, 최대 500ms)에 무작위 시간(최대 1단위)과 순위에 따른 시간을 더한 만큼 기다립니다. 과반수를 얻지 못하면 노드 타임아웃의 4배(최소 4초) 뒤에, 다른 노드가 그 에포크에서 이겼다면 곧바로 다시 시도합니다.',
-    },
-  },
-  rank: {
-    word: '순위(rank)',
-    meaning:
-      '클러스터에서 같은 마스터의 레플리카 중 복제 오프셋이 더 큰 레플리카의 수입니다. 순위마다 1초씩 더 기다리므로, 대개 데이터가 가장 많은 레플리카가 먼저 투표를 요청합니다.',
-    variant: {
-      trait: 'electionDelay',
-      is: 'scaled',
-      meaning:
-        '클러스터에서 같은 마스터의 레플리카 중 복제 오프셋이 더 크거나, 오프셋이 같고 노드 ID가 더 작은 레플리카의 수입니다. 순위마다 선거 대기 시간이 2단위 늘어납니다. 샤드 순위는 장애가 난 샤드 중 샤드 ID가 더 작은 샤드의 수이며, 1단위씩 늘어납니다. 데이터가 있고 두 순위가 모두 0인 레플리카는 같은 마스터의 모든 레플리카가 FAIL을 확인하면 최우선 순위가 됩니다.',
-    },
-  },
-  vote: {
-    word: '투표(vote)',
-    meaning: '선거에서 프로세스가 후보에 찬성하는 응답입니다.',
-    cluster:
-      '클러스터에서 마스터는 에포크마다 한 번만 투표합니다. 후보의 마스터를 FAIL로 판단했고, 노드 타임아웃의 2배 안에 그 마스터의 다른 레플리카에 투표하지 않았으며, 슬롯 담당 노드가 이미 바뀌지 않은 경우에만 찬성합니다.',
-    sentinel:
-      '센티널만 투표합니다. 에포크마다 한 번, 먼저 요청한 센티널에 투표하며, 자신이 먼저 시작했다면 자신에 투표합니다.',
-    variant: {
-      trait: 'votePause',
-      is: 0,
-      meaning:
-        '클러스터에서 마스터는 에포크마다 한 번만, 슬롯 담당 노드가 이미 바뀌지 않은 경우에만 찬성합니다. 후보가 최우선 순위가 아니라면 후보의 마스터를 직접 FAIL로 판단해야 합니다. Valkey에는 투표 사이의 대기 시간이 없지만, 재시작한 마스터는 처음 2초 동안 투표하지 않습니다.',
-    },
-  },
-  promotion: {
-    word: '승격(promotion)',
-    meaning: '레플리카가 현재 데이터를 그대로 가지고 마스터가 되는 단계입니다.',
-    cluster:
-      '클러스터에서는 과반수의 표를 얻은 후보가 스스로 승격합니다. 선거의 에포크를 config epoch로 사용하고, 이전 마스터의 슬롯을 맡은 뒤 PONG으로 모든 노드에 알립니다.',
-    sentinel: '리더 센티널이 레플리카를 골라 REPLICAOF NO ONE을 보냅니다.',
-    replication: '사람이 레플리카에 REPLICAOF NO ONE을 보냅니다.',
-  },
+  ...failoverTerms,
   epoch: {
     word: '에포크(epoch)',
     meaning:
@@ -170,27 +100,33 @@ export const glossary: Glossary = {
   },
   configEpoch: {
     word: 'config epoch',
-    meaning:
-      '어느 서버가 마스터인지에 대한 정보의 버전 번호입니다. 정보가 서로 다르면 번호가 큰 쪽을 따릅니다.',
-    cluster:
-      '클러스터에서는 마스터마다 맡은 슬롯에 대한 값이 있습니다. 두 마스터의 값이 같으면 노드 ID가 작은 쪽이 새 에포크로 바꿉니다.',
-    sentinel:
-      '센티널에서는 현재 마스터를 정한 페일오버의 에포크입니다. 더 큰 값을 받은 센티널은 그 마스터로 전환합니다.',
+    get meaning() {
+      return `어느 서버가 ${roleNoun.master}인지에 대한 정보의 버전 번호입니다. 정보가 서로 다르면 번호가 큰 쪽을 따릅니다.`;
+    },
+    get cluster() {
+      return `클러스터에서는 ${roleNoun.master}마다 맡은 슬롯에 대한 값이 있습니다. 두 ${roleNoun.master}의 값이 같으면 노드 ID가 작은 쪽이 새 에포크로 바꿉니다.`;
+    },
+    get sentinel() {
+      return `센티널에서는 현재 ${roleNoun.master}를 정한 페일오버의 에포크입니다. 더 큰 값을 받은 센티널은 그 ${roleNoun.master}로 전환합니다.`;
+    },
   },
   update: {
     word: 'UPDATE',
-    meaning:
-      '슬롯 정보가 오래된 클러스터 노드에 보내는 메시지로, config epoch가 더 큰 담당 노드를 알려 줍니다. 복귀한 마스터는 이 메시지를 받고 레플리카로 바뀝니다.',
+    get meaning() {
+      return `슬롯 정보가 오래된 클러스터 노드에 보내는 메시지로, config epoch가 더 큰 담당 노드를 알려 줍니다. 복귀한 ${roleNoun.master}는 이 메시지를 받고 레플리카로 바뀝니다.`;
+    },
   },
   offset: {
     word: '오프셋(offset)',
-    meaning:
-      '마스터가 복제 스트림에 쓴 바이트 수, 또는 레플리카가 처리한 바이트 수입니다. 같은 복제 이력 안에서는 두 값의 차이로 레플리카가 얼마나 뒤처졌는지 알 수 있습니다.',
+    get meaning() {
+      return `${roleNoun.master}가 복제 스트림에 쓴 바이트 수, 또는 레플리카가 처리한 바이트 수입니다. 같은 복제 이력 안에서는 두 값의 차이로 레플리카가 얼마나 뒤처졌는지 알 수 있습니다.`;
+    },
   },
   lag: {
     word: '복제 지연(lag)',
-    meaning:
-      '마스터가 쓴 데이터 중 레플리카가 아직 처리하지 못한 바이트입니다. 지금 마스터가 종료되고 레플리카가 승격되면 이만큼의 쓰기가 OK 응답을 받았더라도 유실됩니다. 시간으로 표시할 때는 OK 응답을 받은 쓰기 중 레플리카에 없는 가장 오래된 쓰기의 경과 시간이며, 0.0초는 빠진 쓰기가 없다는 뜻입니다.',
+    get meaning() {
+      return `${roleNoun.master}가 쓴 데이터 중 레플리카가 아직 처리하지 못한 바이트입니다. 지금 ${roleNoun.master}가 종료되고 레플리카가 승격되면 이만큼의 쓰기가 OK 응답을 받았더라도 유실됩니다. 시간으로 표시할 때는 OK 응답을 받은 쓰기 중 레플리카에 없는 가장 오래된 쓰기의 경과 시간이며, 0.0초는 빠진 쓰기가 없다는 뜻입니다.`;
+    },
   },
   replid: {
     word: '복제 ID(replid)',
@@ -199,13 +135,15 @@ export const glossary: Glossary = {
   },
   fullResync: {
     word: '전체 재동기화(full resync)',
-    meaning:
-      '레플리카가 기존 데이터를 버리고 마스터의 전체 스냅샷과 이후의 스트림을 받는 과정입니다. 데이터가 클수록 오래 걸립니다.',
+    get meaning() {
+      return `레플리카가 기존 데이터를 버리고 ${roleNoun.master}의 전체 스냅샷과 이후의 스트림을 받는 과정입니다. 데이터가 클수록 오래 걸립니다.`;
+    },
   },
   acknowledged: {
     word: 'OK 받은 쓰기(acknowledged write)',
-    meaning:
-      '마스터가 오류 없이 OK나 숫자 등으로 응답한 쓰기입니다. Redis는 복제를 기다리지 않고, 기본 설정에서는 디스크 저장도 기다리지 않고 응답합니다. 그래서 OK 응답을 받은 쓰기도 비정상 종료나 페일오버로 유실될 수 있습니다.',
+    get meaning() {
+      return `${roleNoun.master}가 오류 없이 OK나 숫자 등으로 응답한 쓰기입니다. Redis는 복제를 기다리지 않고, 기본 설정에서는 디스크 저장도 기다리지 않고 응답합니다. 그래서 OK 응답을 받은 쓰기도 비정상 종료나 페일오버로 유실될 수 있습니다.`;
+    },
   },
   atomicMigration: {
     word: '원자적 슬롯 마이그레이션(atomic slot migration)',
@@ -225,10 +163,12 @@ export const glossary: Glossary = {
   minority: {
     word: '소수 쪽(minority)',
     meaning: '네트워크 파티션에서 과반수의 표를 모을 수 없는 쪽입니다.',
-    cluster:
-      '클러스터에서는 장애를 확정하거나 새 마스터를 선출할 수 없고, 이쪽의 마스터는 노드 타임아웃 정도가 지나면 쓰기를 거부합니다. 그때까지 OK로 응답한 쓰기는 유실될 수 있습니다.',
-    sentinel:
-      '이쪽의 센티널은 리더를 선출할 수 없습니다. 이쪽의 마스터는 기본 설정에서 쓰기를 계속 받으며, 그 쓰기는 유실될 수 있습니다.',
+    get cluster() {
+      return `클러스터에서는 장애를 확정하거나 새 ${roleNoun.master}를 선출할 수 없고, 이쪽의 ${roleNoun.master}는 노드 타임아웃 정도가 지나면 쓰기를 거부합니다. 그때까지 OK로 응답한 쓰기는 유실될 수 있습니다.`;
+    },
+    get sentinel() {
+      return `이쪽의 센티널은 리더를 선출할 수 없습니다. 이쪽의 ${roleNoun.master}는 기본 설정에서 쓰기를 계속 받으며, 그 쓰기는 유실될 수 있습니다.`;
+    },
   },
   nodesConf: {
     word: 'nodes.conf',
@@ -242,22 +182,25 @@ export const glossary: Glossary = {
   },
   replicaof: {
     word: 'REPLICAOF',
-    meaning:
-      'REPLICAOF host port는 다른 서버를 복제하게 하고, REPLICAOF NO ONE은 현재 데이터를 가진 마스터로 만듭니다.',
+    get meaning() {
+      return `REPLICAOF host port는 다른 서버를 복제하게 하고, REPLICAOF NO ONE은 현재 데이터를 가진 ${roleNoun.master}로 만듭니다.`;
+    },
     cluster: '클러스터 노드는 이 명령을 거부합니다. 대신 CLUSTER REPLICATE와 CLUSTER FAILOVER를 사용합니다.',
     sentinel: '페일오버 중에는 센티널이 이 명령을 보냅니다.',
     replication: '센티널이 없으면 사람이 서버마다 직접 실행해야 합니다.',
   },
   stale: {
     word: '오래된 값 읽기(stale read)',
-    meaning:
-      '최신 쓰기를 아직 복제하지 못한 레플리카에서 읽은 값입니다. replica-serve-stale-data가 no가 아니면 마스터와 연결이 끊긴 동안에도 레플리카가 읽기에 응답합니다.',
+    get meaning() {
+      return `최신 쓰기를 아직 복제하지 못한 레플리카에서 읽은 값입니다. replica-serve-stale-data가 no가 아니면 ${roleNoun.master}와 연결이 끊긴 동안에도 레플리카가 읽기에 응답합니다.`;
+    },
     cluster: '클러스터에서는 READONLY를 보낸 연결의 읽기에만 응답합니다.',
   },
   minReplicas: {
     word: 'min-replicas-to-write',
-    meaning:
-      'min-replicas-max-lag초 안에 응답한 레플리카가 이 값보다 적으면 마스터가 NOREPLICAS로 쓰기를 거부합니다. 스플릿 브레인에서 유실되는 쓰기를 줄이는 대신 가용성이 낮아집니다.',
+    get meaning() {
+      return `min-replicas-max-lag초 안에 응답한 레플리카가 이 값보다 적으면 ${roleNoun.master}가 NOREPLICAS로 쓰기를 거부합니다. 스플릿 브레인에서 유실되는 쓰기를 줄이는 대신 가용성이 낮아집니다.`;
+    },
   },
   wait: {
     word: 'WAIT',
@@ -276,8 +219,9 @@ export const glossary: Glossary = {
   },
   sentinel: {
     word: '센티널(Sentinel)',
-    meaning:
-      '서버에 PING을 보내 상태를 확인하고, 다른 센티널과 마스터 다운에 합의한 뒤 페일오버를 수행하는 프로세스입니다. 클라이언트는 SENTINEL GET-MASTER-ADDR-BY-NAME으로 마스터 주소를 확인합니다. 1대가 죽어도 과반수가 남으려면 최소 3대가 필요합니다.',
+    get meaning() {
+      return `서버에 PING을 보내 상태를 확인하고, 다른 센티널과 ${roleNoun.master} 다운에 합의한 뒤 페일오버를 수행하는 프로세스입니다. 클라이언트는 SENTINEL GET-MASTER-ADDR-BY-NAME으로 ${roleNoun.master} 주소를 확인합니다. 1대가 죽어도 과반수가 남으려면 최소 3대가 필요합니다.`;
+    },
   },
   sdown: {
     word: 'SDOWN',
@@ -286,13 +230,15 @@ export const glossary: Glossary = {
   },
   odown: {
     word: 'ODOWN',
-    meaning:
-      '센티널이 합의한 객관적 다운(objectively down) 상태입니다. 마스터를 SDOWN으로 판단한 센티널이 자신을 포함해 쿼럼만큼 모이면 됩니다. 마스터에만 적용되며, 이때부터 페일오버를 시작할 수 있습니다.',
+    get meaning() {
+      return `센티널이 합의한 객관적 다운(objectively down) 상태입니다. ${roleNoun.master}를 SDOWN으로 판단한 센티널이 자신을 포함해 쿼럼만큼 모이면 됩니다. ${roleNoun.master}에만 적용되며, 이때부터 페일오버를 시작할 수 있습니다.`;
+    },
   },
   sentinelQuorum: {
     word: '쿼럼(quorum)',
-    meaning:
-      '센티널 몇 대가 마스터를 다운으로 판단해야 페일오버를 시도할지 정하는 sentinel.conf의 설정입니다. 리더로 선출되려면 종료된 센티널까지 포함한 전체의 과반수도 필요합니다.',
+    get meaning() {
+      return `센티널 몇 대가 ${roleNoun.master}를 다운으로 판단해야 페일오버를 시도할지 정하는 sentinel.conf의 설정입니다. 리더로 선출되려면 종료된 센티널까지 포함한 전체의 과반수도 필요합니다.`;
+    },
   },
   leader: {
     word: '리더(leader)',
@@ -306,13 +252,18 @@ export const glossary: Glossary = {
   },
   splitBrain: {
     word: '스플릿 브레인(split brain)',
-    meaning:
-      '같은 키를 맡은 마스터가 동시에 2대인 상태입니다. 차단된 쪽에 이전 마스터가 남은 채 반대쪽에서 새 마스터가 승격되면 생깁니다. 한쪽이 레플리카가 되면 그쪽에만 있던 쓰기는 OK 응답을 받았더라도 유실됩니다.',
-    cluster:
-      '클러스터에서는 이전 마스터가 노드 타임아웃 정도가 지나면 쓰기를 거부하고, 네트워크가 복구되면 레플리카가 됩니다.',
-    sentinel:
-      '이전 마스터는 기본 설정에서 쓰기를 계속 받습니다. 네트워크가 복구되면 센티널이 레플리카로 바꿉니다.',
-    replication: '센티널이 없으면 사람이 한쪽을 고를 때까지 둘 다 마스터로 남습니다.',
+    get meaning() {
+      return `같은 키를 맡은 ${roleNoun.master}가 동시에 2대인 상태입니다. 차단된 쪽에 이전 ${roleNoun.master}가 남은 채 반대쪽에서 새 ${roleNoun.master}가 승격되면 생깁니다. 한쪽이 레플리카가 되면 그쪽에만 있던 쓰기는 OK 응답을 받았더라도 유실됩니다.`;
+    },
+    get cluster() {
+      return `클러스터에서는 이전 ${roleNoun.master}가 노드 타임아웃 정도가 지나면 쓰기를 거부하고, 네트워크가 복구되면 레플리카가 됩니다.`;
+    },
+    get sentinel() {
+      return `이전 ${roleNoun.master}는 기본 설정에서 쓰기를 계속 받습니다. 네트워크가 복구되면 센티널이 레플리카로 바꿉니다.`;
+    },
+    get replication() {
+      return `센티널이 없으면 사람이 한쪽을 고를 때까지 둘 다 ${roleNoun.master}로 남습니다.`;
+    },
   },
   scaleUp: {
     word: '스케일 업(scale up)',
@@ -321,8 +272,9 @@ export const glossary: Glossary = {
   },
   scaleOut: {
     word: '스케일 아웃(scale out)',
-    meaning:
-      '클러스터처럼 서버를 더 추가해 키우는 방법입니다. 새 마스터가 다른 마스터의 슬롯을 넘겨받아 키와 부하를 나눠 맡습니다.',
+    get meaning() {
+      return `클러스터처럼 서버를 더 추가해 키우는 방법입니다. 새 ${roleNoun.master}가 다른 ${roleNoun.master}의 슬롯을 넘겨받아 키와 부하를 나눠 맡습니다.`;
+    },
   },
   maxmemory: {
     word: 'maxmemory',
@@ -331,13 +283,15 @@ export const glossary: Glossary = {
   },
   hotKey: {
     word: '핫 키(hot key)',
-    meaning:
-      '요청이 유난히 많이 몰리는 키입니다. 키 하나는 마스터 1대가 맡으므로 마스터를 늘려도 그 부하는 나뉘지 않습니다.',
+    get meaning() {
+      return `요청이 유난히 많이 몰리는 키입니다. 키 하나는 ${roleNoun.master} 1대가 맡으므로 ${roleNoun.master}를 늘려도 그 부하는 나뉘지 않습니다.`;
+    },
   },
   zone: {
     word: '존(zone)',
-    meaning:
-      '랙이나 데이터 센터처럼 함께 장애가 나는 장비의 묶음입니다. 마스터와 레플리카를 서로 다른 존에 배치하며, 존 전체를 강제 종료하거나 차단할 수 있습니다.',
+    get meaning() {
+      return `랙이나 데이터 센터처럼 함께 장애가 나는 장비의 묶음입니다. ${roleNoun.master}와 레플리카를 서로 다른 존에 배치하며, 존 전체를 강제 종료하거나 차단할 수 있습니다.`;
+    },
   },
   hashTag: {
     word: '해시 태그(hash tag)',
@@ -346,27 +300,32 @@ export const glossary: Glossary = {
   },
   resharding: {
     word: '리샤딩(resharding)',
-    meaning:
-      '클러스터에서 서비스를 계속하면서 슬롯과 그 키를 다른 마스터로 옮기는 작업입니다. 새 마스터는 이렇게 슬롯을 받기 전까지 키가 없습니다.',
+    get meaning() {
+      return `클러스터에서 서비스를 계속하면서 슬롯과 그 키를 다른 ${roleNoun.master}로 옮기는 작업입니다. 새 ${roleNoun.master}는 이렇게 슬롯을 받기 전까지 키가 없습니다.`;
+    },
   },
   backlog: {
     word: '백로그(backlog)',
-    meaning:
-      '마스터가 메모리에 보관하는 복제 스트림의 최근 부분입니다(repl-backlog-size). 이보다 많이 놓친 레플리카는 전체 재동기화가 필요합니다.',
+    get meaning() {
+      return `${roleNoun.master}가 메모리에 보관하는 복제 스트림의 최근 부분입니다(repl-backlog-size). 이보다 많이 놓친 레플리카는 전체 재동기화가 필요합니다.`;
+    },
   },
   partialResync: {
     word: '부분 재동기화(partial resync)',
-    meaning:
-      '연결이 잠깐 끊겼던 레플리카가 놓친 쓰기만 마스터의 백로그에서 받습니다. 갖고 있던 데이터는 그대로 둡니다.',
+    get meaning() {
+      return `연결이 잠깐 끊겼던 레플리카가 놓친 쓰기만 ${roleNoun.master}의 백로그에서 받습니다. 갖고 있던 데이터는 그대로 둡니다.`;
+    },
   },
   manualFailover: {
     word: '수동 페일오버(manual failover)',
-    meaning:
-      '업그레이드 등을 앞두고 사람이 요청하는 마스터 교체입니다. CLUSTER FAILOVER를 쓰면 레플리카가 따라잡을 때까지 마스터가 쓰기를 보류하므로 유실이 없습니다.',
+    get meaning() {
+      return `업그레이드 등을 앞두고 사람이 요청하는 ${roleNoun.master} 교체입니다. CLUSTER FAILOVER를 쓰면 레플리카가 따라잡을 때까지 ${roleNoun.master}가 쓰기를 보류하므로 유실이 없습니다.`;
+    },
   },
   replicaMigration: {
     word: '레플리카 마이그레이션(replica migration)',
-    meaning:
-      '클러스터에서 마지막 레플리카를 잃은 마스터에게, 여분이 있는 다른 마스터의 레플리카가 옮겨 가는 동작입니다.',
+    get meaning() {
+      return `클러스터에서 마지막 레플리카를 잃은 ${roleNoun.master}에게, 여분이 있는 다른 ${roleNoun.master}의 레플리카가 옮겨 가는 동작입니다.`;
+    },
   },
 };

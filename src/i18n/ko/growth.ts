@@ -4,6 +4,7 @@ import { josa } from '../josa';
 import type { HeadlineText } from '../situation';
 import { length, number } from './format';
 import { names } from './said';
+import { roleNoun } from './roleNoun';
 
 const said = (headline: string, line: string): HeadlineText => ({ headline, line });
 
@@ -20,7 +21,7 @@ function steps(of: GrowthSummary): HeadlineText {
     case 'watched':
       return said(
         `센티널 ${number(of.sentinels)}대가 ${josa(node, '을/를')} 감시합니다`,
-        '센티널에 마스터 주소를 묻도록 애플리케이션 설정을 바꿨습니다.',
+        `센티널에 ${roleNoun.master} 주소를 묻도록 애플리케이션 설정을 바꿨습니다.`,
       );
     case 'stopping':
       return said(
@@ -35,17 +36,19 @@ function steps(of: GrowthSummary): HeadlineText {
     case 'resumed':
       return said('클러스터 전환을 계속합니다', '이미 끝난 단계는 건너뜁니다.');
     case 'copying':
-      return said('레플리카가 마스터를 복제합니다', '동기화가 모두 끝나면 슬롯을 옮깁니다.');
+      return said(`레플리카가 ${roleNoun.master}를 복제합니다`, '동기화가 모두 끝나면 슬롯을 옮깁니다.');
     case 'moving':
       return said(
-        '키를 마스터 3대에 나눕니다',
+        `키를 ${roleNoun.master} 3대에 나눕니다`,
         of.isAtomic
           ? `슬롯 ${number(of.slots)}개를 원자적 마이그레이션으로 옮깁니다. 키 단위 이동은 훨씬 느립니다.`
           : `키가 있는 슬롯 ${number(of.slots)}개만 키 단위로 옮깁니다. 원자적 마이그레이션보다 훨씬 느립니다.`,
       );
     case 'done':
       return said(
-        of.hasLost ? '클러스터가 되었지만 데이터가 유실됐습니다' : '같은 키를 마스터 3대가 나눠 맡습니다',
+        of.hasLost
+          ? '클러스터가 되었지만 데이터가 유실됐습니다'
+          : `같은 키를 ${roleNoun.master} 3대가 나눠 맡습니다`,
         `전환 중 서비스가 ${length(of.unserved)} 동안 중단됐습니다.${of.hasLost ? '' : ' 유실된 쓰기는 없습니다.'}`,
       );
     case 'stopped':

@@ -33,6 +33,7 @@ import { start } from './start';
 import { tour } from './tour';
 import { embed } from './embed';
 import { inLostZone } from './said';
+import { roleNoun } from './roleNoun';
 
 /**
  * Returns the subject with its particle. It is empty for the user, and for the network and the run itself
@@ -83,7 +84,7 @@ export const catalogue: Catalogue = {
     others.length > 4 ? `${list(others.slice(0, 3))} 외 ${others.length - 3}대도` : `${list(others)}도`,
   length,
   number,
-  masters: (n) => `마스터 ${number(n)}대`,
+  masters: (n) => `${roleNoun.master} ${number(n)}대`,
   replicas: (n) => `레플리카 ${number(n)}대`,
   role,
   state,

@@ -4,6 +4,7 @@ import type { InitialKeysTexts } from '../initialKeys';
 import { josa } from '../josa';
 import { number } from './format';
 import { lossOf } from './said';
+import { roleNoun } from './roleNoun';
 
 /** Says how many of a server's keys were deleted: 키 60개 중 42개를. */
 const shareOfKeys = (deleted: number, loaded: number): string =>
@@ -11,7 +12,7 @@ const shareOfKeys = (deleted: number, loaded: number): string =>
     ? `키 ${number(loaded)}개 중 ${number(deleted)}개를`
     : `키 ${number(loaded)}개를${loaded > 1 ? ' 모두' : ''}`;
 
-const FOREIGN_SLOTS = '다른 마스터가 맡은 슬롯의 키이기 때문입니다.';
+const foreignSlots = (): string => `다른 ${roleNoun.master}가 맡은 슬롯의 키이기 때문입니다.`;
 
 export const initialKeys: InitialKeysTexts = {
   incomplete: '서비스는 되지만 일부 데이터가 없습니다',
@@ -22,7 +23,7 @@ export const initialKeys: InitialKeysTexts = {
   lost: lossOf,
   deletedAtStart: ({ node, deleted, loaded }) => ({
     headline: `${josa(node, '이/가')} 시작하면서 ${shareOfKeys(deleted, loaded)} 삭제했습니다`,
-    line: FOREIGN_SLOTS,
+    line: foreignSlots(),
   }),
   lacks: (master, holder) => `${holder}에 남아 있는 데이터가 ${master}에는 없습니다.`,
   stranded: (holder, { slot, owner, keys }) =>
@@ -40,7 +41,7 @@ export const loaded = {
   title: ({ node, keys, deleted }: SummaryOf<'loaded'>): string =>
     `${josa(node, '이/가')} ${deleted ? `파일에서 읽은 ${shareOfKeys(deleted, keys)} 삭제했습니다` : `키 ${number(keys)}개를 복구했습니다`}`,
   line({ from, deleted }: SummaryOf<'loaded'>): string {
-    if (deleted) return FOREIGN_SLOTS;
+    if (deleted) return foreignSlots();
     return from === 'rdb'
       ? 'RDB 파일에서 읽었습니다. 저장한 뒤의 쓰기는 들어 있지 않습니다.'
       : 'AOF에서 읽었습니다. AOF는 appendonly yes로 켜야 기록됩니다.';

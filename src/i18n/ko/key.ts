@@ -5,6 +5,7 @@ import { hasTag } from '../../engine/server/keyspace/slot';
 import { sentences } from '../sentences';
 import { lateLine, otherClientLine } from './clientChapters';
 import { at, list, number } from './format';
+import { roleNoun } from './roleNoun';
 
 const MAX_NAMED_SERVERS = 3;
 
@@ -21,8 +22,8 @@ function lossOf(lacked: LackedWrites | undefined, name = '이'): string | undefi
     lost === all
       ? '유실됐습니다'
       : lost > 0
-        ? `마스터에 없고, 그중 ${number(lost)}건은 유실됐습니다`
-        : '마스터에 없습니다';
+        ? `${roleNoun.master}에 없고, 그중 ${number(lost)}건은 유실됐습니다`
+        : `${roleNoun.master}에 없습니다`;
   return `${josa(list(by), '이/가')} ${when} ${client ? `${client} 연결에 ` : ''}성공으로 응답한 ${name} 키의 ${writes} ${fate}.`;
 }
 
@@ -101,12 +102,12 @@ export const key: KeyTexts = {
     }),
     rivals: ({ key: name, master, now, node, value }) => {
       const line = `${has({ node: master, value: now })} ${has({ node, value })}`;
-      const headline = `두 마스터의 ${name} 키 값이 다릅니다`;
+      const headline = `두 ${roleNoun.master}의 ${name} 키 값이 다릅니다`;
       return { headline, line, aside: `${name} 키 값이 서로 다릅니다. ${line}` };
     },
     promoted: ({ key: name, master, value }) => ({
       headline: `${name} 키가 보존됐습니다`,
-      line: `새 마스터 ${master}의 값은 ${value}입니다.`,
+      line: `새 ${roleNoun.master} ${master}의 값은 ${value}입니다.`,
       aside: `${name} 키는 보존됐습니다. ${master}의 값은 ${value}입니다.`,
     }),
     loaded: ({ key: name, master, value }) => {
@@ -142,7 +143,8 @@ export const key: KeyTexts = {
       aside: lossOf(lacked, name),
     }),
   },
-  promotedWithoutWrite: (master) => `${josa(master, '이/가')} 새 마스터가 됐지만 마지막 쓰기가 빠졌습니다`,
+  promotedWithoutWrite: (master) =>
+    `${josa(master, '이/가')} 새 ${roleNoun.master}가 됐지만 마지막 쓰기가 빠졌습니다`,
   chapters: {
     set: ({ key: name, value, node, slot, sentTo, notSentTo, otherClient, late }) => ({
       title: `${name} 키에 ${value} 값을 저장했습니다`,
@@ -169,7 +171,7 @@ export const key: KeyTexts = {
     promoted: ({ key: name, value, node, arrivedAfterKill }) => ({
       title: `${name} 키가 보존됐습니다`,
       line: sentences(
-        `${josa(node, '이/가')} ${value} 값을 가진 채 마스터가 됐습니다.`,
+        `${josa(node, '이/가')} ${value} 값을 가진 채 ${roleNoun.master}가 됐습니다.`,
         arrivedAfterKill &&
           '전원 차단과 달리 강제 종료는 이미 보낸 데이터를 없애지 않아, 이 값은 종료 뒤에 도착했습니다.',
       ),
@@ -199,7 +201,7 @@ export const key: KeyTexts = {
     }),
     undone: ({ key: name, node }) => ({
       title: `${name} 키가 이전 상태로 돌아갔습니다`,
-      line: `실패한 스크립트가 쓴 내용이 마스터 ${node}에는 없었습니다. 성공 응답을 받은 쓰기는 아닙니다.`,
+      line: `실패한 스크립트가 쓴 내용이 ${roleNoun.master} ${node}에는 없었습니다. 성공 응답을 받은 쓰기는 아닙니다.`,
     }),
   },
   stream: (length, isOther) =>
@@ -233,6 +235,6 @@ export const key: KeyTexts = {
     [
       value === null ? `${name} 키 없음` : `${name} 키의 값 ${value}`,
       ...(ttl === null ? [] : [`${ttl}초 뒤 만료`]),
-      ...(differs ? ['이 키의 마스터와 다름'] : []),
+      ...(differs ? [`이 키의 ${roleNoun.master}와 다름`] : []),
     ].join(', '),
 };

@@ -2,6 +2,7 @@
 import { isLabName } from '../../engine/names';
 import type { LabTexts } from '../lab';
 import { josa } from '../josa';
+import { roleNoun } from './roleNoun';
 
 export const lab: LabTexts = {
   situations: {
@@ -10,7 +11,7 @@ export const lab: LabTexts = {
       line: '터미널에 redis-server &를 입력하거나 튜토리얼의 명령을 붙여 넣으세요.',
     }),
     waiting: ({ node, address }) => ({
-      headline: `${josa(node, '이/가')} 마스터를 기다립니다`,
+      headline: `${josa(node, '이/가')} ${roleNoun.master}를 기다립니다`,
       line: `${address}에서 실행 중인 서버가 없습니다.`,
     }),
     apart: ({ nodes }) => ({

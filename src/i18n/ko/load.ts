@@ -6,6 +6,7 @@ import type { OfferTexts } from '../offers';
 import type { HeadlineText } from '../situation';
 import { number } from './format';
 import { names } from './said';
+import { roleNoun } from './roleNoun';
 
 type LoadSituationOf<K extends LoadSituation['type']> = Extract<LoadSituation, { readonly type: K }>;
 
@@ -17,7 +18,9 @@ const futilities: Readonly<Record<Futility, string>> = {
   noSpeed: '메모리를 늘려도 서버는 빨라지지 않습니다.',
   noRoom: '레플리카는 같은 키를 복제하므로 저장 공간이 늘지 않습니다.',
   noWrites: '레플리카는 쓰기를 받지 않는데, 쓰기만으로도 한계를 넘습니다.',
-  oneKey: '핫 키는 슬롯 하나에 속하므로 마스터를 늘려도 나눌 수 없습니다.',
+  get oneKey() {
+    return `핫 키는 슬롯 하나에 속하므로 ${roleNoun.master}를 늘려도 나눌 수 없습니다.`;
+  },
 };
 
 /** The line that is shown while a remedy takes effect, and if it is not enough. */
@@ -25,7 +28,9 @@ const efforts: Readonly<Record<Remedy, string>> = {
   faster: '처리 속도를 높였지만 아직 대기 중인 요청이 있습니다.',
   larger: '메모리 한도를 높였습니다.',
   replicas: '레플리카가 읽기를 나눠 맡지만 아직 대기 중인 요청이 있습니다.',
-  master: '새 마스터가 슬롯 일부를 넘겨받습니다.',
+  get master() {
+    return `새 ${roleNoun.master}가 슬롯 일부를 넘겨받습니다.`;
+  },
 };
 
 function trouble({
@@ -46,7 +51,7 @@ function trouble({
       }
     : {
         headline: `핫 키 하나로 ${who} 과부하 상태입니다`,
-        line: `${hotKey} 키 요청이 대기열을 채웁니다. 키 하나는 마스터 1대가 맡습니다.`,
+        line: `${hotKey} 키 요청이 대기열을 채웁니다. 키 하나는 ${roleNoun.master} 1대가 맡습니다.`,
       };
 }
 
@@ -56,7 +61,7 @@ const cures = {
 } as const;
 
 function sharing({ masters, readers, isAboutMemory }: LoadSituationOf<'balanced'>): HeadlineText {
-  const owners = masters.length === 1 ? names(masters) : `마스터 ${number(masters.length)}대`;
+  const owners = masters.length === 1 ? names(masters) : `${roleNoun.master} ${number(masters.length)}대`;
   if (readers > 0)
     return {
       headline: `${josa(owners, '과/와')} 레플리카 ${number(readers)}대가 부하를 나눕니다`,
@@ -65,10 +70,16 @@ function sharing({ masters, readers, isAboutMemory }: LoadSituationOf<'balanced'
   if (isAboutMemory)
     return masters.length === 1
       ? { headline: `모든 데이터가 ${owners}에 저장됩니다`, line: '키가 늘어날수록 메모리를 더 차지합니다.' }
-      : { headline: `${owners}가 데이터를 나눠 저장합니다`, line: '마스터마다 자기 슬롯의 키만 저장합니다.' };
+      : {
+          headline: `${owners}가 데이터를 나눠 저장합니다`,
+          line: `${roleNoun.master}마다 자기 슬롯의 키만 저장합니다.`,
+        };
   return masters.length === 1
     ? { headline: `${josa(owners, '이/가')} 모든 부하를 맡습니다`, line: '명령은 한 번에 하나씩 실행됩니다.' }
-    : { headline: `${owners}가 부하를 나눕니다`, line: '마스터마다 자기 슬롯의 키만 처리합니다.' };
+    : {
+        headline: `${owners}가 부하를 나눕니다`,
+        line: `${roleNoun.master}마다 자기 슬롯의 키만 처리합니다.`,
+      };
 }
 
 export const loadSituations = {
@@ -108,12 +119,12 @@ export const loadChapters: Pick<ChapterTexts['summaries'], 'traffic' | 'strain' 
         faster: `${names(nodes, '서버')}의 속도를 높였습니다(스케일 업)`,
         larger: `${names(nodes, '서버')}의 메모리를 늘렸습니다(스케일 업)`,
         replicas: `${nodes.length > 0 ? `새 레플리카 ${names(nodes)}` : '레플리카'}에서도 읽습니다`,
-        master: `${josa(`새 마스터 ${names(nodes)}`.trim(), '을/를')} 추가했습니다(스케일 아웃)`,
+        master: `${josa(`새 ${roleNoun.master} ${names(nodes)}`.trim(), '을/를')} 추가했습니다(스케일 아웃)`,
       })[remedy],
     line({ remedy, nodes, amount, isDone, futile }) {
       if (futile) return futilities[futile];
       if (remedy === 'master') return isDone ? '자기 몫의 슬롯을 키와 함께 넘겨받았습니다.' : '';
-      if (remedy === 'replicas') return '쓰기는 여전히 마스터가 처리합니다.';
+      if (remedy === 'replicas') return `쓰기는 여전히 ${roleNoun.master}가 처리합니다.`;
       if (amount === 0) return '';
       return remedy === 'larger'
         ? `maxmemory는 이제 ${size(amount)}입니다.`
@@ -128,8 +139,8 @@ export const loadOffers = {
   faster: ({ who, amount }) => `스케일 업: ${servers(who, amount)} 속도 2배`,
   larger: ({ who, amount }) => `스케일 업: ${servers(who, amount)} 메모리 2배`,
   readReplicas: ({ who, whom }) => (whom ? `${who}에 레플리카를 추가해 읽기 분산` : '레플리카로 읽기 분산'),
-  scaleOut: () => '스케일 아웃: 마스터 추가',
-  split: () => '마스터 3대로 나누기',
+  scaleOut: () => `스케일 아웃: ${roleNoun.master} 추가`,
+  split: () => `${roleNoun.master} 3대로 나누기`,
   moreTraffic: ({ amount }) =>
     amount > 0 ? `트래픽을 초당 ${number(amount)}개로 늘리기` : '트래픽 2배로 늘리기',
   moreData: () => '데이터 2배로 늘리기',

@@ -20,6 +20,7 @@ import { conversionSteps } from './growth';
 import { operations } from './operations';
 import { sentinelNotes } from './sentinel';
 import { isVersion, versionName } from '../../engine/versions';
+import { roleNoun } from './roleNoun';
 
 const pfail = term('pfail', 'PFAIL');
 const fail = term('fail', 'FAIL');
@@ -31,19 +32,31 @@ const voteRefusals: Readonly<Record<NoteOf<'voteRefused'>['why'], string>> = {
   oldEpoch: '요청의 에포크가 오래됨',
   alreadyVoted: '이 에포크에 이미 투표함',
   notReplica: '후보를 레플리카로 인식하지 못함',
-  masterUp: '마스터를 FAIL로 판단하지 않음',
-  tooSoon: '조금 전 같은 마스터의 레플리카에 투표함',
+  get masterUp() {
+    return `${roleNoun.master}를 FAIL로 판단하지 않음`;
+  },
+  get tooSoon() {
+    return `조금 전 같은 ${roleNoun.master}의 레플리카에 투표함`;
+  },
   slotEpoch: '슬롯 담당 노드가 이미 바뀜',
 };
 
 const losses: Readonly<Record<NoteOf<'writeLost'>['why'], string>> = {
   unreplicated: '레플리카에 복제되지 않았음',
-  minority: '다른 노드와 단절된 마스터에 저장됨',
-  slotGone: '키 없이 슬롯만 다른 마스터로 이동',
+  get minority() {
+    return `다른 노드와 단절된 ${roleNoun.master}에 저장됨`;
+  },
+  get slotGone() {
+    return `키 없이 슬롯만 다른 ${roleNoun.master}로 이동`;
+  },
   unsynced: '디스크에 기록되지 않았음',
-  unreadableFile: '새 마스터가 읽지 못하는 스냅샷에 있었음',
+  get unreadableFile() {
+    return `새 ${roleNoun.master}가 읽지 못하는 스냅샷에 있었음`;
+  },
   unreadFile: '재시작할 때 읽지 않는 파일에 있었음',
-  emptyMaster: '마스터가 빈 데이터로 재시작했고 레플리카가 그 상태를 복제함',
+  get emptyMaster() {
+    return `${roleNoun.master}가 빈 데이터로 재시작했고 레플리카가 그 상태를 복제함`;
+  },
   memoryOnly: '종료된 프로세스의 메모리에만 있었음',
   copiedOver: '마지막 사본이 있던 서버가 이 쓰기가 없는 서버를 복제함',
   diskGone: '마지막 사본이 있던 디스크에서 지워짐',
@@ -120,7 +133,9 @@ export const notes: NoteTexts = {
           : '커넥션 풀 없음',
       valueSize === undefined ? '' : valueSize > 0 ? `값 크기 ${number(valueSize)}바이트` : '짧은 값',
       distribution ? `${distribution} 분포` : '',
-      readFrom ? `${{ master: '마스터', replica: '레플리카', any: '모든 서버' }[readFrom]}에서 읽기` : '',
+      readFrom
+        ? `${{ master: roleNoun.master, replica: '레플리카', any: '모든 서버' }[readFrom]}에서 읽기`
+        : '',
     ];
     return say`부하를 바꿨습니다(${changed.filter((part) => part !== '').join(', ')})`;
   },
@@ -151,10 +166,10 @@ export const notes: NoteTexts = {
     say`${dropped ? '기존 데이터를 지웠지만 ' : ''}${master}의 전체 복사 데이터를 읽지 못했습니다(지원하지 않는 RDB 버전 ${number(format)})`,
   fullResync: ({ master, bytes }) =>
     say`${master}의 데이터를 모두 복사하기 시작했습니다(${term('fullResync', '전체 재동기화')}, ${number(bytes)}바이트)`,
-  failoverStarted: () => say`마스터 역할을 넘기려고 쓰기를 보류했습니다`,
-  failoverAborted: () => say`역할 전환을 취소하고 마스터로 남았습니다`,
+  failoverStarted: () => say`${roleNoun.master} 역할을 넘기려고 쓰기를 보류했습니다`,
+  failoverAborted: () => say`역할 전환을 취소하고 ${roleNoun.master}로 남았습니다`,
   becameReplica: ({ master }) => say`명령에 따라 ${master}의 레플리카가 됐습니다`,
-  becameMaster: () => say`명령에 따라 마스터가 됐습니다`,
+  becameMaster: () => say`명령에 따라 ${roleNoun.master}가 됐습니다`,
   saved: ({ keys }) => say`dump.rdb에 저장했습니다(${keysText(keys)})`,
   aofRewritten: ({ keys }) => say`AOF를 다시 썼습니다(${keysText(keys)})`,
   loaded: ({ from, keys }) =>
@@ -171,7 +186,7 @@ export const notes: NoteTexts = {
   fail({ about, by }) {
     if (by === 'message') return say`${about} 장애 확정 알림을 받았습니다(${fail})`;
     return by === 'quorum'
-      ? say`${about} 장애를 확정하고 모든 노드에 알렸습니다(${fail}, 마스터 ${term('quorum', '과반수')} 동의)`
+      ? say`${about} 장애를 확정하고 모든 노드에 알렸습니다(${fail}, ${roleNoun.master} ${term('quorum', '과반수')} 동의)`
       : say`${about} 장애를 확정하고 모든 노드에 알렸습니다(${fail}, 같은 주소에서 다른 ID가 응답)`;
   },
   failCleared: ({ about }) => say`${about}의 ${fail} 표시를 해제했습니다`,
@@ -179,10 +194,10 @@ export const notes: NoteTexts = {
   electionRefused: ({ why, age, limit }) => {
     const reason = {
       forbidden: 'cluster-replica-no-failover 설정',
-      noSlots: '마스터가 맡은 슬롯 없음',
+      noSlots: `${roleNoun.master}가 맡은 슬롯 없음`,
       dataTooOld: wasNever(age)
-        ? '시작한 뒤로 마스터에 연결된 적 없음'
-        : `마스터와 ${length(age)} 동안 단절, 한도 ${length(limit)}`,
+        ? `시작한 뒤로 ${roleNoun.master}에 연결된 적 없음`
+        : `${roleNoun.master}와 ${length(age)} 동안 단절, 한도 ${length(limit)}`,
     };
     return say`투표를 요청하지 않았습니다(${reason[why]})`;
   },
@@ -197,7 +212,7 @@ export const notes: NoteTexts = {
       : say`${epoch} ${note.epoch} 선거에서 ${note.for}에 투표하지 않았습니다(${voteRefusals[note.why]})`,
   voteCounted: ({ from, votes, needed }) => say`${from}의 표를 받았습니다(${needed}표 필요, 현재 ${votes}표)`,
   promoted: ({ epoch: at, slots }) =>
-    say`마스터로 ${term('promotion', '승격')}됐습니다(${epoch} ${at}, 슬롯 ${slotsText(slots) || '없음'})`,
+    say`${roleNoun.master}로 ${term('promotion', '승격')}됐습니다(${epoch} ${at}, 슬롯 ${slotsText(slots) || '없음'})`,
   demoted: ({ master }) =>
     say`슬롯을 ${master}에 넘기고 ${master}의 ${term('replica', '레플리카')}가 됐습니다`,
   slotsUpdated: ({ owner, slots }) =>
@@ -208,8 +223,8 @@ export const notes: NoteTexts = {
     say`${josa(note.with, '과/와')} 겹친 ${term('configEpoch', 'config epoch')}를 ${josa(note.epoch, '으로/로')} 바꿨습니다`,
   clusterDown: ({ why }) =>
     why === 'uncovered'
-      ? say`클러스터를 ${term('clusterdown', '다운')}으로 판단했습니다(정상 마스터가 없는 슬롯 있음)`
-      : say`클러스터를 ${term('clusterdown', '다운')}으로 판단했습니다(마스터 ${term('minority', '과반수')}와 통신 불가)`,
+      ? say`클러스터를 ${term('clusterdown', '다운')}으로 판단했습니다(정상 ${roleNoun.master}가 없는 슬롯 있음)`
+      : say`클러스터를 ${term('clusterdown', '다운')}으로 판단했습니다(${roleNoun.master} ${term('minority', '과반수')}와 통신 불가)`,
   clusterUp: () => say`클러스터를 정상으로 판단했습니다`,
 
   reply: ({ from, process, reply }) =>
@@ -250,7 +265,7 @@ export const notes: NoteTexts = {
             : say`${after}번 시도했지만 응답을 받지 못해 포기했습니다`,
   slotTableUpdated: ({ from, changed }) =>
     say`${from}에서 ${term('slotTable', '슬롯 테이블')}을 받아 슬롯 ${number(changed)}개를 갱신했습니다`,
-  foundMaster: ({ master, from }) => say`${from}에서 주소를 받아 마스터 ${master}에 연결했습니다`,
+  foundMaster: ({ master, from }) => say`${from}에서 주소를 받아 ${roleNoun.master} ${master}에 연결했습니다`,
   staleRead: ({ from, key, behind }) =>
     say`${from}에서 ${printable(key)}의 오래된 값을 읽었습니다(${length(behind)} 전에 쓴 값이 아직 없음)`,
   writeAcknowledged: ({ by, key }) =>

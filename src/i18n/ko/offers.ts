@@ -6,6 +6,7 @@ import { loadOffers } from './load';
 import { isTrafficName, isZoneName } from '../../engine/names';
 import { versionName } from '../../engine/versions';
 import { zoneName } from '../stage';
+import { roleNoun } from './roleNoun';
 
 const named = (who: string): string => (isZoneName(who) ? `존 ${zoneName(who)}` : who);
 const peer = (name: string): string => (isTrafficName(name) ? '클라이언트' : name);
@@ -28,22 +29,22 @@ export const offers: OfferTexts = {
     unplug: ({ who }) => `${who} 전원 차단`,
     processor: ({ who, amount }) => `${who} 명령당 처리 시간 ${time(amount)}`,
     stallDisk: ({ who, amount }) => `${who} 디스크 ${time(amount)} 정지`,
-    promote: ({ who }) => `${josa(who, '을/를')} 마스터로 승격`,
-    promoteUnasked: ({ who, whom }) => `${whom} 확인 없이 ${josa(who, '을/를')} 마스터로 승격`,
-    promoteUnvoted: ({ who }) => `투표 없이 ${josa(who, '을/를')} 마스터로 승격`,
+    promote: ({ who }) => `${josa(who, '을/를')} ${roleNoun.master}로 승격`,
+    promoteUnasked: ({ who, whom }) => `${whom} 확인 없이 ${josa(who, '을/를')} ${roleNoun.master}로 승격`,
+    promoteUnvoted: ({ who }) => `투표 없이 ${josa(who, '을/를')} ${roleNoun.master}로 승격`,
     detach: ({ who, whom }) => `${whom}에서 ${who} 분리`,
     follow: ({ who, whom }) => `${josa(who, '을/를')} ${whom}의 레플리카로 변경`,
     replace: ({ who }) => `투표 없이 ${who} 강제 페일오버`,
     repoint: ({ who }) => `클라이언트 접속 주소를 ${josa(who, '으로/로')} 변경`,
-    switchOver: ({ who }) => `${josa(who, '을/를')} 마스터로 승격하고 클라이언트 접속 주소 변경`,
+    switchOver: ({ who }) => `${josa(who, '을/를')} ${roleNoun.master}로 승격하고 클라이언트 접속 주소 변경`,
     rewatch: ({ who, amount }) =>
-      `${josa(who, '을/를')} 마스터로 승격하고 ${amount > 0 ? '중단된 센티널 재시작 후' : '센티널'} 감시 대상 변경`,
+      `${josa(who, '을/를')} ${roleNoun.master}로 승격하고 ${amount > 0 ? '중단된 센티널 재시작 후' : '센티널'} 감시 대상 변경`,
     join: ({ who }) => `${josa(who, '을/를')} 클러스터에 추가`,
     joinAsReplica: ({ who, whom }) => `${josa(who, '을/를')} ${whom}의 레플리카로 추가`,
     meet: ({ who, whom }) => `${josa(who, '과/와')} ${whom} 연결(MEET)`,
     addReplica: ({ who }) => `${who}의 레플리카로 쓸 서버 시작`,
     fill: ({ who }) => `${who}에 슬롯 분배`,
-    empty: ({ who }) => `${who} 슬롯을 다른 마스터로 이동`,
+    empty: ({ who }) => `${who} 슬롯을 다른 ${roleNoun.master}로 이동`,
     remove: ({ who }) => `${josa(who, '을/를')} 클러스터에서 제거`,
     forget: ({ who }) => `모든 노드에서 ${who} 제거(FORGET)`,
     shutDown: ({ who }) => `${who} 정상 종료`,
@@ -82,13 +83,13 @@ export const offers: OfferTexts = {
     unplugAll: () => '모든 서버 전원 차단',
     chaos: ({ amount }) => (amount > 0 ? '무작위 장애 시작' : '무작위 장애 중지'),
     hotKey: ({ amount }) => (amount > 0 ? '핫 키 만들기' : '모든 키를 고르게 사용'),
-    readFrom: ({ amount }) => (amount > 0 ? '레플리카에서도 읽기' : '마스터에서만 읽기'),
+    readFrom: ({ amount }) => (amount > 0 ? '레플리카에서도 읽기' : `${roleNoun.master}에서만 읽기`),
     valueSize: ({ amount }) => (amount > 0 ? `큰 값 쓰기(${size(amount)})` : '짧은 값 쓰기'),
     snapshot: () => '스냅샷 저장',
     moveSlots: ({ whom, amount }) =>
       `${amount > 1 ? `슬롯 ${amount}개를` : '이 슬롯을'} ${josa(whom, '으로/로')} 이동`,
     newReplica: ({ who }) => `${who}의 레플리카 추가`,
-    newMaster: () => '마스터를 추가하고 슬롯 나누기',
+    newMaster: () => `${roleNoun.master}를 추가하고 슬롯 나누기`,
     newSentinels: () => '센티널 3대 추가',
     makeCluster: ({ amount }) => (amount > 0 ? '클러스터 전환 계속' : '클러스터로 전환'),
     scaleIn: ({ who, amount }) => `스케일 인: ${who}${amount > 0 ? ' 및 레플리카' : ''} 제거`,
@@ -105,7 +106,9 @@ export const offers: OfferTexts = {
   costlyIn: (name, world) => `${name}(${world}에서 데이터 유실 가능)`,
   groups: {
     process: '프로세스와 링크',
-    role: '마스터와 레플리카',
+    get role() {
+      return `${roleNoun.master}와 레플리카`;
+    },
     members: '노드와 슬롯',
     promises: '쓰기 안전, 디스크, 메모리',
     machine: '장비',

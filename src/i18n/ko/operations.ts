@@ -9,6 +9,7 @@ import { say, term } from '../text';
 import type { Text } from '../text';
 import { number } from './format';
 import { migrationNotes } from './migration/notes';
+import { roleNoun } from './roleNoun';
 
 const configEpoch = term('configEpoch', 'config epoch');
 const replica = term('replica', '레플리카');
@@ -22,10 +23,11 @@ const bumps = {
 
 const manual = {
   FAILOVER: (master: string): Text =>
-    say`${master} 대신 마스터가 되라는 명령을 받고 쓰기 보류를 요청했습니다`,
+    say`${master} 대신 ${roleNoun.master}가 되라는 명령을 받고 쓰기 보류를 요청했습니다`,
   FORCE: (master: string): Text =>
-    say`${josa(master, '을/를')} 기다리지 말고 마스터가 되라는 명령을 받았습니다`,
-  TAKEOVER: (master: string): Text => say`투표 없이 ${master} 대신 마스터가 되라는 명령을 받았습니다`,
+    say`${josa(master, '을/를')} 기다리지 말고 ${roleNoun.master}가 되라는 명령을 받았습니다`,
+  TAKEOVER: (master: string): Text =>
+    say`투표 없이 ${master} 대신 ${roleNoun.master}가 되라는 명령을 받았습니다`,
 } as const;
 
 export const operations: Pick<NoteTexts, OperationNote> = {
@@ -45,7 +47,8 @@ export const operations: Pick<NoteTexts, OperationNote> = {
       ? say`${josa(about, '을/를')} 노드 목록에서 제거했습니다(한동안 가십도 무시)`
       : say`${josa(from, '을/를')} 따라 ${josa(about, '을/를')} 노드 목록에서 제거했습니다`,
   meetRepeated: ({ to }) => say`응답만 하고 연결해 오지 않는 ${to}에 MEET를 보냈습니다`,
-  leftShard: ({ master }) => say`${master} 복제를 멈추고 데이터를 지운 뒤 슬롯 없는 마스터가 됐습니다`,
+  leftShard: ({ master }) =>
+    say`${master} 복제를 멈추고 데이터를 지운 뒤 슬롯 없는 ${roleNoun.master}가 됐습니다`,
   openSlotInherited: (note) =>
     note.how === 'migrating'
       ? say`슬롯 ${note.slot}의 키를 받을 노드를 ${josa(note.with, '으로/로')} 바꿨습니다`
@@ -77,14 +80,16 @@ export const operations: Pick<NoteTexts, OperationNote> = {
   keysDeleted: ({ slots, keys }) =>
     say`더 이상 맡지 않는 슬롯 ${slotsText(slots)}의 키 ${number(keys)}개를 삭제했습니다`,
   replicaMigrated: ({ master, from }) =>
-    say`마스터를 ${from}에서 ${josa(master, '으로/로')} 바꿨습니다(${master}에 정상 ${replica} 없음)`,
+    say`${roleNoun.master}를 ${from}에서 ${josa(master, '으로/로')} 바꿨습니다(${master}에 정상 ${replica} 없음)`,
   manualFailoverStarted: ({ master, how, byMaster }) =>
-    byMaster ? say`종료하는 ${master}에서 마스터가 되라는 명령을 받았습니다` : manual[how](master),
+    byMaster
+      ? say`종료하는 ${master}에서 ${roleNoun.master}가 되라는 명령을 받았습니다`
+      : manual[how](master),
   handoverSkipped: ({ why }) =>
     say`${term('failover', '페일오버')} 없이 종료했습니다(${why === 'oldReplica' ? '이 기능이 없는 구버전 레플리카 있음' : '모든 데이터의 복제를 확인한 레플리카 없음'})`,
   writesPaused: (note) => say`${note.for}의 복제가 끝날 때까지 새 쓰기를 보류했습니다`,
   manualFailoverReady: ({ offset }) =>
-    say`${term('offset', '오프셋')} ${number(offset)}까지 마스터의 쓰기를 모두 복제했습니다`,
+    say`${term('offset', '오프셋')} ${number(offset)}까지 ${roleNoun.master}의 쓰기를 모두 복제했습니다`,
   manualFailoverTimedOut: () => say`시한을 넘겨 수동 ${term('failover', '페일오버')}를 포기했습니다`,
   writesResumed: () => say`쓰기 보류를 해제했습니다`,
   epochBumped: ({ epoch, why }) => say`${configEpoch}를 ${josa(epoch, '으로/로')} 올렸습니다(${bumps[why]})`,

@@ -5,11 +5,16 @@ import type { Outage, OutageTexts } from '../outage';
 import type { HeadlineText } from '../situation';
 import { endings } from './conditions';
 import { isAway } from './said';
+import { roleNoun } from './roleNoun';
 
 const pauses = {
   command: 'CLIENT PAUSE가 적용 중입니다.',
-  failover: '명령에 따라 레플리카로 마스터를 전환하는 중입니다.',
-  slotMigration: '다른 마스터에 슬롯을 넘기는 중입니다.',
+  get failover() {
+    return `명령에 따라 레플리카로 ${roleNoun.master}를 전환하는 중입니다.`;
+  },
+  get slotMigration() {
+    return `다른 ${roleNoun.master}에 슬롯을 넘기는 중입니다.`;
+  },
   shutdown: '종료하기 전에 레플리카를 기다립니다.',
 } as const;
 
@@ -53,7 +58,7 @@ const causes: OutageTexts = {
       ? `${subject(chained.node)} ${chained.master}의 레플리카여서 min-replicas-to-write 집계에서 빠집니다.`
       : '정상 레플리카가 min-replicas-to-write 설정보다 적습니다.',
   ],
-  noOwner: () => ['마스터가 없는 슬롯이 있습니다', ''],
+  noOwner: () => [`${roleNoun.master}가 없는 슬롯이 있습니다`, ''],
   dead: ({ node, away }) => [isAway([node], away ?? 'killed'), ''],
   frozen: ({ node }) => [isAway([node], 'frozen'), ''],
   unreachable: ({ node, alsoUnreachable: more, onlyAnswers }) => [
@@ -68,21 +73,27 @@ const causes: OutageTexts = {
     `클라이언트와 ${node} 사이의 연결이 너무 느립니다`,
     '응답이 제때 도착하지 않습니다.',
   ],
-  oldAddress: () => ['클라이언트가 아직 이전 주소를 사용합니다', '마스터의 현재 주소를 전달받지 못했습니다.'],
+  oldAddress: () => [
+    '클라이언트가 아직 이전 주소를 사용합니다',
+    `${roleNoun.master}의 현재 주소를 전달받지 못했습니다.`,
+  ],
   announcedAddress: ({ node }) => [
     `${subject(node)} 잘못된 주소를 알리고 있습니다`,
     '클라이언트가 그 주소로 리다이렉트됩니다.',
   ],
   noSentinel: () => [
-    '클라이언트가 마스터를 찾지 못합니다',
-    '마스터 주소를 알려 줄 센티널과 통신할 수 없습니다.',
+    `클라이언트가 ${roleNoun.master}를 찾지 못합니다`,
+    `${roleNoun.master} 주소를 알려 줄 센티널과 통신할 수 없습니다.`,
   ],
   clusterDown: ({ node }) => [`${subject(node)} CLUSTERDOWN 오류로 응답합니다`, ''],
   redirectLoop: () => ['슬롯 이동이 한쪽에만 설정됐습니다', '받는 노드가 IMPORTING 상태가 아닙니다.'],
-  readOnly: ({ node }) => [`클라이언트가 레플리카 ${node}에 연결합니다`, '마스터에 연결해야 합니다.'],
+  readOnly: ({ node }) => [
+    `클라이언트가 레플리카 ${node}에 연결합니다`,
+    `${roleNoun.master}에 연결해야 합니다.`,
+  ],
   masterDown: ({ node }) => [
     `레플리카 ${subject(node)} 요청을 거부합니다`,
-    '마스터와 연결돼 있지 않습니다(replica-serve-stale-data).',
+    `${roleNoun.master}와 연결돼 있지 않습니다(replica-serve-stale-data).`,
   ],
   noAuth: ({ node }) => [
     `${subject(node)} 비밀번호를 요구합니다`,

@@ -6,10 +6,11 @@ import type { ResyncSituation, ResyncSummary } from '../resync';
 import { sentences } from '../sentences';
 import { number } from './format';
 import { names, waiting } from './said';
+import { roleNoun } from './roleNoun';
 
 export const lagging: SituationTexts['lagging'] = ({ replicas, masters, node, master, behind }) => {
-  const cause = `${josa(names(replicas, '레플리카'), '과/와')} ${names(masters, '마스터')} 사이의 연결 상태가 나쁩니다`;
-  const line = `지금 ${masters.length === 1 ? masters[0] : '마스터'}에 장애가 나면 최근 쓰기가 유실될 수 있습니다.`;
+  const cause = `${josa(names(replicas, '레플리카'), '과/와')} ${names(masters, roleNoun.master)} 사이의 연결 상태가 나쁩니다`;
+  const line = `지금 ${masters.length === 1 ? masters[0] : roleNoun.master}에 장애가 나면 최근 쓰기가 유실될 수 있습니다.`;
   return behind > 0
     ? {
         headline: `${josa(node, '이/가')} ${master}보다 ${waiting(behind)} 뒤처져 있습니다`,

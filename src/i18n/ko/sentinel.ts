@@ -4,13 +4,20 @@ import type { NoteTexts, SentinelNoteType } from '../catalogue';
 import { readable } from '../wire';
 import { josa } from '../josa';
 import { say, term } from '../text';
+import { roleNoun } from './roleNoun';
 
 const sdown = term('sdown', 'SDOWN');
 const odown = term('odown', 'ODOWN');
 const epoch = term('epoch', '에포크');
 const tilt = term('tilt', 'TILT');
 
-const roles: Readonly<Record<string, string>> = { master: '마스터', slave: '레플리카', replica: '레플리카' };
+const roles: Readonly<Record<string, string>> = {
+  get master() {
+    return roleNoun.master;
+  },
+  slave: '레플리카',
+  replica: '레플리카',
+};
 
 export const sentinelNotes: Pick<NoteTexts, SentinelNoteType> = {
   '+monitor': ({ about, quorum }) =>
@@ -19,7 +26,7 @@ export const sentinelNotes: Pick<NoteTexts, SentinelNoteType> = {
   '+reset-master': ({ about }) => say`${about} 그룹에서 수집한 정보를 모두 지웠습니다`,
   '+sdown': ({ about, context }) =>
     context?.symptom === 'isReplica'
-      ? say`마스터 ${josa(about, '이/가')} 오랫동안 레플리카라고 응답해 다운으로 판단했습니다(${sdown})`
+      ? say`${roleNoun.master} ${josa(about, '이/가')} 오랫동안 레플리카라고 응답해 다운으로 판단했습니다(${sdown})`
       : say`${about}의 ${context?.symptom === 'error' ? '정상 ' : ''}응답을 오래 받지 못해 다운으로 판단했습니다(${sdown})`,
   '-sdown': ({ about }) => say`${about}의 ${sdown} 표시를 해제했습니다`,
   downReported: ({ about, by, count, quorum }) =>
@@ -44,27 +51,28 @@ export const sentinelNotes: Pick<NoteTexts, SentinelNoteType> = {
   '+selected-slave': ({ about }) => say`승격할 레플리카로 ${josa(about, '을/를')} 선택했습니다`,
   '+failover-state-send-slaveof-noone': ({ about }) => say`${about} 승격을 준비했습니다`,
   '+failover-state-wait-promotion': ({ about }) =>
-    say`${about}에 승격을 명령하고 마스터가 되기를 기다렸습니다`,
+    say`${about}에 승격을 명령하고 ${roleNoun.master}가 되기를 기다렸습니다`,
   '+promoted-slave': (note) => say`${note.about}의 승격을 확인했습니다(config epoch ${note.epoch})`,
   '+failover-state-reconf-slaves': () =>
-    say`새 마스터를 안내하고 나머지 레플리카의 마스터를 바꾸기 시작했습니다`,
-  '+slave-reconf-sent': ({ about }) => say`${about}에 새 마스터를 복제하라고 명령했습니다`,
-  '+slave-reconf-inprog': ({ about }) => say`${about}의 새 마스터 연결을 확인했습니다`,
-  '+slave-reconf-done': ({ about }) => say`${about}의 새 마스터 동기화를 확인했습니다`,
+    say`새 ${roleNoun.master}를 안내하고 나머지 레플리카의 ${roleNoun.master}를 바꾸기 시작했습니다`,
+  '+slave-reconf-sent': ({ about }) => say`${about}에 새 ${roleNoun.master}를 복제하라고 명령했습니다`,
+  '+slave-reconf-inprog': ({ about }) => say`${about}의 새 ${roleNoun.master} 연결을 확인했습니다`,
+  '+slave-reconf-done': ({ about }) => say`${about}의 새 ${roleNoun.master} 동기화를 확인했습니다`,
   '-slave-reconf-sent-timeout': ({ about }) =>
-    say`${about}의 마스터 변경을 더 기다리지 않기로 했습니다(시한 초과)`,
+    say`${about}의 ${roleNoun.master} 변경을 더 기다리지 않기로 했습니다(시한 초과)`,
   '+slave-reconf-sent-be': ({ about }) =>
-    say`${about}에 새 마스터를 복제하라고 명령했습니다(완료는 기다리지 않음)`,
+    say`${about}에 새 ${roleNoun.master}를 복제하라고 명령했습니다(완료는 기다리지 않음)`,
   '+failover-end': ({ about }) => say`${about} 페일오버를 마쳤습니다`,
   '+failover-end-for-timeout': ({ about }) => say`시한을 넘겨 ${about} 페일오버를 끝냈습니다`,
   '-failover-abort-not-elected': ({ about }) =>
     say`${about} 페일오버를 포기했습니다(시한 안에 리더로 선출되지 못함)`,
   '-failover-abort-no-good-slave': ({ about }) => say`${about} 페일오버를 포기했습니다(승격할 레플리카 없음)`,
   '-failover-abort-master-timeout': ({ about }) =>
-    say`${about} 페일오버를 포기했습니다(시한 안에 마스터에 전환을 요청하지 못함)`,
+    say`${about} 페일오버를 포기했습니다(시한 안에 ${roleNoun.master}에 전환을 요청하지 못함)`,
   '-failover-abort-slave-timeout': ({ about }) =>
     say`${about} 페일오버를 포기했습니다(선택한 레플리카의 승격 확인 시한 초과)`,
-  '+switch-master': ({ from, to }) => say`구독 중인 클라이언트에 새 마스터를 알렸습니다(${from} → ${to})`,
+  '+switch-master': ({ from, to }) =>
+    say`구독 중인 클라이언트에 새 ${roleNoun.master}를 알렸습니다(${from} → ${to})`,
   '+config-update-from': (note) => say`${note.about}에서 최신 구성을 받았습니다(config epoch ${note.epoch})`,
   '+slave': ({ about }) => say`레플리카 ${josa(about, '을/를')} 감시하기 시작했습니다`,
   '+sentinel': ({ about }) => say`다른 센티널 ${josa(about, '을/를')} 발견했습니다`,
@@ -73,9 +81,10 @@ export const sentinelNotes: Pick<NoteTexts, SentinelNoteType> = {
     say`${about}의 역할이 ${roles[role] ?? role}로 바뀐 것을 확인했습니다(센티널의 목록과 같음)`,
   '-role-change': ({ about, role }) =>
     say`${about}의 역할이 ${roles[role] ?? role}로 바뀐 것을 확인했습니다(센티널의 목록과 다름)`,
-  '+convert-to-slave': ({ about }) => say`마스터로 동작하는 ${about}에 현재 마스터를 복제하라고 명령했습니다`,
+  '+convert-to-slave': ({ about }) =>
+    say`${roleNoun.master}로 동작하는 ${about}에 현재 ${roleNoun.master}를 복제하라고 명령했습니다`,
   '+fix-slave-config': ({ about }) =>
-    say`다른 서버를 복제하는 ${about}에 현재 마스터를 복제하라고 명령했습니다`,
+    say`다른 서버를 복제하는 ${about}에 현재 ${roleNoun.master}를 복제하라고 명령했습니다`,
   '+sentinel-address-switch': ({ about }) => say`${about}의 주소 변경을 확인했습니다`,
   '+sentinel-invalid-addr': ({ about }) =>
     say`${josa(about, '을/를')} 목록에서 제거했습니다(같은 주소에 다른 센티널 있음)`,

@@ -26,6 +26,7 @@ import {
 } from './said';
 import { migrating } from './migration/story';
 import { lagging, resyncs } from './resync';
+import { roleNoun } from './roleNoun';
 
 const STEADY = '서비스 중단은 없었습니다.';
 
@@ -39,7 +40,7 @@ function refusal(refused: RefusedRequests, gone: readonly string[] = [], when = 
   const what = {
     all: '클러스터는 모든 키의 읽기와 쓰기를 거부합니다.',
     writes: '클러스터는 모든 쓰기를 거부합니다.',
-    own: `${names(gone, '마스터')}의 키는 읽고 쓸 수 없습니다.`,
+    own: `${names(gone, roleNoun.master)}의 키는 읽고 쓸 수 없습니다.`,
     everyRequest: '모든 읽기와 쓰기가 실패합니다.',
     someReads: '모든 쓰기와 일부 읽기가 실패합니다.',
     everyKey: '모든 키의 쓰기가 실패합니다.',
@@ -67,10 +68,10 @@ const stopping = {
 };
 
 function sharing({ masters, replicas, each, stops }: SituationOf<'quiet'>): string {
-  if (replicas === 0) return `레플리카가 없어, 마스터 하나가 멈추면 ${stopping[stops]}.`;
+  if (replicas === 0) return `레플리카가 없어, ${roleNoun.master} 하나가 멈추면 ${stopping[stops]}.`;
   return each === null || masters === 1
     ? `레플리카 ${number(replicas)}대가 데이터를 복제합니다.`
-    : `마스터마다 레플리카 ${each}대가 데이터를 복제합니다.`;
+    : `${roleNoun.master}마다 레플리카 ${each}대가 데이터를 복제합니다.`;
 }
 
 function missing({ timeout, scripted, atRisk: open }: SituationOf<'unnoticed'>): string {
@@ -82,7 +83,7 @@ function missing({ timeout, scripted, atRisk: open }: SituationOf<'unnoticed'>):
 }
 
 function silence({ node, how, command }: SituationOf<'suspected'>): string {
-  if (how === 'partly') return `다른 마스터가 ${node}의 응답을 받지 못합니다`;
+  if (how === 'partly') return `다른 ${roleNoun.master}가 ${node}의 응답을 받지 못합니다`;
   if (how === 'busy') return `${josa(node, '이/가')} ${work(command)} 때문에 응답하지 못합니다`;
   return `${josa(node, '이/가')} ${how === 'isolated' ? '다른 노드에 ' : ''}응답하지 않습니다`;
 }
@@ -90,12 +91,12 @@ function silence({ node, how, command }: SituationOf<'suspected'>): string {
 function suspicion({ have, need, atRisk: open }: SituationOf<'suspected'>): string {
   if (open > 0) return `클라이언트 연결은 유지됩니다. ${atRisk(open)}`;
   return have < need
-    ? `마스터 ${need}대가 장애로 판단하면 FAIL로 확정됩니다.`
-    : `마스터 ${have}대가 장애로 판단했습니다. 서로 확인하면 FAIL로 확정됩니다.`;
+    ? `${roleNoun.master} ${need}대가 장애로 판단하면 FAIL로 확정됩니다.`
+    : `${roleNoun.master} ${have}대가 장애로 판단했습니다. 서로 확인하면 FAIL로 확정됩니다.`;
 }
 
 function voting({ nodes, masters, need, yes, refused }: SituationOf<'asksVotes'>): string {
-  const rule = `${nodes.length > 1 ? '각각 ' : ''}마스터 ${need}대의 표가 필요합니다.`;
+  const rule = `${nodes.length > 1 ? '각각 ' : ''}${roleNoun.master} ${need}대의 표가 필요합니다.`;
   if (yes.length === 0 || nodes.length > 1) return `${rule} ${refusal(refused, masters, '그동안')}`;
   return yes.length === 1
     ? `${rule} ${josa(yes[0] ?? '', '이/가')} 찬성했습니다.`
@@ -103,8 +104,12 @@ function voting({ nodes, masters, need, yes, refused }: SituationOf<'asksVotes'>
 }
 
 const returns = {
-  claims: '다른 노드가 승격됐지만 아직 자신을 마스터로 인식합니다.',
-  kept: '슬롯을 맡은 마스터는 최소 노드 타임아웃의 2배 동안 FAIL로 남습니다.',
+  get claims() {
+    return `다른 노드가 승격됐지만 아직 자신을 ${roleNoun.master}로 인식합니다.`;
+  },
+  get kept() {
+    return `슬롯을 맡은 ${roleNoun.master}는 최소 노드 타임아웃의 2배 동안 FAIL로 남습니다.`;
+  },
   doubted: '아직 장애 표시를 해제하지 않은 노드가 있습니다.',
   waits: '서비스를 재개하기 전에 다른 노드의 최신 정보를 잠시 기다립니다.',
 } as const;
@@ -113,25 +118,25 @@ export const situations: SituationTexts = {
   quiet: (world) => ({
     headline:
       world.masters === 1
-        ? '마스터 1대가 모든 키를 맡습니다'
-        : `마스터 ${number(world.masters)}대가 모든 키를 나눠 맡습니다`,
+        ? `${roleNoun.master} 1대가 모든 키를 맡습니다`
+        : `${roleNoun.master} ${number(world.masters)}대가 모든 키를 나눠 맡습니다`,
     line: sharing(world),
   }),
   ready: ({ masters, replicas, waiting: uncopied }) => ({
     headline: '클러스터가 준비됐습니다',
-    line: `마스터 ${number(masters)}대가 모든 키를 맡고, 레플리카 ${uncopied > 0 ? `${number(uncopied)}대가 첫 전체 복사를 기다립니다` : `${number(replicas)}대가 데이터를 복제합니다`}.`,
+    line: `${roleNoun.master} ${number(masters)}대가 모든 키를 맡고, 레플리카 ${uncopied > 0 ? `${number(uncopied)}대가 첫 전체 복사를 기다립니다` : `${number(replicas)}대가 데이터를 복제합니다`}.`,
   }),
   unformed: ({ nodes, allRun }) => ({
     headline: `서버 ${number(nodes)}대가 아직 클러스터로 묶이지 않았습니다`,
     line: `redis-cli --cluster create 명령으로${allRun ? ' 클러스터를 만들고 슬롯을 나눕니다' : '는 실행 중인 서버만 묶을 수 있습니다'}.`,
   }),
   unowned: ({ count, range, down, reads, refused }) => ({
-    headline: `${range ? `슬롯 ${josa(rangeText(range), '을/를')}` : `슬롯 ${number(count)}개를`} 맡은 마스터가 없습니다`,
+    headline: `${range ? `슬롯 ${josa(rangeText(range), '을/를')}` : `슬롯 ${number(count)}개를`} 맡은 ${roleNoun.master}가 없습니다`,
     line:
       refused !== 'some' && refused !== 'own' && refused !== 'none'
         ? refusal(refused)
         : down.length > 0
-          ? `이 슬롯의 키는 사용할 수 없고, ${josa(names(down, '마스터'), '은/는')} ${reads ? '읽기와 ' : ''}쓰기를 모두 거부합니다.`
+          ? `이 슬롯의 키는 사용할 수 없고, ${josa(names(down, roleNoun.master), '은/는')} ${reads ? '읽기와 ' : ''}쓰기를 모두 거부합니다.`
           : '이 슬롯의 키는 읽고 쓸 수 없습니다.',
   }),
   lagging,
@@ -149,8 +154,8 @@ export const situations: SituationTexts = {
 
   unnoticed: (gone) => ({
     headline: gone.partly
-      ? `${josa(names(gone.nodes), '이/가')} 다른 마스터와 단절됐습니다`
-      : isAway(gone.nodes, gone.away, '마스터'),
+      ? `${josa(names(gone.nodes), '이/가')} 다른 ${roleNoun.master}와 단절됐습니다`
+      : isAway(gone.nodes, gone.away, roleNoun.master),
     line: missing(gone),
   }),
   suspected: (suspect) => ({ headline: silence(suspect), line: suspicion(suspect) }),
@@ -184,31 +189,31 @@ export const situations: SituationTexts = {
     line: sentences('서로 이전 주소로 연결을 시도합니다.', refusal(refused)),
   }),
   noQuorum: ({ nodes, have, need, refused }) => ({
-    headline: `${names(nodes, '마스터')} 페일오버가 불가능합니다`,
+    headline: `${names(nodes, roleNoun.master)} 페일오버가 불가능합니다`,
     line: sentences(
-      `마스터 ${need}대의 표가 필요한데, 투표할 수 있는 마스터${have === 0 ? '가 없습니다' : `는 ${have}대뿐입니다`}.`,
+      `${roleNoun.master} ${need}대의 표가 필요한데, 투표할 수 있는 ${roleNoun.master}${have === 0 ? '가 없습니다' : `는 ${have}대뿐입니다`}.`,
       briefly[refused],
     ),
   }),
   minority: ({ nodes, refused }) => ({
-    headline: `${josa(names(nodes, '마스터'), '이/가')} 과반수와 통신할 수 없습니다`,
-    line: sentences('페일오버에 합의할 마스터도 부족합니다.', refusal(refused, nodes)),
+    headline: `${josa(names(nodes, roleNoun.master), '이/가')} 과반수와 통신할 수 없습니다`,
+    line: sentences(`페일오버에 합의할 ${roleNoun.master}도 부족합니다.`, refusal(refused, nodes)),
   }),
   noReplica: ({ nodes, refused }) => ({
-    headline: `${josa(names(nodes, '마스터'), '을/를')} 대신할 레플리카가 없습니다`,
+    headline: `${josa(names(nodes, roleNoun.master), '을/를')} 대신할 레플리카가 없습니다`,
     line: refusal(refused, nodes) || '실행 중인 레플리카가 있어야 페일오버할 수 있습니다.',
   }),
   replicaCutOff: ({ node, replica, have, need, refused }) => ({
     headline: `${josa(replica, '은/는')} ${josa(node, '을/를')} 대신할 수 없습니다`,
     line: sentences(
-      `다른 마스터 ${need}대의 표가 필요한데, ${have === 0 ? '한 대와도 통신할 수 없습니다' : `${have}대와만 통신됩니다`}.`,
+      `다른 ${roleNoun.master} ${need}대의 표가 필요한데, ${have === 0 ? '한 대와도 통신할 수 없습니다' : `${have}대와만 통신됩니다`}.`,
       briefly[refused],
     ),
   }),
   dataTooOld: ({ node, replica, never }) => ({
     headline: `${josa(replica, '은/는')} ${josa(node, '을/를')} 대신할 수 없습니다`,
     line: never
-      ? `시작하거나 마스터를 바꾼 뒤 아직 ${josa(node, '과/와')} 동기화하지 못했습니다.`
+      ? `시작하거나 ${roleNoun.master}를 바꾼 뒤 아직 ${josa(node, '과/와')} 동기화하지 못했습니다.`
       : `${josa(node, '과/와')} 연결이 너무 오래 끊겨 최신 데이터가 없습니다.`,
   }),
   forbidden: ({ node, replica }) => ({
@@ -216,8 +221,11 @@ export const situations: SituationTexts = {
     line: 'cluster-replica-no-failover 설정 때문에 투표를 요청하지 않습니다.',
   }),
   forgotten: ({ node, by, refused }) => ({
-    headline: `${josa(names(by, '마스터'), '이/가')} 응답 없는 ${josa(node, '을/를')} 노드 목록에서 제거했습니다`,
-    line: sentences('CLUSTER FORGET 때문에 레플리카에 투표할 마스터가 부족합니다.', refusal(refused, [node])),
+    headline: `${josa(names(by, roleNoun.master), '이/가')} 응답 없는 ${josa(node, '을/를')} 노드 목록에서 제거했습니다`,
+    line: sentences(
+      `CLUSTER FORGET 때문에 레플리카에 투표할 ${roleNoun.master}가 부족합니다.`,
+      refusal(refused, [node]),
+    ),
   }),
   retry: ({ replica, have, need }) => ({
     headline: `${josa(replica, '이/가')} 과반수를 얻지 못했습니다`,
@@ -225,15 +233,15 @@ export const situations: SituationTexts = {
   }),
 
   switchover: ({ nodes, old }) => ({
-    headline: `${josa(names(nodes, '레플리카'), '이/가')} 새 마스터가 됐습니다`,
+    headline: `${josa(names(nodes, '레플리카'), '이/가')} 새 ${roleNoun.master}가 됐습니다`,
     line: old
       ? `아직 ${old}에 요청하는 클라이언트는 쓰기를 할 수 없습니다.`
-      : '다른 마스터도 새 슬롯 정보를 받으면 요청 처리를 재개합니다.',
+      : `다른 ${roleNoun.master}도 새 슬롯 정보를 받으면 요청 처리를 재개합니다.`,
   }),
   promoted: ({ nodes, busy, ...cost }) => ({
     headline: cost.overlaps
       ? SERVED_AGAIN
-      : `${josa(names(nodes, '레플리카'), '이/가')} 새 마스터가 됐습니다`,
+      : `${josa(names(nodes, '레플리카'), '이/가')} 새 ${roleNoun.master}가 됐습니다`,
     line: sentences(
       busy?.node ? `${busy.node}의 ${work(busy.command)}이 너무 오래 걸렸습니다.` : '',
       costOf(cost, STEADY),
@@ -249,7 +257,7 @@ export const situations: SituationTexts = {
       takesWrites
         ? `${josa(node, '은/는')} 아직 쓰기를 받습니다.`
         : isReplaced
-          ? `${josa(node, '은/는')} 마스터가 바뀌었다는 알림을 받지 못했습니다.`
+          ? `${josa(node, '은/는')} ${roleNoun.master}가 바뀌었다는 알림을 받지 못했습니다.`
           : '두 노드의 슬롯 정보가 다릅니다.',
       open > 0 ? atRisk(open) : '',
     ),
@@ -262,7 +270,7 @@ export const situations: SituationTexts = {
   }),
   rejoined: ({ node, master, ...cost }) => ({
     headline: `${josa(node, '이/가')} ${master}의 레플리카가 됐습니다`,
-    line: `그사이 ${josa(master, '이/가')} 마스터로 승격됐습니다. ${hasLoss(cost) ? lossOf(cost) : `${master}의 데이터를 복제합니다.`}`,
+    line: `그사이 ${josa(master, '이/가')} ${roleNoun.master}로 승격됐습니다. ${hasLoss(cost) ? lossOf(cost) : `${master}의 데이터를 복제합니다.`}`,
   }),
   recovered: (cost) => ({ headline: SERVED_AGAIN, line: costOf(cost, STEADY) }),
 
@@ -279,7 +287,7 @@ export const situations: SituationTexts = {
           ),
   }),
   handedOver: ({ node, master, ...cost }) => ({
-    headline: cost.overlaps ? SERVED_AGAIN : `${josa(node, '이/가')} 새 마스터가 됐습니다`,
+    headline: cost.overlaps ? SERVED_AGAIN : `${josa(node, '이/가')} 새 ${roleNoun.master}가 됐습니다`,
     line: cost.overlaps
       ? costOf(cost, '')
       : `명령에 따라 ${master}의 역할을 넘겨받았습니다. ${costOf(cost, '서비스 중단 없음.')}`,
@@ -297,7 +305,7 @@ export const situations: SituationTexts = {
     headline:
       from && to
         ? `슬롯이 ${from}에서 ${josa(to, '으로/로')} 이동하고 있습니다`
-        : '슬롯이 마스터 사이에서 이동하고 있습니다',
+        : `슬롯이 ${roleNoun.master} 사이에서 이동하고 있습니다`,
     line: '그동안에도 모든 키를 읽고 쓸 수 있습니다. 이미 옮겨진 키는 ASK로 안내합니다.',
   }),
   astray: (cost) =>
@@ -305,7 +313,7 @@ export const situations: SituationTexts = {
       ? {
           headline: `OK 응답을 받은 쓰기 ${number(cost.atRisk)}개가 유실될 수 있습니다`,
           line: sentences(
-            '이대로라면 슬롯을 담당하는 마스터에서 읽을 수 없습니다.',
+            `이대로라면 슬롯을 담당하는 ${roleNoun.master}에서 읽을 수 없습니다.`,
             cost.lost + cost.keysLost > 0 ? lossOf({ ...cost, atRisk: 0 }) : '',
           ),
         }
@@ -322,7 +330,7 @@ export const situations: SituationTexts = {
     line: sentences(
       how === 'hard'
         ? '이전에 맡던 슬롯은 서비스되지 않습니다.'
-        : '슬롯을 처리하지 않지만 다른 노드는 아직 담당 마스터로 인식합니다.',
+        : `슬롯을 처리하지 않지만 다른 노드는 아직 담당 ${roleNoun.master}로 인식합니다.`,
       heir ? `CLUSTER FAILOVER FORCE 명령으로 ${josa(heir, '을/를')} 승격할 수 있습니다.` : '',
     ),
   }),
@@ -370,7 +378,7 @@ export const situations: SituationTexts = {
           line:
             open > 0
               ? `서비스는 계속됩니다. ${atRisk(open)}`
-              : `서비스 영향은 없지만, ${names(masters, '마스터')}${alone ? '에 남은 레플리카가 없습니다' : '의 레플리카가 줄었습니다'}.`,
+              : `서비스 영향은 없지만, ${names(masters, roleNoun.master)}${alone ? '에 남은 레플리카가 없습니다' : '의 레플리카가 줄었습니다'}.`,
         },
   orphaned: ({ node, master, count: has, isDue }) => ({
     headline: isDue
@@ -379,12 +387,12 @@ export const situations: SituationTexts = {
     line: isDue ? '예비 레플리카는 5초를 기다린 뒤에 옮겨 갑니다.' : '서비스 영향은 없습니다.',
   }),
   clusterDown: ({ why, nodes, everywhere, reads }) => ({
-    headline: `${josa(everywhere ? '클러스터' : names(nodes, '마스터'), '이/가')} 모든 ${reads ? '읽기와 ' : ''}쓰기를 거부합니다`,
+    headline: `${josa(everywhere ? '클러스터' : names(nodes, roleNoun.master), '이/가')} 모든 ${reads ? '읽기와 ' : ''}쓰기를 거부합니다`,
     line: {
-      uncovered: '정상 마스터가 없는 슬롯이 있다고 판단합니다.',
-      openImport: '슬롯 이동이 끝나지 않았습니다. 받는 노드는 그 슬롯에 정상 마스터가 없다고 판단합니다.',
-      minority: '마스터는 과반수와 통신이 끊기면 서비스를 멈춥니다.',
-      waiting: '시작하거나 다시 연결된 마스터는 잠시 기다린 뒤 요청을 처리합니다.',
+      uncovered: `정상 ${roleNoun.master}가 없는 슬롯이 있다고 판단합니다.`,
+      openImport: `슬롯 이동이 끝나지 않았습니다. 받는 노드는 그 슬롯에 정상 ${roleNoun.master}가 없다고 판단합니다.`,
+      minority: `${roleNoun.master}는 과반수와 통신이 끊기면 서비스를 멈춥니다.`,
+      waiting: `시작하거나 다시 연결된 ${roleNoun.master}는 잠시 기다린 뒤 요청을 처리합니다.`,
     }[why],
   }),
 };

@@ -2,6 +2,7 @@
 import type { ChapterTexts, SummaryOf } from '../chapters';
 import { josa } from '../josa';
 import { length, number } from './format';
+import { roleNoun } from './roleNoun';
 
 export const claimed: ChapterTexts['summaries']['claimed'] = {
   title: ({ node, slot, rival, step }) =>
@@ -20,7 +21,7 @@ export const claimed: ChapterTexts['summaries']['claimed'] = {
 
 const unevenLine = (uneven: SummaryOf<'moved'>['uneven']): string =>
   uneven
-    ? ` 다만 마스터별 슬롯 수가 고르지 않습니다(${uneven.map(({ node, slots }) => `${node} ${number(slots)}개`).join(', ')}).`
+    ? ` 다만 ${roleNoun.master}별 슬롯 수가 고르지 않습니다(${uneven.map(({ node, slots }) => `${node} ${number(slots)}개`).join(', ')}).`
     : '';
 
 const stateLine = ({ from, step, hasFailed, emptied, uneven }: SummaryOf<'moved'>): string =>

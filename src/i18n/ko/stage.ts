@@ -30,9 +30,12 @@ import { clients } from './clients';
 import { flow } from './flow';
 import { list, number } from './format';
 import { shards } from './shards';
+import { roleNoun } from './roleNoun';
 
 export const role: Readonly<Record<NodeView['role'], string>> = {
-  master: '마스터',
+  get master() {
+    return roleNoun.master;
+  },
   replica: '레플리카',
   sentinel: '센티널',
 };
@@ -66,7 +69,9 @@ export const stateOf = (node: NodeView): string =>
 const lagNotes = {
   lacksWrites: '일부 쓰기 누락',
   hasNoKeys: '비어 있음',
-  followsOld: '이전 마스터를 따름',
+  get followsOld() {
+    return `이전 ${roleNoun.master}를 따름`;
+  },
   ownWrites: '직접 쓰기로 변경됨',
 };
 
@@ -119,14 +124,22 @@ export const inZone = ({ zone }: NodeView, standing: string): string =>
   zone === null ? standing : `존 ${zoneName(zone)} · ${standing}`;
 
 export const roles: Readonly<Record<ServerRoleLabel, string>> = {
-  master: role.master,
+  get master() {
+    return roleNoun.master;
+  },
   replica: role.replica,
   candidate: '후보',
   left: '제거됨',
-  former: '이전 마스터',
+  get former() {
+    return `이전 ${roleNoun.master}`;
+  },
   dead: state.dead,
-  second: '또 다른 마스터',
-  promoted: '새 마스터',
+  get second() {
+    return `또 다른 ${roleNoun.master}`;
+  },
+  get promoted() {
+    return `새 ${roleNoun.master}`;
+  },
   spare: '새 서버',
 };
 
@@ -165,7 +178,9 @@ export const states: Readonly<Record<StateKind, StateText>> = {
   ...shared,
   unserved: (node) => [`${slotsLine(node)} 서비스 중단`, '서비스 중단'],
   suspected: ({ process }, { doubt }) => [
-    process === 'frozen' ? `${state.frozen} · 장애 의심` : `장애 의심 · 마스터 ${doubt?.need ?? 0}대 필요`,
+    process === 'frozen'
+      ? `${state.frozen} · 장애 의심`
+      : `장애 의심 · ${roleNoun.master} ${doubt?.need ?? 0}대 필요`,
     '장애 의심',
   ],
   failed: ({ downBecause }) =>
@@ -192,7 +207,7 @@ export const states: Readonly<Record<StateKind, StateText>> = {
     refusals[refusedVote],
     '투표 거부',
   ],
-  deposed: () => ['새 마스터를 아직 감지 못함', '페일오버 미감지'],
+  deposed: () => [`새 ${roleNoun.master}를 아직 감지 못함`, '페일오버 미감지'],
   stillWrites: () => ['아직 쓰기를 받음'],
   someWrites: () => ['일부 쓰기 처리', '쓰기 처리'],
   allWrites: () => ['모든 쓰기 처리'],
@@ -222,13 +237,13 @@ export const states: Readonly<Record<StateKind, StateText>> = {
   cannotCopy: () => ['전체 복사 읽기 실패', '복사 실패'],
   copiesAgain: ({ copyLoop }) => [`전체 복사 반복 · ${copyLoop?.attempts}회째`, '전체 복사 반복'],
   copying: ({ copying }) => [`전체 복사 ${percentOf(copying ?? 0)}`],
-  noMaster: () => ['마스터를 찾지 못함', '마스터 없음'],
+  noMaster: () => [`${roleNoun.master}를 찾지 못함`, `${roleNoun.master} 없음`],
   awaitsCopy: () => ['첫 복사 대기'],
   parted: () => ['복제 연결 대기'],
   behind: (_, { behind }) => [`${seconds(behind ?? 0)}초 뒤처짐`],
   lacksWrites: () => [lagNotes.lacksWrites, '쓰기 누락'],
   hasNoKeys: () => [lagNotes.hasNoKeys],
-  followsOld: () => [lagNotes.followsOld, '이전 마스터 따름'],
+  followsOld: () => [lagNotes.followsOld, `이전 ${roleNoun.master} 따름`],
   ownWrites: () => [lagNotes.ownWrites, '직접 변경됨'],
   keepsUp: () => [],
   up: () => [],
@@ -275,7 +290,9 @@ export const stage: StageTexts = {
   scriptFailed: '스크립트 실패',
   wroteAndFailed: '쓰기 후 실패',
   stale: (from) => `${from}의 오래된 값`,
-  seeks: '마스터 조회',
+  get seeks() {
+    return `${roleNoun.master} 조회`;
+  },
   migrationEnds: ['슬롯 보내는 중', '슬롯 받는 중'],
   redirectTo: (server) => `→ ${server}`,
   says: (kind, about) =>
@@ -294,8 +311,8 @@ export const stage: StageTexts = {
   voteShortage: ({ have, need }, role) =>
     role === 'master'
       ? [
-          `요청 거부 · 마스터 ${need}대 필요, ${have}대뿐`,
-          `마스터 ${need}대 필요, ${have}대뿐`,
+          `요청 거부 · ${roleNoun.master} ${need}대 필요, ${have}대뿐`,
+          `${roleNoun.master} ${need}대 필요, ${have}대뿐`,
           '과반수와 끊김',
         ]
       : [`${need}표 필요, ${have === 0 ? '받을 표 없음' : `${have}표만 가능`}`, `${need - have}표 부족`],

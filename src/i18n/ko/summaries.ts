@@ -4,6 +4,7 @@ import type { DetailsTexts } from '../details';
 import type { SharedKind, StateKind, Status, WatchKind } from '../stage';
 import { roles, slotsOf } from './stage';
 import { josa } from '../josa';
+import { roleNoun } from './roleNoun';
 
 const causes: Readonly<Record<OutageCause, (node: string) => string>> = {
   loading: (node) => `${node} 데이터 로딩 중`,
@@ -20,12 +21,12 @@ const causes: Readonly<Record<OutageCause, (node: string) => string>> = {
   retransmission: () => 'TCP 재전송 대기',
   slowLink: (node) => `${node} 쪽 링크 지연`,
   oldAddress: () => '클라이언트가 이전 주소 사용',
-  noSentinel: () => '마스터를 알려 줄 센티널에 연결 불가',
+  noSentinel: () => `${roleNoun.master}를 알려 줄 센티널에 연결 불가`,
   clusterDown: (node) => `${node}의 응답은 CLUSTERDOWN`,
-  announcedAddress: () => '마스터가 잘못된 주소를 알림',
+  announcedAddress: () => `${roleNoun.master}가 잘못된 주소를 알림`,
   redirectLoop: () => '슬롯을 받을 노드가 IMPORTING 상태가 아님',
   readOnly: (node) => `클라이언트가 레플리카 ${node}에 접속`,
-  masterDown: (node) => `${node}의 마스터 연결 끊김`,
+  masterDown: (node) => `${node}의 ${roleNoun.master} 연결 끊김`,
   noAuth: (node) => `${node} 비밀번호 필요`,
   maxClients: (node) => `${node} 연결 수 초과`,
 };
@@ -40,7 +41,7 @@ const failing = (blocker: Blocker | null, readsFail = false): string =>
 
 const shared: Readonly<Record<SharedKind, (node: NodeView, status: Pick<Status, 'others'>) => string>> = {
   dead: ({ name }, { others: [successor] }) =>
-    `${name} 종료됨${successor ? ` · 현재 마스터는 ${successor}` : ''}`,
+    `${name} 종료됨${successor ? ` · 현재 ${roleNoun.master}는 ${successor}` : ''}`,
   frozen: ({ name }) => `${name} 정지됨 · 응답 없음`,
   cutOff: ({ name }) => `${name} 네트워크 단절`,
   linkCut: ({ name }, { others }) =>
@@ -49,7 +50,7 @@ const shared: Readonly<Record<SharedKind, (node: NodeView, status: Pick<Status, 
 
 function role({ name, role: own, master, linkUp }: ServerView): string {
   if (master === null) return `${name} · ${roles[own]}`;
-  return linkUp ? `${name} · ${master}의 레플리카` : `${name} · 마스터 ${master} 연결 끊김`;
+  return linkUp ? `${name} · ${master}의 레플리카` : `${name} · ${roleNoun.master} ${master} 연결 끊김`;
 }
 
 const servers: Readonly<Record<StateKind, DetailsTexts['says']['server']>> = {
@@ -73,13 +74,14 @@ const servers: Readonly<Record<StateKind, DetailsTexts['says']['server']>> = {
     `${name} ${ending === 'crashes' ? '비정상 ' : ''}종료 중${ending === 'saves' ? ' · 데이터 저장' : ''}`,
   shutsDown: ({ name }) => `${name} 종료 중 · 레플리카 복제 대기`,
   refusesVote: ({ name }) => `${josa(name, '이/가')} 투표를 거부했습니다.`,
-  deposed: ({ name }) => `${name} · 새 마스터를 아직 감지 못함`,
-  stillWrites: ({ name }) => `${name} · 이전 마스터지만 아직 쓰기를 받음`,
+  deposed: ({ name }) => `${name} · 새 ${roleNoun.master}를 아직 감지 못함`,
+  stillWrites: ({ name }) => `${name} · 이전 ${roleNoun.master}지만 아직 쓰기를 받음`,
   someWrites: ({ name }) => `${name} · 일부 클라이언트의 쓰기만 처리`,
-  allWrites: ({ name }) => `${name} · 마스터`,
-  noWrites: ({ name }) => `${name} · 마스터지만 처리하는 쓰기 없음`,
-  barred: ({ name }) => `${name} · 마스터지만 클라이언트와 단절됨`,
-  blocked: ({ name }, { blocker, readsFail }) => `${name} · 마스터지만 ${failing(blocker, readsFail)}`,
+  allWrites: ({ name }) => `${name} · ${roleNoun.master}`,
+  noWrites: ({ name }) => `${name} · ${roleNoun.master}지만 처리하는 쓰기 없음`,
+  barred: ({ name }) => `${name} · ${roleNoun.master}지만 클라이언트와 단절됨`,
+  blocked: ({ name }, { blocker, readsFail }) =>
+    `${name} · ${roleNoun.master}지만 ${failing(blocker, readsFail)}`,
   serves: (node) => `${node.name} · 슬롯 ${slotsOf(node)} 담당`,
   empty: ({ name }) => `${name} · 담당 슬롯 없음`,
   stranger: ({ name }) => `${name} · 클러스터에 참여하지 않음`,
@@ -90,14 +92,14 @@ const servers: Readonly<Record<StateKind, DetailsTexts['says']['server']>> = {
   cannotCopy: ({ name, master }) => `${name} · ${master}의 전체 복사 형식을 읽지 못함`,
   copiesAgain: ({ name, copyLoop }) => `${name} 전체 복사 반복 · ${copyLoop?.attempts}회째`,
   copying: ({ name, master }) => `${name} · ${master}의 전체 데이터 복사 중`,
-  noMaster: ({ name }) => `${name} · 마스터를 찾지 못함`,
+  noMaster: ({ name }) => `${name} · ${roleNoun.master}를 찾지 못함`,
   awaitsCopy: ({ name, master }) => `${name} · ${master}의 첫 전체 복사 대기`,
   parted: ({ name, master }) => `${name} · ${master}의 레플리카, 복제 연결 대기`,
   behind: ({ name }) => `${name} · OK 받은 쓰기 일부가 복제되지 않음`,
   lacksWrites: ({ name }) => `${name} · OK 받은 쓰기 일부가 복제되지 않음`,
   hasNoKeys: ({ name }) => `${name} · 비어 있음, OK 받은 쓰기 누락`,
-  ownWrites: ({ name }) => `${name} · 마스터에 없는 쓰기를 직접 받음`,
-  followsOld: ({ name }) => `${name} · 이전 마스터를 따르고 있음`,
+  ownWrites: ({ name }) => `${name} · ${roleNoun.master}에 없는 쓰기를 직접 받음`,
+  followsOld: ({ name }) => `${name} · 이전 ${roleNoun.master}를 따르고 있음`,
   keepsUp: role,
   up: role,
 };

@@ -1,6 +1,7 @@
 // Time in Korean: the track, versions, and the run that was kept.
 import { josa } from '../josa';
 import type { TimeTexts } from '../time';
+import { roleNoun } from './roleNoun';
 
 const units = { note: '기록', message: '메시지', cron: 'cron 주기' } as const;
 
@@ -23,10 +24,10 @@ export const time: TimeTexts = {
     lead: (who) => `${who} 리더 투표 요청`,
     elected: (who) => `${who} 리더 선출`,
     forced: (who) => `${who} 강제 페일오버 시작`,
-    promoted: (who) => `${who} 마스터 승격`,
+    promoted: (who) => `${who} ${roleNoun.master} 승격`,
     lost: () => 'OK 받은 쓰기 유실',
     reset: (who) => `${who} 노드 목록 초기화`,
-    migrated: (who) => `${who} 다른 마스터로 이동`,
+    migrated: (who) => `${who} 다른 ${roleNoun.master}로 이동`,
     released: (who) => `${who} 슬롯 할당 해제`,
     busy: (who) => `${who} 오래 걸리는 작업 처리`,
     loading: (who) => `${who} 데이터 로딩`,

@@ -3,6 +3,7 @@ import type { ConfigError } from '../../engine/config';
 import type { RefusalReason } from '../../engine/actions/refusals';
 import type { TroubleTexts } from '../catalogue';
 import { josa } from '../josa';
+import { roleNoun } from './roleNoun';
 
 /**
  * Translates the allowed values of a setting, which the engine's table gives in a few English words with
@@ -49,7 +50,7 @@ const actionRefused: Readonly<Record<RefusalReason, (about: string, allowed: str
       ? `노드가 이미 ${about}대입니다`
       : `서버가 ${about}대입니다. 클러스터로 전환할 수 있는 서버는 ${allowed}대까지입니다`,
   addressTaken: (about) => `${about}에서 이미 다른 프로세스가 수신 대기하고 있습니다`,
-  findsMaster: () => '클러스터와 센티널의 클라이언트는 마스터를 스스로 찾습니다',
+  findsMaster: () => `클러스터와 센티널의 클라이언트는 ${roleNoun.master}를 스스로 찾습니다`,
   noBus: (about) => `${josa(about, '은/는')} 클러스터 버스를 쓰지 않습니다`,
   noServer: () => '아직 서버가 없습니다',
   mixedProducts: () => 'Redis 8.8과 Valkey 9.1이 섞인 클러스터는 시뮬레이션하지 않습니다.',
@@ -62,7 +63,7 @@ const actionRefused: Readonly<Record<RefusalReason, (about: string, allowed: str
   isCut: () => '네트워크 차단을 먼저 해제하세요',
   notRunning: (about) => `실행 중이 아닌 ${about}부터 복구하세요`,
   unsettled: (about) => `${about}에 쓸 수 없거나 페일오버가 끝나지 않았습니다`,
-  mixedVersions: (about) => `${about}의 버전이 마스터와 다릅니다`,
+  mixedVersions: (about) => `${about}의 버전이 ${roleNoun.master}와 다릅니다`,
   otherDatabase: (about) =>
     `클러스터는 0번 데이터베이스만 쓰는데, ${about}의 다른 데이터베이스에 키가 있습니다`,
   otherMaster: (about) => `${about}에만 있는 키가 유실됩니다`,

@@ -3,6 +3,7 @@ import { josa } from '../josa';
 import type { WhyTexts } from '../why';
 import { wasNever } from '../format';
 import { length, number } from './format';
+import { roleNoun } from './roleNoun';
 
 const ms = (milliseconds: number): string => length(milliseconds * 1000);
 
@@ -21,7 +22,7 @@ export const why: WhyTexts = {
       case 'slotTableUpdated':
         return `${josa(note.process, '이/가')} 슬롯별 담당 노드를 스스로 확인했습니다.`;
       case 'foundMaster':
-        return `${josa(note.process, '이/가')} 스스로 마스터를 찾았습니다.`;
+        return `${josa(note.process, '이/가')} 스스로 ${roleNoun.master}를 찾았습니다.`;
       case '+role-change':
       case '-role-change':
         return `${josa(note.process, '이/가')} ${note.about}의 INFO에서 확인했습니다.`;
@@ -40,16 +41,18 @@ export const why: WhyTexts = {
       held === 'fail'
         ? `${josa(master, '을/를')} FAIL로 판단함`
         : held === 'pfail'
-          ? `${josa(master, '을/를')} FAIL로 판단해야 함 · 지금은 의심 단계(마스터 ${needed}대 필요, 현재 ${reports}대)`
+          ? `${josa(master, '을/를')} FAIL로 판단해야 함 · 지금은 의심 단계(${roleNoun.master} ${needed}대 필요, 현재 ${reports}대)`
           : `${josa(master, '을/를')} FAIL로 판단해야 함 · 지금은 정상으로 판단함`,
     allowed: () => 'cluster-replica-no-failover 꺼짐',
     masterHasSlots: ({ master, slots }) =>
       slots > 0
-        ? `${josa(master || '마스터', '이/가')} 맡은 슬롯 ${number(slots)}개`
-        : `${josa(master || '마스터', '이/가')} 맡은 슬롯이 있어야 함 · 없음`,
+        ? `${josa(master || roleNoun.master, '이/가')} 맡은 슬롯 ${number(slots)}개`
+        : `${josa(master || roleNoun.master, '이/가')} 맡은 슬롯이 있어야 함 · 없음`,
     dataAge: ({ age, limit }) => {
       if (limit === null) return '데이터가 오래돼도 됨';
-      const since = wasNever(age * 1000) ? '마스터에 연결된 적 없음' : `마스터와 ${ms(age)} 동안 단절`;
+      const since = wasNever(age * 1000)
+        ? `${roleNoun.master}에 연결된 적 없음`
+        : `${roleNoun.master}와 ${ms(age)} 동안 단절`;
       return `데이터가 오래되지 않아야 함(한도 ${ms(limit)}) · ${since}`;
     },
     delay({ met, left, rank, shardRank }) {
@@ -66,14 +69,15 @@ export const why: WhyTexts = {
         ? `슬롯 ${josa(slot, '을/를')} 맡고 있어야 함 · 이 노드의 정보로는 ${owner} 담당`
         : `키가 이 노드에 있어야 함 · 슬롯 ${josa(slot, '이/가')} ${josa(owner, '으로/로')} 이동 중`,
     covered: ({ missing, required }) => {
-      if (missing === 0) return '모든 슬롯에 정상 마스터가 있음';
+      if (missing === 0) return `모든 슬롯에 정상 ${roleNoun.master}가 있음`;
       return required
-        ? `모든 슬롯에 정상 마스터가 있어야 함(cluster-require-full-coverage) · 슬롯 ${number(missing)}개에 없음`
-        : `슬롯 ${number(missing)}개에 정상 마스터가 없지만 cluster-require-full-coverage가 꺼져 있음`;
+        ? `모든 슬롯에 정상 ${roleNoun.master}가 있어야 함(cluster-require-full-coverage) · 슬롯 ${number(missing)}개에 없음`
+        : `슬롯 ${number(missing)}개에 정상 ${roleNoun.master}가 없지만 cluster-require-full-coverage가 꺼져 있음`;
     },
     majority: ({ reachable, needed }) =>
-      `마스터 ${needed}대와 통신해야 함 · 지금 ${reachable === 0 ? '없음' : `${reachable}대`}`,
-    isMaster: ({ met, master }) => (met ? '마스터임' : `마스터여야 함 · 지금은 ${master}의 레플리카`),
+      `${roleNoun.master} ${needed}대와 통신해야 함 · 지금 ${reachable === 0 ? '없음' : `${reachable}대`}`,
+    isMaster: ({ met, master }) =>
+      met ? `${roleNoun.master}임` : `${roleNoun.master}여야 함 · 지금은 ${master}의 레플리카`,
     loaded: ({ met, loaded, bytes, left }) =>
       met
         ? '데이터 로딩이 끝남'
@@ -82,8 +86,8 @@ export const why: WhyTexts = {
       `메모리 사용량이 maxmemory ${met ? '이하임' : '이하여야 함'} · ${number(used)}/${number(limit)} B, maxmemory-policy ${policy}`,
     masterLink: ({ met, master, state, down }) =>
       met
-        ? `${master || '마스터'} 연결됨`
-        : `${master || '마스터'} 연결이 필요함(replica-serve-stale-data no) · 지금 ${state}${down === null ? '' : `, ${ms(down)} 동안 단절`}`,
+        ? `${master || roleNoun.master} 연결됨`
+        : `${master || roleNoun.master} 연결이 필요함(replica-serve-stale-data no) · 지금 ${state}${down === null ? '' : `, ${ms(down)} 동안 단절`}`,
     slotIsSettled: ({ slot, how, peer, keys }) =>
       how === 'migrating'
         ? `명령의 키가 모두 이 노드에 있어야 함 · 슬롯 ${josa(slot, '을/를')} ${josa(peer, '으로/로')} 옮기는 중, ${keys === 0 ? '남은 키 없음' : `남은 키 ${number(keys)}개`}`

@@ -1,6 +1,7 @@
 // The fixed texts of worlds without slots, of the chooser and the form, in English.
 import type { SlotlessLabels } from '../../slotless';
 import { count } from '../format';
+import { roleNoun } from '../roleNoun';
 
 export const labels: SlotlessLabels = {
   deployment: 'Deployment',
@@ -11,15 +12,21 @@ export const labels: SlotlessLabels = {
     },
     replication: {
       name: 'Replication',
-      survives: 'Replicas keep a copy. If the master fails, a person has to switch to one',
+      get survives() {
+        return `Replicas keep a copy. If the ${roleNoun.master} fails, a person has to switch to one`;
+      },
     },
     sentinel: {
       name: 'Sentinel',
-      survives: 'Sentinels notice a dead master, agree, and promote a replica within seconds',
+      get survives() {
+        return `Sentinels notice a dead ${roleNoun.master}, agree, and promote a replica within seconds`;
+      },
     },
     cluster: {
       name: 'Cluster',
-      survives: 'Keys are spread over many masters. If one fails, its replica takes over within seconds',
+      get survives() {
+        return `Keys are spread over many ${roleNoun.masters}. If one fails, its replica takes over within seconds`;
+      },
     },
   },
   version: {
@@ -42,7 +49,9 @@ export const labels: SlotlessLabels = {
   },
   own: 'Build your own',
   fields: {
-    masters: 'Masters',
+    get masters() {
+      return roleNoun.Masters;
+    },
     replicas: 'Replicas of each',
     sentinels: 'Sentinels',
     quorum: 'Quorum',

@@ -3,6 +3,7 @@ import type { UnsuitableReplicaReason } from '../../../engine/survey/view';
 import { minutesAndSeconds } from '../../format';
 import type { SentinelSituation, Shortage, TextsOf } from '../../slotlessSituation';
 import { atRisk, capital, does, few, isAway, names, some, waiting } from '../said';
+import { roleNoun } from '../roleNoun';
 
 const unsuitability: Readonly<Record<UnsuitableReplicaReason, string>> = {
   priority: 'A replica with replica-priority 0 is never promoted.',
@@ -16,7 +17,9 @@ const unsuitability: Readonly<Record<UnsuitableReplicaReason, string>> = {
 const misconfigurations: Readonly<Partial<Record<Shortage, string>>> = {
   sameId:
     'Sentinels that share an id cannot agree. Stop them, remove the myid line from their files, and start them again.',
-  otherName: 'Sentinels with different names for the master cannot agree. Use one name in sentinel monitor.',
+  get otherName() {
+    return `Sentinels with different names for the ${roleNoun.master} cannot agree. Use one name in sentinel monitor.`;
+  },
   authPass: 'Without its password, sentinels cannot find each other. Set it with sentinel auth-pass.',
   sentinelPass:
     'Sentinels cannot log in to each other. Give all the same requirepass, and no other sentinel-pass.',
@@ -41,7 +44,7 @@ const writes = (served: boolean, readable: boolean): string =>
 
 export const sentinelSituations: TextsOf<SentinelSituation> = {
   watched: ({ node, sentinels, need, ready }) => ({
-    headline: `${capital(some(sentinels, 'sentinel watches', 'sentinels watch'))} the master`,
+    headline: `${capital(some(sentinels, 'sentinel watches', 'sentinels watch'))} the ${roleNoun.master}`,
     line: !ready
       ? `A failover takes ${some(need, 'sentinel', 'sentinels')}.`
       : need === 1
@@ -90,9 +93,9 @@ export const sentinelSituations: TextsOf<SentinelSituation> = {
     line: [
       {
         selection: 'It chooses the best replica.',
-        promotion: `It makes ${replica} the master.`,
+        promotion: `It makes ${replica} the ${roleNoun.master}.`,
         stuck: 'The replica that it chose does not answer.',
-        reconfiguration: `${replica} is the master.`,
+        reconfiguration: `${replica} is the ${roleNoun.master}.`,
       }[step],
       open > 0
         ? atRisk(open)
@@ -111,7 +114,7 @@ export const sentinelSituations: TextsOf<SentinelSituation> = {
       ? `It needs ${some(ballot.need, 'vote', 'votes')} and has ${few(ballot.have)}.`
       : replica === null
         ? 'It chooses the best replica.'
-        : `The master is to hold back writes, and to hand over when ${replica} has them all.`,
+        : `The ${roleNoun.master} is to hold back writes, and to hand over when ${replica} has them all.`,
   }),
   tooFew: ({ node, wanted, served, readable, shortage, have, need, isMajority, reset }) => ({
     headline: wanted ? `The sentinels cannot replace ${node}` : `${node} is not protected right now`,
@@ -129,7 +132,9 @@ export const sentinelSituations: TextsOf<SentinelSituation> = {
   }),
   misdirected: ({ node, served, readable }) => ({
     headline:
-      node === null ? 'The sentinels watch an old address' : `The sentinels take ${node} for the master`,
+      node === null
+        ? 'The sentinels watch an old address'
+        : `The sentinels take ${node} for the ${roleNoun.master}`,
     line: `${node === null ? 'No server is there any more.' : 'It is a replica now.'} ${writes(served, readable)}`,
   }),
   sentinelAway: ({ nodes, away, have, need, isMajority, enough }) => ({
@@ -138,11 +143,11 @@ export const sentinelSituations: TextsOf<SentinelSituation> = {
       enough === null
         ? `${capital(some(have, 'sentinel is', 'sentinels are'))} still watching.`
         : enough
-          ? `The other ${have === 1 ? 'one is' : `${few(have)} are`} enough to replace a master.`
+          ? `The other ${have === 1 ? 'one is' : `${few(have)} are`} enough to replace a ${roleNoun.master}.`
           : `${capital(few(have))} ${have === 1 ? 'is' : 'are'} left, and a failover takes ${isMajority ? 'a majority: ' : ''}${few(need)}.`,
   }),
   ignored: ({ node, master, readable }) => ({
-    headline: `${node} is a master, but clients go to ${master}`,
+    headline: `${node} is a ${roleNoun.master}, but clients go to ${master}`,
     line: `${writes(false, readable)} Clients ask the sentinels, and those cannot replace ${master}.`,
   }),
   tilt: ({ sentinel }) => ({
@@ -155,7 +160,7 @@ export const sentinelSituations: TextsOf<SentinelSituation> = {
         ? `${node} is back`
         : how === 'byHand'
           ? `${node} was promoted without the sentinels`
-          : `${node} still thinks it is the master`,
-    line: `${how === 'back' && open === 0 ? 'It still thinks it is the master. ' : ''}The sentinels will make it follow ${master}. ${open > 0 ? atRisk(open) : ''}`.trim(),
+          : `${node} still thinks it is the ${roleNoun.master}`,
+    line: `${how === 'back' && open === 0 ? `It still thinks it is the ${roleNoun.master}. ` : ''}The sentinels will make it follow ${master}. ${open > 0 ? atRisk(open) : ''}`.trim(),
   }),
 };

@@ -26,6 +26,7 @@ import {
 } from '../said';
 import { sentinelSituations } from './sentinels';
 import { resyncs } from '../resync';
+import { roleNoun } from '../roleNoun';
 
 const wiping = (node: string, keepers: readonly string[]): string | null =>
   keepers.length > 0
@@ -58,7 +59,7 @@ export const situations: SlotlessSituationTexts = {
     replicas === 0
       ? { headline: `${node} has no replica`, line: 'If it dies, requests fail until it is back.' }
       : {
-          headline: `One master, ${some(replicas, 'replica', 'replicas')}`,
+          headline: `One ${roleNoun.master}, ${some(replicas, 'replica', 'replicas')}`,
           line:
             chained > 0
               ? `${capital(some(chained, 'replica copies', 'replicas copy'))} another replica instead of ${node}.`
@@ -67,10 +68,10 @@ export const situations: SlotlessSituationTexts = {
   silent: ({ node, away, hope, all, awaited }) => ({
     headline: awaited ? isAway([awaited.node], awaited.away) : isAway(all ?? [node], away, 'servers'),
     line: awaited
-      ? `Clients still use its address, and the master ${isAway([node], away)}.`
+      ? `Clients still use its address, and the ${roleNoun.master} ${isAway([node], away)}.`
       : {
           restart: 'No other server has its keys: requests fail until it is back.',
-          hand: 'No replica takes over by itself: REPLICAOF NO ONE makes one the master.',
+          hand: `No replica takes over by itself: REPLICAOF NO ONE makes one the ${roleNoun.master}.`,
           sentinel: 'No running sentinel watches it, so no replica is promoted.',
           none: all
             ? 'No server is left to answer requests.'
@@ -81,18 +82,18 @@ export const situations: SlotlessSituationTexts = {
     headline: isReplica
       ? `Clients write to ${node}, which is a replica`
       : `Clients still use the ${node === master ? 'old ' : ''}address of ${node}`,
-    line: `${readable ? 'Their writes' : 'Reads and writes'} fail. ${master} ${node === master ? 'has a new one' : `is the master${isReplica ? '' : ' now'}`}, but you have to point them at it.`,
+    line: `${readable ? 'Their writes' : 'Reads and writes'} fail. ${master} ${node === master ? 'has a new one' : `is the ${roleNoun.master}${isReplica ? '' : ' now'}`}, but you have to point them at it.`,
   }),
   noMaster: ({ node, served, readable, isLast }) => ({
-    headline: isLast ? `${node} is a replica, and no master is left` : `${node} is a replica now`,
-    line: `${failing(served, readable)}REPLICAOF NO ONE makes a replica the master.`,
+    headline: isLast ? `${node} is a replica, and no ${roleNoun.master} is left` : `${node} is a replica now`,
+    line: `${failing(served, readable)}REPLICAOF NO ONE makes a replica the ${roleNoun.master}.`,
   }),
   awaitsHeir: ({ node, heir, away, isPromoted, served, readable }) => ({
     headline: `${node} waits for ${heir} to ${isPromoted ? 'confirm the failover' : 'take over'}`,
-    line: `${away ? `${isAway([heir], away)}. ` : ''}${failing(served, readable)}${isPromoted ? `${heir} is a master already.` : 'FAILOVER ABORT ends the wait.'}`,
+    line: `${away ? `${isAway([heir], away)}. ` : ''}${failing(served, readable)}${isPromoted ? `${heir} is a ${roleNoun.master} already.` : 'FAILOVER ABORT ends the wait.'}`,
   }),
   twoMasters: ({ nodes, refusing, used, atRisk: open }) => ({
-    headline: `${names(nodes, 'servers')} are masters at once`,
+    headline: `${names(nodes, 'servers')} are ${roleNoun.masters} at once`,
     line: `${refusing.length > 0 ? `${does(refusing, 'refuses', 'refuse')} writes, because too few replicas keep up.` : used !== null ? `All clients write to ${used} only.` : `Writes to one do not reach the other${nodes.length > 2 ? 's' : ''}.`} ${open > 0 ? atRisk(open) : ''}`.trim(),
   }),
   starting: ({ node, keepers }) => ({
@@ -104,7 +105,7 @@ export const situations: SlotlessSituationTexts = {
     line: `${wiping(node, keepers) ?? (from && keys > 0 ? `It loaded ${came[from]}.` : 'It loaded no keys from its disk.')} ${lossOf(cost)}`,
   }),
   promoted: ({ node, others, ...cost }) => ({
-    headline: cost.overlaps ? SERVED_AGAIN : `${node} is the new master`,
+    headline: cost.overlaps ? SERVED_AGAIN : `${node} is the new ${roleNoun.master}`,
     line:
       others.length > 0 && !cost.overlaps
         ? `${does(others, 'does', 'do', 'replicas')} not follow it yet. ${hasLoss(cost) ? lossOf(cost) : 'REPLICAOF changes that.'}`
@@ -150,7 +151,7 @@ export const situations: SlotlessSituationTexts = {
   }),
   endangered: ({ atRisk: open }) => ({
     headline: `${count(open, 'acknowledged write is', 'acknowledged writes are')} at risk`,
-    line: `As things stand, the master will not have ${open === 1 ? 'it' : 'them'}.`,
+    line: `As things stand, the ${roleNoun.master} will not have ${open === 1 ? 'it' : 'them'}.`,
   }),
   well: ({ afterCut, behind, ...cost }) => ({
     headline: afterCut ? 'No link is cut any more' : 'All servers are back',

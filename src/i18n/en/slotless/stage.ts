@@ -1,8 +1,10 @@
 // What stands in the picture of a world without slots, in English.
+import { withOverrides } from '../../overrides';
 import type { Doubts, NodeView, SentinelView } from '../../../engine/survey/view';
 import type { SentinelTexts, StageTexts, StateKind, StateText, WatchKind } from '../../stage';
 import { spokenAnyway, withTimer, zoneName } from '../../stage';
 import {
+  role,
   shared,
   states as inCluster,
   inZone,
@@ -12,6 +14,7 @@ import {
   steadyStates,
   timers,
 } from '../stage';
+import { roleNoun } from '../roleNoun';
 
 const saidBySentinels = ({ suspicions }: Doubts): string =>
   `${suspicions} ${suspicions === 1 ? 'says' : 'say'} down`;
@@ -44,7 +47,7 @@ function saysOf({ verdicts, follows }: SentinelView): string[] {
   const others = verdicts.filter(({ about }) => about !== follows).map(({ about }) => about);
   if (others.length === verdicts.length)
     return [`says: ${others.join(', ')} down`, `${others.join(', ')} down?`, `${others.length} down?`];
-  if (others.length === 0) return [`says: ${follows} down`, `${follows} down?`, 'master down?'];
+  if (others.length === 0) return [`says: ${follows} down`, `${follows} down?`, `${roleNoun.master} down?`];
   const all = [follows, ...others].join(', ');
   return [
     `says: ${all} down`,
@@ -66,7 +69,7 @@ const watching: Readonly<Record<WatchKind, SentinelTexts['state']>> = {
   leads: () => ['leads the failover', 'leads'],
   tilt: () => ['only watches (TILT)', 'only watches', 'TILT'],
   says: saysOf,
-  idle: () => ['watches no master', 'no master'],
+  idle: () => [`watches no ${roleNoun.master}`, `no ${roleNoun.master}`],
   watches: () => [],
 };
 
@@ -104,13 +107,12 @@ const states: Readonly<Record<StateKind, StateText>> = {
   keepsUp: () => ['keeps up'],
 };
 
-export const stage: StageTexts = {
-  ...cluster,
+export const stage: StageTexts = withOverrides(cluster, {
   stage: 'The servers',
   serverName: (node, status) =>
     inWords(
       node,
-      node.role === 'master' || node.master === null ? node.role : `replica of ${node.master}`,
+      node.role === 'master' || node.master === null ? role[node.role] : `replica of ${node.master}`,
       [],
       [
         lagNoteOf(status),
@@ -131,4 +133,4 @@ export const stage: StageTexts = {
     return about === null ? cluster.says('promote', null) : [`follow ${about}`];
   },
   slot: () => '',
-};
+});

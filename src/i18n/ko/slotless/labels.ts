@@ -1,5 +1,6 @@
 // The fixed texts of worlds without slots, of the chooser and the form, in Korean.
 import type { SlotlessLabels } from '../../slotless';
+import { roleNoun } from '../roleNoun';
 
 export const labels: SlotlessLabels = {
   deployment: '구성',
@@ -10,15 +11,21 @@ export const labels: SlotlessLabels = {
     },
     replication: {
       name: '복제(Replication)',
-      survives: '레플리카가 데이터를 복제합니다. 마스터에 장애가 나면 사람이 직접 전환해야 합니다',
+      get survives() {
+        return `레플리카가 데이터를 복제합니다. ${roleNoun.master}에 장애가 나면 사람이 직접 전환해야 합니다`;
+      },
     },
     sentinel: {
       name: '센티널(Sentinel)',
-      survives: '센티널이 마스터 장애를 감지하고 합의해 몇 초 안에 레플리카를 승격합니다',
+      get survives() {
+        return `센티널이 ${roleNoun.master} 장애를 감지하고 합의해 몇 초 안에 레플리카를 승격합니다`;
+      },
     },
     cluster: {
       name: '클러스터(Cluster)',
-      survives: '여러 마스터가 키를 나눠 맡습니다. 장애가 난 마스터는 몇 초 안에 레플리카가 대신합니다',
+      get survives() {
+        return `여러 ${roleNoun.master}가 키를 나눠 맡습니다. 장애가 난 ${roleNoun.master}는 몇 초 안에 레플리카가 대신합니다`;
+      },
     },
   },
   version: {
@@ -40,8 +47,12 @@ export const labels: SlotlessLabels = {
   },
   own: '직접 구성',
   fields: {
-    masters: '마스터',
-    replicas: '마스터당 레플리카',
+    get masters() {
+      return roleNoun.master;
+    },
+    get replicas() {
+      return `${roleNoun.master}당 레플리카`;
+    },
     sentinels: '센티널',
     quorum: '쿼럼(quorum)',
     zones: '존(0이면 없음)',

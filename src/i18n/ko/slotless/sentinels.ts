@@ -5,6 +5,7 @@ import { josa } from '../../josa';
 import type { SentinelSituation, Shortage, TextsOf } from '../../slotlessSituation';
 import { number } from '../format';
 import { atRisk, isAway, names, waiting } from '../said';
+import { roleNoun } from '../roleNoun';
 
 const unsuitability: Readonly<Record<UnsuitableReplicaReason, string>> = {
   priority: 'replica-priority 값이 0인 레플리카는 승격되지 않습니다.',
@@ -18,8 +19,12 @@ const unsuitability: Readonly<Record<UnsuitableReplicaReason, string>> = {
 const misconfigurations: Readonly<Partial<Record<Shortage, string>>> = {
   sameId:
     'ID가 같은 센티널끼리는 합의할 수 없습니다. 센티널을 종료하고 설정 파일의 myid 줄을 지운 뒤 다시 시작하세요.',
-  otherName: '마스터 이름이 다른 센티널끼리는 합의할 수 없습니다. sentinel monitor의 이름을 통일하세요.',
-  authPass: '마스터 비밀번호가 맞지 않아 센티널이 서로를 찾지 못합니다. sentinel auth-pass를 설정하세요.',
+  get otherName() {
+    return `${roleNoun.master} 이름이 다른 센티널끼리는 합의할 수 없습니다. sentinel monitor의 이름을 통일하세요.`;
+  },
+  get authPass() {
+    return `${roleNoun.master} 비밀번호가 맞지 않아 센티널이 서로를 찾지 못합니다. sentinel auth-pass를 설정하세요.`;
+  },
   sentinelPass: '센티널끼리 인증에 실패합니다. requirepass와 sentinel-pass 값을 모두 통일하세요.',
 };
 
@@ -41,14 +46,14 @@ const writes = (served: boolean, readable: boolean): string =>
 
 export const sentinelSituations: TextsOf<SentinelSituation> = {
   watched: ({ node, sentinels, need, ready }) => ({
-    headline: `센티널 ${number(sentinels)}대가 마스터를 감시합니다`,
+    headline: `센티널 ${number(sentinels)}대가 ${roleNoun.master}를 감시합니다`,
     line: !ready
       ? `페일오버에는 센티널 ${number(need)}대가 필요합니다.`
       : `${josa(node, '이/가')} 종료되면 ${need === 1 ? '센티널 1대만으로 레플리카를 승격합니다' : `센티널 ${number(need)}대가 동의해야 레플리카가 승격됩니다`}.`,
   }),
   unwatched: ({ node }) => ({
     headline: `${josa(node, '을/를')} 감시하는 센티널이 없습니다`,
-    line: '마스터가 종료돼도 레플리카가 자동으로 승격되지 않습니다.',
+    line: `${roleNoun.master}가 종료돼도 레플리카가 자동으로 승격되지 않습니다.`,
   }),
   noPassword: ({ node, by }) => ({
     headline: `${josa(names(by, '센티널'), '이/가')} ${node}에 인증하지 못합니다`,
@@ -91,9 +96,9 @@ export const sentinelSituations: TextsOf<SentinelSituation> = {
     line: [
       {
         selection: '승격할 레플리카를 고릅니다.',
-        promotion: `${josa(replica, '을/를')} 마스터로 승격합니다.`,
+        promotion: `${josa(replica, '을/를')} ${roleNoun.master}로 승격합니다.`,
         stuck: '선택한 레플리카가 응답하지 않습니다.',
-        reconfiguration: `${josa(replica, '이/가')} 마스터가 됐습니다.`,
+        reconfiguration: `${josa(replica, '이/가')} ${roleNoun.master}가 됐습니다.`,
       }[step],
       open > 0
         ? atRisk(open)
@@ -112,7 +117,7 @@ export const sentinelSituations: TextsOf<SentinelSituation> = {
       ? `${number(ballot.need)}표가 필요합니다. 지금은 ${number(ballot.have)}표입니다.`
       : replica === null
         ? '승격할 레플리카를 고릅니다.'
-        : `마스터가 쓰기를 보류하고, ${josa(replica, '이/가')} 모두 복제하면 역할을 넘깁니다.`,
+        : `${roleNoun.master}가 쓰기를 보류하고, ${josa(replica, '이/가')} 모두 복제하면 역할을 넘깁니다.`,
   }),
   tooFew: ({ node, wanted, served, readable, shortage, have, need, isMajority, reset }) => ({
     headline: `${wanted ? '' : '지금은 '}${node} 페일오버가 불가능합니다`,
@@ -134,7 +139,7 @@ export const sentinelSituations: TextsOf<SentinelSituation> = {
     headline:
       node === null
         ? '센티널이 이전 주소를 감시합니다'
-        : `센티널이 아직 ${josa(node, '을/를')} 마스터로 인식합니다`,
+        : `센티널이 아직 ${josa(node, '을/를')} ${roleNoun.master}로 인식합니다`,
     line: `${node === null ? '그 주소에는 이제 서버가 없습니다.' : '이 서버는 이제 레플리카입니다.'} ${writes(served, readable)}`,
   }),
   sentinelAway: ({ nodes, away, have, need, isMajority, enough }) => ({
@@ -147,7 +152,7 @@ export const sentinelSituations: TextsOf<SentinelSituation> = {
           : `페일오버에 ${isMajority ? '과반수인 ' : ''}${number(need)}대가 필요한데, ${have === 0 ? '남은 센티널이 없습니다' : `${number(have)}대만 남았습니다`}.`,
   }),
   ignored: ({ node, master, readable }) => ({
-    headline: `클라이언트가 마스터 ${node} 대신 ${master}에 접속합니다`,
+    headline: `클라이언트가 ${roleNoun.master} ${node} 대신 ${master}에 접속합니다`,
     line: `${writes(false, readable)} 주소는 센티널이 알려 주는데, ${master} 페일오버가 불가능합니다.`,
   }),
   tilt: ({ sentinel }) => ({
@@ -155,7 +160,7 @@ export const sentinelSituations: TextsOf<SentinelSituation> = {
     line: '점검 사이에 너무 오래 멈춰 있어 당분간 페일오버를 시작하지 않습니다.',
   }),
   returning: ({ node, master, how, atRisk: open }) => ({
-    headline: `${josa(node, '이/가')} ${how === 'back' ? '복귀했습니다' : how === 'byHand' ? '센티널을 거치지 않고 승격됐습니다' : '아직 자신을 마스터로 인식합니다'}`,
-    line: `${how === 'back' && open === 0 ? '아직 자신을 마스터로 인식합니다. ' : ''}센티널이 ${master}의 레플리카로 바꿀 예정입니다. ${open > 0 ? atRisk(open) : ''}`.trim(),
+    headline: `${josa(node, '이/가')} ${how === 'back' ? '복귀했습니다' : how === 'byHand' ? '센티널을 거치지 않고 승격됐습니다' : `아직 자신을 ${roleNoun.master}로 인식합니다`}`,
+    line: `${how === 'back' && open === 0 ? `아직 자신을 ${roleNoun.master}로 인식합니다. ` : ''}센티널이 ${master}의 레플리카로 바꿀 예정입니다. ${open > 0 ? atRisk(open) : ''}`.trim(),
   }),
 };

@@ -24,10 +24,11 @@ import {
 } from '../said';
 import { sentinelSituations } from './sentinels';
 import { resyncs } from '../resync';
+import { roleNoun } from '../roleNoun';
 
 const wiping = (keepers: readonly string[]): string | null =>
   keepers.length > 0
-    ? `${names(keepers, '레플리카')}에만 남은 데이터는 이 마스터를 복제하면 지워집니다.`
+    ? `${names(keepers, '레플리카')}에만 남은 데이터는 이 ${roleNoun.master}를 복제하면 지워집니다.`
     : null;
 
 const failing = (served: boolean, readable: boolean): string =>
@@ -57,7 +58,7 @@ export const situations: SlotlessSituationTexts = {
           line: '서버가 종료되면 복구될 때까지 요청이 실패합니다.',
         }
       : {
-          headline: `레플리카 ${number(replicas)}대가 마스터를 복제합니다`,
+          headline: `레플리카 ${number(replicas)}대가 ${roleNoun.master}를 복제합니다`,
           line:
             chained > 0
               ? `그중 ${number(chained)}대는 ${node} 대신 다른 레플리카에서 복제합니다.`
@@ -66,7 +67,7 @@ export const situations: SlotlessSituationTexts = {
   silent: ({ node, away, hope, all, awaited }) => ({
     headline: awaited ? isAway([awaited.node], awaited.away) : isAway(all ?? [node], away, '서버'),
     line: awaited
-      ? `클라이언트가 아직 이 주소를 씁니다. 현재 마스터 ${josa(node, '은/는')} ${ends[away]}.`
+      ? `클라이언트가 아직 이 주소를 씁니다. 현재 ${roleNoun.master} ${josa(node, '은/는')} ${ends[away]}.`
       : {
           restart: '대신할 서버가 없어, 복구될 때까지 요청이 실패합니다.',
           hand: '레플리카는 스스로 승격하지 않습니다. REPLICAOF NO ONE 명령으로 승격합니다.',
@@ -78,20 +79,20 @@ export const situations: SlotlessSituationTexts = {
     headline: isReplica
       ? `클라이언트가 레플리카 ${node}에 쓰기를 보냅니다`
       : `클라이언트가 아직 ${node}의 ${node === master ? '이전 ' : ''}주소를 씁니다`,
-    line: `${readable ? '' : '읽기와 '}쓰기가 실패합니다. 접속 주소를 ${node === master ? '새 주소로' : `현재 마스터 ${josa(master, '으로/로')}`} 직접 바꿔야 합니다.`,
+    line: `${readable ? '' : '읽기와 '}쓰기가 실패합니다. 접속 주소를 ${node === master ? '새 주소로' : `현재 ${roleNoun.master} ${josa(master, '으로/로')}`} 직접 바꿔야 합니다.`,
   }),
   noMaster: ({ node, served, readable, isLast }) => ({
     headline: isLast
-      ? `${node}도 레플리카여서 마스터가 없습니다`
+      ? `${node}도 레플리카여서 ${roleNoun.master}가 없습니다`
       : `${josa(node, '이/가')} 레플리카가 됐습니다`,
     line: `${failing(served, readable)}REPLICAOF NO ONE 명령으로 레플리카를 승격합니다.`,
   }),
   awaitsHeir: ({ node, heir, away, isPromoted, served, readable }) => ({
     headline: `${josa(node, '이/가')} ${heir}의 ${isPromoted ? '페일오버 완료 응답' : '승격'}을 기다립니다`,
-    line: `${away ? `${isAway([heir], away)}. ` : ''}${failing(served, readable)}${isPromoted ? `${josa(heir, '은/는')} 이미 마스터입니다.` : 'FAILOVER ABORT 명령으로 중단할 수 있습니다.'}`,
+    line: `${away ? `${isAway([heir], away)}. ` : ''}${failing(served, readable)}${isPromoted ? `${josa(heir, '은/는')} 이미 ${roleNoun.master}입니다.` : 'FAILOVER ABORT 명령으로 중단할 수 있습니다.'}`,
   }),
   twoMasters: ({ nodes, refusing, used, atRisk: open }) => ({
-    headline: `${josa(names(nodes, '서버'), '이/가')} 동시에 마스터로 동작합니다`,
+    headline: `${josa(names(nodes, '서버'), '이/가')} 동시에 ${roleNoun.master}로 동작합니다`,
     line: `${refusing.length > 0 ? `${josa(names(refusing), '은/는')} 연결된 레플리카가 적어 쓰기를 거부합니다.` : used !== null ? `모든 클라이언트가 ${used}에만 쓰기를 보냅니다.` : '쓰기가 서로 복제되지 않습니다.'} ${open > 0 ? atRisk(open) : ''}`.trim(),
   }),
   starting: ({ node, keepers }) => ({
@@ -103,7 +104,7 @@ export const situations: SlotlessSituationTexts = {
     line: `${wiping(keepers) ?? (keys > 0 ? `${from === 'rdb' ? 'RDB 파일' : 'AOF'}에서 읽었습니다.` : '디스크에서 읽은 키가 없습니다.')} ${lossOf(cost)}`,
   }),
   promoted: ({ node, others, ...cost }) => ({
-    headline: cost.overlaps ? SERVED_AGAIN : `${josa(node, '이/가')} 새 마스터가 됐습니다`,
+    headline: cost.overlaps ? SERVED_AGAIN : `${josa(node, '이/가')} 새 ${roleNoun.master}가 됐습니다`,
     line:
       others.length > 0 && !cost.overlaps
         ? `${josa(names(others, '레플리카'), '은/는')} 아직 연결되지 않았습니다. ${hasLoss(cost) ? lossOf(cost) : 'REPLICAOF 명령으로 연결합니다.'}`
@@ -149,12 +150,13 @@ export const situations: SlotlessSituationTexts = {
   }),
   endangered: ({ atRisk: open }) => ({
     headline: `OK 응답을 받은 쓰기 ${number(open)}개가 유실될 수 있습니다`,
-    line: '이대로라면 마스터에 남지 않습니다.',
+    line: `이대로라면 ${roleNoun.master}에 남지 않습니다.`,
   }),
   well: ({ afterCut, behind, ...cost }) => ({
     headline: afterCut ? '네트워크 차단이 모두 해제됐습니다' : '모든 서버가 복귀했습니다',
     line: sentences(
-      behind.length > 0 && `${josa(names(behind, '레플리카'), '이/가')} 아직 마스터를 따라잡지 못했습니다.`,
+      behind.length > 0 &&
+        `${josa(names(behind, '레플리카'), '이/가')} 아직 ${roleNoun.master}를 따라잡지 못했습니다.`,
       costOf(cost, STEADY),
     ),
   }),

@@ -1,4 +1,5 @@
 // What stands in the picture of a world without slots, in Korean.
+import { withOverrides } from '../../overrides';
 import type { Doubts, NodeView, SentinelView } from '../../../engine/survey/view';
 import { josa } from '../../josa';
 import type { SentinelTexts, StageTexts, StateKind, StateText, WatchKind } from '../../stage';
@@ -14,6 +15,7 @@ import {
   steadyStates,
   timers,
 } from '../stage';
+import { roleNoun } from '../roleNoun';
 
 const saidBySentinels = ({ suspicions }: Doubts): string => `다운 판정 ${suspicions}대`;
 
@@ -49,7 +51,7 @@ const inWords = (
 function saysOf({ verdicts, follows }: SentinelView): string[] {
   const others = verdicts.filter(({ about }) => about !== follows).map(({ about }) => about);
   const all = [...(others.length < verdicts.length ? [follows] : []), ...others].join(', ');
-  const brief = others.length === 0 ? '마스터' : `${verdicts.length}대`;
+  const brief = others.length === 0 ? roleNoun.master : `${verdicts.length}대`;
   return [`${josa(all, '을/를')} 다운으로 판단`, `${all} 장애 의심`, `${all} 의심 중`, `${brief} 의심 중`];
 }
 
@@ -61,7 +63,7 @@ const watching: Readonly<Record<WatchKind, SentinelTexts['state']>> = {
   leads: () => ['리더로 페일오버 진행', '페일오버 리더', '리더'],
   tilt: () => ['감시만 수행(TILT)', 'TILT'],
   says: saysOf,
-  idle: () => ['감시 대상 없음', '마스터 없음'],
+  idle: () => ['감시 대상 없음', `${roleNoun.master} 없음`],
   watches: () => [],
 };
 
@@ -92,8 +94,7 @@ const states: Readonly<Record<StateKind, StateText>> = {
   keepsUp: () => ['지연 없음'],
 };
 
-export const stage: StageTexts = {
-  ...cluster,
+export const stage: StageTexts = withOverrides(cluster, {
   stage: '서버',
   serverName: (node, status) =>
     inWords(
@@ -119,4 +120,4 @@ export const stage: StageTexts = {
     return about === null ? cluster.says('promote', null) : [`${about} 복제 지시`, `${about} 복제`];
   },
   slot: () => '',
-};
+});

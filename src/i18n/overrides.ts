@@ -1,0 +1,11 @@
+// Derives one table of texts from another.
+
+/** Returns the texts with some of them replaced. Unlike a spread, it keeps getters, which follow the terminology. */
+export const withOverrides = <Texts extends object>(
+  texts: Texts,
+  overrides: NoInfer<Partial<Texts>>,
+): Texts =>
+  Object.defineProperties({} as Texts, {
+    ...Object.getOwnPropertyDescriptors(texts),
+    ...Object.getOwnPropertyDescriptors(overrides),
+  });

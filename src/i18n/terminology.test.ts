@@ -1,0 +1,91 @@
+// With `terms=primary`, no text that a figure can show says "master" in our own words.
+import { parseAst } from 'vite';
+import { describe, expect, test } from 'vitest';
+import { loadCatalogue } from '.';
+import { glossaries } from './glossaries';
+import { detailsTextsOf } from './lazy/details';
+import { withProgramsOf } from './programs';
+import { withTerminology } from './terminology';
+import { saysMaster } from './testdata/saysMaster';
+import { stringsIn } from './testdata/probe';
+
+/** The files of both languages, except those that only the playground, lessons or the editor's controls show. */
+const sources = import.meta.glob<string>(
+  [
+    './{en,ko}/**/*.ts',
+    '!./*/{articles,compose,editor,facts,fidelity,learn,mitigation,reading,settings,writes}.ts',
+    '!./ko/shellMessages.ts', // translates the terminal's replies
+    '!./*/roleNoun.ts',
+    '!./*/sequence.ts',
+  ],
+  { eager: true, query: '?raw', import: 'default' },
+);
+
+const PLAYGROUND_TITLE = 'Hashslot: kill a Redis Cluster master and watch its replica take over';
+const isMistake = (text: string): boolean => saysMaster(text) && text !== PLAYGROUND_TITLE;
+
+type SyntaxNode = Readonly<Record<string, unknown>>;
+
+const isNode = (value: unknown): value is SyntaxNode => typeof value === 'object' && value !== null;
+
+/** Whether a part of a node holds ids, not texts: a type, a property's name, or a side of a comparison. */
+const holdsIds = ({ type, operator }: SyntaxNode, part: string): boolean =>
+  type === 'ImportDeclaration' ||
+  type === 'TSLiteralType' ||
+  part === 'key' ||
+  (type === 'SwitchCase' && part === 'test') ||
+  operator === '===' ||
+  operator === '!==';
+
+/** Yields the literals that say "master", and each use of `roleNoun` that runs only once, when its file loads. */
+function* fixedWordsIn(node: SyntaxNode, isInFunction = false): Generator<string> {
+  const { type, name, raw, start } = node;
+  if (typeof raw === 'string' && isMistake(raw.replaceAll(/^'|'$/g, ''))) yield raw;
+  if (name === 'roleNoun' && !isInFunction)
+    yield `roleNoun outside a function, at character ${String(start)}`;
+  for (const [part, child] of Object.entries(node))
+    if (isNode(child) && !holdsIds(node, part))
+      yield* fixedWordsIn(child, isInFunction || /Function/.test(String(type)));
+}
+
+const fixedWordsOf = (source: string): string[] => [...fixedWordsIn({ ...parseAst(source, { lang: 'ts' }) })];
+
+test('a literal with the word is found, and so is a constant that freezes it', () => {
+  expect(fixedWordsOf('const say = (n) => `${n} masters` + "새 마스터";')).toHaveLength(2);
+  expect(fixedWordsOf('const text = `a ${roleNoun.master}`;')).toHaveLength(1);
+  expect(fixedWordsOf("const say = (role) => (role === 'master' ? roleNoun.master : 'masters=3');")).toEqual(
+    [],
+  );
+});
+
+test('every text takes the word from roleNoun', () => {
+  expect(Object.keys(sources).length).toBeGreaterThan(100);
+  const found = Object.entries(sources).flatMap(([path, source]) =>
+    fixedWordsOf(source).map((text) => `${path}: ${text}`),
+  );
+  expect(found).toEqual([]);
+});
+
+describe.each([
+  ['en', 'master', 'primary'],
+  ['ko', '마스터', '프라이머리'],
+] as const)('in %s', (language, master, primary) => {
+  test.each(['redis-8.8', 'valkey-9.1'] as const)(
+    'the fixed texts for %s follow the terminology',
+    async (version) => {
+      const words = withProgramsOf(version, await loadCatalogue(language));
+      const texts = {
+        ...words,
+        articles: null,
+        details: detailsTextsOf(words),
+        glossary: glossaries[language],
+      };
+      const mistakes = withTerminology('primary', () =>
+        [...stringsIn(texts, language)].filter(([path, text]) => !path.endsWith('.term') && isMistake(text)),
+      );
+      expect(mistakes).toEqual([]);
+      expect(withTerminology('primary', () => words.role.master)).toBe(primary);
+      expect(words.role.master).toBe(master);
+    },
+  );
+});
