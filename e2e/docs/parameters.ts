@@ -11,6 +11,7 @@ import {
   MIN_SPEED,
   MIN_WIDTH,
   controlSets,
+  terminologies,
   themes,
   views,
 } from '../../src/runs/share/query';
@@ -38,6 +39,11 @@ const rows: Readonly<Record<Exclude<keyof Query, 'problems'>, Row>> = {
   autoplay: ['whether it plays at once', FLAG],
   theme: ['the colours', codes(themes)],
   lang: ['the language', codes(languageCodes)],
+  terms: [
+    'the word in labels and generated texts; commands, replies and your own text stay',
+    codes(terminologies),
+    'figure',
+  ],
   view: ['what is shown; the last two only in a figure', codes(views)],
   follow: [
     'shows its value at each server',

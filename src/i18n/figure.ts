@@ -27,6 +27,8 @@ export interface FigureTexts {
     readonly noHeadline: string;
     readonly bare: string;
     readonly mesh: string;
+    /** The label of the checkbox for `terms=primary`. */
+    readonly primary: string;
     readonly language: string;
     readonly width: string;
     readonly theme: string;

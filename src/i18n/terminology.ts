@@ -1,8 +1,9 @@
 // Holds the word by which our texts call a server that takes writes: "master", or "primary" in a figure with
 // `terms=primary`. Each language defines both words once, and its texts look the word up when they are read.
 // Boundary: commands, replies, logs, setting names and an author's text never change.
+import type { Terminology } from '../runs/share/query';
 
-export type Terminology = 'master' | 'primary';
+export type { Terminology };
 
 let current: Terminology = 'master';
 

@@ -76,6 +76,7 @@ const figure: Table['figure'] = {
     mesh: '--mesh',
     width: '--width 400',
     lang: '--lang ko',
+    terms: '--terms primary',
     theme: '--theme dark',
     site: '--site https://your.site/',
     encoding,
@@ -103,7 +104,7 @@ const figure: Table['figure'] = {
     },
     logs: {
       argv: 'redis.log --out a.svg',
-      refuses: ['at', 'animate', 'from', 'view', 'follow', 'only', 'bare', 'mesh', 'site'],
+      refuses: ['at', 'animate', 'from', 'view', 'follow', 'only', 'bare', 'mesh', 'terms', 'site'],
     },
   },
 };

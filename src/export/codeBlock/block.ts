@@ -6,7 +6,7 @@ import { isLanguage, languageCodes } from '../../runs/share/languages';
 import { asWrittenUnder } from '../../runs/share/oldTranscripts';
 import { limits } from '../../runs/share/refusal';
 import { RULES } from '../../runs/share/rules';
-import { OUTCOME, parseQuery } from '../../runs/share/query';
+import { OUTCOME, parseQuery, terminologies } from '../../runs/share/query';
 import type { Query } from '../../runs/share/query';
 import { describeHint, isMistake, marksOf } from '../../runs/transcript';
 import type { Mark, Mistake, Triple } from '../../runs/transcript';
@@ -58,6 +58,7 @@ export interface EmbeddedFigure {
 export function createEmbedder({
   src = '/hashslot/',
   lang,
+  terms,
   animate = false,
   cache = (_, draw) => draw(),
 }: PluginOptions): (block: Block) => EmbeddedFigure | Mistake {
@@ -65,9 +66,11 @@ export function createEmbedder({
     throw new TypeError(`hashslot: src: expected an address such as /hashslot/, not ${src}`);
   if (lang !== undefined && !isLanguage(lang))
     throw new TypeError(`hashslot: lang: expected ${languageCodes.join(' or ')}, not ${lang}`);
+  if (terms !== undefined && !terminologies.some((name) => name === terms))
+    throw new TypeError(`hashslot: terms: expected ${terminologies.join(' or ')}, not ${terms}`);
   if (typeof animate !== 'boolean')
     throw new TypeError(`hashslot: animate: expected true or false, not ${String(animate)}`);
-  const site = { src: src.replace(/\/?$/, '/'), ...(lang && { lang }) };
+  const site = { src: src.replace(/\/?$/, '/'), ...(lang && { lang }), ...(terms && { terms }) };
   const known = new Map<string, EmbeddedFigure | Mistake>();
   const runs = createRunCache();
   return (block) => {
@@ -120,7 +123,7 @@ function embed(
   const player = { title, ...site, src: `${site['src']}embed.htm`, ...given, transcript };
   let drawn: ReturnType<typeof movingSourcesOf> | undefined;
   const draw = () =>
-    (drawn ??= animating.cache(JSON.stringify([site['lang'], given, transcript]), () =>
+    (drawn ??= animating.cache(JSON.stringify([site['lang'], site['terms'], given, transcript]), () =>
       movingSourcesOf(run, query),
     ));
   const figure: EmbeddedFigure = {

@@ -16,7 +16,7 @@ const flags: readonly string[] = [
 ];
 const loadings: readonly string[] = ['lazy', 'eager', 'click'];
 export const optionNames: readonly string[] = [
-  ...'view until t from speed seed controls actions selected follow only headline width theme lang title loading id'.split(
+  ...'view until t from speed seed controls actions selected follow only headline width theme lang terms title loading id'.split(
     ' ',
   ),
   ...flags,

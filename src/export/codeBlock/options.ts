@@ -5,6 +5,8 @@ export interface PluginOptions {
   readonly src?: string;
   /** The language of blocks that name none: `en` or `ko`. Without it, a still is English and a live figure follows the browser. */
   readonly lang?: string;
+  /** The word for a server that takes writes, in blocks that name none: `master` (the default) or `primary`. */
+  readonly terms?: string;
   /**
    * Whether blocks play a moving picture, and load the simulator on a click. A block opts out with
    * `animate=no`.

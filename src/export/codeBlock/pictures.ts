@@ -33,9 +33,10 @@ const widthOf = ({ width, bare }: Query): number | undefined => width ?? (bare ?
 
 const optionsOf = (
   run: MarkedRun,
-  { lang, theme, view, from, follow, only, headline, bare, mesh }: Query,
+  { lang, terms, theme, view, from, follow, only, headline, bare, mesh }: Query,
 ) => ({
   words: { en, ko }[lang ?? 'en'],
+  terms,
   theme: theme === 'projector' ? ('light' as const) : (theme ?? 'auto'),
   view: viewNames.find((name) => name === view) ?? (view ? 'ring' : releasedView(run, follow)),
   from: from ?? undefined,

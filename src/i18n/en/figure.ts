@@ -26,6 +26,7 @@ export const figure: FigureTexts = {
     noHeadline: 'No headline',
     mesh: 'Show who knows whom',
     bare: 'No clock and no background',
+    primary: 'Say “primary” instead of “master”',
     language: 'Labels in',
     width: 'Width',
     theme: 'Theme',

@@ -25,6 +25,7 @@ export const figure: FigureTexts = {
     noHeadline: '제목 숨기기',
     mesh: '서로 아는 노드를 선으로 표시',
     bare: '시각과 배경 숨기기',
+    primary: '‘마스터’ 대신 ‘프라이머리’로 표기',
     language: '라벨 언어',
     width: '너비',
     theme: '테마',

@@ -83,6 +83,7 @@ export const commands = {
         help: '320 to 1600; at 350 its text can be read on a phone (760, with --bare 350)',
       },
       lang: { value: 'CODE', help: 'en or ko (en)' },
+      terms: { value: 'WORD', help: 'master or primary, in labels and generated headlines (master)' },
       theme: { value: 'NAME', help: "light, dark, or auto for the reader's choice (light)" },
       site: { value: 'URL', help: 'prints the link, Markdown and the element for the site at this address' },
       encoding,

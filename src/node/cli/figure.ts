@@ -17,6 +17,7 @@ import {
 import type { Figure, FigureOptions, ExceededLimit, ViewName } from '../../export/figure';
 import { loadCatalogue } from '../../i18n';
 import { withProgramsOf } from '../../i18n/programs';
+import { withTerminology } from '../../i18n/terminology';
 import { printLink } from '../../runs/share/codec';
 import { languageCodes } from '../../runs/share/languages';
 import {
@@ -28,6 +29,7 @@ import {
   parseNames,
   parseWidth,
   stageViewIn,
+  terminologies,
 } from '../../runs/share/query';
 import { RULES } from '../../runs/share/rules';
 import { isLocal, markdownCode, pageAddress, playerCode } from '../../runs/share/snippet';
@@ -97,6 +99,7 @@ const appearanceOptionsIn = (values: Arguments['values']) => ({
   named: choice(values, 'view', viewNames),
   theme: choice(values, 'theme', figureThemes),
   language: choice(values, 'lang', languageCodes) ?? 'en',
+  terms: choice(values, 'terms', terminologies),
 });
 
 async function chosenIn(
@@ -105,7 +108,7 @@ async function chosenIn(
   isMermaid: boolean,
 ): Promise<ChosenFigureOptions> {
   const moves = flags.has('animate');
-  const { named, theme, language } = appearanceOptionsIn(values);
+  const { named, theme, language, terms } = appearanceOptionsIn(values);
   const words = await loadCatalogue(language);
   const follow = parseKey(values.get('follow') ?? null) ?? input.follow;
   const usual = input.view ? stageViewIn(input.view) : releasedView(input.run, follow);
@@ -119,7 +122,8 @@ async function chosenIn(
   const at = timeIn(values, 'at', Math.max(run.at, MAX_START_US), marks) ?? run.at;
   const from = timeIn(values, 'from', at, marks) ?? (moves ? startOf(run, at) : undefined);
   return {
-    words: withProgramsOf(run.config.version, words),
+    words: withTerminology(terms ?? 'master', () => withProgramsOf(run.config.version, words)),
+    terms,
     theme,
     view,
     at,
@@ -245,7 +249,7 @@ function siteIn(value: string | undefined): string | null {
  */
 async function codeFor(
   { run, transcript }: FigureInput,
-  { words, theme, at, from, follow, view, only, headline, mesh, bare, width }: ChosenFigureOptions,
+  { words, terms, theme, at, from, follow, view, only, headline, mesh, bare, width }: ChosenFigureOptions,
   { site: page, made, file }: { site: string; made: Figure; file: string },
 ): Promise<string> {
   const link = await printLink({
@@ -267,6 +271,7 @@ async function codeFor(
     link && pageAddress({ page, link, query: { ...shared, ...(plays && { t: from, autoplay: true }) } });
   const query = {
     ...shared,
+    terms,
     theme: theme === 'auto' ? null : theme,
     t: from ?? startOf(run, at),
     from: plays ? null : from,

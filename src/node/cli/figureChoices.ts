@@ -34,6 +34,7 @@ export function withChoices(args: Arguments, input: FigureInput, isMermaid: bool
     figureThemes.find((name) => name === query.theme),
   );
   take('lang', query.lang);
+  take('terms', query.terms);
   take('width', query.width?.toString());
   take('follow', options['follow']?.trim());
   take('headline', query.headline);

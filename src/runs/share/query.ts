@@ -24,6 +24,9 @@ const deployments = Object.keys(firstPresets) as Deployment[];
 
 export const themes = ['auto', 'light', 'dark', 'projector'] as const;
 export type Theme = (typeof themes)[number];
+/** The words by which a figure can call a server that takes writes. */
+export const terminologies = ['master', 'primary'] as const;
+export type Terminology = (typeof terminologies)[number];
 export const controlSets = ['full', 'play', 'none'] as const;
 export { stageViewNames };
 export type { StageViewName };
@@ -62,6 +65,8 @@ export interface Query {
   readonly speed: number | null;
   readonly theme: Theme | null;
   readonly lang: Language | null;
+  /** The word that a figure's own texts have for a master. The playground ignores it. */
+  readonly terms: Terminology | null;
   readonly autoplay: boolean | null;
   /** The instant (µs) to show first; by default `from`. */
   readonly t: number | null;
@@ -288,6 +293,7 @@ export function parseQuery(search: string, marks: readonly Mark[] = []): Query {
     speed: read('speed', parseSpeed, `1/1000 to ${MAX_SPEED}`),
     theme: read('theme', oneOf(themes), themes.join(', ')),
     lang: read('lang', parseLanguage, languageCodes.join(', ')),
+    terms: read('terms', oneOf(terminologies), terminologies.join(', ')),
     autoplay: read('autoplay', parseFlag, 'yes, no'),
     t: marked('t') ?? read('t', parseStart, `0s to 60m${orMarks(marks)}`) ?? from,
     from,
@@ -341,6 +347,7 @@ export function printQuery(query: Partial<Omit<Query, 'problems'>>): string {
   if (speed != null) params.set('speed', printSpeed(speed));
   if (theme != null) params.set('theme', theme);
   if (lang != null) params.set('lang', lang);
+  if (query.terms != null) params.set('terms', query.terms);
   if (autoplay != null) params.set('autoplay', autoplay ? 'yes' : 'no');
   if (t != null) params.set('t', printTime(t));
   if (query.from != null) params.set('from', printTime(query.from));

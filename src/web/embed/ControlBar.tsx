@@ -39,6 +39,7 @@ function PlaygroundLink() {
   const refreshLink = () => setRefreshCount(refreshCount + 1);
   const hash = needsLink ? (link ? new URL(link).hash : '') : location.hash;
   const search = new URLSearchParams(location.search);
+  search.delete('terms');
   if (needsLink) for (const field of [...namingFields, 'autoplay', 'until', 'setting']) search.delete(field);
   else if (!isSharedRunHash(hash) && !search.has('lesson')) setKeyNamesParameter(search, keyNames);
   return (

@@ -137,11 +137,13 @@ function FigureLayout(props: Props) {
 }
 
 export function EmbedPage(props: Props) {
-  const { first, refusal } = props;
+  const { first, refusal, query } = props;
+  const terms = query.terms ?? 'master';
   const RefusalPage = hasTranscript() ? TranscriptMistakePage : RefusedLinkPage;
+  // Components and the stage keep texts that they have read, so other terms mount them again. The run goes on.
   return (
-    <LanguageProvider first={first}>
-      {refusal ? <RefusalPage refusal={refusal} /> : <FigureLayout {...props} />}
+    <LanguageProvider first={first} terms={terms}>
+      {refusal ? <RefusalPage refusal={refusal} /> : <FigureLayout key={terms} {...props} />}
     </LanguageProvider>
   );
 }

@@ -73,7 +73,9 @@ const kill = { at: preset.from, action: { type: 'kill', id: KILL_TARGET } } as T
 
 export const firstScreenSpecs = {
   cluster: {
-    address: { allows: { scenario: preset.name, deployment: 'cluster', seed: String(preset.seed) } },
+    address: {
+      allows: { scenario: preset.name, deployment: 'cluster', seed: String(preset.seed), terms: 'master' },
+    },
     run: () => clusterRun([]),
     view: ring,
     sizes: stageSizes,

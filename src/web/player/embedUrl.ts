@@ -11,6 +11,7 @@ export const parameterAttributes = [
   'key-names',
   'speed',
   'lang',
+  'terms',
   'theme',
   't',
   'from',

@@ -5,6 +5,8 @@ import { DEFAULT_VERSION } from '../../engine/versions';
 import { languageFor } from '../../i18n';
 import type { Catalogue } from '../../i18n';
 import { withProgramsOf } from '../../i18n/programs';
+import { withTerminology } from '../../i18n/terminology';
+import type { Terminology } from '../../i18n/terminology';
 import { recordPageLanguage } from '../offline/usage';
 import { lazyImport, reportLoadFailure, useStore } from '../store';
 import { loadLanguage } from './languageLoading';
@@ -24,9 +26,12 @@ export function useWords(): Catalogue {
  */
 export function LanguageProvider({
   first,
+  terms = 'master',
   children,
 }: {
   readonly first: Catalogue;
+  /** The page's terminology, if it can change. The texts that are derived here are then read again. */
+  readonly terms?: Terminology;
   readonly children: ReactNode;
 }) {
   const chosen = useStore((state) => state.settings.lang);
@@ -47,8 +52,11 @@ export function LanguageProvider({
     document.documentElement.lang = words.language;
     document.title = words.labels.page.title;
     recordPageLanguage(words.language);
-  }, [words]);
+  }, [words, terms]);
   const version = useStore(({ run }) => run?.config.version ?? DEFAULT_VERSION);
-  const withProgramNames = useMemo(() => withProgramsOf(version, words), [version, words]);
+  const withProgramNames = useMemo(
+    () => withTerminology(terms, () => withProgramsOf(version, words)),
+    [version, words, terms],
+  );
   return <CatalogueContext value={withProgramNames}>{children}</CatalogueContext>;
 }

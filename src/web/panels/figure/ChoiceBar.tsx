@@ -1,4 +1,4 @@
-// The toolbar for a figure's options: view, servers and keys, headline, language, width and theme.
+// The toolbar for a figure's options: view, servers and keys, headline, terminology, language, width and theme.
 import { useId } from 'react';
 import { figureThemes, viewNames } from '../../../export/figure';
 import { languageCodes, languages } from '../../../runs/share/languages';
@@ -97,6 +97,11 @@ function TextOptionsMenu({ design: { options, choices }, onChange }: ChoiceProps
           onChange={(isOn) => onChange({ mesh: isOn ? 'yes' : null })}
         />
       )}
+      <Checkbox
+        label={texts.primary}
+        isOn={choices.terms === 'primary'}
+        onChange={(isOn) => onChange({ terms: isOn ? 'primary' : null })}
+      />
       <label>
         {texts.language}
         <Select

@@ -6,6 +6,7 @@ import { figureThemes, startOf, viewNames } from '../../../export/figure';
 import type { FigureTheme, ViewName } from '../../../export/figure';
 import type { Options } from '../../../export/reader';
 import type { Language } from '../../../i18n';
+import type { Terminology } from '../../../i18n/terminology';
 import { MAX_START_US, NO_HEADLINE, parseKey, parseQuery } from '../../../runs/share/query';
 import type { SharedRun } from '../../../runs/share/run';
 import { countsAfter, countsAtStart } from '../../../runs/timeline/growth';
@@ -49,6 +50,7 @@ export interface ResolvedOptions {
   readonly width: number;
   readonly theme: FigureTheme;
   readonly language: Language;
+  readonly terms: Terminology;
   /** The start of the span that the figure plays, in µs. */
   readonly from: number;
   /** The end of that span, in µs. */
@@ -128,6 +130,7 @@ function resolveOptions(options: Options, run: SharedRun, defaults: OptionDefaul
     width: query.width ?? DEFAULT_WIDTH_PX,
     theme: figureThemes.find((name) => name === query.theme) ?? defaults.theme,
     language: query.lang ?? defaults.language,
+    terms: query.terms ?? 'master',
     from: Math.min(from, until),
     until,
   };
