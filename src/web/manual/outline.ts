@@ -4,6 +4,7 @@ import type { Token } from 'markdown-it';
 import { tokenText } from './markdown';
 import type { RenderedPage } from './markdown';
 import { isManualPage, languageOfPath, manualPath } from './paths';
+import { tasksAt } from './searchPhrases';
 import type { Passage } from '../site/search';
 
 export interface Heading {
@@ -99,6 +100,7 @@ export function passagesOf(rendered: RenderedPage): Passage[] {
       heading,
       name,
       text,
+      synonyms: tasksAt(`${path}#${id}`),
     };
   });
 }

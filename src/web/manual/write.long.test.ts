@@ -15,6 +15,7 @@ import { lessonFolder } from '../articles/pageTemplate';
 import { createSearch } from '../site/search';
 import type { Passage } from '../site/search';
 import { exampleArticles } from './example';
+import { tasks } from './searchPhrases';
 import { writeManual } from './write';
 import { writeGlossaryAndIndex } from './writeGlossaryAndIndex';
 
@@ -107,6 +108,11 @@ describe('the search', () => {
     ['en', 'master slave replication', '#replication'],
     ['en', 'consistent hashing', 'learn/'],
     ['en', 'export gif', '#make-a-figure'],
+    ['en', 'export png', '#make-a-figure'],
+    ['en', 'dark mode', '#row:theme'],
+    ['en', 'one shard uses way more cpu than the others', 'scenario=hot-key'],
+    ['en', 'remove a node without downtime', 'load.html#remedies'],
+    ['ko', '메모리가 부족해요', 'scenario=too-big'],
     ['ko', '슬레이브 승격', '#promotion'],
     ['ko', '센티널 클러스터 차이', 'lesson=tour'],
     ['ko', '해시슬롯', '#slot'],
@@ -120,6 +126,11 @@ describe('the search', () => {
         .map((hit) => hit.href)
         .join(' '),
     ).toContain(href);
+  });
+
+  test('has its phrases only for tasks that the manual has', () => {
+    const addresses = new Set(passagesIn('en').map(({ href }) => href));
+    expect(Object.keys(tasks).filter((address) => !addresses.has(`docs/${address}`))).toEqual([]);
   });
 
   test('has no solution of a puzzle or a case', () => {

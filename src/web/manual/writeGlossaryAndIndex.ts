@@ -21,6 +21,7 @@ import { exampleArticles } from './example';
 import { deployments } from '../../i18n';
 import { demoOfTerm, glossaryPage } from './glossary';
 import style from './glossary.css?raw';
+import { symptomsOf } from './searchPhrases';
 import { errorsByTerm, synonyms } from './synonyms';
 import { glossaries } from '../../i18n/glossaries';
 import { learnTextsOf } from '../../i18n/lazy/learn';
@@ -108,16 +109,17 @@ function allPassages(words: Catalogue, read: ReadFile): Passage[] {
       shownBy: demoOfTerm(id, words).href,
     };
   });
-  const entries = [
-    ...exampleNames.map((name) => figureTarget(name, words)),
-    ...scenarioNames.map((name) => scenarioTarget(name, words)),
-  ];
+  const scenarios = scenarioNames.map((name) => ({
+    ...passageOf(scenarioTarget(name, words), language),
+    synonyms: symptomsOf(name, language),
+  }));
   return [
     ...lessonPassages(words),
     ...exampleArticles.flatMap(({ source, folder }) =>
       articlePassages(read(source(language)) ?? '', folder(language), language),
     ),
-    ...entries.map((entry) => passageOf(entry, language)),
+    ...exampleNames.map((name) => passageOf(figureTarget(name, words), language)),
+    ...scenarios,
     ...terms,
   ];
 }

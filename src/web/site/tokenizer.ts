@@ -64,7 +64,7 @@ const synonymGroups: readonly (readonly string[])[] = [
   'master primary',
   'replica slave secondary',
   'node server instance',
-  'lose lost losing loss gone disappear disappeared',
+  'lose lost losing loss gone disappear disappeared vanish vanished missing',
   'add adding added grow',
   'remove removing delete',
   'move moving migrate migration',
