@@ -1,7 +1,16 @@
-// What a name says about its process: n1 a server, s1 a sentinel, c1 a client, w1 the workload, z1 and zone-a zones.
+// What a name says about its process: n1 a server, s1 a sentinel, c1 and c:web clients, w1 the workload, z1 and zone-a zones.
 // Any other name is that of a server in a world that lists them. Boundary: the form of names; the run knows who exists.
 
-export const isClientName = (name: string): boolean => /^c\d+$/.test(name);
+/** The prefix of a client that a transcript has named: `client web …` sends from the process c:web. */
+export const NAMED_CLIENT = 'c:';
+export const isNamedClient = (name: string): boolean => /^c:[A-Za-z_][\w.-]{0,39}$/.test(name);
+export const isClientName = (name: string): boolean => /^c\d+$/.test(name) || isNamedClient(name);
+/** Whether an action may create a client of this name. */
+export const isValidClientName = (name: string): boolean =>
+  /^c(?:0|[1-9]\d{0,3})$/.test(name) || isNamedClient(name);
+/** Returns a process's name as readers see it: web for c:web, and any other name unchanged. */
+export const shownName = (name: string): string =>
+  isNamedClient(name) ? name.slice(NAMED_CLIENT.length) : name;
 /**
  * N20. The name of the client that takes over the workload's cuts with each command, so that a person's
  * command goes no further than the workload's.
@@ -28,7 +37,7 @@ export const isZoneName = (name: string): boolean => /^z(?:[1-9]\d?|one-.+)$/.te
  * (t1), the operator (op), or the client that carries a person's commands to n1 (p1).
  */
 const isOther = (name: string): boolean =>
-  /^(?:(?:[coptwz]|ps)\d+(?:#\d+)?|p:.*|op|clients|outside|zone-.*|\*|)$/.test(name);
+  /^(?:(?:[coptwz]|ps)\d+(?:#\d+)?|[cp]:.*|op|clients|outside|zone-.*|\*|)$/.test(name);
 
 /** Whether a name is that of a server or a sentinel, which have a place on the stage. */
 export const hasSeat = (name: string): boolean => !isOther(name);

@@ -5,7 +5,7 @@ import { changeConfig, indexOf, noteAction, refuse } from './context';
 import type { Context } from './context';
 import { resumeHeld } from '../kernel/network';
 import { cutPath, healPath, pathBetween, setPath } from '../kernel/paths';
-import { ALL_SERVERS, CLIENTS } from '../names';
+import { ALL_SERVERS, CLIENTS, isValidClientName } from '../names';
 import type { Refusal, ActionRefusal } from './refusals';
 import type { Action, Duration, Instant } from '../record';
 import { clientsIn } from './clients';
@@ -16,8 +16,6 @@ import type { ServerProcess } from '../server/state';
  * Whether a name has the form of a client's. The client need not exist: it is created when it is first
  * mentioned.
  */
-const isClientName = (name: string): boolean => /^c(?:0|[1-9]\d{0,3})$/.test(name);
-
 interface Sides {
   readonly from: number[];
   readonly to: number[];
@@ -36,10 +34,10 @@ function groups(
   const indexes = (names: readonly string[]): number[] =>
     names.map((name) => {
       if (name === CLIENTS) return clientsIn(context);
-      return isClientName(name) ? (clientFor(name) ?? -1) : indexOf(run, name);
+      return isValidClientName(name) ? (clientFor(name) ?? -1) : indexOf(run, name);
     });
   const unknown = [...from, ...to].find(
-    (name) => !isClientName(name) && name !== CLIENTS && indexOf(run, name) === -1,
+    (name) => !isValidClientName(name) && name !== CLIENTS && indexOf(run, name) === -1,
   );
   if (unknown !== undefined) return refuse('unknown', unknown);
   const both = from.find((name) => to.includes(name));

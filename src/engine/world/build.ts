@@ -7,7 +7,7 @@ import { deal, formCluster } from '../cluster/form';
 import { freshNode } from '../cluster/fresh';
 import type { Connect } from '../cluster/form';
 import type { NodeState } from '../cluster/cluster';
-import { isSentinelName } from '../names';
+import { isSentinelName, isValidClientName } from '../names';
 import type { Config } from '../config';
 import type { Loop } from '../kernel/loop';
 import { alreadyOpen } from '../kernel/network';
@@ -242,7 +242,7 @@ export function clientFor(run: RunState, loop: Loop, config: Config, id: string)
   const [wanted] = /^.+(?=#(?:[2-9]|[1-9]\d{1,3})$)/.exec(id) ?? [id];
   const target = run.processes.findIndex(({ name, kind }) => name === wanted && kind !== 'workload');
   if (target === -1) {
-    if (!/^c(?:0|[1-9]\d{0,3})$/.test(id) || !hasServer(run)) return null;
+    if (!isValidClientName(id) || !hasServer(run)) return null;
     return addClient(run, loop, id, { ...knownBy(run, config), kind: 'cluster' });
   }
   const { kind } = processAtIndex(run, target);

@@ -48,7 +48,7 @@ export const editor: EditorTexts = {
       standalone: 'One server, n1.',
     },
     verbs: {
-      client: 'Sends a Redis command, and follows redirects. Clients are c1, c2 and so on.',
+      client: 'Sends a Redis command, and follows redirects. A client is c1, c2, or a name such as web.',
       mark: 'Names this instant. The words in quotes are the headline until the next mark.',
       run: 'Lets time pass. until=promoted (with Sentinel: becameMaster) waits for a new master. Then run for=1s, so that all hear of it.',
       kill: 'Ends a server, like SIGKILL. Its memory is lost, and its disk stays.',

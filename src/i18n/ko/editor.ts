@@ -68,7 +68,8 @@ export const editor: EditorTexts = {
       standalone: '단일 서버 n1입니다.',
     },
     verbs: {
-      client: 'Redis 명령을 보내고 리다이렉트를 따라갑니다. 클라이언트 이름은 c1, c2 순서입니다.',
+      client:
+        'Redis 명령을 보내고 리다이렉트를 따라갑니다. 클라이언트 이름은 c1, c2 또는 web처럼 직접 정합니다.',
       mark: '이 시점에 이름을 붙입니다. 따옴표 안의 문구가 다음 마크까지 제목으로 표시됩니다.',
       run: '시간을 진행합니다. until=promoted는 새 마스터가 나올 때까지 기다립니다(센티널에서는 becameMaster). 다른 노드도 알도록 run for=1s를 덧붙이세요.',
       kill: '서버를 강제 종료합니다(SIGKILL). 메모리의 데이터는 사라지고 디스크는 남습니다.',

@@ -1,5 +1,6 @@
 // The screens of terminals: makes the lines that redis-cli has printed from the notes of a run. So a screen is right at every
 // instant, also after a step back. Source: repl of redis-cli 7.0.15; SPEC T. Boundary: byte strings.
+import { shownName } from '../../engine/names';
 import type { Note } from '../../engine/record';
 import { formatPush, formatReply } from '../../engine/printing';
 import type { Output } from '../../engine/printing';
@@ -78,7 +79,7 @@ export function showNotes(screens: Screens, notes: readonly Note[], texts: Texts
 const newScreen = (name: string): Screen => ({
   name,
   lines: [],
-  prompt: name.startsWith('c') ? `${name}> ` : null,
+  prompt: name.startsWith('c') ? `${shownName(name)}> ` : null,
   typed: [],
   hints: true,
   closed: false,

@@ -3,6 +3,7 @@
 // the table, then name=value. Boundary: the engine says which processes exist and what makes sense.
 import { actionTable, rowOf, written } from '../../engine/actions/fields';
 import type { ActionRow, Field } from '../../engine/actions/fields';
+import { isClientName, shownName } from '../../engine/names';
 import type { Action } from '../../engine/record';
 import { toBytes } from './bytes';
 import { EVERYBODY, WITH_ZONES, isMasterOf, nothingAfter, processName } from './processes';
@@ -180,7 +181,9 @@ function parseSides(
 ): Action {
   if (type === 'heal' && tokens.length === 0) return { type };
   const separators = type === 'cut' ? ['|', '->'] : ['|'];
-  const at = tokens.findIndex((token) => !/^(?:\w[\w.-]*|\*)$/.test(token.text) && !isMasterOf(token.text));
+  const at = tokens.findIndex(
+    (token) => !/^(?:(?:c:)?\w[\w.-]*|\*)$/.test(token.text) && !isMasterOf(token.text),
+  );
   const separator = tokens[at];
   const expected = separators.join(' or ');
   if (!separator)
@@ -213,6 +216,7 @@ export function printAction(action: Action): string {
   const fields = Object.entries(rowOf(action)?.takes ?? {}).filter(([name]) => input.get(name) !== undefined);
   const print = ([name, field]: readonly [string, Field]): string =>
     writingOf(field)?.print(input.get(name) as never) ?? String(input.get(name));
+  if (action.type === 'command') input.set('id', shownName(action.id));
   const bare = fields.filter(([, field]) => !isNamed(field)).map(print);
   const named = fields
     .filter(([, field]) => isNamed(field))
@@ -223,6 +227,6 @@ export function printAction(action: Action): string {
 }
 
 function verbOf(action: Action): string {
-  if (action.type === 'command') return /^c\d+$/.test(action.id) ? 'client' : 'node';
+  if (action.type === 'command') return isClientName(action.id) ? 'client' : 'node';
   return Object.keys(verbs).find((verb) => verbs[verb]?.type === action.type) ?? action.type;
 }

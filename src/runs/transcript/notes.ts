@@ -1,5 +1,6 @@
 // Notes as lines and as JSON. The table says which keys each note has, in which order they are printed and how.
 // Source: the transcript format; names and keys are those of the engine's notes.ts files.
+import { shownName } from '../../engine/names';
 import { formatReply } from '../rediscli';
 import { actionTable } from '../../engine/actions/fields';
 import type { ActionRow, Field } from '../../engine/actions/fields';
@@ -262,6 +263,13 @@ function printValue(kind: Kind, value: unknown): string {
   }
 }
 
+/** Removes the prefix of named clients from the ends of a link or a cut. */
+function withShownNames(key: string, value: unknown): unknown {
+  if (key !== 'from' && key !== 'to') return value;
+  if (typeof value === 'string') return shownName(value);
+  return Array.isArray(value) ? value.map(shownName) : value;
+}
+
 const hasReply = (note: Note): note is Note & Pick<Member<'reply'>, 'reply'> => 'reply' in note;
 
 /** Prints a note as one line. A reply is followed by the lines that redis-cli would print. */
@@ -274,11 +282,12 @@ export function printNote(note: Note, argv: readonly string[] | null = null): st
     const absent = value === undefined || (Array.isArray(value) && value.length === 0);
     if (hasReply(note) && kind === 'reply')
       following.push(...printReply(note.reply, 'argv' in note ? note.argv : argv));
-    else if (kind !== 'aside' && !absent) pairs.push(`${key}=${printValue(kind, value)}`);
+    else if (kind !== 'aside' && !absent)
+      pairs.push(`${key}=${printValue(kind, withShownNames(key, value))}`);
   }
   if (note.type === 'operatorSaid' || note.type === 'printed')
     return (toText(note.text) ?? note.text).split(/\r?\n/);
-  return [[printStamp(note.at), note.process, note.type, ...pairs].join(' '), ...following];
+  return [[printStamp(note.at), shownName(note.process), note.type, ...pairs].join(' '), ...following];
 }
 
 function printReply(reply: Member<'reply'>['reply'], argv: readonly string[] | null): string[] {

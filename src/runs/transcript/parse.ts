@@ -7,6 +7,7 @@ import { parseMark } from './marks';
 import { isNoteType } from './notes';
 import { outputLimitsIn, outputLimitsOfAction } from './outputLimits';
 import type { GivenServer } from '../../engine/servers';
+import { namedClient } from './processes';
 import { parseTime, TIME_EXAMPLE } from './quantities';
 import { tokensOf, TranscriptSyntaxError } from './script';
 import type {
@@ -39,6 +40,7 @@ export function parseTranscript(text: string): Script | Mistake {
   const lines: Line[] = [];
   const hints: LineHint[] = [];
   let world: SeededWorld | null = null;
+  const clients = clientsIn(texts);
   let behind: readonly ListedServer[] = [];
   for (let i = 0; i < texts.length; i++) {
     const line = { number: i + 1, text: texts[i]?.trimEnd() ?? '' };
@@ -54,7 +56,7 @@ export function parseTranscript(text: string): Script | Mistake {
         continue;
       }
       if (world === null && isStatement(line.text)) behind = serversBehind(texts, i + 1);
-      const read = parseLine(line, { world, lines, servers: behind.map(({ server }) => server) });
+      const read = parseLine(line, { world, lines, clients, servers: behind.map(({ server }) => server) });
       if (read.statement?.type === 'world') world = read.statement.world;
       lines.push(read);
       hints.push(...hintsAbout(read));
@@ -77,6 +79,12 @@ export function parseTranscript(text: string): Script | Mistake {
 }
 
 export const isStatement = (text: string): boolean => text.trim() !== '' && !text.trimStart().startsWith('#');
+
+/** Returns the clients that `client` lines name, since a cut may mention one before its first command. */
+function clientsIn(texts: readonly string[]): readonly string[] {
+  const names = new Set(texts.flatMap((text) => /^\s*(?:at\s+\S+\s+)?client\s+(\S+)/.exec(text)?.[1] ?? []));
+  return [...names].flatMap((name) => namedClient(name, []) ?? []);
+}
 
 interface ListedServer {
   readonly number: number;
@@ -184,6 +192,8 @@ interface PrecedingLines {
   readonly lines: readonly Line[];
   /** The servers that the lines after the world's line list. */
   readonly servers: readonly GivenServer[];
+  /** The named clients of the whole transcript. */
+  readonly clients: readonly string[];
 }
 
 function parseLine(line: { number: number; text: string }, before: PrecedingLines): Line {
@@ -236,10 +246,11 @@ function parseShow({ text, column }: Token): ShownNoteTypes {
 
 type Place = PrecedingLines & { readonly end: number };
 
-function parseStatement(text: string, tokens: readonly Token[], { end, world, servers }: Place): Statement {
+function parseStatement(text: string, tokens: readonly Token[], place: Place): Statement {
+  const { end, world, servers, clients } = place;
   const [head, ...rest] = tokens;
   if (world === null || !head) return { type: 'world', world: parseWorld(tokens, servers) };
-  const listed = world.config.servers.map(({ name }) => name);
+  const listed = [...world.config.servers.map(({ name }) => name), ...clients];
   if (head.text === 'server')
     throw new TranscriptSyntaxError(head.column, 'servers are listed right behind the world');
   if (isWorldWord(head.text))

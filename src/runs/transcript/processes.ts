@@ -1,6 +1,6 @@
 // Names of processes and zones in a line. Source: the transcript format.
 // Boundary: the form of a name; the engine says which processes exist.
-import { BESIDE_WORKLOAD, isPortName } from '../../engine/names';
+import { BESIDE_WORKLOAD, NAMED_CLIENT, hasSeat, isNamedClient, isPortName } from '../../engine/names';
 import { TranscriptSyntaxError } from './script';
 import type { Token } from './script';
 
@@ -17,9 +17,18 @@ export const isMasterOf = (name: string): boolean => name.startsWith(MASTER_OF);
 const PARTIES: readonly string[] = ['clients', 'outside'];
 
 /**
+ * Returns the process of a client with this name, or null if the name is not free. A word in capitals is no
+ * name: it is the command of a line that lacks its client.
+ */
+export function namedClient(name: string, servers: readonly string[]): string | null {
+  const isTaken = !hasSeat(name) || servers.includes(name) || /^(?:[ns]\d+|[A-Z]{3,})$/.test(name);
+  return !isTaken && isNamedClient(NAMED_CLIENT + name) ? NAMED_CLIENT + name : null;
+}
+
+/**
  * Returns the process name in a token, or throws if it has the wrong form. `kinds` are the allowed first
  * letters; o allows the operator, * all servers, # another connection to the process (n1#2). `listed` are the
- * names of servers that the world lists.
+ * names of servers that the world lists, and of clients that the transcript names.
  */
 export function processName(
   token: Token | undefined,
@@ -29,7 +38,8 @@ export function processName(
 ): string {
   const letters = kinds.replace(/\W|o/g, '');
   const isServer = kinds.includes('n');
-  const example = isServer && listed[0] ? listed[0] : letters.replace(/\w/g, ' or $&1').slice(' or '.length);
+  const example =
+    (isServer && listed.find(hasSeat)) || letters.replace(/\w/g, ' or $&1').slice(' or '.length);
   if (!token) throw new TranscriptSyntaxError(end, `expected a process such as ${example}`);
   const { text } = token;
   if (text === EVERYBODY && kinds.includes(EVERYBODY)) return text;
@@ -39,7 +49,10 @@ export function processName(
   const isParty = (PARTIES.includes(text) && kinds.includes('w')) || (text === 'op' && kinds.includes('o'));
   const another = kinds.includes('#') ? '(?:#(?:[2-9]|[1-9]\\d{1,3}))?' : '';
   const own = kinds.includes('#') ? text.replace(/#(?:[2-9]|[1-9]\d{1,3})$/, '') : text;
-  if (isServer && (listed.includes(own) || isPortName(own))) return text;
+  if (isServer && hasSeat(own) && (listed.includes(own) || isPortName(own))) return text;
+  if (kinds.includes('c') && isNamedClient(text)) return text;
+  const client = kinds.includes('c') ? namedClient(text, listed) : null;
+  if (client && (kinds === 'c' || listed.includes(client))) return client;
   if (kinds.includes('c') && text === BESIDE_WORKLOAD) return text;
   if (kinds.includes('z') && text.startsWith('zone-')) return text;
   if (!isParty && !new RegExp(`^[${letters}][1-9]\\d*${another}$`).test(text))

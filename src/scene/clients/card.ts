@@ -1,5 +1,6 @@
 // Lays out a client's card for every view: its name, its command, the reply and its slot table. With little
 // room, shorter texts are used and parts are dropped. Pure.
+import { shownName } from '../../engine/names';
 import { isRedirectTheSubject, requestDetailOf, masterLookupPattern } from '../diagram/requestRays';
 import type { Point } from '../diagram/geometry';
 import { displayName } from '../diagram/abbreviations';
@@ -220,7 +221,7 @@ export function placeCard(
   return {
     name,
     names: name === null ? [] : [name],
-    spoken: texts.client(name ?? ''),
+    spoken: texts.client(shownName(name ?? '')),
     described: playing ? (spokenTexts[0] ?? '') : spokenTexts.join(', '),
     selected: name !== null && selection === name,
     box: {

@@ -1,6 +1,6 @@
 // Chooses which clients are drawn, and what each one's card should say. Pure.
 // Boundary: no pixels; card.ts fits the text, and a view places the cards.
-import { inOrder, isClientName, isTrafficName } from '../../engine/names';
+import { inOrder, isClientName, isNamedClient, isTrafficName, shownName } from '../../engine/names';
 import type { FormattedClient } from '../../worker/messages/formatRequest';
 import { senderNameOf, isRequestMuted, isSuccessfulPublish } from '../diagram/requestRays';
 import type { SlotTableCell } from '../diagram/shapes';
@@ -67,7 +67,8 @@ function clientTitles(
   isOnlyClient: boolean,
   { texts }: StageInput,
 ): string[] {
-  if (givenName) return [20, 12, 7, 4].map((maxLength) => truncateWithEllipsis(givenName, maxLength));
+  const ownName = givenName || (isNamedClient(name) && shownName(name));
+  if (ownName) return [20, 12, 7, 4].map((maxLength) => truncateWithEllipsis(ownName, maxLength));
   if (isTrafficName(name)) return [texts.idle, name];
   if (!isClientName(name)) return [texts.clients.cli, 'cli'];
   return [isOnlyClient ? texts.clients.unnamed : texts.client(name), name];

@@ -1,7 +1,7 @@
 // Turns a client's request (an exchange) into rays, which are straight arrows: one to the node that is asked,
 // and one back if the reply is a redirect, an error or a stale value. Also words the reply.
 // Boundary: pure; featuredRequest.ts decides how much of the request is shown.
-import { isTrafficName, isWorkloadName } from '../../engine/names';
+import { isClientName, isTrafficName, isWorkloadName } from '../../engine/names';
 import { WHOLE_WORLD_SUBJECT } from '../../story/headline/subjects/subject';
 import type { Subject } from '../../story/headline/subjects/subject';
 import type { Circle, Point } from './geometry';
@@ -151,7 +151,9 @@ export function requestDetailOf({ text, slot, hops, program }: Exchange, texts: 
  * for a command to a node that has not been sent yet.
  */
 export const senderNameOf = (processes: readonly string[], exchange: Exchange | null): string | null =>
-  (exchange ? exchange.client : processes.find((process) => /^(?:[cw]\d+|clients)$/.test(process))) || null;
+  (exchange
+    ? exchange.client
+    : processes.find((process) => isClientName(process) || isTrafficName(process))) || null;
 
 /**
  * Returns the alternative texts for a hop's reply, each as lines, the longest first. A redirect shows the

@@ -1,7 +1,7 @@
 // Computes Flow's clients: one box on each island (side of a partition) that has some, with a steady arrow to
 // each master that they write to. A single request is drawn only if it says more than that arrow: a person's
 // command, a redirect, an error, or a read from a replica. Pure.
-import { CLIENTS, isClientName, isTrafficName } from '../../engine/names';
+import { CLIENTS, isClientName, isTrafficName, shownName } from '../../engine/names';
 import { rayCalloutOf, clientRays } from '../clients/clientRays';
 import { fitCard, placeCard } from '../clients/card';
 import { MAX_CLIENT_CARDS, chooseClients, sharedClientCard } from '../clients/chooseClients';
@@ -263,7 +263,7 @@ function lastCommandCards({ names, nodes }: PlacedClients, input: StageInput): C
   if (!sender?.last || names.some(isTrafficName)) return [];
   const card = sharedClientCard(
     sender.name,
-    [sender.label || input.texts.client(sender.name)],
+    [sender.label || input.texts.client(shownName(sender.name))],
     [sender.name],
   );
   return [{ ...card, command: sender.last }];

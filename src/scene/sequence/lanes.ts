@@ -1,6 +1,7 @@
 // Chooses the lanes of a sequence diagram. Clients come first, then servers in the order in which they first
 // matter. Many nodes that only vote share one group lane.
 // Boundary: pure; positions are in layout.ts.
+import { isNamedClient, shownName } from '../../engine/names';
 import type { Catalogue } from '../../i18n';
 import type { ProcessStateChange, Trace, TracedProcess } from '../../worker/trace/types';
 import { truncateWithEllipsis } from '../../story/key/text';
@@ -95,6 +96,7 @@ function clientLabel(
   { sequence }: Catalogue,
 ): string {
   if (label) return truncateWithEllipsis(label, 14);
+  if (isNamedClient(name)) return truncateWithEllipsis(shownName(name), 14);
   if (kind === 'operator') return 'operator';
   if (kind === 'sockets') return sequence.lanes.programs;
   if (kind === 'workload')

@@ -1,7 +1,7 @@
 // Adds details to the chapter of a user's command: that another client sent it, which node answered, or that
 // the answer came late. Pure.
 // A chapter has the time of its command, so without this a late answer would seem to precede earlier events.
-import { isClientName } from '../../engine/names';
+import { isClientName, shownName } from '../../engine/names';
 import type { NoteOf } from '../../i18n/catalogue';
 import type { Course, LateAnswer } from '../../i18n/course';
 import { commandText } from '../../i18n/wire';
@@ -87,7 +87,7 @@ export function withCommandDetails(chapters: readonly Chapter[], notes: readonly
     const late = answers.get(chapter.notes[0]?.n ?? -1);
     const answeredBy = keylessAnswerer(chapter);
     const course: Course = {
-      ...(isOtherClient && { otherClient: summary.who }),
+      ...(isOtherClient && { otherClient: shownName(summary.who) }),
       ...(answeredBy && { answeredBy }),
       ...(late && { late }),
     };

@@ -243,7 +243,7 @@ function newServerOffers(context: MenuContext): Offer[] {
 function addOffers(context: MenuContext): Offer[] {
   // New clients start at c2, because the command field uses c1.
   const number =
-    Math.max(1, ...context.processes.filter(isClientName).map((name) => Number(name.slice(1)))) + 1;
+    Math.max(1, ...context.processes.filter(isClientName).map((name) => Number(name.slice(1)) || 0)) + 1;
   const id = `c${number}`;
   const argv = ['CLIENT', 'SETNAME', clientNames[number - 2] ?? `app${number}`];
   // A full master blocks writes, and a new master is a remedy for that.

@@ -2,7 +2,7 @@
 // over or runs another version, or a new client has connected. Pure.
 // Boundary: the situations describe the steps on the way, and any loss.
 import { isProcessOrLinkLoss } from '../../engine/actions/notes';
-import { isClientName } from '../../engine/names';
+import { isClientName, shownName } from '../../engine/names';
 import { isVersion, versionName } from '../../engine/versions';
 import type { Catalogue } from '../../i18n';
 import { headlineOf, headlineTraitsOf } from '../headline/headline';
@@ -88,7 +88,7 @@ export const findNewClientOutcome: OutcomeFinder<MemberOutcome> = ({ note }, { n
   const isFirst =
     notes.find(({ type, process }) => type === 'command' && process === note.process)?.n === note.n;
   return isFirst && end?.type === 'reply' && end.reply.type !== 'error'
-    ? { kind: 'member', change: 'named', node: note.process, name: keyText(note.argv[2] ?? '') }
+    ? { kind: 'member', change: 'named', node: shownName(note.process), name: keyText(note.argv[2] ?? '') }
     : null;
 };
 

@@ -3,7 +3,7 @@
 // Boundary: reads only messages. requestTracker.ts follows a request over its hops.
 import { slotTableOf } from '../../engine';
 import type { Flight, ServerMessage, Simulation } from '../../engine';
-import { isWorkloadName } from '../../engine/names';
+import { isWorkloadName, isNamedClient, shownName } from '../../engine/names';
 import type { ClientDetails } from '../protocol';
 import { requestForFrame } from './featuredRequestPicker';
 import { withoutEarlyAnswer } from './requestTracker';
@@ -104,7 +104,12 @@ export function clientDetailsOf(
     ...[...records.keys()].slice(-MAX_REPORTED_CLIENTS),
   ]);
   return [...reported].map((name) => {
-    const { label = '', last, lookup, delivery } = records.get(name) ?? {};
+    const {
+      label = isNamedClient(name) ? shownName(name) : '',
+      last,
+      lookup,
+      delivery,
+    } = records.get(name) ?? {};
     return {
       name,
       label,

@@ -5,7 +5,7 @@
 import { failureIn, readSpec, redacted } from '../../engine';
 import type { ServerMessage } from '../../engine';
 import { isAction } from '../../engine/actions/notes';
-import { isTrafficName } from '../../engine/names';
+import { isClientName, isTerminalName, isTrafficName } from '../../engine/names';
 import type { Flight, Note } from '../../engine/record';
 import { splitText } from '../../runs/transcript/words';
 import { isConnectionSetup, findRepeatedRequest } from './programRequests';
@@ -293,7 +293,7 @@ function commandIn(line: string): readonly string[] {
 /** Records a user's command before it is sent, since it may never get a connection. */
 function onCommand(tracker: RequestTracker, { n, at, process }: Note, argv: readonly string[]): null {
   if (argv.length === 0) return null;
-  const client = /^[ct]\d+$/.test(process) ? process : '';
+  const client = isClientName(process) || isTerminalName(process) ? process : '';
   tracker.speaker = process;
   tracker.own = { id: UNSENT, client, number: UNSENT, argv, hops: [], done: false, cause: n, at };
   return null;

@@ -1,5 +1,6 @@
 // The Details panel. It shows the selected node, message, link, client or slot range, or all nodes if nothing
 // is selected.
+import { isClientName, isWorkloadName } from '../../../engine/names';
 import type { ReactNode } from 'react';
 import { nodeByName } from '../../store';
 import { parseLinkOrMessage, parseSlotSelection } from '../../../story/state/selectionNames';
@@ -18,7 +19,8 @@ export function Details() {
   const run = useRunState((state) => state.run?.number);
   const selection = useRunState(detailsTargetOf) ?? '';
   const isClient = useRunState(
-    (state) => /^[cw]\d/.test(selection) && state.run?.processes.includes(selection),
+    (state) =>
+      (isClientName(selection) || isWorkloadName(selection)) && state.run?.processes.includes(selection),
   );
   const linkOrMessage = parseLinkOrMessage(selection);
   const slots = parseSlotSelection(selection);

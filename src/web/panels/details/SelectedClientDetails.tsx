@@ -1,4 +1,5 @@
 // The details of a client: its counts of requests, redirects and errors, and its own slot table.
+import { shownName } from '../../../engine/names';
 import { WorkloadFormSection } from '../network/formSections';
 import { rangesText, slotTableOf } from '../../../story/headline/details';
 import { useQuery } from '../../ui/useQuery';
@@ -43,7 +44,7 @@ export function SelectedClientDetails({ name }: { readonly name: string }) {
   ];
   return (
     <>
-      <h2>{says.client(name, requests, errors)}</h2>
+      <h2>{says.client(shownName(name), requests, errors)}</h2>
       <dl className="facts">
         {facts.map(([term, value]) => (
           <div key={term}>

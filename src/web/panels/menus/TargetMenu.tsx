@@ -1,6 +1,6 @@
 // The context menu of a client, link, key, slot range, disk, zone, cut or the background, and of a lane in
 // Sequence. It opens at the clicked point. The "+" button's menu is here, too.
-import { hasSeat, isClientName } from '../../../engine/names';
+import { hasSeat, isClientName, shownName } from '../../../engine/names';
 import type { Catalogue } from '../../../i18n';
 import { keyText } from '../../../story/key/text';
 import { menuOffers } from '../../../story/menus/entries';
@@ -45,7 +45,7 @@ function titleOf(target: MenuTarget, { menus: { titles }, stage }: Catalogue): s
       return `${target.from} → ${target.to}`;
     case 'client': {
       const label = frames.current()?.clientDetails?.find(({ name }) => name === target.name)?.label;
-      return label || (isClientName(target.name) ? stage.client(target.name) : stage.idle);
+      return label || (isClientName(target.name) ? stage.client(shownName(target.name)) : stage.idle);
     }
     case 'slots':
       return titles.slots(`${target.first}–${target.last}`);

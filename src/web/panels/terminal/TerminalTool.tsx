@@ -12,7 +12,7 @@ import { useRunState } from '../../ui/runStores';
 import { TerminalFileEditor } from './TerminalFileEditor';
 import { TerminalScreen } from './TerminalScreen';
 import { useTerminalWindows } from './useTerminalWindows';
-import { isClientName, isSentinelName } from '../../../engine/names';
+import { isClientName, isSentinelName, shownName } from '../../../engine/names';
 import { traitsOf } from '../../../engine/versions';
 import { useWords } from '../../ui/words';
 
@@ -90,7 +90,7 @@ function ConnectionOptions({ terminal: { targets, target, wish, setWish }, texts
         <select value={target.name} onChange={(event) => setWish({ ...wish, target: event.target.value })}>
           {targets.map(({ name, address }) => (
             <option key={name} value={name}>
-              {address === '' ? texts.client(name) : name}
+              {address === '' ? texts.client(shownName(name)) : name}
             </option>
           ))}
         </select>

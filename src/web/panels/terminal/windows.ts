@@ -3,7 +3,7 @@
 import { openingLine } from '../../../runs/rediscli';
 import type { Screen } from '../../../runs/rediscli';
 import type { NodeView } from '../../store';
-import { isClientName } from '../../../engine/names';
+import { isClientName, shownName } from '../../../engine/names';
 import type { Version } from '../../../engine/versions';
 
 /** A process to which a terminal window can connect. */
@@ -37,7 +37,7 @@ export function defaultTerminalTarget(nodes: readonly NodeView[], selected: stri
 /** Returns a placeholder screen that looks as the real one will once its connection is open. */
 export function unconnectedScreen(name: string, target: TerminalTarget, follows: boolean): Screen {
   const lines = isClientName(name) ? [] : [{ key: 0, prompt: '$ ', text: openingLine(target, follows) }];
-  const prompt = isClientName(name) ? `${name}> ` : `${target.address}> `;
+  const prompt = isClientName(name) ? `${shownName(name)}> ` : `${target.address}> `;
   return { name, lines, prompt, typed: [], hints: true, closed: false, keys: 0 };
 }
 

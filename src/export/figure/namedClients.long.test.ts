@@ -1,0 +1,34 @@
+// A client that a transcript has named, in every view.
+import { expect, test } from 'vitest';
+import { catalogue as en } from '../../i18n/en';
+import { catalogue as ko } from '../../i18n/ko';
+import { figureOf, viewNames } from '.';
+import { ran } from './testdata/paused';
+
+const lines = [
+  'sentinel replicas=1 down-after-milliseconds=1000 seed=7',
+  'run until=1s',
+  'client web SET a 1',
+  'run for=1s',
+  'client batch GET a',
+  'run for=1s',
+  'cut n1 web | *',
+  'client web SET a 2',
+  'run for=4s',
+  'client batch SET a 3',
+  'cut web | n1',
+  'client web GET a',
+  'heal',
+  'run for=12s',
+];
+
+test.for(viewNames)('%s shows a named client by its name', (view) => {
+  const { triple, instants } = ran(lines);
+  const pictures = [en, ko].flatMap((words) =>
+    instants.slice(3).map((at) => figureOf({ ...triple, at: at - 1 }, { words, view, follow: 'a' }).svg),
+  );
+  const texts = pictures.map((svg) => svg.replaceAll(/(?:<[^>]*>)+/g, ' | '));
+  expect(texts[0]).toMatch(/\bweb\b/);
+  expect(texts[2]).toContain('batch');
+  expect(texts.flatMap((text) => text.match(/.{0,40}\bc:[wb].{0,20}/g) ?? [])).toEqual([]);
+});
