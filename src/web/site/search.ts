@@ -50,6 +50,9 @@ const kindsByRank: readonly Passage['kind'][] = [
   'manual',
 ];
 
+/** The weights of kinds that match many queries by chance: long texts, and lists of symptoms. */
+const scoreFactors: Readonly<Partial<Record<Passage['kind'], number>>> = { manual: 0.75, scenario: 0.85 };
+
 const isListing = ({ href }: Passage): boolean => /#row:|\/reference\//.test(href);
 
 /** Normalizes a text to lower-case singular words, with a space at both ends to match whole words. */
@@ -133,7 +136,7 @@ function rankPassages(
       passage,
       terms,
       rank,
-      score: score * coverage * (closeness === IN_TEXT ? 1.3 : 1) * (passage.kind === 'manual' ? 0.75 : 1),
+      score: score * coverage * (closeness === IN_TEXT ? 1.3 : 1) * (scoreFactors[passage.kind] ?? 1),
     };
   });
   const explaining = passages.filter((passage) => explainsError(passage, query));
