@@ -179,10 +179,6 @@ test('completion works by keyboard, Tab leaves the text, and Korean is composed 
   await expect(page.getByRole('radio', { name: 'Ring' })).toBeFocused();
 });
 
-/** A bare SVG is transparent, and its PNG and GIF have the preview's background. */
-const onDarkPaper = (svg: string): string =>
-  svg.replace('>', '><rect width="100%" height="100%" fill="#0f1318"/>');
-
 test('what is saved is what the preview shows', async ({ page, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await open(page, '?example=failover');
@@ -197,7 +193,7 @@ test('what is saved is what the preview shows', async ({ page, context }) => {
   expect([svg.name, svg.bytes.toString()]).toEqual(['pink-takes-over.svg', await shown(page)]);
   expect(await shown(page)).toMatch(/width="560".*fill="#e9edf1">pink takes/s);
   expect(await shown(page)).not.toContain('>blue<');
-  const png = await compare(page, 'png', (await saved(page, 'PNG')).bytes, onDarkPaper(await shown(page)));
+  const png = await compare(page, 'png', (await saved(page, 'PNG')).bytes, await shown(page));
   expect(png).toEqual({ width: 1120, frames: 1, different: 0 });
   await button(page, 'Copy picture').click();
   await expect(page.getByText('The picture is on the clipboard.')).toBeVisible();
@@ -209,7 +205,7 @@ test('what is saved is what the preview shows', async ({ page, context }) => {
   await expect(button(page, 'Pause')).toBeVisible();
   const moving = (await saved(page, 'Animated SVG')).bytes.toString();
   expect(moving).toMatch(/red is &lt;b&gt;gone&lt;\/b&gt;.*@keyframes/s);
-  const gif = await compare(page, 'gif', bytes, onDarkPaper(moving.replace(/<style>.*<\/style>/s, '')));
+  const gif = await compare(page, 'gif', bytes, moving.replace(/<style>.*<\/style>/s, ''));
   expect([gif.width, gif.frames > 5, Number(gif.different) < 100]).toEqual([560, true, true]);
 });
 

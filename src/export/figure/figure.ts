@@ -36,6 +36,8 @@ export interface FigureOptions {
   readonly headline?: string | null;
   readonly mesh?: boolean | null;
   readonly bare?: boolean | null;
+  /** Whether a bare figure has a background all the same. */
+  readonly keepsBackground?: boolean;
   /** The marks of the run's transcript, for their headlines. */
   readonly marks?: readonly Mark[];
   /** The width, px. */

@@ -56,7 +56,7 @@ export function* stillSequence(run: FigureRun, options: FigureOptions): Work<Fig
   const result = paragraphOf(said.headline, said.line);
   const svg = printer.file({
     ...size,
-    isClear: options.bare === true,
+    isClear: options.bare === true && !options.keepsBackground,
     language: words.language,
     title: said.headline,
     description: paragraphOf(

@@ -134,7 +134,7 @@ function createStudio(
         description: paragraphOf(parts.told, shot.said.line, shot.seen),
         body: `<g transform="translate(0,${head - top})">${parts.stage}</g>${parts.texts}`,
         css: parts.css,
-        isClear: isBare,
+        isClear: isBare && !options.keepsBackground,
       });
     const still = (shot: Shot): string =>
       file(shot, { stage: shot.layers.flat().join(''), texts: texts(shot).join(''), told: stamped(shot) });

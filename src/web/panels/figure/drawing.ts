@@ -3,15 +3,13 @@ import { carryOutOn, movingView, views } from '../../../export/figure';
 import type { Figure, FigureOptions, MovingFigure, ExceededLimit } from '../../../export/figure';
 import { loadCatalogue } from '../../../i18n';
 import { withProgramsOf } from '../../../i18n/programs';
-import { withTerminology } from '../../../i18n/terminology';
 import { recordUse } from '../../offline/usage';
 import type { EngineQueue } from './engineQueue';
 import type { FigureDesign } from './options';
 
 async function drawingOptionsOf({ run, choices }: FigureDesign, at: number): Promise<FigureOptions> {
   const { language, terms, only, follow, headline, bare, mesh, width, theme, from } = choices;
-  const catalogue = await loadCatalogue(language);
-  const words = withTerminology(terms, () => withProgramsOf(run.config.version, catalogue));
+  const words = withProgramsOf(run.config.version, await loadCatalogue(language));
   recordUse(language);
   return {
     words,
@@ -20,6 +18,7 @@ async function drawingOptionsOf({ run, choices }: FigureDesign, at: number): Pro
     follow,
     headline,
     bare,
+    keepsBackground: theme === 'dark', // its light text could not be read on a white page
     mesh,
     width,
     theme,

@@ -4,7 +4,7 @@ import type { Figure } from '../../../export/figure';
 import type { ResolvedOptions } from './options';
 
 /**
- * Returns the background colour of a figure's theme. A bare SVG is transparent, so its preview, PNG and GIF
+ * Returns the background colour of a figure's theme. A bare SVG may be transparent, so its preview, PNG and GIF
  * get this colour.
  */
 export const backgroundColourOf = ({ theme }: ResolvedOptions): string =>
