@@ -146,3 +146,17 @@ test.each([
 ])('%j with %j is refused', async (text, options, message) => {
   await expect(draw(fileWith(text), ...options)).rejects.toThrow(message);
 });
+
+test('--terms changes our words and the printed element, and comes before the terms of a code block', async () => {
+  const valkey = TRANSCRIPT.replace('seed=7', 'version=valkey-9.1');
+  const { svg, stdout } = await draw(fileWith(valkey), '--terms', 'primary', ...SITE);
+  expect(svg).toContain('>primary<');
+  expect(svg + stdout).not.toMatch(/master/i);
+  expect(stdout).toMatch(/<hashslot-player [^>]*terms="primary"/);
+  const block = fileWith(`\`\`\`hashslot terms=primary\n${valkey}\`\`\`\n`);
+  expect((await draw(block)).svg).toBe(svg);
+  expect((await draw(block, '--terms', 'master')).svg).not.toMatch(/primary/i);
+  await expect(draw(block, '--terms', 'leader')).rejects.toThrow(
+    '--terms takes master or primary, not leader',
+  );
+});

@@ -17,7 +17,6 @@ import {
 import type { Figure, FigureOptions, ExceededLimit, ViewName } from '../../export/figure';
 import { loadCatalogue } from '../../i18n';
 import { withProgramsOf } from '../../i18n/programs';
-import { withTerminology } from '../../i18n/terminology';
 import { printLink } from '../../runs/share/codec';
 import { languageCodes } from '../../runs/share/languages';
 import {
@@ -122,7 +121,7 @@ async function chosenIn(
   const at = timeIn(values, 'at', Math.max(run.at, MAX_START_US), marks) ?? run.at;
   const from = timeIn(values, 'from', at, marks) ?? (moves ? startOf(run, at) : undefined);
   return {
-    words: withTerminology(terms ?? 'master', () => withProgramsOf(run.config.version, words)),
+    words: withProgramsOf(run.config.version, words),
     terms,
     theme,
     view,

@@ -5,7 +5,6 @@ import { DEFAULT_VERSION } from '../../engine/versions';
 import { languageFor } from '../../i18n';
 import type { Catalogue } from '../../i18n';
 import { withProgramsOf } from '../../i18n/programs';
-import { withTerminology } from '../../i18n/terminology';
 import type { Terminology } from '../../i18n/terminology';
 import { recordPageLanguage } from '../offline/usage';
 import { lazyImport, reportLoadFailure, useStore } from '../store';
@@ -26,11 +25,11 @@ export function useWords(): Catalogue {
  */
 export function LanguageProvider({
   first,
-  terms = 'master',
+  terms,
   children,
 }: {
   readonly first: Catalogue;
-  /** The page's terminology, if it can change. The texts that are derived here are then read again. */
+  /** The page's terminology, if it can change. The document's title follows it. */
   readonly terms?: Terminology;
   readonly children: ReactNode;
 }) {
@@ -54,9 +53,6 @@ export function LanguageProvider({
     recordPageLanguage(words.language);
   }, [words, terms]);
   const version = useStore(({ run }) => run?.config.version ?? DEFAULT_VERSION);
-  const withProgramNames = useMemo(
-    () => withTerminology(terms, () => withProgramsOf(version, words)),
-    [version, words, terms],
-  );
+  const withProgramNames = useMemo(() => withProgramsOf(version, words), [version, words]);
   return <CatalogueContext value={withProgramNames}>{children}</CatalogueContext>;
 }

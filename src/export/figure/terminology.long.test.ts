@@ -1,0 +1,70 @@
+// One process draws figures with both words for a master, and never mixes them.
+import { expect, test } from 'vitest';
+import { catalogue as words } from '../../i18n/en';
+import { currentTerminology } from '../../i18n/terminology';
+import { parseTranscript, runTranscript } from '../../runs/transcript';
+import type { FinishedTranscript, Script } from '../../runs/transcript';
+import { createEmbedder } from '../codeBlock/block';
+import type { EmbeddedFigure } from '../codeBlock/block';
+import type { PictureCache, PluginOptions } from '../codeBlock/options';
+import { views } from '.';
+import type { MovingFigure } from '.';
+import { carryOut } from './work';
+import type { Work } from './work';
+
+const transcript = 'replication seed=7\nclient c1 SET a 1\nrun for=10ms';
+
+/** Returns which of the two words a text has. */
+const wordsIn = (text: string): string[] => ['master', 'primary'].filter((word) => text.includes(word));
+
+/** Returns the title, the alt text and all pictures of a code block, as one text. */
+function textOf({ player, image, sources }: EmbeddedFigure): string {
+  const decode = (url = ''): string =>
+    url.includes(';base64,') ? atob(url.replace(/^.*?,/, '')) : decodeURIComponent(url);
+  const pictures = [image['src'], ...sources.map(({ srcset }) => srcset)].map(decode);
+  return [player['title'], image['alt'], ...pictures].join('\n');
+}
+
+const drawBlock = (embed: ReturnType<typeof createEmbedder>, info: string) =>
+  (embed({ info, transcript }) as EmbeddedFigure).animated(false);
+
+test('a block takes its terms from its own line, or else from the plugin', () => {
+  const embed = createEmbedder({ terms: 'primary' });
+  const [inherited, own] = ['', 'terms=master'].map((info) => drawBlock(embed, info));
+  expect([inherited, own].map((block) => block?.player['terms'])).toEqual(['primary', 'master']);
+  expect([inherited, own].map((block) => block && wordsIn(textOf(block)))).toEqual([['primary'], ['master']]);
+});
+
+test('moving pictures that are kept between builds follow the terms of the plugin', () => {
+  const kept = new Map<string, unknown>();
+  const cache: PictureCache = <T>(key: string, draw: () => T) =>
+    (kept.has(key) ? kept.get(key) : kept.set(key, draw()).get(key)) as T;
+  const build = (options: PluginOptions) =>
+    wordsIn(textOf(drawBlock(createEmbedder({ ...options, cache }), 'animate width=350')));
+  expect([build({}), build({ terms: 'primary' })]).toEqual([['master'], ['primary']]);
+  expect(kept.size).toBe(2);
+});
+
+test('other terms are refused', () => {
+  expect(() => createEmbedder({ terms: 'leader' })).toThrow('terms: expected master or primary, not leader');
+  expect(createEmbedder({})({ info: 'terms=leader', transcript })).toMatchObject({
+    message: 'terms: expected master, primary, not leader',
+  });
+});
+
+test('a page keeps its own word while a moving figure waits for the engine, and the images have the other', () => {
+  const { triple } = runTranscript(parseTranscript(transcript) as Script) as FinishedTranscript;
+  const whileWaiting = new Set<string>();
+  function* watched<T>(work: Work<T>): Work<T> {
+    let step = work.next();
+    while (!step.done) {
+      whileWaiting.add(currentTerminology());
+      step = work.next(yield step.value);
+    }
+    return step.value;
+  }
+  const work = views.ring.moving({ ...triple, at: triple.end }, { words, terms: 'primary' });
+  const { frames } = carryOut(watched(work)) as MovingFigure;
+  expect([...whileWaiting]).toEqual(['master']);
+  expect(wordsIn(frames.map(({ svg }) => svg()).join(''))).toEqual(['primary']);
+});
