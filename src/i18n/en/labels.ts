@@ -1,10 +1,13 @@
 // The fixed texts of the page in English.
 import type { Labels } from '../labels';
 import { count } from './format';
+import { roleNoun } from './roleNoun';
 
 export const labels: Labels = {
   page: {
-    title: 'Hashslot: kill a Redis Cluster master and watch its replica take over',
+    get title() {
+      return `Hashslot: kill a Redis Cluster ${roleNoun.master} and watch its replica take over`;
+    },
     skipToStory: 'Skip to the story',
     loading: 'Starting …',
     scenario: 'Scenario',
