@@ -75,4 +75,5 @@ export function offerManual() {
 export async function buildSingleFiles() {
   for (const input of ['index.html', 'embed.html'])
     await viteBuild({ mode: 'single', build: { rolldownOptions: { input } } });
+  copyFileSync(join(dist, 'single/embed.html'), join(dist, 'single/embed.htm')); // Share writes this address
 }

@@ -43,6 +43,7 @@ test.each(thinned(figures, 4))('the figure at $place is drawn', ({ options, text
 describe('the program', () => {
   const modules: Readonly<Record<string, unknown>> = {
     ioredis,
+    '@astrojs/markdown-remark': { unified: (options: unknown) => options },
     'hashslot/bridge': bridge,
     'hashslot/engine': engine,
     'hashslot/markdown-it': markdownIt,
@@ -55,6 +56,30 @@ describe('the program', () => {
       .replace(/^import (\w+) from/gm, 'import { default: $1 } from')
       .replace(/^import (.*) from (.*);/gm, 'const $1 = require($2);')
       .replace(/^export default/m, 'return');
+
+  type Pipeline = { readonly remarkPlugins: readonly [typeof remark.default, { src: string }][] };
+
+  /** Returns the default export of the manual's configuration file that has this word. */
+  function configWith(word: string): unknown {
+    const program = examplesOf('js').find(({ text }) => text.includes(word))?.text ?? '';
+    // oxlint-disable-next-line typescript/no-implied-eval -- the text is our own manual
+    return new Function('require', bodyOf(program))((name: string) => modules[name]);
+  }
+
+  const pipelineUnder = (base: string): Pipeline => ({
+    remarkPlugins: [[remark.default, { src: `${base}hashslot/` }]],
+  });
+
+  test('for Docusaurus gives docs, blog and pages the player under the base path', () => {
+    const { baseUrl, presets } = configWith('presets') as { baseUrl: string; presets: unknown };
+    const pipeline = pipelineUnder(baseUrl);
+    expect(presets).toEqual([['classic', { docs: pipeline, blog: pipeline, pages: pipeline }]]);
+  });
+
+  test('for Starlight gives its Markdown the player under the base path', () => {
+    const { base, markdown } = configWith('@astrojs') as { base: string; markdown: unknown };
+    expect(markdown).toEqual({ processor: pipelineUnder(base) });
+  });
 
   test.each(examplesOf('js'))('at $place runs', async ({ text, output }) => {
     const lines = [] as string[];

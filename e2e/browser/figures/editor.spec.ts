@@ -107,7 +107,7 @@ test('links are copied during the click, and the playground opens a link and a f
   await button(page, 'Copy link to this draft').click();
   await expect.poll(copied).toMatch(/editor\/.*#f1:/);
   await button(page, 'Link').click();
-  await expect.poll(copied).toContain('embed.html');
+  await expect.poll(copied).toContain('embed.htm?');
 
   await page.goto(`?view=flow&t=over&autoplay=no${new URL(await copied()).hash}`);
   await expect(node(page, 'pink')).toHaveAttribute('data-role', 'master');

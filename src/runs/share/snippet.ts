@@ -31,7 +31,7 @@ const searchOf = (query: SnippetOptions['query']): string =>
   query instanceof URLSearchParams ? query.toString() : printQuery(query);
 
 export function iframeAddress({ page, query, link = null }: SnippetOptions): string {
-  const address = new URL('embed.html', page);
+  const address = new URL('embed.htm', page); // `docusaurus serve` drops the query of an address with .html;
   address.search = searchOf(query);
   return link === null ? address.href : `${address.href}#${link}`;
 }
