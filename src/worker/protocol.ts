@@ -95,6 +95,8 @@ export type ToWorker =
    * reply. Otherwise, it plays on from the wait's end or from the next recorded action.
    */
   | { readonly type: 'skip'; readonly run: RunNumber; readonly back?: boolean }
+  /** Plays the rest of a clicker's press at top speed, if one is playing. */
+  | { readonly type: 'hurry'; readonly run: RunNumber }
   /** Shows the run as it was at an instant. */
   | { readonly type: 'seek'; readonly run: RunNumber; readonly at: number }
   /** Seeks to just before the last action and plays on. */

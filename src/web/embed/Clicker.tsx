@@ -4,18 +4,11 @@ import { useEffect } from 'react';
 import { NEWS_US, restAfter } from '../../runs/timeline/results';
 import { usePressHandler } from '../panels/present/usePressHandler';
 import { useClickerPress } from '../panels/present/useClickerPress';
-import { isMotionReduced } from '../panels/scene/Stage';
-import { controls, useLive, useStore } from '../store';
+import { controls, frames, useLive, useStore } from '../store';
 import { clickerHandlers, noClickerHandlers } from '../store/clickerHandlers';
 import type { ClickerHandlers } from '../store/clickerHandlers';
 import { isScripted } from './figureEnd';
-import { endGlide, currentGlide, startGlide } from './glide';
-
-function jumpAndPause(at: number): void {
-  endGlide();
-  controls.seek(at);
-  controls.pause();
-}
+import { glideOrJump, jumpAndPause } from './glide';
 
 /**
  * Returns the clicker's handlers for the next and the previous stop. `stops` are the start of the run and its
@@ -24,12 +17,8 @@ function jumpAndPause(at: number): void {
 function stepsBetweenMarks(stops: readonly number[], now: number): ClickerHandlers {
   const next = stops.find((at) => at > now);
   const back = stops.findLast((at) => at < now && at + NEWS_US !== now);
-  const goTo = (at: number): void =>
-    currentGlide() || isMotionReduced(useStore.getState().settings.motion)
-      ? jumpAndPause(at)
-      : startGlide(now, at);
   return {
-    next: next === undefined ? null : () => goTo(next),
+    next: next === undefined ? null : () => glideOrJump(now, next),
     back: back === undefined ? null : () => jumpAndPause(back),
   };
 }
@@ -38,6 +27,7 @@ function stepsBetweenMarks(stops: readonly number[], now: number): ClickerHandle
 export function Clicker({ isEnd }: { readonly isEnd: boolean }) {
   const now = useLive(({ at }) => at);
   const playing = useStore((state) => state.playing);
+  const isJumping = useStore((state) => state.isJumping);
   const next = useClickerPress({ mayAct: !isScripted(), mayEnd: true });
   const press = usePressHandler();
   useEffect(() => {
@@ -55,7 +45,8 @@ export function Clicker({ isEnd }: { readonly isEnd: boolean }) {
             next: next === 'end' ? null : () => press(next),
             back: now > from + 1000 ? () => controls.skip(true) : null,
           };
-    clickerHandlers.setState(isEnd ? { ...steps, next: null } : steps);
+    const restingAt = !playing && !isJumping && frames.current()?.at === now ? now : null;
+    clickerHandlers.setState({ ...steps, ...(isEnd && { next: null }), restingAt });
   });
   useEffect(() => () => clickerHandlers.setState(noClickerHandlers), []);
   return null;

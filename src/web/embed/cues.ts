@@ -1,4 +1,4 @@
-// The handlers of cues: the requests that `seek()`, a <hashslot-link> or a clicker's key makes of a figure.
+// The handlers of cues: the requests that `seek()`, a <hashslot-link>, a clicker or a deck makes of a figure.
 // Boundary: a handler throws if the author's value is wrong.
 import { parseQuery } from '../../runs/share/query';
 import { parseSelectedName } from '../../scene/figureMistakes';
@@ -8,6 +8,7 @@ import type { Cue } from '../player/messages';
 import { controls, frames, useStore } from '../store';
 import { clickerHandlers } from '../store/clickerHandlers';
 import { performLinkAction, parseFigureAction } from './command';
+import { showDeckStep } from './deckSteps';
 import { endGlide, startGlide } from './glide';
 import { keepAwakeDuring, cancelAutoplay } from './visibility';
 
@@ -86,5 +87,6 @@ export const cueHandlers: Readonly<Record<Cue, (value: string) => Promise<void>>
   step: (moment) => playToMoment(moment, false),
   act: performLines,
   beat: async (direction) => clickerHandlers.getState()[direction === 'back' ? 'back' : 'next']?.(),
+  deck: (step) => showDeckStep(step, seek),
   point: async (name) => highlightProcess(name),
 };

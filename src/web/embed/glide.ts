@@ -1,6 +1,7 @@
 // A glide plays a span of the run in at most three real seconds, however long it is, and pauses at its end.
 // The figure's own speed is then restored.
 // Boundary: figureEnd.ts tells the worker where to pause.
+import { isMotionReduced } from '../panels/scene/Stage';
 import { controls, useStore } from '../store';
 import type { LatestFrame, State } from '../store';
 
@@ -44,6 +45,18 @@ export function endGlide(): void {
   glide = null;
   controls.setSpeed(speed);
   controls.setDirector(director);
+}
+
+export function jumpAndPause(at: number): void {
+  endGlide();
+  controls.seek(at);
+  controls.pause();
+}
+
+/** Glides from `from` to `until`, both in µs. It jumps instead during another glide, and under reduced motion. */
+export function glideOrJump(from: number, until: number): void {
+  if (glide || isMotionReduced(useStore.getState().settings.motion)) jumpAndPause(until);
+  else startGlide(from, until);
 }
 
 /** Ends the glide when a frame has reached its last instant. */

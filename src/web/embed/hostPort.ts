@@ -15,6 +15,7 @@ import { currentMarks } from '../store/marks';
 import { clickerHandlers } from '../store/clickerHandlers';
 import { performLine, sendCommand } from './command';
 import { cueHandlers } from './cues';
+import { stepCount } from './deckSteps';
 import { replay } from './figureEnd';
 import { endGlide } from './glide';
 import { forwardKeys } from './keyForwarding';
@@ -257,6 +258,7 @@ async function postFigureState(post: PostToHost): Promise<void> {
     headline: useAuthorOptions.getState().shown,
     marks: pausedAtMarks(queriedAt),
     beats: { next: clickerHandlers.getState().next !== null, back: clickerHandlers.getState().back !== null },
+    stepCount: stepCount(),
   };
   post({ type: 'state', json: JSON.stringify(state) });
 }

@@ -1,6 +1,8 @@
 // Sends a presentation clicker's keys to the visible figure with `present`, as long as it has a step in that
 // direction. Otherwise the slide deck gets them.
+// Boundary: in reveal.js, the figure follows the deck's fragments instead: see revealDeck.ts.
 import { figureHandles } from './figureHandle';
+import { followsFragments } from './revealDeck';
 
 const directionByKey: Readonly<Record<string, 'next' | 'back'>> = {
   PageDown: 'next',
@@ -34,7 +36,7 @@ function onKey(event: KeyboardEvent): void {
   )
     return;
   const figures = [...document.querySelectorAll('hashslot-player[present]')]
-    .filter(isOnCurrentSlide)
+    .filter((each) => !followsFragments(each) && isOnCurrentSlide(each))
     .flatMap((each) => figureHandles.get(each) ?? []);
   for (const figure of figures.filter((each) => each.state()?.beats?.[direction])) {
     event.preventDefault();

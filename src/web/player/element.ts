@@ -13,6 +13,7 @@ import { MAX_MESSAGE_TEXT_LENGTH } from './messages';
 import type { Cue, MessageToIframe, MessageToHost } from './messages';
 import { setPictureScheme } from './pictureScheme';
 import { Poster } from './poster';
+import { joinDeck } from './revealDeck';
 import { detectColourScheme } from './colourScheme';
 import { OffscreenSleep } from './offscreenSleep';
 import { startTexts } from './startTexts';
@@ -113,6 +114,7 @@ export class HashslotPlayer extends HTMLElement {
     this.#shouldLoad = loading === 'eager';
     this.#update();
     this.#observer.observe(this);
+    joinDeck(this);
     for (const type of PRINT_EVENTS) addEventListener(type, this.#onPrint);
   }
 

@@ -1,4 +1,4 @@
-// The internal handle through which <hashslot-link> and the clicker control a <hashslot-player>.
+// The internal handle through which <hashslot-link>, the clicker and a deck control a <hashslot-player>.
 // Boundary: none of this is in the element's public API.
 import type { Cue } from './messages';
 import type { Totals } from './types';
@@ -13,6 +13,8 @@ export interface FigureState {
   readonly marks: Readonly<Record<string, boolean | undefined>>;
   /** Whether a clicker can step forward and back. Sites of earlier releases do not send this. */
   readonly beats?: Readonly<Record<'next' | 'back', boolean>>;
+  /** The number of steps in a slide deck, or null while it is unknown. Sites of release 1.0 do not send this. */
+  readonly stepCount?: number | null;
 }
 
 export interface FigureHandle {

@@ -12,6 +12,8 @@ export const TRANSCRIPT_HASH_PREFIX = 't1:';
 
 export const MAX_MESSAGE_TEXT_LENGTH = 600_000; // a link of 256 KiB, as base64
 const MAX_SEEK_SECONDS = 3600;
+/** The most steps that a figure without marks takes in a slide deck. */
+export const MAX_DECK_STEPS = 40;
 
 const text: FieldParser<string> = (value) =>
   typeof value === 'string' && value.length <= MAX_MESSAGE_TEXT_LENGTH ? value : undefined;
@@ -26,7 +28,7 @@ const integer: FieldParser<number> = (value) => (Number.isSafeInteger(value) ? (
 /** Validates a time in simulated seconds. A run that keeps playing may get far beyond the limit of a seek. */
 const instant = numberBetween(0, 1e9);
 
-const cueNames = ['seek', 'go', 'step', 'act', 'point', 'beat'] as const;
+const cueNames = ['seek', 'go', 'step', 'act', 'point', 'beat', 'deck'] as const;
 export type Cue = (typeof cueNames)[number];
 const cue: FieldParser<Cue> = (value) => cueNames.find((name) => name === value);
 
@@ -48,7 +50,7 @@ const toIframeSchema = {
    */
   command: { id: integer, line: text, to: word },
   link: { id: integer },
-  /** A request from seek(), a <hashslot-link> or a clicker's key. */
+  /** A request from seek(), a <hashslot-link>, a clicker's key or a slide deck. */
   cue: { id: integer, cue, value: text },
   /** Asks for the figure's saved state, which the next iframe gets with `restore`. */
   keep: { id: integer },

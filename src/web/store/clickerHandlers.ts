@@ -4,7 +4,12 @@ import { createStore } from 'zustand';
 
 export type ClickerHandlers = Readonly<Record<'next' | 'back', (() => void) | null>>;
 
-export const noClickerHandlers: ClickerHandlers = { next: null, back: null };
+interface ClickerState extends ClickerHandlers {
+  /** The instant (µs) at which the run is paused, and for which the handlers are meant. Null while it moves. */
+  readonly restingAt: number | null;
+}
+
+export const noClickerHandlers: ClickerState = { next: null, back: null, restingAt: null };
 
 /** The current handlers. A null handler leaves that key to the slide deck. */
-export const clickerHandlers = createStore<ClickerHandlers>(() => noClickerHandlers);
+export const clickerHandlers = createStore<ClickerState>(() => noClickerHandlers);

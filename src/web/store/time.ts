@@ -24,6 +24,8 @@ export const setDirector = (on: boolean): void => sendToRun({ type: 'director', 
 export const step = (by: StepUnit, back = false): void => sendToRun({ type: 'step', by, back });
 /** Plays to the next stop of a presentation clicker, or goes back to the previous one. */
 export const skip = (back = false): void => sendToRun({ type: 'skip', back });
+/** Plays the rest of a clicker's press at top speed. Unlike `skip`, it never starts another. */
+export const hurry = (): void => sendToRun({ type: 'hurry' });
 /** Jumps to an instant (µs). Calls are throttled, so it is safe to call while a person drags. */
 export const seek = (at: number): void => seekThrottle.request(at);
 /** Whether the instant of the latest seek is not on screen yet. */

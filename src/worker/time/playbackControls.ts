@@ -31,6 +31,7 @@ type PlaybackMessage = Extract<
       | 'director'
       | 'step'
       | 'skip'
+      | 'hurry'
       | 'seek'
       | 'watchAgain'
       | 'goLive';
@@ -82,6 +83,9 @@ export function handlePlaybackMessage(clock: PlaybackClock, message: PlaybackMes
       return message.back ? stepBack(clock, message.by) : step(clock, message.by);
     case 'skip':
       return message.back ? skipBack(clock) : skip(clock);
+    case 'hurry':
+      if (playback.beat) hurryBeat(playback.beat);
+      return;
     case 'seek':
       return goTo(clock, message.at);
     case 'watchAgain': {

@@ -20,7 +20,10 @@ export function usePressHandler(isServed = false): (next: Offer | 'continue') =>
     controls.select(null);
     // Page Up needs an instant before the action. A seek would cancel the jump to the scenario's opening time.
     if (isDue && frames.current()?.at === 0 && !isJumping) controls.seek(1000);
-    performAndFocus(isDue ? next.actions : []);
+    const actions = isDue ? next.actions : [];
+    // A figure must not take the focus from its deck, or from the speaker view that previews it.
+    if (document.hasFocus()) performAndFocus(actions);
+    else for (const action of actions) controls.perform(action);
     if (isServed && isDue) controls.play();
     else controls.skip();
   };
