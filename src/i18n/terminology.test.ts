@@ -1,11 +1,13 @@
 // With `terms=primary`, no text that a figure can show says "master" in our own words.
 import { parseAst } from 'vite';
 import { describe, expect, test } from 'vitest';
-import { loadCatalogue } from '.';
+import type { Note } from '../engine/record';
+import { loadCatalogue, noteText, plain } from '.';
 import { glossaries } from './glossaries';
 import { detailsTextsOf } from './lazy/details';
 import { withProgramsOf } from './programs';
 import { withTerminology } from './terminology';
+import notes from './testdata/notes.json';
 import { saysMaster } from './testdata/saysMaster';
 import { stringsIn } from './testdata/probe';
 
@@ -13,10 +15,9 @@ import { stringsIn } from './testdata/probe';
 const sources = import.meta.glob<string>(
   [
     './{en,ko}/**/*.ts',
-    '!./*/{articles,compose,editor,facts,fidelity,learn,mitigation,reading,settings,writes}.ts',
+    '!./*/{articles,compose,editor,facts,fidelity,figure,learn,mitigation,reading,settings,writes}.ts',
     '!./ko/shellMessages.ts', // translates the terminal's replies
     '!./*/roleNoun.ts',
-    '!./*/sequence.ts',
   ],
   { eager: true, query: '?raw', import: 'default' },
 );
@@ -88,4 +89,12 @@ describe.each([
       expect(words.role.master).toBe(master);
     },
   );
+
+  test('no note prints the role as the engine spells it', async () => {
+    const words = await loadCatalogue(language);
+    // A violation quotes the name of one of the engine's rules.
+    const examples = (notes as unknown as Note[]).filter(({ type }) => type !== 'violation');
+    const texts = withTerminology('primary', () => examples.map((note) => plain(noteText(words, note))));
+    expect(texts.filter(saysMaster)).toEqual([]);
+  });
 });

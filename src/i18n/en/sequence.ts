@@ -1,6 +1,7 @@
 // The sequence diagram, in English.
 import type { SequenceTexts } from '../sequence';
 import { count } from './format';
+import { roleNoun } from './roleNoun';
 
 export const sequence: SequenceTexts = {
   views: { name: 'View', ring: 'Ring', shards: 'Shards', flow: 'Flow', sequence: 'Sequence' },
@@ -29,9 +30,9 @@ export const sequence: SequenceTexts = {
     isDown: (node) => `is ${node} down?`,
     isDownYes: () => 'yes',
     votesFor: (node) => `I vote for ${node}`,
-    whereIsMaster: () => 'who is master?',
-    isMaster: () => 'I am a master',
-    newMaster: (node) => `${node} is the master`,
+    whereIsMaster: () => `who is ${roleNoun.master}?`,
+    isMaster: () => `I am a ${roleNoun.master}`,
+    newMaster: (node) => `${node} is the ${roleNoun.master}`,
     ownSlots: () => 'the slots are mine',
     update: (node) => `${node} has the slots`,
     suspects: (node) => `I suspect ${node}`,
@@ -57,7 +58,7 @@ export const sequence: SequenceTexts = {
     declares: (node) => `declares ${node} failed`,
     notElected: () => 'not elected',
     standsNot: () => 'may not ask for votes',
-    master: () => 'becomes master',
+    master: () => `becomes ${roleNoun.master}`,
     replica: (node) => `replica of ${node}`,
     leader: () => 'becomes leader',
     noReplica: () => 'finds no fit replica',
@@ -77,7 +78,8 @@ export const sequence: SequenceTexts = {
     forgets: (node) => `forgets ${node}`,
     keyLost: (key) => `a write to ${key} is lost`,
   },
-  counted: ({ node, have, masters }) => `${have} of ${count(masters, 'master', 'masters')}: ${node} failed`,
+  counted: ({ node, have, masters }) =>
+    `${have} of ${count(masters, roleNoun.master, roleNoun.masters)}: ${node} failed`,
   refusals: {
     notMaster: 'no vote: has no slots',
     starting: 'no vote: has just started',
@@ -101,7 +103,7 @@ export const sequence: SequenceTexts = {
     consoles: 'redis-cli',
     otherWorkload: 'workload',
     group: {
-      masters: (n) => count(n, 'master', 'masters'),
+      masters: (n) => count(n, roleNoun.master, roleNoun.masters),
       sentinels: (n) => count(n, 'sentinel', 'sentinels'),
       nodes: (n) => count(n, 'node', 'nodes'),
     },

@@ -2,6 +2,7 @@
 import { josa } from '../josa';
 import type { SequenceTexts } from '../sequence';
 import { number } from './format';
+import { roleNoun } from './roleNoun';
 
 export const sequence: SequenceTexts = {
   views: { name: '보기', ring: '링', shards: '샤드', flow: '흐름', sequence: '시퀀스' },
@@ -30,9 +31,9 @@ export const sequence: SequenceTexts = {
     isDown: (node) => `${node} 다운 여부 확인`,
     isDownYes: () => '다운 맞음',
     votesFor: (node) => `${node}에 투표`,
-    whereIsMaster: () => '마스터 주소 조회',
-    isMaster: () => '마스터라고 응답',
-    newMaster: (node) => `새 마스터는 ${node}`,
+    whereIsMaster: () => `${roleNoun.master} 주소 조회`,
+    isMaster: () => `${roleNoun.master}라고 응답`,
+    newMaster: (node) => `새 ${roleNoun.master}는 ${node}`,
     ownSlots: () => '슬롯 소유 알림',
     update: (node) => `슬롯 소유자는 ${node}`,
     suspects: (node) => `${node} 장애 의심 보고`,
@@ -58,7 +59,7 @@ export const sequence: SequenceTexts = {
     declares: (node) => `${node} 장애 확정`,
     notElected: () => '선출 실패',
     standsNot: () => '투표 요청 불가',
-    master: () => '마스터로 승격',
+    master: () => `${roleNoun.master}로 승격`,
     replica: (node) => `${node}의 레플리카로 전환`,
     leader: () => '리더로 선출',
     noReplica: () => '승격할 레플리카 없음',
@@ -78,7 +79,7 @@ export const sequence: SequenceTexts = {
     forgets: (node) => `목록에서 ${node} 제거`,
     keyLost: (key) => `${key} 키의 쓰기 유실`,
   },
-  counted: ({ node, have, masters }) => `마스터 ${masters}대 중 ${have}대: ${node} 장애 확정`,
+  counted: ({ node, have, masters }) => `${roleNoun.master} ${masters}대 중 ${have}대: ${node} 장애 확정`,
   refusals: {
     notMaster: '투표 거부: 슬롯 없음',
     starting: '투표 거부: 방금 시작함',
@@ -102,7 +103,7 @@ export const sequence: SequenceTexts = {
     consoles: 'redis-cli',
     otherWorkload: '워크로드',
     group: {
-      masters: (n) => `마스터 ${number(n)}대`,
+      masters: (n) => `${roleNoun.master} ${number(n)}대`,
       sentinels: (n) => `센티널 ${number(n)}대`,
       nodes: (n) => `노드 ${number(n)}대`,
     },
