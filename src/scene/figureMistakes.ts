@@ -2,7 +2,14 @@
 // line and column within the value. Pure.
 // Boundary: the figure is shown all the same; the Markdown plugins fail the build.
 import type { Config } from '../engine/config';
-import { hasSeat, withoutConnection } from '../engine/names';
+import {
+  NAMED_CLIENT,
+  hasSeat,
+  isClientName,
+  isTerminalName,
+  isTrafficName,
+  withoutConnection,
+} from '../engine/names';
 import type { Action, NoteType } from '../engine/record';
 import { parseQuery } from '../runs/share/query';
 import { countsAfter, countsAtStart } from '../runs/timeline/growth';
@@ -114,10 +121,21 @@ function checkSelected(value: string, world: FigureWorld): ValueMistake[] {
 function checkOnly(value: string, world: FigureWorld): ValueMistake[] {
   const names = [...value.matchAll(/[^\s,]+/g)];
   if (names.length === 0) return wholeValueMistake(value, 'expected names such as n1 n4');
-  return names.flatMap(({ 0: name, index }) =>
-    mayExist(name, world) ? [] : { offset: index, message: `there is no ${name}` },
-  );
+  return names.flatMap(({ 0: name, index }) => {
+    if (mayExist(name, world)) return [];
+    const message = isClient(name, world)
+      ? `takes servers and sentinels, not clients such as ${name}`
+      : `there is no ${name}`;
+    return { offset: index, message };
+  });
 }
+
+/** Whether a name is that of a client, also one that the run has named, of a workload or of a terminal. */
+const isClient = (name: string, { actions }: FigureWorld): boolean =>
+  isClientName(name) ||
+  isTrafficName(name) ||
+  isTerminalName(name) ||
+  actions.flatMap(processesIn).some((each) => withoutConnection(each) === NAMED_CLIENT + name);
 
 /**
  * Whether the run has this server or sentinel, or may get it by an action. In the lab any name may exist,

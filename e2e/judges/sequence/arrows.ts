@@ -20,6 +20,12 @@ const wordsOf = (message: Message): string =>
 const stepOf = (message: { readonly kind: string }): string =>
   message.kind === 'slotSync' ? (message as SlotSync).step : '';
 
+function packetNameOf(message: Message): string {
+  if (message.kind === 'stream')
+    return message.commands.findLast(([name]) => name === 'REPLCONF')?.join(' ') ?? '';
+  return stepOf(message) === 'alive' ? 'CLUSTER SYNCSLOTS ACK' : message.kind.toUpperCase();
+}
+
 function holds(message: Message, says: MessageMeaning, { simulation: { state } }: RandomRun): boolean {
   const words = wordsOf(message);
   const node = 'node' in says ? says.node : '';
@@ -37,8 +43,7 @@ function holds(message: Message, says: MessageMeaning, { simulation: { state } }
     reply: () => 'reply' in message && !isError,
     error: () => isError && 'text' in says && words.includes(says.text.split(' ')[0] ?? ''),
     redirect: () => isError && 'how' in says && words.includes(`"${says.how} `) && hasPort,
-    packet: () =>
-      'text' in says && says.text === (stepOf(message) ? 'CLUSTER SYNCSLOTS' : message.kind.toUpperCase()),
+    packet: () => 'text' in says && says.text === packetNameOf(message),
     slotOffer: () => words.startsWith('CLUSTER SYNCSLOTS ESTABLISH'),
     slotAccepted: () => stepOf(message) === 'accepted',
     slotRequest: () => words.startsWith('AUTH internal connection'),

@@ -2,6 +2,7 @@
 // Boundary: Mermaid has no thick lines and no slanted arrows, so roles are only told by events, and a delay by its label.
 import type { Catalogue, HeadlineText } from '../../i18n';
 import { arrowLabelOf, formatRowTime } from '../../scene/sequence/sequence';
+import type { ArrowRow } from '../../scene/sequence/rows';
 import type { Sequence } from '../../scene/sequence/sequence';
 import { paragraphOf } from './surround';
 
@@ -14,12 +15,20 @@ function escaped(text: string): string {
   return text.replaceAll(special, (letter) => `#${letter.codePointAt(0)};`) || '#32;';
 }
 
+/** Returns an arrow with its command in full. The count of a group's arrow stays behind it. */
+function withWholeCommand(arrow: ArrowRow): ArrowRow {
+  const { says } = arrow.messages[0];
+  return says.type === 'command'
+    ? { ...arrow, text: says.wholeText + arrow.text.slice(says.text.length) }
+    : arrow;
+}
+
 export function mermaidOf({ lanes, rows }: Sequence, said: HeadlineText, words: Catalogue): string {
   const idOf = (lane: string): string => `p${lanes.findIndex(({ id }) => id === lane) + 1}`;
   const everyone = lanes.length > 1 ? `p1,p${lanes.length}` : 'p1';
   const lines = rows.map((row) => {
     if (row.type === 'arrow')
-      return `${idOf(row.from)}${arrows[row.fate]}${idOf(row.to)}: ${escaped(arrowLabelOf(row, words))}`;
+      return `${idOf(row.from)}${arrows[row.fate]}${idOf(row.to)}: ${escaped(arrowLabelOf(withWholeCommand(row), words))}`;
     const text = row.type === 'wait' ? row.text : `${formatRowTime(row.at, words)}: ${row.text}`;
     return `Note over ${row.type === 'event' ? idOf(row.lane) : everyone}: ${escaped(text)}`;
   });

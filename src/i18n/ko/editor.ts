@@ -14,6 +14,10 @@ const usual: readonly (readonly [RegExp, string])[] = [
   [/^expected a process such as (\w[\w.-]*).*, not (\S+)$/, '알 수 없는 이름입니다($2). 예: $1'],
   [/^expected a process such as (\w[\w.-]*).*/, '이름이 필요합니다. 예: $1'],
   [/^there is no (\S+)$/, '존재하지 않는 이름입니다($1).'],
+  [
+    /^takes servers and sentinels, not clients such as (\S+)$/,
+    '서버와 센티널만 지정할 수 있습니다. 클라이언트는 지정할 수 없습니다($1).',
+  ],
   [/^expected a command such as (.*)/, 'Redis 명령이 필요합니다. 예: $1'],
   [/^expected for=2s, .*/, 'for=2s, until=6s, until=promoted 중 하나의 형식으로 적으세요.'],
   [

@@ -73,7 +73,7 @@ export const commands = {
       },
       only: {
         value: 'NAMES',
-        help: 'draws only these servers, such as n1,n4; the ring dims the others',
+        help: 'draws only these servers, such as n1,n4, and takes no clients; the ring dims the others',
       },
       headline: { value: 'TEXT', help: 'your own headline, or none' },
       mesh: { help: 'draws a line between nodes that know each other, on a ring of up to 12' },

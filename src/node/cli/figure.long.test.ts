@@ -135,6 +135,12 @@ test('a link is drawn in the view that it opens, and an address without a run is
 test.each([
   ['cluster\nmark a', ['--at', 'b'], 'or a mark (a), not b'],
   ['cluster', ['--only', 'n9'], '--only: there is no n9'],
+  ['cluster', ['--only', 'c1,n1'], '--only: takes servers and sentinels, not clients such as c1'],
+  [
+    'cluster\nclient web GET a',
+    ['--only', 'web'],
+    '--only: takes servers and sentinels, not clients such as web',
+  ],
   ['cluster', ['--width', '10'], '--width takes 320 to 1600'],
   ['cluster\nkil n1', [], 'line 2, column 1'],
   ['cluster\nkill n9', [], 'line 2, column'],

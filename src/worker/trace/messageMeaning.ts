@@ -2,9 +2,14 @@
 // sentinel's routine request gets its meaning from the receiver's notes.
 // Boundary: has no translated text. Commands and replies are as redis-cli prints them.
 import { redacted } from '../../engine';
-import type { Note, OpeningRequest, ServerMessage, SlotSync, SyncStep } from '../../engine';
+import type { Note, OpeningRequest, ServerMessage, SyncStep } from '../../engine';
+import { headOf } from '../../runs/rediscli/head';
+import { withEllipsis } from '../../runs/rediscli/printable';
+import { quoteText } from '../../runs/transcript/words';
 import { formatCommandLine, formatReplyLine } from '../messages/formatRequest';
 import { isMasterLookup } from './recording';
+import { asksToAcknowledge, hasNoWrite } from './replicaMessages';
+import { migrationStepOf } from './slotMoves';
 import type { MessageMeaning, RecordedMessage } from './types';
 
 export interface MeaningContext {
@@ -16,6 +21,15 @@ export interface MeaningContext {
    */
   named(word: string): string;
   isSentinel(process: number): boolean;
+}
+
+const MAX_COMMAND_CHARS = 60;
+/** Even a whole command ends here, since Mermaid refuses a diagram of more than 50,000 characters. */
+const MAX_WHOLE_COMMAND_CHARS = 1000;
+
+function truncated(text: string, maxLength: number): string {
+  const letters = Array.from(text);
+  return letters.length > maxLength ? withEllipsis(letters.slice(0, maxLength - 1).join('')) : text;
 }
 
 function noteOf<K extends Note['type']>(
@@ -66,17 +80,23 @@ function requestMeaning(
   }
   // The rest of RESTORE is the serialized value from DUMP.
   const shown = /^RESTORE/i.test(argv[0] ?? '') ? argv.slice(0, 2) : redacted(argv);
-  // The arguments of these commands need no quotes, and may be ids.
-  const hasIds = /^(?:CLUSTER (?:SETSLOT|REPLICATE|FORGET)|PSYNC) [ -~]{1,100}$/i.test(
-    argv.slice(0, 6).join(' '),
-  );
-  const text = hasIds
-    ? shown
-        .slice(0, 6)
-        .map((word) => reading.named(word))
-        .join(' ')
-    : formatCommandLine(shown);
-  return { type: 'command', text };
+  return commandMeaning(shown, reading);
+}
+
+/** Formats a command. In those that name nodes by their ids, the names replace the ids. */
+function commandMeaning(argv: readonly string[], reading: MeaningContext): MessageMeaning {
+  const hasIds = /^(?:CLUSTER|PSYNC)$/i.test(argv[0] ?? '');
+  const words = argv.slice(0, MAX_WHOLE_COMMAND_CHARS).map((word) => {
+    const name = hasIds ? reading.named(word) : word;
+    return name === word ? quoteText(headOf(word)) : name;
+  });
+  // `named` truncates an id that is no node's.
+  const wholeWords = words.map((word, i) => (/^[\da-f]{8}…$/.test(word) ? quoteText(argv[i] ?? '') : word));
+  return {
+    type: 'command',
+    text: truncated(words.join(' '), MAX_COMMAND_CHARS),
+    wholeText: truncated(wholeWords.join(' '), MAX_WHOLE_COMMAND_CHARS),
+  };
 }
 
 function replyMeaning(
@@ -97,7 +117,7 @@ function replyMeaning(
   const words = items.flatMap((item) => (item.type === 'bulk' ? (item.value ?? []) : []));
   if (words[0]?.endsWith('message')) return { type: 'reply', text: formatCommandLine(words) };
   const argv = sent.request?.message.kind === 'request' ? sent.request.message.argv : [];
-  if (argv[0] === 'PSYNC' && body.type === 'simple')
+  if (/^P?SYNC$/.test(argv[0] ?? '') && body.type === 'simple')
     return {
       type: 'reply',
       text: body.text
@@ -108,7 +128,7 @@ function replyMeaning(
   return { type: body.type === 'error' ? 'error' : 'reply', text: formatReplyLine(argv, body) };
 }
 
-const syncSteps: Partial<Readonly<Record<SyncStep, MessageMeaning>>> = {
+const syncSteps: Readonly<Record<SyncStep, MessageMeaning>> = {
   accepted: { type: 'slotAccepted' },
   begin: { type: 'slotSnapshot' },
   keys: { type: 'slotSnapshot' },
@@ -118,20 +138,17 @@ const syncSteps: Partial<Readonly<Record<SyncStep, MessageMeaning>>> = {
   paused: { type: 'slotPause' },
   ready: { type: 'slotReady' },
   go: { type: 'slotHandover' },
+  alive: { type: 'packet', text: 'CLUSTER SYNCSLOTS ACK' },
 };
 
-/** Returns the meaning of a message of an atomic slot migration, or null for any other message. */
-const slotSyncMeaning = (message: { readonly kind: string }): MessageMeaning | null =>
-  message.kind === 'slotSync'
-    ? (syncSteps[(message as SlotSync).step] ?? { type: 'packet', text: 'CLUSTER SYNCSLOTS' })
-    : null;
-
 /**
- * Whether the message is the one with which a target opens an atomic slot migration. It represents AUTH and
- * the requests after it.
+ * Returns the meaning of the request that opens an atomic slot migration, or null for any other. A target's
+ * request represents AUTH and the requests after it.
  */
-const asksForSlots = (message: { readonly kind: string }): boolean =>
-  'opens' in message && (message as OpeningRequest).opens.end === 'target';
+function openingMeaning(message: { readonly kind: string }): MessageMeaning | null {
+  if (!('opens' in message)) return null;
+  return { type: (message as OpeningRequest).opens.end === 'target' ? 'slotRequest' : 'slotOffer' };
+}
 
 /**
  * Returns what a recorded message means, for its label. `about` is the node whose failure is being traced,
@@ -142,10 +159,11 @@ export function messageMeaningOf(
   about: string | null,
   reading: MeaningContext,
 ): MessageMeaning {
-  const { message } = sent;
+  const { message, purpose } = sent;
+  if (purpose && about === null) return { type: purpose };
   switch (message.kind) {
     case 'request':
-      return asksForSlots(message) ? { type: 'slotRequest' } : requestMeaning(sent, message.argv, reading);
+      return openingMeaning(message) ?? requestMeaning(sent, message.argv, reading);
     case 'reply':
     case 'push':
       return replyMeaning(sent, message, reading);
@@ -153,6 +171,8 @@ export function messageMeaningOf(
     case 'pong':
       return heartbeatMeaning(sent, about, reading);
     case 'stream':
+      if (hasNoWrite(message) && asksToAcknowledge(message))
+        return { type: 'packet', text: 'REPLCONF GETACK *' };
       return { type: 'copy' };
     case 'snapshot':
     case 'mfstart':
@@ -166,7 +186,10 @@ export function messageMeaningOf(
       const update = noteOf(sent, 'slotsUpdated', reading);
       if (message.kind === 'fail' && fail) return { type: 'failed', node: fail.about };
       if (message.kind === 'update' && update) return { type: 'update', node: update.owner };
-      return slotSyncMeaning(message) ?? { type: 'packet', text: message.kind.toUpperCase() };
+      const step = migrationStepOf(sent);
+      return step && step !== 'opening'
+        ? syncSteps[step]
+        : { type: 'packet', text: message.kind.toUpperCase() };
     }
   }
 }

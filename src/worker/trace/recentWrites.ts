@@ -54,6 +54,10 @@ export function linkStreamToWrites(
   return first;
 }
 
+/** Returns the offset of a client's latest write at a server, or 0 if none is remembered. */
+export const lastWriteOffset = (writes: RecentWrites, server: number, client: number): number =>
+  writes.get(server)?.findLast(({ request }) => request.from === client)?.offset ?? 0;
+
 export const findLostWrite = (
   writes: RecentWrites,
   server: number,

@@ -1,15 +1,36 @@
 // Records a run for the sequence diagram. It links each note to the message that led to it, and each message
-// to its reply.
+// to its reply and to the messages that it depends on.
 // A "turn" is one process handling one input.
 // Boundary: changes nothing in the run. A message is dropped unless a note, a user's command or a write
 // refers to it.
 import { processStateOf } from '../../engine';
 import type { Flight, Listener, Note, Simulation } from '../../engine';
 import { shouldShowNote } from '../frames/noteFilter';
-import { isNoteOfSlotMove, trackSlotMove } from './slotMoves';
+import {
+  argvOf,
+  isAcknowledgement,
+  link,
+  linkCountedReplicas,
+  linkReplicaMessage,
+  recordAcknowledgement,
+} from './replicaMessages';
+import type { ReplicaLinks } from './replicaMessages';
+import {
+  isNewMigrationStep,
+  isNoteOfSlotMove,
+  migrationCauseOf,
+  migrationStepOf,
+  trackSlotMove,
+} from './slotMoves';
 import type { TracedSlotMove } from './slotMoves';
 import type { ProcessStateChange, RecordedMessage, EventStamp } from './types';
-import { createRecentWrites, linkStreamToWrites, recordWriteRequest, findLostWrite } from './recentWrites';
+import {
+  createRecentWrites,
+  lastWriteOffset,
+  linkStreamToWrites,
+  recordWriteRequest,
+  findLostWrite,
+} from './recentWrites';
 import type { RecentWrites } from './recentWrites';
 
 /** A recorded note, linked to its causes and to the message that was being handled (`via`). */
@@ -25,6 +46,8 @@ export interface RecordedNote extends EventStamp {
   readonly request: RecordedMessage | null;
   /** The slot move by redis-cli that the note is a step of, if any. */
   readonly move: TracedSlotMove | null;
+  /** The messages of an atomic migration that name this note as their cause. */
+  migrationSteps?: RecordedMessage[];
 }
 
 export interface Recording {
@@ -48,6 +71,8 @@ interface HandlerTurn {
   readonly process: number | null;
   readonly via: RecordedMessage | null;
   batch: RecordedMessage[] | null;
+  /** The offset for which WAIT has just counted the replicas. */
+  countedOffset?: number;
 }
 
 interface Recorder extends Recording {
@@ -56,6 +81,7 @@ interface Recorder extends Recording {
   readonly recent: Map<number, RecordedNote>;
   readonly counts: Map<string, number>;
   readonly writes: RecentWrites;
+  readonly replicaLinks: ReplicaLinks;
   /** The last answered master lookup of each client. */
   readonly searches: Map<number, RecordedMessage>;
   /** The messages that have arrived in this instant. */
@@ -111,6 +137,7 @@ function onFlight(recorder: Recorder, { from, to, message, sentAt, arrivesAt }: 
   others.push(sent);
   recorder.onTheWay.set(message, others);
   linkMessage(recorder, sent);
+  linkDependencies(recorder, sent);
 }
 
 export const isMasterLookup = ({ message }: RecordedMessage): boolean =>
@@ -129,7 +156,7 @@ const requestKey = (from: number, to: number, exchange: number): string => `${fr
  * answered later.
  */
 function keepIfPostponed({ postponed }: Recorder, sent: RecordedMessage | null): void {
-  if (sent?.message.kind !== 'request' || sent.answer) return;
+  if (sent?.message.kind !== 'request' || sent.answer || isAcknowledgement(sent)) return;
   if (postponed.size >= MAX_KEPT.recent) postponed.clear();
   postponed.set(requestKey(sent.from, sent.to, sent.message.aside.exchange), sent);
 }
@@ -175,6 +202,29 @@ function linkMessage(recorder: Recorder, sent: RecordedMessage): void {
   if (keys.includes(message.aside.write.key) && kindOf(to) === 'workload') append(keyWrites, request);
 }
 
+/**
+ * Links a message that has just been sent to those that it depends on. A reply, a published message or a step
+ * of a migration depends on the message that its sender is handling, even if that is not its request.
+ */
+function linkDependencies(recorder: Recorder, sent: RecordedMessage): void {
+  const { turn, recent, writes, replicaLinks } = recorder;
+  const { message, from, to, request } = sent;
+  const step = migrationStepOf(sent);
+  const isReaction =
+    message.kind === 'reply' || message.kind === 'push' || (step && step !== 'writes' && step !== 'alive');
+  if (isReaction && turn.via && turn.via !== request) link(sent, turn.via);
+  linkReplicaMessage(replicaLinks, sent, turn.via);
+  if (message.kind === 'pong' && turn.via?.from === to && migrationStepOf(turn.via) === 'go') {
+    sent.purpose = 'ownSlots';
+    link(turn.via, sent);
+  }
+  const cause = step && recent.get(migrationCauseOf(sent));
+  if (cause && isNewMigrationStep((cause.migrationSteps ??= []), sent)) append(cause.migrationSteps, sent);
+  const command = argvOf(request)[0]?.toUpperCase();
+  if (command === 'WAIT') linkCountedReplicas(replicaLinks, sent, turn.countedOffset ?? 0);
+  if (command === 'WAITAOF') linkCountedReplicas(replicaLinks, sent, lastWriteOffset(writes, from, to));
+}
+
 function onArrival(recorder: Recorder, sent: RecordedMessage): void {
   const { at, order } = stamp(recorder);
   if (recorder.arrivals[0]?.arrived?.at !== at) recorder.arrivals = [];
@@ -201,6 +251,7 @@ function onNote(recorder: Recorder, note: Note): void {
   const { turn, recent, shown, counts, keys, aboutKey } = recorder;
   const isInStory = shouldShowNote(note, counts);
   if (note.type === 'writeAcknowledged') return;
+  if (note.type === 'replicasCounted') turn.countedOffset = note.offset;
   if (note.type === 'cut') recorder.cut = note.n;
   if (note.type === 'tampered') onTampered(recorder);
   const noted: RecordedNote = {
@@ -271,6 +322,7 @@ export function startRecording(
     recent: new Map(),
     counts: new Map(),
     writes: createRecentWrites(),
+    replicaLinks: new Map(),
     searches: new Map(),
     arrivals: [],
     turn: idle,
@@ -289,6 +341,7 @@ export function startRecording(
     handling(process, input) {
       const isRead = (each: RecordedMessage): boolean => each.to === process && each.arrived !== null;
       const via = input?.type === 'message' ? find(input.message, isRead) : null;
+      if (via) recordAcknowledgement(recorder.replicaLinks, via);
       if (input === null) keepIfPostponed(recorder, recorder.turn.via);
       recorder.turn = input === null ? idle : { process, via, batch: null };
       if (input === null) recordProcessState(recorder, process);

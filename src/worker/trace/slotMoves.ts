@@ -1,7 +1,8 @@
-// Collects the commands with which redis-cli moves one slot. The sequence diagram shows a reshard by a single
-// slot, so that the steps of different slots do not mix.
+// Collects the messages that move slots: the steps of an atomic migration, and the commands of redis-cli for
+// one slot. The sequence diagram shows a reshard by a single slot, so that the steps of different slots do not mix.
 import { keySlot } from '../../engine';
-import type { Note } from '../../engine';
+import type { Note, SlotSync, SyncStep } from '../../engine';
+import { argvOf } from './replicaMessages';
 import type { RecordedMessage } from './types';
 
 export interface TracedSlotMove {
@@ -9,9 +10,6 @@ export interface TracedSlotMove {
   /** The SETSLOT commands to source and target, and the first MIGRATE. */
   readonly requests: RecordedMessage[];
 }
-
-const argvOf = ({ message }: RecordedMessage): readonly string[] =>
-  message.kind === 'request' ? message.argv : [];
 
 /**
  * Returns the slot move that is in progress after a request of redis-cli, or null. SETSLOT IMPORTING starts a
@@ -38,4 +36,25 @@ export function isNoteOfSlotMove({ slot }: TracedSlotMove, note: Note): boolean 
     (note.type === 'slotOpened' && note.slot === slot) ||
     (note.type === 'slotsAssigned' && note.slots === `${slot}`)
   );
+}
+
+const slotSyncIn = (message: { readonly kind: string }): SlotSync | null =>
+  message.kind === 'slotSync' ? (message as SlotSync) : null;
+
+/** Returns the step of an atomic migration that a message is, or null for any other message. */
+export const migrationStepOf = ({ message }: RecordedMessage): SyncStep | 'opening' | null =>
+  'opens' in message ? 'opening' : (slotSyncIn(message)?.step ?? null);
+
+/** Returns the number of the note that led to a step of an atomic migration. */
+export const migrationCauseOf = ({ message }: RecordedMessage): number =>
+  (message.kind === 'request' ? message : slotSyncIn(message))?.aside.cause ?? 0;
+
+/**
+ * Whether a message adds a step to those that one note of an atomic migration has led to. Signs of life and
+ * parts of the snapshot do not, and the first writes represent all.
+ */
+export function isNewMigrationStep(steps: readonly RecordedMessage[], sent: RecordedMessage): boolean {
+  const step = migrationStepOf(sent);
+  if (step === 'writes') return !steps.some((other) => migrationStepOf(other) === step);
+  return step !== null && step !== 'alive' && step !== 'keys';
 }

@@ -1,10 +1,11 @@
 // Builds a trace: the notes and messages that led to some notes of a run, found by following their causes, as
 // plain data.
 // Boundary: reads a recording up to an instant. scene/sequence chooses the notes, and makes the diagram.
-import type { Note, NoteType, ProcessState, ReadableRun, SlotSync } from '../../engine';
+import type { Note, NoteType, ProcessState, ReadableRun } from '../../engine';
 import type { RecordedNote, Recording } from './recording';
 import { asksForVote, messageMeaningOf } from './messageMeaning';
 import type { MeaningContext } from './messageMeaning';
+import { migrationStepOf } from './slotMoves';
 import type { RecordedMessage, EventStamp, Trace, TraceQuery, TracedMessage, TracedNote } from './types';
 
 interface TraceSearch extends MeaningContext {
@@ -35,15 +36,21 @@ const LAST_TRIES = 2;
 const isSlaveOf = ({ message }: RecordedMessage): boolean =>
   message.kind === 'request' && message.argv[0] === 'SLAVEOF';
 
-const beginsSnapshot = ({ message }: { readonly message: { readonly kind: string } }): boolean =>
-  message.kind === 'slotSync' && (message as SlotSync).step === 'begin';
-
+/** Adds a message, and all that it depends on: its request, and the messages that are linked to it. */
 function add(
   search: TraceSearch,
   sent: RecordedMessage | null | undefined,
   about: string | null = null,
 ): void {
-  if (sent && sent.at <= search.until) search.messages.set(sent, search.messages.get(sent) ?? about);
+  if (!sent || sent.at > search.until) return;
+  const isNew = !search.messages.has(sent);
+  search.messages.set(sent, search.messages.get(sent) ?? about);
+  if (!isNew) return;
+  add(search, sent.request);
+  for (const other of sent.linked ?? []) {
+    add(search, other);
+    if (!search.isSentinel(other.from)) add(search, other.answer); // the reply to a hello says nothing
+  }
 }
 
 function addExchange(search: TraceSearch, request: RecordedMessage): void {
@@ -70,7 +77,7 @@ function labelOf({ typed }: Recording, process: number, until: number): string |
 
 /**
  * Adds the message that led to a note, usually with its request or reply. For a sentinel's transaction, it
- * adds the SLAVEOF. For its INFO and hello, one direction is enough.
+ * adds the SLAVEOF. The reply to its hello says nothing.
  */
 function addVia(search: TraceSearch, via: RecordedMessage, note: Note): void {
   const request = via.message.kind === 'request' ? via : via.request;
@@ -97,6 +104,13 @@ function addElection(search: TraceSearch, { batch }: RecordedNote): void {
   }
 }
 
+/** Adds the steps of an atomic migration that a note has led to. Of repeated attempts, it adds the latest. */
+function addMigrationSteps(search: TraceSearch, { migrationSteps = [] }: RecordedNote): void {
+  const steps = migrationSteps.filter(({ at }) => at <= search.until);
+  for (const sent of new Map(steps.map((each) => [migrationStepOf(each), each])).values())
+    addExchange(search, sent);
+}
+
 function addNote(search: TraceSearch, first: RecordedNote): void {
   const waiting = [first];
   for (let noted = waiting.pop(); noted; noted = waiting.pop()) {
@@ -106,7 +120,7 @@ function addNote(search: TraceSearch, first: RecordedNote): void {
     if (request) addWrite(search, request);
     else if (via) addVia(search, via, note);
     if (note.type === 'electionStarted' || note.type === '+try-failover') addElection(search, noted);
-    if (note.type === 'slotSnapshotBegun') add(search, noted.batch.find(beginsSnapshot));
+    addMigrationSteps(search, noted);
     const next = note.type === 'redirected' && via ? via.sendings[via.sendings.indexOf(via) + 1] : undefined;
     if (next) addExchange(search, next);
     for (const step of noted.move?.requests ?? []) addExchange(search, step);

@@ -41,6 +41,10 @@ export interface RecordedMessage extends EventStamp {
   readonly sendings: readonly RecordedMessage[];
   /** The messages of the replication stream that carry this request, if it is a write. */
   copies?: RecordedMessage[];
+  /** The messages that are drawn whenever this one is: those that it depends on, and its direct results. */
+  linked?: RecordedMessage[];
+  /** The meaning of a heartbeat or a part of the stream, if the reason for sending it gives it one. */
+  purpose?: 'missedWrites' | 'paused' | 'ownSlots';
 }
 
 export interface ProcessStateChange extends EventStamp {
@@ -75,7 +79,9 @@ type NodeMeaningType = 'suspects' | 'failed' | 'isDown' | 'votesFor' | 'newMaste
 export type MessageMeaning =
   | { readonly type: PlainMeaningType }
   | { readonly type: NodeMeaningType; readonly node: string }
-  | { readonly type: 'command' | 'reply' | 'error' | 'packet'; readonly text: string }
+  | { readonly type: 'reply' | 'error' | 'packet'; readonly text: string }
+  /** `text` is truncated for a picture, and `wholeText` is not. */
+  | { readonly type: 'command'; readonly text: string; readonly wholeText: string }
   | { readonly type: 'redirect'; readonly how: 'MOVED' | 'ASK'; readonly node: string };
 
 export interface TraceQuery {
