@@ -24,6 +24,7 @@ import {
   withTimer,
   zoneName,
 } from '../stage';
+import { currentTerminology } from '../terminology';
 import { data } from './data';
 import { clients } from './clients';
 import { flow } from './flow';
@@ -129,7 +130,8 @@ export const roles: Readonly<Record<Exclude<ServerRoleLabel, 'replica'>, string>
   candidate: 'candidate',
   left: 'has left',
   get former() {
-    return `former ${roleNoun.master}`;
+    // A label has room for “former master”, and for no letter more.
+    return `${currentTerminology() === 'primary' ? 'old' : 'former'} ${roleNoun.master}`;
   },
   dead: 'dead',
   get second() {
