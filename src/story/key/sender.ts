@@ -14,10 +14,10 @@ const currentFieldClient = (notes: readonly Note[]): string =>
   )?.process ?? FIELD_CLIENT;
 
 /**
- * Returns the name of the process that sends the field's next command.
- * The picture has one place for all clients, so the sender must reach the same servers as the workload. While
- * it does, the user keeps their client and its routing table. Otherwise the command goes straight to the
- * master to which the workload still writes, or through a client that has the workload's cuts.
+ * Returns the name of the process that sends the command field's next command. All clients are drawn in one
+ * place, so the sender must reach the same servers as the workload. As long as the user's current client
+ * does, it is kept, with its routing table. Otherwise the command goes straight to the master to which the
+ * workload still writes, or through a client that has the workload's cuts.
  */
 export function chooseFieldSender(
   { nodes, cuts, notes }: Pick<RunView, 'nodes' | 'cuts'> & { readonly notes: readonly Note[] },

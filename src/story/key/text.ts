@@ -23,7 +23,7 @@ export function keyTextWithin(key: string, letters: number): string {
   return /^[^\s\\]+$/.test(text) ? text : `"${text}"`;
 }
 
-/** Formats a key for display, truncated to the usual length. */
+/** Formats a key for display, truncated to `MAX_SHOWN_KEY_CHARS` characters. */
 export const keyText = (key: string): string => keyTextWithin(key, MAX_SHOWN_KEY_CHARS);
 
 /** Formats the name of a command for display, in upper case, from its arguments. */

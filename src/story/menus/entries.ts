@@ -29,7 +29,7 @@ import type { Range, ServerView } from '../state/run';
 import type { MenuTarget } from '../state/targets';
 
 /**
- * The state from which context menus are built: that for offers, plus the run's preset, processes and past
+ * The state from which context menus are built: an `OfferContext`, plus the run's preset, processes and past
  * actions.
  */
 export interface MenuContext extends OfferContext {
@@ -183,10 +183,13 @@ function diskOffers(name: string, context: OfferContext): Offer[] {
   ];
 }
 
-/** What the cut of a master and its clients depends on. */
+/** The state that `shardCutOffers` needs: an `OfferContext` and the names of all processes. */
 export type ShardCutContext = OfferContext & Pick<MenuContext, 'processes'>;
 
-/** Returns, for each master, the offer to cut it off together with the clients, which then go on writing to it. */
+/**
+ * Returns, for each master, an offer to cut the master and the clients off from all other processes. The
+ * clients then go on writing to that master.
+ */
 export function shardCutOffers(context: ShardCutContext): Offer[] {
   const clients = context.processes.filter(isTrafficName);
   if (context.cuts.length > 0 || context.servers.length < 2 || clients.length === 0) return [];

@@ -9,7 +9,10 @@ import type { NodeView } from '../state/run';
 import { shardCutOffers } from './entries';
 import type { ShardCutContext } from './entries';
 
-/** The most entries of one kind in the list. A large cluster has hundreds of masters to follow. */
+/**
+ * The most entries of one kind in the "More" list. In a large cluster, a node could replicate any of hundreds
+ * of masters.
+ */
 const MAX_ENTRIES_PER_KIND = 6;
 
 /** Returns a key that tells an offer from the others in one menu. */
@@ -40,15 +43,15 @@ export function allOffersFor(node: NodeView | null, context: ShardCutContext): r
   ]);
 }
 
-/** The entries of the list, and how many more the filter would have to name. */
+/** The entries of a menu's "More" list, and the number of matches left out by `MAX_ENTRIES_PER_KIND`. */
 export interface MoreEntries {
   readonly offers: readonly Offer[];
   readonly omitted: number;
 }
 
 /**
- * Chooses the entries of the list. Without a filter they are those that the menu's first level lacks. With
- * one, they are all whose `searchTextOf` has each of its words.
+ * Chooses the entries of a menu's "More" list. Without a filter, it lists the offers that are not in
+ * `firstLevel`. With a filter, it lists the offers whose search text contains every word of the filter.
  */
 export function moreEntries(
   all: readonly Offer[],
@@ -72,7 +75,7 @@ export function moreEntries(
   return { offers, omitted: matches.length - offers.length };
 }
 
-/** NFKD splits a Korean syllable, so that one which is still being typed matches. */
+/** Normalizes a text for searching. NFKD splits Korean syllables, so that a half-typed syllable matches. */
 const normalize = (text: string): string => text.normalize('NFKD').toLowerCase();
 
 function hasWords(text: string, words: readonly string[]): boolean {

@@ -32,9 +32,9 @@ const choicesForParameter = (parameter: string, ...values: readonly (string | nu
   values.map((value) => ({ [parameter]: `${value}` }));
 
 /**
- * Returns the choices for the memory limit: none, or a limit with or without eviction. The limit is the
- * present one. If none is set, it is what the fullest server uses now, plus room for the backlog and for more
- * keys.
+ * Returns the choices for `maxmemory`: no limit, or a limit with or without eviction. The limit is the
+ * highest that any server has now. If no server has one, it is what the fullest server uses now, plus room
+ * for the backlog and for more keys.
  */
 function memoryChoices({ servers }: OfferContext): SettingValues[] {
   const used = Math.max(0, ...servers.map(({ memory }) => memory));
@@ -79,7 +79,10 @@ const poolSizeFor = (values: SettingValues): number =>
 export const isNothingOnDisk = ({ save, appendonly }: SettingValues): boolean =>
   save === '' && appendonly === 'no';
 
-/** Deletes the files that a restart would load even though the servers no longer write them. */
+/**
+ * The action that deletes all servers' data files. A restart would load them even with persistence turned
+ * off.
+ */
 export const eraseFiles: Action = { type: 'erase', id: ALL_SERVERS };
 
 /** Returns the actions that apply a setting to a running world. */

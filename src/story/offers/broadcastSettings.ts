@@ -26,8 +26,9 @@ export function broadcastSettings(past: readonly Action[], ofSentinels: boolean)
 }
 
 /**
- * Whether the process that the action starts may have missed a setting: it is new, has lost its files, or is
- * not known to have run when the last one was sent.
+ * Whether the action starts a process that may have missed a setting sent to all servers or sentinels. That
+ * is so if the process is new, has lost its files, or is not known to have been running when the last setting
+ * was sent.
  */
 export function mayHaveMissedSettings(action: Action, past: readonly Action[]): boolean {
   if (action.type !== 'restart') return action.type === 'add' && !action.sentinels;

@@ -36,9 +36,9 @@ const membersOf = ({ servers }: OfferContext): readonly ServerView[] =>
   servers.filter((node) => !knowsNoOtherNode(node) || hasSlots(node) || node.relations.stillListed);
 
 /**
- * Whether redis-cli --cluster can work with this member. It connects to every member and skips a dead one
- * without slots. It hangs or fails on one that is slow, cut off, locked or busy, or that disagrees with the
- * others.
+ * Whether redis-cli --cluster can work with this cluster member. The tool connects to every member, and skips
+ * a dead one without slots. It hangs or fails on a member that is slow, cut off, busy or refusing
+ * connections, or that disagrees with the others.
  */
 function isOperable(node: ServerView): boolean {
   const { process, condition, cutOff, state, relations } = node;
@@ -56,8 +56,8 @@ function isOperable(node: ServerView): boolean {
 }
 
 /**
- * Returns a master other than `but` for redis-cli --cluster to connect to first. Undefined unless it can work
- * with all members.
+ * Returns a master other than `but` for redis-cli --cluster to connect to first. Undefined if there is a
+ * member that the tool cannot work with.
  */
 const operatorEntryNode = (context: OfferContext, but?: ServerView): ServerView | undefined =>
   membersOf(context).every(isOperable) &&
@@ -82,8 +82,8 @@ export const canReshard = (context: OfferContext): boolean =>
   operatorEntryNode(context) !== undefined && passesClusterCheck(context);
 
 /**
- * Offers CLUSTER FAILOVER TAKEOVER, unless a master does not know the node. That master would ignore its
- * claim, and keep the slots' old owner.
+ * Offers CLUSTER FAILOVER TAKEOVER on this replica, unless a running master does not know the replica. Such a
+ * master would ignore the replica's claim, and keep the slots' old owner.
  */
 const takeoverOffers = (node: ServerView, context: OfferContext): readonly Offer[] =>
   slotOwningMasters(context).some((master) => isUp(master) && master.relations.lacks.includes(node.name))
@@ -124,8 +124,8 @@ function orphanPromotions(node: ServerView, context: OfferContext): readonly Off
 }
 
 /**
- * Offers to promote a replica with its master's help, without it (FORCE), or without any votes (TAKEOVER).
- * The gentlest comes first.
+ * Offers to promote a replica with CLUSTER FAILOVER: with its master's help, without it (FORCE), or without
+ * any votes (TAKEOVER). The least forceful offer comes first.
  */
 export function clusterPromotionOffers(node: ServerView, context: OfferContext): readonly Offer[] {
   if (isOrphanedReplica(node, context)) return orphanPromotions(node, context);
@@ -206,8 +206,8 @@ export function newcomerMeetOffers(context: OfferContext): readonly Offer[] {
 }
 
 /**
- * Offers to send CLUSTER FORGET for this node to all nodes that know it. Not if one is its replica, which
- * would refuse.
+ * Offers to send CLUSTER FORGET for this node to all nodes that know it. There is no offer if one of them is
+ * this node's replica, which would refuse the command.
  */
 function forgetOffers(node: ServerView, context: OfferContext): readonly Offer[] {
   const others = context.servers.filter(
@@ -268,7 +268,7 @@ function leaveOffers(node: ServerView, context: OfferContext): readonly Offer[] 
     : [];
 }
 
-/** Returns the gentlest promotion for each running replica of the node. */
+/** Returns the least forceful promotion offer for each running replica of the node. */
 const replicaPromotionOffers = (node: ServerView, context: OfferContext): readonly Offer[] =>
   replicasOf(node, context)
     .filter(isUp)

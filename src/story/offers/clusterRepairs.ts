@@ -48,8 +48,8 @@ export function meetAllOffers(context: OfferContext): readonly Offer[] {
 export const isOutsideCluster = (node: ServerView): boolean => knowsNoOtherNode(node) && !hasSlots(node);
 
 /**
- * Offers `redis-cli --cluster create`, which needs at least three servers, all empty. If some are locked, it
- * offers to unlock them first.
+ * Offers `redis-cli --cluster create`, which needs at least three servers, all empty. If some refuse
+ * connections (`requirepass` or `maxclients`), it offers to fix those servers first.
  */
 export function createClusterOffers(context: OfferContext): readonly Offer[] {
   const { servers } = context;
@@ -79,8 +79,8 @@ const intersectRanges = (some: readonly Range[], others: readonly Range[]): Rang
     .filter(([first, last]) => first <= last);
 
 /**
- * Whether the node is a replica whose master is gone for good, and whose slots no node has taken. It may have
- * the only copy of their keys.
+ * Whether the node is a replica whose master is gone for good, and no node has taken over that master's
+ * slots. The replica may have the only copy of the keys in those slots.
  */
 export const isOrphanedReplica = (
   { relations: { orphanedSlots } }: ServerView,
@@ -129,8 +129,8 @@ export function closeSlotsOffers(node: ServerView): readonly Offer[] {
 }
 
 /**
- * Returns a slot that this node imports and that is open at both ends, with its owner, if `--cluster fix`
- * might delete keys. Otherwise null.
+ * Returns a slot that this node is importing and its owner is migrating, with the owner's name, if
+ * `--cluster fix` might delete keys. Otherwise null.
  */
 function riskyImport(node: ServerView, { servers }: OfferContext) {
   const { importing } = node.relations;
@@ -143,8 +143,8 @@ function riskyImport(node: ServerView, { servers }: OfferContext) {
 }
 
 /**
- * Offers to finish a slot move by hand. The node has keys that the slot's owner lacks, so it gets the
- * remaining keys and the slot. `--cluster fix` might delete the owner's keys instead.
+ * Offers to finish a slot move to this node without `--cluster fix`, which might delete the keys of the
+ * slot's owner. This node has keys that the owner lacks, so the remaining keys and the slot move here.
  */
 export function finishMoveOffers(node: ServerView, context: OfferContext): readonly Offer[] {
   const { stranded, operated } = node.relations;

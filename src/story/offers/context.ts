@@ -13,8 +13,8 @@ type OfferContextInput = Pick<RunView, 'nodes' | 'ring' | 'cuts'> &
   };
 
 /**
- * Returns the node without its `overloaded` condition, for a world with a connection pool. The queue is then
- * in the client, so the server still answers its peers and the user in time.
+ * Returns the node without its `overloaded` condition. It is used when the workload has a connection pool:
+ * requests then queue in the client, so the server still answers its peers and the user in time.
  */
 const withoutQueue = (node: NodeView): NodeView =>
   isServer(node) && node.condition === 'overloaded' ? { ...node, condition: null } : node;

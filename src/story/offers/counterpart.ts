@@ -8,8 +8,8 @@ import { precautionOffers, urgentRescueOffers } from './rescues';
 import { withCompatibleVersion } from './translation';
 
 /**
- * Yields the offers among which to look for a match, the cheapest to compute first. Most are in the menu of a
- * node that the offer names.
+ * Yields the offers of `context` that might equal the given offer, the cheapest to compute first. Most
+ * matches are in the menu of a node that the given offer names.
  */
 function* counterpartCandidates({ who, whom }: Offer, context: OfferContext): Generator<Offer> {
   for (const node of context.nodes)

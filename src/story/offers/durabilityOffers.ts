@@ -54,8 +54,8 @@ const persistenceOffers = (node: ServerView): readonly Offer[] => [
 ];
 
 /**
- * The `maxmemory` values on offer, from the memory of an empty server to more than a workload's keys need. 0
- * is no limit.
+ * The `maxmemory` values that the user can choose, in bytes. They range from the memory of an empty server to
+ * more than a workload's keys need. 0 is no limit.
  */
 const MAXMEMORY_CHOICES = [900 << 10, 950 << 10, 1 << 20, 4 << 20, 0];
 const MIN_REPLICAS_CHOICES = [0, 1, 2];

@@ -11,7 +11,10 @@ import type { Offer, OfferContext } from './offer';
 /** The size of the smallest cluster that redis-cli creates. */
 const MIN_CLUSTER_MASTERS = 3;
 
-/** Returns the engine's view of how the world can grow, and of a conversion that is under way. */
+/**
+ * Returns whether the world can get sentinels or become a cluster, and the step that an unfinished
+ * `make-cluster` has reached.
+ */
 export const growthStateOf = ({ servers }: OfferContext): ServerView['growth'] =>
   servers.find(({ growth }) => growth)?.growth;
 
@@ -26,8 +29,8 @@ export function newReplicaOffer(master: ServerView, context: OfferContext): Offe
 }
 
 /**
- * Offers to add sentinels, and to become a cluster. An `amount` of 1 means that an unfinished conversion is
- * continued.
+ * Offers to add sentinels, and to convert the deployment to a cluster. An `amount` of 1 means that the offer
+ * continues an unfinished conversion.
  */
 export function deploymentOffers(context: OfferContext): Offer[] {
   const growth = growthStateOf(context);

@@ -15,7 +15,7 @@ import { matchesStep } from './ranking';
 
 /** The facts from which a person's progress through a scenario's guide is computed. */
 export interface GuideProgress {
-  /** The name of the run's scenario, or null if it is none. */
+  /** The name of the run's scenario, or null if the run is not a scenario. */
   readonly preset: string | null;
   /** The notes of the run so far. They show what a person has done. */
   readonly notes: readonly Note[];
@@ -47,8 +47,8 @@ export function countStepsLeft(context: OfferContext, progress: GuideProgress): 
 
 /**
  * Whether a scenario is finished: all keys are served, and the person has taken at least one step of its
- * guide. A guide with a goal must have reached it, and one without steps only a network without cuts.
- * The lab never ends.
+ * guide. If the guide has a goal, the goal must be reached. If the scenario is only watched, it is finished
+ * once no cut is left. The lab never ends.
  */
 export function hasScenarioEnded(context: OfferContext, progress: GuideProgress): boolean {
   const guide = guideOf(progress.preset);
@@ -68,15 +68,16 @@ function chooseMasterToKill(context: OfferContext): string | null {
 }
 
 /**
- * Whether the note records an action after which `openingKill` suggests nothing. Changing a link or using a
- * terminal does not count.
+ * Whether the note records an action that makes `openingKill` return null from then on. Changing a link or
+ * using a terminal does not count.
  */
 const endsOpening = (note: Note): boolean =>
   isAction(note) && note.type !== 'linkChanged' && note.type !== 'typed' && note.type !== 'hungUp';
 
 /**
- * Returns the kill with which a healthy run begins: the guide's first step, or else the kill of a master.
- * Returns null once a person has acted, and in a scenario that is about its script or about load.
+ * Returns the kill to suggest as the first action in a healthy run: the guide's first step, or else the kill
+ * of a master. Returns null once a person has acted, in a scenario that is only watched, and if the workload
+ * has a connection pool, as in the scenarios about load.
  */
 export function openingKill(context: OfferContext, { notes, preset }: GuideProgress): Offer | null {
   if (isWatched(preset) || hasConnectionPool(context.config) || context.blockers.length > 0) return null;
@@ -90,9 +91,9 @@ export function openingKill(context: OfferContext, { notes, preset }: GuideProgr
 }
 
 /**
- * Returns the offer for the kill that the scenario's guide begins with, or null once it or a failover has
- * happened. Unlike `openingKill`, it outlasts other changes that a teacher makes first. It is also null
- * during an outage, and for a guide with a goal, which is not about one kill.
+ * Returns the offer for the kill that the scenario's guide begins with, or null once that kill or a failover
+ * has happened. Unlike `openingKill`, it still returns the offer after a teacher has made other changes. It
+ * also returns null during an outage, and for a guide with a goal, which is not about one kill.
  */
 export function pendingGuideKill(context: OfferContext, { preset, notes }: GuideProgress): Offer | null {
   const guide = guideOf(preset);
@@ -121,7 +122,10 @@ const MAX_REACTION_US = 30_000_000;
 /** The time that a command needs to reach its server. Before that, the same action would be suggested again. */
 const COMMAND_ARRIVAL_US = 10_000;
 
-/** Whether the run goes on by itself at the instant `now` (µs): by its script, after a rewind, or because servers still react. */
+/**
+ * Whether more will happen after the instant `now` (µs) without the user: the timeline has later actions
+ * (from a script, or after a rewind), or the servers are still reacting to the last one.
+ */
 export function isRunGoingOn(now: number, timeline: readonly TimedAction[], isWaiting: boolean): boolean {
   const lastActionAt = timeline.at(-1)?.at ?? -Infinity;
   return now < lastActionAt + (isWaiting ? MAX_REACTION_US : COMMAND_ARRIVAL_US);

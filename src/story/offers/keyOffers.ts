@@ -48,9 +48,9 @@ export interface ReplicaRead {
 }
 
 /**
- * Suggests a read from a running replica of the key's master that has another value, or returns null.
- * In a cluster the read needs READONLY first. A replica is skipped while it considers the cluster down, as
- * right after its start, or would redirect the read to another master.
+ * Suggests reading the key from a running replica whose value differs from its master's, or returns null. In
+ * a cluster the read needs READONLY first. A replica is skipped if it would redirect the read to another
+ * master, or while it considers the cluster down, as right after its start.
  */
 export function suggestReplicaRead(view: KeyView, context: OfferContext): ReplicaRead | null {
   const answers = (name: string): boolean =>
@@ -83,8 +83,8 @@ export interface KeyMove {
 }
 
 /**
- * Suggests moving the key's slot to a master that waits for slots, or returns null. Such a master has no
- * boundary that could be dragged.
+ * Suggests moving the key's slot to a master that has no slots yet, or returns null. Such a master has no
+ * slot boundary on the ring that the user could drag.
  */
 export function suggestKeyMove({ slot, master: from }: KeyView, context: OfferContext): KeyMove | null {
   if (slot === null || from === null) return null;
@@ -95,8 +95,8 @@ export function suggestKeyMove({ slot, master: from }: KeyView, context: OfferCo
 }
 
 /**
- * Returns the offer to kill the key's master, if that has the key and all requests succeed. A real program's
- * key need not exist, since it may come and go, as a lock does.
+ * Returns the offer to kill the key's master, if the master has the key and all requests succeed. Otherwise
+ * null. With real programs connected, the key need not exist, since it may come and go, as a lock does.
  */
 export function keyMasterKillOffer(view: KeyView | null, context: OfferContext): Offer | null {
   const isThere = view && (masterCopyOf(view)?.value || (context.hasPrograms && masterCopyOf(view)));
@@ -115,8 +115,8 @@ export function keyPrompt(view: KeyView | null, context: OfferContext, notes: re
 }
 
 /**
- * Returns the suggested offers `next` with any kill replaced by that of the followed key's master. The kill
- * is dropped while the stage's own button shows it (`keyPrompt`), and right after a command on the key.
+ * Returns the offers in `next`, with any kill replaced by the kill of the followed key's master. Kills are
+ * left out while the stage has a button for that kill (`keyPrompt`), and right after a command on the key.
  */
 export function withKeyKill(
   next: readonly Offer[],

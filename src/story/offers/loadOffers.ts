@@ -29,8 +29,8 @@ const isFull = (node: ServerView): boolean =>
   node.condition === 'outOfMemory' || Boolean(currentStrainOf(node, 'eviction'));
 
 /**
- * Offers to double the speed of these servers. One that the user has slowed down gets its usual speed back in
- * one step.
+ * Offers to double the speed of these servers. If the user has slowed one down, the offer instead restores
+ * that server's configured `command-time` in one step.
  */
 export function fasterServerOffers(
   nodes: readonly ServerView[],
@@ -147,8 +147,8 @@ function newShardOffers(
 }
 
 /**
- * Returns the remedies for overload or full memory, best first, for a world with no other trouble. With a
- * connection pool, it includes those that cannot help, for the user to try.
+ * Returns the offers that relieve overload or full memory, best first, for a world with no other trouble. If
+ * the workload has a connection pool, offers that cannot help are included too, for the user to try.
  */
 export function loadRemedyOffers(context: OfferContext): readonly Offer[] {
   const { servers, config, rate = 0 } = context;

@@ -51,8 +51,8 @@ export function parseSlotRangeWord(word: string): FinishedMigration['ranges'][nu
 }
 
 /**
- * Returns how one migration ended, or null until the target has the slots or has given up. After a failure it
- * may try again, even with another source.
+ * Returns how one migration ended, or null until the target has the slots or has given up. After a failure,
+ * the target may try again, even with another source.
  */
 function finishedMigrationOf(start: MigrationStartNote, notes: readonly Note[]): FinishedMigration | null {
   const { n, slots, to } = start;

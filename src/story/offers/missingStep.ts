@@ -14,7 +14,10 @@ import type { Offer, OfferContext } from './offer';
 
 /** The load that the hot key's master gets, as a multiple of what it can answer. */
 const OVERLOAD_FACTOR = 1.4;
-/** The fastest master that more traffic alone overloads, in requests a second. Faster ones are slowed first. */
+/**
+ * The highest capacity, in requests a second, at which a master is overloaded by raising the traffic alone.
+ * With a higher capacity, the offer also slows the servers down.
+ */
 const MAX_OVERLOADED_CAPACITY = 400;
 const SLOW_COMMAND_US = 10_000;
 const POOL_CONNECTIONS = 4;
@@ -63,7 +66,8 @@ function fillOffer({
 }
 
 /**
- * Returns the missing step for the user's latest action, or null. Commands on keys do not count as actions
+ * Returns the offer that makes the user's latest action show an effect, or null: more traffic after a hot key
+ * was turned on, or larger values after a memory limit was set. Commands on keys do not count as actions
  * here, so a user can set a key first and watch what becomes of it.
  */
 export function missingStepOffer(

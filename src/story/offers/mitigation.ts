@@ -9,14 +9,16 @@ import type { Totals } from '../state/run';
 import type { OfferContext } from './offer';
 import { parameterValue } from './parameterChanges';
 
-/** A setting to try, and the span of the incident to replay with it. */
+/**
+ * A setting that might have limited a loss or an outage, and the span of time to replay with that setting.
+ */
 export interface Mitigation {
   readonly kind: MitigationKind;
   /** The parameters to try, with their values. */
   readonly values: SettingValues;
   /** The values that these parameters have in the user's run. */
   readonly current: SettingValues;
-  /** Whether it should save data. Otherwise it should shorten an outage. */
+  /** Whether the setting is meant to prevent data loss. Otherwise it is meant to shorten an outage. */
   readonly isForLoss: boolean;
   /** The instant (µs) of the incident's last fault, which identifies the incident. */
   readonly faultAt: number;
@@ -25,7 +27,7 @@ export interface Mitigation {
   readonly until: number;
 }
 
-/** What the choice needs beyond the offers' context and the notes. */
+/** What `chooseMitigation` needs besides the `OfferContext` and the notes. */
 export interface IncidentFacts extends Pick<
   Totals,
   'lostInIncident' | 'unservedInIncident' | 'outageFrom' | 'writesAtRisk'
@@ -53,13 +55,19 @@ const MIN_SILENCE_US = (SHORT_LAG_S + 1) * 1_000_000;
 const LEAD_US = 1_000_000;
 /** A replay skips what happened more than this long before the last fault. */
 const MAX_LEAD_US = 8_000_000;
-/** How long a replay goes on after the result, so that the other run gets there too. */
+/**
+ * How long a replay goes on after the loss or the recovery, so that the run with the mitigation reaches its
+ * own result too.
+ */
 const SETTLE_US = 2_000_000;
 
 const isRecovery = (note: Note): boolean =>
   isPromotion(note) || ['restarted', 'healed', 'thawed'].includes(note.type);
 
-/** Returns the incident whose last fault is at or before `at` (µs). It goes back to the recovery before that. */
+/**
+ * Returns the latest fault at or before `at` (µs) as an `Incident`, with the earlier faults since the
+ * previous promotion, restart, heal or thaw. Null if there is no fault.
+ */
 function incidentAt(notes: readonly Note[], at: number): Incident | null {
   const last = notes.findLastIndex((note) => note.at <= at && isProcessOrLinkLoss(note));
   const lastFault = notes[last];
@@ -88,15 +96,19 @@ function chooseForReplication(valueOf: ParameterReader): Choice | null {
 }
 
 /**
- * Whether the master ran on for long enough after another fault to notice that its replicas were silent. A
- * slow link is no such fault: a replica that is behind but still answers counts as good.
+ * Whether the master kept running for long enough after a fault in the incident to notice that its replicas
+ * were silent. A slow link does not count as a fault here: for min-replicas-to-write, a replica that is
+ * behind but still answers is good.
  */
 function couldNoticeSilence({ faults }: Incident, master: string): boolean {
   const endedAt = faults.find((fault) => isProcessEnd(fault) && fault.process === master)?.at ?? Infinity;
   return faults.some((fault) => isProcessOrLinkLoss(fault) && fault.at + MIN_SILENCE_US <= endedAt);
 }
 
-/** Chooses for lost data. `loss` is the note of the last lost write, or undefined if only initial keys were lost. */
+/**
+ * Chooses a setting that might have prevented a loss of data, or returns null. `loss` is the note of the last
+ * lost write, or undefined if only initial keys were lost.
+ */
 function chooseForLoss(
   incident: Incident,
   loss: Extract<Note, { type: 'writeLost' }> | undefined,
@@ -114,8 +126,9 @@ function chooseForLoss(
 }
 
 /**
- * Chooses for an outage that a failover ended after a timeout. A manual failover waits for none, and one that
- * came only after a repair may have waited for that instead.
+ * Chooses a shorter failure-detection timeout for an outage that an automatic failover ended, or returns
+ * null. A manual failover does not count, since it waits for no timeout. Nor does a failover that came only
+ * after a repair, since it may have waited for the repair.
  */
 function chooseForOutage({ aftermath }: Incident, valueOf: ParameterReader): Choice | null {
   const detection = latestNoteOfType(aftermath, 'fail', '+odown');
@@ -135,7 +148,7 @@ function recentKeyLossAt({ servers }: OfferContext, notes: readonly Note[]): num
 
 /**
  * Returns the setting that fits the cause of the latest loss or outage. Returns null while the incident goes
- * on, if no setting fits, or if the run has it already.
+ * on, if no setting fits, or if the run already has the setting.
  */
 export function chooseMitigation(
   context: OfferContext,

@@ -40,9 +40,9 @@ function configWith(config: Config, { kind, values }: Mitigation): Config {
 }
 
 /**
- * Returns the same run with the mitigation from time 0, and without the commands that would override it.
- * A world that began without replicas would refuse every write, so it gets min-replicas-to-write only when
- * the replay begins.
+ * Returns the configuration and timeline of the user's run with the mitigation in force from time 0, and
+ * without the commands that would override it. A world that began without replicas would refuse every write,
+ * so it gets min-replicas-to-write only when the replay begins.
  */
 export function mitigatedRun({ config, timeline }: RunInputs, mitigation: Mitigation): RunInputs {
   const { kind, values, from } = mitigation;

@@ -4,7 +4,7 @@ import { doOutagesDiffer, writesStillLost } from '../state/facts';
 import type { Segment, Totals } from '../state/run';
 import type { Mitigation } from './mitigation';
 
-/** The state of one of the two runs. Both must be at the same instant. */
+/** The state of the user's run, or of the run with the mitigation. Both must be taken at the same instant. */
 export interface RunResult {
   readonly totals: Totals;
   readonly ring: readonly Segment[];
@@ -21,7 +21,10 @@ const metricsOf = ({ totals }: RunResult): Readonly<Record<CostMetric, number>> 
   errors: totals.errors,
 });
 
-/** Returns what changed between the user's run and the one with the mitigation, and whether that is a help. */
+/**
+ * Returns what differs between the user's run and the run with the mitigation, and whether the mitigation
+ * helped.
+ */
 export function mitigationVerdict(
   { kind, isForLoss }: Mitigation,
   original: RunResult,

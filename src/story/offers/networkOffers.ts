@@ -17,8 +17,8 @@ export const reconnectNodeOffer = (who: string): Offer =>
   createOffer('heal', { who }, { type: 'heal', from: [who], to: ['*'] });
 
 /**
- * Offers to heal a node's cut links. If they only lead to an isolated side, the offer is left to that side's
- * nodes.
+ * Offers to heal a node's cut links. A node that is not isolated gets no offer for its links to isolated
+ * nodes, since those nodes have the offer.
  */
 export function healOffers({ name }: NodeView, context: OfferContext): readonly Offer[] {
   const { isolated, nodes } = context;
@@ -43,7 +43,7 @@ export function cutOffOffers(
     : [];
 }
 
-/** Offers to give each slowed link of a node the world's usual latency, jitter and loss again. */
+/** Offers to reset each slowed link of a node to the latency, jitter and loss in the run's configuration. */
 export function restoreLinkOffers({ name, relations }: NodeView, { config }: OfferContext): readonly Offer[] {
   if (!config) return [];
   const { latency, jitter, loss } = config;

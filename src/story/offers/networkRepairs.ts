@@ -14,8 +14,8 @@ function cutsThatMatter({ cuts, nodes }: OfferContext): OfferContext['cuts'] {
 }
 
 /**
- * Finds a running master that must be reconnected first: it may be replaced, and only other cuts keep its
- * replica from being elected. If all cuts healed at once, the stale replica would win.
+ * Finds a running master that must be reconnected before the other cuts are healed. Only those other cuts
+ * keep its stale replica from being elected in its place. If all cuts healed at once, the replica would win.
  */
 function findMasterToReconnectFirst(
   cuts: OfferContext['cuts'],
@@ -48,8 +48,8 @@ function findMasterToReconnectFirst(
 }
 
 /**
- * Returns the offer to heal the network: for a master that must return first, for the one cut link, or else
- * for all cuts. It is empty if no cut matters.
+ * Returns one offer to heal the network: reconnect the master that must return first, heal the only cut link,
+ * or else heal all cuts. The list is empty if no cut has a living process on both sides.
  */
 export function networkRepairOffers(context: OfferContext): readonly Offer[] {
   const { nodes } = context;

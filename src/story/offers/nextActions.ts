@@ -42,13 +42,16 @@ export interface StoryPlace {
   readonly place: 'story';
   /** Whether the story has a chapter beyond routine client traffic. */
   readonly hasBegun: boolean;
-  /** Whether the story expects no step that the servers take by themselves. */
+  /** Whether the story predicts no further step that the servers would take by themselves. */
   readonly isAtRest: boolean;
   /** Whether the story has a chapter about an action of the person, so that there is something to replay. */
   readonly hasPersonActed: boolean;
   readonly isScriptAhead: boolean;
   readonly isPlaying: boolean;
-  /** What the latest incident has cost. Only the playground passes it, so only it offers a mitigation. */
+  /**
+   * What the latest incident has cost. A mitigation is offered only if this is set, and only the playground
+   * sets it.
+   */
   readonly incident?: IncidentFacts | undefined;
   /** The mitigation that the person has tried last, which is not offered again for the same incident. */
   readonly tried?: Mitigation | null;
@@ -60,8 +63,8 @@ export interface StoryPlace {
 export interface StagePlace {
   readonly place: 'stage';
   /**
-   * Whether the page shows the story. A figure has none, so its stage also offers remedies and the steps of a
-   * new server.
+   * Whether the page shows the story. A figure does not, so its stage button also offers remedies for load
+   * and the steps that add a server.
    */
   readonly hasStory: boolean;
   /**
@@ -108,8 +111,9 @@ export interface StageButton {
 export type ClickerPress = Offer | 'continue' | 'end';
 
 /**
- * Returns what one place of the page offers next, or null if it shows nothing now.
- * Only that place is decided, because ranking the offers of a large cluster is slow.
+ * Returns what to offer next in the place `at`: the buttons below the story, the button on the stage, or the
+ * press of a clicker. Null if the place shows nothing now. Only one place is computed per call, because
+ * ranking the offers of a large cluster is slow.
  */
 export function nextActions(state: NextActionState, at: StoryPlace): readonly StoryButton[] | null;
 export function nextActions(state: NextActionState, at: StagePlace): StageButton | null;
@@ -167,8 +171,9 @@ function storyMitigation(
 }
 
 /**
- * Returns the step that the last action lacks to show its effect, or else the best offers. If nothing needs a
- * repair, the step to the next larger deployment follows them.
+ * Returns the offers to show below the story: the result of `missingStepOffer`, or else the best-ranked
+ * offers. If nothing needs a repair, an offer to grow the deployment (a replica, sentinels or a cluster)
+ * follows them.
  */
 function storyOffers(state: NextActionState, { isScriptAhead }: StoryPlace): readonly Offer[] {
   const { context, preset, keyView, notes } = state;
@@ -183,8 +188,9 @@ function storyOffers(state: NextActionState, { isScriptAhead }: StoryPlace): rea
 }
 
 /**
- * Whether an offer may be shown while the last change has yet to take effect in a world about load. Changes
- * of load or members must wait, but an unfinished `make-cluster` may continue.
+ * Whether an offer may be shown while the servers are still reacting to the last change, in a world whose
+ * workload has a connection pool. Offers that change the load or the members must wait, but an unfinished
+ * `make-cluster` may continue.
  */
 const isAllowedWhileLoadSettles = (offer: Offer): boolean =>
   (offer.kind === 'makeCluster' && offer.amount > 0) ||
@@ -223,7 +229,10 @@ function clickerPress(state: NextActionState, { isRunGoingOn, mayAct, mayEnd }: 
   return (mayAct ? clickerOffer(state) : null) ?? (mayEnd ? 'end' : 'continue');
 }
 
-/** Returns the offer of the next press, or null when the guide is finished. An outage is repaired even after that. */
+/**
+ * Returns the offer that the clicker's next press carries out, or null when the guide is finished. During an
+ * outage, it returns a repair even after the guide's end.
+ */
 function clickerOffer(state: NextActionState): Offer | null {
   const { context, preset, keyView, notes } = state;
   const kill = keyPrompt(keyView, context, notes) ?? pendingGuideKill(context, state);
@@ -239,8 +248,9 @@ function clickerOffer(state: NextActionState): Offer | null {
 }
 
 /**
- * Returns the restart or the healing that may follow the end of a presented scenario, or null if there is none.
- * The clicker does not take it, since it would replace the picture that answers the topic's question.
+ * Returns the offer to restart a node or heal the network after a presented scenario has ended, or null if
+ * there is none. The clicker does not carry it out, since the repair would replace the picture that answers
+ * the topic's question.
  */
 export function repairAfterEnd({ context, preset }: NextActionState): Offer | null {
   return rankOffers(context, preset).find(({ kind }) => kind === 'restart' || kind === 'healAll') ?? null;

@@ -28,7 +28,7 @@ export interface OfferContext extends Pick<RunView, 'ring' | 'cuts'>, WorkloadSe
   readonly config: RunInfo['config'] | null;
   /** Whether real programs have connected. */
   readonly hasPrograms?: boolean;
-  /** Why writes fail; empty while all succeed. */
+  /** The reasons why writes fail. Empty while all writes succeed. */
   readonly blockers: readonly Blocker[];
   /** The nodes that have no path to the largest side of the network. */
   readonly isolated: ReadonlySet<string>;
@@ -126,8 +126,8 @@ export const canTalk = (a: NodeView, b: NodeView, { isApart }: OfferContext): bo
   !hasSlowLinkTo(a, b) &&
   !hasSlowLinkTo(b, a);
 /**
- * Whether a CLUSTER MEET between two nodes would have a lasting effect. Not while redis-cli --cluster runs,
- * since it introduces nodes itself, or is about to reset one.
+ * Whether a CLUSTER MEET between two nodes would have a lasting effect. False while redis-cli --cluster runs,
+ * since the tool introduces nodes itself, or is about to reset one.
  */
 export const canMeet = (a: NodeView, b: NodeView, context: OfferContext): boolean =>
   a !== b && !a.relations.operated && canTalk(a, b, context);
@@ -135,8 +135,8 @@ export const canMeet = (a: NodeView, b: NodeView, context: OfferContext): boolea
 export const actingMaster = ({ servers }: OfferContext): ServerView | undefined =>
   servers.find(({ slots }) => slots.length > 0);
 /**
- * Finds a replica to which clients successfully write (replica-read-only no). It passes their writes on to no
- * other server.
+ * Finds a replica to which clients successfully write (replica-read-only no). Such writes are not replicated
+ * to any other server.
  */
 export const findWrittenReplica = ({ servers, blockers }: OfferContext): ServerView | undefined =>
   blockers.length === 0 ? servers.find((node) => node.isEndpoint && isReplica(node)) : undefined;

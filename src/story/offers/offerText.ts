@@ -11,8 +11,8 @@ import { precautionOffers } from './rescues';
 import { isOfferSafe } from './safety';
 
 /**
- * Whether the offer does harm on purpose, so that its name is warning enough. That includes a slower
- * processor and less memory.
+ * Whether the offer is meant to cause a fault, such as a kill, so that its button needs no warning of data
+ * loss. Slowing a server down and lowering its `maxmemory` count as faults too.
  */
 function isDeliberateFault({ kind, who, amount }: Offer, context: OfferContext): boolean {
   const node = serverNamed(context, who);
@@ -25,8 +25,9 @@ function isDeliberateFault({ kind, who, amount }: Offer, context: OfferContext):
 }
 
 /**
- * Whether the offer needs a warning for the other compared world. There the same actions may be harmful, or
- * not be offered at all. A fault's name is warning enough only if it is a fault there, too.
+ * Whether the offer needs a warning of data loss in the second of two compared worlds. The same actions may
+ * be harmful there, or not be offered at all. A deliberate fault goes without a warning only if it is a
+ * deliberate fault in both worlds.
  */
 function warnsInOther(
   offer: Offer,

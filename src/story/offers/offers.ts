@@ -23,8 +23,8 @@ import { durabilityOffers } from './durabilityOffers';
 import { versionChangeOffers, versionOffers } from './versionOffers';
 
 /**
- * Returns the sort key for a node's offers. For a replica whose master is gone, the offers that deal with
- * that come first.
+ * Returns a function that gives the sort key of each of a node's offers. For a replica whose master is gone,
+ * the offers to promote it or, outside a cluster, to give it another master come first.
  */
 function offerSortKey(context: OfferContext, node: NodeView): (offer: Offer) => number {
   const hasLostMaster = isUp(node) && isReplica(node) && !hasReachableMaster(node, context);
@@ -96,7 +96,7 @@ export function offersForNode(node: NodeView, context: OfferContext): readonly O
   ].toSorted((a, b) => rank(a) - rank(b));
 }
 
-/** Returns a node's offers that are never suggested, and that only the list behind "More" has. */
+/** Returns a node's offers that are never suggested, and appear only in its menu's "More" list. */
 export const menuOnlyOffersForNode = (node: NodeView, context: OfferContext): readonly Offer[] => [
   ...versionChangeOffers(node, context),
   ...(isServer(node) ? priorityChoiceOffers(node, context) : []),

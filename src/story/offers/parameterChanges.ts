@@ -20,7 +20,10 @@ export interface ParameterChange {
 export const canonicalParameter = (name: string): string =>
   name.toLowerCase().replace('min-slaves', 'min-replicas');
 
-/** Returns the change that an action makes, or null if it is no such command. A terminal's words keep their quotes. */
+/**
+ * Returns the parameters that an action sets with CONFIG SET or SENTINEL SET, or null for any other action.
+ * Words typed in a terminal keep their quotes.
+ */
 export function parameterChangeOf(action: Action): ParameterChange | null {
   if (action.type !== 'command' && action.type !== 'type') return null;
   const words = action.type === 'command' ? action.argv : (action.line.match(/"[^"]*"|'[^']*'|\S+/g) ?? []);

@@ -30,8 +30,8 @@ export function reshardText(
 }
 
 /**
- * Returns the hint for a reshard that waits for Play to begin, or null. A later pause adds no line, which
- * would take room from the ring.
+ * Returns the hint to press Play for a reshard that has not begun, or null. A pause later in the reshard gets
+ * no hint, since the extra line would take room from the ring.
  */
 export const reshardPausedText = (
   { total, slots, echoed }: ReshardStatus,
@@ -45,8 +45,8 @@ const isSlowReshard = ({ slots, total, timeLeft = 0 }: ReshardStatus): boolean =
   total !== null && slots >= MIN_SLOTS_FOR_ESTIMATE && timeLeft * total > SLOW_RESHARD_US * (total - slots);
 
 /**
- * Returns the extra lines below a reshard's status: that it is slow, or why it ended and what it left open.
- * The tool's own error is not among them.
+ * Returns the extra lines below a reshard's status: that the reshard is slow, or why it ended and which slot
+ * it left open. The error message of redis-cli is not among them.
  */
 export function reshardRemarks(
   status: ReshardStatus,
@@ -67,8 +67,8 @@ export function reshardRemarks(
 }
 
 /**
- * Returns the real commands that the operator's move stands for. For a scale-out, these are the ones sent so
- * far.
+ * Returns the shell commands that would perform this slot move on real servers. For a scale-out, they are the
+ * commands sent so far.
  */
 export function reshardCommands(
   status: ReshardStatus,

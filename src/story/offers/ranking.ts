@@ -66,8 +66,9 @@ const isReplaceable = (node: NodeView, context: OfferContext): boolean =>
   );
 
 /**
- * Whether this server puts writes at risk, so that no further fault should be suggested. It may be a second master, be unable
- * to sync with its master, or be a replica that takes writes or has the last copy of some.
+ * Whether this server puts writes at risk, so that no further fault should be suggested. That holds for a
+ * second master, a replica that cannot sync with its master, and a replica that takes writes or has the last
+ * copy of some.
  */
 const isUnsettled = (node: ServerView): boolean =>
   isUp(node) &&
@@ -76,7 +77,10 @@ const isUnsettled = (node: ServerView): boolean =>
     node.copyLoop?.cause === 'format' ||
     (isReplica(node) && (node.relations.hasLastCopy || node.isEndpoint === true)));
 
-/** Returns the kill that the guide begins with, if it would hit a master and the guide's later steps include every open repair. */
+/**
+ * Returns the offer for the guide's first step, if that step kills a master and every offer in `openRepairs`
+ * is a later step of the guide. Otherwise the list is empty.
+ */
 function guidedKill(
   [first, ...later]: readonly Suggestion[],
   openRepairs: readonly Offer[],
@@ -93,8 +97,9 @@ function guidedKill(
 }
 
 /**
- * Leaves out the return of a sentinel where it would not help. If the sentinels wait to retry a failover that can be forced,
- * one more may only fail too and prolong the wait. If all replicas are too stale, no sentinel can promote one.
+ * Returns `repairs` without the offers to restart or thaw a sentinel, where that would not help. If the
+ * sentinels wait to retry a failover that can be forced, another sentinel may only fail too and prolong the
+ * wait. If all replicas are too stale, no sentinel can promote one.
  */
 function withoutIdleSentinels(repairs: readonly Offer[], context: OfferContext): readonly Offer[] {
   const delay = actingMaster(context)?.sentinelOutlook?.delay;
@@ -107,7 +112,10 @@ function withoutIdleSentinels(repairs: readonly Offer[], context: OfferContext):
   return repairs.filter((offer) => !idle.some(matchesStep(offer)));
 }
 
-/** Leaves out the restart of a replica while clients need a new master's address, unless it has the last copy of some writes. */
+/**
+ * Returns `repairs` without the offers to restart a replica, if one of the repairs points the clients at a
+ * new master. The offer stays for a replica that has the last copy of some writes.
+ */
 function withoutIdleReplicas(repairs: readonly Offer[], { servers }: OfferContext): readonly Offer[] {
   if (!repairs.some(({ kind }) => kind === 'repoint')) return repairs;
   const idle = servers
@@ -120,8 +128,10 @@ function withoutIdleReplicas(repairs: readonly Offer[], { servers }: OfferContex
 }
 
 /**
- * Leaves out the healing of the network during a Sentinel failover, if a replica has writes of its own. The returning master
- * would move its replicas ahead of the promoted one. They would then need a full copy, which discards those writes.
+ * Returns `repairs` without the offers to heal cuts, while sentinels are failing over and a replica has
+ * accepted writes directly from clients. Once reconnected, the old master would bring its replicas to a
+ * higher offset than the promoted replica has. They would then need a full resync, which discards the writes
+ * that they accepted directly.
  */
 function withoutEarlyHealing(repairs: readonly Offer[], context: OfferContext): readonly Offer[] {
   const step = actingMaster(context)?.sentinelOutlook?.step;
@@ -130,7 +140,10 @@ function withoutEarlyHealing(repairs: readonly Offer[], context: OfferContext): 
   return repairs.filter(({ kind }) => kind !== 'heal' && kind !== 'healLink' && kind !== 'healAll');
 }
 
-/** Whether this replaced master would return as the replica of a dead master. It has never synced with that, so it cannot take over. */
+/**
+ * Whether the named node is a replaced cluster master that would restart as the replica of a dead master. It
+ * has never synced with the dead master, so it could not take over.
+ */
 function cannotReplaceDeadMaster(name: string, context: OfferContext): boolean {
   const node = serverNamed(context, name);
   if (context.deployment !== 'cluster' || !node?.relations.replaced || node.relations.hasLastCopy)
@@ -153,7 +166,10 @@ function isUnrelatedToOutage({ kind, who }: Offer, context: OfferContext): boole
   );
 }
 
-/** Returns the ways to end a FAILOVER that waits for its target: an abort, or the target's return. Returns null if none waits. */
+/**
+ * Returns the offers that end a FAILOVER which waits for its target replica: abort it, or bring the target
+ * back. Returns null if no FAILOVER is waiting.
+ */
 function stuckFailoverOffers(context: OfferContext): readonly Offer[] | null {
   const master = actingMaster(context);
   if (
@@ -194,7 +210,10 @@ function loadSuggestions(context: OfferContext, isScriptAhead: boolean): readonl
   return [...loadRemedyOffers(context), ...(isCalm && !isJoining ? moreLoadOffers(context) : [])];
 }
 
-/** Returns the repairs that an unfinished `make-cluster` waits for, and its continuation. Returns null if none is unfinished. */
+/**
+ * Returns the repairs that an unfinished `make-cluster` waits for, then the offer to continue it. Returns
+ * null if no `make-cluster` is unfinished.
+ */
 function makeClusterSuggestions(context: OfferContext): readonly Offer[] | null {
   const step = growthStateOf(context)?.step;
   if (!step) return null;
@@ -264,7 +283,10 @@ export function rankOffers(
   return rankRepairsAndChanges(context, openRepairs, steps, allowsFault);
 }
 
-/** Ranks the repairs by how safe they are, followed by the steps of scaling and, with `allowsFault`, the kill of a master. */
+/**
+ * Returns the best offers: repairs, the safest first, then the steps that add or remove a server and, with
+ * `allowsFault`, the kill of a master.
+ */
 function rankRepairsAndChanges(
   context: OfferContext,
   openRepairs: readonly Offer[],

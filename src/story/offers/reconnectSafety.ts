@@ -32,8 +32,9 @@ import { offerEffectsOf } from './effects';
 import type { OfferEffects } from './effects';
 
 /**
- * Whether this dead master would be back before the sentinels try again. All of them are waiting after a
- * failed attempt to replace it, and would hear from it long before the next.
+ * Whether this dead master, if restarted now, would be back before the sentinels retry its failover. That
+ * holds if all sentinels are waiting after a failed attempt, and would hear from the master long before the
+ * next attempt.
  */
 function returnsBeforeRetry(node: ServerView, { sentinels, cuts }: OfferContext): boolean {
   const { delay, certain } = node.sentinelOutlook ?? {};
@@ -49,8 +50,9 @@ function returnsBeforeRetry(node: ServerView, { sentinels, cuts }: OfferContext)
 }
 
 /**
- * Whether clients may write to this master although its writes will be discarded: sentinels are in the middle
- * of a failover, or it was replaced while it was frozen and still has the clients' connections.
+ * Whether clients may write to this master although the writes will be discarded. That happens if sentinels
+ * are in the middle of a failover, or if the master was replaced while frozen and still has the clients'
+ * connections.
  */
 function mayTakeDoomedWrites(node: ServerView, context: OfferContext): boolean {
   if (!isMaster(node) || !hasAutomaticFailover(context)) return false;
@@ -73,8 +75,8 @@ function mayTakeDoomedWrites(node: ServerView, context: OfferContext): boolean {
 }
 
 /**
- * Whether sentinels that suspect the master may hear each other before they hear it again, and replace it
- * while it takes writes.
+ * Whether the offer may let the sentinels that suspect the master reach a quorum before they hear from the
+ * master again. They would then replace the master while it takes writes.
  */
 function mayReachQuorum({ runs }: OfferEffects, context: OfferContext): boolean {
   const master = actingMaster(context);
@@ -90,8 +92,8 @@ function mayReachQuorum({ runs }: OfferEffects, context: OfferContext): boolean 
 }
 
 /**
- * Whether the node returns as a cluster master while the node that replaced it stays away. Then perhaps no
- * node can tell it that it was replaced.
+ * Whether the node would come back as a cluster master while the node that replaced it stays down. There may
+ * then be no node to tell the old master that it was replaced.
  */
 const returnsWithoutSuccessor = (node: ServerView, { runs }: OfferEffects, context: OfferContext): boolean =>
   context.deployment === 'cluster' &&
@@ -102,8 +104,8 @@ const returnsWithoutSuccessor = (node: ServerView, { runs }: OfferEffects, conte
   );
 
 /**
- * Whether the node returns as a failed cluster master, and its first resync would let an empty or stale
- * replica stand for election while it takes writes.
+ * Whether the node is a dead cluster master, marked as failed, that has an empty or stale replica. After a
+ * restart, the first resync would let that replica stand for election while the master takes writes.
  */
 const enablesStaleCandidate = (node: ServerView, context: OfferContext): boolean =>
   context.deployment === 'cluster' &&
@@ -116,8 +118,8 @@ const enablesStaleCandidate = (node: ServerView, context: OfferContext): boolean
   );
 
 /**
- * Whether the node returns as a master beside one that sentinels have replaced, but that has kept taking
- * writes. Only one of them can stay.
+ * Whether the node would come back as a master while an old master, which the sentinels have replaced, still
+ * runs and has writes that the node lacks. Only one of the two can stay master.
  */
 const rivalsReplacedMaster = (node: ServerView, { deployment, servers }: OfferContext): boolean =>
   deployment === 'sentinel' &&
@@ -128,8 +130,8 @@ const rivalsReplacedMaster = (node: ServerView, { deployment, servers }: OfferCo
   servers.some((one) => isUp(one) && isMaster(one) && one.relations.replaced && lacksWritesOf(node, one));
 
 /**
- * Whether roles are about to change, because a sentinel names a replica as the master, or the master lacks
- * the writes of another.
+ * Whether the sentinels are about to change roles, because one of them takes a replica for the master, or
+ * because the master lacks writes that a second master has.
  */
 function areSentinelsMisdirected(context: OfferContext): boolean {
   const master = actingMaster(context);
@@ -150,8 +152,8 @@ const isLastOrphan = ({ relations }: ServerView): boolean =>
   relations.orphanedSlots.length > 0 && relations.hasLastCopy;
 
 /**
- * Whether the offer may supply the vote, the link or the replica with which a master is replaced while it
- * takes writes. The shard `butShard` is ignored.
+ * Whether the offer may set off the failover of a master that still takes writes, by bringing back a voter, a
+ * link or a replica. The shard `butShard` is ignored.
  */
 export function mayReplaceRunningMaster(
   effects: OfferEffects,

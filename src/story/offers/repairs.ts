@@ -69,8 +69,8 @@ const isHalfMoved = ({ relations: { importing, migrating, hasLeftKeys } }: Serve
   importing.length > 0 || (migrating.length > 0 && !hasLeftKeys);
 
 /**
- * Offers `redis-cli --cluster fix` to finish an interrupted migration. Not for one that left keys on
- * replicas, where it does not look.
+ * Offers `redis-cli --cluster fix` to finish an interrupted migration. There is no offer for a migration that
+ * left keys on replicas, since the tool does not look for keys there.
  */
 const slotFixOffers = (context: OfferContext): readonly Offer[] =>
   context.servers.some((node) => isUp(node) && isHalfMoved(node))
@@ -78,8 +78,8 @@ const slotFixOffers = (context: OfferContext): readonly Offer[] =>
     : [];
 
 /**
- * Offers to cancel a migration at one end if the other end has come back without its disk. It cannot be
- * finished then.
+ * Offers to cancel a slot migration on its source or target, if the other of the two has restarted without
+ * its disk. The migration cannot be finished then.
  */
 function cancelMigrationOffers(context: OfferContext): readonly Offer[] {
   const isEmptied = (node: ServerView): boolean => isUp(node) && knowsNoOtherNode(node);
@@ -114,7 +114,10 @@ export const allRepairOffers = (context: OfferContext): readonly Offer[] => [
   ...context.servers.filter(({ linkUp }) => linkUp && context.blockers.length === 0).flatMap(upgradeOffers),
 ];
 
-/** Offers the gentlest promotion of the orphaned replica that has the most keys of its lost master. */
+/**
+ * Offers the least forceful promotion of a replica whose master is gone for good. Of several such replicas,
+ * the one with the most keys is chosen.
+ */
 const orphanPromotionOffer = (context: OfferContext): readonly Offer[] =>
   context.servers
     .filter((node) => isOrphanedReplica(node, context))
@@ -183,8 +186,8 @@ const settingOffers = (node: ServerView, context: OfferContext, wanted: Offer['k
 const speedUpOffers = (node: ServerView, context: OfferContext) => fasterServerOffers([node], context);
 
 /**
- * Offers to double the memory limit. It offers to remove the limit only if double is too little, or more than
- * a machine has.
+ * Offers to double a server's `maxmemory`. It offers to remove the limit instead if twice the limit is too
+ * little, or is more than a machine has.
  */
 function moreMemoryOffers(node: ServerView, context: OfferContext): readonly Offer[] {
   const larger = acceptsCommands(node) ? largerMemoryOffers([node], context) : [];
@@ -229,8 +232,8 @@ const repairStoppedServer: OutageRepair = (node, context) => {
 };
 
 /**
- * Returns the repairs for clients that cannot find their server. They find a cluster by its nodes, and a
- * master by its sentinels, so if all of those have moved, one must move back.
+ * Returns the repairs for clients that cannot find their server. Clients find a cluster through its nodes,
+ * and a master through its sentinels. If all of these have changed their address, one must move back.
  */
 const repairLostAddresses: OutageRepair = (_, context) => {
   const entryPoints = context.deployment === 'cluster' ? context.servers : context.sentinels;
@@ -247,7 +250,9 @@ const repairLostAddresses: OutageRepair = (_, context) => {
   ];
 };
 
-/** Whether a replica is about to catch up, so that min-replicas-to-write can stay. */
+/**
+ * Whether one of this master's replicas is about to sync, so that min-replicas-to-write need not be lowered.
+ */
 const expectsReplica = (node: ServerView, context: OfferContext): boolean =>
   node.relations.movedFrom === null &&
   replicasOf(node, context).some(
@@ -264,8 +269,8 @@ const unchainOffers = (node: ServerView, context: OfferContext): readonly Offer[
     .flatMap((replica) => followOffers(replica, context).filter(({ whom }) => whom === node.name));
 
 /**
- * Offers to finish or close the import on each node that has missed the failover of a slot which it imports.
- * The old master's return would not inform it either.
+ * Offers to finish or cancel the slot import on each node that has missed a failover of the imported slot.
+ * Restarting the old master would not tell such a node of the slot's new owner.
  */
 export const staleImportOffers = (context: OfferContext): readonly Offer[] =>
   context.servers

@@ -21,19 +21,20 @@ import {
   repointOffers,
 } from './slotlessOffers';
 
-/** The most stray servers for which offers are computed, since a world may have a thousand. */
+/** The most servers for which `strayServerOffers` computes offers, since a world may have a thousand. */
 const MAX_STRAY_SERVERS = 8;
 
 /**
- * Whether a rival master should stay instead of the one that clients use. Two masters cannot be merged, so it
- * stays only if it has more to lose.
+ * Whether a second master should stay master instead of the one that clients use. Two masters cannot be
+ * merged, so the second one stays only if it has more writes to lose.
  */
 const outranks = ({ relations: rival }: ServerView, { relations: master }: ServerView): boolean =>
   rival.hasLastCopy && (!master.hasLastCopy || rival.outweighsEndpoint);
 
 /**
- * Offers to attach a server to the master. A replica with writes that the master lacks is detached to replace
- * it instead, unless the master has writes of its own.
+ * Offers to make a server a replica of `master`. If the server is a replica with writes that `master` lacks,
+ * the offer detaches it instead, so that it can replace `master`. This does not apply if `master` also has
+ * writes that no other master has.
  */
 function attachOffersFor(node: ServerView, master: ServerView, context: OfferContext): readonly Offer[] {
   if (isReplica(node) && node.relations.hasLastCopy && isUp(master) && !master.relations.hasLastCopy)
@@ -42,8 +43,8 @@ function attachOffersFor(node: ServerView, master: ServerView, context: OfferCon
 }
 
 /**
- * Offers to attach stray servers to the master, or to choose between two masters. In plain replication, only
- * the user can do that.
+ * Offers to make servers that have no working master replicate the current one, or to choose between two
+ * masters. Without sentinels or a cluster, only the user can do that.
  */
 export function strayServerOffers(context: OfferContext): readonly Offer[] {
   const written = findWrittenReplica(context);
@@ -72,8 +73,8 @@ export function strayServerOffers(context: OfferContext): readonly Offer[] {
 }
 
 /**
- * Whether `one` is a writable replica with writes of its own, and also has all that `other` has. Its offset
- * does not count its own writes.
+ * Whether `one` is a writable replica that has accepted writes from clients, and also has all writes of
+ * `other`. A replica's offset does not count the writes that it accepted itself.
  */
 const hasAllAndMore = (one: ServerView, other: ServerView): boolean =>
   one.unmeasured === 'ownWrites' &&

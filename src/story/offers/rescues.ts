@@ -39,8 +39,8 @@ function hasStaleLink(node: ServerView, context: OfferContext): boolean {
 }
 
 /**
- * Whether another replica has become master with all writes of the replica `keeper`, which has not heard of
- * that yet.
+ * Whether another replica has become master and has all writes of the replica `keeper`, while `keeper` still
+ * follows the old master.
  */
 const isKeptBySuccessor = (keeper: ServerView, { servers }: OfferContext): boolean =>
   servers.some(
@@ -54,8 +54,9 @@ const isKeptBySuccessor = (keeper: ServerView, { servers }: OfferContext): boole
   );
 
 /**
- * Finds the replicas whose last copy of writes may be overwritten, in each shard the one with the most data
- * first. A replica of a replaced master is left out, since it cannot take over from it.
+ * Finds the replicas that have the last copy of some writes and may be overwritten by their master. In each
+ * shard, the one with the most data comes first. A replica of a replaced master is left out, since it cannot
+ * take over from that master.
  */
 const findEndangeredCopies = (context: OfferContext): readonly EndangeredCopy[] =>
   context.servers
@@ -70,8 +71,8 @@ const findEndangeredCopies = (context: OfferContext): readonly EndangeredCopy[] 
     });
 
 /**
- * Offers the next step in waking a stopped replica safely. It cannot be promoted while stopped, and would
- * copy its master as soon as it runs, so the master is frozen first.
+ * Offers the next step in safely restarting or thawing the replica `keeper`. It cannot be promoted while
+ * stopped, and would resync from its master as soon as it runs, so the master is frozen first.
  */
 function wakeKeeperOffers({ keeper, master }: EndangeredCopy, context: OfferContext): readonly Offer[] {
   if (!isUp(master)) return reviveOffers(keeper);
@@ -82,7 +83,7 @@ function wakeKeeperOffers({ keeper, master }: EndangeredCopy, context: OfferCont
   return hasRival ? [] : lifecycleOffers(master).filter(({ kind }) => kind === 'freeze');
 }
 
-/** Returns the next step towards making the endangered replica a master, the gentlest first. */
+/** Returns the offers for the next step towards promoting the replica `keeper`, the least forceful first. */
 function rescueOffers(danger: EndangeredCopy, context: OfferContext): readonly Offer[] {
   const { keeper } = danger;
   if (!isUp(keeper)) return wakeKeeperOffers(danger, context);
@@ -104,8 +105,8 @@ function rescueOffers(danger: EndangeredCopy, context: OfferContext): readonly O
 }
 
 /**
- * Finds the replicas that are about to copy a master which is back with fewer writes. A replica that was
- * given another master is left alone.
+ * Finds the replicas that are about to resync from a master which has restarted with fewer writes. A replica
+ * that was given another master is left out.
  */
 const findCopiesAboutToBeLost = (context: OfferContext): readonly EndangeredCopy[] =>
   findEndangeredCopies(context).filter(
@@ -119,8 +120,8 @@ const findCopiesAboutToBeLost = (context: OfferContext): readonly EndangeredCopy
   );
 
 /**
- * Offers to promote the replica and move the clients to it in one step. Until they leave the emptied master,
- * it takes more writes that cannot be kept together with the replica's.
+ * Offers to promote the replica and point the clients at it, in one step. As long as clients use the master
+ * that has lost its data, that master takes new writes, which cannot be merged with the replica's.
  */
 const rescueWithClientsOffers = (
   { keeper, master }: EndangeredCopy,
@@ -137,7 +138,7 @@ export const urgentRescueOffers = (context: OfferContext): readonly Offer[] =>
     );
 
 /**
- * Whether the replica has come from another shard. If it took over, it would overwrite the keys of its new
+ * Whether the replica `keeper` has come from another shard. Promoting it would overwrite the keys of its new
  * master.
  */
 const isKeeperFromOtherShard = ({ keeper, master }: EndangeredCopy, { deployment }: OfferContext): boolean =>
@@ -147,8 +148,8 @@ const isKeeperFromOtherShard = ({ keeper, master }: EndangeredCopy, { deployment
   lacksWritesOf(keeper, master);
 
 /**
- * Offers to promote an orphaned replica that only a cut keeps from copying the empty server at its lost
- * master's address.
+ * Offers to promote a replica whose master is gone for good, if only a cut keeps the replica from resyncing
+ * with an empty server at the master's old address.
  */
 const orphanRescues = (context: OfferContext): readonly Offer[] =>
   context.servers
@@ -160,8 +161,8 @@ const orphanRescues = (context: OfferContext): readonly Offer[] =>
 
 /**
  * Offers to freeze a stale replica that could be elected in place of its running master once a cut heals.
- * Frozen, it cannot stand until the master is trusted again. A replica whose data is too old cannot stand
- * anyway.
+ * Freezing keeps the replica from standing for election until the other nodes trust the master again. A
+ * replica whose data is too old to stand gets no offer.
  */
 function freezeStaleReplicaOffers(context: OfferContext): readonly Offer[] {
   if (context.deployment !== 'cluster') return [];

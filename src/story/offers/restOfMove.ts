@@ -15,8 +15,8 @@ import { MOVE_SLOTS, SCALE_OUT, isAtomicMove } from './shellLines';
 type ReshardState = AnswerTo<{ readonly kind: 'reshard' }>;
 
 /**
- * Whether a move has ended early in a way that can be resumed. Not if the target cannot read the keys, which
- * would fail again, and not for an atomic migration, which goes on without its operator.
+ * Whether a slot move has ended early and can be resumed. False if the target cannot read the keys, since the
+ * move would fail again. Also false for a stopped atomic migration, which the servers continue by themselves.
  */
 const isResumableMove = ({ state, down, slots, error, argv }: ReshardState): boolean =>
   state === 'stopped'
@@ -62,8 +62,8 @@ export function restOfMove(status: ReshardState, context: OfferContext): SlotMov
 }
 
 /**
- * Returns the action that resumes an interrupted rebalance, scale-out or scale-in, or null. These plan from
- * the current slots, so the same command finishes them.
+ * Returns the action that resumes an interrupted rebalance, scale-out or scale-in, or null. These commands
+ * plan their moves from the current slot owners, so running one again finishes its work.
  */
 export function restOfRebalance(status: ReshardState, context: OfferContext): Action | null {
   if (status.argv[0] === SCALE_OUT) return restOfScaleOut(status, context);
@@ -80,8 +80,8 @@ export function restOfRebalance(status: ReshardState, context: OfferContext): Ac
 }
 
 /**
- * Returns the action that resumes a scale-out, or null if the new master has its share already. A migration
- * that was under way may have brought the rest.
+ * Returns the action that resumes a scale-out, or null if the new master already has its share of the slots.
+ * A migration that was under way at the interruption may have brought the missing slots.
  */
 function restOfScaleOut(status: ReshardState, context: OfferContext): Action | null {
   const target = serverNamed(context, status.argv[1] ?? null);

@@ -63,8 +63,8 @@ const hasRival = (node: ServerView, context: OfferContext): boolean =>
   );
 
 /**
- * Whether promoting this node may get a stale replica of another shard elected. As a master, it has the vote
- * that its own master could not give.
+ * Whether promoting this node may get a stale replica of another shard elected. Once promoted, the node can
+ * cast the vote that its own master could not.
  */
 function electsStaleReplica(node: ServerView, context: OfferContext): boolean {
   const isSuspectedOrAway = (one: ServerView): boolean =>
@@ -79,7 +79,10 @@ function electsStaleReplica(node: ServerView, context: OfferContext): boolean {
     .some((owner) => replicasOf(owner, context).some((heir) => isUp(heir) && !hasAllWrites(heir, context)));
 }
 
-/** Whether the offer makes a second running master beside the sentinels' own. They keep only one. */
+/**
+ * Whether the offer promotes this node while the master that the sentinels watch still runs. Sentinels keep
+ * only one master.
+ */
 const isSecondMaster = (node: ServerView, offer: Offer, context: OfferContext): boolean =>
   context.deployment === 'sentinel' &&
   offer.kind === 'promote' &&
@@ -95,7 +98,10 @@ const isSafeToPromote = checkForServer(
     hasAllWrites((isHandover(offer) && serverNamed(context, node.master)) || node, context),
 );
 
-/** Whether it is safe to let a server take writes again. If it is a master, it must be the one that stays. */
+/**
+ * Whether it is safe to let a server take writes again. A master qualifies only if it is not about to be
+ * replaced, and has all writes of its shard.
+ */
 const isSafeToAllowWrites = checkForServer(
   (node, context, offer) =>
     (isReplica(node) ||
@@ -114,8 +120,8 @@ const isSafeToReboot = checkForServer(
 );
 
 /**
- * Whether clients write to a master that lacks this node's writes, other than its own master after a restart.
- * Only one of the two can stay.
+ * Whether clients write to a master that lacks this node's writes, so that the data of only one of the two
+ * can be kept. The node's own master does not count if it has restarted.
  */
 const rivalsEndpoint = (node: ServerView, { servers }: OfferContext): boolean =>
   servers.some(
@@ -141,8 +147,8 @@ const addsEmptyServer: SafetyCheck = ({ kind, who, whom }, { servers }) =>
   );
 
 /**
- * Whether `--cluster fix` would keep all keys. It may delete some in an open slot, and does not look for keys
- * on replicas.
+ * Whether `--cluster fix` would keep all keys. The tool may delete keys in a slot that is being migrated, and
+ * does not look for keys on replicas.
  */
 const fixKeepsKeys: SafetyCheck = (_, { servers }) =>
   !servers.some(({ relations }) => relations.mayLoseKeysToFix || relations.hasLeftKeys);

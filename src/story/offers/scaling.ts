@@ -32,8 +32,9 @@ const shutdownOffers = (node: ServerView, context: OfferContext): readonly Offer
     : [];
 
 /**
- * Offers SENTINEL RESET on one sentinel that still lists a retired replica, which it would never forget by
- * itself. They are reset one at a time, since each must find the others again.
+ * Offers SENTINEL RESET on one sentinel that still lists a replica which was shut down on purpose. A sentinel
+ * never forgets a replica by itself. Sentinels are reset one at a time, since each must find the others
+ * again.
  */
 function sentinelResetOffers(node: ServerView, context: OfferContext): readonly Offer[] {
   const { sentinels } = context;
@@ -140,7 +141,7 @@ function slotlessScalingSteps(node: ServerView, context: OfferContext): readonly
   return followOffers(node, context).filter(({ whom }) => whom === master.name);
 }
 
-/** Returns the next steps of a joining or leaving server, the usual one first. */
+/** Returns the offers for the next step of a joining or leaving server, the most common choice first. */
 export const scalingStepsOf = (node: ServerView, context: OfferContext): readonly Offer[] =>
   (context.deployment === 'cluster' ? clusterScalingSteps : slotlessScalingSteps)(node, context);
 
@@ -156,7 +157,7 @@ const isJoiningOrLeaving = (node: ServerView, context: OfferContext): boolean =>
       (node.scaling?.gaveSlots === true && !hasSlots(node))
     : node.spare);
 
-/** Whether the offer would begin to remove a server that is fully in place. */
+/** Whether the offer would begin to remove a server that is not already joining or leaving. */
 export function removesSettledServer({ kind, who }: Offer, context: OfferContext): boolean {
   const node = ['empty', 'remove', 'shutDown'].includes(kind) ? serverNamed(context, who) : undefined;
   return node !== undefined && !isJoiningOrLeaving(node, context);

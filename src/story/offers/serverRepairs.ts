@@ -22,8 +22,8 @@ export const awaitsFailoverTarget = (node: ServerView): boolean =>
   isUp(node) && isReplica(node) && node.relations.handsOver;
 
 /**
- * Offers FAILOVER ABORT, which makes the server a master again. Not if the target is healthy, since it takes
- * over before the command arrives.
+ * Offers FAILOVER ABORT, which makes the server a master again. There is no offer if the failover's target is
+ * healthy, since the target takes over before the command arrives.
  */
 export function abortFailoverOffers(node: ServerView, context: OfferContext): readonly Offer[] {
   if (!awaitsFailoverTarget(node) || !acceptsCommands(node)) return [];
@@ -36,8 +36,8 @@ export function abortFailoverOffers(node: ServerView, context: OfferContext): re
 }
 
 /**
- * Offers to clear `requirepass` and reset `maxclients`. A server that has locked out its operator too can
- * only be restarted.
+ * Offers to clear `requirepass` and reset `maxclients` on a server that refuses connections. If the server
+ * refuses the user's commands too, the offer restarts it instead.
  */
 export function unlockOffers(node: ServerView, { config }: OfferContext): readonly Offer[] {
   const { name: id, relations } = node;

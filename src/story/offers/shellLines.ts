@@ -12,8 +12,8 @@ import type { OfferContext } from './offer';
 export const MOVE_SLOTS = 'move-slots';
 
 /**
- * The operator's command for adding a master with its share of the slots (SPEC O16). It is not one of
- * redis-cli either.
+ * The operator's command for adding a master with its share of the slots (SPEC O16). It is not a subcommand
+ * of redis-cli.
  */
 export const SCALE_OUT = 'scale-out';
 
@@ -48,8 +48,8 @@ export function actionShellLine(action: Action, context: OfferContext): string {
 /** The shell commands that a slot move stands for. */
 export interface MoveShellLines {
   /**
-   * The one slot that the lines move as an example, if the move is made by hand, or else null. The same lines
-   * would be repeated for each other slot.
+   * The slot that the lines use as an example, for a move by SETSLOT and MIGRATE. Null for any other move.
+   * The same lines would be repeated for each other slot.
    */
   readonly slot: number | null;
   readonly lines: readonly string[];
@@ -98,8 +98,8 @@ function atomicLines(from: ServerView, to: ServerView, slots: string): readonly 
 }
 
 /**
- * Returns the shell lines of a slot move. A move by hand is shown by its first slot with keys, since slots
- * without keys need no MIGRATE.
+ * Returns the shell lines of a slot move. For a move by SETSLOT and MIGRATE, they show only the first slot
+ * that has keys, since slots without keys need no MIGRATE.
  */
 export function moveShellLines(
   { argv, migrated }: MoveReport,

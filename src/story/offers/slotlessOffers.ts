@@ -58,8 +58,8 @@ function gracefulFailoverOffers(to: ServerView, from: ServerView, context: Offer
 }
 
 /**
- * Returns the names of the node and of all direct and indirect replicas of it. It must not follow one of
- * them, or replication would form a cycle.
+ * Returns the names of the node and of all its direct and indirect replicas. The node must not replicate any
+ * of them, or replication would form a cycle.
  */
 function replicationSubtree(
   node: ServerView,
@@ -82,8 +82,9 @@ export const detachOffers = (node: ServerView, context: OfferContext): readonly 
     : [];
 
 /**
- * Offers to promote a replica by hand. With sentinels, only if they already take it for the master, since
- * they would not send clients to it otherwise.
+ * Offers to promote a replica outside a cluster, with REPLICAOF NO ONE or FAILOVER. With sentinels, there is
+ * an offer only if they already take the replica for the master, since they would not send clients to it
+ * otherwise.
  */
 export function slotlessPromotionOffers(node: ServerView, context: OfferContext): readonly Offer[] {
   const master = actingMaster(context);
@@ -161,8 +162,8 @@ export const priorityOffers = (node: ServerView, { deployment }: OfferContext): 
     : [];
 
 /**
- * Offers the best priority to a writable replica that the sentinels would pass over. Its offset does not show
- * its own writes, so only its priority can get it chosen.
+ * Offers to set replica-priority to 1 on a writable replica that the sentinels would not choose. Its offset
+ * does not count the writes that it accepted itself, so only its priority can get it chosen.
  */
 export function preferOffers(node: ServerView, context: OfferContext): readonly Offer[] {
   const master = serverNamed(context, node.master);
@@ -181,7 +182,7 @@ export function preferOffers(node: ServerView, context: OfferContext): readonly 
     : [];
 }
 
-/** Offers each priority that means something to the sentinels: first choice, never, and the default. */
+/** Offers to set a server's replica-priority to 1 (first choice), 0 (never promoted) or the default. */
 export function priorityChoiceOffers(node: ServerView, context: OfferContext): readonly Offer[] {
   if (context.deployment !== 'sentinel' || !acceptsCommands(node)) return [];
   return ['1', '0', DEFAULT_REPLICA_PRIORITY]

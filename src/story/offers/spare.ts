@@ -7,10 +7,10 @@ import type { Offer, OfferContext } from './offer';
 import { lifecycleOffers } from './offers';
 
 /**
- * Returns the offer to kill the master that lost its replica, once it has a connected one again, and an empty
- * list until then. The guide's `steps` name the lost replica first, and then its master.
- * Returns null if the usual suggestions apply: that replica is not dead or has another master, or there is a
- * cut, an outage or another stopped server.
+ * Returns the offer to kill the master that lost its replica, once the master has a connected replica again,
+ * and an empty list until then. The guide's `steps` name the lost replica first, and then its master. Returns
+ * null, so that `rankOffers` chooses as in any other run, if the lost replica is not dead or has another
+ * master, or if there is a cut, an outage or another stopped server.
  */
 export function spareOffers(context: OfferContext, steps: readonly Suggestion[]): readonly Offer[] | null {
   const { servers, cuts } = context;

@@ -14,8 +14,8 @@ import { createOffer, serverNamed } from './offer';
 import type { Offer, OfferContext } from './offer';
 
 /**
- * U2, U3. Returns the other versions as which a process can start. A version that it needs is left out,
- * because its plain restart or its repair offers that.
+ * U2, U3. Returns the other versions as which a process can start. Its `neededVersion` is left out, because
+ * the `restart` or `upgrade` offer already uses that version.
  */
 function otherVersionsFor(node: NodeView, { deployment, servers, config }: OfferContext): readonly Version[] {
   if (config?.lab) return [];
@@ -54,8 +54,8 @@ export const versionChangeOffers = (node: NodeView, context: OfferContext): read
     );
 
 /**
- * R27, R28. Whether the offer's new version can start on the old one's files, and full resyncs still work to
- * it and from it.
+ * R27, R28. Whether the version that the offer starts can load the server's files, and full resyncs still
+ * work from the server's master and to its replicas.
  */
 export function staysReadable({ who, actions }: Offer, context: OfferContext): boolean {
   const action = actions.at(-1);
@@ -71,8 +71,8 @@ export function staysReadable({ who, actions }: Offer, context: OfferContext): b
 }
 
 /**
- * R27. Returns the source and target of each open slot whose target cannot read what MIGRATE sends.
- * `--cluster fix` would send the same again.
+ * R27. Returns the source and target of each unfinished slot migration whose target cannot read what MIGRATE
+ * sends. `--cluster fix` would send the same unreadable data again.
  */
 export const unreadableMoves = ({
   servers,

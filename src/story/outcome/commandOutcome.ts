@@ -22,8 +22,9 @@ export interface CommandOutcome extends CommandReport {
   readonly kind: 'command';
   readonly status: 'waiting' | 'unanswered' | 'refused' | 'answered';
   /**
-   * Which sentence says it. With `redirected` it is the redirect's, and with `followedKey` the state of that
-   * key, which shows what the command wrote or read.
+   * Selects the sentence that describes the outcome. `redirected` selects the sentence about the redirect.
+   * `followedKey` selects the sentence about the followed key, whose state shows what the command wrote or
+   * read.
    */
   readonly reason: keyof CommandTexts['reasons'] | PlacementReason | 'redirected' | 'followedKey';
   /** In a cluster, the slots of the command's keys. */
@@ -43,7 +44,10 @@ const MAX_HEADLINE_REPLY_CHARS = 28;
 const CONTAINER_COMMAND =
   /^(?:ACL|CLIENT|CLUSTER|COMMAND|CONFIG|DEBUG|FUNCTION|LATENCY|MEMORY|MODULE|OBJECT|PUBSUB|SCRIPT|SENTINEL|SLOWLOG|XGROUP|XINFO)$/;
 
-/** The notes with which a command begins to change roles or slots. The situations follow such a change. */
+/**
+ * The types of the notes with which a command begins to change roles or slots. The situation describes the
+ * progress of such a change.
+ */
 const TOPOLOGY_NOTE_TYPES: ReadonlySet<Note['type']> = new Set([
   'manualFailoverStarted',
   'failoverStarted',
@@ -59,8 +63,8 @@ const TOPOLOGY_NOTE_TYPES: ReadonlySet<Note['type']> = new Set([
 ] as const);
 
 /**
- * Whether the situation answers a command better than its reply does. That holds for a command that changes
- * roles or slots, and for one that only names its client, which the picture shows.
+ * Whether the headline should describe the situation instead of the command's reply. That holds for a command
+ * that changes roles or slots, and for CLIENT SETNAME, since the picture shows the client's name.
  */
 function isAnsweredBySituation(command: UserCommand, facts: RunFacts): boolean {
   const { note, name, argv, reply, noReplyCause } = command;
@@ -72,7 +76,10 @@ function isAnsweredBySituation(command: UserCommand, facts: RunFacts): boolean {
   return name !== 'CLUSTER' || facts.notes.some(({ n, type }) => n > note.n && TOPOLOGY_NOTE_TYPES.has(type));
 }
 
-/** Whether the state of the followed key shows what the command wrote or read, or what has become of that. */
+/**
+ * Whether the state of the followed key shows the value that the command wrote or read, or what has become of
+ * that value.
+ */
 function isShownByKey(
   { note, argv, keys, node, reply }: UserCommand,
   view: KeyView,
@@ -136,10 +143,13 @@ function reportOf(command: UserCommand, facts: RunFacts): CommandReport {
   };
 }
 
-/** The explanations that a scenario's scripted commands are there to show. */
+/**
+ * Matches the values of `reason` that explain how a command was routed. A scenario's scripted commands are
+ * there to show routing.
+ */
 const ROUTING_REASON = /^(?:redirected|placed|tagged|several|together|crossSlot|tryAgain)$/;
 
-/** Finds what has come of a command so far. Null if the situation answers it. */
+/** Finds what has come of a command so far. Null if the headline should describe the situation instead. */
 export const findCommandOutcome: OutcomeFinder<CommandOutcome> = ({ note, isScripted }, facts, keyView) => {
   const command = userCommandOf(note, facts);
   if (!command || isAnsweredBySituation(command, facts)) return null;

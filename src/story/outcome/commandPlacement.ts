@@ -10,7 +10,10 @@ import type { UserCommand } from './userCommand';
 /** Returns the part of a key that is hashed: its hash tag, or else the whole key. */
 const tagOf = (key: string): string => key.slice(...hashedRange(key));
 
-/** Returns where the command's keys belong. Null outside a cluster, and if their slot has no owner. */
+/**
+ * Returns the slot of the command's keys, the slot's owner, and the first key in another slot, if any. Null
+ * outside a cluster, and if the slot has no owner.
+ */
 export function placementOf({ note, keys }: UserCommand, { nodes }: RunFacts): KeyPlacement | null {
   const slot = note.context?.slot ?? -1;
   const [key] = keys;
@@ -26,8 +29,8 @@ export function placementOf({ note, keys }: UserCommand, { nodes }: RunFacts): K
 }
 
 /**
- * Returns the explanation by slots that fits the command, or null. A single key's slot is the headline only
- * in a world that shows nothing else: no workload runs, and no key is followed.
+ * Chooses a sentence that explains the command by the slots of its keys, such as for CROSSSLOT, or returns
+ * null. A single key's slot becomes the headline only if no workload runs and no key is followed.
  */
 export function reasonOfPlacement(
   { note, keys, reply, node, hasEnded }: UserCommand,

@@ -23,7 +23,10 @@ const ERROR_REASONS: readonly (readonly [RegExp, RefusalReason])[] = [
 
 const SET_OPTION = /^(?:[NX]X|GET|[EP]X(?:AT)?|KEEPTTL|IF\w+)$/i;
 
-/** A name, a key and a value of two words. */
+/**
+ * The fewest words at which a wrong number of arguments suggests missing quotes: a command name, a key and a
+ * value of two words.
+ */
 const MIN_UNQUOTED_WORDS = 4;
 
 function refusalReason({ name, argv, node }: UserCommand, error: string, facts: RunFacts): RefusalReason {

@@ -23,7 +23,10 @@ function toneOf({ status, reason, otherCount }: CommandOutcome): Tone {
   return reason === 'unconfirmed' || (reason === 'executed' && otherCount > 0) ? 'suspected' : 'ink';
 }
 
-/** Returns a subject with the server that answered first, then those that own or import the keys' slots. */
+/**
+ * Returns the headline's subject: first the server that answered, then the servers that own or import the
+ * keys' slots.
+ */
 function subjectOf({ node, reason, redirect, placement, slots }: CommandOutcome, facts: RunFacts): Subject {
   if (redirect && reason === 'redirected') return requestSubject(redirect.by, redirect.to);
   const holders = facts.nodes.filter((server) =>
@@ -33,7 +36,10 @@ function subjectOf({ node, reason, redirect, placement, slots }: CommandOutcome,
   return requestSubject(node || null, placement?.owner, names, redirect?.by);
 }
 
-/** Returns the outcome's own headline and line, which may lack its redirect and its reply. */
+/**
+ * Returns the headline and the line below it for the outcome's `reason`. They may not mention the redirect
+ * and the reply, which `describeCommandOutcome` adds.
+ */
 function textOf(outcome: CommandOutcome, words: Catalogue): HeadlineText {
   const { reason, redirect, placement } = outcome;
   const { reasons, placements } = words.commands;
@@ -54,14 +60,20 @@ function followedKeySentence(
   return news && keyNewsSentence(news, keyView.key, facts, words, isScripted);
 }
 
-/** Whether the line must quote the reply, because the sentence is about where the key is, or what it holds. */
+/**
+ * Whether the reply must be added to the line below the headline, because the sentence only says where the
+ * key is, or what it holds.
+ */
 function lacksReply({ status, reason, reply, command }: CommandOutcome, words: Catalogue): boolean {
   if (status !== 'answered' || reply === 'OK') return false;
   if (reason === 'followedKey') return !/^(?:GET|HGETALL|SMEMBERS|[LXZ]RANGE)$/.test(command);
   return reason === 'redirected' || isPlacementReason(reason, words);
 }
 
-/** Returns the sentence for a command's outcome. The result comes first, and a redirect follows in the line. */
+/**
+ * Returns the `Headline` for a command's outcome. The result comes first, and a redirect is mentioned in the
+ * line below the headline.
+ */
 export function describeCommandOutcome(
   outcome: CommandOutcome,
   facts: RunFacts,

@@ -18,7 +18,10 @@ export interface GeneralOutcome extends OutcomeBase {
   readonly note: Note;
 }
 
-/** How long a server may still work off what has waited for its disk, or a new one take up its settings. */
+/**
+ * How long after a disk stall ends, or a server is added, events still count as part of that action. The
+ * server may be working off its queue, or applying its settings.
+ */
 const AFTERMATH_US = 1_000_000;
 
 /** Whether the situation already describes what the action has done. */
@@ -50,7 +53,10 @@ export const findGeneralOutcome: OutcomeFinder<GeneralOutcome> = ({ note }, fact
 /** Matches the line with which a terminal window starts redis-cli. */
 const OPENING_LINE = /^\w+-cli(?: -c)?(?: -h \S+)? -p \d+$/;
 
-/** Finds a terminal that has just started redis-cli. It reads the user's line only once it has a prompt. */
+/**
+ * Finds the outcome for a terminal that has just started redis-cli and has no prompt yet. The terminal reads
+ * the user's input only once it has a prompt.
+ */
 export const findConnectingTerminal: OutcomeFinder<GeneralOutcome> = ({ note }, { notes, justFrom }) =>
   note.type === 'typed' &&
   note.n >= justFrom &&
@@ -59,7 +65,7 @@ export const findConnectingTerminal: OutcomeFinder<GeneralOutcome> = ({ note }, 
     ? { kind: 'general', note }
     : null;
 
-/** Returns the story's sentence for an action as a headline, with the nodes that it names as its subject. */
+/** Returns the title of an action's chapter as a headline. The subject is the nodes that the title names. */
 export function actionText(
   note: Note,
   facts: RunFacts,

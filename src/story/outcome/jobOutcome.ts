@@ -24,7 +24,7 @@ type JobResult =
       readonly result: 'moved';
       /** The user's keys that have moved, or null if there is nothing to say about them. */
       readonly keys: readonly string[] | null;
-      /** The master that the job has removed from the cluster. */
+      /** The master that a scale-in has removed from the cluster, or null. */
       readonly removed: string | null;
     })
   /** A rebalance has moved nothing. It has left out the masters in `skipped`, which have no slots. */
@@ -58,7 +58,10 @@ const MOVE_ERROR = /^clusterManagerMoveSlot failed: (?!\(null\))(.+)/;
 const wordsOf = (start: Note): readonly string[] =>
   start.type === 'command' ? start.argv : start.type === 'typed' ? start.line.trim().split(/\s+/) : [];
 
-/** Returns the subcommand of redis-cli --cluster, or the name of one of Hashslot's own jobs. */
+/**
+ * Returns the subcommand of redis-cli --cluster, or the name of one of Hashslot's own operator commands, such
+ * as `scale-out`.
+ */
 const jobNameOf = (words: readonly string[]): string => words[words.indexOf('--cluster') + 1] ?? '';
 
 const toolOf = (words: readonly string[]): string =>
@@ -69,8 +72,9 @@ const serverMeantBy = (word: string | undefined, { nodes }: RunFacts): string | 
   nodes.find(({ name, address, id }) => [name, address, id].includes(word ?? ''))?.name;
 
 /**
- * Returns the user's keys that have moved since a note. That none has moved is left unsaid after an earlier
- * move of one, which this job may only have completed, and if some keys are not tracked.
+ * Returns the user's keys that have moved to another master since the note. If none has, it returns null
+ * instead of an empty list where "no key moved" could mislead: some keys are not tracked, or a key moved
+ * earlier, and this command may only have completed that move.
  */
 function movedKeysSince({ n }: Note, keyView: KeyView | null): readonly string[] | null {
   if (!keyView?.own) return null;
@@ -79,7 +83,7 @@ function movedKeysSince({ n }: Note, keyView: KeyView | null): readonly string[]
   return keys.length === 0 && (moves.length > 0 || keyView.own.isPartial) ? null : keys;
 }
 
-/** Returns the masters that have fewer and more slots at a job's end than at its start. */
+/** Returns the masters that lost and gained slots between two notes, and the number of slots gained. */
 function transferBetween(start: Note, end: JobEnd): SlotTransfer {
   const before = start.context?.slotCounts ?? {};
   const after = end.context?.slotCounts ?? {};
@@ -103,7 +107,10 @@ function failureOf(words: readonly string[], end: JobEnd, facts: RunFacts): JobR
   };
 }
 
-/** Returns the result of a job that has succeeded and has moved no slots. */
+/**
+ * Returns the result of a run of redis-cli --cluster that has succeeded and has moved no slots. Null for
+ * add-node and del-node.
+ */
 function resultWithoutMove(words: readonly string[], { nodes }: RunFacts): JobResult | null {
   const name = jobNameOf(words);
   if (name === 'add-node' || name === 'del-node') return null;
@@ -137,8 +144,10 @@ const isOutOfMemory = ({ ring }: RunFacts): boolean =>
   ring.some(({ blocker }) => blocker?.cause === 'outOfMemory');
 
 /**
- * Returns the state of a job until its first visible step, which the situations describe. While a master is
- * out of memory they describe that instead, so the job keeps the headline.
+ * Returns the state of an unfinished run of redis-cli --cluster: `joining` if it adds a replica, or else
+ * `running`. Returns null once the tool has begun to change the cluster, since the situation then describes
+ * its progress. While a master is out of memory, the situation is about the memory instead, so the state
+ * stays `running`.
  */
 function resultSoFar(start: Note, facts: RunFacts): JobResult | null {
   const words = wordsOf(start);
@@ -155,7 +164,10 @@ function resultSoFar(start: Note, facts: RunFacts): JobResult | null {
     : { result: 'running' };
 }
 
-/** Finds the outcome of the operator's job, or of one that a terminal has run to its end. */
+/**
+ * Finds the outcome of a run of redis-cli --cluster. A run by the operator has one while it is under way, and
+ * a run in a terminal only once it has ended.
+ */
 export const findJobOutcome: OutcomeFinder<JobOutcome> = ({ note }, facts, keyView) => {
   const own = facts.notes.filter(({ process }) => process === note.process);
   // In a terminal, the latest line may be the answer to a question of redis-cli.
@@ -169,8 +181,9 @@ export const findJobOutcome: OutcomeFinder<JobOutcome> = ({ note }, facts, keyVi
 };
 
 /**
- * Returns the state of the operator's move of slots while the headline is about something else: it has failed
- * since the latest action, or goes on while a master is out of memory. Otherwise null.
+ * Returns the state of the operator's slot move, for when the headline is about something else. It is
+ * `failed` if the move has failed since the latest action, `running` if the move goes on while a master is
+ * out of memory, and otherwise null.
  */
 export function findBackgroundJob(facts: RunFacts): 'failed' | 'running' | null {
   const { notes } = facts;
@@ -189,7 +202,10 @@ export function findBackgroundJob(facts: RunFacts): 'failed' | 'running' | null 
   return hasFailed && !since.some((note) => note.n > end.n && isAction(note)) ? 'failed' : null;
 }
 
-/** Finds a job that the user has stopped, unless it has left something open that the situation describes. */
+/**
+ * Finds the outcome of a run of redis-cli --cluster that the user has stopped. Null if the situation has
+ * something to describe, such as a half-moved slot.
+ */
 export const findStoppedJob: OutcomeFinder<JobOutcome> = ({ note }, facts) =>
   note.process === OPERATOR && headlineTraitsOf(facts).phase === 'calm'
     ? { kind: 'job', start: note, result: 'stopped' }

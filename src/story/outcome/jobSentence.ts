@@ -13,7 +13,10 @@ const MAX_ERROR_CHARS = 110;
 
 type MoveOutcome = Extract<JobOutcome, { readonly result: 'moved' }>;
 
-/** Returns the words for the master that a move has removed or has made a replica, or null if there is none. */
+/**
+ * Returns the text about a master that a slot move has removed from the cluster or has turned into a replica.
+ * Null if there is no such master.
+ */
 function departureText(
   { removed, from }: MoveOutcome,
   facts: RunFacts,

@@ -43,8 +43,8 @@ const EVENT_NOTE_TYPES: ReadonlySet<Note['type']> = new Set([
 ] as const);
 
 /**
- * Returns the instants (µs) at which a server began or ceased to refuse or to be overloaded, or lost keys.
- * With a connection pool short queues come and go, so only a lasting overload counts.
+ * Returns the instants (µs) at which a server lost keys, or began or ceased to refuse requests or to be
+ * overloaded. With a connection pool, short queues come and go, so only a lasting overload counts.
  */
 const eventTimesOf = (
   { history = [], strains = [], keyLosses = [] }: ServerView,

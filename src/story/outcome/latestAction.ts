@@ -18,7 +18,7 @@ export type ActionKind = Note['type'] | 'broadcast' | 'job';
 export interface UserAction {
   readonly kind: ActionKind;
   readonly note: Note;
-  /** Set for a scenario's scripted command, which is answered only with how it was routed. */
+  /** Set for a command from a scenario's script. Its outcome only describes how it was routed. */
   readonly isScripted?: true;
 }
 
@@ -28,9 +28,9 @@ function kindOf({ type, process }: Note): ActionKind {
 }
 
 /**
- * Whether chaos, the scenario's script or the setup of a pasted deployment made the action. A scripted
- * command on a key of a cluster counts as the user's once the scenario has opened, since it is there to be
- * watched.
+ * Whether the action was made by chaos (random faults), the scenario's script or the setup of a pasted
+ * deployment. A scripted command on a key in a cluster counts as the user's from the instant at which the
+ * scenario opens, since the user is meant to watch it.
  */
 function isAutomatic(note: Note, run: RunFacts['run']): boolean {
   if ('by' in note && note.by === 'chaos') return true;
@@ -40,8 +40,9 @@ function isAutomatic(note: Note, run: RunFacts['run']): boolean {
 }
 
 /**
- * Returns the user's latest action, or null if there is none or an automatic one has followed it. A job that
- * ends after a later action is the latest again.
+ * Returns the user's latest action, or null if there is none or an automatic one has followed it. A run of
+ * redis-cli --cluster becomes the latest action again when it succeeds, even if other actions came in
+ * between.
  */
 export function findLatestAction({ notes, run }: Pick<RunFacts, 'notes' | 'run'>): UserAction | null {
   const all = withTerminalCommands(notes);
@@ -52,8 +53,9 @@ export function findLatestAction({ notes, run }: Pick<RunFacts, 'notes' | 'run'>
 }
 
 /**
- * Returns the action that a note stands for. The end of a job stands for the job, and the settings that the
- * page repeats for a new server stand for adding it.
+ * Returns the note of the action that a note belongs to. For the end of a run of redis-cli --cluster, that is
+ * the command that started the run. For the settings that the page repeats for a new server, it is the note
+ * that added the server.
  */
 function actionBehind(note: Note, notes: readonly Note[]): Note | undefined {
   if (isJobEnd(note)) return notes.findLast((each) => kindOf(each) === 'job');

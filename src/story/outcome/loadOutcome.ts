@@ -33,11 +33,17 @@ export type LoadOutcome = LoadChange & {
   readonly memory: MemoryUse | null;
 };
 
-/** Whether the note tries to relieve a strain that still lasts. The strain's headline says if it can. */
+/**
+ * Whether the note records an attempt to relieve an overload or eviction that still goes on. The headline
+ * about the overload or eviction then says whether the attempt can help.
+ */
 export const isRemedyPending = (note: Note, facts: RunFacts): boolean =>
   isStrained(facts) && remedyAttemptOf(note, facts.notes, facts.run.config) !== null;
 
-/** Returns the one thing that a note changes, or null if it changes several or has no words of its own. */
+/**
+ * Returns the change of workload or server speed that a note records. Null if the note changes several
+ * settings, or one for which there is no sentence.
+ */
 function loadChangeOf(note: Note, { notes, run, hotKey }: RunFacts): LoadChange | null {
   if (note.type === 'cpuChanged') {
     const node = note.process === ALL_SERVERS ? null : note.process;
@@ -64,7 +70,10 @@ const isReadingDescribed = (note: Note, { notes, run, justFrom }: RunFacts): boo
   hasConnectionPool(run.config) ||
   (latestNoteOfType(notes, 'staleRead')?.n ?? 0) >= Math.max(note.n, justFrom);
 
-/** Whether a change of load is better answered by the situation, such as an overload that goes on. */
+/**
+ * Whether the headline should describe the situation, such as an overload that goes on, instead of this
+ * change of load.
+ */
 export const isLoadDescribed = (note: Note, facts: RunFacts): boolean =>
   isStrained(facts) ||
   (note.type === 'workloadChanged' &&

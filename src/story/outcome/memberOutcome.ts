@@ -26,7 +26,10 @@ export type MemberOutcome = OutcomeBase & { readonly kind: 'member'; readonly no
     | { readonly change: 'named'; readonly name: string }
   );
 
-/** The `through` of an outcome whose finder has checked itself that nothing has happened since. */
+/**
+ * A value for `OutcomeBase.through` that no event is newer than. It is for finders that check for later
+ * events themselves.
+ */
 const UNTIL_NOW = { n: Number.MAX_SAFE_INTEGER, at: Number.MAX_SAFE_INTEGER };
 
 const isCommand = (note: Note, pattern: RegExp): boolean =>
@@ -60,7 +63,10 @@ export const findReplicaOutcome: OutcomeFinder<MemberOutcome> = ({ note }, facts
     : null;
 };
 
-/** Finds a CLUSTER FAILOVER that has lost nothing. Its verdict matters more than the followed key. */
+/**
+ * Finds a CLUSTER FAILOVER that has completed and lost nothing. As an outcome, it takes precedence over the
+ * headline about the followed key.
+ */
 export const findHandoverOutcome: OutcomeFinder<MemberOutcome> = ({ note }, facts) => {
   if (!isCommand(note, /^cluster failover/i) || !hasGoneWell(note, facts) || !hasPromotionSince(note, facts))
     return null;

@@ -39,8 +39,8 @@ export type Outcome =
   | CommandOutcome;
 
 /**
- * The finders for each kind of action. The first that returns an outcome wins. A fault, such as a kill, has
- * no row: the situations answer it.
+ * The functions that find the outcome of each kind of action. The first that returns an outcome wins. A
+ * fault, such as the kill of a server, has no outcome: the situation describes its effects.
  */
 const outcomeFinders: Partial<Record<ActionKind, readonly OutcomeFinder<Outcome>[]>> = {
   broadcast: [findSettingOutcome, findGeneralOutcome],

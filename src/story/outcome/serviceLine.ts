@@ -3,6 +3,9 @@ import type { Catalogue } from '../../i18n';
 import type { RunFacts } from '../state/facts';
 import { isAllServed } from '../state/run';
 
-/** Says that all keys are served. It is empty during an outage, which sentence/sentence.ts names instead. */
+/**
+ * Returns the sentence that all keys are served. During an outage it returns '', and sentence/sentence.ts
+ * describes the outage instead.
+ */
 export const serviceLine = (facts: RunFacts, { actionOutcomes }: Catalogue): string =>
   isAllServed(facts) ? actionOutcomes.allServed : '';

@@ -26,7 +26,10 @@ export interface SettingOutcome extends SettingReach {
   readonly pairs: readonly Pair[];
   /** The processes that have refused the setting, and the first one's error. */
   readonly refusal: { readonly nodes: readonly string[]; readonly error: string } | null;
-  /** After a new memory limit: how far the fullest of these masters is from it. */
+  /**
+   * If the setting is a memory limit: how much of it the fullest master that accepted the setting uses.
+   * Otherwise null.
+   */
   readonly memory: MemoryUse | null;
   /** Whether servers have accepted a CONFIG SET that no CONFIG REWRITE has followed. */
   readonly isUnsaved: boolean;
@@ -35,7 +38,7 @@ export interface SettingOutcome extends SettingReach {
 const MAX_SHOWN_PAIRS = 2;
 const MAX_WORD_CHARS = 32;
 
-/** The settings of the Settings tab, by the pairs that they send. */
+/** The settings of the Settings tab, each with a pattern for the parameters and values that it sends. */
 const namedSettings: readonly (readonly [SettingName, RegExp])[] = [
   ['nodeTimeout', /^cluster-node-timeout \d+$/],
   ['coverage', /^cluster-require-full-coverage (?:yes|no)$/],
@@ -60,9 +63,9 @@ const isRewrite = (note: Note): boolean =>
   note.type === 'command' && note.argv.join(' ') === 'CONFIG REWRITE';
 
 /**
- * Returns the commands of the press that ends with this note, if it changes a setting. A menu sends the same
- * pairs to several servers, and may add a CONFIG REWRITE. Empty if the page only repeats earlier settings for
- * a server that starts.
+ * Returns the CONFIG SET or SENTINEL SET commands of the button press whose last note is `last`. A menu sends
+ * the same parameters to several servers, and may add a CONFIG REWRITE. Empty if the page only repeats
+ * earlier settings for a server that starts.
  */
 export function settingCommandsOf(last: Note, notes: readonly Note[]): readonly CommandNote[] {
   const press = notes.filter((note) => note.at === last.at && note.n <= last.n && isAction(note));
@@ -73,7 +76,10 @@ export function settingCommandsOf(last: Note, notes: readonly Note[]): readonly 
   return press.filter((note): note is CommandNote => 'argv' in note && note.argv.join() === set.argv.join());
 }
 
-/** Finds who has accepted a setting. One server's refusal or silence is left to the command's own outcome. */
+/**
+ * Finds which servers or sentinels have accepted a setting. If a setting for one server was refused or has no
+ * reply, it returns null, and `findCommandOutcome` describes the command.
+ */
 export const findSettingOutcome: OutcomeFinder<SettingOutcome> = ({ kind, note }, facts) => {
   const notes = withTerminalCommands(facts.notes);
   const commands = settingCommandsOf(note, notes);

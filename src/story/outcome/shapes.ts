@@ -8,8 +8,8 @@ export interface OutcomeBase {
   /** Selects the function that puts the outcome into words. */
   readonly kind: string;
   /**
-   * The last note that the outcome accounts for, such as a job's end. Only a later event takes the headline
-   * from it. The default is the action's own note.
+   * The last note that the outcome covers, such as the end of a run of redis-cli --cluster. Only an event
+   * after this note replaces the outcome in the headline. The default is the action's own note.
    */
   readonly through?: Readonly<Record<'n' | 'at', number>>;
 }
@@ -22,7 +22,10 @@ export interface FollowedKeyOptions {
   readonly isScripted?: boolean | undefined;
 }
 
-/** Returns what has come of an action so far, or null to leave it to the next finder or to the situation. */
+/**
+ * Returns what has come of an action so far, or null if this finder does not apply. The next finder is then
+ * tried, and after the last one the headline describes the situation.
+ */
 export type OutcomeFinder<O extends OutcomeBase> = (
   action: UserAction,
   facts: RunFacts,

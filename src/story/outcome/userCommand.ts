@@ -62,7 +62,10 @@ function unansweredLine(note: Note, facts: RunFacts): UserCommand | null {
 
 const isEnd = ({ type }: Note): boolean => type === 'reply' || type === 'gaveUp';
 
-/** Returns the server that the command's client failed to reach, if that was the first thing to happen. */
+/**
+ * Returns the server that the command's client failed to reach, if that failure was the first thing to happen
+ * after the command was sent.
+ */
 function unreachedServer(
   { n, process }: Note,
   effects: readonly Note[],

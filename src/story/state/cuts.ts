@@ -8,7 +8,10 @@ type Names = readonly string[];
 type Pair = readonly [string, string];
 type IsCut = (from: string, to: string) => boolean;
 
-/** The line that a network partition draws around a group of nodes, with what still gets across it. */
+/**
+ * The border that is drawn around a group of nodes in a network partition, and the traffic that still crosses
+ * it.
+ */
 export interface PartitionBorder {
   /** The names of the nodes inside the border. */
   readonly inside: Names;
@@ -86,7 +89,7 @@ function findLeakyBorder(side: Names, names: Names, isCut: IsCut): PartitionBord
   return { inside, against: null, open, ...passableDirections(inside, outside, isCut) };
 }
 
-/** Returns the parts of the cuts whose two ends lie within the same side. */
+/** Returns the parts of the cuts that separate two nodes within the same one of the `sides`. */
 const cutsWithinSides = (cuts: readonly Cut[], sides: readonly Names[]): Cut[] =>
   sides.flatMap((side) => {
     const members = new Set(side);

@@ -9,7 +9,10 @@ import type { ServerView } from './run';
 import { SLOTS, keySlot } from '../../engine/server/keyspace/slot';
 
 const SECOND = 1_000_000;
-/** With fewer keys, a master's share of the slots says too little about its share of the keys. */
+/**
+ * The fewest keys per master for which the demand is estimated. With fewer, a master's share of the slots
+ * says too little about its share of the keys.
+ */
 const MIN_KEYS_PER_MASTER = 100;
 
 /** Returns the share of all slots that a server owns, 0…1. */
@@ -42,8 +45,8 @@ function demandOn(
 }
 
 /**
- * Returns the demand on each master, the one that is closest to overload first. Empty without traffic, and
- * where the keys are too few or too unevenly used for an estimate.
+ * Returns each master's estimated requests a second and its capacity, the master closest to overload first.
+ * Empty without traffic, and where the keys are too few or too unevenly used for an estimate.
  */
 export function demandOnMasters(servers: readonly ServerView[], workload: WorkloadSettings): MasterDemand[] {
   const { rate = 0, keys = 0, distribution } = workload;
@@ -57,7 +60,10 @@ export function demandOnMasters(servers: readonly ServerView[], workload: Worklo
     .toSorted((a, b) => b.share / b.capacity - a.share / a.capacity);
 }
 
-/** Returns the running master that is closest to its memory limit. A replica ignores its limit. */
+/**
+ * Returns the running master that is closest to its memory limit. Replicas do not count, since they ignore
+ * `maxmemory`.
+ */
 export const fullestMaster = (servers: readonly ServerView[]): ServerView | undefined =>
   servers
     .filter((node) => isUp(node) && node.slots.length > 0 && node.maxmemory > 0)

@@ -16,7 +16,10 @@ export type RunFacts = Pick<RunView, 'ring' | 'outlook' | 'cuts' | 'notes'> & {
   readonly nodes: readonly ServerView[];
   readonly sentinels: readonly SentinelView[];
   readonly run: RunInfo;
-  /** The number of the first note that is less than a second old. Passing events are shown only that long. */
+  /**
+   * The number of the first note that is less than a second old. Brief events, such as a redirect, are shown
+   * only that long.
+   */
   readonly justFrom: number;
   /**
    * The number of the first note that is less than five seconds old. The answer to a user's command is shown
@@ -125,8 +128,8 @@ export const isCutTowards = (cuts: RunFacts['cuts'], a: string, b: string): bool
   );
 
 /**
- * Returns the situation that describes the widest cut in force, or null if no cut touches a server or a
- * sentinel.
+ * Returns the situation that describes the cut which separates the most pairs of nodes, or null if no cut
+ * touches a server or a sentinel.
  */
 export function findWidestCut({ cuts, ring, nodes, atRisk }: RunFacts): CutLine | null {
   const visibleCuts = cuts
@@ -162,7 +165,10 @@ export function absenceReasonOf({ name, process }: NodeView, notes: readonly Not
 /** The smallest difference between the outages of reads and of writes at which the page tells them apart. */
 const MIN_OUTAGE_DIFFERENCE_US = 500_000;
 
-/** Whether reads had an outage of another length than writes, so that `unserved` is called "without writes". */
+/**
+ * Whether reads and writes were unavailable for noticeably different lengths of time. The page then labels
+ * `Totals.unserved` as the time "without writes".
+ */
 export const doOutagesDiffer = ({ unserved, unreadable }: Totals): boolean =>
   Math.abs(unserved - unreadable) >= MIN_OUTAGE_DIFFERENCE_US;
 
@@ -210,10 +216,10 @@ export function wasIsolated(name: string, healed: number, { notes, nodes, sentin
 const OVERLAP_US = 500_000;
 
 /**
- * Returns the cost to report with a promotion. `overlaps` is set if the failover does not explain the whole
- * outage: it began before the fault, another cause prolonged it, or another outage began after everything had
- * settled.
- * `bystanders` are the masters that took no part in the failover. Their faults are ignored.
+ * Returns the outage and data loss to report with a promotion. `overlaps` is set if the failover does not
+ * explain the whole outage: the outage began before the fault, another cause prolonged it, or another outage
+ * began after everything had settled. `bystanders` are the masters that took no part in the failover. Their
+ * faults are ignored.
  */
 export function failoverCostOf(facts: RunFacts, bystanders: readonly ServerView[] = []): FailoverCost {
   const cost = incidentCostOf(facts);

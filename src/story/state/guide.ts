@@ -6,7 +6,9 @@ import { scenarioNamed } from '../../runs/share/scenarios';
 import type { Guide } from '../../runs/share/scenarios/scenario';
 import { REPLY_NOTICE_US } from './facts';
 
-/** Identifies an offer by its kind and its target, as a step of a scenario's guide does. */
+/**
+ * One step of a scenario's guide, such as "kill n1". It matches any `Offer` with the same `kind` and `who`.
+ */
 export interface Suggestion {
   readonly kind: OfferKind;
   /** The name of the node or zone that the offer acts on. Empty if it has no target. */
@@ -25,7 +27,7 @@ export const isWatched = (preset: string | null): boolean =>
 
 /**
  * Whether the last action of this scenario's script heals a network cut, so that the page need not suggest
- * it.
+ * healing it.
  */
 export const healsItself = (preset: string | null): boolean =>
   presetNamed(preset ?? '')?.timeline.at(-1)?.action.type === 'heal';

@@ -47,8 +47,8 @@ export interface RunInfo {
 }
 
 /**
- * What the page shows of a run at one instant: its nodes, slots, expected failovers, cuts, notes and
- * timeline.
+ * What the page shows of a run at one instant: its nodes, slots (`ring`), expected failovers (`outlook`),
+ * cuts, notes and timeline (`strip`).
  */
 export interface RunView {
   /**
