@@ -6,7 +6,7 @@ import type { PartName } from './kernel/optional';
 import type { Action } from './record';
 import { partOfCommand } from './server/commands/every';
 
-/** The parts that each part may use. A shell or a real client can send any command. */
+/** The other optional parts that each part may need. A shell or a real client can send any command. */
 const usedBy: Readonly<Record<PartName, readonly PartName[]>> = {
   commands: [],
   queries: [],

@@ -53,8 +53,8 @@ export interface ClientRequest {
   readonly hops: readonly RequestHop[];
   readonly done: boolean;
   /**
-   * When a role, a process or a cut last changed, so that the page can drop older requests. It is set only
-   * during play.
+   * When a server's role, a process's state or a cut last changed, so that the page can drop older requests.
+   * It is set only during play.
    */
   readonly changedAt?: number;
 }
@@ -100,7 +100,7 @@ export interface Frame {
   readonly behind: boolean;
   /** The number of the note for which the director has slowed or stopped playback, or 0. */
   readonly holding: number;
-  /** Whether a turning point will come without another action. */
+  /** Whether a turning point (an event that the timeline marks) will come without another action. */
   readonly coming: boolean;
   /** Whether anything is still to come: a turning point, or the end of a sync or an operation. */
   readonly isWaiting?: boolean;
@@ -154,8 +154,8 @@ export interface Frame {
   /** The run's branches, or null if they have not changed since the last frame. */
   readonly branches: BranchList | null;
   /**
-   * The action that Undo would take back, sent alone if nothing else in the branches has changed. The
-   * branches hold all actions, which may be megabytes.
+   * The action that Undo would take back. It is sent instead of `branches` if nothing else about them has
+   * changed, because `branches` holds all actions, which may be megabytes.
    */
   readonly undo?: BranchList['undo'];
 }
@@ -183,11 +183,11 @@ export interface TimelineStrip {
      * lies ahead.
      */
     readonly who: string;
-    /** The mark's label. The mark of a plain action has none. */
+    /** The mark's label. A mark of the kind `action` has none. */
     readonly says?: MarkLabel;
   }[];
   readonly unserved: readonly (readonly [from: number, to: number])[];
-  /** Whether the last outage is still going on at the end of the known time. */
+  /** Whether the last outage is still going on at the latest instant that has been computed. */
   readonly open: boolean;
   /** The run's actions. For a served run, the traffic of real programs is left out. */
   readonly actions: readonly TimedAction[];

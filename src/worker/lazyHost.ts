@@ -9,7 +9,9 @@ import type { FromWorker, MissingPartCause, RunNumber, ToWorker } from './protoc
 import { createRunHost, isJob } from './runHost';
 import type { Host, HostOptions, Jobs } from './runHost';
 
-/** The code that the worker loads on demand: a part of the engine, or its own jobs. */
+/**
+ * The code that the worker loads on demand: an optional part of the engine, or the background jobs (`Jobs`).
+ */
 export type LazyCode = PartName | 'jobs';
 
 export interface Downloads {
@@ -41,13 +43,16 @@ function codeNeededBy(message: ToWorker): readonly LazyCode[] {
   return [...partsOfWorld(message.config), ...timelines.flatMap(partsOfTimeline)];
 }
 
-/** Whether a message changes no open run, so that it can be handled again after it has missed a part. */
+/**
+ * Whether a message can safely be handled again after it has thrown `MissingPart`. That holds for messages
+ * that change no open run.
+ */
 const isRepeatable = (message: ToWorker): boolean => isJob(message) || message.type === 'look';
 
 /** Whether a run can go on without this message. */
 const isSkippable = ({ type }: ToWorker): boolean => type === 'act' || type === 'look' || type === 'want';
 
-/** Keeps track of the code that has arrived. */
+/** Creates a loader that downloads `LazyCode` and remembers what has arrived. */
 function createLoader(downloads: Downloads, post: HostOptions['post']) {
   const loaded = new Set<LazyCode>();
   let loadedJobs: Jobs | null = null;
@@ -82,7 +87,7 @@ export function createLazyHost(options: HostOptions, downloads: Downloads): Host
   const { post } = options;
   const loader = createLoader(downloads, post);
   const host = createRunHost(options, loader.jobs);
-  /** The message that needs a part, and those behind it. It is empty while nothing waits. */
+  /** The message that waits for code to download, and all later messages. It is empty while nothing waits. */
   let waiting: ToWorker[] = [];
   let failure: Failure | null = null;
 

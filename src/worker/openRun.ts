@@ -123,7 +123,8 @@ export function createOpenRun(
 }
 
 /**
- * Snapshots the traffic and the user's writes for a checkpoint, and returns a function that restores them.
+ * Saves the tracked messages, requests and user's writes for a checkpoint. Returns a function that restores
+ * them.
  */
 function saveFraming(framing: FramingState): () => void {
   const restoreTraffic = saveTraffic(framing.traffic);
@@ -134,7 +135,10 @@ function saveFraming(framing: FramingState): () => void {
   };
 }
 
-/** Returns the action as it must be recorded: a command gets `reuse=no` if the server has closed the idle connection that it would use. */
+/**
+ * Returns the action as it must be recorded. A command gets `reuse=no` if the server has closed the idle
+ * connection that the command would use.
+ */
 export const actionToRecord = ({ player }: OpenRun, action: Action): Action =>
   action.type === 'command' ? player.simulation.read(({ run }) => overLiveConnection(run, action)) : action;
 
@@ -237,8 +241,9 @@ export function tripleOf({ player, served }: OpenRun): RunSoFar {
 }
 
 /**
- * Returns the run's triple and its hash at the end of the current instant. The hash comes from a copy of the
- * simulation, since a time slice may have stopped the original halfway through that instant.
+ * Returns what reproduces the run (configuration, seed and timeline), and the run's hash at the end of the
+ * current instant. The hash comes from a copy of the simulation, since a time slice may have stopped the
+ * original halfway through that instant.
  */
 export function hashAndTripleOf(
   side: OpenRun,

@@ -33,7 +33,7 @@ export interface Host {
   receive(message: ToWorker): void;
 }
 
-/** The work that needs no open run: see jobs.ts. */
+/** Runs background jobs, which need no open run: see jobs.ts. */
 export interface Jobs {
   run(job: Job): FromWorker;
   /** Posts a `panic` message, with the run as a transcript. */

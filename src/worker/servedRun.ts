@@ -17,8 +17,8 @@ export interface ServedRun {
 }
 
 /**
- * How far live playback may lag behind the servers, so that it moves smoothly between two lines of the
- * stream.
+ * How far live playback may lag behind the servers. The lag keeps playback smooth between two updates from
+ * `hashslot serve`.
  */
 export const MAX_LIVE_LAG_US = 150_000;
 /** If live playback lags by more than this, it jumps to the present. */

@@ -31,8 +31,8 @@ interface AcknowledgedCommand extends Pick<Write, 'by' | 'client' | 'sentAt'> {
 }
 
 /**
- * W1. Records a write whose acknowledgement has reached its client. Returns the write for each of its keys;
- * the first is its row.
+ * W1. Records a write whose acknowledgement has reached its client. Returns one `Write` for each key that it
+ * changed. The first represents the whole command in `Ledger.rows`.
  */
 export function acknowledge(
   ledger: Ledger,
@@ -62,8 +62,9 @@ export function acknowledge(
 }
 
 /**
- * Returns a test of whether the server that took `write` had another write by then. A replica's own marks do
- * not name its master's history.
+ * Returns a test of whether the server that took `write` already had another write at that time. A write made
+ * directly on a replica is a special case, since its position does not refer to the master's replication
+ * history.
  */
 function hadBefore(ledger: Ledger, world: ObservedWorld, write: Write): (other: Write) => boolean {
   const server = serverNamed(world, write.by)?.server ?? NOTHING;
@@ -80,7 +81,10 @@ function hadBefore(ledger: Ledger, world: ObservedWorld, write: Write): (other: 
 const previousOf = ({ pending, last }: Ledger, dbKey: string): Write | undefined =>
   pending.findLast((each) => dbKeyOf(each) === dbKey) ?? last.get(dbKey);
 
-/** Whether a write counts as deleting data. A person may clear away a key that was last written by hand. */
+/**
+ * Whether a write counts as deleting data. Deleting a key does not count if a user, not the workload, wrote
+ * that key last.
+ */
 function deletesData(ledger: Ledger, write: Write): boolean {
   if (write.leaves !== 'nothing') return isDeletion(write);
   const before = previousOf(ledger, dbKeyOf(write));
@@ -88,8 +92,8 @@ function deletesData(ledger: Ledger, write: Write): boolean {
 }
 
 /**
- * Returns one change for each key of a write: the last one, which has `adds` only if all changes of that key
- * do. The key that the write is known by comes first, unless the write has only read it, as COPY does.
+ * Returns one change for each key of a write: the key's last change, which has `adds` only if all changes of
+ * that key do. The write's main key (`key`) comes first, unless the command has only read it, as COPY does.
  */
 function changesOf({ db, key, changes }: WriteAside): readonly Change[] {
   const named: Change = { db, key, leaves: 'value' };
@@ -143,8 +147,8 @@ function writeOf(ledger: Ledger, world: ObservedWorld, given: AcknowledgedComman
 }
 
 /**
- * W5. Whether the master has dropped the key with its slot, and its replicas have not. For them a write that
- * creates it only adds.
+ * W5. Whether the master has dropped the key together with its slot, while its replicas still have the key. A
+ * write that creates the key on the master then only adds to the old value on the replicas.
  */
 function hasGivenUp(ledger: Ledger, world: ObservedWorld, master: SeenServer, write: Write): boolean {
   const { server } = master;

@@ -23,7 +23,7 @@ export interface Recovery extends Pick<MissingWrite, 'process' | 'lossesBefore'>
 export interface Recoveries {
   /** By database and key: the lost writes that may still come back. */
   readonly missing: Map<string, { readonly immutable: true; readonly writes: readonly MissingWrite[] }>;
-  /** The numbers of the writes that have ever come back. */
+  /** The `Write.number` of each lost write that has ever been recovered. */
   readonly numbers: Set<number>;
   /** The recovered writes, by server and event. */
   readonly groups: Map<string, Recovery>;

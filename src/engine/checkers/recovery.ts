@@ -16,9 +16,7 @@ import type { Write } from './write';
 /** W18. The most lost writes that are remembered for recovery. Later ones stay lost. */
 const MAX_REMEMBERED_LOSSES = 100_000;
 
-/**
- * Counts the lost writes that have not come back. With `since`, it leaves out that many of the first losses.
- */
+/** Counts the lost writes that have not been recovered. The first `since` losses are ignored. */
 export function stillLost({ losses, recoveries }: Ledger, since = 0): number {
   let lost = losses - since;
   for (const { lossesBefore, writes } of recoveries.groups.values())
@@ -26,7 +24,10 @@ export function stillLost({ losses, recoveries }: Ledger, since = 0): number {
   return lost;
 }
 
-/** Remembers writes that were just lost. An old file of a dead master may have them all the same (W6). */
+/**
+ * Remembers writes that were just lost, so that they can be recovered. It looks for them at once, since an
+ * old file of a dead master may still have them (W6).
+ */
 export function rememberMissing(ledger: Ledger, world: ObservedWorld, lost: readonly MissingWrite[]): void {
   const { missing } = ledger.recoveries;
   const kept = lost.slice(0, Math.max(0, MAX_REMEMBERED_LOSSES - (lost[0]?.lossesBefore ?? 0)));
@@ -39,7 +40,10 @@ export function rememberMissing(ledger: Ledger, world: ObservedWorld, lost: read
   if (places.size > 0) recoverWrites(ledger, world, places.keys());
 }
 
-/** Returns the data that clients get for a slot: its master's memory or, if that is dead, the file of its next start. */
+/**
+ * Returns a function that gives the data that clients get for a slot: the memory of the slot's master or, if
+ * that master is dead, the file that it would load at its next start.
+ */
 export function servedDataIn(world: ObservedWorld): (slot: number) => readonly Store[] {
   const servers = serversOf(world);
   const stores = new Map(
@@ -53,7 +57,7 @@ export function servedDataIn(world: ObservedWorld): (slot: number) => readonly S
   return (slot) => stores.get(owners.of(slot)?.index ?? -1) ?? [];
 }
 
-/** W18. Recovers the lost writes to these keys that their masters have. */
+/** W18. Recovers those lost writes that the key's master has again. `places` lists the keys to check. */
 export function recoverWrites(
   ledger: Ledger,
   world: ObservedWorld,
@@ -71,7 +75,10 @@ export function recoverWrites(
   });
 }
 
-/** W18. A server is migrating a key that it kept as a leftover. Recovers the lost writes that the key has there. */
+/**
+ * W18. Recovers the lost writes that a leftover copy of a key contains, when its server migrates it. A
+ * leftover is a copy that stayed behind on a server that was no longer responsible for the key.
+ */
 export function recoverLeftover(ledger: Ledger, dbKey: string, before: Extent): void {
   if (ledger.recoveries.missing.has(dbKey))
     recover(ledger, [dbKey], (write) =>
@@ -79,7 +86,10 @@ export function recoverLeftover(ledger: Ledger, dbKey: string, before: Extent): 
     );
 }
 
-/** Returns the write at its place on a former owner of its key, if the data set is from before the key left there. */
+/**
+ * Returns the write with the server and replication position that it had before its key was migrated, if the
+ * data set `extent` has the write and dates from before that migration. Otherwise returns null.
+ */
 function asBeforeMove({ histories }: Ledger, extent: Extent, write: Write): Write | null {
   for (const { by, at, leftAt } of write.formerPlaces ?? []) {
     const former = { ...write, ...at, by };
@@ -89,8 +99,8 @@ function asBeforeMove({ histories }: Ledger, extent: Extent, write: Write): Writ
 }
 
 /**
- * Takes back the losses of the writes to these keys that have returned. `find` returns a write at the place
- * where it is again, or null.
+ * Marks lost writes as recovered, for the keys in `places`. `find` returns the write with the position at
+ * which it exists again, or null if it is still lost.
  */
 function recover(ledger: Ledger, places: Iterable<string>, find: (write: Write) => Write | null): void {
   const { missing } = ledger.recoveries;

@@ -19,12 +19,15 @@ export function markShutdowns(client: ClientState, waiting: readonly number[]): 
       exchange.hasShutDown = true;
 }
 
-/** C27. Fails an exchange whose time is up. */
+/** C27. Fails a client's command (`Exchange`) that has timed out. */
 export function expire(client: ClientState, exchange: Exchange, cause: NoteNumber | null, out: Outbox): void {
   end(client, exchange, exchange.node < 0 ? 'unreachable' : 'timeout', cause, out);
 }
 
-/** C27. Ends an exchange as failed. If an error has made the client pause, that error is the reply. */
+/**
+ * C27. Ends a client's command as failed. If the client was waiting to retry after an error, that error
+ * becomes the command's reply.
+ */
 export function end(
   client: ClientState,
   exchange: Exchange,

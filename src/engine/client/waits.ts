@@ -13,7 +13,10 @@ interface Batch {
 export interface PendingCommands {
   /** The connection's unanswered commands, in batches, the oldest first. */
   readonly batches: Batch[];
-  /** When the latest blocking command was answered or due. The commands behind it did not wait for the server before that. */
+  /**
+   * When the latest blocking command was answered or timed out. For the commands queued behind it, waiting
+   * time counts only from this instant.
+   */
   unblockedAt: number;
   /** What the connection has asked for with CLIENT REPLY. */
   replies: 'on' | 'off' | 'skip';
@@ -66,7 +69,10 @@ function streamTimeoutOf(argv: readonly string[]): number {
   return 0;
 }
 
-/** Follows CLIENT REPLY, and returns whether this command will get a reply. A program that copies the server gets no more. */
+/**
+ * Updates the connection's CLIENT REPLY mode, and returns whether this command will get a reply. After SYNC
+ * or PSYNC, a connection gets no more replies.
+ */
 function expectsReply(pending: PendingCommands, name: string, argv: readonly string[]): boolean {
   const before = pending.replies;
   const mode = name === 'client' && /^reply$/i.test(argv[1] ?? '') ? argv[2]?.toLowerCase() : undefined;
@@ -101,7 +107,10 @@ export function currentWaitOf({ batches: [oldest], unblockedAt }: PendingCommand
   return oldest ? Math.max(0, now - dueAt(oldest, unblockedAt)) : 0;
 }
 
-/** Removes the command with that exchange. Earlier ones will get no reply any more, so they go too. */
+/**
+ * Removes the answered command, whose number is `exchange`. Earlier commands are removed too, since they will
+ * never get a reply.
+ */
 export function removeAnswered(pending: PendingCommands, exchange: number, now: number): void {
   const { batches } = pending;
   while ((batches[0]?.lastExchange ?? Infinity) < exchange) batches.shift();
@@ -112,7 +121,10 @@ export function removeAnswered(pending: PendingCommands, exchange: number, now: 
   if (oldest.count === 0 || oldest.lastExchange === exchange) batches.shift();
 }
 
-/** Counts the commands that wait now. A command that still blocks on purpose does not, nor do those behind it. */
+/**
+ * Counts the commands whose reply is overdue. A blocking command within its timeout is not counted, nor are
+ * the commands queued behind it.
+ */
 export function countWaiting({ batches, unblockedAt }: PendingCommands, now: number): number {
   let count = 0;
   let due = unblockedAt;

@@ -4,14 +4,20 @@ import { BLOCK_BITS } from './columns';
 import { CLOSED, HANDSHAKE, KNOWN, LINKED, pongReceived, pongSecond } from './table';
 import type { PeerTable } from './table';
 
-/** Calls `visit` for every linked row that waits for no pong and whose last pong is older than `before`. */
+/**
+ * Calls `visit` for every peer that has a link, has no ping pending, and whose last pong is older than
+ * `before`.
+ */
 export function eachOldPong(table: PeerTable, before: number, visit: (id: number) => void): void {
   const { oldestPong } = table;
   for (let block = 0; block < oldestPong.length; block++)
     if ((oldestPong[block] as number) < before) oldestPong[block] = visitBlock(table, block, before, visit);
 }
 
-/** Returns the oldest pong of the block that is not older than `before`. Pongs only rise, so no row is due earlier than that. */
+/**
+ * Does the work of `eachOldPong` for one block of peers. Returns the block's oldest pong time that is not
+ * older than `before`. Pong times only increase, so the block can be skipped until `before` passes that time.
+ */
 function visitBlock(table: PeerTable, block: number, before: number, visit: (id: number) => void): number {
   const { facts, pingSent } = table;
   const end = Math.min((block + 1) << BLOCK_BITS, facts.length);
@@ -28,7 +34,10 @@ function visitBlock(table: PeerTable, block: number, before: number, visit: (id:
   return oldest;
 }
 
-/** Resets the oldest pong of a row's block, because a row with a new link may be due for a ping at once. */
+/**
+ * Resets the cached oldest pong time of a peer's block, because a peer with a new link may be due for a ping
+ * at once.
+ */
 export function forgetOldestPong(table: PeerTable, id: number): void {
   table.oldestPong[id >> BLOCK_BITS] = 0;
 }

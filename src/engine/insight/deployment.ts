@@ -33,8 +33,8 @@ export interface DeploymentSnapshot {
   /** For each sentinel, the words after `sentinel` in each such line of its sentinel.conf. */
   readonly sentinelLines: ReadonlyMap<string, readonly (readonly string[])[]>;
   /**
-   * By the name of each node that has joined others: the name of the first node that it knows and that knows
-   * it.
+   * Maps each node that has joined a cluster to its first peer. A peer counts only if the two know each
+   * other.
    */
   readonly peers: ReadonlyMap<string, string>;
   /** Whether an action has changed the latency or the loss of some link. */
@@ -95,8 +95,8 @@ const linesOf = ({ sentinel }: SentinelProcess): readonly (readonly string[])[] 
   });
 
 /**
- * Returns the first peer that the node knows and that knows it, as a list of one or none. A stopped node
- * cannot forget another, so it counts only if the node knows no running one.
+ * Returns the first peer that `node` knows and that knows `node`, as a list of at most one. A stopped peer
+ * cannot forget a node, so stopped peers count only if `node` knows no running one.
  */
 function peerOf(node: SeenNode, nodes: readonly SeenNode[]): readonly SeenNode[] {
   const isKnown = (other: SeenNode): boolean => other !== node && knows(node.cluster.table, other.cluster.id);

@@ -14,7 +14,10 @@ export function votesOf({ sentinels }: Master, { currentEpoch }: SentinelState):
 export const votesNeeded = ({ quorum, sentinels }: Master): number =>
   Math.max(quorum, Math.floor((sentinels.size + 1) / 2) + 1);
 
-/** How many votes a sentinel has, as far as this one knows. Its own vote is included. */
+/**
+ * Returns how many votes `candidate` has, as far as `sentinel` knows. The vote of `sentinel` itself is
+ * included.
+ */
 export function votesFor(sentinel: SentinelState, master: Master, candidate: string): number {
   const own = master.leader === candidate && master.leaderEpoch === sentinel.currentEpoch ? 1 : 0;
   return (votesOf(master, sentinel).get(candidate)?.length ?? 0) + own;

@@ -8,7 +8,10 @@ import type { RunState } from '../kernel/state';
 import type { Action } from '../record';
 import { EVERYBODY, namesOf } from '../world/zones';
 
-/** Updates the isolated processes after a `cut` or `heal`. A `*` includes the assumed client. */
+/**
+ * Updates which processes are cut off from clients after a `cut` or `heal`. Availability is measured for an
+ * imaginary client, which counts as part of a side that is given as `*`.
+ */
 export function followIsolation(
   { isolated }: Monitor,
   run: RunState,

@@ -6,7 +6,10 @@ import { resolvePath } from '../machine/files';
 import { machineOf } from '../machine/state';
 import type { Disk, RdbFile } from '../server/persistence/shapes';
 
-/** Corrects `saved`, which is what the server with that index has written. Outside the lab it is returned as it is. */
+/**
+ * Returns a server's disk as it is in the lab's file system, where the user may have removed or replaced
+ * files. `saved` is what the server itself has written. Outside the lab, `saved` is returned unchanged.
+ */
 export function withLabFiles(run: RunState, index: number, saved: Disk): Disk {
   const machine = machineOf(run);
   const settings = machine?.instances.find((instance) => instance.index === index)?.settings;

@@ -71,8 +71,8 @@ const escapedForSed = (byte: string): string =>
   `${'\\'.repeat(4)}x${byte.charCodeAt(0).toString(16).padStart(2, '0')}`;
 
 /**
- * Returns the lines that copy the keys. The source runs as a node of its own, and offers every key to every
- * master. The others answer MOVED.
+ * Returns the shell lines that copy the keys. They restart the source server as a separate cluster node, and
+ * MIGRATE every key to every master. The masters that do not own a key's slot answer MOVED.
  */
 function copyLines(plan: ImportPlan, masters: readonly number[], password: string): string[] {
   const { system, cwd, port, version, replaces } = plan;
@@ -148,8 +148,8 @@ export function refuseImport(call: Call, argv: readonly string[]): void {
 }
 
 /**
- * Prints how to import keys after a node was refused beside a plain server that has some. The same advice is
- * shown once, since nodes start in loops.
+ * Prints how to import keys, after the lab has refused to start a cluster node because a standalone server
+ * with keys is running. The same advice is shown only once, since nodes are often started in a loop.
  */
 export function adviseOnImport(call: Call, system: System): void {
   const { terminal, job } = call;

@@ -44,8 +44,9 @@ export const sharedClientCard = (name: string | null, ...labels: (readonly strin
 });
 
 /**
- * Returns the clients that deserve a card besides the sender, by priority: subscribers that get its message,
- * the selected client, named clients, and those that have used its key.
+ * Returns the names of the clients that should get a card besides the sender of the `featured` request. By
+ * priority, they are: subscribers that receive what it publishes, the selected client, named clients, and
+ * clients whose last command used its key.
  */
 function otherRelevantClients(
   { clientDetails = [], selection }: StageInput,
@@ -75,9 +76,9 @@ function clientTitles(
 }
 
 /**
- * Returns the cells of a client's slot table if it should be shown, else none. It is shown while the client
- * is selected. The only client on stage also shows it during a redirect or, if it is named, while the table
- * is stale or just corrected.
+ * Returns the cells of a client's slot table, or none if the table is hidden. A selected client shows its
+ * table. If there is only one client on the stage, it also shows the table during a redirect. If that client
+ * has a name, it shows the table while an entry is stale or has just been corrected, too.
  */
 function visibleSlotTable(
   client: FormattedClient,

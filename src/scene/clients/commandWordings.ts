@@ -26,8 +26,8 @@ function tagAbbreviations(key: string, tag: string): string[] {
 }
 
 /**
- * Returns the abbreviations of a key, the best first. The long keys of real programs mostly differ in their
- * hash tags and at their ends, so those are kept.
+ * Returns the abbreviations of a key, the best first. The best ones keep the key's hash tag and its end,
+ * because that is where the long keys of real programs mostly differ.
  */
 function keyAbbreviations(key: string): string[] {
   const abbreviations = middleAbbreviations(key);

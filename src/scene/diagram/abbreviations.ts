@@ -31,8 +31,9 @@ const initialsOf = (name: string): string =>
     .join('');
 
 /**
- * Returns a unique short mark for each name: 0 for cache-0, 11 for 10.57.88.11. One strategy for all names is
- * preferred. Otherwise each name gets the first mark that no other has, and the rest are numbered: #7.
+ * Returns a unique short mark for each name: 0 for cache-0, 11 for 10.57.88.11. If possible, all names are
+ * abbreviated by the same rule. Otherwise each name gets its first abbreviation that no other name has, and
+ * the remaining names are numbered: #7.
  */
 export function abbreviateNames(
   names: readonly string[],

@@ -24,7 +24,7 @@ export const arrowWordings = (
 
 /**
  * The number of message arrows above which some are dropped: first the failure reports, and then the "no
- * answer" arrows. The suspected node's label counts both.
+ * answer" arrows. The suspected node's label still gives the number of both kinds.
  */
 const MAX_MESSAGE_ARROWS = 6;
 
@@ -34,9 +34,10 @@ function limitArrows(all: readonly ArrowMessage[]): readonly ArrowMessage[] {
 }
 
 /**
- * Whether a "no answer" or a failure report is only left over from a healed cut or a promotion. Pings stay
- * pending until the connections are open again, which is no sign of a failure. A "no answer" is also over
- * once its node is marked as failed and has no running replica, since no election would ever replace it.
+ * Whether a "no answer" or failure report arrow is out of date, because the cut has healed or a replica was
+ * promoted. Pings stay pending until the connections are open again, but that does not indicate a failure. A
+ * "no answer" is also out of date once the silent node is marked as failed and has no running replica, since
+ * no election would ever replace that node.
  */
 function isLeftOver(
   { kind, from, to, about }: ArrowMessage,
@@ -107,8 +108,8 @@ const arrowPriority: readonly ArrowKind[] = [
 
 /**
  * Returns the messages to draw as arrows, by priority. The messages of a failover stay until its next step. A
- * planned handover and an order to step down are arrows only while they are in flight. What an isolated side
- * believes of the others is left out, as in the labels.
+ * manual failover's request (`handover`) and an order to step down (`update`) are arrows only while they are
+ * in flight. As in the labels, the suspicions that isolated nodes have about the other side are left out.
  */
 export function arrowMessagesIn(
   { nodes, cuts, whatIf, hidesConditions }: Pick<StageInput, 'nodes' | 'cuts' | 'whatIf' | 'hidesConditions'>,

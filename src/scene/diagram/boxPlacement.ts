@@ -17,8 +17,8 @@ export interface PlacementLayout {
   readonly seats: ReadonlyMap<string, Circle>;
   readonly labels: ReadonlyMap<string, { readonly box: Box; readonly anchor: 'start' | 'middle' | 'end' }>;
   /**
-   * Other shapes that must stay visible: chips (with their node), piles, memory and disk, cuts, tags, and
-   * labels outside their reserved box.
+   * Other shapes that must stay visible: the followed key's values (each with its node), counts of writes,
+   * memory and disk, cuts, tags, and labels outside their reserved box.
    */
   readonly shown?: readonly { readonly node: string | null; readonly box: Box }[];
 }
@@ -187,8 +187,8 @@ const MAX_BUTTON_HEIGHT_PX = 60;
 const SEARCH_STEP_PX = 8;
 
 /**
- * Returns `at` if a box there covers nothing, else the free position that is nearest to the node. If none is
- * free, `at` stays.
+ * Returns a position at which a box of this size covers nothing: `at` if it is free, else the free position
+ * that is nearest to the node at `seat`. Returns `at` if no position is free.
  */
 function nearestFreePosition(
   at: BoxPosition,
@@ -225,7 +225,8 @@ export function placeBesideNode(layout: PlacementLayout, name: string, size: Siz
 }
 
 /**
- * Returns the candidate position beside a node that covers the least. The one under its label is preferred.
+ * Returns the position beside a node at which a box hides the least, preferably under the node's label. Falls
+ * back to the top or bottom edge of the stage.
  */
 function cheapestPosition(layout: PlacementLayout, name: string, size: Size): BoxPosition {
   const seat = layout.seats.get(name);

@@ -2,8 +2,8 @@
 import type { FollowedKeyChip } from './input';
 
 /**
- * Returns the index of the longest wording that fits in every chip. A chip in which no wording fits does not
- * count.
+ * Returns the index of the longest of the alternative texts (`wordings`) that fits in every
+ * `FollowedKeyChip`. A chip in which no text fits is ignored.
  */
 export const sharedWordingIndex = (
   chips: readonly FollowedKeyChip[],

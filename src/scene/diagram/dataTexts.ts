@@ -20,8 +20,8 @@ export interface WritePile {
 }
 
 /**
- * Lists the piles of all servers. A server with writes at risk gets no `unreplicated` pile, which would count
- * mostly the same writes.
+ * Lists the counts of lost, at-risk and unreplicated writes of all servers. A server with writes at risk gets
+ * no `unreplicated` count, which would cover mostly the same writes.
  */
 const listWritePiles = (
   { lost, atRisk, unreplicated }: DataView,
@@ -51,9 +51,9 @@ const listWritePiles = (
 ];
 
 /**
- * Returns the piles of lost, endangered and unreplicated writes of all servers, with their texts. The
- * headline counts only the last loss, so a single pile of lost writes says "in all" when it sums up several
- * losses.
+ * Returns the counts of lost, at-risk and unreplicated writes of all servers, with their texts. The headline
+ * counts only the last loss. So if a single server has lost writes and the count sums up several losses, its
+ * text says "in all".
  */
 export function writePilesIn(data: DataView, texts: StageTexts): WritePile[] {
   const sumsSeveralLosses = data.hasLostAgain && data.lost.length === 1;
@@ -111,7 +111,8 @@ export const storageSummaryText = ({ title, keys, pending }: StorageSummary): st
   `${title}: ${keys}${pending && `, ${pending}`}`;
 
 /**
- * Returns the texts that the picture shows at a server besides its label: memory, disk and piles of writes.
+ * Returns the texts that the picture shows at a server besides its label: memory, disk, and the counts of
+ * lost, at-risk and unreplicated writes.
  */
 export function dataTextsAt(name: string, input: StageInput): string[] {
   const { data, texts } = input;
@@ -122,6 +123,6 @@ export function dataTextsAt(name: string, input: StageInput): string[] {
   ];
 }
 
-/** Returns a server's key count, memory, disk and piles as one text, for its accessible description. */
+/** Returns a server's key count and its `dataTextsAt` as one text, for its accessible description. */
 export const describeNodeData = (node: NodeView, input: StageInput): string =>
   [keyCountOf(node, input)?.text ?? [], dataTextsAt(node.name, input)].flat().join(', ');

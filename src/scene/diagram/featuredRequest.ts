@@ -21,10 +21,11 @@ export interface FeaturedRequest {
 
 export const noFeaturedRequest: FeaturedRequest = { generation: -1, latest: null, shown: null, age: 0 };
 
-/** How long a ray takes to grow from its sender to its receiver, wall ms. */
+/** How long a request's arrow (ray) takes to grow from its sender to its receiver, wall ms. */
 export const RAY_GROW_MS = 380;
 /**
- * How long each kind of step stays on screen, wall ms. With the rays, a redirect takes about three seconds.
+ * How long each kind of step stays on screen, wall ms. A whole redirect takes about three seconds, including
+ * the time in which its arrows grow.
  */
 const stepDurationsMs: Readonly<Record<Hop['how'], number>> = {
   waiting: RAY_GROW_MS,
@@ -80,8 +81,8 @@ const displayPriority = (exchange: Exchange): number =>
   isTrafficName(exchange.client) ? (isRedirected(exchange) ? 1 : 0) : 2;
 
 /**
- * Whether the request is a person's finished command. The headline and the key's chips show its result at
- * once, so its picture must not lag.
+ * Whether the request is a person's command that has finished. The headline and the followed key's values
+ * show the result at once, so the request's arrows must not lag behind.
  */
 const isFinishedUserCommand = (exchange: Exchange): boolean =>
   exchange.done && displayPriority(exchange) === 2;
@@ -176,8 +177,8 @@ export const isUserRefusal = ({ shown }: FeaturedRequest): boolean =>
   shown !== null && displayPriority(shown) === 2 && !shown.program && shown.hops.at(-1)?.how === 'error';
 
 /**
- * Whether the featured request has had only errors or no reply, or there is none. Hidden rays are not brought
- * back for such a request.
+ * Whether every hop of the featured request has failed with an error or still awaits its reply. Also true if
+ * no request is featured. Hidden arrows are not shown again for such a request.
  */
 export const hasOnlyErrors = ({ latest }: FeaturedRequest): boolean =>
   !latest || latest.hops.every(({ how }) => how === 'error' || how === 'waiting');

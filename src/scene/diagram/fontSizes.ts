@@ -25,8 +25,8 @@ const mediumFontSizes: FontSizes = { title: 14, facts: 13, mono: 12, line: 17 };
 const wideFontSizes: FontSizes = { title: 15, facts: 14, mono: 12.5, line: 18.5 };
 
 /**
- * Returns the font sizes for a slide: at least 22 px on a projector of 1280 px, even where two worlds share
- * it.
+ * Returns the font sizes for a slide: at least 22 px on a projector that is 1280 px wide, even if two worlds
+ * are shown side by side.
  */
 function slideFontSizes(width: number): FontSizes {
   const minSize = Math.min(33, 22 * Math.max(1, width / 1280));

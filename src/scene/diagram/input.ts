@@ -51,8 +51,8 @@ export interface StageInput {
   /** The names of all processes. Flights and metrics refer to them by index. */
   readonly processes: readonly string[];
   /**
-   * All servers and sentinels, by index. The array stays the same object while nothing in it changes, and
-   * only a new one is read again.
+   * All servers and sentinels, by index. The array stays the same object while nothing in it changes. The
+   * stage reads it again only when it is a new object.
    */
   readonly nodes: readonly NodeView[];
   readonly ring: readonly Segment[];
@@ -90,15 +90,18 @@ export interface StageInput {
   readonly covered?: Box | null;
   /** The processes that a figure is about. Flow draws no others, and the ring dims the others. */
   readonly only?: readonly string[] | null;
-  /** Whether the ring draws the gossip mesh, whatever the subject is. */
+  /** Whether the Ring view draws the cluster bus links between the nodes, whatever the headline is about. */
   readonly hasMesh?: boolean;
-  /** Whether Shards marks the keys that sharding by a modulo would move. */
+  /**
+   * Whether the Shards view marks the keys that would move if keys were sharded by their hash modulo the
+   * number of masters.
+   */
   readonly showsModulo?: boolean;
-  /** Whether this is a bare figure: a small one between paragraphs. */
+  /** Whether this is a small figure that stands between paragraphs of text. */
   readonly isBare?: boolean;
   /** Whether this is a figure of a single instant, which needs no room for what comes later. */
   readonly isStill?: boolean;
-  /** Whether this is a figure whose run never has a key. Its labels count none. */
+  /** Whether this is a figure whose run never has a key. Its labels then show no key counts. */
   readonly isKeyless?: boolean;
   /** The followed key. */
   readonly key?: StageKey | null;
@@ -106,10 +109,13 @@ export interface StageInput {
   readonly draftKeys?: readonly string[];
   /** Whether the page has a key field and a "+" for this stage, so that a person can add keys and servers. */
   readonly hasField?: boolean;
-  /** Whether this is the playground's stage, which has all controls outside it. A figure has its "+" in a corner. */
+  /**
+   * Whether this is the playground's stage, whose controls all lie outside the picture. In a figure, the "+"
+   * button is in a corner of the stage.
+   */
   readonly isPlayground?: boolean;
   readonly pickedTile?: PickedTile | null;
-  /** Whether to show a redirect's raw reply, because its pill has been clicked. */
+  /** Whether to show a redirect's raw reply, because the user has clicked the reply's label (pill). */
   readonly showsRawReply?: boolean;
   readonly settings: StageSettings;
   readonly texts: StageTexts;
@@ -169,8 +175,8 @@ export interface WhatIf {
 }
 
 /**
- * The kind of deployment. Only a cluster has slots and a bus; otherwise only sentinels send messages over the
- * track.
+ * The kind of deployment. Only a cluster has slots and a cluster bus. In other deployments, only sentinels
+ * use the track, the circle around the ring on which messages travel.
  */
 export type Deployment = RunInfo['config']['deployment'];
 

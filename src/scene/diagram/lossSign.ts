@@ -13,7 +13,10 @@ const MAX_TILES = 3;
 const TILE_SIZE_EM = 0.95;
 const TILE_GAP_EM = 0.22;
 const CAPTION_GAP_EM = 0.42;
-/** The count for whose caption `lossSignSize` leaves room. A larger count gets fewer tiles or words. */
+/**
+ * The number of lost writes for which `lossSignSize` reserves room. A sign with a larger number is drawn with
+ * fewer tiles or a shorter caption.
+ */
 const TYPICAL_COUNT = 888;
 
 /** One server's lost writes and initial keys. */
@@ -63,7 +66,7 @@ interface SignVariant {
   readonly width: number;
 }
 
-/** Lists the ways to draw a loss, the best first. Tiles are given up before words are. */
+/** Lists the ways to draw a loss, the best first. Fewer tiles are preferred to a shorter caption. */
 function variantsOf({ writes, keys, captions }: ServerLoss, typography: Typography): SignVariant[] {
   const { type, measure } = typography;
   const tiles = Math.min(MAX_TILES, writes + keys);

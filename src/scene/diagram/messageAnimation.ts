@@ -41,11 +41,11 @@ export interface MessageDot {
   readonly sentAt: number;
   readonly arrivesAt: number;
   /**
-   * The copy of the same broadcast that travels furthest. Both are drawn as one dot until this one leaves the
-   * track.
+   * The dot of the same broadcast that travels furthest. This dot is drawn as part of its lead until it
+   * reaches its own `trackExit`.
    */
   lead: MessageDot | null;
-  /** The message that this one answers. This dot waits until that one has arrived on screen. */
+  /** The dot of the message that this message answers. The answer starts only when that dot has arrived. */
   readonly after: MessageDot | null;
   hasMetArrows?: boolean;
   isHidden?: boolean;
@@ -54,7 +54,7 @@ export interface MessageDot {
   gone: boolean;
 }
 
-/** The mutable state of the animation: all moving messages, and what they need of the last input. */
+/** The mutable state of the animation: all moving dots, and the values that they need from the last input. */
 export interface MessageAnimation {
   movers: MessageDot[];
   /** The keys of the messages in the current input. They are kept so that no dot is started twice. */
@@ -81,7 +81,7 @@ const ROUTINE_FADE_MS = 350;
 const MIN_STILL_MS = 1200;
 /** The wall time for which a deciding message, such as a vote, travels on screen in a served run. */
 const LIVE_TRAVEL_MS = 450;
-/** The virtual time after its arrival at which such a message's dot is dropped. */
+/** In a served run, the virtual time after a deciding message's arrival at which its dot is dropped. */
 const MAX_LIVE_DELAY_US = 1_000_000;
 
 export const createMessageAnimation = (): MessageAnimation => ({
@@ -99,8 +99,9 @@ export const createMessageAnimation = (): MessageAnimation => ({
 });
 
 /**
- * Returns the path of a message between two nodes, or null if one is not drawn. Data runs along its
- * replication link, and bus messages run on the track if there is one.
+ * Returns the path of a message between two nodes, or null if either node is not drawn. Replication data
+ * follows its replication link. Bus messages follow `layout.track`, a route that they share, if the view has
+ * one.
  */
 export function messagePath(from: string, to: string, kind: MessageDotKind, layout: Layout): Path | null {
   const { seats, track } = layout;
@@ -114,8 +115,8 @@ export function messagePath(from: string, to: string, kind: MessageDotKind, layo
 }
 
 /**
- * Moves the bus messages that have an arrow onto that arrow, and hides the other bus messages, whose dots
- * would be mistaken for the arrows.
+ * Makes each bus message's dot follow the arrow between the same two nodes, if there is one. While there are
+ * arrows, the other bus messages are hidden, because their dots would be mistaken for the arrows.
  */
 export function followArrows(
   { movers }: MessageAnimation,
@@ -286,7 +287,7 @@ export function updateMessageAnimation(
   dropStreamDotsOfDeadNodes(motion, input);
 }
 
-/** Removes the dots of a replication stream with a dead end, since its link is not drawn. */
+/** Removes the dots of a replication stream whose master or replica is dead, since that link is not drawn. */
 function dropStreamDotsOfDeadNodes(motion: MessageAnimation, { nodes }: StageInput): void {
   const dead = new Set(nodes.flatMap(({ name, process }) => (process === 'dead' ? name : [])));
   for (const mover of motion.movers)

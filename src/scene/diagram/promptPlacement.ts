@@ -7,7 +7,10 @@ import type { Layout } from './layout';
 import { boxAt, isWithin, placeBesideNode } from './boxPlacement';
 import type { PlacementLayout, Size, BoxPosition } from './boxPlacement';
 
-/** The spacing of the positions that are tried, and the margin to the edge of the stage, px. */
+/**
+ * The step of the grid that is searched for a free position for the button, px. Also the button's minimum
+ * distance from the edge of the stage.
+ */
 const GRID_STEP_PX = 4;
 /** The gap between the button and a replication arrow, px. */
 const ARROW_GAP_PX = 8;
@@ -21,8 +24,8 @@ const gridStepsUpTo = (end: number): number[] =>
   Array.from({ length: Math.max(0, Math.floor(end / GRID_STEP_PX) - 1) }, (_, at) => (at + 1) * GRID_STEP_PX);
 
 /**
- * Returns the button's position in a view of rows: `beside` if that is free, else at the far end of its
- * node's row, which fills last.
+ * Returns the button's position in a view that draws each node as a row: `beside` if it covers nothing there,
+ * else below the right end of the node's label. That part of a row is the last to fill up.
  */
 function placeInRows(
   beside: BoxPosition,
@@ -99,8 +102,9 @@ function shiftOffArrows(
 }
 
 /**
- * Returns the top left corner for a suggested action's button of this size at the named node. Null if the
- * ring has room only nearer to another node; the node's menu has the same action.
+ * Returns the top left corner for a suggested action's button of this size at the named node. In the Ring
+ * view, returns null if every usable position is nearer to another node. The user can still find the action
+ * in the node's menu.
  */
 export function placePrompt(
   layout: Layout & Pick<PlacementLayout, 'shown'>,

@@ -61,8 +61,8 @@ const RAY_OFFSET_PX = 5;
 const shownHops = ({ hops }: Exchange) => (isRedirectHop(hops.at(-2)) ? hops.slice(-2) : hops.slice(-1));
 
 /**
- * Returns the hop whose reply is shown in the pill. A redirect wins over the final reply, so that a still
- * picture explains why the client asked twice.
+ * Returns the hop whose reply is written on the stage. A redirect is preferred to the final reply, so that a
+ * still picture explains why the client asked twice.
  */
 export const answeredHop = (exchange: Exchange): Hop | undefined =>
   shownHops(exchange).findLast(isRedirectHop) ?? shownHops(exchange).findLast(({ answer }) => answer !== '');
@@ -183,9 +183,9 @@ export function stepBadge({ from, to, stepAt = 0.5, stepGap = 1 }: RayShape, { m
 const SENTINEL_LOOKUP_NUMBER = 0;
 
 /**
- * Returns the request if it should be drawn with rays and text, else null. A request of the workload is only
- * a dot in its stream, unless the headline is about it. CLIENT SETNAME is left out, since the client's card
- * shows the new name.
+ * Returns the request if it should be drawn with arrows and text, else null. A request of the workload is
+ * only drawn as one of the moving dots, unless the headline is about a request. CLIENT SETNAME is left out,
+ * since the client's card shows the new name.
  */
 export function requestToDraw(
   exchange: Exchange | null,

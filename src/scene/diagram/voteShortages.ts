@@ -3,14 +3,18 @@
 import { isSentinel, isServer } from '../../story/state/servers';
 import type { NodeView, VoteShortage } from './input';
 
-/** The largest number of nodes with seats. In a large cluster, further ones would only repeat them. */
+/**
+ * The maximum number of nodes at which missing votes are drawn. In a large cluster, further nodes would only
+ * show the same numbers again.
+ */
 const MAX_SHORTAGES = 4;
 
 type ApartTest = (a: string, b: string) => boolean;
 
 /**
- * Returns the shortage of the first sentinel that holds the master down, but finds too few others to be
- * elected. There is none while a sentinel asks for votes, since its ballots show the same.
+ * Finds the first sentinel that considers the master down, but reaches too few sentinels to be elected.
+ * Returns its name with the votes that it has and needs, as a list of at most one. The list is empty while a
+ * sentinel asks for votes, since the picture then shows these numbers as ballots.
  */
 function sentinelShortage(nodes: readonly NodeView[], isApart: ApartTest): [string, VoteShortage][] {
   const outlook = nodes.filter(isServer).find((node) => node.sentinelOutlook)?.sentinelOutlook;
@@ -28,7 +32,7 @@ function sentinelShortage(nodes: readonly NodeView[], isApart: ApartTest): [stri
   return waiting && have < need ? [[waiting.name, { have, need }]] : [];
 }
 
-/** Returns how many voters each stuck node has and needs, by the node's name. */
+/** Returns the nodes that cannot reach a majority, by name, each with how many voters it has and needs. */
 export function voteShortagesIn(nodes: readonly NodeView[], isApart: ApartTest): Map<string, VoteShortage> {
   const ofServers = nodes
     .filter(isServer)

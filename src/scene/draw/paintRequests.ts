@@ -7,15 +7,15 @@ import type { StreamShape } from '../signs/traffic';
 import { shardColor } from './palette';
 import type { Palette } from './palette';
 
-/** The dots of all streams in one frame. */
+/** The moving dots of all request streams in one animation frame. */
 export interface RequestDots {
   readonly streams: readonly Pick<StreamShape, 'shard' | 'dots'>[];
   readonly em: number;
-  /** Whether the dots are drawn fainter, because arrows or the mesh are shown. */
+  /** Whether the dots are drawn fainter, because message arrows or the cluster bus links are shown. */
   readonly isFaint: boolean;
 }
 
-/** The same as in signs.css. */
+/** The opacity of faint dots. It must match the value in signs.css. */
 const FAINT_OPACITY = 0.45;
 
 /**

@@ -8,8 +8,8 @@ import colors from './colors.css?raw';
 import { VirtualSvgElement } from './virtualSvg';
 
 /**
- * The colour scheme of an SVG file. `auto` follows the reader's system, and `target` is light. With either,
- * `#dark` or `#light` at the end of the file's URL overrides that.
+ * The colour scheme of an SVG file. `auto` follows the reader's system setting, and `target` is light by
+ * default. For these two, `#dark` or `#light` at the end of the file's URL chooses the scheme instead.
  */
 export type SvgColorScheme = 'light' | 'dark' | 'auto' | 'target';
 
@@ -93,7 +93,7 @@ const keyOf = ({ name, attributes }: VirtualSvgElement): string =>
     .flatMap(([key, value]) => (/^(?:class|data-)/.test(key) ? `[${key}=${value}]` : []))
     .join('');
 
-/** The rules of each style sheet, since every figure has a printer of its own. */
+/** A cache of parsed rules by style sheet. It is shared, since every figure creates its own `SvgPrinter`. */
 const parsedRules = new Map<string, readonly CssRule[]>();
 
 function createStyler(

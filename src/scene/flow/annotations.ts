@@ -72,8 +72,8 @@ export function sharedRowLabel(row: PlacedRow, request: FlowSceneRequest): FlowA
 }
 
 /**
- * Returns the notes on what is not drawn: "+n" for sentinels without room, and "no clients" for a master that
- * a partition has cut off from them.
+ * Returns the texts that point out what is not drawn: "+n" for sentinels that have no room, and "no clients"
+ * for a master that a partition has cut off from all clients.
  */
 export function absenceNotes({ input, layout, type }: FlowSceneRequest): TextShape[] {
   const { left, client, node, master } = layout.sizes;

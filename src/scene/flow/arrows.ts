@@ -27,9 +27,9 @@ interface RoutedMessage {
 }
 
 const DOT_DISTANCE_PX = 5;
-/** The distance that an arrow's words keep from other things where they can, in px. */
+/** The preferred distance between an arrow's label and other shapes, in px. */
 const WORDS_CLEARANCE_PX = 4;
-/** The space between an arrow's words and the edges of their box, in em. */
+/** The padding between the text of an arrow's label and the edges of its box, in em. */
 const wordsPadding = { x: 0.45, y: 0.14 };
 
 /** Returns the boxes of Flow's client cards, texts and tiles. Node labels and value chips are not included. */
@@ -72,14 +72,19 @@ export const rayBoxes = ({ rays }: FlowScene): Box[] =>
 const runsThrough = ({ dots }: RoutedMessage, box: Box): boolean =>
   dots.some((dot) => touchesCircle(box, dot));
 
-/** Whether an arrow passes behind the letters in a box of words, and does not merely touch its edge. */
+/**
+ * Whether an arrow passes behind the text of the label in `box`, and does not merely touch the box's edge.
+ */
 function passesBehind({ dots }: RoutedMessage, box: Box, em: number): boolean {
   const [x, y] = [wordsPadding.x * em, wordsPadding.y * em];
   const letters = { left: box.left + x, right: box.right - x, top: box.top + y, bottom: box.bottom - y };
   return dots.some((dot) => touchesCircle(letters, { ...dot, r: 0.1 }));
 }
 
-/** Returns the fullest wording that has room on an arrow, as near to its middle as possible. */
+/**
+ * Returns a label for an arrow: the longest of `wordings` that fits, as near to the arrow's middle as
+ * possible. Returns null if none fits.
+ */
 function wordsOn(
   arrow: RoutedMessage,
   wordings: readonly string[],
@@ -118,9 +123,10 @@ function wordsOn(
 }
 
 /**
- * Returns the arrows of messages, which come in the order of their importance. A lane has two tracks. An arrow is
- * left out if it would cross the words of a more important one, or has no words to show or share. A "no
- * answer" is left out where a cut link already joins its ends.
+ * Returns the arrows for `messages`, which must be sorted with the most important first. Arrows run on two
+ * parallel lines. An arrow is marked `isLeftOut` if it would cross the label of a more important one, or if
+ * it neither has a label nor passes behind one with its text. A "no answer" is left out where a cut link
+ * already joins the two nodes.
  */
 export function flowArrows(
   messages: readonly ArrowMessage[],

@@ -59,14 +59,21 @@ export const pileCaptions = (strip: StripShape, { input: { data, texts } }: Flow
       ].map((lines) => lines.join(' ')),
     }));
 
-/** Whether a finished resync of a server is worth showing, because the headline is not about something else. */
+/**
+ * Whether to show a server's finished resync. It is shown unless the headline is about something else, and
+ * always when there are only few writes.
+ */
 export const isResyncShown = (server: string, { subject, data }: StageInput): boolean =>
   !subject ||
   subject.message === 'sync' ||
   (subject.link?.includes(server) ?? false) ||
   data?.tiles?.pace === 'few';
 
-/** Returns the other captions that count tiles of a strip, the most important first. */
+/**
+ * Returns the captions for a strip's missing, resynced, dropped and moved writes, and for those that a master
+ * has taken since its promotion, the most important first. `pileCaptions` covers lost, at-risk and
+ * unreplicated writes.
+ */
 function tileCaptions(strip: StripShape, { input }: FlowSceneRequest): Caption[] {
   const { data, texts, nodes } = input;
   const { catchUp, tiles, server } = strip;
@@ -117,7 +124,7 @@ function backlogCaption({ backlog }: StripShape, { input }: FlowSceneRequest): C
   return [{ tone: 'agreed', tiles, wordings: [word], outline: { kind: 'backlog', path, tone: 'agreed' } }];
 }
 
-/** Returns what there is to say about a strip, the most important first. */
+/** Returns the captions for a server's strip of write tiles, the most important first. */
 export function captionsOf(strip: StripShape, request: FlowSceneRequest): Caption[] {
   const counts = [...pileCaptions(strip, request), ...tileCaptions(strip, request)];
   const urgent = counts.filter(({ tone }) => tone !== 'quiet');
@@ -142,7 +149,10 @@ function twoLineWraps(text: string): string[][] {
     .sort((a, b) => breaksAtColon(b) - breaksAtColon(a) || longerLine(a) - longerLine(b));
 }
 
-/** Returns the lines that fit a box: the first caption in its fullest wording, and a second if a line is left. */
+/**
+ * Returns the lines of text that fit a box: the longest fitting text of the first caption, and then the next
+ * caption if a line is left.
+ */
 function fitCaptions(captions: readonly Caption[], box: Box, { type, measure }: FlowSceneRequest) {
   const maxLines = box.bottom - box.top >= 2 * type.line - 0.01 ? 2 : 1;
   const lines: { caption: Caption; text: string; width: number }[] = [];
@@ -159,8 +169,9 @@ function fitCaptions(captions: readonly Caption[], box: Box, { type, measure }: 
 }
 
 /**
- * Writes captions into the place that a row reserves for them. In the column after the strips, a dotted line
- * leads to distant tiles. A bracket marks the tiles of a caption below the strip, and lost tiles that others follow.
+ * Positions captions in the box that a row reserves for them. If that box is to the right of the strip, a
+ * dotted line joins the first caption to its tiles when they are far away. A bracket marks the tiles instead
+ * if the caption is below the strip, or if they are lost and other tiles follow them.
  */
 export function placeCaptions(
   captions: readonly Caption[],

@@ -74,8 +74,8 @@ function diskCaptions(
 }
 
 /**
- * Returns the storage with the file that the picture shows as loaded. New writes follow a restart at once, so a
- * file counts as loaded for a while, unless a new snapshot replaces it.
+ * Returns `storage` with `loadedFrom` set to the file that a recent restart has loaded. New writes follow a
+ * restart at once, so the file is shown as loaded for `LOAD_SHOWN_US`, unless a new snapshot replaces it.
  */
 function withLastLoad(storage: StorageView): StorageView {
   const { lastLoad, rdb } = storage;

@@ -8,9 +8,9 @@ import type { StageInput } from '../diagram/input';
 export interface TileRun {
   readonly tile: Tile;
   readonly cell: number;
-  /** Whether the writes stay in sight when the strip is full, because they are lost or about to be. */
+  /** Whether the writes stay visible when the strip is full, because they are lost or about to be. */
   readonly isPinned: boolean;
-  /** Whether the cells stay empty, because they are those of writes that another server has lost. */
+  /** Whether the cells stay empty. They line up with writes that another server has lost. */
   readonly isGap?: true;
 }
 
@@ -24,13 +24,17 @@ export interface TileGrid {
   readonly rows: readonly GridRow[];
   /** The number of cells in the longest row. */
   readonly length: number;
-  /** The number of cells that are worth showing, because writes are lost or the copies differ there. */
+  /**
+   * The number of cells that should stay visible, because they hold lost writes or the servers differ there.
+   */
   readonly recent: number;
-  /** Returns the first cell with writes from a place in the history on. */
+  /**
+   * Returns the first cell that holds writes at or after `place`, a position in the shard's write history.
+   */
   cellAt(place: number): number;
 }
 
-/** The writes from one place in the history on, with the tiles of each row. */
+/** One column of the grid: each row's tiles that start at position `place` in the shard's write history. */
 interface Column {
   readonly place: number;
   readonly tiles: readonly (readonly Tile[])[];
@@ -39,7 +43,7 @@ interface Column {
 
 /** The largest number of key names that are kept when two tiles merge. The newest stay. */
 const MAX_MERGED_KEYS = 3;
-/** The share of a tile below which writes that are on their way to a replica get no tile while a run plays. */
+/** While the run plays, writes on their way to a replica get a tile only if they fill this share of one. */
 const MIN_SHARE_IN_FLIGHT = 0.1;
 
 export const isLostTile = ({ state }: Pick<Tile, 'state'>): boolean =>
@@ -74,8 +78,9 @@ export const mergeByState = (tiles: readonly Tile[]): Tile[] =>
   );
 
 /**
- * Returns the tiles that have a column. Missing writes have none on a disk, or from where a server's history
- * diverges. Lost writes get columns of their own.
+ * Returns the tiles of a row that go into ordinary columns. Lost writes are left out, since they get columns
+ * of their own. Missing writes are left out on a disk's row, and from the point at which a server's history
+ * diverges.
  */
 function tilesInColumns({ tiles, isDisk }: TileRow): Tile[] {
   const divergesAt = isDisk ? 0 : (tiles.find(({ state }) => state === 'at-risk')?.place ?? Infinity);
@@ -114,8 +119,8 @@ function mergeAlikeColumns(columns: readonly Column[], rows: readonly TileRow[])
 }
 
 /**
- * Adds columns for the lost writes where they were: after those that survived, and before newer ones. The
- * latest loss has one column, and all earlier ones share another.
+ * Inserts columns for lost writes in the order of writing: after the older writes that survived, and before
+ * newer writes. The latest loss has one column, and all earlier losses share another.
  */
 function withLossColumns(
   columns: readonly Column[],
@@ -200,8 +205,9 @@ export function tileGridOf(
 }
 
 /**
- * Splits a row at the first visible cell. It returns the writes before that cell as `folded` tiles, and the
- * others as `runs` that count their cells from there. Pinned writes are never folded; newer ones make room for them.
+ * Splits a row at the first visible cell. Returns the writes before that cell as `folded` tiles, and the rest
+ * as `runs` whose cells are numbered from there. Writes with `isPinned` are never folded; newer writes are
+ * folded instead to make room.
  */
 export function foldOldest({ runs }: GridRow, firstCell: number, writesPerTile: number) {
   const folded: Tile[] = [];

@@ -21,7 +21,7 @@ export interface TileScale {
   readonly grids: readonly (TileGrid & { readonly firstCell: number })[];
 }
 
-/** The number of writes that a tile stands for at first, when they come faster than an eye can follow. */
+/** The initial number of writes per tile when writes come too fast to be shown one by one. */
 const USUAL_WRITES_PER_TILE = 50;
 const SCALE_STEPS = Array.from({ length: 9 }, (_, power) => [1, 2, 5].map((n) => n * 10 ** power)).flat();
 /** The number of tiles that should fit in a strip. A short strip narrows its tiles to reach it. */
@@ -29,7 +29,10 @@ const TILES_PER_STRIP = { named: 8, bundled: 9 };
 /** The largest share of a strip that the initial keys take, for each pace of writes. */
 const MAX_INITIAL_SHARE = { few: 0.45, surge: 0.2, many: 0.2 };
 const MIN_PITCH_PX = 11;
-/** The largest share of a strip's cells that pinned writes fill, so that others stay in sight beside them. */
+/**
+ * The largest share of a strip's cells that writes with `isPinned` (lost, or about to be) may fill. The rest
+ * keeps other writes visible.
+ */
 const MAX_PINNED_SHARE = 0.75;
 /** The padding around a tile's text, in px. */
 const TILE_PADDING_PX = 6;
@@ -45,7 +48,11 @@ function rowsByShard({ rows }: TilesView, { input, layout }: FlowSceneRequest): 
   return [...new Set(shown.map(shardOf))].map((shard) => shown.filter((row) => shardOf(row) === shard));
 }
 
-/** Returns the lengths (px) of a tile with a name, of one with many writes, and of the two kinds of head. */
+/**
+ * Returns four tile lengths in px: of a single write with its key (`named`), of a tile of many writes
+ * (`bundled`), and of a strip's first tile when it holds the initial keys (`initial`) or only older writes
+ * (`fold`).
+ */
 function tileLengths(view: TilesView, request: FlowSceneRequest) {
   const { stripLength, sizes } = request.layout;
   const lengthOf = (text: string): number => tileWidthFor(text, request) + sizes.gap + 2;
@@ -65,7 +72,7 @@ function tileLengths(view: TilesView, request: FlowSceneRequest) {
   return { named, bundled, initial, fold };
 }
 
-/** Returns the largest number of writes, and of cells, that are pinned in one row. */
+/** Returns the largest number of writes, and of cells, that have `isPinned` in any one row. */
 function pinnedAmounts(grids: readonly TileGrid[], writesPerTile: number) {
   const byRow = grids.flatMap(({ rows }) => rows).map(({ runs }) => runs.filter(({ isPinned }) => isPinned));
   return {

@@ -6,18 +6,18 @@ import type { FlowSceneRequest } from './clients';
 
 export interface ValueTiles {
   /**
-   * Returns the value to show in a tile, if any. An older write shows one too, if it is the current value on
-   * another server.
+   * Returns the followed key's value to show in a tile, if any. The tile of an older write also shows its
+   * value if that is still the current value on another server.
    */
   textAt(server: string, tile: Tile): string | undefined;
-  /** The place in the history of each server's current value, by server name. */
+  /** The position in the write history of the write that set each server's current value, by server name. */
   readonly places: ReadonlyMap<string, number>;
   readonly longest: string;
 }
 
 /**
- * Returns which tiles show the followed key's value. Returns null if that does not apply, or if the strips
- * have no room for tiles that wide.
+ * Returns which tiles show the followed key's value. That is done only on a narrow stage with few writes, no
+ * initial keys and no disk. Returns null otherwise, or if the strips have no room for tiles that wide.
  */
 export function valueTiles({
   input: { data, key },

@@ -11,8 +11,9 @@ import { routeInFlow } from './routes';
 import type { WatchLine } from './shapes';
 
 /**
- * Returns the arrows from the sentinels to the servers that they watch. A cut link is left out, because it is
- * drawn as one of the `walls`. So are the lines to a server whose track a "no answer" arrow takes.
+ * Returns the arrows from the sentinels to the servers that they monitor. A cut link is left out, because it
+ * is drawn as one of the `walls`. The arrows to a server are also left out while a "no answer" arrow points
+ * at it, since they would overlap.
  */
 export function watchLines(
   { input, layout, type }: FlowSceneRequest,

@@ -12,12 +12,18 @@ import type { RingCaption, RingNodePosition, RingScene } from './shapes';
 /** The share of the caption's width that must be clear. The corners of its box are empty. */
 const CLEAR_WIDTH_SHARE = 0.8;
 const CARD_CLEARANCE_PX = 2;
-/** The angles by which the caption may stand off the middle of a gap, in radians. */
+/** The angles by which the caption may be offset from the middle of a gap between two masters, in radians. */
 const gapOffsets = [0, -0.3, 0.3];
-/** The number of gaps that are tried. Each is tested against every lane, and a ring can have 500 of both. */
+/**
+ * The number of gaps between masters in which the caption is tried. Each gap is tested against the path of
+ * requests to every master, and a ring can have 500 masters.
+ */
 const MAX_GAPS = 3;
 
-/** Lists the places for the caption: in the gaps between the masters, the highest gap first, or on an upright ring the widest. */
+/**
+ * Lists the candidate boxes for the caption, in the gaps between the masters. The highest gap comes first, or
+ * the widest if the layout has `isUpright`.
+ */
 function captionBoxes(
   lines: readonly string[],
   masters: readonly RingNodePosition[],
@@ -46,7 +52,10 @@ function captionBoxes(
     }));
 }
 
-/** Returns the caption, or null if the ring has no slots, or if something else needs the place or the eye. */
+/**
+ * Returns the caption that explains the ring. Returns null outside a cluster, if it would overlap something,
+ * or if it would distract from an event such as a fault or a vote.
+ */
 export function ringCaptionOf(
   input: StageInput,
   { clients, pills, rays }: Pick<RingScene, 'clients' | 'pills' | 'rays'>,

@@ -13,7 +13,10 @@ import type { LabelRoom } from './shapes';
 const partNames = ['role', 'status', 'rivalry', 'count', 'keys', 'pile', 'loss', 'chip'] as const;
 export type PartName = (typeof partNames)[number];
 
-/** One way to say a part: lines of text, the text of a chip, or the sign for a loss in so many lines. */
+/**
+ * One way to show a part of a label: lines of text, the followed key's value (`chip`), or the sign for lost
+ * writes with a height of `lineCount` lines.
+ */
 export type PartWording =
   | { readonly lines: readonly LabelLine[] }
   | { readonly chip: string }
@@ -55,8 +58,8 @@ function withSize(wording: PartWording, roomWidth: number, letters: Typography):
 }
 
 /**
- * Chooses a wording for as many parts as the room holds. Every part, the most important first, gets its
- * lowest wording before any gets a better one.
+ * Chooses a wording for as many parts of a label as fit in its box. First each part, the most important
+ * first, gets the wording with the least height. Any height that is left then goes to better wordings.
  */
 function chooseWordings(parts: readonly LabelPart[], { room, extent }: LabelRoom, letters: Typography) {
   const fitting = parts.map(({ name, wordings }) => ({
@@ -83,11 +86,17 @@ function chooseWordings(parts: readonly LabelPart[], { room, extent }: LabelRoom
   return chosen;
 }
 
-/** Writes a first line that is not the role in the plain font, in which it was measured. */
+/**
+ * Marks the first line to be drawn in the plain font. This is for a label without a role, whose first line
+ * was measured in that font.
+ */
 const withPlainFirstLine = (lines: readonly LabelLine[]): LabelLine[] =>
   lines.map((line, index) => (index === 0 ? { ...line, isPlain: true } : line));
 
-/** Returns a label with its chip and its sign for a loss, or null if no part fits. */
+/**
+ * Fits the parts into a label's box. Returns the label, with the followed key's value and the sign for lost
+ * writes if it has them, or null if no part fits.
+ */
 export function fitLabelContent(
   parts: readonly LabelPart[],
   place: LabelRoom,

@@ -59,7 +59,7 @@ function roleWordings(node: NodeWithTexts, isCalm: boolean, { nodes, texts }: St
   return [...wordings, ...wrappable(plain, titles.slice(-1))];
 }
 
-/** Returns the status texts of a node with which nothing is wrong. For a master, that is its bare range. */
+/** Returns the status texts of a healthy node. For a master, the text is just its range of slots. */
 function calmStatusTexts(
   { shape, status, states, roles, namesMaster }: NodeWithTexts,
   { texts }: StageInput,
@@ -73,7 +73,7 @@ function calmStatusTexts(
   return shape.slots.includes(' ') ? [range, ...states.slice(1)] : [range];
 }
 
-/** Whether a master's number of keys is what the person is looking at. */
+/** Whether to show a master's number of keys: if it is selected, or the number matters to the headline. */
 function isCountSubject({ shape }: NodeWithTexts, { subject, deployment, nodes }: StageInput): boolean {
   if (shape.selected || subject?.message === 'migration') return true;
   const isAboutData = subject?.message === undefined || subject.message === 'sync';
@@ -94,7 +94,10 @@ const pileTones: Readonly<Record<WritePile['kind'], Tone>> = {
 const part = (name: PartName, wordings: readonly PartWording[]): LabelPart[] =>
   wordings.length > 0 ? [{ name, wordings }] : [];
 
-/** Returns a function that lists a node's data: what is `urgent`, and what is shown only if there is room. */
+/**
+ * Returns a function that lists the label parts about a node's data. The `urgent` parts come before most
+ * others, and the `optional` ones are shown only if there is room.
+ */
 function dataPartsIn(input: StageInput, chipWordingIndex: number) {
   const { data, key, texts } = input;
   const losses = lossesByServer(input);

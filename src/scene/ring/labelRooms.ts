@@ -22,7 +22,10 @@ export interface RoomSurroundings {
   readonly seats: readonly RingNodePosition[];
   readonly hasCrowns: boolean;
   readonly isUpright: boolean;
-  /** The ring (first), the crowns, the replication arrows and the other round things that a room must not touch. */
+  /**
+   * The circles that a label must not touch: the ring (first), the masters' crowns, dots along the
+   * replication arrows, and other round shapes.
+   */
   readonly circles: readonly Circle[];
   /** The circles that together cover the bordered areas of the zones. */
   readonly zoneAreas: readonly Circle[];
@@ -36,18 +39,28 @@ const STAGE_MARGIN_PX = 4;
 const ROOM_GAP_PX = 4;
 /** The distance along each axis from the middle of a node to the corner of a diagonal room, in radii. */
 const CORNER_OFFSET = 0.9;
-/** The width that buttons and arrows leave free for a role and a status, em. */
+/**
+ * The width of `LabelRoom.box` for a label beside its node, em. That box is the part of the label's space
+ * that buttons and arrows never cover. It is wide enough for a typical role and status.
+ */
 const USUAL_WIDTH_EM = 8;
 /**
- * That width for a label above or below its node, em. It is less, since a phone's button needs the gap between
- * two such labels. A longer text is an obstacle of its own.
+ * The width of `LabelRoom.box` for a label above or below its node, em. It is narrower, since on a phone a
+ * button needs the gap between two such labels. A text that is wider than the box counts as a separate
+ * obstacle.
  */
 const USUAL_CENTRED_WIDTH_EM = 4.5;
 
-/** Returns the distance between a node and its label, px. The suspicion arcs need that space. */
+/**
+ * Returns the distance between a node and its label, px. It leaves space for the arcs that show who suspects
+ * the node.
+ */
 const labelGapFor = (r: number): number => 4 + r * 0.4;
 
-/** Whether a room is on the stage, touches nothing, and is nearer to its own node than to any other. */
+/**
+ * Whether a label's box (`room`) is on the stage, touches nothing, and is nearer to its own node than to any
+ * other.
+ */
 function isRoomFree(
   room: Box,
   seat: RingNodePosition,
@@ -95,8 +108,8 @@ function labelRoomAt({ room, anchor, verticalAnchor }: RoomPlace, { facts, line 
 export const anchorShares: Readonly<Record<TextAnchor, number>> = { start: 0, middle: 0.5, end: 1 };
 
 /**
- * Lists the places of a room around its node, the best first: outside, below or above, and inside. On an
- * upright ring, outside is above or below.
+ * Lists the candidate boxes for a node's label, the best first: on the side away from the ring, below or
+ * above, and on the side towards the ring. With `isUpright`, the side away from the ring is above or below.
  */
 function placesAround(
   seat: RingNodePosition,
@@ -152,7 +165,7 @@ function placesAround(
   ];
 }
 
-/** Returns a room of this size at the first free side of a node, or null if it fits on none. */
+/** Returns a label box of this size at the first free side of a node, or null if it fits on no side. */
 export function roomBeside(
   seat: RingNodePosition,
   size: RoomSize,
@@ -174,8 +187,8 @@ export function roomBeside(
 }
 
 /**
- * The sizes to which rooms grow, one after the other, in em and in lines. Every room gets each size before
- * any gets the next.
+ * The sizes to which the labels' boxes grow in turn, in em and in lines. Every box tries to reach a size
+ * before any box goes on to the next.
  */
 const growthStages = [
   { width: 7.2, lines: 1 },
@@ -186,10 +199,13 @@ const growthStages = [
   { width: 14, lines: 6 },
   { width: 19, lines: 6 },
 ];
-/** The step by which a room grows, in em or in lines. */
+/** The step by which a label's box grows, in em or in lines. */
 const GROWTH_STEP = 0.25;
 
-/** Returns the room one step nearer to a size, with its anchor unmoved. Null if it has that size. */
+/**
+ * Returns a label's box grown by one `step` towards `size`, with its anchor unmoved. Null if it has that
+ * size.
+ */
 function nextRoom({ room, anchor, verticalAnchor }: LabelRoom, size: RoomSize, step: RoomSize): Box | null {
   const wider = Math.min(step.width, size.width - (room.right - room.left));
   const taller = Math.min(step.height, size.height - (room.bottom - room.top));
@@ -204,7 +220,10 @@ function nextRoom({ room, anchor, verticalAnchor }: LabelRoom, size: RoomSize, s
   };
 }
 
-/** Lets all rooms grow in turns, away from their anchors, until they meet something. */
+/**
+ * Grows the labels' boxes in turns, away from their anchors, until each meets an obstacle or has its full
+ * size.
+ */
 export function growRooms(reserved: LabelRooms, around: RoomSurroundings): LabelRooms {
   const { facts, line } = around.type;
   const rooms = new Map(reserved);

@@ -19,7 +19,10 @@ const ARROW_DOT_SPACING_PX = 10;
 /** The radius that labels leave free around a ring without a track, in ring radii. */
 const RING_CLEARANCE = 1.08;
 
-/** Whether the ring has a track for bus messages. In a smaller world, messages are arrows instead. */
+/**
+ * Whether the ring has a track, the circle around it on which bus messages travel. A world with few nodes has
+ * none, and shows messages as arrows.
+ */
 export const hasTrack = ({ nodes, deployment }: RingLayoutRequest): boolean =>
   nodes.length > MAX_NODES_WITH_MESSAGES && (deployment === 'cluster' || deployment === 'sentinel');
 

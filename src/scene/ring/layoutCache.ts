@@ -51,14 +51,15 @@ export const createLayoutCache = (): RingLayoutCache => ({
 });
 
 /**
- * The largest angle (radians) between a node and its slots. A spoke that reached further round the ring would
- * cross it.
+ * The largest angle (radians) between a node and its slots. At a larger angle, the line from the node to its
+ * slots would cross the ring.
  */
 const MAX_SPOKE_ANGLE = 0.9;
 
 /**
  * Whether every node is still near its shard's slots. While slots move, nodes keep their places as long as
- * this holds; otherwise they would wander round the ring. A paused picture has no such memory.
+ * this is true, so that they do not wander round the ring. While paused, the places are always computed
+ * afresh.
  */
 const areNearTheirSlots = (nodes: readonly NodeView[], angles: NodeAngles, slotArcs: SlotArcs): boolean =>
   nodes.every((node) => {
@@ -94,7 +95,10 @@ function notableNodes({ nodes, selection, whatIf, subject, data, key }: StageInp
     .map(({ name }) => name);
 }
 
-/** Returns the notable nodes, and the first few of them that the headline is about or that have lost writes. */
+/**
+ * Returns the nodes that most need a label (`notable`). `alwaysLabelled` has those among the first few that
+ * the headline is about or that have lost writes.
+ */
 function labelPriorities(input: StageInput): Pick<RingLayoutRequest, 'notable' | 'alwaysLabelled'> {
   const notable = notableNodes(input);
   const alwaysLabelled = notable
@@ -122,10 +126,16 @@ function updateAngles(cache: RingLayoutCache, { deployment, nodes, ring, playing
   cache.arrangement = null;
 }
 
-/** The least size of an upright ring, relative to the round one. Its labels are calmer, which is worth a little. */
+/**
+ * The smallest radius at which the upright arrangement (nodes only above and below the ring) is used,
+ * relative to the round one. Its tidier labels are worth a slightly smaller ring.
+ */
 const MIN_UPRIGHT_SCALE = 0.9;
 
-/** Stands the ring upright on the playground's tall stage of a phone. Figures and lessons keep it round. */
+/**
+ * Chooses how nodes are arranged. For a small cluster on the playground's tall stage of a phone, they go only
+ * above and below the ring, if they fit. Otherwise, as in figures and lessons, they go all around it.
+ */
 function chooseArrangement(request: RingLayoutRequest, { isPlayground }: StageInput): RingArrangement {
   const { deployment, nodes, width, height, angles } = request;
   const round = { geometry: chooseRingGeometry(request), angles };

@@ -11,7 +11,10 @@ import type { RingNodePosition } from './shapes';
 
 export type NodeAngles = ReadonlyMap<string, number>;
 
-/** The largest angle for one node, in radians. With it, two members of a shard are 34° apart. */
+/**
+ * The largest angle of the circle that is allotted to one node, in radians. At this angle, two members of a
+ * shard are 34° apart.
+ */
 const MAX_ANGLE_PER_NODE = 0.742;
 /** The share of a node's angle that separates members of one shard. The rest is left between shards. */
 const WITHIN_SHARD_SPACING = 0.8;
@@ -98,8 +101,9 @@ function packAngles(wanted: readonly number[], minGaps: readonly number[]): numb
 const sum = (numbers: readonly number[]): number => numbers.reduce((all, number) => all + number, 0);
 
 /**
- * Returns the distance between the middles of two neighbouring shards, in nodes, given their numbers of
- * members. A small shard stays far enough from a large one that each replica is nearest to its own master.
+ * Returns the distance between the middles of two neighbouring shards with `members` and `next` nodes. The
+ * unit is the angle allotted to one node. A small shard stays far enough from a large one that each replica
+ * is nearest to its own master.
  */
 function shardDistance(members: number, next: number): number {
   const offCentre = (count: number): number => (count % 2 === 0 ? WITHIN_SHARD_SPACING / 2 : 0);
@@ -149,7 +153,10 @@ export function clusterAngles(nodes: readonly NodeView[], slotArcs: SlotArcs): N
   );
 }
 
-/** Returns the replicas of other replicas. The first server is always on top, so it is left out. */
+/**
+ * Returns the replicas whose master is itself a replica. The server with the lowest index is ignored, since
+ * it is always drawn at the top.
+ */
 export function chainedReplicas(nodes: readonly NodeView[]): ServerView[] {
   const others = nodes
     .filter(isServer)
@@ -160,8 +167,9 @@ export function chainedReplicas(nodes: readonly NodeView[]): ServerView[] {
 }
 
 /**
- * Orders servers so that a replica of a replica is beyond its master, as seen from the first server. Anywhere
- * else, its arrow would run against another one.
+ * Orders servers around the circle so that a replica of a replica follows its own master, on the side away
+ * from the first server. Anywhere else, its replication arrow would overlap another in the opposite
+ * direction.
  */
 function withChains(servers: readonly ServerView[]): readonly ServerView[] {
   const chained = chainedReplicas(servers);

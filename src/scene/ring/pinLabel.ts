@@ -34,7 +34,10 @@ function boxesAtPin(angle: number, width: number, hasHead: boolean, { layout, ty
   return hasHead ? [boxAt(geometry.ring + gapsPx.head, 1), atFoot] : [atFoot];
 }
 
-/** Returns the pin's label, or null if there is no pin or no free place, or if a failure needs the eye. */
+/**
+ * Returns the label of the pin that marks a slot on the ring. Returns null if there is no pin or no free
+ * place, or if the label would distract from an event such as a cut or a vote.
+ */
 export function pinLabelOf(
   input: StageInput,
   scene: PinSurroundings,

@@ -57,10 +57,13 @@ export const PILL_CLEARANCE_PX = 5;
  */
 const paddingOf = ({ mono, least }: FontSizes): number => mono * (least || mono <= 12 ? 0.35 : 0.85);
 
-/** The costs of a place, in px by which a pill might reach over the ring instead. */
+/** The penalties for a position of the reply's label. A penalty of 1 equals 1 px of overlap with the ring. */
 const costs = { onOtherRay: 60, onOwnRay: 30, perPxFromRay: 0.05 };
 
-/** Lists the middles of the places for a pill: below and above the card, centred or shifted, and beside it. */
+/**
+ * Lists the candidate centres for the reply's label: below and above the client's card, centred or shifted,
+ * and beside the card.
+ */
 function placesAround(card: Box, width: number, height: number): Point[] {
   const { left, right, top, bottom } = padBox(card, PILL_CLEARANCE_PX + 1);
   const middle = { x: (left + right) / 2, y: (top + bottom) / 2 };
@@ -82,8 +85,8 @@ export interface ReplySurroundings {
 }
 
 /**
- * Returns the best place for a pill of this size, or null if each would cover a node, a label or a button. It
- * prefers to be clear of the rays, and inside the ring.
+ * Returns the best centre for a reply's label of this size, or null if every candidate would cover a node, a
+ * label or a button. Positions that are clear of the request's arrows and inside the ring are preferred.
  */
 function bestPlace(
   { card, ray, rays }: ReplySurroundings,
@@ -109,8 +112,8 @@ function bestPlace(
 }
 
 /**
- * Returns the pill for the first wording that fits, or null if none does. A reply is left out rather than
- * truncated; its ray still has its colour.
+ * Returns the reply's label (pill) with the first of `wordings` that fits, or null if none does. A reply is
+ * left out rather than truncated, since the colour of its arrow still shows the result.
  */
 export function placeReplyPill(
   wordings: readonly (readonly string[])[],

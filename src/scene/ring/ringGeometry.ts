@@ -31,7 +31,7 @@ export interface RingLayoutRequest {
   readonly hasAddButton: boolean;
   /** The names of the nodes that get a label first when there is no room for all. */
   readonly notable: readonly string[];
-  /** Those of the notable nodes whose label may even lie on the ring. */
+  /** The nodes of `notable` that get a label even if it has to cover the ring. */
   readonly alwaysLabelled: readonly string[];
 }
 
@@ -39,7 +39,10 @@ export interface RingLayoutRequest {
 const INNER_RADIUS = 0.83;
 const trackSize = { middle: 1.19, half: 0.023 };
 const defaultSizes: RelativeRadii = { nodes: 1.484, master: 0.148, replica: 0.11 };
-/** An upright ring has no track, so its nodes stand closer, unless tags need the gap. */
+/**
+ * The sizes with `isUpright`. Such a ring has no track for bus messages, so its nodes stand closer to it,
+ * unless zone or host tags need the gap.
+ */
 const uprightSizes: RelativeRadii = { nodes: 1.41, master: 0.17, replica: 0.135 };
 const uprightSizesWithTags: RelativeRadii = { ...uprightSizes, nodes: 1.52 };
 const NODES_TO_TRACK = defaultSizes.nodes - trackSize.middle - trackSize.half;
@@ -70,8 +73,9 @@ const minDrawingRadius: Readonly<Record<Deployment, number>> = {
 };
 
 /**
- * Returns those of the directions right, down and left (in radians) that lie between two adjacent servers.
- * Their arrow runs along the circle of the nodes, and needs room there.
+ * Returns the directions (radians), out of right, down and left, that lie between two adjacent servers. The
+ * replication arrow between those servers runs along the circle of the nodes, and needs room in that
+ * direction.
  */
 function arrowBulgeAngles({ nodes, angles }: RingLayoutRequest): number[] {
   const clockwise = nodes
@@ -203,8 +207,8 @@ const UPRIGHT_PADDING_PX = 5;
 const LABEL_BELOW = 1.4;
 
 /**
- * Returns the geometry of an upright ring, whose nodes leave `labelHeight` px free above and below them.
- * `shrunk` scales the largest ring that does.
+ * Returns the geometry of a ring whose nodes are all above or below it, with `labelHeight` px free beyond
+ * them for labels. The ring is the largest that fits, scaled by `shrunk`.
  */
 export function uprightGeometryOf(
   request: RingLayoutRequest,

@@ -5,10 +5,10 @@ import { normalizeAngle, turnTo } from '../diagram/geometry';
 import type { NodeView } from '../diagram/input';
 import type { NodeAngles } from './nodePositions';
 
-/** The angle between neighbouring nodes, in radians: the usual one, and the least that leaves room for an arrow. */
+/** The preferred angle between neighbouring nodes, in radians. `MIN_STEP` is the least that fits an arrow. */
 const USUAL_STEP = 0.56;
 const MIN_STEP = 0.42;
-/** How far a shard may move from the middle of its slots, as a share of the way to their end. */
+/** How far a shard may move from the middle of its slots, as a share of half the arc of an average shard. */
 const MAX_SHIFT_SHARE = 0.8;
 
 interface ShardRow {

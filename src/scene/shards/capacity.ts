@@ -19,8 +19,8 @@ const initialCapacity = (kind: GaugeKind, { data }: StageInput): number =>
     : parseMemorySize(data?.initialMaxmemory ?? '');
 
 /**
- * Returns the length of a server's gauge as a share of its room. If the capacity has grown, `oldLimit` is the
- * share at which the gauge ended at first. All gauges of one kind have one scale.
+ * Returns the length of a server's gauge as a share of the available width. If the server's capacity has
+ * grown, `oldLimit` is the share that marks its initial capacity. All gauges of one kind use the same scale.
  */
 export function gaugeLength(kind: GaugeKind, node: ServerView, { input, layout }: ShardsSceneRequest) {
   const initial = initialCapacity(kind, input) || 0;

@@ -5,21 +5,27 @@ import type { Point } from '../diagram/geometry';
 import { cardOf, isClearTo } from './cards';
 import type { NodeCard, ShardsLayout } from './shapes';
 
-/** The height of a lane in em: with one track for arrows (`narrow`), and with two (`wide`). */
+/**
+ * The height of a lane (the gap between two rows of cards) in em: `narrow` fits one horizontal arrow, and
+ * `wide` fits two.
+ */
 export const LANE_EM = { narrow: 1.9, wide: 3 } as const;
-/** The distance between two tracks, and between their ends at one card, in em. */
+/** The distance between two parallel arrows in a lane, and between their ends at one card, in em. */
 const TRACK_SPACING_EM = 1;
 /** The distance of an arrow's end from the middle of its card's edge, as a share of the card's width. */
 const PORT_OFFSET = 0.12;
 
 export interface LaneRoute {
-  /** The corners of the route, from the spoke to the hub. */
+  /** The corners of the route, from the spoke to the hub. `laneRoute` explains these two ends. */
   readonly points: readonly Point[];
   /** The two ends of its horizontal part. The first is on the spoke's side. */
   readonly run: readonly [Point, Point];
 }
 
-/** Returns the row below which the route runs: the lane beside the hub, on the side of the spoke. */
+/**
+ * Returns the row of cards below which the route runs. The route takes the lane next to the `hub` card, on
+ * the side of the `spoke` card.
+ */
 function laneRowOf(spoke: NodeCard, hub: NodeCard, { cards }: ShardsLayout): number {
   const isLastOfSeveral = hub.row > 0 && cards.every(({ row }) => row <= hub.row);
   return spoke.row < hub.row || (spoke.row === hub.row && isLastOfSeveral) ? hub.row - 1 : hub.row;
@@ -74,9 +80,9 @@ function portsOf(spoke: NodeCard, hub: NodeCard, isSecondTrack: boolean, { em, z
 }
 
 /**
- * Returns the route between two nodes, or null if one has no card. The `hub` is the node at which several
- * arrows meet, such as a candidate. In a wide lane, the hub's neighbours have one track, and all others share
- * the second.
+ * Returns the route between two nodes, or null if either has no card. The hub is the node at which several
+ * arrows meet, such as a candidate, and the spoke is the other end. In a wide lane, arrows from the hub's
+ * neighbours run at one height, and all others at a second.
  */
 export function laneRoute(spokeName: string, hubName: string, layout: ShardsLayout): LaneRoute | null {
   const spoke = cardOf(spokeName, layout);

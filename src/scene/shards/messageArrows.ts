@@ -40,8 +40,9 @@ const crossingsAt = (y: number, reach: number, lines: readonly (readonly Point[]
   );
 
 /**
- * Returns a label in the first stretch of the route's horizontal part that is long enough and free. The
- * `lines` divide that part into stretches.
+ * Places a label with `text` on the horizontal part of an arrow's route. The label lies between the points at
+ * which other `lines` cross that part, and overlaps none of the `taken` boxes. Returns the first such place
+ * from the route's start, or null if there is none.
  */
 function labelOn(
   { run: [start, end] }: LaneRoute,
@@ -69,8 +70,9 @@ function labelOn(
 }
 
 /**
- * Returns the labels of arrows that say the same, in the longest wording that fits on all of them. A label may
- * cover a replication link or a channel of requests only if it has no other place, and a failure report is left out instead.
+ * Returns a label or null for each arrow of a `group` with the same text. It uses the longest wording that
+ * fits on as many arrows as possible. A label may cover a replication link or the path of requests only if it
+ * has no other place. A failure report gets no label in that case.
  */
 function labelsOf(
   group: readonly RoutedMessage[],
@@ -96,8 +98,8 @@ function labelsOf(
 }
 
 /**
- * Leaves out each failure report that would run along another arrow. The suspect's label counts them all.
- * If two nodes send each other the same message in one lane, only the first arrow is kept.
+ * Leaves out each failure report that would run along another arrow; the suspected node's label still counts
+ * every report. If two nodes send each other the same message in one lane, only the first arrow is kept.
  */
 function withoutCrowdedArrows(all: readonly RoutedMessage[]): RoutedMessage[] {
   const kept: RoutedMessage[] = [];

@@ -33,7 +33,10 @@ export function refusalWidth(maxWidth: number, request: ShardsSceneRequest): num
   return widths.find((width) => width <= maxWidth) ?? 0;
 }
 
-/** Returns the pill at one end of a span, in the longest wording that fits, or an empty list if none does. */
+/**
+ * Returns the reply's label (pill) at one end of a horizontal span, in the longest wording that fits, or an
+ * empty list if none does.
+ */
 function pillIn(
   { left, right }: Span,
   end: keyof Span,
@@ -76,8 +79,8 @@ function crossingsOf(ray: RayShape, top: number, bottom: number, { type }: Shard
 }
 
 /**
- * Returns the reply pill above the card of the server that has replied, or an empty list if there is no room.
- * Under heavy traffic, that room belongs to the queues.
+ * Returns the reply's label (pill) above the card of the server that has replied, or an empty list if there
+ * is no room. Under heavy traffic the list is always empty, since the request queues are drawn there.
  */
 export function pillAtServer(
   callout: RayCallout,

@@ -1,9 +1,12 @@
 // Lists the places that a card of the Shards view can reserve for its squares.
 // Boundary: all lengths are in em of a label. heights.ts chooses among the places.
 
-/** The distance from one square to the next: the usual one, and those for cards with more or less room. */
+/**
+ * The distance between neighbouring squares, which stand for a server's keys. `usual` is the default, and the
+ * others are for cards with more or less room.
+ */
 export const SQUARE_PITCH_EM = { large: 0.95, usual: 0.65, small: 0.45, tiny: 0.34 } as const;
-/** The largest number of squares with which a server's planned keys are drawn. */
+/** The largest number of squares that are drawn for the keys that a server is expected to hold. */
 export const USUAL_SQUARE_COUNT = 80;
 /** The space below a band of squares. */
 export const SQUARE_BAND_MARGIN_EM = 0.45;
@@ -16,7 +19,7 @@ const MAX_BAND_ROWS = 6;
 export interface SquareRoom {
   /** Whether the squares are in a band below the card's header, beside its label, or left out. */
   readonly place: 'band' | 'beside' | 'none';
-  /** The height that they add to each card. */
+  /** The height that the squares add to each card. */
   readonly height: number;
 }
 
@@ -42,7 +45,7 @@ export function maxBandHeight(needs: SquareNeeds): number {
   return band(rowsFor(needs, pitch), pitch).height;
 }
 
-/** Returns the places for the squares of a card, best first. The first holds all of them. */
+/** Returns the places in a card at which its squares can go, the best first. The first fits all squares. */
 export function squareRooms(needs: SquareNeeds): SquareRoom[] {
   const { small, tiny } = SQUARE_PITCH_EM;
   const beside: SquareRoom[] =

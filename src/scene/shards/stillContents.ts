@@ -41,7 +41,10 @@ function keyLinesOf(server: ServerKeys, width: number, request: ViewLayoutReques
   return lines;
 }
 
-/** Returns the width in em at which each card has its keys in one line, or Infinity if a card needs all it can get. */
+/**
+ * Returns the card width in em at which every card fits its keys in one line. Returns Infinity if cards
+ * should be as wide as possible: in a moving picture, with many keys, or under heavy traffic.
+ */
 export function sufficientCardWidth(request: ViewLayoutRequest): number {
   const { isStill, data } = request.input;
   if (!isStill || !data?.placement || data.placement.hasManyKeys || data.isHeavy) return Infinity;
@@ -54,7 +57,10 @@ export function sufficientCardWidth(request: ViewLayoutRequest): number {
   return Math.max(widthsInEm.header, ...lineWidths);
 }
 
-/** Returns the number of squares and the largest number of lines of keys that a card of this width (px) is for. */
+/**
+ * Returns how many squares and lines of keys a card of this width (px) must have room for. A still picture
+ * needs only what its fullest card holds.
+ */
 export function cardCapacity(width: number, request: ViewLayoutRequest) {
   const placement = request.input.isStill && request.input.data?.placement;
   if (!placement) return { squareCount: USUAL_SQUARE_COUNT, maxKeyLines: Infinity };

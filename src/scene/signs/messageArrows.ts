@@ -68,7 +68,10 @@ const LABEL_GAP_EM = 0.4;
 /** How much of an arrow's line should stay visible beside its text, em. */
 const MIN_VISIBLE_LINE_EM = 3;
 const MAX_ARROWS_TO_RETRY = 4;
-/** How many arrows of a kind a crowded stage draws. The arcs around the suspected node count all of them. */
+/**
+ * The maximum number of arrows of each kind on a crowded stage. The arcs around the suspected node still
+ * count every message.
+ */
 const maxArrowsInCrowd: Partial<Record<ArrowMessage['kind'], number>> = { noAnswer: 2, report: 1 };
 
 function samplePath(path: Path): Circle[] {
@@ -81,7 +84,7 @@ function samplePath(path: Path): Circle[] {
 
 const crosses = (dots: readonly Circle[], box: Box): boolean => dots.some((dot) => touchesCircle(box, dot));
 
-/** Whether the middle of a line lies on one of these boxes anywhere. */
+/** Whether the centre line of a path passes through any of these boxes. */
 const runsThrough = (path: Path, boxes: readonly Box[]): boolean =>
   samplePath(path).some((dot) => boxes.some((box) => touchesCircle(box, { ...dot, r: 0.5 })));
 
@@ -137,7 +140,10 @@ const isOneTooMany = ({ kind }: ArrowMessage, { scene, placed }: ArrowSurroundin
   placed.filter((arrow) => arrow.kind === kind && !arrow.isLeftOut).length >=
     (maxArrowsInCrowd[kind] ?? Infinity);
 
-/** Whether a failure report only mirrors one that is drawn. The second would have to cross the ring. */
+/**
+ * Whether the same failure report is already drawn in the opposite direction. A second arrow would have to
+ * cross the ring.
+ */
 const isMirroredReport = ({ kind, from, to, about }: ArrowMessage, { placed }: ArrowSurroundings): boolean =>
   kind === 'report' &&
   placed.some(
@@ -233,8 +239,8 @@ function placeInTurn(messages: readonly ArrowMessage[], room: ArrowSurroundings)
 }
 
 /**
- * Positions all arrows. The first may take the only good position of another, so a small number of them is
- * also tried in reverse order, and with shorter texts.
+ * Positions all arrows, one after the other. An early arrow may take the only good position of a later one.
+ * So with only a few arrows, the reverse order and shorter texts are tried too.
  */
 function placeAll(messages: readonly ArrowMessage[], room: ArrowSurroundings): ArrowSurroundings['placed'] {
   if (messages.length < 2 || messages.length > MAX_ARROWS_TO_RETRY) return placeInTurn(messages, room).placed;

@@ -10,7 +10,10 @@ import type { Layers } from '../draw/layers';
 
 type SignShapes = Pick<StageState, 'streams' | 'arrows' | 'scene'>;
 
-/** Returns what stands out in the picture while all else is drawn fainter, or null. */
+/**
+ * Returns what is emphasized while the rest of the picture is dimmed: the message arrows, the cluster bus
+ * links (`mesh`), or nothing (null).
+ */
 export const focusOf = ({ arrows, scene }: SignShapes): 'arrows' | 'mesh' | null =>
   arrows.length > 0 ? 'arrows' : scene?.mesh?.length ? 'mesh' : null;
 

@@ -37,7 +37,7 @@ export interface StageState<L extends Layout = Layout, S extends Scene<L> = Scen
   readonly place: (request: ViewLayoutRequest) => L;
   size: { readonly width: number; readonly height: number };
   scene: S | null;
-  /** The routes of the scene's streams, by server. They are kept for as long as the scene stays the same. */
+  /** The route of the request dots to each server, by name. The routes are cached until the scene changes. */
   readonly courses: Map<string, StreamCourse | null>;
   streams: readonly StreamShape[];
   arrows: readonly ArrowShape[];
@@ -79,8 +79,8 @@ export const createStageState = <L extends Layout, S extends Scene<L>>(
 const METRICS_THROTTLE_MS = 240;
 
 /**
- * The minimum wall time between two such redraws while a node's countdown runs. It is not used with many
- * nodes, whose scene is slow to make.
+ * Replaces `METRICS_THROTTLE_MS` while a node shows a countdown. It is not used with many nodes, whose scene
+ * is slow to make.
  */
 const COUNTDOWN_THROTTLE_MS = 60;
 
@@ -93,8 +93,8 @@ export const sameSettings = ({ settings: a }: StageInput, { settings: b }: Stage
   a.theme === b.theme && a.heartbeats === b.heartbeats && a.reducedMotion === b.reducedMotion;
 
 /**
- * Returns a comparison key for the piles of writes that also have a counter on the page. Those are not
- * throttled, so that the two agree.
+ * Returns a string that changes with the counts of at-risk and lost writes. The page also shows these in a
+ * counter, so their redraw is not throttled, and the two always agree.
  */
 const countedPilesKey = ({ data }: StageInput): string => JSON.stringify([data?.atRisk, data?.lost]);
 
@@ -197,8 +197,8 @@ export function updateStageState<L extends Layout, S extends Scene<L>>(
 }
 
 /**
- * Updates the streams of requests and the arrows of messages. With `continuesLast`, the picture follows on
- * from the previous one, so they may keep their positions.
+ * Updates the streams of request dots and the arrows of messages. `continuesLast` says that playback has gone
+ * on from the previous picture with the same layout, so that dots and arrows may keep their positions.
  */
 function placeSigns<L extends Layout, S extends Scene<L>>(
   staging: StageState<L, S>,

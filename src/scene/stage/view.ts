@@ -39,7 +39,7 @@ export interface Backdrop<S extends Scene = Scene> {
 
 export interface StageView<L extends Layout = Layout, S extends Scene<L> = Scene<L>> {
   readonly name: StageViewName;
-  /** Returns the data that the view needs from the worker besides the usual frame. */
+  /** Returns the extra data that the view needs the worker to add to each frame. */
   wants?(layout: L): DataWanted;
   /**
    * Creates the view's layout function. That function returns the same object for as long as nothing moves.
@@ -84,8 +84,8 @@ export interface StageView<L extends Layout = Layout, S extends Scene<L> = Scene
   /** Returns the names of the zones and hosts that the scene shows with a box, a border or a tag. */
   placesShown?(scene: S): readonly string[];
   /**
-   * Returns the stage's height in a bare figure, px, which is the same at every width. web/player/bareFigure.ts has
-   * the same numbers.
+   * Returns the stage's height in a small figure between paragraphs (`isBare`), px. It is the same at every
+   * width. web/player/bareFigure.ts has the same numbers.
    */
   bareHeight(
     world: Pick<StageInput, 'nodes' | 'deployment' | 'data'> & {

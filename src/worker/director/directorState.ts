@@ -10,7 +10,7 @@ export interface Director {
   situation: Situation;
   /** The playback speed to accelerate to between slow-motion holds. It is chosen once for each wait. */
   cruisePace: number;
-  /** Whether the run is waiting for something that will come. */
+  /** Whether the run is waiting for an expected event, such as the end of a timeout. */
   isWaiting: boolean;
   /** The instant at which play will pause (virtual µs), or Infinity. */
   pauseAt: number;
@@ -18,7 +18,10 @@ export interface Director {
   calmPace: number;
   /** The number of the note at which playback is in slow motion (the current hold), or 0 for none. */
   holdNote: number;
-  /** The wall ms that the current hold's note asked for. Only a note that asks for more replaces it. */
+  /**
+   * The duration of slow motion (wall ms) that the note `holdNote` asked for. Only a note that asks for a
+   * longer one replaces it.
+   */
   holdWeight: number;
   /** The wall ms of slow motion that are left in the current hold. */
   holdLeftMs: number;
@@ -39,14 +42,11 @@ export interface Director {
    * slow motion.
    */
   promoted: string | null;
-  /**
-   * Whether the current story, which began with the user's last action, includes a user's command. Its
-   * redirects are worth slow motion.
-   */
+  /** Whether the user's last action was a command, or led to one. Redirects then get slow motion. */
   hasUserCommand: boolean;
   /**
-   * The note types that have caused slow motion since the user's last action, each alone and with the process
-   * that it was about.
+   * The note types that have caused slow motion since the user's last action. Each is listed twice: alone,
+   * and combined with the name of the process that the note was about.
    */
   readonly heldTopics: Set<string>;
   /** The total wall ms for which the director has run. */
@@ -61,8 +61,8 @@ export interface Director {
   headlineAgeMs: number;
   hasWorkload: boolean;
   /**
-   * Whether the run plays in real time, so that load can be felt. The director then changes the pace only for
-   * a failover.
+   * Whether the run plays in real time, so that the user sees load at its true rate. The director then
+   * changes the speed only for a failover.
    */
   isRealTime: boolean;
   tourBudget: TourBudget | null;

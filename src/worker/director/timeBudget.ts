@@ -4,7 +4,8 @@ import type { Action, Note, TimedAction } from '../../engine/record';
 import { makesCluster } from '../../runs/timeline/growth';
 
 /**
- * The wall ms for which a script's headline plays at the usual pace. After that, the speed keeps doubling.
+ * The wall ms for which a scenario's script plays at normal speed after a new headline. After that, the speed
+ * doubles every `DOUBLING_MS`.
  */
 const READING_MS = 2800;
 const DOUBLING_MS = 250;
@@ -31,8 +32,8 @@ const headlineNoteTypes: ReadonlySet<Note['type']> = new Set([
 ] as const);
 
 /**
- * Whether a note that causes a hold also brings a new headline. A promotion's headline stays until the next
- * action.
+ * Whether a note that causes slow motion also changes the headline. Once a node has been `promoted`, only
+ * another promotion does, since a promotion's headline stays until the next action.
  */
 export const bringsHeadline = ({ type }: Note, promoted: string | null): boolean =>
   promoted === null ? headlineNoteTypes.has(type) : type === 'promoted';
@@ -41,8 +42,8 @@ export const bringsHeadline = ({ type }: Note, promoted: string | null): boolean
 export const isCommandOrReply = ({ type }: Note): boolean => type === 'command' || type === 'reply';
 
 /**
- * The time budget of a tour's event. The director sets the pace for `directedMs` of wall time, and the rest
- * plays at a constant pace in `restMs`.
+ * The time budget of a tour's event. The director chooses the speed for the first `directedMs` of wall time.
+ * The rest of the event then plays at a constant speed, and takes `restMs`.
  */
 export interface TourBudget {
   directedMs: number;

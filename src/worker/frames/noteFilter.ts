@@ -24,8 +24,8 @@ const worldChangingNoteTypes: ReadonlySet<NoteType> = new Set([
 const LATEST_COMMAND_KEY = 'latest command';
 
 /**
- * Clears the counts of shown notes. It keeps the entries for a conversion, a user's command and a node that
- * refuses requests, since these may end later.
+ * Clears the counts of shown notes. It keeps the entries that track something still in progress: a
+ * `make-cluster` conversion, a user's command, and a node that refuses requests.
  */
 function forgetTopics(counts: Map<string, number>): void {
   for (const key of counts.keys())
@@ -129,8 +129,8 @@ function isLateVote({ type, process }: Note, counts: Map<string, number>): boole
 }
 
 /**
- * Returns the key by which repeated notes are counted: notes with one topic say the same to a reader. The
- * topic must include everything that a chapter names or distinguishes.
+ * Returns the key by which repeated notes are counted. Notes with the same key mean the same to a reader. The
+ * key must include every detail that a chapter names or distinguishes.
  */
 function topicOf(note: Note, command: number): string {
   switch (note.type) {

@@ -6,7 +6,9 @@ import type { DataView, DataWanted, PlacementReader, Simulation, Survey, TileRea
 /** The optional data that a view wants in frames, with the stateful readers for it. */
 export interface OptionalData {
   wanted: DataWanted;
-  /** The readers are created at their first use, since their code is optional. */
+  /**
+   * Each reader is created at its first use, since its code is in a part of the engine that loads on demand.
+   */
   readTiles: TileReader | null;
   readPlacement: PlacementReader | null;
   /** The wall ms of play since the data was last read. It is Infinity after a pause or a jump. */

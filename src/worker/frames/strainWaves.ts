@@ -4,11 +4,11 @@ import { inOrder } from '../../engine/names';
 import type { Strain } from '../../engine/survey/view';
 
 export interface StrainWave extends Pick<Strain, 'kind' | 'from' | 'hotKey'> {
-  /** The affected servers, in the order in which their strain began. */
+  /** The affected servers, in the order in which their overload or evictions began. */
   readonly nodes: string[];
 }
 
-/** A strain that begins more than this long after a wave's start begins a new wave. */
+/** Overloads or evictions are grouped into one `StrainWave` if they begin within this time of the first. */
 const WAVE_WINDOW_US = 4_000_000;
 
 export function strainWavesOf(

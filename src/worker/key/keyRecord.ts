@@ -31,18 +31,21 @@ export interface OwnWrite {
   /** Whether the reply was OK, and not a number or a value. */
   readonly isOk: boolean;
   /**
-   * The positions by which the ledger identifies the write: on each target of MIGRATE, latest first, and
-   * where it was acknowledged.
+   * The servers and replication offsets that identify the write in the engine's `Ledger` of acknowledged
+   * writes: on each target of MIGRATE, the latest first, and on the server that acknowledged it.
    */
   readonly places: readonly WritePosition[];
   /** The number, instant and causes of the note with which the reply arrived. It is null until then. */
   readonly answered: Pick<Note, 'n' | 'at' | 'causes'> | null;
   /**
-   * Set if a script made the write and then failed. An error acknowledges nothing, so the ledger does not
-   * know the write.
+   * Set if a script made the write and then failed. The client got an error, so the write is not in the
+   * engine's `Ledger` of acknowledged writes.
    */
   readonly failure?: { readonly client: string; readonly error: string };
-  /** The restart of the master of a failed script's write. It is set until the master has loaded its data. */
+  /**
+   * For a failed script's write: the note of its master's restart. It is set until the master has loaded its
+   * data.
+   */
   readonly restart?: Pick<Note, 'n' | 'at' | 'process'>;
   /** Whether the key now has a master that lacks the failed script's write. */
   readonly isUndone?: boolean;
@@ -109,7 +112,7 @@ export type RunReader = Pick<Simulation, 'read' | 'now'>;
 
 /**
  * Whether a server's copy is exactly as the write left it, including its time to live. A deletion counts only
- * on a server that claims the key, since other shards lack the key anyway.
+ * on a server that acts as the key's master (`claims`), since other shards lack the key anyway.
  */
 export function hasWrite({ stored, claims }: KeyCopy, write: OwnWrite): boolean {
   if (!stored || !write.stored) return stored === write.stored && claims;

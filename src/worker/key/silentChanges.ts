@@ -7,8 +7,8 @@ import type { KeyRecord, OwnWrite, OwnWrites, RunReader } from './keyRecord';
 import { shortValue } from './values';
 
 /**
- * Returns the expiry event of a write, or null unless the key's master kept the write until its time to live
- * ended.
+ * Returns the expiry event of a write whose time to live has ended. Returns null if it has not ended, or if
+ * the key's master did not keep the write until then.
  */
 function expiryOf(write: OwnWrite, now: number): KeyExpiry | null {
   const { stored, movedUntil, answered } = write;
@@ -20,7 +20,8 @@ function expiryOf(write: OwnWrite, now: number): KeyExpiry | null {
 }
 
 /**
- * Returns the eviction event of a write, or null unless a master evicted it before its time to live ended.
+ * Returns the eviction event of a write that a master evicted before its time to live ended. Returns null
+ * otherwise, or if the eviction is already recorded.
  */
 function evictionOf(key: string, write: OwnWrite, run: RunReader): KeyEviction | null {
   const { stored, answered, mark } = write;
@@ -31,7 +32,10 @@ function evictionOf(key: string, write: OwnWrite, run: RunReader): KeyEviction |
   return { type: 'evicted', node: last.by, value: shortValue(stored.value), n: answered.n, at };
 }
 
-/** Returns the record without the write's loss if a master of the key has the value again. */
+/**
+ * Removes the `lost` event from the record if a master of the key has the written value again. Otherwise
+ * returns the record unchanged.
+ */
 function withoutUndoneLoss(key: string, record: KeyRecord, run: RunReader): KeyRecord {
   const { write, fates } = record;
   if (write?.fate?.type !== 'lost' || !write.stored || hasExpired(write, run.now)) return record;

@@ -19,7 +19,10 @@ export function trackFailoverNote(failover: FailoverRequest, note: Note): Failov
   return progress === failover.progress ? failover : { progress, request: null };
 }
 
-/** Takes the request whose MOVED is sent at the instant of the redirect's note, and follows its later hops. */
+/**
+ * Stores `request` if it got the first MOVED to the new master, or is a later state of the stored request.
+ * The first MOVED is recognized by the server and the instant of the note `progress.redirect`.
+ */
 export function trackFailoverRequest(failover: FailoverRequest, request: TrackedRequest): FailoverRequest {
   const { redirect } = failover.progress;
   const last = request.hops.at(-1);
@@ -29,7 +32,10 @@ export function trackFailoverRequest(failover: FailoverRequest, request: Tracked
   return isRedirected ? { ...failover, request } : failover;
 }
 
-/** Returns the request from its redirect on while that step is shown, or else null. */
+/**
+ * Returns the stored request with the hops from its last redirect on. Returns null unless the page is now
+ * showing the redirect as a step of the failover.
+ */
 export function failoverRequestOnScreen(
   { progress, request }: FailoverRequest,
   now: number,

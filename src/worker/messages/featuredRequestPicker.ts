@@ -17,7 +17,7 @@ export interface FeaturedRequestPicker {
   shown: TrackedRequest | null;
   /** The wall ms since `shown` was picked. */
   age: number;
-  /** Whether the next redirect must be featured, because the director is holding at it. */
+  /** Whether the next redirect must be featured, because the director has slowed down to show it. */
   favoured: boolean;
   /** The index of the first hop to show, or null for the default hops. */
   held: number | null;
@@ -32,8 +32,8 @@ const REDIRECT_MS = 3600;
 /** The wall ms for which an error stays featured. It is longer, since every request may be failing. */
 const ERROR_MS = 4000;
 /**
- * A real program's command is replaced by one that is this much later, unless it was redirected. Real
- * programs do not wait for the picture.
+ * A real program's featured command is replaced by any request that is this much later, unless the featured
+ * one was redirected. Real programs keep sending while the picture is shown.
  */
 const PROGRAM_REPLACED_AFTER_US = 1_500_000;
 /** The wall ms for which a request stays featured, by its priority. */
@@ -65,8 +65,8 @@ function priorityOf({ cause, number, hops }: TrackedRequest): 0 | 1 | 2 | 3 {
 }
 
 /**
- * Whether `request` should replace the featured one, because it has a higher priority or that one has been
- * shown long enough.
+ * Whether `request` should replace the featured request `shown`. It should if it has a higher priority, or if
+ * `shown` has been featured long enough. `age` is in wall ms.
  */
 function shouldReplace(request: TrackedRequest, shown: TrackedRequest, age: number): boolean {
   const rank = priorityOf(request);
@@ -90,8 +90,8 @@ const isSameRequest = (a: TrackedRequest, b: TrackedRequest): boolean =>
   a.id === b.id || (a.program !== undefined && b.program !== undefined && a.number === b.number);
 
 /**
- * Features a new or changed request if it should replace the current one, or updates it if it is the current
- * one.
+ * Passes a new or changed request to the picker. If the request is already featured, it is updated. Otherwise
+ * it becomes the featured request if `shouldReplace` says so, or if it is an awaited redirect.
  */
 export function considerRequest(picker: FeaturedRequestPicker, request: TrackedRequest): void {
   const { shown, age, favoured } = picker;
@@ -112,8 +112,9 @@ export function featureNextRedirect(picker: FeaturedRequestPicker): void {
 }
 
 /**
- * Returns the featured request with the hops to show during play, or null. A refused workload tries one node
- * after another, so the page shows the refusal first, and then the reply with the redirect that led to it.
+ * Returns the featured request with the hops to show during play, or null. After a failure, the workload
+ * tries one node after another. Only the first failed hop is shown until a node replies, and then that reply
+ * with the redirect that led to it.
  */
 export function featuredRequestInPlay(
   { shown: whole, held }: FeaturedRequestPicker,

@@ -66,8 +66,9 @@ export const formatRequest = ({
 });
 
 /**
- * Whether the request is a setup command that only recreates an audited deployment's state, and so is hidden.
- * Each waits for its reply, so all have been sent by the last instant in `setUp`.
+ * Whether the request is a setup command, which only recreates an audited deployment's state and so is
+ * hidden. `setUp` has the instants of the setup actions. Each such action waits for its reply, so all setup
+ * commands have been sent by the last of these instants.
  */
 const isSetupCommand = (
   { argv, key, hops: [first] }: ClientRequest,

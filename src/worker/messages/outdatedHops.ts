@@ -48,8 +48,8 @@ function addressIn(hop: RequestHop): string | undefined {
 }
 
 /**
- * Whether the hop is the OK to a keyless command, such as CLUSTER FAILOVER. That reply announces a change, so
- * the change does not outdate it.
+ * Whether the hop is the OK to a command without keys, such as CLUSTER FAILOVER. Such a command causes a
+ * change itself, so that change does not make its reply outdated.
  */
 const announcesChange = ({ how, reply }: RequestHop, { argv }: TrackedRequest): boolean =>
   how === 'ok' && reply?.type !== 'array' && reply?.type !== 'bulk' && firstKey(argv) === null;

@@ -2,13 +2,14 @@
 import type { RequestHop } from '../protocol';
 
 /**
- * The time within which a reply counts as arriving. One that is due later may not have left its server yet.
+ * A reply that is due within this time is treated as already on its way to the client. A reply that is due
+ * later may not have left its server yet.
  */
 export const REPLY_ARRIVAL_US = 10_000;
 
 /**
- * A workload's redirect is replaced after this much virtual time, read or not, since the owner that it names
- * may have changed.
+ * The virtual time after which a featured redirect of the workload is replaced, even if the user has had no
+ * time to read it. By then, the slot's owner may have changed.
  */
 const REDIRECT_HOLDS_US = 3_000_000;
 

@@ -107,8 +107,8 @@ export const USER_COMMAND_STAYS_US = 5_000_000;
 export const requestEndOf = ({ hops, at }: TrackedRequest): number => hops.at(-1)?.answeredAt ?? at;
 
 /**
- * Returns the request with its last hop set back to waiting, if the reply is not due yet. The engine knows
- * the reply to a slow command from its start, but the picture must not show it early.
+ * Returns the request with its last hop set back to waiting, if the reply is not due yet. The engine computes
+ * a slow command's reply when the command starts, but the picture must not show it early.
  */
 export function withoutEarlyAnswer(request: TrackedRequest, now: number): TrackedRequest {
   const last = request.hops.at(-1);
@@ -323,8 +323,8 @@ function onEnd(tracker: RequestTracker, { process: to, at }: Note): TrackedReque
 }
 
 /**
- * Fails the user's request if redis-cli has printed a connection error. That output is the only sign of it,
- * and does not name the server.
+ * Marks the user's request as failed if redis-cli has printed a connection error. Only this output reveals
+ * the failure, and it does not name the server.
  */
 function onPrinted(
   tracker: RequestTracker,
@@ -341,8 +341,8 @@ function onPrinted(
 }
 
 /**
- * Fails the client's requests that wait at a server after a timeout, a refusal or a disconnect. Returns the
- * last of them, or null.
+ * Handles a timeout, a refused connection or a disconnect: marks the client's requests that wait for that
+ * server as failed. Returns the last of these requests, or null.
  */
 function onConnectionFailure(
   tracker: RequestTracker,

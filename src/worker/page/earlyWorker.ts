@@ -2,7 +2,7 @@
 // created later cannot start until the page's script has run.
 // Boundary: the build inlines the source of this function, so it uses only its arguments and globals.
 
-/** The worker that the head has started, as `window.earlyWorker`. */
+/** The worker that a script in the page's `<head>` has started. It is stored as `window.earlyWorker`. */
 export interface EarlyWorker {
   readonly worker: Worker;
   /** The worker's events so far. */
@@ -14,8 +14,8 @@ export interface EarlyWorker {
 }
 
 /**
- * Starts the worker at `workerUrl`. It downloads the engine only once `pageScript` has arrived, so that the two
- * do not compete. A slow device then runs that script while the engine arrives.
+ * Starts the worker at `workerUrl`. The worker downloads the engine only once `pageScript` has arrived, so
+ * that the two downloads do not compete. A slow device can then run `pageScript` while the engine downloads.
  */
 export function startEarlyWorker(workerUrl: string, pageScript: string): void {
   const worker = new Worker(workerUrl, { type: 'module', name: 'waiting' });

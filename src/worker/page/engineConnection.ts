@@ -49,8 +49,8 @@ const isReady = (worker: WorkerLike): Promise<boolean> =>
   });
 
 /**
- * Resolves to the engine once it has handled all messages so far, such as one that loads its parts. If it
- * fails instead, it is closed, and the result is null.
+ * Resolves to the connection once the engine has handled all messages so far, such as `loadParts`. If the
+ * engine reports an error instead, the connection is closed, and the result is null.
  */
 export const whenAnswering = (engine: EngineConnection): Promise<EngineConnection | null> =>
   new Promise((resolve) => {

@@ -22,7 +22,8 @@ function connect(): Promise<EngineConnection | null> {
 export type EngineStart = 'whole' | 'core';
 
 /**
- * Starts an engine. `core` is for callers that only send jobs, or that replay a run which has missed a part.
+ * Starts an engine. `core` is for callers that only send background jobs, or that replay a run which stopped
+ * because an optional part was not loaded.
  */
 export async function startEngine(start: EngineStart = 'whole'): Promise<EngineConnection> {
   const isOff = new URLSearchParams(location.search).get('worker') === 'off';

@@ -38,20 +38,25 @@ export const pageClock: TickClock = {
 };
 
 /**
- * Whether the user is waiting for this message's frame, so that the tick should not wait for an animation
- * frame.
+ * Whether to send the next `tick` right after this message, instead of at the browser's next animation frame.
+ * That is so for opening a run, and for a seek if the engine is in a worker, since the user is waiting for
+ * the result.
  */
 const isUrgent = ({ type }: ToWorker, { place }: EngineConnection): boolean =>
   type === 'open' || (type === 'seek' && place !== 'page');
 
 /**
- * Whether a message needs no tick. A paused picture does not change when a served run grows, and totals are
- * queried after each frame.
+ * Whether no `tick` has to follow this message. A paused picture does not change when a served run gets new
+ * actions (`grow`). The query for totals is sent after each frame, so a tick for it would never let the loop
+ * rest.
  */
 const needsNoFrame = (message: ToWorker): boolean =>
   message.type === 'grow' || (message.type === 'look' && message.question.kind === 'totals');
 
-/** Whether a frame shows more than the usual traffic: a jump, an event, slow motion, or a wait for an event. */
+/**
+ * Whether a frame keeps the run from counting as idle: it has a jump, a note or slow motion, the engine is
+ * behind, or an event is expected.
+ */
 const isEventful = ({ reset, behind, notes, holding, coming, isWaiting = false }: Frame): boolean =>
   reset || behind || notes.length > 0 || holding !== 0 || coming || isWaiting;
 
@@ -59,7 +64,7 @@ const isEventful = ({ reset, behind, notes, holding, coming, isWaiting = false }
 const isTooEarly = (now: number, lastTickAt: number | null, lastEventAt: number): boolean =>
   lastTickAt !== null && now - lastTickAt < IDLE_TICK_MS && now - lastEventAt >= IDLE_AFTER_MS;
 
-/** Whether a message is about this run, and is no panic. */
+/** Whether a message from the engine is about this run, and is not an error report (`panic`). */
 const isRoutineMessageOf = (run: RunNumber, message: FromWorker): boolean =>
   message.type !== 'ready' && message.run === run && message.type !== 'panic';
 
@@ -69,7 +74,7 @@ export function createTickLoop(
   listener: (message: FromWorker) => void,
 ): TickLoop {
   let run: RunNumber = 0;
-  /** The run that was opened beside `run`. Its frames come with those of `run`. */
+  /** The run that is compared with `run`, or 0. Its frames come with those of `run`. */
   let beside: RunNumber = 0;
   let scheduled = false;
   let isTickPending = false;

@@ -5,7 +5,10 @@ import type { EngineConnection } from './engineConnection';
 
 export interface TrackedConnection {
   readonly connection: EngineConnection;
-  /** Returns the unconfirmed messages, oldest first, without ticks, queries and the growth of a served run. */
+  /**
+   * Returns the messages whose effect no frame has shown yet, oldest first. Ticks, queries and a served run's
+   * `grow` messages are left out.
+   */
   unconfirmed(this: void): readonly ToWorker[];
 }
 

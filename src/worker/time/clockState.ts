@@ -31,9 +31,11 @@ interface FastForward {
   readonly to: 'instant' | 'answer' | StepUnit;
   /** How many replies to a client are still to come. */
   readonly replies?: number;
-  /** Whether to play on for `LINGER_US` after the last reply. */
+  /** Whether to keep playing for `LINGER_US` after the last reply. */
   readonly lingers?: boolean;
-  /** The note to hold at on arrival, and the run that it belongs to. */
+  /**
+   * The note that playback stops at and shows when it reaches `until`, and the run that the note belongs to.
+   */
   readonly hold?: Pick<StepTarget, 'n' | 'side'>;
 }
 
@@ -58,13 +60,13 @@ export interface PlaybackState {
   /** Set by a note or a message to end the current time slice. */
   shouldStop: boolean;
   /**
-   * The number of the note that a step stopped at. Of several notes at one instant, it is the one with most
-   * weight.
+   * The number of the note that a step stopped at. Of several notes at one instant, it is the most important
+   * one (see `stepWeight`).
    */
   steppedTo: number;
-  /** The playback weight of the note `steppedTo`. */
+  /** How important the note `steppedTo` is for playback. A higher number is more important. */
   stepWeight: number;
-  /** The run whose note playback is holding at. */
+  /** The run with the note for which playback has slowed down or stopped. */
   holder: OpenRun | null;
   /** The run whose event is being executed, for the error report if it throws. */
   running: OpenRun | null;

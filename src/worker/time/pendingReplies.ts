@@ -8,20 +8,20 @@ import type { Note } from '../../engine/record';
 export type PendingReplies = Map<string, number>;
 
 /**
- * The starting pace while a reply is awaited. A reply over a 200 µs link then comes within a quarter of a
- * second.
+ * The initial playback speed (virtual seconds per wall second) while a reply is awaited. A reply over a 200
+ * µs link then comes within a quarter of a second.
  */
 const ANSWER_PACE = 1 / 500;
 const STEADY_MS = 400;
 const DOUBLING_MS = 150;
 const MAX_REPLY_PACE = 1 / 4;
-/** After this many wall ms without a reply, the usual pace applies again. */
+/** After this many wall ms without a reply, playback returns to its normal speed. */
 const PATIENCE_MS = 3000;
 /** The most virtual time that a typed line lets pass while the run is paused. */
 export const ANSWER_WITHIN_US = 100_000;
 /**
- * How long a paused run plays on after a reply. It is long enough for a write to reach the replicas over a
- * healthy link, and for a write that does not to count as late.
+ * How long a paused run keeps playing after a reply. In this time a write reaches the replicas over a healthy
+ * link. A write that has not reached them by then counts as late.
  */
 export const LINGER_US = 25_000;
 

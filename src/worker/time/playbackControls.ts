@@ -42,7 +42,7 @@ type PlaybackMessage = Extract<
 const MAX_STEP_US = 60_000_000;
 /** Every node's cron runs ten times a second. */
 const CRON_EVERY_US = 100_000;
-/** How long before the last action "watch again" starts: long enough to see the calm state. */
+/** How long before the last action "watch again" starts: long enough to see the state before that action. */
 const LEAD_US = 300_000;
 
 const leavesLiveMessageTypes: ReadonlySet<PlaybackMessage['type']> = new Set([
@@ -138,7 +138,8 @@ function stepBack(clock: PlaybackClock, by: StepUnit): void {
 }
 
 /**
- * Steps to the next known turning point. If none is known but one is coming, it fast-forwards until it comes.
+ * Steps to the next turning point, an event that the timeline marks. If none has been computed yet but one is
+ * expected, it fast-forwards until that event happens.
  */
 function stepToEvent(clock: PlaybackClock): void {
   const { playback, sides } = clock;
@@ -154,8 +155,8 @@ function stepToEvent(clock: PlaybackClock): void {
 }
 
 /**
- * Handles a clicker press: starts a beat, or speeds up the current one. The actions of this instant belong to
- * the new beat.
+ * Handles a press of a presentation clicker: starts to play up to the next stop (a `ClickerBeat`), or speeds
+ * up the beat that is playing. The actions of this instant belong to the new beat.
  */
 function skip(clock: PlaybackClock): void {
   finishSeek(clock);
@@ -222,7 +223,7 @@ export function switchBranchAndSeek(clock: PlaybackClock, side: OpenRun, message
     clock.playback.fastForward = { until: at, to: 'instant', goesOn: () => awaitsPreviousResult(side) };
 }
 
-/** Seeks to a step's target and holds at its note, or seeks to the start if there is no target. */
+/** Seeks to a step's target and shows its note, or seeks to the start if there is no target. */
 function goToTarget(clock: PlaybackClock, found: StepTarget | null): void {
   goTo(clock, found?.at ?? 0);
   if (found?.n && clock.playback.fastForward)

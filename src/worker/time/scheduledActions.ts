@@ -12,8 +12,8 @@ const serializeActions = (actions: readonly TimedAction[]): string =>
 const byName = ([a]: readonly [string, unknown], [b]: readonly [string, unknown]): number => (a < b ? -1 : 1);
 
 /**
- * The user's action types that keep the scheduled actions: commands, terminal input and new servers. The
- * user's own fault replaces the preset's.
+ * The types of user actions after which a preset's scheduled actions still happen: commands, terminal input
+ * and new servers. A fault that the user causes cancels them instead.
  */
 const keepingActionTypes: ReadonlySet<Action['type']> = new Set([
   'command',
@@ -36,8 +36,9 @@ const isIndependentWorkloadChange = (action: Action, later: Action): boolean =>
   (later.type !== 'workload' || Object.keys(action).every((field) => field === 'type' || !(field in later)));
 
 /**
- * Returns the predicate that says whether a scheduled action is kept when the user acts before it. Pass the
- * branches of the first run, since a run that is compared with it also begins with the user's actions so far.
+ * Returns the predicate that says whether a scheduled action is kept when the user acts before it. In a
+ * comparison, pass the branches of the first run. The second run is opened with the user's actions so far, so
+ * it would not be recognized as a preset.
  */
 export function scheduledActionFilter({ all: [root], given }: Branches, isScheduled = false): OutlastTest {
   const actions = root?.actions.slice(0, given) ?? [];

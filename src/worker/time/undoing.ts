@@ -17,11 +17,14 @@ const MAX_RESULT_WAIT_US = 60_000_000;
 const changedInstantOf = ({ player, branching }: OpenRun, type: 'undo' | 'redo'): number | undefined =>
   type === 'undo' ? player.actions[player.applied - 1]?.at : branching.branches.redo.at(-1)?.at;
 
-/** Whether an undo or a redo would revert the same press in both runs. */
+/** Whether an undo or a redo would affect the same user action in both runs, judged by its instant. */
 export const revertsSamePress = (first: OpenRun, second: OpenRun, type: 'undo' | 'redo'): boolean =>
   changedInstantOf(first, type) === changedInstantOf(second, type);
 
-/** Whether the action has yet to show its result: a command its reply, and anything else its consequences. */
+/**
+ * Whether the action's result is still to come: the reply for a command, or the consequences of any other
+ * action.
+ */
 function isResultPending(side: OpenRun, { at, action }: TimedAction): boolean {
   const { now } = side.player.simulation;
   if (action.type === 'command' || action.type === 'type') {
@@ -34,8 +37,8 @@ function isResultPending(side: OpenRun, { at, action }: TimedAction): boolean {
 }
 
 /**
- * Whether a run should go on after an undo, because the user's previous action has no result yet. It stops
- * before an action that the scenario has scheduled.
+ * Whether a run should keep advancing after an undo, because the user's previous action has no result yet.
+ * The run stops before an action that the scenario has scheduled.
  */
 export function awaitsPreviousResult(side: OpenRun): boolean {
   const { actions, applied, simulation } = side.player;

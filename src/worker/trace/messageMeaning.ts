@@ -24,7 +24,9 @@ export interface MeaningContext {
 }
 
 const MAX_COMMAND_CHARS = 60;
-/** Even a whole command ends here, since Mermaid refuses a diagram of more than 50,000 characters. */
+/**
+ * The maximum length of a command's `wholeText`. Mermaid refuses a diagram of more than 50,000 characters.
+ */
 const MAX_WHOLE_COMMAND_CHARS = 1000;
 
 function truncated(text: string, maxLength: number): string {
@@ -83,7 +85,7 @@ function requestMeaning(
   return commandMeaning(shown, reading);
 }
 
-/** Formats a command. In those that name nodes by their ids, the names replace the ids. */
+/** Formats a command for its label. In CLUSTER and PSYNC commands, node names replace node ids. */
 function commandMeaning(argv: readonly string[], reading: MeaningContext): MessageMeaning {
   const hasIds = /^(?:CLUSTER|PSYNC)$/i.test(argv[0] ?? '');
   const words = argv.slice(0, MAX_WHOLE_COMMAND_CHARS).map((word) => {
@@ -142,8 +144,8 @@ const syncSteps: Readonly<Record<SyncStep, MessageMeaning>> = {
 };
 
 /**
- * Returns the meaning of the request that opens an atomic slot migration, or null for any other. A target's
- * request represents AUTH and the requests after it.
+ * Returns the meaning of the request that opens an atomic slot migration, or null for any other message. If
+ * the migration's target sends it, this one message stands for AUTH and the requests that follow.
  */
 function openingMeaning(message: { readonly kind: string }): MessageMeaning | null {
   if (!('opens' in message)) return null;

@@ -10,7 +10,7 @@ type StreamMessage = Extract<ServerMessage, { kind: 'stream' }>;
 interface ReplicaLink {
   /** The acknowledgements that reported progress, oldest first. */
   acknowledgements: RecordedMessage[];
-  /** The order of the latest acknowledgement, with or without progress. */
+  /** The `RecordedMessage.order` of the latest REPLCONF ACK, whether or not it reported progress. */
   heardOrder: number;
   /** The latest PSYNC or SYNC, until the stream has begun. */
   sync?: RecordedMessage | undefined;
@@ -36,7 +36,7 @@ export const hasNoWrite = ({ commands }: StreamMessage): boolean =>
 export const asksToAcknowledge = ({ commands }: StreamMessage): boolean =>
   commands.some(([name]) => name === 'REPLCONF');
 
-/** Has `other` drawn whenever `sent` is. */
+/** Links two messages, so that the sequence diagram draws `other` whenever it draws `sent`. */
 export function link(sent: RecordedMessage, other: RecordedMessage): void {
   (sent.linked ??= []).push(other);
 }
@@ -64,8 +64,9 @@ export function recordAcknowledgement(links: ReplicaLinks, sent: RecordedMessage
 }
 
 /**
- * Links the reply of WAIT or WAITAOF to the first acknowledgement of `offset` by each replica that it counts.
- * If more have acknowledged it, the ones that fell silent first are no longer connected.
+ * Links the reply of WAIT or WAITAOF to the first acknowledgement of `offset` by each replica that the reply
+ * counts. If more replicas have acknowledged the offset, the most recently heard are chosen, since the others
+ * are no longer connected.
  */
 export function linkCountedReplicas(links: ReplicaLinks, reply: RecordedMessage, offset: number): void {
   if (reply.message.kind !== 'reply' || offset === 0) return;
@@ -79,7 +80,10 @@ export function linkCountedReplicas(links: ReplicaLinks, reply: RecordedMessage,
   for (const acknowledgement of firsts.slice(0, Number(count.value))) link(reply, acknowledgement);
 }
 
-/** Whether the answer to a PSYNC or SYNC leads to another one, since the copy has a connection of its own. */
+/**
+ * Whether the reply to a PSYNC or SYNC makes the replica send a second one, because the RDB file is
+ * transferred over a separate connection.
+ */
 const needsAnotherSync = ({ answer }: RecordedMessage): boolean =>
   answer?.message.kind === 'reply' &&
   answer.message.reply.type === 'simple' &&
@@ -95,8 +99,9 @@ function linkSyncRequest(replica: ReplicaLink, sent: RecordedMessage): void {
 }
 
 /**
- * Links a resync to the writes that waited for it in the backlog or a buffer. The master sends those in
- * reaction to the replica, or together with the end of the copy.
+ * Links a resync to the writes that the replica missed, which waited in the backlog or an output buffer. The
+ * master sends these writes in response to a message from the replica, or together with the end of the RDB
+ * transfer.
  */
 function linkMissedWrites(
   replica: ReplicaLink,

@@ -50,8 +50,9 @@ export const migrationCauseOf = ({ message }: RecordedMessage): number =>
   (message.kind === 'request' ? message : slotSyncIn(message))?.aside.cause ?? 0;
 
 /**
- * Whether a message adds a step to those that one note of an atomic migration has led to. Signs of life and
- * parts of the snapshot do not, and the first writes represent all.
+ * Whether a message of an atomic slot migration should be added to `steps`, the messages that one note has
+ * led to. Keep-alive messages and the snapshot's `keys` messages are not added. Of the messages with writes,
+ * only the first is.
  */
 export function isNewMigrationStep(steps: readonly RecordedMessage[], sent: RecordedMessage): boolean {
   const step = migrationStepOf(sent);

@@ -44,8 +44,8 @@ const serverOf = (run: RunState, { index }: Instance): ServerState =>
   (processAtIndex(run, index).state as ServerProcess).server;
 
 /**
- * T19. Whether a server keeps the AOF layout from before rules 8. There the files had fixed names, and the
- * manifest held the data from the time when they were closed.
+ * T19. Whether a server uses the AOF layout of `shellRules` versions before 8. In that layout the files have
+ * fixed names, and the manifest holds the data as of the time when the files were closed.
  */
 const usesOldLayout = ({ shellRules }: Pick<Launch, 'shellRules'>): boolean =>
   shellRules !== undefined && shellRules < 8;
@@ -82,7 +82,10 @@ export function onAofRewritten(run: RunState, files: Files, instance: Instance):
   if (nextBase) replaceFiles(run, files, instance, nextBase as RdbFile);
 }
 
-/** Brings the open files up to date. That copies the data, so it is done only when a program is about to read files. */
+/**
+ * Writes each running server's current data to its open incremental AOF file. This copies the data, so it is
+ * done only when a program is about to read files.
+ */
 export function flushAofs(run: RunState, { files, instances }: Machine): void {
   for (const instance of instances) {
     if (instance.aof.state !== 'open' || instance.hasEnded) continue;
@@ -114,7 +117,7 @@ function replaceFiles(run: RunState, files: Files, instance: Instance, base: Rdb
   if (serverOf(run, instance).persistence.aof.state === 'on') openIncr(run, files, instance);
 }
 
-/** Goes on with the last incremental file of the manifest, or adds one. */
+/** Opens the manifest's last incremental file for appending, or adds one if there is none. */
 function openIncr(run: RunState, files: Files, instance: Instance): void {
   const { aof, settings, launch, pid } = instance;
   const manifest = fileAt(files, manifestPath(settings));
@@ -133,7 +136,10 @@ function openIncr(run: RunState, files: Files, instance: Instance): void {
   if (file) writeAppended(files, instance, file);
 }
 
-/** Changes the file that the server has open, wherever it has been moved. There is none after `rm`. */
+/**
+ * Applies `change` to the file that the server has open, even if it has been moved. Does nothing if the file
+ * has been deleted.
+ */
 function changeOpenFile(files: Files, { pid }: Instance, change: (file: File) => File): void {
   for (const [path, entry] of files)
     if (entry.kind === 'file' && entry.openedBy?.includes(pid)) files.set(path, change(entry));

@@ -6,6 +6,9 @@ export const optionalShebangFlags = optional<typeof withShebangFlags>('lua');
 
 export const runsScript = (name: string): boolean => name.startsWith('eval');
 
-/** J5. Returns the command as the checks see it. That differs only for a script with a shebang. */
+/**
+ * J5. Returns the command's definition with the flags that a script declares in its shebang line. Any other
+ * command is returned unchanged.
+ */
 export const asDeclared: typeof withShebangFlags = (found, server, argv) =>
   runsScript(found.name) ? optionalShebangFlags.get()(found, server, argv) : found;

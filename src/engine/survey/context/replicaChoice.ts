@@ -10,7 +10,7 @@ import { replicationOffset } from '../../server';
 import type { Reader } from './reader';
 import { nameAt, watcher } from './sentinelContext';
 
-/** Returns the other running replicas of the winner's master that may stand for election. */
+/** Returns the other running replicas of the winner's master that are allowed to start a failover. */
 function rivalsOf({ processes }: RunState, winner: NodeState): { name: string; node: NodeState }[] {
   const { master } = winner.server;
   return processes.flatMap(({ name, kind, status, state }) => {

@@ -28,8 +28,10 @@ function waitingReplicas(run: RunState, { nodes, outlook }: Survey): Map<ServerV
 }
 
 /**
- * Adds `voteShortage` to the replicas that wait in vain. A master that refuses requests for lack of a majority
- * gets it too, unless a replica on its side of the network already says the same.
+ * Returns the survey with `voteShortage` set on nodes that cannot reach a majority of the masters. These are
+ * the replicas that need the votes to replace a suspected master, and the masters that refuse requests
+ * because they are in a minority. Such a master is skipped if it is connected to one of those replicas, which
+ * already shows the shortage.
  */
 export function withVoteShortages(run: RunState, survey: Survey): Survey {
   const shortages = waitingReplicas(run, survey);

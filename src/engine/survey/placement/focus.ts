@@ -13,9 +13,9 @@ import { keySlot } from '../../server/keyspace/slot';
 const MAX_REMEMBERED_SERVERS = 16;
 
 export interface Focus {
-  /** The servers of the last action that was about any. */
+  /** The servers that the latest action involved. Actions that involve no server are ignored. */
   latest: readonly string[];
-  /** The servers of the actions before that, the most recent first. */
+  /** The servers that earlier actions involved, the most recent first. */
   earlier: readonly string[];
   /** The owners of the slots at the last action. Null without a cluster. */
   ownership: Ownership | null;

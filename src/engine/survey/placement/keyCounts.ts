@@ -6,7 +6,7 @@ import type { Config } from '../../config';
 import type { RunState } from '../../kernel/state';
 import { keyCount } from '../../server';
 
-/** A workload over more keys than this takes too long to write them all, so only this many are planned for. */
+/** The most workload keys that `KeyCounts.planned` allows for. A workload takes too long to write more. */
 const MAX_PLANNED_WORKLOAD_KEYS = 1000;
 
 export interface KeyCounts {

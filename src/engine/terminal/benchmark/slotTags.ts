@@ -3,7 +3,10 @@ import { SLOTS, keySlot } from '../../server/keyspace/slot';
 
 const CHARACTERS = '0123456789abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ';
 
-/** Finds the text that replaces {tag} for each slot: the first of its shortest tags, padded with braces to the same length. */
+/**
+ * Returns the text that replaces {tag} for each slot: the first of the shortest hash tags that map to the
+ * slot. All are padded with closing braces to five characters.
+ */
 export function findSlotTags(): readonly string[] {
   const tags = Array.from({ length: SLOTS }, () => '');
   let candidates = [''];

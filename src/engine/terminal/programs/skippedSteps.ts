@@ -23,7 +23,10 @@ const RESTRICTING_MODE = /^(?:[0-7]?[0-5][0-7]{2}|(?:[ugo]*[ua][ugo]*)?(?:-x?[rw
 
 const BLOCKING_RULE = /^(?:deny|reject|delete|--remove-|--panic-on)|\b(?:drop|reject)$/;
 
-/** Whether the step only prepares a machine for Redis. Otherwise its success would claim an effect, such as a backup. */
+/**
+ * Whether a shell command only prepares a machine for Redis, so that the lab may skip it. Skipping any other
+ * use would falsely suggest an effect, such as a backup.
+ */
 export function isSetupStep(name: string, args: readonly string[]): boolean {
   switch (name) {
     case 'tar':
