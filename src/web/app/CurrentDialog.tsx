@@ -27,8 +27,8 @@ const dialogComponents: Readonly<Record<DialogName, ReturnType<typeof lazyCompon
 };
 
 /**
- * The lazy loaded Share dialog for the story of pasted logs. That story covers the run on screen, so it is
- * what gets shared.
+ * The lazy loaded Share dialog that is used while the story of pasted logs covers the stage. It shares that
+ * story instead of the hidden run.
  */
 const logStoryShareDialog = lazyDialog('share', () =>
   import('../panels/share/LogStoryShareDialog').then((share) => share.LogStoryShareDialog),

@@ -41,8 +41,8 @@ const ComparedRunSwitch = lazyComponent(
 interface TabsProps {
   readonly shown: PanelName;
   /**
-   * The panel that the first tab opens. It is the lesson while the student diagnoses a case, since the story
-   * would give the cause away.
+   * The panel that the first tab opens. It is the lesson while the student looks for the cause of a fault,
+   * since the story would give the cause away.
    */
   readonly home: 'story' | 'lesson';
   readonly isDrawer: boolean;
@@ -119,8 +119,8 @@ function PanelHeader(props: TabsProps) {
 }
 
 /**
- * Opens the Details tab when a message or link is selected, since nothing else shows it. A link's open menu
- * is enough, though.
+ * Opens the Details tab when a message or link is selected, since nothing else describes the selection. It
+ * does not while the link's context menu is open, which says enough.
  */
 function useOpenDetailsOnSelect(): void {
   const picked = useStore(({ selection }) => parseLinkOrMessage(selection) && selection);

@@ -5,11 +5,17 @@ import type { Panel } from '../store';
 import { setDrawerOpen, setDrawerTall, useIsDrawerOpen, useIsDrawerTall } from '../store/drawer';
 import { useIsPhoneLayout } from '../ui/phoneLayout';
 
-/** Whether the page suggests what to do next. A lesson's task and an audit's verdict lead the user themselves. */
+/**
+ * Whether the page suggests what to do next. False during a lesson step and while an audit's verdict is
+ * shown, since both lead the user themselves.
+ */
 export const useHasGuide = (): boolean =>
   useStore(({ opened, verdict }) => defaultPanelOf(opened?.world) === 'story' && !verdict);
 
-/** Whether the Settings tab is shown. It needs the guide, and the lab's servers read the user's files instead. */
+/**
+ * Whether the Settings tab is shown. It is hidden where `useHasGuide` is false, and in the lab, whose servers
+ * read the user's configuration files instead.
+ */
 export function useHasSettings(): boolean {
   const isLab = useStore(({ run }) => run?.config.lab === true);
   return useHasGuide() && !isLab;
@@ -25,7 +31,10 @@ export function useShownPanel(): Exclude<Panel, 'lesson'> {
   return chosen === 'lesson' || (chosen === 'settings' && !hasSettings) ? 'story' : chosen;
 }
 
-/** Returns the position of a phone's drawer, or null in a larger window. Without a guide it stays open. */
+/**
+ * Returns the position of a phone's drawer, or null in a larger window. The drawer is never closed where
+ * `useHasGuide` is false.
+ */
 export function useDrawerPosition(): 'closed' | 'half' | 'tall' | null {
   const isPhone = useIsPhoneLayout();
   const isStory = useShownPanel() === 'story';

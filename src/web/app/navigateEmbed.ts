@@ -13,8 +13,8 @@ import type { LinkDecoder, StartupResult } from './startup';
 type Address = Pick<Location, 'search' | 'hash'>;
 
 /**
- * Applies a new URL to the open page, and returns its new state. If only time, speed or appearance differ,
- * the run is kept.
+ * Applies a new URL to the open page, and returns the new `StartupResult`. If only time, speed or appearance
+ * differ, the run is kept.
  */
 export async function navigateEmbed(
   { search, hash }: Address,
@@ -39,8 +39,8 @@ export async function navigateEmbed(
 }
 
 /**
- * Returns a key for the run in a URL: its hash and its `setting` parameters, with which sliders change the
- * transcript.
+ * Returns a string for comparing the runs of two URLs. It holds the URL's hash and its `setting` parameters,
+ * with which sliders change the transcript.
  */
 const runKeyOfUrl = ({ search, hash }: Address): string =>
   JSON.stringify([hash.slice(1), new URLSearchParams(search).getAll('setting')]);
@@ -65,7 +65,7 @@ function defaultStartTime(): number {
   return presetNamed(run?.preset ?? '')?.from ?? 0;
 }
 
-/** Replaces the open run. If the first URL was refused, there is none yet, and this starts the first. */
+/** Replaces the open run. If the page's first URL was refused, no run is open yet, and this starts one. */
 function replaceRun({ opening, ...pace }: FirstRun): void {
   const { opened, speed, director } = useStore.getState();
   if (opened === null) startFirstRun({ opening, ...pace, beside: null });

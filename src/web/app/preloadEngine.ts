@@ -4,7 +4,10 @@ import type { EngineConnection } from '../../worker/page/engineConnection';
 import { savesData, whenIdle } from '../offline/idle';
 import { controls, useStore } from '../store';
 
-/** A worker that has been replaced never answers. */
+/**
+ * The longest wait for the worker to report that the downloads have ended. A worker that has been replaced
+ * never answers.
+ */
 const MAX_WAIT_MS = 20_000;
 
 const whenOpened = (): Promise<void> =>
@@ -16,7 +19,11 @@ const whenOpened = (): Promise<void> =>
     });
   });
 
-/** Resolves when the downloads have ended, or at once if there are none to do. */
+/**
+ * Has the worker download the engine's optional modules, once the first run has loaded and the page is idle.
+ * Resolves when the downloads have ended. Does nothing if the browser saves data, or if the engine runs on
+ * the main thread.
+ */
 export async function preloadEngineParts(engine: EngineConnection): Promise<void> {
   if (savesData() || engine.place === 'page') return;
   await whenOpened();

@@ -53,7 +53,9 @@ export interface StartupResult {
 /** A function that decodes the run in a URL's hash, given without its #, or says why it is refused. */
 export type LinkDecoder = (hash: string, query: Query) => Promise<LinkArrival | ShareRefusal>;
 
-/** The page's first engine. */
+/**
+ * The connection to the engine that starts with the page. Another engine replaces it if its worker is lost.
+ */
 export const engine = startEngine('core');
 engine.then(recordEngine, () => undefined); // `begin` reports it
 
@@ -102,7 +104,10 @@ export async function startFromUrl(
   return { first, fallen: urlProblemsOf(query, hash), refusal: null, query, stored };
 }
 
-/** Returns the runs to resume after a reload, and the run to offer. A figure has none in storage. */
+/**
+ * Returns the runs to resume after a reload (`savedRuns`), and the run of an earlier visit that the page
+ * offers to reopen (`stored`). `stored` is always null in a figure, which has no run in storage.
+ */
 async function readSavedRuns(panes: 'one' | 'two') {
   const { findKept, runToReturnTo, takeReloadState } = await import('../store/savedRuns');
   if (panes === 'one') return { savedRuns: takeReloadState(), stored: null };
@@ -121,8 +126,8 @@ async function reopenAuditAfterReload(isRunResumed: boolean): Promise<void> {
 }
 
 /**
- * Reports that the engine could not be loaded, and reloads the page at the first retry at which the site
- * answers. There is no run to lose yet.
+ * Reports that the engine could not be loaded, and reloads the page at the first retry (a click, or the
+ * network's return) that reaches the site. No run is open yet, so the reload loses nothing.
  */
 function reportMissingEngine(): void {
   reportLoadFailure('engine');

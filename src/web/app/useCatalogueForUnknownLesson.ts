@@ -4,7 +4,10 @@ import type { Query } from '../../runs/share/query';
 import { useStore } from '../store';
 import { useDialogs } from '../ui/dialogs';
 
-/** Opens the catalogue if the first URL asked for a lesson, and the first run is none. It says why. */
+/**
+ * Opens the catalogue if the page's first URL asked for a lesson, but no lesson was opened. The catalogue
+ * says if the lesson's name is unknown.
+ */
 export function useCatalogueForUnknownLesson({ lesson }: Query): void {
   const { current, open } = useDialogs();
   const opened = useStore((state) => state.opened);

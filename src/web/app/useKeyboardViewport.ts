@@ -10,13 +10,19 @@ function subscribe(listener: () => void): () => void {
   return () => visualViewport?.removeEventListener('resize', listener);
 }
 
-/** Multiplying by the scale keeps a pinch zoom from counting as a keyboard. */
+/**
+ * Returns the visible height in px if it is low enough to suggest an on-screen keyboard, or else null. The
+ * height is multiplied by the zoom scale, so that a pinch zoom does not count as a keyboard.
+ */
 function lowVisibleHeight(): number | null {
   const height = Math.round(visualViewport ? visualViewport.height * visualViewport.scale : innerHeight);
   return height <= MAX_HEIGHT_ABOVE_KEYBOARD_PX ? height : null;
 }
 
-/** Returns the height in px that the page has while the user types in a low viewport, or else null. */
+/**
+ * Returns the height in px that an on-screen keyboard leaves for the page. Null unless the user is typing and
+ * the viewport is low enough to suggest such a keyboard.
+ */
 export function useHeightAboveKeyboard(isTyping: boolean): number | null {
   const height = useSyncExternalStore(subscribe, () => (isTyping ? lowVisibleHeight() : null));
   useEffect(() => {

@@ -23,7 +23,10 @@ export interface StepPicture {
 export const wideSize = { width: 640, height: 430 } as const;
 const narrowSize = { width: 350, height: 390 } as const;
 
-/** One printer serves all pictures, since it caches which style rules apply to an element. */
+/**
+ * Turns the stage's elements into SVG text. All pictures share it, since it caches which style rules apply to
+ * an element.
+ */
 const printer = stagePrinter('target');
 
 /** Renders a snapshot as a wide and a narrow SVG, with its captions. */

@@ -12,7 +12,7 @@ import type { Draft } from './draft';
 export interface SavedDraft extends Draft {
   /** A random id of this version of the draft. Every edit gets a new one. */
   readonly id: string;
-  /** The gallery example that this draft is. An edit clears it. */
+  /** The name of the gallery example, if the draft is one. An edit clears it. */
   readonly example?: ExampleName;
   /** Whether the draft was opened or pasted, and not edited since. */
   readonly isUnchanged?: boolean;
@@ -20,12 +20,12 @@ export interface SavedDraft extends Draft {
 
 /**
  * The kind of a change to a draft. `edited`: ordinary typing. `replaced`: most of the text went at once.
- * `pasted`: the whole text is from the clipboard. Both of these begin another draft. `followed`: the editor
- * has adapted the options to the text.
+ * `pasted`: the whole text is from the clipboard. `replaced` and `pasted` begin another draft. `followed`:
+ * the editor has adapted the options to the text.
  */
 export type EditKind = 'edited' | 'replaced' | 'pasted' | 'followed';
 
-/** A draft as it is stored, with the version of the rules that it was written under. */
+/** A draft as it is stored, with the version of the simulation's rules (`RULES`) at the time of saving. */
 type StoredDraft = SavedDraft & { readonly rules?: unknown };
 
 type StorageGetter = () => Pick<Storage, 'getItem' | 'setItem'>;

@@ -17,8 +17,8 @@ import { hasTranscript } from './figureHash';
 
 /**
  * The link that opens the figure's run in the playground. It reuses the iframe's own URL, unless the run is a
- * transcript or the reader has acted. Encoding a run is asynchronous, so that happens before the click: on a
- * pause, an action, hover and focus.
+ * transcript or the reader has acted. Encoding a run is asynchronous, so the link is prepared before the
+ * click: on a pause, an action, hover and focus.
  */
 function PlaygroundLink() {
   const run = useRunState((state) => state.run?.number);

@@ -16,11 +16,11 @@ interface Steps {
   isComplete: boolean;
   /** The step that the deck asked for last. */
   wanted: number;
-  /** Whether a press is playing, which will find the next step. */
+  /** Whether `findSteps` is playing the run, to find the instant of the next step. */
   isSearching: boolean;
 }
 
-/** A press at instant 0 first seeks to this instant (µs), which is no step yet. */
+/** The instant (µs) to which a clicker press at time 0 seeks before it acts. It does not count as a step. */
 const FIRST_PRESS_US = 1000;
 
 const stepsByRun = new WeakMap<object, Steps>();
@@ -48,7 +48,7 @@ export function stepCount(): number | null {
   return steps?.isComplete ? steps.stops.length - 1 : null;
 }
 
-/** Resolves with the instant at which the run rests, once that is `from` (µs) or later. */
+/** Waits until the run is paused at `from` (µs) or later, and resolves with the instant of that pause. */
 const waitForRest = (from: number): Promise<number> =>
   new Promise((resolve) => {
     const check = (): void => {
@@ -61,7 +61,10 @@ const waitForRest = (from: number): Promise<number> =>
     check();
   });
 
-/** Presses the clicker until the wanted step or the last one is known. */
+/**
+ * Calls the clicker's `next` handler repeatedly, and adds the instant of each pause to `steps.stops`. It ends
+ * when the wanted step or the last step is known.
+ */
 async function findSteps(steps: Steps): Promise<void> {
   const { stops } = steps;
   const last = stops.at(-1) ?? 0;
@@ -105,8 +108,8 @@ async function goToStep(step: number): Promise<void> {
 }
 
 /**
- * Shows a step, given by its number, or the `outcome`: the end of a transcript, or else the last step. `seek`
- * jumps to an instant, and resolves when it is drawn.
+ * Shows the step whose number is `value`. For the value `outcome`, it shows the end of the transcript, or
+ * else the last step. `seek` jumps to an instant, and resolves when that instant is drawn.
  */
 export async function showDeckStep(value: string, seek: (at: number) => Promise<void>): Promise<void> {
   cancelAutoplay();

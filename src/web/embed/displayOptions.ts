@@ -18,8 +18,8 @@ export function applyDisplayOptions({ only, headline, bare, mesh }: Query): () =
 }
 
 /**
- * Sets the CSS colour variables from `paper` and `ink`, in which the element passes its page's colours to a
- * bare figure.
+ * Sets the CSS colour variables from the URL parameters `paper` (background) and `ink` (text). With these,
+ * <hashslot-player> passes the host page's colours to a `bare` figure.
  */
 export function applyHostColours(search: string): void {
   const parameters = new URLSearchParams(search);

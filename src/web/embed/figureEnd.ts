@@ -19,7 +19,7 @@ const SETTLE_US = 1_000_000;
 /** The pause before a loop restarts, long enough to read the result. */
 const LOOP_AFTER_MS = 4000;
 
-/** The state with which one run's end is found and enforced. */
+/** The state that `watchEnd` keeps for one run, to find the figure's end and pause there. */
 interface EndTracker {
   readonly until: Query['until'];
   /**
@@ -80,8 +80,8 @@ export function replay(): void {
 }
 
 /**
- * Returns the instant after which nothing more happens without an action, or undefined until the run has
- * reached it.
+ * Returns the instant after which nothing more happens without an action. Undefined until the run has reached
+ * that instant.
  */
 function findOutcomeInstant({ at }: LatestFrame): number | undefined {
   const { strip, notes, coming } = useStore.getState();
@@ -125,7 +125,7 @@ function trackReaderActions(tracker: EndTracker): void {
     controls.play();
 }
 
-/** Pauses the run if this frame has reached the end, and publishes whether the figure has ended. */
+/** Pauses the run if this frame has reached the figure's end, and updates `figureEndStore`. */
 function onFrame(tracker: EndTracker, latest: LatestFrame): void {
   const { at, playing, reset } = latest;
   trackReaderActions(tracker);

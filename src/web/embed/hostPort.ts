@@ -53,8 +53,8 @@ export function serveHostPage(port: MessagePort, { first, show }: FigureLoader):
   /** Resolves with whether the latest figure has opened. The host page's requests wait for it. */
   let opening = waitUntilOpen(first, post);
   /**
-   * The latest message. A slider sends `show` faster than runs open, so all but the last waiting one are
-   * skipped.
+   * The latest message from the host page. A slider sends `show` faster than runs open, so all waiting `show`
+   * messages but the last are skipped.
    */
   let lastMessage: MessageToIframe | null = null;
   port.onmessage = ({ data }) => {
@@ -93,8 +93,8 @@ async function waitUntilOpen(result: Promise<OpenResult>, post: PostToHost): Pro
 }
 
 /**
- * Restores a saved figure, and answers the request when the run is back at its instant. Later requests wait
- * only until the run has opened, because a browser may delay rendering outside the viewport.
+ * Restores a saved figure, and answers the request when the run is back at the saved instant. Later requests
+ * wait only until the run has opened, because a browser may delay rendering outside the viewport.
  */
 async function handleRestore(
   { id, kept }: Extract<MessageToIframe, { type: 'restore' }>,
@@ -235,7 +235,7 @@ function reportTime(post: PostToHost): void {
 
 /**
  * Returns, for each mark's name, whether the run is paused at that mark. `queriedAt` is the instant at which
- * the totals were queried, and must be the mark's too.
+ * the totals were queried, and a mark counts only if it is at that instant too.
  */
 function pausedAtMarks(queriedAt: number | undefined): Record<string, boolean> {
   const latest = frames.current();

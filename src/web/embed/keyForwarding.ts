@@ -27,9 +27,9 @@ function isUsedByFigure({ key, target, defaultPrevented }: KeyboardEvent): boole
 }
 
 /**
- * Starts forwarding keys to the host page. After a click or a clicker's key, that page gets the shared keys
- * first. If the reader came in with Tab, the figure keeps them.
- * Returns the function to call with a key that the host page did not use, so that the figure handles it.
+ * Starts forwarding keys to the host page. After a click or a clicker's key, the host page gets the
+ * `sharedKeys` before the figure does. If the reader came in with Tab, the figure keeps those keys. Returns
+ * the function to call with a key that the host page did not use, so that the figure handles it.
  */
 export function forwardKeys(post: (message: MessageToHost) => void): (key: string) => void {
   let isHostFirst = false;

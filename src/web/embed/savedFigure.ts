@@ -18,8 +18,8 @@ interface SavedFigure extends Pick<State, 'playing' | 'speed' | 'director' | 'se
 }
 
 /**
- * Returns the run and its playback state as JSON. A glide is saved as if it had ended. Throws if the run
- * could not be restored as it is.
+ * Returns the run and its playback state as JSON. If the figure is playing towards a target instant (a
+ * `Glide`), it is saved as if it had arrived. Throws if the run could not be restored as it is.
  */
 export function saveFigure(): string {
   const state = useStore.getState();

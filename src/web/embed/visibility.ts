@@ -8,7 +8,7 @@ import { controls, useStore } from '../store';
 const MIN_VISIBLE_PX = 280;
 
 const visibility = { isVisible: true, isMostlyVisible: false, keepAwakeCount: 0 };
-/** The opened run that waits for autoplay. */
+/** The store's `opened` value for the run that waits for autoplay, or null if none waits. */
 let pendingAutoplay: object | null = null;
 
 function applyVisibility(): void {

@@ -14,8 +14,8 @@ const sentence = { headline: find('.first .headline'), line: find('.first .quiet
 export const prerenderedScene = () => (stage && button?.parentNode ? { stage, button } : null);
 
 /**
- * Returns the headline and the second line above the prerendered cluster, or null. boot.ts changes them after
- * a press.
+ * Returns the headline and the second line above the prerendered cluster, or null. boot.ts changes both when
+ * the Kill button is pressed.
  */
 export const prerenderedSentence = () =>
   prerenderedScene() && {

@@ -21,9 +21,12 @@ export interface Size {
 }
 
 export interface FirstScreenSpec {
-  /** The URLs that show this screen, or null for a screen that only a press leads to. */
+  /**
+   * The URLs that show this screen, or null for a screen that appears only after a click on another screen's
+   * button.
+   */
   readonly address: UrlRule | null;
-  /** Returns the run, whose end is the instant that is drawn. */
+  /** Returns the run to draw. Its `at` is the instant that the screen shows. */
   readonly run: () => FigureRun;
   readonly view: StageView;
   /** The stage sizes that are prerendered. A stage of another size scales the nearest picture. */

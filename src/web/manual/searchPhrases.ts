@@ -131,7 +131,10 @@ const symptoms: Readonly<Partial<Record<PresetName, Phrases>>> = {
   },
 };
 
-/** The tasks by their address in the manual. Korean phrases lead to English pages, too. */
+/**
+ * The search phrases for each task of the manual, keyed by the task's URL. Korean phrases lead to English
+ * pages, too.
+ */
 export const tasks: Readonly<Record<string, string>> = {
   'editor.html#make-a-figure':
     'export PNG, export a picture or image, save a diagram as SVG or animated GIF, screenshot for a blog or slide',

@@ -5,7 +5,10 @@ const MIN_IDLE_WAIT_MS = 1500;
 /** How much longer to wait for idle time, which a slow device that plays a run may never have. */
 const MAX_IDLE_WAIT_MS = 10_000;
 
-/** Resolves when the page is idle. WebKit cannot tell, so there it only waits. */
+/**
+ * Resolves when the page is idle. WebKit lacks `requestIdleCallback`, so there it resolves after a fixed
+ * delay.
+ */
 export async function whenIdle(): Promise<void> {
   await new Promise((resolve) => setTimeout(resolve, MIN_IDLE_WAIT_MS));
   if ('requestIdleCallback' in globalThis)

@@ -30,8 +30,8 @@ export function recordEngine({ place }: { readonly place: 'worker' | 'page' }): 
 export const usedGroups = (): readonly FileGroup[] => [...used];
 
 /**
- * Returns the groups that the page needs to work offline as it is now, or null until it has its texts. A
- * language that it no longer shows is not among them.
+ * Returns the groups of files that the page needs to work offline as it is now, or null until its texts have
+ * loaded. A language that the page no longer shows is left out.
  */
 export const neededGroups = (): readonly FileGroup[] | null =>
   pageLanguage && ['common', pageLanguage, ...usedGroups().filter((group) => group === 'mainThreadEngine')];

@@ -17,7 +17,7 @@ const heights = {
   traffic: 56,
   bar: 56,
 } as const;
-/** The number of servers for which Flow reserves room if `only` is not set. */
+/** The number of servers for which the Flow view reserves room if the `only` attribute is not set. */
 const DEFAULT_FLOW_ROWS = 3;
 
 /** Whether an attribute is present and not `no`, `false`, `off` or `0`. */
@@ -35,8 +35,8 @@ function stageHeight(element: Element): number {
 }
 
 /**
- * Returns the element's height in px. A bare figure takes the height of the picture inside it, if that has
- * one, or else computes it from its attributes.
+ * Returns the element's height in px. It is fixed unless the figure is `bare`. A bare figure's height is
+ * based on the `height` of the <img> inside it, if any, or else computed from the element's attributes.
  */
 export function figureHeightOf(element: Element): number {
   if (!isBare(element)) return heights.boxed;

@@ -13,7 +13,10 @@ export interface FigureState {
   readonly marks: Readonly<Record<string, boolean | undefined>>;
   /** Whether a clicker can step forward and back. Sites of earlier releases do not send this. */
   readonly beats?: Readonly<Record<'next' | 'back', boolean>>;
-  /** The number of steps in a slide deck, or null while it is unknown. Sites of release 1.0 do not send this. */
+  /**
+   * The number of steps that the figure takes in a slide deck, or null while that number is unknown. Sites of
+   * release 1.0 do not send this.
+   */
   readonly stepCount?: number | null;
 }
 

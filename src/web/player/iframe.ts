@@ -6,8 +6,8 @@ import { GREETING, parseMessageToHost } from './messages';
 import type { MessageToHost } from './messages';
 
 /**
- * How long the iframe may take to answer the greeting. This counts from its `load` event, after its script
- * has arrived, so a slow network does not matter.
+ * How long the iframe may take to answer the element's first message, `GREETING`. This counts from its `load`
+ * event, after its script has arrived, so a slow network does not matter.
  */
 const GREETING_TIMEOUT_MS = 5000;
 

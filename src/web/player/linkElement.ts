@@ -53,8 +53,8 @@ function createInlineButton({ slot }: LinkContext, press: () => void): HTMLEleme
 }
 
 /**
- * Returns a button that brings the figure into the viewport and sends it a cue. Outside the viewport, a
- * figure's time stops.
+ * Returns a button that brings the figure into the viewport and sends it the request `name`. Outside the
+ * viewport, a figure's time stops.
  */
 const createCueButton = (context: LinkContext, name: Cue): HTMLElement =>
   createInlineButton(context, () => {

@@ -23,7 +23,8 @@ export class OffscreenSleep {
   #timer: ReturnType<typeof setTimeout> | undefined;
   isFar = false;
   /**
-   * Whether a new iframe is still seeking to the saved instant. The element ignores its reports until then.
+   * Whether a new iframe is still seeking to the saved instant. The element ignores the iframe's reports
+   * meanwhile.
    */
   isWaking = false;
 
@@ -47,7 +48,7 @@ export class OffscreenSleep {
   }
 
   /**
-   * Restores an unloaded figure, for which `load` must create the iframe. Resolves when that shows the saved
+   * Restores an unloaded figure. `load` must create the new iframe. Resolves when that iframe shows the saved
    * instant.
    */
   async wake(load: (source: FigureSource) => void): Promise<void> {

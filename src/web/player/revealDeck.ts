@@ -7,7 +7,10 @@ import { figureHandles } from './figureHandle';
 import { MAX_DECK_STEPS } from './messages';
 
 const FIGURE_IN_DECK = '.reveal .slides section hashslot-player';
-/** Matches a deck in print or in its scroll view, where each fragment would take a page, spare ones too. */
+/**
+ * Matches a reveal.js deck in print or in its scroll view. There each fragment would take a page, even one
+ * that stands for no step.
+ */
 const PAGED_DECK = '.reveal-print, .reveal-scroll';
 /** The class of the hidden element that holds the fragments. */
 const HOLDER_CLASS = 'hashslot-fragments';
@@ -24,8 +27,8 @@ export const followsFragments = (figure: Element): boolean =>
   figureHandles.get(figure)?.state()?.stepCount !== undefined;
 
 /**
- * Returns how many fragments a figure needs. It has spare ones until it knows its steps, so that the deck can
- * open in the middle of the slide.
+ * Returns how many reveal.js fragments a figure needs: one for each step. Until the figure knows its steps,
+ * it gets `MAX_DECK_STEPS`, so that the deck can open in the middle of the slide.
  */
 function fragmentCountOf(figure: Element): number {
   const state = figureHandles.get(figure)?.state();
@@ -33,10 +36,10 @@ function fragmentCountOf(figure: Element): number {
   return !state || state.stepCount === null ? MAX_DECK_STEPS : (state.stepCount ?? 0);
 }
 
-/** Returns the slide or fragment that a figure belongs to. Its figures step together. */
+/** Returns the slide or fragment that a figure belongs to. Figures with the same owner step together. */
 const ownerOf = (figure: Element): Element | null => figure.closest('.fragment, section');
 
-/** Finds or creates the holder of the fragments beside a figure. */
+/** Finds or creates the hidden element beside a figure that holds the figure's fragments. */
 function holderBeside(figure: Element): Element {
   // An element after the figure would make `isParsed` true too early, so it goes there only if the order needs it.
   const isFragment = figure.matches('.fragment');
@@ -69,7 +72,7 @@ function removeFragmentsFromPagedDecks(): void {
   if (holders.length > 0) dispatchEvent(new Event('resize')); // the scroll view then counts its pages again
 }
 
-/** Gives each figure its fragments, and sends it to the step that the visible ones stand for. */
+/** Gives each figure its fragments, and sends it to the step that the visible fragments stand for. */
 function syncFigures(): void {
   const figures = [...document.querySelectorAll(FIGURE_IN_DECK)];
   removeFragmentsFromPagedDecks();

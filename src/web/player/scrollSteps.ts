@@ -3,7 +3,10 @@
 // Boundary: uses only bounding rectangles.
 import { findLinkedFigure } from './figureHandle';
 
-/** The position of the reading line, as a fraction of the viewport's height that the figure leaves free. */
+/**
+ * The position of the imaginary line at which a paragraph becomes the current step, as a fraction of the
+ * viewport height that the figure leaves free.
+ */
 const READING_LINE = 0.6;
 
 /** All step links, each with the function that shows its step. */
@@ -38,12 +41,12 @@ function updateSteps(): void {
     const link = findStepAtReadingLine(figure, links);
     if (!link || link === currentSteps.get(figure)) continue;
     currentSteps.set(figure, link);
-    /** Moves `aria-current` to this link's paragraph from the other steps of its figure. */
     markCurrentStep(link);
     stepLinks.get(link)?.();
   }
 }
 
+/** Moves `aria-current` to this link's paragraph from the other steps of its figure. */
 export function markCurrentStep(link: Element): void {
   for (const other of stepLinks.keys())
     if (findLinkedFigure(other) === findLinkedFigure(link))

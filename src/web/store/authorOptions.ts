@@ -8,7 +8,7 @@ interface AuthorOptions {
   readonly isBare: boolean;
   /** Whether the ring draws which nodes know each other. */
   readonly hasMesh: boolean;
-  /** Whether Shards marks the keys that sharding by a modulo would move. */
+  /** Whether the Shards view marks the keys that sharding by hash modulo server count would move. */
   readonly showsModulo: boolean;
   /** The author's own headline for the current instant, or null. */
   readonly headline: string | null;

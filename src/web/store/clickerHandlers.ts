@@ -5,7 +5,10 @@ import { createStore } from 'zustand';
 export type ClickerHandlers = Readonly<Record<'next' | 'back', (() => void) | null>>;
 
 interface ClickerState extends ClickerHandlers {
-  /** The instant (µs) at which the run is paused, and for which the handlers are meant. Null while it moves. */
+  /**
+   * The instant (µs) at which the run is paused, and for which the handlers are meant. Null while the run
+   * plays or seeks.
+   */
   readonly restingAt: number | null;
 }
 

@@ -8,8 +8,8 @@ import type { OpenRunHandle } from './session';
 import { beside, front, useStore } from './stores';
 
 /**
- * Sends the read that is still waiting for its key's type, so that the next command does not overtake it.
- * Null if no read is waiting.
+ * A function that sends the read for which `readKey` still awaits the key's type, so that the next command
+ * does not overtake it. Null if no read is waiting.
  */
 let flushPendingRead: (() => void) | null = null;
 
@@ -39,9 +39,9 @@ export function followForLesson(key: string | null): void {
 }
 
 /**
- * Sends a command from the key field to `server`, or else to the field's usual client. A SENTINEL command
- * goes to a sentinel. If the run is paused, time advances until the reply has arrived and a replica has had
- * time to catch up.
+ * Sends a command from the key field to `server`, or else through the client that `chooseFieldSender` picks.
+ * A SENTINEL command goes to a sentinel. If the run is paused, time advances until the reply has arrived and
+ * a replica has had time to catch up.
  */
 export function sendKeyFieldCommand(argv: readonly string[], server?: string): void {
   flushPendingRead?.();

@@ -42,7 +42,10 @@ export function reportLoadFailure(piece?: LazyModuleName): true {
 /** Returns an `onFailure` callback for `lazyImport` that shows the error banner for this module. */
 export const loadFailureReporter = (piece: LazyModuleName) => (): true => reportLoadFailure(piece);
 
-/** Rejects unless the site answers. Without it, a reload would lose the page. */
+/**
+ * Rejects unless the site answers. Call it before a reload, which would lose the page if the site cannot be
+ * reached.
+ */
 export async function checkSite(): Promise<void> {
   const { ok } = await fetch(location.pathname, { method: 'HEAD', cache: 'no-store' });
   if (!ok) throw new Error('the site does not answer');

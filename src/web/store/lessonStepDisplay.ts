@@ -3,7 +3,7 @@ import { create } from 'zustand';
 
 export interface LessonStepDisplay {
   readonly headline: string | null;
-  /** The text of the step's question. The servers that it names are part of the subject. */
+  /** The text of the step's question. The servers that it names count as part of the headline's subject. */
   readonly question: string;
   /**
    * Whether the run is at the instant for which the headline was written. If not, a headline about a new

@@ -8,7 +8,7 @@ export interface MitigationReplay {
   readonly mitigation: Mitigation;
   /** The number of the user's run. */
   readonly run: number;
-  /** What the run beside it was opened with. */
+  /** The `Opening` of the run with the mitigation, which is shown beside the user's run. */
   readonly opening: Opening;
   /** The state to which the user's run returns when the comparison closes. `at` is in µs. */
   readonly resume: { readonly at: number; readonly isPlaying: boolean; readonly actedAt: number };

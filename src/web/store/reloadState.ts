@@ -17,7 +17,7 @@ export interface ReloadState {
    */
   readonly compared: number | null;
   readonly setUp: readonly number[] | undefined;
-  /** Whether the person had left a lesson step to experiment. */
+  /** Whether the user had left a lesson step to experiment. */
   readonly isFree: boolean;
   readonly playing?: boolean;
   readonly speed: number;

@@ -42,12 +42,16 @@ export function savedRunTexts(): readonly string[] {
 const actionTimeOf = (text: string | null): number =>
   Number(/"actedAt":(\d{1,15})\b/.exec(text ?? '')?.[1] ?? 0);
 
-/** The time to record for a new action. It is after the latest run's, even if the clock was set back. */
+/**
+ * Returns the wall-clock time (ms) to record for a new action. It is later than the `actedAt` of the run in
+ * localStorage, even if the clock was set back.
+ */
 export const nextActionTime = (): number => Math.max(Date.now(), actionTimeOf(read('localStorage')) + 1);
 
 /**
- * Whether a run should replace the latest one in localStorage. It does if it has a later action. Otherwise a
- * changed run only updates its own copy, or fills empty storage.
+ * Whether the run `text` should replace the run in localStorage. It should if the user acted in it later. If
+ * it has changed since this tab last saved it, it also replaces its own older copy (same `actedAt`), or fills
+ * empty storage.
  */
 function replacesLatest(text: string, hasChanged: boolean): boolean {
   const latest = read('localStorage');
@@ -66,7 +70,10 @@ export function saveRunText(text: string): boolean {
   return !isRefused;
 }
 
-/** Removes the latest run if it is the discarded one. Another tab may have replaced it since it was offered. */
+/**
+ * Removes the run in localStorage if `isDiscarded` is true for it. Another tab may have stored a different
+ * run since the page offered to reopen one.
+ */
 export function discardLatestRun(isDiscarded: (text: string) => boolean): void {
   if (isDiscarded(read('localStorage') ?? '')) write('localStorage', null);
 }

@@ -8,7 +8,7 @@ interface SeekThrottle {
   onArrival(): void;
   /** Sends the waiting seek now, so that the next message does not overtake it. */
   flush(): void;
-  /** Drops all seeks, because another run has been opened. */
+  /** Drops all seeks. Call it when another run has been opened. */
   reset(): void;
   isPending(): boolean;
 }

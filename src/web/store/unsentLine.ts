@@ -6,7 +6,10 @@ import { front, useStore } from './stores';
 
 export const useUnsentLine = create<UnsentLine | null>()(() => null);
 
-/** Records a line with a quoting mistake, until the next action, a rewind or another run. */
+/**
+ * Records that a typed line was not sent because of a quoting mistake. The record is cleared by the next
+ * action, a rewind or another run.
+ */
 export function reportUnsentLine(mistake: UnsentLine['mistake']): void {
   const { notes, run } = useStore.getState();
   const after = { n: notes.at(-1)?.n ?? 0, at: front.live.getState().at };

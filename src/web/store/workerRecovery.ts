@@ -18,8 +18,8 @@ import { beside, front, useStore } from './stores';
 import type { RunStores } from './stores';
 
 /**
- * The number of automatic restarts for one run, if each worker dies soon after it starts. After that, the
- * person decides.
+ * The most automatic restarts in a row for one run whose workers die soon after they start. After that, only
+ * the user can restart the worker.
  */
 const MAX_RESTARTS_IN_A_ROW = 3;
 const EARLY_CRASH_MS = 5 * 60_000;
@@ -32,7 +32,10 @@ type WorkerLostStatus = Extract<Problem, { kind: 'lost' }>['now'];
 interface WorkerRecovery {
   readonly first: EngineConnection;
   readonly startEngine: (start: EngineStart) => Promise<EngineConnection>;
-  /** How a new worker starts. It is `whole` after a missing part, so that the page keeps its picture if the download fails again. */
+  /**
+   * How a new worker starts. After an optional part of the engine was missing, it is `whole` (all parts load
+   * first), so that the page keeps its picture if the download fails again.
+   */
   start: EngineStart;
   /** Terminates the current worker, if it still runs, and stops watching it. */
   stopWorker: () => void;
@@ -41,19 +44,22 @@ interface WorkerRecovery {
   startedAt: number;
   /** The number of the run whose workers died soon after starting. */
   run: number;
-  /** How many of that run's workers have died so in a row. */
+  /** How many of that run's workers in a row have died soon after starting. */
   crashCount: number;
   /** The `open` messages of the current worker, until it has caught up with their instant. */
   pendingOpens: readonly OpenMessage[];
-  /** The other messages that a worker without a part has left unhandled, until a new one has got them. */
+  /**
+   * The messages, other than `open`, that a worker left unhandled because it lacked a part of the engine.
+   * They are kept until a new worker gets them.
+   */
   unhandled: readonly ToWorker[];
 }
 
 const watched: { engine: WorkerRecovery | null } = { engine: null };
 
 /**
- * Watches the page's first engine, and each replacement, and restarts it when its worker dies. A second call
- * with the same engine does nothing.
+ * Watches the worker of the engine `first`, and each worker that replaces it, and starts a new one whenever
+ * the current one dies. A second call with the same engine does nothing.
  */
 export function restartWorkerWhenLost(
   first: EngineConnection,
@@ -75,7 +81,7 @@ export function restartWorkerWhenLost(
   watchWorker(watched.engine, first);
 }
 
-/** Starts a new worker at the person's request, and resets the crash count. */
+/** Starts a new worker at the user's request, and resets the crash count. */
 export function restartWorker(): void {
   const { engine } = watched;
   if (!engine) return;
@@ -118,7 +124,10 @@ function isShowing(now: WorkerLostStatus): boolean {
   return problem?.kind === 'lost' && problem.now === now;
 }
 
-/** Returns a function that is told when the run begins and ends waiting for a download. A long wait is shown. */
+/**
+ * Returns a function to call when the run begins or ends waiting for a download. It shows a notice if the
+ * wait is long.
+ */
 function createLoadingNotice(): (isLoading: boolean) => void {
   let timer: ReturnType<typeof setTimeout> | undefined;
   const show = () => useStore.getState().problem === null && reportWorkerLost('loading');
@@ -138,8 +147,9 @@ function keepUnhandled(engine: WorkerRecovery): void {
 }
 
 /**
- * Starts a worker with all parts beside the current one, and moves the runs there once it has them. A browser
- * may remember a failed import, so only a new worker can try again. Returns whether that has worked.
+ * Starts a second worker with all optional parts of the engine, and moves the runs to it once they have
+ * loaded. A browser may remember a failed import, so only a new worker can try again. Returns false if the
+ * new worker could not start.
  */
 async function moveToWholeWorker(engine: WorkerRecovery): Promise<boolean> {
   const { stopWorker } = engine;
@@ -156,8 +166,8 @@ async function moveToWholeWorker(engine: WorkerRecovery): Promise<boolean> {
 }
 
 /**
- * Handles an action or a query whose part could not be downloaded. If a new worker cannot get it either, the
- * run goes on without that message, and an action is kept for the next try.
+ * Handles an action or a query that needs a part of the engine which could not be downloaded. If a new worker
+ * cannot get the part either, the run goes on without that message, and an action is kept for the next try.
  */
 async function onStalled(engine: WorkerRecovery, remote: EngineConnection, stalled: ToWorker): Promise<void> {
   if (!isShowing('partMissing')) {
@@ -170,7 +180,10 @@ async function onStalled(engine: WorkerRecovery, remote: EngineConnection, stall
   addEventListener('online', retryMissingPart);
 }
 
-/** Replaces a worker whose run cannot go on without a part, or says that the download has failed. */
+/**
+ * Replaces a worker whose run needs a part of the engine that is missing, or reports that the download has
+ * failed.
+ */
 function onMissingPart(engine: WorkerRecovery, cause: MissingPartCause, isFirstWorker: boolean): void {
   keepUnhandled(engine);
   engine.start = 'whole';
@@ -180,7 +193,7 @@ function onMissingPart(engine: WorkerRecovery, cause: MissingPartCause, isFirstW
   addEventListener('online', retryMissingPart);
 }
 
-/** Tries again to load the part that the page reports as missing. */
+/** Tries again to load the part of the engine that the page reports as missing. */
 export function retryMissingPart(): void {
   const { engine } = watched;
   if (!engine || !isShowing('partMissing')) return;
@@ -204,8 +217,8 @@ async function onWorkerEnd(engine: WorkerRecovery): Promise<void> {
 }
 
 /**
- * Stops restarting and shows why. The page stays as it is, without an engine, until the person asks for one,
- * presses Play or opens another run.
+ * Stops restarting and shows why. The page stays as it is, without an engine, until the user asks for a
+ * restart, presses Play or opens another run.
  */
 function giveUpRestarting(engine: WorkerRecovery, why: WorkerLostStatus): void {
   engine.pendingOpens = reopenMessages(engine);

@@ -6,7 +6,7 @@ import { useDialogs } from './dialogs';
 import { useIsServed } from './runStatus';
 import { useWords } from './words';
 
-/** Returns the question of the topic whose main scenario is open, or else the name of what runs. */
+/** Returns the question of the topic whose main scenario is open, or else a name for the open run. */
 function useRunTitle(): string {
   const words = useWords();
   const name = useStore(({ run }) => presetNamed(run?.preset ?? '')?.name);
@@ -18,7 +18,10 @@ function useRunTitle(): string {
   return isInLesson ? words.labels.page.scenario : words.labels.own;
 }
 
-/** Shows what runs now. The header of a phone shows only the word "Topics". */
+/**
+ * The button that opens the catalogue, labelled with the open run's title. The header of a phone shows only
+ * the word "Topics".
+ */
 export function CatalogueButton({ className }: { readonly className: string }) {
   const { topics: label } = useWords().labels.page;
   const { open } = useDialogs();

@@ -32,9 +32,9 @@ export function ErrorFallbackDialog({ retry }: ErrorFallbackProps) {
 }
 
 export interface RetryControls {
-  /** Runs a button's work, which may be async, and catches its error. */
+  /** Runs a button's handler, which may be async, and catches its error. */
   readonly attempt: (work: () => unknown) => void;
-  /** The error message to show near the buttons, or null unless the last work has failed. */
+  /** The error message to show near the buttons, or null unless the last `attempt` has failed. */
   readonly failure: ReactNode;
 }
 

@@ -34,7 +34,7 @@ export function ReloadButton({ otherwise = null }: { readonly otherwise?: ReactN
 }
 
 interface LoadErrorProps {
-  /** The name of what could not be loaded. Omit it where the message takes the very place of that thing. */
+  /** The name of what could not be loaded. Omit it if the message appears in place of the missing content. */
   readonly piece?: LazyModuleName;
   readonly role?: 'alert' | 'none';
 }
@@ -57,7 +57,10 @@ export function LoadError({ piece, role = 'alert' }: LoadErrorProps) {
   );
 }
 
-/** Shows the store's load error as a notice, for things that have no place of their own on the page. */
+/**
+ * Shows the store's load error as a notice, for modules that have no area on the page in which to show an
+ * error.
+ */
 export function LoadErrorNotice({ role = 'none' }: Pick<LoadErrorProps, 'role'>) {
   const problem = useStore((state) => state.problem);
   if (problem?.kind !== 'missing') return null;

@@ -27,8 +27,8 @@ export class ErrorBoundary extends Component<BoundaryProps, { readonly failed: b
 }
 
 /**
- * Loads a value lazily, with retries. Returns the value, which is `initial` until then, and whether the last
- * try failed. `load` must be the same function on each render.
+ * Loads a value lazily, with retries. Returns the value, which is `initial` until it has loaded, and whether
+ * the last try failed. `load` must be the same function on each render.
  */
 export function useLazyImport<T>(load: () => Promise<T>, initial: T | null = null) {
   const [state, setState] = useState({ value: initial, isMissing: false });

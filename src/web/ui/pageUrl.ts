@@ -42,8 +42,8 @@ export function applyDisplayParameters({ theme, lang, present, lesson, follow, v
 }
 
 /**
- * Returns the URL parameters to report as invalid or ignored. Call it once the run is open: a time may name
- * one of its marks, and a link or a lesson keeps its own version.
+ * Returns the URL parameters to report as invalid or ignored. Call it once the run is open: `t` or `until`
+ * may name one of the run's marks, and a link or a lesson keeps its own Redis version.
  */
 export function urlProblemsOf({ problems: all, version }: Query, hash: string): readonly QueryProblem[] {
   const world = useStore.getState().opened?.world;

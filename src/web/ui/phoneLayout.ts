@@ -1,7 +1,7 @@
 // Whether the page has the phone's layout: on a phone, upright or on its side, and in a zoomed window.
 import { useSyncExternalStore } from 'react';
 
-/** app/phone.css has the same query. */
+/** The media query for the phone's layout. app/phone.css has the same query. */
 const PHONE_QUERY = '(max-width: 560px), (max-height: 560px)';
 
 export const isPhoneLayout = (): boolean => matchMedia(PHONE_QUERY).matches;

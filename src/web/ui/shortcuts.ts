@@ -25,8 +25,8 @@ function toggleHeartbeats(): void {
 }
 
 /**
- * Whether Escape has something to close: the view as one process, a selection or a tool. Otherwise, an
- * embedded figure leaves Escape to its host page.
+ * Whether Escape has something to close: the display of one process's beliefs, a selection or a tool.
+ * Otherwise, an embedded figure leaves Escape to its host page.
  */
 function hasSomethingToClose(): boolean {
   const { selection, as, settings, opened } = useStore.getState();
@@ -34,8 +34,8 @@ function hasSomethingToClose(): boolean {
 }
 
 /**
- * Handles Escape. Each press closes one thing: first the view as one process, then the selection, then the
- * tool.
+ * Handles Escape. Each press closes one thing: first the display of one process's beliefs, then the
+ * selection, then the tool.
  */
 function handleEscape(): void {
   const { selection, as, settings } = useStore.getState();
@@ -56,7 +56,7 @@ const globalShortcuts: Readonly<Record<string, ShortcutHandler>> = {
   Escape: handleEscape,
 };
 
-/** Whether Space belongs to the focused control. It does not belong to nodes on the stage: Enter opens them. */
+/** Whether the focused control uses the Space key itself. Nodes on the stage do not: Enter opens them. */
 function wantsSpace(target: Element): boolean {
   const control = target.closest(SPACE_OWNING_ELEMENTS);
   return (
@@ -72,8 +72,8 @@ function passesThroughMenu(target: Element, key: string): boolean {
 }
 
 /**
- * Whether a key press may act as a page shortcut, because no control needs it. Single characters can be
- * switched off in the settings, since speech input types many of them.
+ * Whether a key press may act as a page shortcut, because no control needs it. Single-character shortcuts can
+ * be switched off in the settings, since speech input types many of them.
  */
 export function isShortcutAllowed({
   target,

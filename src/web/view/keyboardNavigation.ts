@@ -44,8 +44,8 @@ function nextFocusTarget(
 }
 
 /**
- * Makes sure that the picture has a tab stop. The element that last had the focus stays it; if that is gone,
- * the first node takes over.
+ * Makes sure that the picture has a tab stop. The element that last had the focus remains the tab stop. If
+ * that element is gone, the first node takes over.
  */
 export function ensureTabStop(picture: Element): void {
   const stops = picture.querySelectorAll('[tabindex="0"]');

@@ -55,9 +55,12 @@ function ignoreSecondClick(event: MouseEvent): void {
 
 interface EntryProps {
   readonly offer: Offer;
-  /** The same offer as it is now, or undefined if it has ceased to apply while the pointer is on the list. */
+  /**
+   * The up-to-date version of `offer`, or undefined if it no longer applies. `offer` itself is frozen while
+   * the pointer is on the list.
+   */
   readonly current: Offer | undefined;
-  /** The commands that it sends. They are a tooltip, and a second line while the list is filtered. */
+  /** The commands that the offer sends. They are a tooltip, and a second line while the list is filtered. */
   readonly commands: string;
   readonly isFiltered: boolean;
   readonly onChoose: Props['onChoose'];
@@ -79,7 +82,10 @@ function MoreEntry({ offer, current, commands, isFiltered, onChoose }: EntryProp
   );
 }
 
-/** Returns the list's entries for a filter, a function that finds an entry's current offer, and its commands. */
+/**
+ * Returns the offers that match `filter`, and `propsOf`, which gives an offer's up-to-date version and its
+ * commands.
+ */
 function useEntries({ node, firstLevel }: Props, filter: string) {
   const { offers: texts, menus } = useWords();
   const context = useMenuContext();

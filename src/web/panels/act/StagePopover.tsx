@@ -23,7 +23,10 @@ export function stageToViewport({ left, top, right, bottom }: Box, popover: HTML
   };
 }
 
-/** Returns the opener for a context menu. It is the whole diagram, since a click there decides which menu opens next. */
+/**
+ * Returns the `Opener` for a context menu. The whole stage or sequence diagram counts as the opener, since a
+ * click there decides which menu opens next.
+ */
 export const diagramOpener = (focus: () => void): Opener => ({
   contains: (target) => target.closest('.stage, .sequence-diagram') !== null,
   focus,
@@ -32,7 +35,10 @@ export const diagramOpener = (focus: () => void): Opener => ({
 /** The room that a menu leaves around a node, for its selection ring and crown. */
 const NODE_CLEARANCE_PX = 8;
 
-/** Attaches a menu to a node's circle, on the side that faces the middle of the stage. */
+/**
+ * Returns the `Popover` props that attach a menu to a node's circle, on the side that faces the middle of the
+ * stage.
+ */
 export function attachmentToNode(
   layout: Layout,
   node: string,
@@ -50,7 +56,10 @@ interface Props extends Omit<PopoverProps, 'anchor' | 'opener' | 'side'> {
   readonly node: string;
 }
 
-/** A popover in the free room beside a node, for a lesson's picture, which must stay readable. */
+/**
+ * A popover that is placed in free space beside a node. Lessons use it, since their picture must stay
+ * readable.
+ */
 export function NodePopover({ layout, node, ...props }: Props) {
   function freeRoom(popover: HTMLElement): Box {
     const size = { width: popover.offsetWidth, height: popover.offsetHeight };

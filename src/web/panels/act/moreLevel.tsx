@@ -7,7 +7,10 @@ import { useWords } from '../../ui/words';
 
 export const MoreList = lazyComponent(() => import('./MoreList').then((module) => module.MoreList));
 
-/** Holds which level a menu shows. `onBack` is set only on the second, as a Popover expects it. */
+/**
+ * Tracks whether a menu shows its first level or the list behind "More". The returned `onBack` is set only
+ * while that list is shown, as `Popover` expects.
+ */
 export function useMoreLevel() {
   const [level, setLevel] = useState<'first' | 'more' | 'returned'>('first');
   const back = () => setLevel('returned');

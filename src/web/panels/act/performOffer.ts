@@ -17,7 +17,7 @@ const multiStepOfferKinds: readonly Offer['kind'][] = [
 
 /**
  * Performs an offer's actions, then focuses its node or the stage. After a change of load or membership, the
- * keyboard goes on to the story's next suggestions instead.
+ * keyboard focus moves to the story's next suggestions instead.
  */
 export function performOffer(offer: Offer | Pick<Offer, 'actions'>): void {
   if ('kind' in offer && (isLoadOffer(offer) || multiStepOfferKinds.includes(offer.kind)))
@@ -40,8 +40,8 @@ export function performOfferAndPlay({ actions }: Offer, focusNext?: () => void):
 }
 
 /**
- * Performs actions, and moves the focus. After a click it goes to the stage. After a key press it stays,
- * unless `focusNext` moves it.
+ * Performs actions, and then moves the focus: to the stage after a click, or with `focusNext` after a key
+ * press. Without `focusNext`, a key press leaves the focus where it is.
  */
 export function performAndFocus(actions: readonly Action[], focusNext?: () => void): void {
   const byKeyboard = isKeyboardFocus();

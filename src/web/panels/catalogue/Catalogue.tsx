@@ -23,7 +23,10 @@ interface LessonsProps {
 /** Closes the dialog natively, which returns the focus to the button that opened it. */
 const closeCatalogue = (): void => document.querySelector<HTMLDialogElement>('dialog.worlds')?.close();
 
-/** Lets a presenter's clicker go on from a lesson to the next one, or back to the lesson. */
+/**
+ * Handles a presenter's clicker while the catalogue covers a lesson. The forward key opens the lesson `next`,
+ * and the back key returns to the open lesson.
+ */
 function useLessonClicker(next: LessonWithProgress | undefined): void {
   const isOn = useStore(({ presenting, opened }) => presenting && defaultPanelOf(opened?.world) === 'lesson');
   useEffect(() => {
@@ -41,7 +44,10 @@ function useLessonClicker(next: LessonWithProgress | undefined): void {
   }, [isOn, next]);
 }
 
-/** A button that replaces the catalogue with another dialog, which then returns the focus in its place. */
+/**
+ * A button that replaces the catalogue with another dialog. When that dialog closes, the focus returns to the
+ * button that opened the catalogue.
+ */
 function DialogButton(props: {
   readonly name: DialogName;
   readonly label: string;
@@ -59,7 +65,10 @@ function DialogButton(props: {
   );
 }
 
-/** The ways to begin. The main button is the next lesson of a student, and otherwise the tour. */
+/**
+ * The row of start buttons at the top of the catalogue. The primary button opens the student's next lesson,
+ * or else the tour.
+ */
 function StartRow({ lessons, next }: LessonsProps & { readonly next: LessonWithProgress | undefined }) {
   const { topics, scenarios, slotless } = useWords();
   const learn = learnTextsOf(useWords());

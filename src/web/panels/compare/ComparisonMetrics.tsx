@@ -26,7 +26,9 @@ const bothStores = [front, beside] as const;
 const costMetrics = ['unserved', 'errors', 'lost', 'atRisk'] as const;
 const otherMetrics = ['unreadable', 'requests', 'redirects', 'acknowledged'] as const;
 
-/** Whether both runs show the same instant. Until then, their figures cannot be compared and are not shown. */
+/**
+ * Whether both runs show the same instant. Until then, their metrics cannot be compared and are not shown.
+ */
 export const useAreInStep = (): boolean => useStateOf(beside, ({ isInStep }) => isInStep);
 
 const pendingCell = <td className="figure">…</td>;
@@ -53,15 +55,18 @@ export function ComparedMetricCell({ of, stores }: { readonly of: MetricName; re
 }
 
 /**
- * Returns the metrics that show what a fault has cost. Lost initial keys are added once either world has lost
- * some.
+ * Returns the metrics that show what a fault has cost. `keysLost` is included once either world has lost some
+ * of its initial keys.
  */
 export function useCostMetrics(): readonly MetricName[] {
   const lost = [useLiveOf(front, hasLostKeys), useLiveOf(beside, hasLostKeys)];
   return lost.includes(true) ? [...costMetrics, 'keysLost'] : costMetrics;
 }
 
-/** Returns the labels of the metrics. The outage is "without writes" if either world's counter calls it so. */
+/**
+ * Returns the labels of the metrics. `unserved` is labelled "without writes" if, in either world, reads and
+ * writes had outages of different lengths.
+ */
 export function useMetricLabels(): Readonly<Record<MetricName, string>> {
   const { counters } = useWords().labels;
   const differ = [useLiveOf(front, hasOwnReadOutage), useLiveOf(beside, hasOwnReadOutage)];

@@ -7,9 +7,9 @@ const isVerdictOnMaster = ({ type, context }: Note): boolean =>
   type === 'fail' || (type === '+try-failover' && !context?.isManual);
 
 /**
- * Returns the duration in µs of the first failover at or after `from` that began with a fault or a request.
- * A failover after a false alarm has no such start, so its time would leave out the timeout. Returns 'unknown'
- * if there are only such failovers, and null if there is none.
+ * Returns the duration in µs of the first failover at or after `from` that began with a fault or a request. A
+ * failover after a false alarm has no such start, so its time would leave out the timeout. Returns 'unknown'
+ * if every failover followed a false alarm, and null if there was no failover.
  */
 export function comparedFailoverTime(notes: readonly Note[], from: number): number | 'unknown' | null {
   const promotions = notes.filter((note) => note.at >= from && isPromotion(note));

@@ -38,8 +38,9 @@ export function useComparedWorldName(stores: RunStores): string {
 }
 
 /**
- * Names one of two runs of the same world by its first action that the other lacks, or else by the one that
- * it lacks. Two branches become such runs when they are opened from a URL. Null for different worlds.
+ * Returns a name for one of two runs of the same world: its first action that the other run lacks, or else
+ * "without" the first action that only the other run has. Two branches that are opened from a URL are named
+ * this way. Null for different worlds.
  */
 function useNameByAction(stores: RunStores): string | null {
   const words = useWords();
@@ -86,8 +87,8 @@ const printValue = (value: unknown): string =>
   typeof value === 'boolean' ? (value ? 'yes' : 'no') : String(value) || '""';
 
 /**
- * Names a world by its own values of the settings in which the two differ, written as in redis.conf. Null if
- * they differ in more than that.
+ * Returns a name for one of two compared worlds: the settings in which they differ, with this world's values,
+ * written as in redis.conf. Null if they differ in more than two settings, or in anything else.
  */
 function useNameBySettings(stores: RunStores): string | null {
   const texts = useWords().compare;

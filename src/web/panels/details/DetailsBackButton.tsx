@@ -15,8 +15,8 @@ import { detailsTextsOf } from '../../../i18n/lazy/details';
 const isFocusInDetails = (): boolean => document.activeElement?.closest('.details') != null;
 
 /**
- * Whether two selections name the same message. Delaying a message changes its name, so only its ends are
- * compared.
+ * Whether two selections name the same message. Delaying a message changes its name, so only its sender and
+ * receiver are compared.
  */
 function isSameMessage(before: string, now: string): boolean {
   const one = parseLinkOrMessage(before);

@@ -30,7 +30,7 @@ interface MessageSnapshot {
 
 /**
  * Finds the selected message among those in flight. Once it is no longer there, its last known state is
- * returned, with the instant of that as `lastAt`.
+ * returned, and `lastAt` is the instant at which it was last seen.
  */
 function useSelectedMessage({ from, to, arrivesAt, rank = 0 }: Props) {
   const wire = useQuery({ kind: 'wire', of: [from, to], count: MAX_QUERIED_MESSAGES });

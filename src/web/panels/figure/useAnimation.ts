@@ -14,8 +14,8 @@ export interface FigureAnimation {
   readonly frame: AnimationStill | null;
   readonly tooMuch: ExceededLimit | null;
   /**
-   * Draws the animation if needed, and plays it. Resolves with it, or with null if the design changes first
-   * or exceeds the limits.
+   * Draws the animation if needed, and plays it. Resolves with the animation, or with null if the design
+   * changes first or exceeds the limits.
    */
   play(design: FigureDesign): Promise<MovingFigure | null>;
   stop(): void;
@@ -29,13 +29,18 @@ interface AnimationJob {
 
 interface PlaybackState {
   readonly design: FigureDesign;
-  /** The still's instant when playback began. A change of that instant stops playback. */
+  /**
+   * The instant of the figure's still image when playback began, in µs. Playback stops if that instant
+   * changes.
+   */
   readonly at: number;
   readonly figure: MovingFigure | ExceededLimit | null;
   readonly index: number;
 }
 
-/** Returns the state and the controls of a design's animation. `at` is the instant of the still, in µs. */
+/**
+ * Returns the state and the controls of a design's animation. `at` is the instant of the still image, in µs.
+ */
 export function useAnimation(design: FigureDesign, at: number): FigureAnimation {
   const engine = useEngine();
   const job = useRef<AnimationJob | null>(null);

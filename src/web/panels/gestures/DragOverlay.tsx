@@ -65,7 +65,10 @@ function GestureFeedback({ layout, isDragging }: { readonly layout: Layout; read
   );
 }
 
-/** Returns the boundaries between slot ranges. `isClosed` is undefined if the view has no band of slots. */
+/**
+ * Returns the boundaries between slot ranges. `isClosed` says whether the view draws the slots as a closed
+ * ring. It is undefined if the view draws no slots, and the result is then empty.
+ */
 function useSlotBoundaries({ ring }: ReturnType<typeof useOfferContext>, isClosed: boolean | undefined) {
   return useMemo(() => (isClosed === undefined ? [] : slotBoundariesOf(ring, isClosed)), [isClosed, ring]);
 }

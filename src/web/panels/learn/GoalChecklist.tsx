@@ -19,15 +19,17 @@ const isCountOf = (fact: Fact, ...names: readonly string[]): boolean =>
   fact.kind === 'count' && names.includes(fact.count);
 
 /**
- * Whether a fact only rules out wrong repairs, such as "no key was deleted". A failing guard is listed once
- * all other facts hold; a deletion is listed at once.
+ * Whether a fact only rules out wrong repairs, such as "no key was deleted". The checklist shows such a fact
+ * only when it fails and the rest of the goal holds. Deleted keys are shown at once.
  */
 const isGuardFact = (fact: Fact): boolean =>
   fact.kind === 'count' &&
   fact.than?.number === 0 &&
   isCountOf(fact, 'at-risk', 'deleted', 'cut-off', 'protected', 'manualFailoverStarted', 'restarted');
 
-/** The message that an attempt has failed or reached the goal. Renders nothing while it is still open. */
+/**
+ * The message that an attempt has failed or reached the goal. Renders nothing while the attempt is undecided.
+ */
 export function AttemptResult({
   located,
   status: { failure },

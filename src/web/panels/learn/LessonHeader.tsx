@@ -22,8 +22,8 @@ interface Props extends StepProps {
 }
 
 /**
- * The progress bar, with a segment for each step. A tour has many steps, so it has one for each part. A
- * puzzle shows its number of moves instead.
+ * The progress bar, with a segment for each step. A tour has many steps, so its bar has a segment for each
+ * part. A puzzle shows its number of moves instead.
  */
 function LessonProgressBar({ lesson, located, place, state }: Props) {
   const learn = learnTextsOf(useWords());

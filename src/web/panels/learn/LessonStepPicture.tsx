@@ -29,8 +29,8 @@ const STAGE_FONT_PX = 12;
 
 /**
  * Returns a ref for the picture's container, and sets its `--zoom` so that a stage of `size` fills it. Only
- * the tour's Flow, whose layout is fixed, may shrink. In Present, labels are at least as large as the text
- * beside them.
+ * the tour's Flow view, whose layout is fixed, may shrink. In Present mode, labels are at least as large as
+ * the text beside them.
  */
 function useZoom(size: typeof MIN_LESSON_STAGE_SIZE) {
   const container = useRef<HTMLDivElement>(null);
@@ -58,8 +58,8 @@ interface Props extends StepProps {
 }
 
 /**
- * The interactive stage of a lesson. In a task, a server opens its usual menu; in a puzzle, it offers its
- * moves.
+ * The interactive stage of a lesson. In a task, a click on a server opens the same menu as in the playground.
+ * In a puzzle, the click makes or lists the moves for that server.
  */
 function LessonStage({ view, isAdmitted, ...props }: Props & { readonly view: StageViewName }) {
   const { challenge } = props.located.step;
@@ -93,14 +93,16 @@ function LessonStage({ view, isAdmitted, ...props }: Props & { readonly view: St
 }
 
 /**
- * Returns the deployment of the open run. It is read from the opening, because a run that is still opening
- * has sent no frame yet.
+ * Returns the deployment of the open run. It is read from the run's `Opening`, because a run that is still
+ * opening has sent no frame yet.
  */
 const useDeployment = (): Config['deployment'] | '' =>
   useStore(({ opened }) => (opened?.world.config as Partial<Config> | undefined)?.deployment ?? '');
 
 /**
- * Turns on the extra drawings that the step asks for: the mesh, and the modulo once its question is answered.
+ * Turns on the overlays that the step asks for. `hasMesh` draws lines between the nodes that know each other.
+ * `showsModulo` marks the keys that sharding by hash modulo server count would move; if the step has a
+ * question, only after the answer.
  */
 function useStepOverlays({ located: { step }, state }: Props): void {
   const hasMesh = step.hasMesh === true;

@@ -38,7 +38,8 @@ function FriendChallenge({ located, puzzle, place, moves }: Props & { readonly m
 }
 
 /**
- * Says what is true in place of the first unmet fact of the goal. It skips a sentence that equals `headline`.
+ * A sentence about the first unmet fact of the puzzle's goal, which says what is true instead. A sentence
+ * that equals `headline` is skipped.
  */
 function UnmetGoalText({ located, headline }: Pick<Props, 'located'> & { readonly headline: string }) {
   const learn = learnTextsOf(useWords());

@@ -75,8 +75,8 @@ function StepExplanation(props: StepProps) {
 }
 
 /**
- * The terminal in which the student looks for the cause in a case. While the question replaces it, it is only
- * hidden, so it keeps its chosen server.
+ * The terminal in which the student looks for the cause of a fault. While the question about the cause is
+ * shown, the terminal is hidden but stays mounted, so that it keeps its chosen server.
  */
 function InvestigationTerminal({ located, place, state }: StepProps) {
   usePlayOnFirstAction();

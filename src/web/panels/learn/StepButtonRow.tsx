@@ -97,8 +97,8 @@ const stepKillsProcess = ({ part, step: { does } }: LocatedStep): boolean =>
   does !== null && actionsOf(part, does).some(({ type }) => type === 'kill' || type === 'unplug');
 
 /**
- * Returns a ref for the main button. It takes the focus when `buttonsKey` changes and the focused control has
- * disappeared.
+ * Returns a ref for the main button. That button takes the focus when `buttonsKey` changes and the focused
+ * control has disappeared.
  */
 function useFocusFallback(buttonsKey: string) {
   const button = useRef<HTMLButtonElement>(null);

@@ -23,8 +23,8 @@ function findReplay({ located, place, state }: StepProps): (() => Promise<void>)
 }
 
 /**
- * The playback buttons of a step. `mayRestart` is false if the row already has Start again, or no room for
- * it.
+ * The playback buttons of a step. `mayRestart` is false if the row already has Start again, or has no room
+ * for that button.
  */
 export function StepPlaybackButtons({ mayRestart, ...props }: StepProps & { readonly mayRestart: boolean }) {
   const { located, place, state } = props;

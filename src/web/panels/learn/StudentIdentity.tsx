@@ -139,8 +139,8 @@ export function useConflictingNumber({ seed }: LessonPlace): number | 'none' | n
 }
 
 /**
- * Asks whose work this browser has when its number differs: continue under that number, claim the work, or
- * erase it.
+ * Shown when the work stored in this browser has another student number, or none. The student can continue
+ * under the stored number, claim the work, or erase it.
  */
 export function WorkOwnerPrompt({
   place,
@@ -185,8 +185,8 @@ function useTitleFocusFallback(formKey: string): void {
 }
 
 /**
- * Whether the student may work on the step. That is false while the teacher's link requires a missing number,
- * or while it is unclear whose work the browser has. In Present it is always true.
+ * Whether the student may work on the step. False while the teacher's link requires a student number and none
+ * is set, or while it is unclear whose work the browser has stored. Always true in Present mode.
  */
 export function useCanStartStep(place: LessonPlace): boolean {
   const conflictingNumber = useConflictingNumber(place);
@@ -196,7 +196,7 @@ export function useCanStartStep(place: LessonPlace): boolean {
 }
 
 /**
- * Asks for the student number if it is needed. Otherwise it names the number on the first step, and reminds a
+ * Asks for the student number if it is needed. Otherwise it shows the number on the first step, and reminds a
  * student who changes an answer that the first one counts.
  */
 export function StudentPrompt({ place, isTask }: Props & { readonly isTask: boolean }) {

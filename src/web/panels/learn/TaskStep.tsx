@@ -49,8 +49,8 @@ function useCommandInsertion() {
 }
 
 /**
- * Returns the server that the task's terminal addresses at first: the one that the student examined in the
- * previous step of a case, or the one that the whole goal is about.
+ * Returns the server that the task's terminal addresses at first: the server that the student examined in the
+ * previous step, or else the server that the whole goal is about.
  */
 function initialTerminalTarget({ goal }: Wanted, place: StepProps['place']): string | undefined {
   const [subject, secondSubject] = new Set(

@@ -10,8 +10,8 @@ import { updateStepState } from './stepState';
 export const previousLessonPlaces = new Map<string, LessonPlace>();
 
 /**
- * Undoes the latest thing in a step: a puzzle move, the played event, the diagnosis view or, in Present, a
- * hint. If there is none, it goes to the previous step.
+ * Undoes the student's last press in a step: a puzzle move, playing the event, opening the question about a
+ * fault's cause or, in Present mode, showing a hint. With nothing to undo, it goes to the previous step.
  */
 export async function goBackInLesson({ located, place, state }: StepProps): Promise<void> {
   if (state.moves.length > 0 && !state.isReplay) {

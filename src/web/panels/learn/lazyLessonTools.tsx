@@ -10,7 +10,7 @@ let tools: typeof LessonTools | null = null;
 export const loadLessonTools = () => import('./lessonTools').then((loaded) => (tools = loaded));
 const loadedTools = () => Promise.resolve(tools);
 
-/** Returns the tools, or null until they have loaded. Loading begins when `isWanted`. */
+/** Returns the module lessonTools.ts, or null until it has loaded. Loading begins once `isWanted` is true. */
 export const useLessonTools = (isWanted = true) =>
   useLazyImport(isWanted ? loadLessonTools : loadedTools, tools).value ?? tools;
 

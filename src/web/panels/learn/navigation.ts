@@ -22,8 +22,8 @@ import { saveStepsDone } from './progress';
 import { updateStepState, stepStateAt } from './stepState';
 
 /**
- * How long before a step's first action playback starts: for a replay (`again`), which shows the calm before
- * it, and for the `first` play, which goes back only far enough for the director to see that action.
+ * How long before a step's first action playback starts. A replay (`again`) also shows the quiet run before
+ * the action. The `first` play starts just early enough for the director to see the action.
  */
 const LEAD_US = { again: 300_000, first: 1 };
 
@@ -32,7 +32,7 @@ export const lessonPlaybackError = createStore<Mistake | null>(() => null);
 
 export const currentLessonPlace = (): LessonPlace | null => useStore.getState().opened?.world.lesson ?? null;
 
-/** Returns the place of a lesson's first step. `seed` is the student number. */
+/** Returns the `LessonPlace` of a lesson's first step. `seed` is the student number. */
 export const firstStepPlace = (id: string, seed: number | null): LessonPlace => ({
   id,
   step: 1,
@@ -72,7 +72,7 @@ export async function openingForStep(place: LessonPlace): Promise<Opening | null
     : { ...startMomentOf(located, range), lesson: withStoredStep(place) };
 }
 
-/** The latest place that was requested. An earlier request may finish later, and is then dropped. */
+/** The lesson step that was requested last. An earlier request may finish later, and is then dropped. */
 const latestRequest: { place: LessonPlace | null } = { place: null };
 
 /** Whether the student navigated to this lesson, as opposed to the page loading with it. */
@@ -112,7 +112,8 @@ export async function playStepEvent(place: LessonPlace): Promise<void> {
 
 /**
  * Marks a played step as answered. The right answer is checked against the run, because some seeds give
- * another outcome. Only then does the picture move on to where it rests.
+ * another outcome. Only after that check does the run move on to `rests.end`, the instant at which the
+ * picture stays.
  */
 async function finishPlayedStep(
   place: LessonPlace,
@@ -150,7 +151,10 @@ export function playRange(
 export const isCurrentStep = ({ id, step }: LessonPlace): boolean =>
   currentLessonPlace()?.id === id && currentLessonPlace()?.step === step;
 
-/** The range that is playing: how to stop waiting for it, and the moment at which it ends. */
+/**
+ * The time range that is playing. `stop` cancels the wait for its end, and `end` is the moment at which it
+ * ends.
+ */
 const activeRange: { stop?: () => void; end?: LessonMoment } = {};
 
 export function stopWaitingForRange(): void {
@@ -225,8 +229,9 @@ function startFreePlay(place: LessonPlace): void {
 }
 
 /**
- * Opens the step's run in the playground. An open task continues there, and an open case keeps its story
- * hidden. Anything else becomes free play.
+ * Opens the step's run in the playground. An unfinished task continues there. So does the search for a
+ * fault's cause, with the story still hidden. Any other step, and any step in Present mode, becomes free
+ * play.
  */
 export function openInPlayground(located: LocatedStep, place: LessonPlace): void {
   const { challenge } = located.step;
@@ -269,7 +274,7 @@ export async function resumeStep(place: LessonPlace): Promise<void> {
 }
 
 /**
- * Leaves the lessons, and opens the world that `query` names, by default the first screen's. The lesson's
+ * Leaves the lessons, and opens the world that `query` names, by default the start page's world. The lesson's
  * Redis version is not carried over.
  */
 export async function leaveLessons(query = ''): Promise<void> {

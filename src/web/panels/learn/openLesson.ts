@@ -63,7 +63,7 @@ export async function follow(query: Query, link: string): Promise<boolean> {
 
 /**
  * Runs every part of a lesson once, and returns a refusal for the first line that the engine rejects. That
- * way it is found before the current run is left.
+ * way the mistake is found before the current run is left.
  */
 async function validateLesson(lesson: Lesson, text: string): Promise<ShareRefusal | null> {
   for (const located of locatedStepsOf(lesson).filter(({ index }) => index === 0)) {

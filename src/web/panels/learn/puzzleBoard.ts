@@ -19,10 +19,7 @@ function processesInAction(action: Action): readonly string[] {
   return 'id' in action ? [withoutConnection(action.id)] : [];
 }
 
-/**
- * Returns a puzzle's moves, given the first action of each, with their servers and whether they are possible
- * now.
- */
+/** Returns a `BoardMove` for each move of a puzzle. `actions` has the first action of each move. */
 export function buildPuzzleBoard(actions: readonly Action[], context: OfferContext): readonly BoardMove[] {
   const possibleNow = applicableAllowedActions(
     actions.map((action) => ({ action, node: null })),

@@ -37,7 +37,7 @@ export interface StudentWork {
   readonly number: number | null;
   /** The work in each step, keyed by lesson and step. */
   readonly steps: Readonly<Record<string, StepWork>>;
-  /** The lessons in which earlier students' work was erased. */
+  /** The lessons, by `lessonKey`, in which earlier students' work was erased. */
   readonly erased: readonly string[];
 }
 
@@ -103,7 +103,8 @@ if (typeof addEventListener === 'function')
   );
 
 /**
- * Returns the current student's work. It is stored if it is not yet, so that a reload finds the same student.
+ * Returns the current student's work. It first saves the work if localStorage has none, so that a reload
+ * finds the same student.
  */
 export function ensureStoredWork(): StudentWork {
   if (!load()) save(latestWork());

@@ -65,7 +65,7 @@ async function runPart(
 /** A run at one instant, without any later actions. */
 export type LessonMoment = Pick<Opening, 'config' | 'seed' | 'timeline' | 'from' | 'preset'>;
 
-/** Returns the run as it is after its first `lines` lines. */
+/** Returns the run as it is after the first `lines` lines of its transcript. */
 function momentAfter({ triple, instants, acted }: CompletedTranscript, lines: number): LessonMoment {
   const last = Math.min(lines, instants.length) - 1;
   const { config, seed, timeline } = triple;
@@ -79,8 +79,8 @@ function momentAfter({ triple, instants, acted }: CompletedTranscript, lines: nu
 }
 
 /**
- * Whether `actions` begins with all actions that lead to a moment. After a rewind, the run may have gone
- * another way.
+ * Whether `actions` begins with all actions of the given `LessonMoment`. It may not, if the user has rewound
+ * the run and acted differently.
  */
 export const containsActionsOf = ({ timeline }: LessonMoment, actions: LessonMoment['timeline']): boolean =>
   timeline.every(
@@ -97,8 +97,9 @@ export interface LessonTimeRange {
 
 export interface StepTimeRange extends LessonTimeRange {
   /**
-   * The instants (µs) at which the picture stands before and after the step's event. Each is a little later
-   * than its end of the range if a success has only just happened there.
+   * The instants (µs) at which the run is shown paused before and after the step's event. They are those of
+   * `begin` and `end`, or a little later if a success such as a promotion has only just happened, so that the
+   * other nodes have heard of it.
    */
   readonly rests: { readonly begin: number; readonly end: number };
 }

@@ -15,7 +15,7 @@ export type GoalStatus = ReturnType<typeof useGoalStatus>;
 
 /**
  * Returns the facts of a task's goal and, if the attempt has failed, why. It also records in the step's state
- * whether the goal is reached or can no longer be.
+ * whether the goal is reached or can no longer be reached.
  */
 export function useGoalStatus({ located, place, state }: StepProps, { goal, deadEnds = [] }: Challenge) {
   const { isReached, phase, isGoalUnmet, hasFailed } = state;

@@ -25,7 +25,10 @@ function isNavigationKey(event: KeyboardEvent): boolean {
   );
 }
 
-/** Calls `on` for the forward keys and `back` for the back keys. Null turns them off. */
+/**
+ * Calls `on` for the forward keys and `back` for the back keys. If `handlers` is null, the keys are not
+ * handled.
+ */
 export function useLessonClickerKeys(handlers: Readonly<Record<'on' | 'back', () => unknown>> | null): void {
   useLayoutEffect(() => {
     if (!handlers) return;

@@ -6,8 +6,9 @@ import type { LessonPlace } from '../../store';
 import { playStepEvent } from './navigation';
 
 /**
- * Removes the prerendered first step, keeps its focus, and plays the step if its button was pressed before
- * the engine had loaded. `place` is null until there is a lesson to show instead.
+ * Removes the prerendered first step, moves the focus from its button to the live one, and plays the step if
+ * the prerendered button was pressed before the engine had loaded. `place` is null until there is a lesson to
+ * show instead.
  */
 export function useReplacePrerenderedStep(place: LessonPlace | null): void {
   useLayoutEffect(() => {

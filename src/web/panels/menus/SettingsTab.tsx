@@ -62,8 +62,8 @@ function useCurrentSettings(context: OfferContext): CurrentSettings | null {
 }
 
 /**
- * Opens a copy of the run beside it, which has had the changed setting from the start. The copy omits actions
- * that changed this setting, since they would undo the difference.
+ * Opens a copy of the run side by side with the original. The copy has the new `values` of the setting from
+ * the start. It omits the actions that changed this setting, since they would undo the difference.
  */
 function compareWithSetting(name: SettingName, values: SettingValues): void {
   const { run } = useStore.getState();

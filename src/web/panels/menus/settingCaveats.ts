@@ -3,19 +3,25 @@ import type { ServerSettings } from '../../../engine';
 import type { SettingValues } from '../../../i18n/menus';
 import { isNothingOnDisk } from '../../../story/menus/settings';
 
-/** The names of the servers for which a shown setting is not the whole truth. */
+/**
+ * The names of the servers for which the one value that the Settings tab shows for a setting is wrong or
+ * misleading.
+ */
 export interface SettingCaveats {
-  /** They have another value. */
+  /** The servers that have another value than the one shown. */
   readonly differing: readonly string[];
-  /** They have the shown value, but their redis.conf has another. */
+  /** The servers that have the shown value, but another one in their redis.conf. */
   readonly unsaved: readonly string[];
-  /** The shown value keeps nothing on disk, but they would load keys from a file. */
+  /**
+   * The servers that would load keys from an old file on restart, although the shown value turns persistence
+   * off.
+   */
   readonly withOldFile: readonly string[];
 }
 
 export interface ShownSetting {
   readonly values: SettingValues;
-  /** Puts values into words. Two values differ only if their words do. */
+  /** Returns the display text for a setting's values. Values with the same text count as equal. */
   readonly textOf: (values: SettingValues) => string;
 }
 

@@ -37,8 +37,8 @@ export function WorkloadFormSection() {
 }
 
 /**
- * Whether the settings list one of these former tools as open, as an old stored run may. The form that
- * replaced the tool then starts expanded.
+ * Whether the settings list one of these former tools as open, as an old stored run may. The form for the
+ * same purpose then starts expanded.
  */
 const useIsFormerToolOpen = (...tools: readonly string[]): boolean =>
   useStore(({ settings }) => tools.some((tool) => settings.panels[tool]));

@@ -12,7 +12,10 @@ import { Counters } from '../story/Counters';
 import { useClickerPress } from './useClickerPress';
 import { usePressHandler } from './usePressHandler';
 
-/** The counters of one run. The link takes the room of the least important one. */
+/**
+ * The counters of one run. Once the scenario has ended, a link that repairs the fault may replace the least
+ * important counter.
+ */
 function RunTotals({ mayAct }: { readonly mayAct: boolean }) {
   const { offers } = useWords();
   const state = useNextActionState();

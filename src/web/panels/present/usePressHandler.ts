@@ -6,8 +6,9 @@ import type { State } from '../../store';
 import { performAndFocus } from '../act/performOffer';
 
 /**
- * Returns the press handler. It takes the offered action, if there is one, and plays to the next turning
- * point. If `isServed` (the run comes from `hashslot serve`), it keeps playing after an action.
+ * Returns the handler of the large button in Present mode. The handler performs the given offer, if any, and
+ * plays on to the story's next turning point. If `isServed` (the run comes from `hashslot serve`), it keeps
+ * playing after an action.
  */
 export function usePressHandler(isServed = false): (next: Offer | 'continue') => void {
   // The branches at the last press. A quick second press must not repeat an action that the worker has not

@@ -8,21 +8,30 @@ import { PlusIcon } from '../gestures/StageEditControls';
 import { KeyField } from '../key/KeyField';
 import { ViewSwitch } from '../sequence';
 
-/** Whether a command can be typed. It cannot beside an audit's verdict, or in a lab without a server. */
+/**
+ * Whether the key field, in which commands are typed, is shown. It is hidden beside an audit's verdict, and
+ * in a lab without a server.
+ */
 export const useHasKeyField = (): boolean =>
   useStore(
     ({ verdict, run, nodes }) =>
       verdict === null && !(run?.config.lab === true && nodes.every(({ role }) => role === 'sentinel')),
   );
 
-/** Whether the view can be chosen. Only the ring draws a verdict, beliefs, or a lesson's hidden fault. */
+/**
+ * Whether the user can choose the view. False while there is no key field, and while the stage shows what
+ * only the ring can draw: an audit's verdict, one process's beliefs, or a lesson's hidden fault.
+ */
 export function useHasViews(): boolean {
   const isStoryHidden = useLessonStepDisplay((step) => step.isStoryHidden);
   const showsBeliefs = useStore(({ as }) => as !== null);
   return useHasKeyField() && !showsBeliefs && !isStoryHidden;
 }
 
-/** Whether the user may change the world. A lesson's steps name their servers, so it has to stay as it is. */
+/**
+ * Whether the user may change the world. False beside an audit's verdict, and during a lesson step, whose
+ * text names the servers.
+ */
 const useMayEditWorld = (): boolean =>
   useStore(({ opened, verdict }) => defaultPanelOf(opened?.world) === 'story' && verdict === null);
 
@@ -44,7 +53,10 @@ export function AddButton() {
   );
 }
 
-/** The phone's form of the button for the world's menu: a bolt, since its entries are faults. */
+/**
+ * The icon button that opens the menu of the whole world on a phone. The icon is a bolt, since the menu's
+ * entries are faults.
+ */
 export function WorldIconButton() {
   const { toWorld } = useWords().menus;
   return (

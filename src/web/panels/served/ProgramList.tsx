@@ -26,8 +26,8 @@ const sortPrograms = (programs: readonly ProgramView[]): readonly ProgramView[] 
 const MAX_LISTED_PROGRAMS = 50;
 
 /**
- * Returns the run's programs, sorted. At the end of a run whose servers have exited, they have no
- * connections; earlier instants keep theirs.
+ * Returns the real client programs of the run, sorted. At the end of a run whose servers have exited, every
+ * program has 0 connections. Earlier instants keep their counts.
  */
 function usePrograms(): readonly ProgramView[] {
   const all = useRunLive(({ clients }) => clients.find((client) => client.programs)?.programs) ?? [];

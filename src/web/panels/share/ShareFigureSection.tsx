@@ -23,8 +23,8 @@ const FigureInShare = lazyComponent(() =>
 );
 
 /**
- * The minimum length of a figure without actions. The page starts so slowly that an untouched run has hardly
- * any time.
+ * The minimum length of a figure without actions. Playback starts so slowly that hardly any virtual time has
+ * passed in an untouched run.
  */
 const MIN_FIGURE_LENGTH_US = 1_000_000;
 
@@ -71,8 +71,8 @@ function initialFigureOptions(): Options {
 interface Props {
   readonly run: SharedRun;
   /**
-   * Whether the run has real programs. The editor is then not linked, because the run's servers also serve
-   * the page and may have exited.
+   * Whether real client programs have connected to the run. The editor is then not linked, because the run's
+   * servers also serve the page and may have exited.
    */
   readonly isRecorded: boolean;
   readonly attempt: RetryControls['attempt'];

@@ -72,8 +72,8 @@ async function restoreAuditEntry(): Promise<boolean> {
 }
 
 /**
- * Whether the audit needs a new history entry. A pasted deployment has one entry for its verdict, and one for
- * all its runs.
+ * Whether the audit needs a new history entry. A pasted deployment has one entry for the audit's verdict, and
+ * one for all runs of that deployment.
  */
 const needsNewAuditEntry = (current: AuditHistoryEntry | null, next: AuditHistoryEntry | null): boolean =>
   current?.yours !== next?.yours || (next?.isRun === true && !current?.isRun);
@@ -151,7 +151,10 @@ const printOtherParams = (params: URLSearchParams): string =>
     .replaceAll('%2F', '/')
     .replace(new RegExp(`(^|&)(${LIVE}|${TOUR})=(?=&|$)`), '$1$2');
 
-/** Returns the key names of an opened scenario. Null for a link, a lesson or a served run, which have their own. */
+/**
+ * Returns the `key-names` setting of an opened scenario. Null for a link, a lesson or a served run, which
+ * bring their own setting.
+ */
 function scenarioKeyNames(opened: OpenedRuns, hash: string): Config['key-names'] | null {
   const world = opened?.world;
   if (!world || world.lesson || world.served || isSharedRunHash(hash)) return null;

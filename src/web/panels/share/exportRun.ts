@@ -63,7 +63,10 @@ export async function snapshotCurrentRun(): Promise<SharedRun | null> {
   };
 }
 
-/** Returns the URL's `view` parameter. It is null for the ring where the ring is the default anyway. */
+/**
+ * Returns the `view` parameter for a shared URL, or null if the view is the ring and the run opens with the
+ * ring anyway.
+ */
 function viewParameter(view: ReturnType<typeof shownView>, { config, timeline }: SharedRun) {
   const defaultName = config.lab
     ? 'ring'
@@ -85,8 +88,8 @@ const downloadFileName = ({ seed, at }: SharedRun, ending: string): string =>
   `hashslot-seed-${seed}-at-${Math.floor(at / 1000)}ms${ending}`;
 
 /**
- * Downloads the run as a JSON file, or as a transcript if it is too large for that. Returns false if the file
- * is too large for the page to open again.
+ * Downloads the run as a JSON file, or as a transcript if the JSON would be too large. Returns false if the
+ * file is too large for the page to open again.
  */
 export async function saveRun(run: SharedRun, onProgress: (share: number) => void): Promise<boolean> {
   function reportAndYield(share: number): Promise<void> | null {

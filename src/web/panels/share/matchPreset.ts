@@ -5,8 +5,8 @@ import type { TimedAction } from '../../../engine/record';
 import { presets } from '../../../runs/share/presets';
 
 /**
- * Returns the configuration with DEBUG disabled, unless it says otherwise. The page allows DEBUG by default,
- * but a transcript has to ask for it.
+ * Returns the configuration with DEBUG disabled, unless it sets `enable-debug-command` itself. The page
+ * allows DEBUG by default, but a transcript has to ask for it.
  */
 export const withTranscriptDefaults = (config: Config): Config => ({
   ...config,

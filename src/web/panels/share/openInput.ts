@@ -75,7 +75,8 @@ async function prepareLessonLink(
 }
 
 /**
- * Applies the URL's time, autoplay and speed to a shared run. At another instant, its hash no longer applies.
+ * Applies the URL's time, autoplay and speed to a shared run. If that changes the run's instant, its hash is
+ * dropped, since it no longer applies.
  */
 function withQueryOverrides(run: SharedRun, { t, autoplay, speed, present }: Query): SharedRun {
   const at = t ?? run.at;
@@ -94,8 +95,8 @@ const loadFormatDetection = () =>
   );
 
 /**
- * Opens a file that was chosen or dropped. If it is refused, the page keeps its run. `others` are used only
- * if one of the files is a log.
+ * Opens a file that was chosen or dropped. If it is refused, the page keeps its run. `others` are further
+ * files, which are used only if any of the files is a log.
  */
 export async function openFile(file: File, others: readonly File[] = []): Promise<void> {
   const areLogs = await Promise.all([file, ...others].map((await loadFormatDetection()).isLogFile));
@@ -187,8 +188,8 @@ async function openServedCopy(opening: Opening, verdict: SharedRunInfo['verdict'
 }
 
 /**
- * Opens a transcript. Its commands wait for their replies, so it is first run once to learn when each was
- * sent.
+ * Opens a transcript. Its commands wait for their replies, so it is first run once to learn when each command
+ * was sent.
  */
 async function openScript(name: string, script: Script, search = ''): Promise<void> {
   const isCopy = isServedCopy(script);
@@ -298,8 +299,8 @@ function restoreAndVerify(run: SharedRun, from: SharedRunInfo['from'], stored = 
 }
 
 /**
- * Compares a run with the hash that it was shared with. The result is 'unknown' without a hash, or at another
- * instant.
+ * Compares a run with the hash that it was shared with. The result is 'unknown' without a hash, or if
+ * `record` is from another instant.
  */
 const checkRunHash = ({ at, hash }: SharedRun, record: RunRecord | null): SharedRunInfo['verdict'] =>
   record?.triple.end !== at || hash === null ? 'unknown' : isSameRun(record.hash, hash) ? 'same' : 'other';

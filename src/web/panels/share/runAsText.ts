@@ -12,9 +12,9 @@ import type { Replay } from '../../store/replay';
 type QueryableRun = Pick<Replay, 'run' | 'look'>;
 
 /**
- * Returns the lines of a run's transcript up to its current instant, because the command line would also run
- * the later actions. A run with marks that has not reached its end is printed whole, and therefore without a
- * hash.
+ * Returns the lines of a run's transcript up to the current instant. Later actions are left out, because
+ * `hashslot run` would perform them too. A run with an author's marks that has not reached its end is printed
+ * whole, and therefore without a hash.
  */
 function transcriptLines(run: SharedRun): Iterable<string> {
   const { timeline, at, hash, rules, marks, end = at } = run;

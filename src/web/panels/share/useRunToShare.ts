@@ -33,7 +33,7 @@ const replayOnPage = (run: SharedRun): Replay => ({
 });
 
 /**
- * Returns the run to share. Unless `isNamed` is set, real server names are replaced by replaying it in
+ * Returns the run to share. Unless `isNamed` is set, real server names are replaced by replaying the run in
  * another engine.
  */
 export function useRunToShare(isNamed: boolean): RunToShare {

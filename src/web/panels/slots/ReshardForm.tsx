@@ -66,7 +66,6 @@ interface RangeFieldProps extends Pick<SourceAndTargetProps, 'texts' | 'move' | 
   readonly messageId: string;
 }
 
-/** The text field for a slot range. */
 function RangeField({ texts, map, move, choose, isInvalid, messageId }: RangeFieldProps) {
   const [typed, setTyped] = useState('');
   const matchesMove = String(parseSlotRange(typed)) === String(move.range);
@@ -90,7 +89,6 @@ function RangeField({ texts, map, move, choose, isInvalid, messageId }: RangeFie
   );
 }
 
-/** The text field for the number of slots. */
 function CountField({ texts, move, choose, isInvalid, messageId }: Omit<RangeFieldProps, 'map'>) {
   return (
     <label className="field">

@@ -10,7 +10,10 @@ const TOP_GAP_PX = 6;
 const LATEST_CHAPTER = '.chapter:is([data-chapter], [data-fate])[data-last="true"]';
 const SLOT_BUTTON = `${LATEST_CHAPTER} .key-why > button`;
 
-/** Returns the top of the visible area. The summary of real programs may stick to the panel's top. */
+/**
+ * Returns the viewport y at which the panel's visible area begins. That is below the list of connected
+ * programs, if this list sticks to the panel's top.
+ */
 function visibleTop(panel: Element): number {
   const programs = panel.querySelector('.programs');
   const isSticky = programs !== null && getComputedStyle(programs).position === 'sticky';
@@ -19,7 +22,7 @@ function visibleTop(panel: Element): number {
 
 /**
  * Returns how far to scroll down to show the end of the story, and on a phone the guide after it. The visible
- * area then begins at a chapter's title, and never below that of the latest chapter.
+ * area then begins at a chapter's title, and never below the title of the latest chapter.
  */
 function distanceToEnd(story: HTMLElement, panel: Element): number {
   const latest = story.querySelector(LATEST_CHAPTER);
@@ -33,7 +36,10 @@ function distanceToEnd(story: HTMLElement, panel: Element): number {
   return Math.min(stops.find((stop) => stop > hidden - 1) ?? Infinity, distanceTo(latest));
 }
 
-/** Scrolls down, and pads the story's end if it is too short for that. Otherwise its top line would be sliced. */
+/**
+ * Scrolls the panel down by `distance`. A story that is too short to scroll that far is padded at its end,
+ * since the top visible line would otherwise be cut in half.
+ */
 function scrollDown(story: HTMLElement, panel: Element, distance: number): void {
   const missing = distance - (panel.scrollHeight - panel.clientHeight - panel.scrollTop);
   if (missing > 0) story.style.minHeight = `${story.offsetHeight + missing}px`;

@@ -21,7 +21,7 @@ import {
 
 /** How the next window will connect. */
 interface ConnectionChoice {
-  /** The process to connect to. Null means the best one at that moment. */
+  /** The process to connect to. Null leaves the choice to `defaultTerminalTarget`. */
   readonly target: string | null;
   /** Whether redis-cli follows redirects (`-c`). */
   readonly follows: boolean;
@@ -121,8 +121,9 @@ function typeAsClient(name: string, text: string): void {
 }
 
 /**
- * Returns a function that marks a window as connected, and returns true only the first time. The screen
- * cannot tell, because more lines may be typed before it arrives.
+ * Returns a function that marks a window as connected, and returns true only the first time. The window's
+ * contents cannot show whether it is connected, because more lines may be typed before the worker has sent
+ * them.
  */
 function useConnectOnce(generation: number): (window: string) => boolean {
   const connected = useRef('');

@@ -20,7 +20,7 @@ import {
 
 /**
  * Returns the names of the server versions in a saved run, including those of later restarts and added
- * servers. If a compared run has others, they follow after a slash.
+ * servers. If a compared run has other versions, those follow after a slash.
  */
 function serverVersionsText({ config, branches, beside }: Kept): string {
   const started = branches

@@ -33,8 +33,8 @@ export const offeredRun = createStore<KeptRun | null>(() => null);
 export const storageNotice = createStore<'none' | 'shown' | 'closed'>(() => 'none');
 
 /**
- * The store for the page's offer to return to the run of `hashslot serve`; null while there is none. `before`
- * is the saved run that was on offer when the served one was left. A served run is not saved: store/served.ts
+ * The store for the banner that leads back to the run of `hashslot serve`; null while there is none. `before`
+ * is the value of `offeredRun` when the user left the served run. A served run is not saved: store/served.ts
  * holds it.
  */
 export const servedOffer = createStore<{ readonly before: KeptRun | null } | null>(() => null);
@@ -68,7 +68,8 @@ function forget(run: KeptRun | null): void {
 }
 
 /**
- * When a world is opened afresh, offers the run that the user left in that world, rather than the latest one.
+ * When a world is opened afresh, sets `offeredRun` to the run that the user left in that world, if any,
+ * rather than the run that was left last.
  */
 function offerOwnRun({ run, opened }: State): void {
   const own = run && !opened?.world.branches && leftRuns.runs.find((other) => isSameWorld(other, run));
@@ -87,8 +88,8 @@ export async function discardOfferedRun(): Promise<void> {
 }
 
 /**
- * Returns the open run in its saved form. Returns null if the user has not acted, in a lesson, or if the
- * engine threw, since it would throw again.
+ * Returns the open run in its saved form. Returns null if the user has not acted, during a lesson, or if the
+ * engine threw, since the saved run would throw again.
  */
 function toKeptRun(state: State): KeptRun | null {
   if (defaultPanelOf(state.opened?.world) === 'lesson') return null; // its address begins the task again
@@ -132,7 +133,7 @@ const countActions = ({ all }: Pick<State['branches'], 'all'>): number =>
 
 /**
  * Whether the user added an action between two states of the store. The actions with which the run was opened
- * arrive in the same way, and do not count.
+ * also appear as a change of the store, and do not count.
  */
 function hasNewUserAction({ branches, opened }: State, before: State): boolean {
   const atFirst = opened?.world.branches ? countActions(opened.world.branches) : branches.given;
@@ -144,7 +145,10 @@ function saveRun(run: KeptRun | null): void {
   if (isRefused && run.actedAt && storageNotice.getState() === 'none') storageNotice.setState('shown', true);
 }
 
-/** Starts autosaving the run, and offers the `stored` one. Returns a function that stops saving. */
+/**
+ * Starts autosaving the run, and offers to reopen `stored`, the run of an earlier visit. Returns a function
+ * that stops saving.
+ */
 export function startAutosave(stored: KeptRun | null): () => void {
   // A run that is still replaying towards its saved instant must not be saved with an earlier one.
   function present(): KeptRun | null {
@@ -218,8 +222,8 @@ export function reopenKeptRun(kept: KeptRun): void {
 }
 
 /**
- * Checks a run that was saved under older rules. Once its replay reaches the saved instant, a different hash
- * makes the page say that the run has changed.
+ * Checks a run that was saved under another version of the simulation's rules (`RULES`). Once its replay
+ * reaches the saved instant, a different hash makes the page say that the run has changed.
  */
 export function warnIfHashDiffers({ rules, at, hash }: KeptRun): void {
   if (rules === RULES || hash === null) return;

@@ -16,7 +16,7 @@ interface BranchPair {
 
 /**
  * Opens another branch beside the current one. Both play on from the end of the longer one, so that their
- * results show at once. If the other's end is unknown, its last action stands in for it.
+ * results show at once. If the other branch's end is unknown, the time of its last action is used.
  */
 export function compareWithCurrent({ id, actions }: Branch): void {
   const otherEnd = useStore.getState().branches.ends?.[id] ?? actions.at(-1)?.at ?? 0;

@@ -6,8 +6,8 @@ import type { TrackViewport } from './viewport';
 const NEAR_PX = 8;
 
 /**
- * Returns the mark nearest to the instant `at`, if it is within a few pixels. Of several at one instant it
- * returns the last, which has the headline.
+ * Returns the mark nearest to the instant `at`, if it is within a few pixels. Of several marks at one instant
+ * it returns the last, whose headline is the one shown.
  */
 export function findMarkNear(
   marks: readonly Mark[],

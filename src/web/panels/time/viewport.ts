@@ -87,12 +87,15 @@ export const visibleMarks = (
 export const MARK_RADIUS = 6;
 /** How far a mark's dot extends to each side, including its outline. */
 const MARK_HALF_WIDTH_PX = MARK_RADIUS + 1;
-/** The smallest uncovered width at which an outage on the track counts as visible between the dots. */
+/**
+ * The smallest uncovered width at which an outage on the track counts as visible between the dots of the
+ * marks.
+ */
 const MIN_VISIBLE_PX = 3;
 
 /**
- * Returns the pixel ranges of the outages that are hidden behind dots. `marks` are the dots' x positions,
- * from left to right.
+ * Returns the pixel ranges of the outages that are hidden behind the dots on the track. `marks` are the dots'
+ * x positions, from left to right.
  */
 export function hiddenOutages(
   view: TrackViewport,

@@ -41,14 +41,17 @@ export const panTrack = (by: number): void =>
   viewportStore.setState(panViewport(viewportStore.getState(), by, timeNow().end), true);
 export const showWholeRun = (): void => viewportStore.setState(wholeRunViewport(timeNow().end), true);
 
-/** Stops or resumes the viewport's following of the playhead. It must not move during a drag. */
+/**
+ * Stops the viewport from following the playhead if `still` is true, and otherwise lets it follow again. The
+ * viewport must not move during a drag.
+ */
 export function freezeViewport(still: boolean): void {
   dragging.still = still;
 }
 
 /**
- * Returns the length of a figure's transcript, which is also that of its track while the run stays within it.
- * Returns 0 for other runs.
+ * Returns the duration of a figure's transcript in µs, or 0 for other runs. The track spans exactly this
+ * duration until the run goes beyond it.
  */
 function figureLength(): number {
   const { isScheduled, timeline, end = 0 } = useStore.getState().opened?.world ?? {};

@@ -111,7 +111,10 @@ const wideCells = (
   durable: namesOf(row.durableOn, texts),
 });
 
-/** The table's rows. If no write has a copy left, a fate is shown once, above the rows that share it. */
+/**
+ * The table's rows. If no write has a copy left, consecutive rows with the same `WriteFate` show it once,
+ * above them.
+ */
 function Body({ rows, texts, hasCopies }: Props & { readonly hasCopies: boolean }) {
   const fateOf = useFateOf(texts, rows.some(isMissingOnMaster));
   const lines = rows.toReversed().map((row) => ({ row, fate: fateOf(row) }));
@@ -142,8 +145,8 @@ function Body({ rows, texts, hasCopies }: Props & { readonly hasCopies: boolean 
 }
 
 /**
- * Lists writes with their time, key and fate. The column of the servers that have each write is left out if
- * all of them are lost, or replaced and on no server.
+ * Lists writes with their time, their key and what became of them. The column of the servers that have each
+ * write is left out if every write is lost, or is replaced and on no server.
  */
 export function WritesTable({ rows, texts }: Props) {
   const hasCopies = rows.some(({ lost, isReplaced, on }) => (isReplaced ? on.length > 0 : lost === null));

@@ -125,8 +125,8 @@ const isNoModel = (refusal: ModelRefusal | NoTopology): refusal is ModelRefusal 
   ['incomplete', 'noStart', 'missingMaster', 'mixedProducts', 'impossible'].includes(refusal.why);
 
 /**
- * Lists the commands whose output would replace the assumptions with facts. Those that decide the verdict
- * come first.
+ * Lists the commands whose output would replace the audit's assumptions with facts. The commands that decide
+ * the verdict come first.
  */
 function SuggestedCommands() {
   const audit = useYourCluster((state) => state.audit);

@@ -58,8 +58,8 @@ export function saveCompose(words: Catalogue, source = pastedSource()): void {
 }
 
 /**
- * Saves a transcript for `hashslot run`. It has the loss of the verdict or of the first row, or else only the
- * current state.
+ * Saves a transcript for `hashslot run`. It crashes the servers that a fatal verdict names, or else those of
+ * the audit's first loss. If the audit lists no loss, the transcript has only the current state.
  */
 export function saveTranscript(): void {
   const { audit, rows, summaries } = auditForExport();
@@ -77,7 +77,8 @@ function drawReportStill(input: StageInput, words: AuditWords): ReportData['pict
 
 /**
  * Draws the report's picture of the deployment. Returns null unless the stage shows the verdict, since only
- * then does it show the pasted state. That run has the real names, so an anonymized one is computed again.
+ * then does it show the pasted state. The run on the stage has the real names, so it is replayed anonymized
+ * unless `hasNames` is set.
  */
 async function drawReportPicture(
   { audit, rows, summaries }: AuditResults,

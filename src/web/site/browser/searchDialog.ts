@@ -15,8 +15,8 @@ const fetchPassages = async (path: string): Promise<Passage[]> =>
   (await fetch(fromRoot(path))).json() as Promise<Passage[]>;
 
 /**
- * Downloads the passages, and returns the search function. The manual is not saved for offline use, so the
- * search also works without it.
+ * Downloads the search indexes, and returns the search function. The manual's index is optional, since the
+ * manual is not saved for offline use.
  */
 async function loadSearch(): Promise<ReturnType<typeof createSearch>> {
   const manual = document.querySelector(`[${MANUAL_LINK}]`)

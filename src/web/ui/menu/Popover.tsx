@@ -31,7 +31,10 @@ let wasOpenAtPointerDown = false;
 if (typeof addEventListener === 'function')
   addEventListener('pointerdown', () => (wasOpenAtPointerDown = isPopoverOpen()), { capture: true });
 
-/** Whether the current click began while a popover was open. That popover has closed before the click arrives. */
+/**
+ * Whether the current click began while a popover was open. `isPopoverOpen` cannot tell, since the popover
+ * closes before the `click` event.
+ */
 export const isDismissingClick = (): boolean => wasOpenAtPointerDown && !isLastInputKey();
 
 export interface PopoverProps extends HTMLAttributes<HTMLDivElement> {

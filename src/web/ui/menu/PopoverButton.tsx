@@ -4,7 +4,7 @@ import type { ReactNode } from 'react';
 import { Popover } from './Popover';
 
 interface Props {
-  /** The accessible name, if the button shows only a sign. */
+  /** The accessible name, if the button shows only an icon. */
   readonly name?: string;
   readonly label: string;
   readonly className?: string;

@@ -63,7 +63,10 @@ export function tabLeaves(popover: Element, { shiftKey }: KeyboardEvent): boolea
   return shiftKey ? focused === controls[0] || focused === popover : focused === controls.at(-1);
 }
 
-/** Moves the focus into a popover. Only the keyboard starts on a control, so a click opens no on-screen keyboard. */
+/**
+ * Moves the focus into a popover. Its first control is focused only if `byKeyboard` is set, so that a tap
+ * opens no on-screen keyboard.
+ */
 export function focusInside(popover: HTMLElement, byKeyboard: boolean): void {
   const menu = popover.matches('[role="dialog"]')
     ? null

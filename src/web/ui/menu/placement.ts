@@ -5,8 +5,8 @@ import type { Box } from '../../../scene/diagram/geometry';
 export type Anchor = Element | ((popover: HTMLElement) => Box);
 
 /**
- * Where a popover goes. `below`, `right` and `left` flip to the other side if they lack room, and the last two
- * go below if neither side has any. `over` covers the anchor.
+ * Where a popover goes. `below`, `right` and `left` flip to the other side if they lack room, and `right` and
+ * `left` go below if neither side has room. `over` covers the anchor.
  */
 export type Side = 'below' | 'right' | 'left' | 'over';
 

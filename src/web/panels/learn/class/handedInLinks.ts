@@ -38,8 +38,8 @@ function save(entries: readonly HandedInLink[]): boolean {
 }
 
 /**
- * Stores a link, and returns whether that worked. It replaces the link with the same key, and the one from
- * before the student had a number.
+ * Stores a link, and returns whether that worked. It replaces the stored link with the same `key`, and any
+ * link that the student handed in for this lesson before entering a number.
  */
 export function storeHandedInLink(link: HandedInLink): boolean {
   const replaced = [link.key, link.key.replace(/ \d+ /, ' null ')];

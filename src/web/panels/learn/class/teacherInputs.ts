@@ -19,8 +19,8 @@ import { useLazyImport } from '../../../ui/lazyComponent';
 const fallbackTexts = new Map<string, string>();
 
 /**
- * Like `useState` for a text field, but stored in sessionStorage. The text survives the dialog and a reload,
- * but not the tab, because it has students' names.
+ * Like `useState` for a text field, but stored in sessionStorage. The text survives closing the dialog and a
+ * reload. It is deleted with the tab, because it has students' names.
  */
 export function useSessionText(name: string) {
   const key = `hashslot.class.${name}`;
@@ -78,8 +78,9 @@ export type TeacherFile =
   | ShareRefusal;
 
 /**
- * Reads a teacher's file and classifies it. A file with handed-in links is a list. Any other is a lesson if
- * it is Markdown or has a lesson's link, or else may be the students' names.
+ * Reads a teacher's file and classifies it. A file with handed-in links is a `list`. Any other file is a
+ * `lesson` if it is Markdown or has a lesson's link, `names` if it is a class roster, and otherwise a `list`
+ * too.
  */
 export async function readTeacherFile(file: File): Promise<TeacherFile> {
   if (file.size > limits.fileBytes) return { why: 'tooLarge', limit: limits.fileBytes };

@@ -81,8 +81,8 @@ function JobDetails({ job }: { readonly job: Job }) {
 export interface JobStepProps {
   readonly isLast: boolean;
   /**
-   * Reports the virtual time (µs) at which the step belongs in the story, or null if there is no job. It is
-   * Infinity while the job runs or can be finished, which keeps its buttons in sight.
+   * Called with the virtual time (µs) at which the `Job` is listed in the story, or null if there is no job.
+   * The time is Infinity while the job runs or can be finished, which keeps its buttons in sight.
    */
   readonly onPlace: (at: number | null) => void;
 }

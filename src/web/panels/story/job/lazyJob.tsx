@@ -20,7 +20,10 @@ function useMayHaveJob(): boolean {
   return hasMovedReplica || hasRunOperator || hasMigrated;
 }
 
-/** The story's step about the latest job, with its progress, Stop and Commands. */
+/**
+ * The story's entry for the latest `Job`, such as a reshard, with its progress bar and its Stop and Commands
+ * buttons.
+ */
 export function JobStep(props: JobStepProps) {
   return useMayHaveJob() && <LazyJobStep {...props} />;
 }
@@ -30,14 +33,16 @@ function LoadingJobLine({ children }: { readonly children: ReactNode }) {
   return views ? <views.JobLine>{children}</views.JobLine> : children;
 }
 
-/** Shows the title and progress of a running job in one line, and otherwise `children`. */
+/**
+ * Shows the title and progress of a running `Job`, such as a reshard, in one line, and otherwise `children`.
+ */
 export function JobLine({ children }: { readonly children: ReactNode }) {
   return useMayHaveJob() ? <LoadingJobLine>{children}</LoadingJobLine> : children;
 }
 
 /**
- * The latest job in an embedded figure, which has no story. It shows only once the reader has acted, so a
- * figure that plays by itself keeps the size of its picture.
+ * Shows the latest `Job`, such as a reshard, in an embedded figure, which has no story. It appears only once
+ * the reader has acted, so a figure that plays by itself keeps the size of its picture.
  */
 export function FigureJob() {
   const hasActed = useRunState(

@@ -28,26 +28,29 @@ import { performAndFocus } from '../../act/performOffer';
 import { useOfferContext } from '../../act/useOfferContext';
 import { gestureResultStore } from '../../act/performGesture';
 
-/** An operation that takes a while, in the words that the page shows. */
+/**
+ * An operation that takes a while, with the texts that the page shows for it: a reshard, an atomic slot
+ * migration, or giving a replica another master.
+ */
 export interface Job {
   /** An identifier that stays the same while the job runs. */
   readonly key: string;
   readonly state: 'running' | 'done' | 'stopped' | 'failed';
-  /** The virtual time (µs) of its end. Null while its title can still change. */
+  /** The virtual time (µs) at which the job ended. Null while its title can still change. */
   readonly endedAt: number | null;
   readonly title: string;
   /** The title for a screen reader, if `title` changes too often to be announced. */
   readonly spokenTitle?: string;
-  /** Plain sentences about why it waits, why it ended, or what it left behind. */
+  /** Plain sentences about why the job waits, why it ended, or what it left behind. */
   readonly remarks: readonly string[];
   /** The share that is done, from 0 to 1. Absent if the job has no progress bar. */
   readonly share?: number;
   /** A sentence that introduces the commands. */
   readonly commandsIntro?: string;
-  /** The commands that were sent, followed by the tool's error if there was one. */
+  /** The commands that were sent, followed by the error message if there was one. */
   readonly commands: readonly string[];
   readonly stop?: () => void;
-  /** The offer to complete an interrupted job. */
+  /** The label and handler of the button that completes an interrupted job. */
   readonly finish?: { readonly label: string; readonly run: () => void };
 }
 
@@ -67,7 +70,10 @@ function finishOf(reshard: Reshard, context: OfferContext, texts: GestureTexts):
   };
 }
 
-/** Returns the operator's latest move of slots. A compared run takes no commands, so it has no buttons. */
+/**
+ * Returns the `Job` for the latest move of slots by the operator (redis-cli --cluster), or null. In the
+ * second run of a comparison, which takes no commands, it has no `stop` or `finish`.
+ */
 function useReshardJob(reshard: Reshard | null): Job | null {
   const texts = useWords().gestures;
   const context = useOfferContext();
@@ -113,7 +119,10 @@ function useMigrationJob(migrated: AtomicMigrationResult | null): Job | null {
   );
 }
 
-/** Returns the replica that the user has dragged to another master, until the next action. */
+/**
+ * Returns the replica that the user has dragged to another master. Null if there is none, or once another
+ * action has followed.
+ */
 function useMovedReplica() {
   const isOwnRun = useRunStores() === front;
   const moved = useZustand(gestureResultStore, (state) => state.replica);
@@ -160,7 +169,7 @@ function useReplicaJob(): Job | null {
   };
 }
 
-/** Returns the latest job of the run, or null if it has had none. */
+/** Returns the run's latest reshard, slot migration or move of a replica, or null if it has had none. */
 export function useJob(): Job | null {
   const notes = useRunState((state) => state.notes);
   const hasRunOperator = useRunState(({ strip }) =>
