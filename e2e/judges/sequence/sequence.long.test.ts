@@ -105,6 +105,23 @@ test('a message behind a cut ends short, and reaches down to its arrival after t
   expect(copy?.endY).toBeGreaterThan(healing?.y ?? Infinity);
 });
 
+test.each([1, 2, 3, 7])('no vote crosses the promotion in a manual failover, with seed %i', (seed) => {
+  const { layout } = drawn(
+    `cluster masters=3 replicas=1 seed=${seed}; run until=2s; node n4 CLUSTER FAILOVER; run for=1s`,
+  );
+  const promotion = layout.rows.find(({ row }) => row.text === 'becomes master');
+  const votes = layout.rows.filter(({ row }) => row.text === 'yes');
+  expect(votes).toHaveLength(2);
+  for (const { endY } of votes) expect(endY).toBeLessThan(promotion?.y ?? 0);
+});
+
+test('Mermaid text says how long a command was blocked', () => {
+  const { mermaid } = drawn(
+    'replication replicas=1; run until=1s; client c1 SET a 1; client c1 WAIT 1 500; cut n1 | n2; client c1 SET a 2; client c1 WAIT 1 500',
+  );
+  expect(mermaid.match(/\(integer\).*/g)).toEqual(['(integer) 1', expect.stringMatching(/0 \(.* later\)$/)]);
+});
+
 test('an arrow has arrived, is on its way, or is lost, also in Mermaid', () => {
   const sent = `${cluster}; link n1 n4 latency=200ms; run until=1s; client c1 SET user:7 Ada; run for=100ms`;
   const ends = [`${sent}; run for=1s`, sent, `${sent}; kill n4; run for=1s`].map((lines) => {

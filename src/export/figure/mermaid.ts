@@ -23,12 +23,30 @@ function withWholeCommand(arrow: ArrowRow): ArrowRow {
     : arrow;
 }
 
+/** The time between a command's arrival and its reply from which the command counts as blocked. */
+const BLOCKED_US = 100_000;
+
+/** Returns a reply's arrow with the time for which its command was blocked, since Mermaid has no time axis. */
+function withBlockedTime(arrow: ArrowRow, above: Sequence['rows'], words: Catalogue): ArrowRow {
+  const [{ at, from, to, says }] = arrow.messages;
+  if (says.type !== 'reply') return arrow;
+  const command = above
+    .flatMap((row) => (row.type === 'arrow' ? row.messages : []))
+    .findLast((message) => message.from === to && message.to === from);
+  const blocked = at - (command?.arrived?.at ?? at);
+  return blocked >= BLOCKED_US
+    ? { ...arrow, text: `${arrow.text} (${words.sequence.waits.later(words.length(blocked))})` }
+    : arrow;
+}
+
 export function mermaidOf({ lanes, rows }: Sequence, said: HeadlineText, words: Catalogue): string {
   const idOf = (lane: string): string => `p${lanes.findIndex(({ id }) => id === lane) + 1}`;
   const everyone = lanes.length > 1 ? `p1,p${lanes.length}` : 'p1';
-  const lines = rows.map((row) => {
-    if (row.type === 'arrow')
-      return `${idOf(row.from)}${arrows[row.fate]}${idOf(row.to)}: ${escaped(arrowLabelOf(withWholeCommand(row), words))}`;
+  const lines = rows.map((row, i) => {
+    if (row.type === 'arrow') {
+      const label = arrowLabelOf(withBlockedTime(withWholeCommand(row), rows.slice(0, i), words), words);
+      return `${idOf(row.from)}${arrows[row.fate]}${idOf(row.to)}: ${escaped(label)}`;
+    }
     const text = row.type === 'wait' ? row.text : `${formatRowTime(row.at, words)}: ${row.text}`;
     return `Note over ${row.type === 'event' ? idOf(row.lane) : everyone}: ${escaped(text)}`;
   });

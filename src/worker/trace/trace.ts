@@ -90,16 +90,28 @@ function addVia(search: TraceSearch, via: RecordedMessage, note: Note): void {
 const roleAt = ({ changes }: Recording, process: number, { order }: EventStamp): ProcessState | undefined =>
   changes[process]?.findLast((change) => change.order <= order && change.state !== 'frozen')?.state;
 
+/** Whether a message is a cluster vote that reaches the candidate only after it has won. */
+function isSurplusVote({ recording, until }: TraceSearch, vote: RecordedMessage): boolean {
+  const { message, to, arrived, dueAt } = vote;
+  const hasArrived = arrived !== null && arrived.at <= until;
+  const isUnderWay = dueAt !== null && dueAt > until;
+  if (message.kind !== 'authAck' || !(hasArrived || isUnderWay)) return false;
+  const arrival = hasArrived ? arrived.order : Infinity;
+  const changes = recording.changes[to] ?? [];
+  return changes.findLast(({ at, order }) => at <= until && order < arrival)?.state === 'master';
+}
+
 /**
  * Adds an election's vote requests and their answers. Requests to replicas are left out, since replicas have
- * no vote.
+ * no vote. So are votes that arrive after the win: they change nothing, and would cross the rows of the win.
  */
 function addElection(search: TraceSearch, { batch }: RecordedNote): void {
   for (const sent of batch.filter(asksForVote)) {
     if (roleAt(search.recording, sent.to, sent) === 'replica') continue;
     add(search, sent);
     const { answer } = sent;
-    if (answer?.message.kind === 'authAck' || answer?.notes?.some(({ at }) => at <= search.until))
+    if (!answer || isSurplusVote(search, answer)) continue;
+    if (answer.message.kind === 'authAck' || answer.notes?.some(({ at }) => at <= search.until))
       add(search, answer);
   }
 }
