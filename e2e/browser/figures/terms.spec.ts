@@ -108,4 +108,11 @@ test('the editor gives its terms to the preview, the exports and the draft', asy
   expect(await codeOf(page, 'Link')).toContain('terms=primary');
   await page.reload();
   expect(await shown(page)).toContain('>primary<');
+  await page.getByRole('button', { name: /^Examples/ }).click();
+  await page
+    .getByRole('dialog')
+    .getByRole('button', { name: /^Failover/ })
+    .click();
+  await expect(page.getByRole('textbox', { name: 'Transcript' })).toContainText('kill n1');
+  expect(await codeOf(page, 'Code block')).toMatch(/^```hashslot .*terms=primary/);
 });

@@ -98,7 +98,12 @@ function Editor({ first }: { readonly first: InitialDraft }) {
         />
       </ErrorBoundary>
       {showsExamples && (
-        <ExamplesDialog onOpen={open} onFile={openFile} onClose={() => setShowsExamples(false)} />
+        <ExamplesDialog
+          terms={draft.options['terms']}
+          onOpen={open}
+          onFile={openFile}
+          onClose={() => setShowsExamples(false)}
+        />
       )}
     </div>
   );

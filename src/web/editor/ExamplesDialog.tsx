@@ -18,7 +18,13 @@ const BLANK_DRAFT = { text: 'cluster masters=3 replicas=1\n', options: { bare: '
  */
 const MAX_TOOLTIP_LENGTH = 600;
 
+/** Returns a new draft with the writer's terminology, which outlasts the choice of an example. */
+const withTerms = (draft: SavedDraft, terms: string | undefined): SavedDraft =>
+  terms ? createSavedDraft({ text: draft.text, options: { ...draft.options, terms } }) : draft;
+
 interface Props {
+  /** The `terms` option of the open draft. */
+  readonly terms: string | undefined;
   readonly onOpen: (draft: SavedDraft) => void;
   readonly onFile: (file: File) => void;
   readonly onClose: () => void;
@@ -46,7 +52,7 @@ function FileButton({ onFile }: Pick<Props, 'onFile'>) {
   );
 }
 
-export function ExamplesDialog({ onOpen, onFile, onClose }: Props) {
+export function ExamplesDialog({ terms, onOpen, onFile, onClose }: Props) {
   const texts = useEditorTexts();
   const { language } = useWords();
   const [savedDrafts] = useState(() => drafts.list());
@@ -74,7 +80,9 @@ export function ExamplesDialog({ onOpen, onFile, onClose }: Props) {
         <button
           type="button"
           className="primary"
-          onClick={({ currentTarget }) => choose(currentTarget, createSavedDraft(BLANK_DRAFT))}
+          onClick={({ currentTarget }) =>
+            choose(currentTarget, withTerms(createSavedDraft(BLANK_DRAFT), terms))
+          }
         >
           {texts.blank}
         </button>
@@ -88,7 +96,9 @@ export function ExamplesDialog({ onOpen, onFile, onClose }: Props) {
           <button
             key={name}
             type="button"
-            onClick={({ currentTarget }) => choose(currentTarget, openExample(name, language))}
+            onClick={({ currentTarget }) =>
+              choose(currentTarget, withTerms(openExample(name, language), terms))
+            }
           >
             <img src={`./gallery/${language}/${name}.svg`} alt="" />
             <b>{readExample(name, language).title}</b>{' '}

@@ -143,6 +143,8 @@ export const tasks: Readonly<Record<string, string>> = {
   'reference/element.html#row:lang': 'change the interface language, switch to Korean, 언어 변경, 한국어',
   'reference/element.html#in-slides': 'reveal.js deck, figure in a talk',
   'embedding.html#embed-a-figure': 'put the simulation in my blog or website, 블로그에 삽입, 임베드',
+  'articles.html#say-primary':
+    'primary instead of master, terminology, inclusive wording, rename master in a figure, 프라이머리, 용어 변경',
   'guide.html#rewind-and-branch': 'undo, go back in time, save my run',
   'guide.html#keyboard-shortcuts': 'hotkeys',
   'tutorial.html#share-it': 'send a link to a colleague or coworker, permalink',

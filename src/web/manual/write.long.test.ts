@@ -109,6 +109,7 @@ describe('the search', () => {
     ['en', 'consistent hashing', 'learn/'],
     ['en', 'export gif', '#make-a-figure'],
     ['en', 'export png', '#make-a-figure'],
+    ['en', 'primary instead of master', '#say-primary'],
     ['en', 'dark mode', '#row:theme'],
     ['en', 'one shard uses way more cpu than the others', 'scenario=hot-key'],
     ['en', 'remove a node without downtime', 'load.html#remedies'],
