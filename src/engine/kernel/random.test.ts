@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { createStream, draw, drawBelow, drawHex40 } from './random';
+import { createStream, draw, drawBelow } from './random';
 
 test('a stream is its seed, owner and name: the same three give the same numbers', () => {
   const numbers = (seed: number, owner: number, name: string): number[] => {
@@ -30,8 +30,4 @@ test('draws are spread evenly', () => {
     counts[drawn] = (counts[drawn] ?? 0) + 1;
   }
   for (const count of counts) expect(Math.abs(count - 10_000)).toBeLessThan(500);
-});
-
-test('ids are forty hex digits', () => {
-  expect(drawHex40(createStream(1, 2, 'id'))).toMatch(/^[0-9a-f]{40}$/);
 });

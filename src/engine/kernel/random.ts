@@ -46,13 +46,6 @@ export function draw(stream: Stream): number {
 export const drawBelow = (stream: Stream, below: number): number =>
   Math.floor((draw(stream) * below) / 0x1_0000_0000);
 
-/** Forty hex digits, as node ids and replids have. */
-export function drawHex40(stream: Stream): string {
-  let text = '';
-  for (let i = 0; i < 5; i++) text += draw(stream).toString(16).padStart(8, '0');
-  return text;
-}
-
 /**
  * Returns a pseudo-random number in [0, 1) that depends only on `seed` and `index`, for choices outside the
  * run. It draws from no stream of a process.

@@ -1,9 +1,7 @@
 // What a student hands in: a link to the run, with the lesson, the part and the predictions in its query:
 // ?handed=lost.task&v=2&said=gone.stays.-&no=12&by=k3x9q1#d1:… Positions stand for missing names, as in lost.4 and 1.1.-.
 // Boundary: addresses only; the run has its hash in it, and verdict.ts judges it.
-import { printLink } from '../../runs/share/codec';
 import { isLessonLink } from '../../runs/share/query';
-import type { SharedRun } from '../../runs/share/run';
 import { isName } from '../format/names';
 
 export interface Task {
@@ -50,15 +48,6 @@ export function lessonAddress(page: string, id: string, isNumbered: boolean): st
     '&',
   );
   return `${page.split(/[?#]/)[0]}${query && `?${query}`}${isOwn ? `#${id}` : ''}`;
-}
-
-/**
- * Returns the link that a student hands in, or null if the run is too large for one. `page` is the address of
- * the page.
- */
-export async function printHandedIn(page: string, task: Task, run: SharedRun): Promise<string | null> {
-  const link = await printLink(run);
-  return link && handedInAddress(page, task, link);
 }
 
 /** Builds the hand-in URL from the page's address and the task. `link` is the run, as codec.ts prints it. */

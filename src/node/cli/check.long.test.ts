@@ -8,7 +8,7 @@ import type { ClassTexts } from '../../i18n';
 import { classTexts } from '../../i18n/en/class';
 import { classTexts as korean } from '../../i18n/ko/class';
 import { wrongIn } from '../../i18n/testdata/wrong';
-import { OWN, printHandedIn } from '../../lessons/class/handedIn';
+import { OWN, handedInAddress } from '../../lessons/class/handedIn';
 import type { Task } from '../../lessons/class/handedIn';
 import { fingerprintOf } from '../../lessons/class/fingerprint';
 import { parseLesson } from '../../lessons/format/parse';
@@ -20,6 +20,7 @@ import { judge } from '../../lessons/class/verdict';
 import type { Row } from '../../lessons/class/verdict';
 import { printLessonLink } from '../../runs/share/codec';
 import { RULES } from '../../runs/share/rules';
+import { printLink } from '../../runs/share/codec';
 import type { SharedRun } from '../../runs/share/run';
 import { isMistake, parseTranscript, runTranscript } from '../../runs/transcript';
 import { createMainThreadEngine } from '../../worker/page/mainThreadEngine';
@@ -91,7 +92,7 @@ async function linkOf({
   const { triple, hash } = finished;
   const run = { ...triple, rules: RULES, at: triple.end, hash, view };
   const task = { lesson: 'down', version: 1, part: 2, said: [1], number: seed, by: `b${seed}`, ...more.task };
-  const link = (await printHandedIn(PAGE, task, more.change?.(run) ?? run)) ?? '';
+  const link = handedInAddress(PAGE, task, (await printLink(more.change?.(run) ?? run)) ?? '');
   return more.task === null ? link.replace(/\?.*#/, '#') : link;
 }
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { inputAfter } from '../testdata/afterTranscript';
 import { estimateTextWidth, fontSizesFor } from './fontSizes';
-import { fitLossSign, lossesByServer, lossSignSize } from './lossSign';
+import { fitLossSign, lossesByServer } from './lossSign';
 
 const lossesAfter = (lines: string) =>
   [...lossesByServer(inputAfter(...lines.split('; '))).values()].map(
@@ -37,17 +37,15 @@ test('an old loss does not come back with the loss of another server', () => {
 });
 
 test.each([
-  ['full', 1, 3, '123 writes lost'],
-  ['short', 1, 1, '123 lost'],
-  ['short', 2, 3, '123 lost'],
-] as const)('the %s room of %i lines holds %i tiles and "%s"', (form, lines, tiles, text) => {
-  const { texts } = inputAfter('standalone');
+  [170, 1, 3, '123 writes lost'],
+  [84, 1, 1, '123 lost'],
+  [84, 2, 3, '123 lost'],
+] as const)('a room of %i px and %i lines holds %i tiles and "%s"', (width, lines, tiles, text) => {
   const typography = { type: fontSizesFor(390, 'light'), measure: estimateTextWidth };
-  const { width, height } = lossSignSize(form, texts, typography);
   const loss = { name: 'n1', writes: 123, keys: 0, captions: ['123 writes lost', '123 lost'] };
   const sign = fitLossSign(
     loss,
-    { left: 0, top: 0, right: width, bottom: lines * height },
+    { left: 0, top: 0, right: width, bottom: lines * typography.type.line },
     'end',
     typography,
   );

@@ -5,7 +5,7 @@ import { writePilesIn } from './dataTexts';
 import type { WritePile } from './dataTexts';
 import type { Typography } from './fontSizes';
 import type { Box } from './geometry';
-import type { StageInput, StageTexts } from './input';
+import type { StageInput } from './input';
 import type { TextAnchor } from './labels';
 import type { LossShape } from './shapes';
 
@@ -13,11 +13,6 @@ const MAX_TILES = 3;
 const TILE_SIZE_EM = 0.95;
 const TILE_GAP_EM = 0.22;
 const CAPTION_GAP_EM = 0.42;
-/**
- * The number of lost writes for which `lossSignSize` reserves room. A sign with a larger number is drawn with
- * fewer tiles or a shorter caption.
- */
-const TYPICAL_COUNT = 888;
 
 /** One server's lost writes and initial keys. */
 export interface ServerLoss extends Pick<WritePile, 'name' | 'writes' | 'keys'> {
@@ -44,19 +39,6 @@ const tilesWidth = (tiles: number, em: number): number =>
 
 const signWidth = (tiles: number, caption: string, { type, measure }: Typography): number =>
   tilesWidth(tiles, type.facts) + CAPTION_GAP_EM * type.facts + measure(caption, 'strong', type.facts);
-
-/**
- * Returns the room to reserve for a sign of one line, px. It does not depend on the run. The `full` form has
- * three tiles and "123 writes lost", and the `short` one has one tile and "123 lost".
- */
-export function lossSignSize(form: 'full' | 'short', texts: StageTexts, typography: Typography) {
-  const captions = joinLines(texts.data.lost(TYPICAL_COUNT, 0));
-  const caption = captions.at(form === 'full' ? 0 : -1) ?? '';
-  return {
-    width: Math.ceil(signWidth(form === 'full' ? MAX_TILES : 1, caption, typography)),
-    height: typography.type.line,
-  };
-}
 
 interface SignVariant {
   readonly tiles: number;

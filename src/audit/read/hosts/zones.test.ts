@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { cluster, master, topology } from '../../testdata/findingsSample';
 import type { Topology } from '../topology';
-import { suggestZonePattern, withZone, zoneOf, zonesByPattern } from './zones';
+import { suggestZonePattern, zoneOf, zonesByPattern } from './zones';
 
 const hosts = (...names: readonly string[]): Topology =>
   cluster(...names.map((hostname, n) => master(`n${n}`, [], { hostname, ip: '10.0.0.1' })));
@@ -68,9 +68,6 @@ describe('a suggestion', () => {
   });
 });
 
-test('zones by hand come before the pattern’s', () => {
-  const zones = { n0: 'a', n1: 'b' };
-  expect(withZone(zones, 'n0', 'c')).toEqual({ n0: 'c', n1: 'b' });
-  expect(withZone(zones, 'n0', null)).toEqual({ n1: 'b' });
-  expect(zoneOf(zones, 'constructor')).toBeNull();
+test('a server that is named like an object’s property has no zone', () => {
+  expect(zoneOf({ n0: 'a' }, 'constructor')).toBeNull();
 });

@@ -10,11 +10,6 @@ export type Zones = Readonly<Record<string, string>>;
 export const zoneOf = (zones: Zones, name: string): string | null =>
   Object.hasOwn(zones, name) ? (zones[name] ?? null) : null;
 
-export function withZone(zones: Zones, server: string, zone: string | null): Zones {
-  const others = Object.entries(zones).filter(([name]) => name !== server);
-  return Object.fromEntries(zone === null ? others : [...others, [server, zone]]);
-}
-
 const MAX_PATTERN_LENGTH = 100;
 const MAX_TEXT_LENGTH = 64;
 /**
