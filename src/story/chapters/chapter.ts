@@ -11,7 +11,10 @@ export interface Chapter {
   readonly key: string;
   /** The virtual time (µs) that the story shows for the chapter. */
   readonly at: number;
-  /** The chapter's notes. Empty for a server's condition and for lost initial keys, which make no notes. */
+  /**
+   * The chapter's notes. Empty if it reports a server's condition, such as busy, or the loss of keys that the
+   * run began with. The engine makes no notes for either.
+   */
   readonly notes: readonly Note[];
   readonly summary: ChapterSummary;
 }
@@ -30,8 +33,8 @@ export interface DraftChapter {
   /** Set if the chapter describes a slot move during which redis-cli was killed. */
   isStopped?: true;
   /**
-   * An earlier chapter about the same event on other processes, which was too long ago for these notes to
-   * join.
+   * An earlier chapter about the same event on other processes. This chapter's notes came too late to join
+   * that one.
    */
   readonly continues?: DraftChapter;
 }

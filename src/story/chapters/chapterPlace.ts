@@ -7,8 +7,8 @@ export interface ChapterPlace {
   /** What the chapter is about, usually a process's name. It may be empty. */
   readonly about: string;
   /**
-   * How the note enters: `joins` needs an open chapter, `begins` always makes a new one, and `opens` makes
-   * one only if none is open.
+   * Whether the note may start a chapter. `joins` never does, and needs an open chapter. `begins` always
+   * does. `opens` does only if no such chapter is open.
    */
   readonly how: 'joins' | 'opens' | 'begins';
   /** The new `about` that an open chapter gets when this note joins it. */
@@ -24,6 +24,6 @@ export const opens = (type: NoteChapterType, about = ''): ChapterPlace => ({ typ
 export const joins = (type: NoteChapterType, about = ''): ChapterPlace => ({ type, about, how: 'joins' });
 /** Returns the place of a note that always begins a new chapter. */
 export const begins = (type: NoteChapterType, about = ''): ChapterPlace => ({ type, about, how: 'begins' });
-/** Returns the place that joins this chapter, or null if there is none. */
+/** Returns a `ChapterPlace` that adds a note to `chapter`, or null if `chapter` is undefined. */
 export const joinsChapter = (chapter: DraftChapter | undefined): ChapterPlace | null =>
   chapter ? joins(chapter.type, chapter.about) : null;

@@ -29,15 +29,15 @@ export function redirectPlace(
 }
 
 /**
- * Returns the chapter of the command with the note number `command` if the user has sent a later command
- * since, or else null. A new chapter would seem to belong to that later command.
+ * Returns the place in the chapter of the command with the note number `command`, or null if that is the
+ * user's latest command. After a later command, a new chapter would seem to belong to the later one.
  */
 const ifOvertaken = (command: string, { asked }: GatherState): ChapterPlace | null =>
   `${[...asked].at(-1)}` !== command ? joins('asked', command) : null;
 
 /**
- * Chooses the chapter for a reply, usually that of its command. It gets its own chapter if a redirect, and no
- * other command, came between them.
+ * Chooses the chapter for a reply, usually that of its command. The reply gets a chapter of its own if the
+ * command was redirected, and the user has sent no other command since.
  */
 export function replyPlace(note: Note, state: GatherState): PlaceCandidates {
   const command = causingCommandId(note, state);
@@ -50,8 +50,8 @@ export function replyPlace(note: Note, state: GatherState): PlaceCandidates {
 }
 
 /**
- * Chooses the chapter for the note that a client gave up on a command, in the same way as for a reply. For a
- * workload's request it is in no chapter.
+ * Chooses the chapter for the note that a client gave up on a command, by the rule of `replyPlace`. The note
+ * gets no chapter if the command came from the workload and not from the user.
  */
 export function gaveUpPlace(note: Note, state: GatherState): PlaceCandidates {
   const command = causingCommandId(note, state);

@@ -6,9 +6,7 @@ import type { Chapter } from './chapter';
 import { namesCutFromClients, EMPTY_FORECAST, serversOf, forecastOfSteps } from './forecastTypes';
 import type { StepForecast, ForecastInput } from './forecastTypes';
 
-/**
- * The states of a failed master's outlook in which a failover is still on its way, the most advanced first.
- */
+/** The values of `Outlook.state` in which a failed master can still be replaced, the most advanced first. */
 const FAILOVER_PROGRESS_STATES: readonly Outlook['state'][] = [
   'waitingVotes',
   'waitingElection',
@@ -38,8 +36,8 @@ function permanentObstacleOf({ state, master: node, have, need, due }: Outlook):
 }
 
 /**
- * Returns the first obstacle that rules out a failover. For a lack of votes, a master whose replica runs is
- * preferred.
+ * Returns the first obstacle that rules out the failover of one of these masters, or null. Among masters
+ * whose failover lacks a quorum, one with a running replica is preferred.
  */
 function firstPermanentObstacle(outlook: readonly Outlook[]): BlockedStep | null {
   const hasCandidate = outlook.some(({ state, replica }) => state === 'noQuorum' && replica !== null);
@@ -53,8 +51,8 @@ function firstPermanentObstacle(outlook: readonly Outlook[]): BlockedStep | null
 const MIN_KEYS_PER_MASTER = 10;
 
 /**
- * Whether the workload is sure to find a new master: it uses keys of every shard, and reaches all nodes
- * except perhaps `oldMaster`.
+ * Whether the background clients are sure to find a new master. They must use keys of every shard, and reach
+ * all nodes except perhaps `oldMaster`.
  */
 export function willClientsFollow(now: ForecastInput, oldMaster: string | null): boolean {
   const { rate, keys } = now.notes
@@ -90,12 +88,15 @@ function maySplitVotes(master: string, { nodes, cuts }: ForecastInput): boolean 
 
 /**
  * Whether redis-cli --cluster is running, and so may change config epochs. The end of a slot move raises the
- * target's epoch, perhaps above that of its successor.
+ * target's epoch, perhaps above that of the replica that replaces the target.
  */
 const mayRaiseEpochs = ({ notes }: ForecastInput): boolean =>
   notes.findLast(({ type }) => type === 'operatorSaid' || type === 'operatorDone')?.type === 'operatorSaid';
 
-/** Whether redis-cli is removing or emptying a node, which may be the replica or a voter. */
+/**
+ * Whether redis-cli is removing a node or moving all its slots away. A failover may need that node, as the
+ * replica to promote or as a voter.
+ */
 function isRemovingNode({ nodes, notes }: ForecastInput): boolean {
   if (!nodes.some(({ relations }) => relations.operated)) return false;
   const lineOf = (note: ForecastInput['notes'][number]): string =>

@@ -10,8 +10,8 @@ import type { Note } from '../state/run';
 import type { Chapter } from './chapter';
 
 /**
- * The delay from which an answer counts as late. It is a client's pause before a retry, and the resolution of
- * the story's clock.
+ * The delay from which an answer counts as late. It equals a client's pause before a retry, and the
+ * resolution of the times that the story shows.
  */
 const LATE_ANSWER_US = 100_000;
 
@@ -27,8 +27,9 @@ const isSameKey = (a: NoteOf<'command'>, b: NoteOf<'command'>): boolean =>
   guessFirstKey(a.argv) === guessFirstKey(b.argv);
 
 /**
- * Describes an answer that was late or was overtaken by a later command, or returns null. An error may be the
- * first refusal itself, so only a successful reply shows that there was a retry.
+ * Describes the answer to a command if it was late, or if a later command on the same key was answered first.
+ * Otherwise null. `retriedAfter` is set only for a successful reply, since an error may be the first refusal
+ * itself.
  */
 function lateAnswer(
   { command, retriedAfter, overtakenBy }: PendingUserCommand,
@@ -63,8 +64,8 @@ function lateAnswers(notes: readonly Note[]): ReadonlyMap<number, LateAnswer> {
 }
 
 /**
- * Returns the name of the node that answered the chapter's command, if a client sent it and it has no key.
- * The client picks the node for such a command, whereas a key's slot decides it for others.
+ * Returns the name of the node that answered the chapter's command, if a client sent the command and it has
+ * no key. The client picks the node for such a command. For other commands, the key's slot decides.
  */
 function keylessAnswerer({ notes }: Chapter): string | undefined {
   const [command] = notes;
@@ -73,8 +74,8 @@ function keylessAnswerer({ notes }: Chapter): string | undefined {
 }
 
 /**
- * Adds to the chapter of each user's command whether another client than before sent it, which node answered
- * it if it has no key, and whether the answer was late.
+ * Adds up to three details to the chapter of each user's command: its client, if the previous command came
+ * from another; the node that answered, if the command has no key; and the delay, if the answer was late.
  */
 export function withCommandDetails(chapters: readonly Chapter[], notes: readonly Note[]): readonly Chapter[] {
   const answers = lateAnswers(notes);

@@ -6,8 +6,8 @@ import type { Chapter } from './chapter';
 export type { DroppedHistory };
 
 /**
- * Returns the chapter that has the dropped writes' note, or else the last chapter that began before that
- * note.
+ * Returns the chapter that contains the note with the number `note`, or else the last chapter that began
+ * before that note.
  */
 const chapterOf = ({ note }: DroppedHistory, chapters: readonly Chapter[]): Chapter | undefined =>
   chapters.find(({ notes }) => notes.some(({ n }) => n === note)) ??

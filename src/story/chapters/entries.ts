@@ -20,9 +20,12 @@ export interface StoryEntry {
   readonly weight: EntryWeight;
   /** The details of the user's SET of the followed key, if this entry is shown as that SET. */
   readonly set?: SetChapter;
-  /** The keys that the event is about, unless it is only about the followed key. */
+  /**
+   * The group of changes to the user's keys that this entry reports. Absent if the entry is only about the
+   * followed key.
+   */
   readonly group?: OwnKeyGroup;
-  /** Redis's own term for the chapter, if no earlier entry has it. */
+  /** Redis's own term for the chapter, such as PFAIL. Only the first entry with that term has it. */
   readonly term?: RedisTerm;
 }
 
@@ -81,8 +84,8 @@ const weightOf = (chapter: Chapter, chapters: readonly Chapter[]): EntryWeight =
   ACTION_CHAPTERS.includes(chapter.summary.type) ? 'action' : isStep(chapter, chapters) ? 'step' : 'outcome';
 
 /**
- * Marks the entry that shows a SET. For a redirected SET that is the entry of its answer, because only then
- * was the value written.
+ * Returns the entries with `set` added to the entry of the SET command `asked`. If the SET was redirected,
+ * the entry of its answer gets `set` instead, because only then was the value written.
  */
 function withSet(entries: readonly StoryEntry[], asked: Chapter, set: SetChapter): readonly StoryEntry[] {
   const n = asked.notes[0]?.n;
@@ -104,7 +107,10 @@ function withSet(entries: readonly StoryEntry[], asked: Chapter, set: SetChapter
   });
 }
 
-/** Returns the groups of moved keys and lost writes that have another key than the followed one. */
+/**
+ * Groups the moves and lost writes of the user's keys, and leaves out groups that are only about the followed
+ * key.
+ */
 function ownKeyGroupsOf(chapters: readonly Chapter[], view: KeyView | null): readonly OwnKeyGroup[] {
   const actionNotes = chapters.flatMap(({ summary, notes: [first] }) =>
     first && ACTION_CHAPTERS.includes(summary.type) ? first.n : [],
@@ -114,7 +120,10 @@ function ownKeyGroupsOf(chapters: readonly Chapter[], view: KeyView | null): rea
   );
 }
 
-/** Returns the events of the followed key that no group tells, and the last change of each group, in order. */
+/**
+ * Returns the key events to list in the story, in order of time: the last change of each group, and the
+ * followed key's events that are in no group.
+ */
 function keyEventsOf(view: KeyView, groups: readonly OwnKeyGroup[]): readonly KeyEvent[] {
   const grouped = groups.flatMap(({ changes }) => changes).filter(({ key }) => key === view.key);
   const rest = view.fates.filter(
@@ -160,8 +169,8 @@ export function storyEntriesOf(
 const MAX_UNFOLDED_STEPS = 5;
 
 /**
- * Hides the steps before the last action, and all but the latest few after it. Entries whose key is in `kept`
- * stay.
+ * Returns the entries without old intermediate steps: all before the last action, and all but the latest few
+ * after it. Entries whose key is in `kept` stay.
  */
 export function foldOldSteps(
   entries: readonly StoryEntry[],

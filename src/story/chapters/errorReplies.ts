@@ -2,7 +2,7 @@
 import type { NoteOf } from '../../i18n/catalogue';
 import type { Note } from '../state/run';
 
-/** Whether a reply is an error. A redirect is none, since it only names the server to ask. */
+/** Whether a reply is an error other than MOVED or ASK. Those two only name the server to ask. */
 export const isErrorReply = (reply: NoteOf<'reply'>['reply']): boolean =>
   reply.type === 'error' && !/^(?:MOVED|ASK) /.test(reply.text);
 

@@ -34,8 +34,8 @@ export const isAtRest = ({ ahead: [next], isDelayed }: StepForecast): boolean =>
   next === undefined || isDelayed || !AUTOMATIC_STEPS.has(next);
 
 /**
- * Returns the steps that would follow if the user killed any one master of an untouched world. `false` marks
- * a step that would not.
+ * Predicts the steps that would follow if the user killed any one master, in a world where nothing has
+ * happened yet. The list has `false` in place of a step that would not happen.
  */
 function stepsAfterKill(now: ForecastInput): readonly (UpcomingStep | false)[] {
   const { deployment, quorum, sentinels, parameters, servers: listed } = now.run.config;
@@ -98,15 +98,18 @@ const ROUTINE_CHAPTERS: ReadonlySet<Chapter['summary']['type']> = new Set([
 export const hasStoryBegun = (chapters: readonly Chapter[]): boolean =>
   chapters.some(({ summary }) => !ROUTINE_CHAPTERS.has(summary.type));
 
-/** Whether the world is still untouched and serving, so that the story may open with its description. */
+/**
+ * Whether only routine things have happened so far, and every slot takes writes. The story may then open with
+ * a description of the world.
+ */
 export const isWorldUntouched = (
   chapters: readonly Chapter[],
   { ring }: Pick<ForecastInput, 'ring'>,
 ): boolean => !hasStoryBegun(chapters) && ring.length > 0 && isAllWritable({ ring });
 
 /**
- * Matches typed commands that can change what a kill leads to. Typed lines make no chapter, so their text is
- * searched.
+ * Matches terminal commands that can change what happens after a master is killed, such as CONFIG SET.
+ * Terminal input makes no chapter here, so its text is searched.
  */
 const RECONFIGURING_LINE = /\b(?:config\s+set|sentinel\s+(?:set|remove|reset))\b/i;
 
@@ -130,8 +133,8 @@ function endsPendingCommand(note: Note, { process, type, at }: Note): boolean {
 }
 
 /**
- * Whether a command that can change the outlook is on its way to a running process, or a process is in the
- * middle of exiting.
+ * Whether an admin command, such as CONFIG or CLUSTER, was sent to a running process and has no reply yet, or
+ * a process is in the middle of exiting. Either could make a forecast wrong.
  */
 function isCommandPending({ notes, nodes }: ForecastInput): boolean {
   const pending = new Map<number, Note>();

@@ -9,7 +9,10 @@ import type { NodeView, RunInfo, RunView, ServerView } from '../state/run';
 export interface StepForecast {
   /** The steps that are still to come, the next one first. */
   readonly ahead: readonly UpcomingStep[];
-  /** The name of the server that the steps are about: the one to replace, and later its successor. */
+  /**
+   * The name of the server that the steps are about: the master to replace or, after the failover, the new
+   * master.
+   */
   readonly about: string | null;
   /** The obstacle that rules out a failover, or null if none is known. */
   readonly never: BlockedStep | null;

@@ -14,7 +14,7 @@ import { chapterPlacesOf } from './place';
 import type { ChapterPlace } from './chapterPlace';
 
 const SUSPICION_CHAPTERS: readonly NoteChapterType[] = ['suspected', 'failed', 'missed', 'down', 'stranded'];
-/** The chapters about something that a process is doing. They close when it ends. */
+/** The types of chapter about something that a process is doing. They close when the process ends. */
 const ACTIVITY_CHAPTERS: readonly NoteChapterType[] = [
   'election',
   'ordered',
@@ -80,8 +80,8 @@ const matchElection =
     matchChaptersAbout(note.process, 'election')(chapter) || matchElectionWait(note)(chapter);
 
 /**
- * Whether a chapter must close at a fault that hits these processes. The fault's consequences must not join a
- * chapter that comes before it.
+ * Whether a chapter must close when a fault hits the processes `hit`. The fault's consequences must not join
+ * a chapter that began before the fault.
  */
 const closesAtFault = ({ type, about }: DraftChapter, hit: readonly string[]): boolean =>
   CONSEQUENCE_CHAPTERS.includes(type) ||
@@ -96,8 +96,9 @@ const isOperatorsWork = (chapter: DraftChapter, { byHand }: GatherState): boolea
   );
 
 /**
- * Returns a test for the slot-move chapters that this note of redis-cli closes, or null. Each run of
- * redis-cli has its own move. What a stopped run had sent still arrives, and is not part of the next.
+ * Returns a test for the slot-move chapters that close when redis-cli starts, ends or is killed, or null for
+ * any other note. Each run of redis-cli gets its own chapter. Commands that a killed run had sent still
+ * arrive, and must not count as part of the next run.
  */
 function chaptersClosedByOperator(note: Note): ((chapter: DraftChapter) => boolean) | null {
   if (note.type === 'operatorDone' || stopsOperator(note)) return ({ type }) => type === 'moved';
@@ -229,8 +230,8 @@ function addNoteToChapter(
 }
 
 /**
- * Adds a failure of redis-cli --cluster, or any end of its `fix`, to the chapter of its command. It does so
- * even if the note also ends the chapter of a move.
+ * Adds the note that redis-cli --cluster has ended to the chapter of the command that started it, if
+ * redis-cli failed or the command was `fix`. The note may also be in the chapter of a slot move.
  */
 function addOperatorOutcome(chapters: readonly DraftChapter[], end: NoteOf<'operatorDone'>): void {
   const isItsCommand = ({ type, notes: [first] }: DraftChapter): boolean =>
@@ -242,8 +243,8 @@ function addOperatorOutcome(chapters: readonly DraftChapter[], end: NoteOf<'oper
 }
 
 /**
- * Clears `isOperating` on a slot that the user assigned by hand. A redis-cli --cluster that happens to be
- * running has not moved it.
+ * Returns the note with `isOperating` cleared, if it records a slot that the user assigned by hand. A
+ * redis-cli --cluster that happens to be running has not moved that slot.
  */
 const withoutUnrelatedOperator = (note: Note, { byHand }: GatherState): Note =>
   note.type === 'slotsAssigned' && note.context?.isOperating && note.causes.some((n) => byHand.has(n))

@@ -6,7 +6,7 @@ import type { Note } from '../state/run';
 import type { DraftChapter, NoteChapterType } from './chapter';
 
 /**
- * What the notes so far have shown, as far as it decides the chapter of the next note. Nodes are given by
+ * The facts from earlier notes that are needed to choose the chapter of the next note. Nodes are given by
  * name.
  */
 export interface GatherState {
@@ -19,7 +19,7 @@ export interface GatherState {
   /** The nodes whose cluster state last became `fail` for lack of a majority. */
   readonly outnumbered: Set<string>;
   /**
-   * The nodes that a chapter has reported as refusing requests because a slot has no master, until that ends.
+   * The nodes that still refuse requests because a slot has no master, if a chapter has reported the refusal.
    */
   readonly refusing: Set<string>;
   /** The nodes that the story has reported as suspected. */
@@ -38,15 +38,15 @@ export interface GatherState {
   /** The masters that sentinels have replaced, until they become replicas. */
   readonly replaced: Set<string>;
   /**
-   * The replica that each leading sentinel has promoted, by that sentinel's name, until its own
-   * +switch-master.
+   * Maps the name of a sentinel that leads a failover to the replica that it has promoted. The entry is
+   * removed when that sentinel logs +switch-master.
    */
   readonly announced: Map<string, string>;
   /** The note numbers of the user's commands. */
   readonly asked: Set<number>;
   /** The note numbers of the user's commands that do not start redis-cli --cluster. */
   readonly byHand: Set<number>;
-  /** The numbers of the notes that set up the preset, and of those that they caused. */
+  /** The numbers of the notes that set up the preset, and of all notes that the setup caused. */
   readonly setUp: Set<number>;
   /** The instants (µs) of the preset's own actions. */
   readonly scripted: ReadonlySet<number>;
@@ -85,14 +85,14 @@ export const latestOpenChapter = (
   [...open.values()].findLast((chapter) => chapter.type === type && fits(chapter));
 
 /**
- * The types of note that count as a preset's setup. Its opening paragraph describes those, while its faults
- * are part of the story.
+ * The types of note that can be part of a preset's setup, which the story's opening paragraph describes. A
+ * preset's faults are not setup, and get chapters.
  */
 const SETUP_NOTE_TYPES: ReadonlySet<Note['type']> = new Set(['command', 'linkChanged'] as const);
 
 /**
- * Whether a preset's command is part of the story rather than setup: a failover, a slot move, or a read that
- * meets one.
+ * Whether a preset's command is part of the story rather than setup: a failover, a slot move, or a read,
+ * which may run into either.
  */
 const isStoryCommand = (note: Note): boolean =>
   note.type === 'command' &&
@@ -144,8 +144,8 @@ function trackUserActions({ past, scripted }: GatherState, note: Note): void {
 }
 
 /**
- * Forgets the promoted nodes when a new fault happens. Clients that find one of them would seem to belong to
- * the next failover.
+ * Clears `successors` when a new fault happens or a manual failover starts. Otherwise, a client that finds a
+ * node from the last failover would seem to be part of the next failover.
  */
 function forgetSuccessors({ successors, doubted, stopped }: GatherState, note: Note): void {
   const isStop = isProcessEnd(note) || note.type === 'frozen';

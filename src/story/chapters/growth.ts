@@ -16,7 +16,7 @@ export interface GrowthEvent {
 export const isConversion = (note: Note): boolean =>
   note.type === 'clientsReconfigured' && note.sentinels === 0;
 
-/** Drops the notes from before the world became a cluster, since they explain nothing about it. */
+/** Drops the notes from before the world became a cluster, since they explain nothing about the cluster. */
 export function sinceConversion<Seen extends Pick<RunFacts, 'notes'>>(run: Seen): Seen {
   const at = run.notes.findIndex(isConversion);
   return at > 0 ? { ...run, notes: run.notes.slice(at) } : run;

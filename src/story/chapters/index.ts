@@ -54,15 +54,18 @@ export function chaptersOf(notes: readonly Note[], run: StoryInput['run']): read
   return withRemedies(merged, { notes, config: run.config, scripted });
 }
 
-/** Returns a chapter for each step of a change of deployment. The wait for replicas gets only a headline. */
+/**
+ * Returns a chapter for each step by which the world gets sentinels or becomes a cluster. The step that waits
+ * for replicas to sync gets no chapter, only a headline.
+ */
 const growthChapters = (notes: readonly Note[]): Chapter[] =>
   growthEvents(notes).flatMap(({ note, summary }) =>
     summary.step === 'copying' ? [] : { key: `growth ${note.n}`, at: note.at, notes: [note], summary },
   );
 
 /**
- * Whether a chapter is a routine step of a scale-in. The command and the final shutdown describe those well
- * enough.
+ * Whether a chapter is a routine step of a scale-in: a slot migration, or a node that is forgotten or reset.
+ * The chapters of the command and of the final shutdown describe a scale-in well enough.
  */
 function isStepOfScaleIn({ summary, notes: [firstNote] }: Chapter, notes: readonly Note[]): boolean {
   const isRoutine =
@@ -71,14 +74,17 @@ function isStepOfScaleIn({ summary, notes: [firstNote] }: Chapter, notes: readon
   return !!last && last.type === 'command' && last.argv[0] === SCALE_IN;
 }
 
-/** Whether a chapter adds a sentinel that a growth chapter already reports, together with the others. */
+/**
+ * Whether a chapter reports one added sentinel, although a chapter in `growth` already reports all the new
+ * sentinels.
+ */
 const isCoveredByGrowth = (growth: readonly Chapter[], { summary, notes: [firstNote] }: Chapter): boolean =>
   summary.type === 'added' &&
   growth.some(({ notes: [note] }) => firstNote && note?.causes.includes(firstNote.n));
 
 /**
- * Whether a chapter is the page's own CONFIG REWRITE, or its repetition of a setting for a server that
- * starts. Neither is a step of the story.
+ * Whether a chapter is a command that the page sends by itself to keep a setting in force: CONFIG REWRITE, or
+ * the setting again for a server that starts. Neither is a step of the story.
  */
 function isSettingUpkeep({ notes: [note] }: Chapter, notes: readonly Note[]): boolean {
   if (note?.type !== 'command' || note.process !== '*') return false;
@@ -90,8 +96,8 @@ function isSettingUpkeep({ notes: [note] }: Chapter, notes: readonly Note[]): bo
 }
 
 /**
- * Whether a chapter is a side effect of changing a setting: a server's OK, or the connection pool that comes
- * with slow servers. A setting is shown as one step.
+ * Whether a chapter is a side effect of changing a setting: a server's OK, or the connection pool that
+ * clients get when all servers are slowed down. The story shows a change of setting as one step.
  */
 function isPartOfSetting({ notes: [note] }: Chapter, notes: readonly Note[]): boolean {
   if (note?.type === 'workloadChanged' && note.connections !== undefined && note.rate === undefined)
@@ -101,8 +107,8 @@ function isPartOfSetting({ notes: [note] }: Chapter, notes: readonly Note[]): bo
 }
 
 /**
- * Adds `masterUntil` to a chapter of lost writes: the time at which the server that had them stopped being a
- * master. It loses its own writes only some time after that. Other chapters are returned unchanged.
+ * Adds `masterUntil` to a chapter of lost writes: the time at which the server that had the writes stopped
+ * being a master. The writes are lost only some time later. Other chapters are returned unchanged.
  */
 function withDemotionTime(chapter: Chapter, notes: readonly Note[]): Chapter {
   const { summary, at } = chapter;
@@ -117,17 +123,19 @@ function withDemotionTime(chapter: Chapter, notes: readonly Note[]): Chapter {
   return { ...chapter, summary: { ...summary, masterUntil: demotion?.at ?? null } };
 }
 
-/** Whether the chapter has a note for each of its lost `writes`, and each names a background key. */
+/**
+ * Whether all of the chapter's `writes` lost writes are known to be on the background workload's keys. False
+ * if some of the writes have no note.
+ */
 function hasOnlyBackgroundWrites({ notes }: Chapter, writes: number): boolean {
   const keys = notes.flatMap((note) => (note.type === 'writeLost' ? note.key : []));
   return keys.length === writes && keys.every((key) => /^bg:\d+$/.test(key));
 }
 
 /**
- * Fills in how many writes each loss chapter has lost, not counting recovered ones. `stillLost` is the run's
- * total, also without them.
- * The page gets only the first notes of a loss, so a chapter counts up to the next one, and the last up to
- * the total.
+ * Sets the number of writes in each chapter of lost writes, not counting those that were recovered later.
+ * `stillLost` is the run's total, also without recovered writes. The page gets only the first notes of a
+ * loss, so each number is the growth of the total up to the next such chapter or, for the last, up to now.
  */
 export function withLostWriteCounts(
   chapters: readonly Chapter[],
@@ -153,7 +161,7 @@ export function withLostWriteCounts(
   });
 }
 
-/** Adds a chapter for each loss of initial keys, which makes no note. */
+/** Adds a chapter for each loss of keys that the run began with. The engine makes no note for such a loss. */
 export function withKeyLosses(chapters: readonly Chapter[], nodes: readonly NodeView[]): readonly Chapter[] {
   const losses = nodes
     .flatMap((node) =>
@@ -220,7 +228,10 @@ export function withConditions(
   return more.length === 0 ? chapters : [...chapters, ...more].toSorted(byTime);
 }
 
-/** Returns all chapters of a run at one instant. The page does the same in steps, and memoizes each. */
+/**
+ * Returns all chapters of a run at one instant. The page calls the same functions one by one, and memoizes
+ * each result.
+ */
 export function storyOf({ notes, run, nodes }: StoryInput, stillLost: number): readonly Chapter[] {
   return withConditions(
     withKeyLosses(withLostWriteCounts(chaptersOf(notes, run), stillLost, nodes), nodes),

@@ -7,7 +7,7 @@ import { isResponsive } from '../state/servers';
 import { serversOf, forecastOfSteps } from './forecastTypes';
 import type { StepForecast, ForecastInput } from './forecastTypes';
 
-/** How long a forgotten node is not learned again by gossip: one minute, plus a margin. */
+/** How long gossip cannot add a node again after CLUSTER FORGET: one minute, plus a margin. */
 const BLACKLIST_US = 61_000_000;
 
 const isHealthyMember = (node: ServerView): boolean =>

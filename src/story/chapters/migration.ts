@@ -15,8 +15,9 @@ interface MigrationChapterPlace {
 }
 
 /**
- * Returns the chapter for a migration note. It joins the last chapter about its slots if it continues that
- * step. Otherwise it begins a new one, or none for a pause or a trim.
+ * Chooses the chapter for a note of an atomic slot migration. The note joins the last chapter about the same
+ * slots if it continues that chapter's step. Otherwise it begins a new chapter, except that a write pause or
+ * the deletion of moved keys gets none.
  */
 export function migrationPlace(
   note: NoteOf<MigrationNote>,
@@ -30,9 +31,7 @@ export function migrationPlace(
     : { ...place, how: 'begins' };
 }
 
-/**
- * The time within which the other end's report of a failure joins the same chapter. A later one gets its own.
- */
+/** The time within which the source's and the target's reports of a failed migration share a chapter. */
 const SAME_FAILURE_US = 1_000_000;
 
 function continuesMigrationStep(note: NoteOf<MigrationNote>, first: Note): boolean {

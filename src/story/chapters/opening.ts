@@ -40,8 +40,9 @@ function openingKindOf({ ahead }: StepForecast, { run: { config }, nodes }: Fore
 type OpeningInput = ForecastInput & Pick<RunView['strip'], 'actions'>;
 
 /**
- * Returns the run's preset if it is unchanged, or else null. A run from a file or a link gets a preset's name
- * for its world alone, so it may lack the script or have more parameters.
+ * Returns the name of the run's preset, or null if there is none or the run differs from it. A run from a
+ * file or a link gets a preset's name if only its world matches, so it may lack the preset's scripted actions
+ * or have more parameters.
  */
 function unchangedPreset(
   chapters: readonly Chapter[],
@@ -62,8 +63,9 @@ function unchangedPreset(
 }
 
 /**
- * Returns the preset of a scenario about load, as long as its size, speed and memory are unchanged. It keeps
- * its paragraph after actions, since its numbers mean nothing without it.
+ * Returns the name of the run's preset if it is about load, and its size, speed and memory are unchanged.
+ * Otherwise null. Such a preset keeps its opening paragraph after the user acts, since the numbers on the
+ * page mean nothing without the paragraph.
  */
 function unchangedLoadPreset({ run }: OpeningInput): PresetName | null {
   const preset = presetNamed(run.preset ?? '');

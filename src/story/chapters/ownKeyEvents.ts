@@ -6,14 +6,20 @@ import { keyText } from '../key/text';
 import { keyEventText } from './keyChapters';
 import type { ChapterText } from './text';
 
-/** Changes of the same kind between two actions. The story shows them at the time of the last. */
+/**
+ * Changes of one kind (moves or lost writes) to the user's keys between two actions. The story shows the
+ * group at the time of its last change.
+ */
 export interface OwnKeyGroup {
   readonly id: string;
   readonly changes: readonly OwnKeyChange[];
   readonly last: OwnKeyChange;
 }
 
-/** Groups the losses, and the moves to each master. `actionNotes` has the note number of each action. */
+/**
+ * Groups the changes that follow the same action: one group for lost writes, and one for the moves to each
+ * master. `actionNotes` has the note number of each action.
+ */
 export function groupOwnKeyChanges(
   changes: readonly OwnKeyChange[],
   actionNotes: readonly number[],
@@ -27,7 +33,10 @@ export function groupOwnKeyChanges(
   return [...groups.values()];
 }
 
-/** Returns the title and line of a group. A single key gets the same words as the followed key. */
+/**
+ * Returns the title and the line of detail for a group. A group with one key is worded like an event of the
+ * followed key.
+ */
 export function ownKeyGroupText({ changes, last }: OwnKeyGroup, words: Catalogue): ChapterText {
   const keys = [...new Set(changes.map(({ key }) => key))];
   return keys.length === 1

@@ -33,8 +33,8 @@ const actionPlace = (note: Note, { scripted }: GatherState): ChapterPlace =>
   );
 
 /**
- * Whether a returning node only finds out about a master whose failure and replacement the story has already
- * reported.
+ * Whether a PFAIL or FAIL note is about a master whose failure and replacement the story has already
+ * reported. A node that comes back makes such notes when it catches up.
  */
 const isAlreadyReported = (
   { about, context }: NoteOf<'pfail' | 'fail'>,
@@ -75,8 +75,8 @@ const clearedPlace = (
 ];
 
 /**
- * Chooses the chapter for a clusterDown note. It joins the chapter of a reset if the node knows no master,
- * and that of a FAIL if the FAIL caused it.
+ * Chooses the chapter for a clusterDown note. If the node knows no master, the note joins the chapter of the
+ * node's reset. If a FAIL caused the note, it joins the chapter of that FAIL.
  */
 function downPlace(
   { why, process, causes, context }: NoteOf<'clusterDown'>,
@@ -90,8 +90,9 @@ function downPlace(
 }
 
 /**
- * Chooses the chapter for a clusterUp note. It gets its own chapter if the node's refusal had one, or if a
- * master still refused after the chapter "Clients follow", which reads as the end of an outage.
+ * Chooses the chapter for the note that a node serves requests again. The note gets a chapter of its own if a
+ * chapter has reported that the node refused requests. It also gets one if the node is a master that still
+ * refused after the chapter "Clients follow", which reads as the end of the outage.
  */
 function upPlace({ process, context }: NoteOf<'clusterUp'>, state: GatherState): PlaceCandidates {
   if (state.refusing.has(process)) return opens('resumed', 'uncovered');
@@ -101,8 +102,8 @@ function upPlace({ process, context }: NoteOf<'clusterUp'>, state: GatherState):
 }
 
 /**
- * Returns the `about` key of the one chapter in which all replicas of the note's master wait for an election.
- * The chapter later passes to the first replica that asks for votes.
+ * Returns the `about` of the chapter that all replicas of the note's master share while they wait for an
+ * election. When the first replica asks for votes, `about` changes to that replica's name.
  */
 const electionWaitKey = ({ context }: Note): string => `replicas of ${context?.master}`;
 
@@ -113,12 +114,15 @@ const electionWaitKey = ({ context }: Note): string => `replicas of ${context?.m
 const placeWithCause = (type: NoteChapterType, { causes }: Note, state: GatherState): ChapterPlace | null =>
   joinsChapter(latestOpenChapter(state, type, ({ notes }) => notes.some(({ n }) => causes.includes(n))));
 
-/** The time within which a sentinel's command reaches a replica. After that, it is not named as the cause. */
+/**
+ * The longest time that a sentinel's command is assumed to take to reach a replica. A later change of the
+ * replica's master is not attributed to the command.
+ */
 const MAX_ORDER_DELAY_US = 1_000_000;
 
 /**
- * Returns the place in the open chapter in which a sentinel has just told this replica to follow the right
- * master (+fix-slave-config), or null if there is none that has yet to take effect.
+ * Returns the place in the open chapter in which a sentinel has just told the replica `node` to follow the
+ * right master (+fix-slave-config). Null if there is no such chapter, or the replica has already obeyed.
  */
 const correctionPlace = (node: string, { at }: Note, state: GatherState): ChapterPlace | null =>
   joinsChapter(
@@ -160,8 +164,8 @@ function operatorEndPlace(_: Note, { open, byHand }: GatherState): ChapterPlace 
 }
 
 /**
- * Chooses the chapter for a sentinel's +switch-master. The failover's leader has named the new master since
- * the promotion, so its own switch begins no chapter.
+ * Chooses the chapter for a sentinel's +switch-master. That of the failover's leader never begins a chapter,
+ * because the leader has been giving clients the new master's address since the promotion.
  */
 function switchPlace(
   { process, to }: NoteOf<'+switch-master'>,

@@ -25,8 +25,8 @@ export const withVersionChanges = (chapters: readonly Chapter[]): readonly Chapt
   });
 
 /**
- * Marks the chapter of a client's first command as the arrival of that client, if the user only names it with
- * CLIENT SETNAME. The command field's own client is never new.
+ * Adds `newClient` to the chapter of a client's first command if that is a successful CLIENT SETNAME, so that
+ * the story reports a new client. The client c1, which the page's command field uses, is never new.
  */
 export function withNewClient(chapter: Chapter, notes: readonly Note[]): Chapter {
   const { summary } = chapter;

@@ -29,8 +29,8 @@ const isRepeat = (one: ChainStep, other?: ChainStep): boolean =>
   other?.note.type === one.note.type && other.note.process === one.note.process && other.besides.length === 0;
 
 /**
- * Returns the length of the resync attempt that the chain begins with, and how often it repeats in a row. A
- * step outside such an attempt counts once.
+ * Returns the number of steps in the resync attempt that the chain begins with, and how many times in a row
+ * the attempt occurs. Both are 1 unless the chain begins with a repeated attempt.
  */
 function leadingRepetition(chain: readonly ChainStep[]): { readonly length: number; readonly times: number } {
   for (let length = 1; length <= MAX_ATTEMPT_NOTES; length++) {
@@ -58,7 +58,10 @@ export function causeChainOf(cause: CauseTree): readonly ChainStep[] {
   return steps;
 }
 
-/** Returns the action that a lost write goes back to, or null unless other steps lie between them. */
+/**
+ * Returns the action at the root of a lost write's chain of causes. Null if the root is not an action, or is
+ * the direct cause of the loss.
+ */
 export function rootActionOfLoss(loss: CauseTree): Note | null {
   const [, ...steps] = causeChainOf(loss);
   const first = steps.at(-1)?.note;

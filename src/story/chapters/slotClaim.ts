@@ -10,8 +10,8 @@ const covers = (slots: string, slot: number): boolean =>
   });
 
 /**
- * Whether the note settles the chapter's claim: the claimant hears of an owner that outranks it, or its rival
- * gives up the slot.
+ * Whether the note decides who keeps the slot that the chapter's node has claimed. Either that node learns of
+ * an owner that outranks it, or the previous owner gives up the slot.
  */
 export function settlesSlotClaim(note: Note, { notes: [claim, decision] }: DraftChapter): boolean {
   if (decision || claim.type !== 'slotsAssigned') return false;

@@ -3,7 +3,11 @@ import { withTerminalCommands } from '../key/terminalCommands';
 import type { Note } from '../state/run';
 import type { Chapter } from './chapter';
 
-/** Adds `isAofUnsaved` to a chapter of writes that were lost in a file. Other chapters are returned unchanged. */
+/**
+ * Adds `isAofUnsaved` to a chapter of writes that were lost because a restarted server did not read their
+ * file. It is true if appendonly was turned on and no CONFIG REWRITE followed. Other chapters are returned
+ * unchanged.
+ */
 export function withUnsavedAof(chapter: Chapter, notes: readonly Note[]): Chapter {
   const { summary, at } = chapter;
   if (summary.type !== 'lost' || summary.reasons.join() !== 'unreadFile') return chapter;

@@ -4,7 +4,9 @@ import type { Note, NoteType } from '../state/run';
 
 const mayStartFailover = (note: Note): boolean =>
   isProcessOrLinkLoss(note) || note.type === 'manualFailoverStarted' || note.type === 'failoverStarted';
-/** The notes that decide on a failover: a master was found to have failed, or a failover was requested. */
+/**
+ * The types of note that trigger a failover: a master was found to have failed, or a failover was requested.
+ */
 const FAILOVER_DECISIONS: ReadonlySet<NoteType> = new Set([
   'fail',
   '+try-failover',
@@ -15,8 +17,8 @@ const FAILOVER_DECISIONS: ReadonlySet<NoteType> = new Set([
 const FAILOVER_ENDS: ReadonlySet<NoteType> = new Set(['promoted', 'becameMaster']);
 
 /**
- * Returns the duration in µs of the first failover that ends at or after `from`, or null while there is none.
- * Its fault may be earlier than `from`.
+ * Returns the time in µs from fault to promotion, for the first failover that ends at or after `from`. Null
+ * while there is none. The fault may be earlier than `from`.
  */
 export function failoverTime(notes: readonly Note[], from: number): number | null {
   const end = notes.find(({ type, at }) => at >= from && FAILOVER_ENDS.has(type));

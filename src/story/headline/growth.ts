@@ -41,7 +41,10 @@ export function growthSituationOf(facts: RunFacts): GrowthSummary | null {
   return isCurrent && summary.step !== 'stopped' && facts.atRisk === 0 ? summary : null;
 }
 
-/** Returns the masters of the user's keys once the world has become a cluster. Null at any other time. */
+/**
+ * Returns which master has each of the user's keys, while the headline says that the conversion to a cluster
+ * is done. Null at any other time.
+ */
 export function keyPlacesAfterGrowth(facts: RunFacts, { own }: KeyView): KeyPlaces | null {
   if (!own?.kept.length || growthSituationOf(facts)?.step !== 'done') return null;
   const { kept, isPartial } = own;

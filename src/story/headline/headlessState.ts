@@ -14,7 +14,7 @@ import {
 import type { RunFacts } from '../state/facts';
 
 /**
- * The input of headlines at the virtual time `at` (µs), with the strip: the timeline's record of outages and
+ * The `RunFacts` at the virtual time `at` (µs), together with `strip`, the timeline's record of outages and
  * events.
  */
 export interface HeadlessState extends RunFacts, Pick<RunView, 'strip'> {

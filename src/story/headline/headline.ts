@@ -22,7 +22,7 @@ import { lookUpSubject } from './subjects/shared';
 import type { SentenceWithSubject } from './subjects/shared';
 import { slotlessSubjects } from './subjects/slotless';
 
-/** A headline and its line, with their subject and colour. */
+/** A headline and the line of detail below it, with their subject and colour. */
 export interface Headline extends SentenceWithSubject {
   readonly tone: Tone;
 }
@@ -68,8 +68,8 @@ const withoutIdleHeals = (facts: RunFacts): RunFacts =>
   facts.notes.some(isIdleHeal) ? { ...facts, notes: facts.notes.filter((note) => !isIdleHeal(note)) } : facts;
 
 /**
- * Returns the headline of the first that applies: a change of the deployment, a lab's setup, a cluster, or a
- * world without slots.
+ * Returns the headline for the current situation. A conversion to Sentinel or to a cluster comes first, then
+ * a lab's setup, then the situation of the cluster or of the world without slots.
  */
 function situationHeadline(wholeRun: RunFacts, words: Catalogue): Headline {
   const growth = growthSituationOf(wholeRun);
@@ -110,9 +110,9 @@ function situationHeadline(wholeRun: RunFacts, words: Catalogue): Headline {
 }
 
 /**
- * Builds the headline from a situation's text function, and adds a lost zone or lost data. After a loss, the
- * tone is never green.
- * `text` must belong to the situation's type, which the compiler cannot check.
+ * Builds a situation's headline with `text`, and adds any availability zone that is down and any lost data.
+ * After data is lost, the tone is never green. `text` must be the function for the situation's type, which
+ * the compiler cannot check.
  */
 function buildHeadline<S extends Situation | SlotlessSituation>(
   text: (shown: never) => HeadlineText,

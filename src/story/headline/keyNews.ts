@@ -31,8 +31,8 @@ export const masterCopyOf = ({ copies, master }: KeyView): CopyView | undefined 
   copies.find(({ name }) => name === master);
 
 /**
- * Returns a copy with its value as text. `unlike` is another value in the same sentence, from which the text
- * should differ.
+ * Returns a server's name and its value of the key, as text. `unlike` is another value in the same sentence,
+ * from which the text should differ.
  */
 const formatKeyCopy = (
   { name, value }: CopyView,
@@ -84,8 +84,8 @@ function describeMissingWrite(view: KeyView, masterCopy: CopyView, format: Value
 }
 
 /**
- * Returns the copy on the replica that answered the user's last command with a stale value, as long as it is
- * still stale.
+ * Returns the key's copy on the replica that answered the user's last command on the key with a stale value.
+ * Undefined if there is none, or the replica has caught up.
  */
 function findStaleCopy({ key, fates, copies }: KeyView, notes: readonly Note[]): CopyView | undefined {
   const fate = fates.at(-1);
@@ -95,8 +95,8 @@ function findStaleCopy({ key, fates, copies }: KeyView, notes: readonly Note[]):
 }
 
 /**
- * Returns the differing copy if it has an older value or none, although the user's write has had time to
- * reach it. Otherwise null.
+ * Returns `differingCopy` if that server has an older value or none, although the user's write has had time
+ * to reach it. Otherwise null.
  */
 function findLaggingCopy({ write, copies }: KeyView, { differingCopy }: ValueHolders): Copy | null {
   if (!differingCopy || write?.isFresh) return null;
@@ -105,8 +105,8 @@ function findLaggingCopy({ write, copies }: KeyView, { differingCopy }: ValueHol
 }
 
 /**
- * Returns the state of the followed key as a piece of news. Null while the key has no running master, since
- * the failover is shown then.
+ * Returns the one fact about the followed key that is most worth saying. Null while the key has no running
+ * master, since the headline is about the failover then.
  */
 export function keyNewsOf(view: KeyView, notes: readonly Note[], format: ValueFormatter): KeyNews | null {
   const { write, copies, slot, missingWrites } = view;
@@ -168,14 +168,17 @@ export function keyNewsOf(view: KeyView, notes: readonly Note[], format: ValueFo
 export const keyRemovedAt = ({ fates }: KeyView): number =>
   fates.findLast(({ type }) => type === 'expired' || type === 'evicted')?.at ?? -1;
 
-/** The news of the followed key, and where to show it. */
+/** A fact about the followed key, and whether it replaces the headline or only the line below it. */
 export interface KeyHeadline {
   readonly news: KeyNews;
   /** Whether the news replaces only the line below the headline. */
   readonly replacesOnlyLine: boolean;
 }
 
-/** Whether the news is part of the outcome of the last fault. */
+/**
+ * Whether the `KeyNews` tells what the last fault has done to the key, such as that a write survived or was
+ * lost.
+ */
 function isOutcome({ type }: KeyNews, { write, fates }: KeyView, notes: readonly Note[]): boolean {
   const lastFaultNumber = notes.findLast(isProcessOrLinkLoss)?.n ?? 0;
   if (type === 'undone') return (fates.findLast((fate) => fate.type === type)?.n ?? 0) >= lastFaultNumber;
@@ -187,8 +190,8 @@ function isOutcome({ type }: KeyNews, { write, fates }: KeyView, notes: readonly
 const isRepair = ({ type }: Note): boolean => type === 'restarted' || type === 'healed' || type === 'thawed';
 
 /**
- * Whether only repairs have followed the incident that lost writes until `endedAt`. The incident's own
- * failover may come after `endedAt`.
+ * Whether the incident that lost writes until `endedAt` (µs) is still the latest, so that only repairs have
+ * followed it. The incident's own failover may come after `endedAt`.
  */
 function isLastIncident(endedAt: number, notes: readonly Note[]): boolean {
   const beganAt = notes.findLast((note) => isProcessOrLinkLoss(note) && note.at <= endedAt)?.at ?? endedAt;
@@ -202,8 +205,9 @@ function isLastIncident(endedAt: number, notes: readonly Note[]): boolean {
 }
 
 /**
- * Returns the key's news and where to show it, or null to leave the headline alone. A failover and an outage
- * keep their headlines, and so does a fresh world until the key is used. kinds.ts explains each `phase`.
+ * Returns a fact about the followed key and where to show it, or null to leave the headline alone. The result
+ * is null during a failover or an outage, and in a new world until the key is used. kinds.ts explains each
+ * `phase`.
  */
 export function keyHeadlineOf(view: KeyView, facts: RunFacts, format: ValueFormatter): KeyHeadline | null {
   const { notes } = facts;
@@ -232,15 +236,16 @@ export function keyHeadlineOf(view: KeyView, facts: RunFacts, format: ValueForma
 }
 
 /**
- * Returns the words for news of the followed key. The cast is needed because the compiler cannot match each
- * type with its text.
+ * Returns the text for a `KeyNews`. The cast is needed because the compiler cannot match each type with its
+ * text.
  */
 export const keyNewsText = (news: KeyNews, { key }: Catalogue): KeyHeadlineText =>
   (key.news[news.type] as (of: KeyNews) => KeyHeadlineText)(news);
 
 /**
- * Returns the sentence for news of the followed key, with its subject. News of a missing write is also set as
- * `essential`, the text for places that have room for only one. `isScripted` says that a lesson wrote the key.
+ * Returns the sentence for a `KeyNews`, with its subject. For a missing write it also sets `essential`, the
+ * text to show where the headline and its line do not both fit. `isScripted` says that a lesson wrote the
+ * key.
  */
 export function keyNewsSentence(
   news: KeyNews,

@@ -19,8 +19,8 @@ export const labSubjects: SubjectTable<LabSituation> = {
 };
 
 /**
- * Returns the setup step or mistake that a lab is at, or null if the usual headline of its deployment
- * applies.
+ * Returns the step of a lab's setup that the user has reached, or a mistake in the setup. Null if the lab
+ * should get the same headline as any other world of its deployment.
  */
 export function labSituationOf(facts: RunFacts): LabSituation | null {
   const { run, nodes, sentinels, cuts, atRisk } = facts;
@@ -55,8 +55,8 @@ function findNodeAwaitingMaster({ nodes, sentinels }: RunFacts): LabSituation | 
 }
 
 /**
- * Finds two cluster nodes with the same ID, preferring two that both run. Once one has stopped, a cut or a
- * third server's failure matters more.
+ * Finds two cluster nodes with the same ID, preferring two that both run. A pair in which one node is dead
+ * counts only while there is no cut and no other server has stopped, since those matter more.
  */
 function findSharedNodeId({ nodes, run, cuts }: RunFacts): LabSituation | null {
   if (run.config.deployment !== 'cluster') return null;

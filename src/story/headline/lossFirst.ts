@@ -6,9 +6,10 @@ import { dataLossSinceLastFault } from './situations/nodes';
 import type { SentenceWithSubject } from './subjects/shared';
 
 /**
- * Returns the text that `describe` makes of the facts. If the latest fault has lost data, the loss becomes
- * the headline, and that text becomes the line. `describe` then gets `isInHeadline`, so that it need not
- * repeat the counts.
+ * Returns the sentence `describe(facts)`, changed so that lost data comes first. If the latest fault has lost
+ * keys or writes, the headline says how many, and the original sentence moves to the line of detail below.
+ * `describe` then gets `isInHeadline`, which is true if it need not repeat the numbers of lost keys and
+ * writes.
  */
 export function withDataLossAsHeadline(
   facts: RunFacts,

@@ -9,9 +9,9 @@ import type { SentenceWithSubject } from './subjects/shared';
 import { keyText } from '../key/text';
 
 /**
- * Returns the number of the note from which a lost key is still worth a headline: the latest stop or cut, or
- * the user's latest command. A command before the last restart or promotion does not count, since the loss
- * had not been shown yet.
+ * Returns the lowest note number at which the loss of a key is recent enough for a headline. It is that of
+ * the latest stop, cut or user's command. A command before the last restart or promotion does not count,
+ * since the loss had not been shown yet.
  */
 function firstRelevantNoteNumber({ notes }: RunFacts): number {
   const recoveryNumber = notes.findLast(({ type }) => type === 'restarted' || type === 'promoted')?.n ?? 0;
@@ -23,9 +23,9 @@ function firstRelevantNoteNumber({ notes }: RunFacts): number {
 }
 
 /**
- * Returns the headline that lists the lost keys among those that the user wrote last, with their masters as
- * its subject. Null during an outage or a failover, after the next fault or command, and if no key other than
- * the followed one is lost, since that has its own headline.
+ * Returns a headline that lists which of the user's recently written keys are lost, with their masters as its
+ * subject. Null during an outage or a failover, and after the next fault or command. Also null if only the
+ * followed key is lost, which has a headline of its own.
  */
 export function lostKeysHeadline(
   { own: userKeys, key: followedKey }: KeyView,

@@ -6,8 +6,8 @@ import { nodesSubject } from './subjects/shared';
 import type { SentenceWithSubject } from './subjects/shared';
 
 /**
- * Returns the sentence with the zone added, if it is about a dead server whose whole zone is dead while
- * another zone runs. The subject always gets the zone; the headline begins with it only if `namesZone`.
+ * Adds the availability zone to a sentence about a dead server, if that whole zone is dead while another zone
+ * runs. The subject always gets the zone. The headline names it only if `namesZone` is true.
  */
 export function withLostZone(
   sentence: SentenceWithSubject,

@@ -6,7 +6,10 @@ import type { NodeView, Note, ServerView } from '../state/run';
 import { absenceReasonOf } from '../state/facts';
 import type { RunFacts } from '../state/facts';
 
-/** The facts of a run without slots, with its acting master picked out. */
+/**
+ * The `RunFacts` of a run that is not a cluster, together with the server that currently counts as its
+ * master.
+ */
 export interface MasterGroup extends RunFacts {
   readonly master: ServerView;
   /** All running replicas, whichever server they replicate. */
@@ -16,12 +19,14 @@ export interface MasterGroup extends RunFacts {
   readonly readable: boolean;
 }
 
-/** The outage causes that a client meets at the old master until it switches to the new one. */
+/**
+ * The reasons why a client's requests fail at the old master, until the client switches to the new master.
+ */
 export const OLD_MASTER_CAUSES: ReadonlySet<OutageCause> = new Set(['dead', 'frozen', 'readOnly'] as const);
 
 /**
- * Returns the facts with the acting master, which the engine marks by giving it all slots. Null if there is
- * no server.
+ * Adds the current master and the running replicas to the facts. The engine marks that master by giving it
+ * all slots. Null if there is no server.
  */
 export function masterGroupOf(facts: RunFacts): MasterGroup | null {
   const { nodes, ring } = facts;
@@ -53,8 +58,8 @@ export function detachedReplicaNames(
 }
 
 /**
- * Returns the stopped processes that stopped in the same way as the first of them, and that way. Null if all
- * run.
+ * Returns the first stopped process in `among` and all that stopped for the same reason, with that reason.
+ * Null if all run.
  */
 export function findStoppedAlike(
   among: readonly NodeView[],

@@ -31,8 +31,8 @@ const isFromOtherShard = (name: string, master: string, { run, nodes }: RunFacts
   );
 
 /**
- * Returns a sentence saying that a serving master lacks initial keys which another node still has, or null.
- * Acknowledged writes count as at risk instead.
+ * Returns a sentence saying that a serving master lacks keys that the run began with, and that another node
+ * still has. Otherwise null. Missing acknowledged writes are reported elsewhere, as writes at risk.
  */
 function missingKeysLine(situation: AnySituation, facts: RunFacts, texts: InitialKeysTexts): string | null {
   const { run, nodes } = facts;
@@ -73,9 +73,9 @@ function deletionAtStart(facts: RunFacts, texts: InitialKeysTexts): Amendment | 
 }
 
 /**
- * Returns the corrected headline and line if they would hide missing keys, or null if they can stay.
- * `reassures` says which of the two claims that all is well. The situation `astray` already reports writes at
- * risk, and is corrected only for stranded keys.
+ * Returns a corrected headline and line of detail if `sentence` would hide that keys are missing, or else
+ * null. `reassures` says whether the headline or the line claims that all is well. The situation `astray`
+ * already reports writes at risk, so it is corrected only for keys that a slot move has left behind.
  */
 export function amendForMissingKeys(
   sentence: HeadlineText,

@@ -24,8 +24,9 @@ const UNREPLICATED_REASONS: readonly WriteLostNote['why'][] = [
 ];
 
 /**
- * Returns the kind of obstacle between a master and a replica that the note changes, and whether it begins
- * (true) or ends. Null if it changes none. `normalDelayUs` is the normal latency plus jitter.
+ * Returns what the note changes between a master and a replica: the kind of obstacle (`cut`, `link` or
+ * `process`), and true if the obstacle begins or false if it ends. Null if the note changes none.
+ * `normalDelayUs` is the normal latency plus jitter.
  */
 function obstacleChangeOf(
   note: Note,

@@ -70,8 +70,8 @@ export function findSentinelFailover(group: MasterGroup): SlotlessSituation | nu
 }
 
 /**
- * Finds sentinels that all lack the master's password. They then know no replica and no other sentinel, but
- * that is only a consequence.
+ * Finds the situation in which all sentinels lack the master's password. They then know no replica and no
+ * other sentinel either, but the headline should name the cause.
  */
 function findMissingAuthPass(
   group: MasterGroup,
@@ -86,7 +86,9 @@ function findMissingAuthPass(
     : null;
 }
 
-/** Finds a server that acts as a master while clients still turn to the stopped one. */
+/**
+ * Finds a server that acts as a master while clients still send their requests to the old, stopped master.
+ */
 function findIgnoredMaster({ nodes, master, ring, readable }: MasterGroup): SlotlessSituation | null {
   const actingMaster = nodes.find((node) => isUp(node) && node.claims !== null);
   return actingMaster && !isUp(master) && ring[0]?.blocker?.node === master.name
@@ -118,8 +120,8 @@ function describeLeaderStep(
 }
 
 /**
- * Describes a coordinated failover. Its write pause and change of roles are expected; any other outage is
- * shown instead.
+ * Describes a coordinated failover. If requests fail for a reason other than its write pause or its change of
+ * roles, describes that outage instead.
  */
 function describeCoordinatedFailover(
   group: MasterGroup,
@@ -254,13 +256,16 @@ export function findUnprotectedMaster(group: MasterGroup): SlotlessSituation | n
     : { type: 'unwatched', node };
 }
 
-/** Finds cuts that leave too few sentinels for a failover. That says more than the cuts themselves. */
+/**
+ * Finds a master that could not be replaced, because cuts leave too few sentinels for a failover. This tells
+ * the user more than a headline about the cuts.
+ */
 export function findPartitionedSentinels(group: MasterGroup): SlotlessSituation | null {
   const areTooFew = group.master.prospects?.readiness?.obstacle?.type === 'tooFew';
   return areTooFew && group.cuts.length > 0 && group.atRisk === 0 ? findUnprotectedMaster(group) : null;
 }
 
-/** Describes a healthy master that sentinels watch. Null if none does. */
+/** Describes a healthy master that sentinels watch. Null if no sentinel watches it. */
 export function describeWatchedMaster(group: MasterGroup): SlotlessSituation | null {
   const { name: node, prospects } = group.master;
   if (!prospects?.readiness) return null;

@@ -80,21 +80,28 @@ const preferEndangeredWrites = (situation: SlotlessSituation, { atRisk }: Master
     ? { type: 'endangered', atRisk }
     : situation;
 
-/** Returns the number of the server's last note of these types, or 0. */
+/**
+ * Returns the sequence number (`Note.n`) of the latest note that this server made with one of `types`, or 0
+ * if it made none. A higher number means a later event.
+ */
 const lastNoteNumber = (
   { notes }: MasterGroup,
   { name }: ServerView,
   ...types: readonly Note['type'][]
 ): number => notes.findLast(({ type, process }) => process === name && types.includes(type))?.n ?? 0;
 
-/** Returns the number of the note that promoted the server since its last restart, or 0. */
+/**
+ * Returns the `Note.n` of the server's latest promotion to master, or 0 if it was not promoted since its last
+ * restart.
+ */
 function promotionNoteNumber(group: MasterGroup, node: ServerView): number {
   const promoted = lastNoteNumber(group, node, 'becameMaster');
   return promoted > lastNoteNumber(group, node, 'restarted') ? promoted : 0;
 }
 
 /**
- * Returns the number of the note with which the server last came back (a restart, a thaw or a heal), or 0.
+ * Returns the `Note.n` of the server's latest return: a restart, a thaw, or the heal of a cut that involved
+ * it. Returns 0 if there was none.
  */
 function returnNoteNumber(group: MasterGroup, node: ServerView): number {
   const { notes } = group;
@@ -109,8 +116,8 @@ function returnNoteNumber(group: MasterGroup, node: ServerView): number {
 const isActiveMaster = (node: ServerView): boolean => isUp(node) && node.role === 'master' && !node.spare;
 
 /**
- * Finds a master whose FAILOVER command still waits for its target. Until that is over, the server refuses
- * REPLICAOF.
+ * Finds a master whose FAILOVER command still waits for the target replica. The master refuses REPLICAOF
+ * while it waits.
  */
 function findPendingHandover({
   master,
@@ -129,7 +136,10 @@ function findPendingHandover({
   return { type: 'awaitsHeir', node, heir, away, isPromoted, served, readable };
 }
 
-/** Finds a master that has stopped or has become a replica, with what could bring service back. */
+/**
+ * Finds a master that has stopped or has become a replica. For a stopped master, `hope` says what could
+ * restore service.
+ */
 function findMissingMaster({
   master,
   nodes,
@@ -159,7 +169,7 @@ function findMissingMaster({
   return { type: 'silent', node, away, hope, all: null, awaited };
 }
 
-/** Finds clients that are still configured with an address at which the master is not. */
+/** Finds clients that are still configured with an address other than the current master's. */
 function findOutdatedAddress({ ring, master, nodes, readable }: MasterGroup): SlotlessSituation | null {
   const blocker = ring[0]?.blocker;
   const isReplica = nodes.some(
@@ -212,8 +222,8 @@ function findRivalMasters(group: MasterGroup): SlotlessSituation | null {
 }
 
 /**
- * Finds why requests fail. If clients have merely not switched to a new master yet, returns its promotion
- * instead.
+ * Finds why requests fail. If the only reason is that clients have not switched to a new master yet,
+ * describes that master's promotion instead.
  */
 function findSlotlessOutage(group: MasterGroup): SlotlessSituation | null {
   const { master, nodes, served } = group;
@@ -277,7 +287,7 @@ function findRoleChange(group: MasterGroup): SlotlessSituation | null {
 const receivesMasterWrites = ({ linkUp, prospects }: ServerView): boolean =>
   linkUp && prospects?.feed !== 'blocked';
 
-/** Finds stopped servers, with the replicas that the master has left. */
+/** Finds stopped servers. The result also counts the replicas that still run. */
 function findStoppedServers(group: MasterGroup): SlotlessSituation | null {
   const { nodes, master, replicas, notes } = group;
   const stopped = findStoppedAlike(nodes, notes);
@@ -296,16 +306,16 @@ function findStoppedServers(group: MasterGroup): SlotlessSituation | null {
 }
 
 /**
- * Finds a stopped server while writes are at risk. Writes that only it may have matter more than a missing
- * sentinel.
+ * Finds stopped servers, but only while writes are at risk. A stopped server may have the only copy of those
+ * writes, which matters more than a missing sentinel.
  */
 function findStoppedServersWithRisk(group: MasterGroup): SlotlessSituation | null {
   return group.atRisk > 0 ? findStoppedServers(group) : null;
 }
 
 /**
- * Finds trouble with a sentinel, unless the others can do without it and a cut keeps writes from all
- * replicas. Then it returns the cut.
+ * Finds a sentinel that has stopped or is in TILT mode. If the other sentinels are enough for a failover and
+ * a cut keeps writes from all replicas, describes the cut instead.
  */
 function findSentinelTroubleOrCut(group: MasterGroup): SlotlessSituation | null {
   const trouble = findStoppedOrTiltedSentinel(group);
@@ -337,7 +347,8 @@ function findReplicationTrouble(group: MasterGroup): SlotlessSituation | null {
 }
 
 /**
- * Describes a world that is healthy again, with the cost of the incident. Null if nothing has ever failed.
+ * Describes a world that is healthy again, with the incident's downtime and lost data. Null if nothing has
+ * ever failed.
  */
 function findRecovery(group: MasterGroup): SlotlessSituation | null {
   const lastFault = group.notes.findLast(isProcessOrLinkLoss);

@@ -5,9 +5,9 @@ import type { Loss } from '../../i18n/situation';
 import type { RunFacts } from '../state/facts';
 
 /**
- * Returns the losses that the sentence of `describe` does not mention, or null. A sentence mentions a count
- * if its text changes when that count changes. `writesLost` counts the whole run, and `facts.lost` only the
- * last incident.
+ * Returns the numbers of lost writes, lost keys and writes at risk that the sentence `describe(facts)` leaves
+ * out, or null if it leaves out none. A number counts as mentioned if changing it changes the text.
+ * `writesLost` covers the whole run, and `facts.lost` only the last incident.
  */
 export function findUnmentionedLoss(
   facts: RunFacts,
@@ -32,6 +32,9 @@ export function findUnmentionedLoss(
   return { lost, keysLost, atRisk, earlierLoss: false, earlierOutage: false };
 }
 
-/** Appends a loss to the sentence's line. It comes last, since the line may continue the headline. */
+/**
+ * Appends a sentence about lost data to the line of detail. It goes at the end, since the start of the line
+ * may continue the headline.
+ */
 export const appendLoss = <S extends HeadlineText>(sentence: S, loss: Loss | null, { embed }: Catalogue): S =>
   loss ? { ...sentence, line: `${sentence.line} ${embed.loss(loss)}`.trim() } : sentence;

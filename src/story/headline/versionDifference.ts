@@ -26,8 +26,8 @@ interface VersionedRun extends ComparedRun {
 }
 
 /**
- * Tests one possible explanation, taking `has` as the run whose version has a behaviour, and `lacks` as the
- * other.
+ * Tests whether one version-specific behaviour explains why two runs differ, and returns the explanation or
+ * null. `has` is taken as the run whose version has the behaviour, and `lacks` as the other run.
  */
 type DifferenceRule = (has: VersionedRun, lacks: VersionedRun) => Difference | null;
 
@@ -61,8 +61,8 @@ function firstFailoverTiming(side: VersionedRun) {
 }
 
 /**
- * The smallest difference in time that the page shows, and the smallest share of it that is more than cron
- * jitter.
+ * The smallest difference between two failover times that the page shows. Below, `MIN_EXPLAINED_US` is the
+ * least that a behaviour must account for, since less may be cron jitter.
  */
 const MIN_SHOWN_DIFFERENCE_US = 100_000;
 const MIN_EXPLAINED_US = 300_000;
@@ -71,16 +71,17 @@ const MIN_EXPLAINED_US = 300_000;
 const OUTAGE_TOLERANCE_US = 1_000_000;
 
 /**
- * Whether the runs differ in lost data or in time without service by more than a failover that is `gapUs`
- * later explains.
+ * Whether the runs differ too much in lost data or in downtime for a failover that is `gapUs` later to
+ * explain it.
  */
 const isOutweighed = (a: VersionedRun, b: VersionedRun, gapUs: number): boolean =>
   2 * Math.min(a.lost, b.lost) < Math.max(a.lost, b.lost) ||
   Math.abs(a.unserved - b.unserved) > 2 * gapUs + OUTAGE_TOLERANCE_US;
 
 /**
- * Explains a different failover time by the election delay, or by the limit on reconnects. The rule must
- * account for at least half of the difference; the rest is the phase of the heartbeats.
+ * Explains why a failover took longer in one run: by the election delay, or by the limit on reconnects. That
+ * cause must account for at least half of the difference. The rest comes from when the heartbeats happen to
+ * be sent.
  */
 const explainTiming: DifferenceRule = (has, lacks) => {
   const withTrait = firstFailoverTiming(has);
@@ -197,8 +198,8 @@ const explainMigrationRetry: DifferenceRule = (has, lacks) => {
 };
 
 /**
- * Whether a slot was open when a replica that did not know so took over. If only the dead master had marked
- * it open, that shows only in the notes.
+ * Whether `slot` was open for migration at the promotion `promoted`, without the promoted replica knowing. If
+ * only the dead master had marked the slot as open, only the notes show it.
  */
 function wasLeftOpen({ notes }: VersionedRun, promoted: Note, slot: number): boolean {
   const last = notes.findLast(
@@ -242,7 +243,10 @@ function comparablePair(
   return a && b && a.name !== b.name && faultSignature(a) === faultSignature(b) ? [a, b] : null;
 }
 
-/** Whether both versions promoted a replica less than 0.1 s apart, and differ in nothing larger. */
+/**
+ * Whether the two runs promoted a replica less than 0.1 s apart, and have about the same lost data and
+ * downtime.
+ */
 export function isSameFailover(first: ComparedRun, second: ComparedRun): boolean {
   const sides = comparablePair(first, second);
   const [a, b] = sides?.map(promotionIn) ?? [];

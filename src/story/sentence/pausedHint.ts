@@ -9,12 +9,12 @@ import { userCommandOf } from '../outcome/userCommand';
 import type { RunFacts } from '../state/facts';
 import type { ChosenSentence } from './sentence';
 
-/** A paused run moves on by less than this for the reply to a typed command. */
+/** An upper bound on how far a paused run advances to get the reply to a typed command. */
 const JUST_TYPED_US = 200_000;
 
 /**
- * Adds the hint to the sentence of a run that is paused at the instant `now` (µs), if the latest command has
- * not run yet, or has been answered without changing the sentence.
+ * Adds a hint to press Play to the sentence of a run that is paused at `now` (µs). It does so if the user's
+ * latest command has not run yet, or has been answered without changing the sentence.
  */
 export function withPausedHint(
   sentence: ChosenSentence,

@@ -32,15 +32,18 @@ interface SentenceOptions extends FollowedKeyOptions {
   /** The headline of a lesson's step, which is shown while nothing else is worth reporting. */
   readonly stepHeadline: string | null;
   /**
-   * Whether the world is shown beside another one. There may then be no room for the line, or for the
-   * picture's labels.
+   * Whether the world is shown beside another one. There may then be no room for the line of detail, or for
+   * the picture's labels.
    */
   readonly isCompared?: boolean;
-  /** A line that the page has refused to send since the latest action. */
+  /** A typed command that the page has refused to send since the latest action. */
   readonly unsentLine?: UnsentLine | null;
 }
 
-/** A typed line with a quoting mistake. It is not an action, so `after` is the note that was then the last. */
+/**
+ * A typed command that was not sent because of a quoting mistake. It makes no note, so `after` gives its
+ * place in time: the latest note when it was typed.
+ */
 export interface UnsentLine {
   readonly mistake: 'quotes' | 'curlyQuotes';
   readonly after: Readonly<Record<'n' | 'at', number>>;
@@ -53,9 +56,10 @@ export interface ChosenSentence extends SentenceWithSubject {
 }
 
 /**
- * Returns the sentence to show above the scene, with its subject. It answers the user's latest action, until
- * a failure, a promotion, a recovery or a loss is newer. Otherwise it names the user's lost keys, or else the
- * run's situation with what that means for the user's keys. A line that was not sent counts as an action.
+ * Returns the sentence to show above the scene, with its subject. The sentence tells the outcome of the
+ * user's latest action, unless a failure, a promotion, a recovery or a loss is newer. Otherwise it names the
+ * user's lost keys, or else describes the run's situation and its effect on the user's keys. A typed command
+ * that was not sent counts as an action.
  */
 export function chooseSentence(facts: RunFacts, words: Catalogue, options: SentenceOptions): ChosenSentence {
   const { keyView, stepHeadline, isScripted, isCompared, unsentLine } = options;
@@ -87,9 +91,10 @@ export function chooseSentence(facts: RunFacts, words: Catalogue, options: Sente
 const isInTrouble = (facts: RunFacts): boolean => !isAllServed(facts) || hasUrgentHeadline(facts);
 
 /**
- * Whether an outcome may have the headline. A compared world may show no line, so it keeps its headline for
- * an outage or a loss. A lesson's step yields only to a command that was redirected or, if the step follows a
- * key, to one that names that key or comes from the reader.
+ * Whether the outcome of the user's action may replace the headline. In a comparison or a lesson it may not
+ * during an outage. Nor may it after a loss in a comparison, which may show only the headline. In a lesson's
+ * step, the outcome must be a command that was redirected or, if the step follows a key, one that names that
+ * key or comes from the reader.
  */
 function hasRoomFor(outcome: Outcome, facts: RunFacts, options: SentenceOptions): boolean {
   const { keyView, stepHeadline, isScripted, isCompared } = options;
@@ -102,7 +107,10 @@ function hasRoomFor(outcome: Outcome, facts: RunFacts, options: SentenceOptions)
   return concernsReader && outcome.reason !== 'waiting';
 }
 
-/** Returns the sentence for an outcome. During an outage, a failover or a strain, its line also names that. */
+/**
+ * Returns the sentence for the outcome of the user's action. During an outage, a failover, an overload or
+ * evictions, the line of detail also names that trouble.
+ */
 function outcomeSentence(
   outcome: Outcome,
   facts: RunFacts,
@@ -143,7 +151,10 @@ function situationSentence(
   return isCompared ? withDataLossAsHeadline(facts, describe, words) : describe(facts);
 }
 
-/** Whether the news only gives the key's value, which would read as the reply to an older command. */
+/**
+ * Whether the `KeyNews` only states the key's current value. As a headline, it would read as the reply to an
+ * older command.
+ */
 const isMereValue = (news: KeyNews): boolean =>
   ['set', 'holds', 'absent'].includes(news.type) && !('lacked' in news);
 
@@ -158,7 +169,10 @@ function isPromotedWithoutWrite(news: KeyNews, { write }: KeyView, { notes }: Ru
   return isNewMaster && command !== undefined && write?.causes.includes(command.n) === true;
 }
 
-/** Names the data that is lost or at risk although the user's key has survived, unless the headline does. */
+/**
+ * Returns a sentence about other data that is lost or at risk, if the user's key has survived a failover or a
+ * restart. Returns '' otherwise, or if the headline already names the loss.
+ */
 function lossBesideSurvival({ type }: KeyNews, facts: RunFacts, words: Catalogue): string {
   const hasSurvived = type === 'promoted' || type === 'loaded';
   if (!hasSurvived || facts.lost + facts.keysLost + facts.atRisk === 0) return '';
@@ -167,8 +181,9 @@ function lossBesideSurvival({ type }: KeyNews, facts: RunFacts, words: Catalogue
 }
 
 /**
- * Returns `usual` with its line, or all of it, replaced by the followed key's "news": what became of the
- * user's write or, in a lesson, its value. Returns `usual` unchanged if that says more.
+ * Returns the sentence `usual` with a fact about the followed key: what became of the user's write or, in a
+ * lesson, the key's value. The fact replaces the line of detail or the whole sentence. Returns `usual`
+ * unchanged if it matters more than the fact.
  */
 function withFollowedKey(
   usual: SentenceWithSubject,

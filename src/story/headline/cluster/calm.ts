@@ -120,8 +120,8 @@ function findOrphanedMaster({ nodes }: RunFacts): Situation | null {
 }
 
 /**
- * Finds the nodes without slots that match `isGone`, and are unavailable in the same way as the most recent
- * one.
+ * Finds unavailable nodes without slots, which `isGone` selects. The result has the node that the latest
+ * fault hit, or else the first, and all others that are unavailable for the same reason.
  */
 function findAbsentReplicas(isGone: (node: ServerView) => boolean, facts: RunFacts): Situation | null {
   const { nodes, notes } = facts;
@@ -219,8 +219,8 @@ function findSuspectedOrUnsynced(facts: RunFacts): Situation | null {
 }
 
 /**
- * How long the first sentence of a run is protected from redirects. At the director's calm pace, this is
- * twelve real seconds.
+ * The time at the start of a run in which no redirect replaces the first headline. At the director's calm
+ * pace, this is twelve real seconds.
  */
 const OPENING_US = 3_000_000;
 
@@ -229,8 +229,9 @@ function isJustRepaired({ notes, recentFrom }: RunFacts): boolean {
 }
 
 /**
- * Replaces a promotion by the first redirect to the new master, for the moment that this takes. Like any
- * redirect of the workload, it yields to a recent repair and to writes at risk.
+ * Replaces the situation `promoted` with the first redirect to the new master, while that redirect is
+ * happening. It does not do so just after a repair or while writes are at risk, as with any redirect of the
+ * workload.
  */
 export function preferFailoverRedirect(situation: Situation, facts: RunFacts): Situation {
   const { failoverRedirect, atRisk } = facts;
@@ -240,8 +241,8 @@ export function preferFailoverRedirect(situation: Situation, facts: RunFacts): S
 }
 
 /**
- * Finds a redirect that the workload has just received. That is routine, so it yields to the run's first
- * sentence, a recent repair and writes at risk.
+ * Finds a redirect that a background client has just received. Redirects are routine, so this returns null at
+ * the start of a run, just after a repair, and while writes are at risk.
  */
 export function findWorkloadRedirect(facts: RunFacts): Situation | null {
   const { notes, justFrom, atRisk } = facts;
@@ -255,8 +256,8 @@ export function findWorkloadRedirect(facts: RunFacts): Situation | null {
 }
 
 /**
- * Returns the situation `astray` (writes are at risk, or were lost with a moved slot) if that holds, and
- * otherwise the given one. Such writes matter more than a cluster that works.
+ * Returns the situation `astray` if writes are at risk or were lost with a moved slot, and otherwise
+ * `situation`. Such writes matter more than the fact that the cluster works.
  */
 export function preferWritesAtRisk(situation: Situation, facts: RunFacts): Situation {
   const { notes, lost, atRisk } = facts;

@@ -27,8 +27,8 @@ export function findMissingCluster({ nodes, run }: RunFacts): Situation | null {
 }
 
 /**
- * The order in which failovers are shown, lowest first: the most advanced, then those that cannot happen,
- * then those that may.
+ * Ranks the failovers of several masters for the headline, lowest first: those with an election, then those
+ * that cannot happen, then those that may still happen.
  */
 const FAILOVER_PRIORITY: Readonly<Record<Outlook['state'], number>> = {
   waitingVotes: 0,
@@ -82,8 +82,8 @@ export function findClusterFailover(facts: RunFacts): Situation | null {
 }
 
 /**
- * Finds slots that are left with a failed master, because its replica took over only those that it had heard
- * of. No election for the rest is in sight.
+ * Finds slots that a failed master still owns after its failover, because the promoted replica took over only
+ * the slots that it knew of. No election for the remaining slots is in sight.
  */
 function findStrandedSlots({ state }: Outlook, master: ServerView, facts: RunFacts): Situation | null {
   if (!master.failed || !isSlotOwner(master) || (state !== 'uncertain' && state !== 'noReplica')) return null;
@@ -127,8 +127,8 @@ function findForgottenMaster({ state }: Outlook, master: ServerView, facts: RunF
 const mastersIn = (some: readonly Outlook[]): readonly string[] => some.map(({ master }) => master);
 
 /**
- * Describes the current step of a failover that is making progress, or returns null. `sameState` are the
- * outlooks of all masters in the same state, which share one headline.
+ * Describes the current step of a failover that is making progress, or returns null. `sameState` has the
+ * `Outlook` of each master whose failover is at this step. Those masters share one headline.
  */
 function describeFailoverStep(
   outlook: Outlook,
@@ -218,7 +218,8 @@ function describeFailoverObstacle(
 }
 
 /**
- * Describes a master that is gone but not suspected yet, together with all others that went in the same way.
+ * Describes a master that is stopped or cut off but not suspected yet, together with the other masters that
+ * have stopped in the same way.
  */
 function describeUnnoticedMaster(
   { silence }: Outlook,

@@ -40,8 +40,9 @@ export function findManualFailover(facts: RunFacts): Situation | null {
 }
 
 /**
- * Describes a MOVED or ASK redirect, or returns null if its target no longer has the slot. The result names
- * the key only if the redirecting node still owns the slot, which means that the key has moved ahead of it.
+ * Describes a MOVED or ASK redirect, or returns null if its target no longer owns or imports the slot. The
+ * result names the key only if the redirecting node still owns the slot, so that the key has moved before its
+ * slot.
  */
 export function describeRedirect(
   facts: RunFacts,
@@ -59,8 +60,8 @@ export function describeRedirect(
 }
 
 /**
- * Finds slots that are open for migration. They count as `moving` only while redis-cli moves them; otherwise
- * they are an `openSlot` that waits for the user.
+ * Finds slots that are open for migration. The situation is `moving` while redis-cli moves them, and
+ * otherwise `openSlot`, which waits for the user.
  */
 export function findOpenSlots({ nodes }: RunFacts): Situation | null {
   const sources = nodes.filter(({ name, movesSlotsTo }) => movesSlotsTo !== null && movesSlotsTo !== name);
@@ -155,8 +156,8 @@ const hasLeft = ({ name, scaling, relations }: ServerView, { notes }: RunFacts):
   notes.some((note) => note.type === 'forgotten' && note.about === name);
 
 /**
- * Returns the empty master whose joining is the latest change to the cluster, however long ago it was
- * started.
+ * Returns a master without slots if its joining is the latest change to the cluster in `recentNotes`, and a
+ * master was demoted before. It does not matter how long ago the server was started.
  */
 function lastJoinedMaster(recentNotes: readonly Note[], facts: RunFacts): ServerView | undefined {
   const last = latestNoteOfType(

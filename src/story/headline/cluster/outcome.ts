@@ -55,8 +55,8 @@ export function findSwitchover(facts: RunFacts): Situation | null {
 }
 
 /**
- * Returns the note number of the action that last moved or repaired slots, or 0. Earlier notes have had their
- * headline, and do not get it again.
+ * Returns the note number of the action that last moved or repaired slots, or 0. Notes before that action
+ * have already had their headline, and do not get it again.
  */
 function lastSlotActionNumber(recentNotes: readonly Note[]): number {
   const move = latestNoteOfType(recentNotes, 'slotOpened', 'slotClosed', 'slotSnapshotBegun');
@@ -110,8 +110,8 @@ export function findSuccessor({ name }: ServerView, facts: RunFacts): ServerView
 }
 
 /**
- * Describes a manual or automatic promotion with its cost. Null unless the node is among `masters`, the newly
- * promoted ones.
+ * Describes a manual or automatic promotion, with the downtime and lost data. Null unless the promoted node
+ * is in `masters`, the newly promoted masters.
  */
 function describePromotion(
   { process: node }: Note,
@@ -211,8 +211,8 @@ function isKeptFailed(node: ServerView, facts: RunFacts): boolean {
 }
 
 /**
- * Finds a node that is reachable again, but still claims old slots, is still flagged, or waits before it
- * serves.
+ * Finds a node that is reachable again, but still claims its old slots, is still flagged PFAIL or FAIL, or
+ * waits before it serves.
  */
 export function findReturningNode(facts: RunFacts): Situation | null {
   const names = new Set(returnedNodeNames(facts));

@@ -7,8 +7,8 @@ import type { RunFacts } from '../../state/facts';
 import { claimsSlots } from '../situations/nodes';
 
 /**
- * Classifies the requests that fail now; `RefusedRequests` explains each result. `masters` are the masters
- * that the headline is about, and the result is `own` if exactly their slots fail.
+ * Returns which requests fail now; `RefusedRequests` explains each value. `masters` are the masters that the
+ * headline is about. The result is `own` if requests fail for their slots and no others.
  */
 export function failingRequestsOf(masters: readonly string[], facts: RunFacts): RefusedRequests {
   const { ring, nodes } = facts;

@@ -10,15 +10,18 @@ import { latestNoteOfType } from '../../state/facts';
 import type { RunFacts } from '../../state/facts';
 import { remedyAttemptOf } from '../../chapters/remedies';
 
-/** The remedies that concern each kind of strain, and the reasons why one may be futile. */
+/**
+ * For overload and for eviction: the remedies that the user can try, and the reasons why a remedy may not
+ * help.
+ */
 const REMEDIES_BY_STRAIN: Readonly<Record<Strain['kind'], readonly (Remedy | Futility)[]>> = {
   overload: ['faster', 'replicas', 'master', 'noSpeed', 'noWrites', 'oneKey'],
   eviction: ['larger', 'master', 'noMemory', 'noRoom'],
 };
 
 /**
- * Finds the servers that are overloaded or evicting keys, with the remedy that was last tried and why it
- * cannot help.
+ * Finds the servers that are overloaded or are evicting keys, as `kind` says. The result also has the remedy
+ * that the user tried last and, if that cannot help, the reason.
  */
 export function findStrainedServers(
   { nodes, notes, run }: RunFacts,
@@ -57,7 +60,7 @@ export const isStrained = ({ nodes }: RunFacts): boolean =>
 
 export const findOverload = (facts: RunFacts): LoadSituation | null => findStrainedServers(facts, 'overload');
 
-/** Describes servers that cope with their load, and the strain that a remedy has just ended, if any. */
+/** Describes servers that cope with their load, and any overload or eviction that a remedy has just ended. */
 function describeBalancedLoad({ nodes, notes, run, readFrom = 'master' }: RunFacts): LoadSituation {
   const masters = namesOf(nodes.filter(({ slots }) => slots.length > 0));
   const linkedReplicas = nodes.filter(
@@ -102,8 +105,9 @@ const JOINING_SITUATIONS: ReadonlySet<SituationType> = new Set([
 ] as const);
 
 /**
- * Replaces a routine situation with one about load or memory, where one applies. Evictions matter more than
- * routine, and a world with a connection pool is about load even while it is calm.
+ * Replaces a routine situation with one about evictions, if a server is evicting keys. Otherwise, in a world
+ * with a connection pool and traffic, it replaces a calm situation with one about the load, since such a
+ * world is about load.
  */
 export function preferLoadSituation<S extends Situation | SlotlessSituation>(
   situation: S,

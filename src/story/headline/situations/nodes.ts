@@ -45,8 +45,8 @@ export const notesSinceFaultOrRepair = ({ notes }: RunFacts): readonly Note[] =>
   notes.slice(Math.max(0, notes.findLastIndex(isFaultOrRepair)));
 
 /**
- * Returns the counts of lost keys and writes, with 0 for one that has not grown since the latest fault. Null
- * if neither has.
+ * Returns the numbers of lost keys and lost writes. A number is 0 if nothing of its kind was lost since the
+ * latest fault. Null if both are 0.
  */
 export function dataLossSinceLastFault({ nodes, notes, lost, keysLost }: RunFacts) {
   const faultAt = notes.findLast(isProcessOrLinkLoss)?.at ?? 0;

@@ -9,8 +9,8 @@ import { absenceReasonOf, isCutTowards } from '../../state/facts';
 import type { RunFacts } from '../../state/facts';
 
 /**
- * Describes why requests fail, or returns null if none do. It takes the first blocker that passes `filter`,
- * looking at writes before reads.
+ * Describes why requests fail, or returns null if none do. It uses the first `Blocker` (a cause and a node)
+ * that passes `filter`, and looks at failing writes before failing reads.
  */
 export function findOutage(
   facts: RunFacts,
@@ -84,7 +84,10 @@ export function findHinderedServer(facts: RunFacts): Outage | null {
   return null;
 }
 
-/** Returns what the text of an outage needs to know about the blocking node, such as its long command. */
+/**
+ * Returns the details for the text of an outage about the node at which requests fail, such as the slow
+ * command that it runs.
+ */
 function outageDetails(
   { cause, node }: Pick<Blocker, 'cause' | 'node'>,
   { nodes, sentinels, notes }: RunFacts,

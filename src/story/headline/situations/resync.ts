@@ -17,8 +17,8 @@ export function describeFullResync(node: string, master: string, { notes }: RunF
 }
 
 /**
- * Finds a replica that has just caught up after a broken link. Null if the incident has cost anything, or if
- * roles have changed or slots have moved since.
+ * Finds a replica that has just caught up after a broken link. Null if there was downtime or data is lost or
+ * at risk, or if roles have changed or slots have moved since.
  */
 export function findFinishedResync(facts: RunFacts): ResyncSituation | null {
   const { unserved, lost, keysLost, atRisk, earlierLoss } = facts;

@@ -31,7 +31,10 @@ const promotionSubject = (nodes: readonly string[], facts: RunFacts): Subject =>
 
 const gossipSubject: typeof nodesSubject = (...names) => ({ ...nodesSubject(...names), message: 'gossip' });
 
-/** Returns a subject with the two ends of a migration, followed by those of any other. */
+/**
+ * Returns a subject with the source and the target of a slot migration, followed by those of all other
+ * migrations.
+ */
 function slotMoveSubject(
   { from, to }: { from: string | null; to: string | null },
   { nodes }: RunFacts,
@@ -40,7 +43,10 @@ function slotMoveSubject(
   return { ...nodesSubject(from, to, all), message: 'migration' };
 }
 
-/** Returns the subject of a migration in which keys are travelling, so their link is emphasised too. */
+/**
+ * Returns the subject for a slot migration that is moving keys now. It also emphasises the link from source
+ * to target.
+ */
 const slotTransferSubject: typeof slotMoveSubject = ({ from, to }, facts) => ({
   ...slotMoveSubject({ from, to }, facts),
   ...(from && to && { link: [from, to] }),

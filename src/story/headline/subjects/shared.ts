@@ -4,7 +4,7 @@ import type { HeadlineText, Situation } from '../../../i18n';
 import type { Subject } from './subject';
 import type { RunFacts } from '../../state/facts';
 
-/** A headline and its line, with their subject. */
+/** A headline and the line of detail below it, with their subject. */
 export interface SentenceWithSubject extends HeadlineText {
   readonly subject: Subject;
 }
@@ -48,8 +48,8 @@ export const resyncSubject = (pair: ReplicaAndMaster): Subject => ({
 });
 
 /**
- * Returns a subject with replicas, their masters, and the link of the first replica. If there are too many
- * replicas for a headline to name, the masters come before the others.
+ * Returns a subject with replicas, their masters, and the first replica's replication link. If there are too
+ * many replicas for a headline to name, the masters come right after the first replica.
  */
 export function replicasSubject(
   replicas: readonly string[],
@@ -63,7 +63,9 @@ export function replicasSubject(
   };
 }
 
-/** Returns a subject with each master that lacks writes, and the servers that have them. */
+/**
+ * Returns a subject with each master that lacks acknowledged writes, and the servers that have those writes.
+ */
 export const writesAtRiskSubject = (_: unknown, { nodes }: RunFacts): Subject =>
   nodesSubject(
     ...nodes.flatMap(({ name, slots, relations: { lacksWritesOf } }) =>
@@ -71,7 +73,7 @@ export const writesAtRiskSubject = (_: unknown, { nodes }: RunFacts): Subject =>
     ),
   );
 
-/** The rows that the tables for a cluster and for a world without slots have in common. */
+/** The subject functions for the situations that occur both in a cluster and in a world without slots. */
 export const sharedSubjects: SubjectTable<Extract<Situation, { type: SharedSituationType }>> = {
   cutLine({ from, to }) {
     const [here] = from;
