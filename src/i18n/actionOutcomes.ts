@@ -2,7 +2,7 @@
 // redis-cli. Boundary: types only; story/outcome finds out what holds.
 import type { HeadlineText } from './situation';
 
-/** What the workload asks of one master. */
+/** The load that the background clients put on one master. */
 export interface MasterDemand {
   readonly node: string;
   /** The share of all requests that go to it, 0…1. */
@@ -30,18 +30,18 @@ export interface SettingReach {
   readonly areSentinels: boolean;
 }
 
-/** The slots that a job has moved. */
+/** The slots that a run of redis-cli --cluster has moved. */
 export interface SlotTransfer {
   readonly from: readonly string[];
   readonly to: readonly string[];
   readonly slotCount: number;
 }
 
-/** Why redis-cli has refused a job. `notEmpty` and `unreachable` are about one node. */
+/** Why redis-cli --cluster has refused to do its work. `notEmpty` and `unreachable` are about one node. */
 export type JobRefusal = 'notEmpty' | 'unreachable' | 'tooFewNodes' | 'unhealthy';
 
 export interface ActionOutcomeTexts {
-  /** The line below an action about which there is no more to say. */
+  /** The line below the headline of an action about which there is no more to say. */
   readonly allServed: string;
   /** The headline while a new terminal window has no prompt yet. */
   readonly connecting: string;
@@ -49,7 +49,10 @@ export interface ActionOutcomeTexts {
     /** The headline for a setting that has a name in the Settings tab. */
     named(name: string, value: string): string;
     raw(pairs: readonly (readonly [parameter: string, value: string])[]): string;
-    /** Says who has the setting now. `parameters` is null if the headline has named them. */
+    /**
+     * Says which processes have the setting now. `parameters` is null if the headline already names the
+     * parameters.
+     */
     reach(of: SettingReach, parameters: string | null): string;
     refused(nodes: readonly string[]): string;
     /** Says that a CONFIG SET does not change redis.conf. */
@@ -80,7 +83,10 @@ export interface ActionOutcomeTexts {
     failed(tool: string): string;
     readonly refusals: Readonly<Record<JobRefusal, (tool: string, node: string) => string>>;
     readonly stopped: string;
-    /** Ends the line of a headline that is about something else. */
+    /**
+     * Says that redis-cli --cluster is still running, or has failed. It is appended to the line below a
+     * headline about something else.
+     */
     readonly meanwhile: Readonly<Record<'failed' | 'running', string>>;
   };
   replicated(replica: string, master: string): HeadlineText;

@@ -1,7 +1,7 @@
 // Texts that say what came of the user's command. Keys and replies are given as they are shown.
 import type { HeadlineText } from './situation';
 
-/** What a sentence may say about a command. */
+/** The facts about a user's command and its reply, from which the texts are made. */
 export interface CommandReport {
   /** The server that has answered, or whose terminal got no answer. Empty if there is none. */
   readonly node: string;
@@ -34,7 +34,10 @@ export interface KeyPlacement {
   readonly strayKey: string | null;
 }
 
-/** Why a server refused a command. `error` only quotes the reply, and `wrote` is a script that had written. */
+/**
+ * Why a server refused a command. `error` is any error that has no explanation, so its text only quotes the
+ * reply. `wrote` is a script that failed after it had written.
+ */
 export type RefusalReason =
   | 'error'
   | 'wrote'
@@ -57,8 +60,8 @@ export type RefusalReason =
   | 'execAbort';
 
 /**
- * The kinds of reply that are not errors. `returned` is the general one for a command on a key, `keyless` for
- * any other, and `anyNode` for such a command through a cluster client.
+ * The kinds of reply that are not errors. Three are fallbacks: `returned` for a command with a key, `keyless`
+ * for one without, and `anyNode` for one without a key that a cluster client sent.
  */
 export type ReplyReason =
   | 'returned'
@@ -91,7 +94,7 @@ export type NoReplyReason =
   | 'connectionClosed'
   | 'badQuotes';
 
-/** The explanations of a cluster command by the slots of its keys. */
+/** The kinds of text that explain a command in a cluster by the slots of its keys. */
 export type PlacementReason = 'placed' | 'tagged' | 'several' | 'together' | 'crossSlot' | 'tryAgain';
 
 export interface CommandTexts {
@@ -103,12 +106,12 @@ export interface CommandTexts {
   >;
   /** The headline for a typed line that has reached no server, because of its quotes. */
   readonly unsent: string;
-  /** Quotes the reply in a line whose headline does not. */
+  /** Quotes the reply below a headline that does not quote it. */
   readonly answer: (report: Pick<CommandReport, 'reply' | 'isInTerminal'>) => string;
-  /** Says in a line that the node `by` redirected the command. */
+  /** Says below the headline that the node `by` redirected the command. */
   readonly redirect: (of: { readonly by: string; readonly to: string; readonly how: string }) => string;
-  /** Says in a line that the client first tried a server that it could not reach. */
+  /** Says below the headline that the client first tried a server that it could not reach. */
   readonly unreached: (node: string) => string;
-  /** Says in a line that the client has not given up after an error. */
+  /** Says below the headline that the client tries again after an error. */
   readonly retrying: string;
 }

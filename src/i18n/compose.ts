@@ -1,7 +1,7 @@
 // The shape of a language's texts for what compose.yaml leaves out. They load with the export.
 
 export interface ComposeTexts {
-  /** The sentence above the list. Each other text is an item of it. */
+  /** The sentence above the list of what compose.yaml leaves out. Each other text is an item of that list. */
   readonly omitted: string;
   readonly keys: string;
   readonly workload: string;

@@ -7,7 +7,10 @@ export type CostMetric = 'lost' | 'keysLost' | 'atRisk' | 'unserved' | 'errors';
 
 /** A metric in the user's run (`before`), and in its replay with the mitigation (`after`). */
 export interface MetricChange {
-  /** `unwritable` is `unserved` in runs whose reads had an outage of another length. */
+  /**
+   * The metric. `unwritable` (time without writes) replaces `unserved` if reads failed for a different length
+   * of time than writes.
+   */
   readonly metric: CostMetric | 'unwritable';
   readonly before: number;
   readonly after: number;
@@ -28,8 +31,11 @@ export interface MitigationVerdict {
 export interface MitigationTexts {
   /** Shown until the replay has reached its result. */
   readonly replaying: string;
-  /** The answer, with what the setting saved. */
+  /** Says whether the setting helped, and what it saved. */
   readonly answer: (verdict: MitigationVerdict) => string;
-  /** What the setting cost, in the replay and beyond it, and why it may fail to help. */
+  /**
+   * Says what got worse with the setting, in the replay and on real servers, and why the setting may not
+   * help.
+   */
   readonly details: (verdict: MitigationVerdict) => string;
 }

@@ -6,7 +6,10 @@ interface ScenarioText {
   readonly title: string;
   /** One line for the catalogue and the search, which says what the scenario shows. */
   readonly summary: string;
-  /** The first paragraph of the story. Without one, the story opens with the usual paragraph of the deployment. */
+  /**
+   * The first paragraph of the story. Without one, the story opens with the general paragraph for the kind of
+   * deployment.
+   */
   readonly opening?: OpeningText;
 }
 

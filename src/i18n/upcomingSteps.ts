@@ -22,7 +22,10 @@ export type UpcomingStep =
   | 'repoint'
   | 'restart';
 
-/** Why a step of the story will not come, with the numbers of the rule that prevents it. */
+/**
+ * Why a step of the story will not happen. `have` and `need` are the actual and the required amount, such as
+ * of votes.
+ */
 export interface BlockedStep {
   readonly why:
     | 'nobodyLeft'
@@ -43,6 +46,6 @@ export interface BlockedStep {
   readonly node: string;
   readonly have: number;
   readonly need: number;
-  /** Whether the sentinels have different quorums, so that `need` is not that of all. */
+  /** Whether the sentinels have different quorums, so that `need` is not the quorum of every sentinel. */
   readonly differs?: boolean;
 }

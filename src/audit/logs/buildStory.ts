@@ -87,8 +87,9 @@ const compareProcesses = (a: StoryProcess, b: StoryProcess): number =>
   Number(a.role === 'sentinel') - Number(b.role === 'sentinel') || collator.compare(a.name, b.name);
 
 /**
- * Finds processes that may appear twice: as the writer of an unidentified log (`writers`), and as an id or
- * address in other logs (`named`). A single log gives none, since it is the one that names the others.
+ * Finds processes that may be listed twice: once for a log that does not identify its writer (`writers`), and
+ * once for an id or address that other logs mention (`named`). With a single log there are none, since every
+ * id or address in it means another process.
  */
 function findPossibleDuplicates(processes: readonly StoryProcess[]) {
   const writers = new Set<string>();
@@ -169,8 +170,8 @@ function resolveFacts(
 type PossibleDuplicates = ReturnType<typeof findPossibleDuplicates>;
 
 /**
- * Returns a group of equal facts without those by processes that other logs only mention, if these may be the
- * unidentified writers that report the same thing themselves.
+ * Removes reports that may be duplicates from a group of equal facts. Facts by processes in `named` are
+ * dropped if at least as many processes in `writers` report the fact, since these may be the same processes.
  */
 function withoutDuplicateReports(
   group: readonly ResolvedFact[],
@@ -210,7 +211,8 @@ function groupFactsIntoEvents(
 }
 
 /**
- * Returns the largest clock skew between two processes that causes and effects in their logs reveal, or null.
+ * Returns the largest clock skew between two processes, or null. Skew shows when one log has an effect before
+ * another has its cause, or a vote far too long after the request.
  */
 function findClockSkew(names: ReadonlyMap<ProcessIdentity, string>): ClockSkew | null {
   const marks = [...names].flatMap(([{ runs }, name]) =>

@@ -28,18 +28,18 @@ export interface ResolvedFact extends Readonly<ElectionResult> {
 /** A number of keys from a log, with the name of the server that had them. */
 export interface ResolvedKeyCount extends KeyCount {
   readonly name: string;
-  /**
-   * Whether the server was a master before the start at which it had these keys. Null if the log has no
-   * earlier run.
-   */
+  /** Whether the server was a master before its latest restart. Null if the log does not go back that far. */
   readonly wasMaster: boolean | null;
 }
 
-/** The summary of all runs of one process. */
+/** A summary of one process's log, across all its restarts. */
 export interface ProcessHistory {
   /** The time (ms) of the last log line that shows the process running. */
   readonly wroteAt: number;
-  /** Whether its last start found its port or its file in use, while the run before it has not ended. */
+  /**
+   * Whether the process's last start failed because its port or file was in use, while an earlier instance
+   * has not ended.
+   */
   readonly isStartedTwice: boolean;
   /** The times (ms) of the process's successful restarts. */
   readonly restarts: ReadonlySet<number>;
@@ -86,8 +86,8 @@ export const factKeyOf = ({ kind, about, cause, detail }: ResolvedFact): string 
   [kind, about, cause, detail].join('\n');
 
 /**
- * Merges facts with the same key into the content of one sentence. Several logs that report the same thing
- * count once, but attempts at a failover add up.
+ * Merges facts with the same `factKeyOf` into the data for one sentence. Several logs that report the same
+ * thing count once, but attempts at a failover add up.
  */
 export function mergeFacts(facts: readonly ResolvedFact[]): EventSummary {
   const { kind, about, cause, detail } = facts[0] as ResolvedFact;

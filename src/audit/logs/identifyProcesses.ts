@@ -21,8 +21,8 @@ interface ProcessDirectory {
 }
 
 /**
- * How many of the latest processes a run is compared with. The limit keeps the time linear in a text with
- * very many pids.
+ * How many of the latest processes are tried when a `ProcessRun` is matched to its process. The limit keeps
+ * the time linear in a text with very many pids.
  */
 const MAX_COMPARED_PROCESSES = 500;
 const HANDSHAKE_MS = 250;
@@ -144,7 +144,7 @@ function isContinuedBy({ runs, port, role }: ProcessIdentity, run: ProcessRun): 
 
 /**
  * Assigns to each process the ids and addresses that its own log or label shows. `ports` are all ports that
- * the logs mention: a file name may contain one.
+ * the logs mention. A number in a label, such as a file name, is taken as the port if it is one of them.
  */
 function assignOwnRefs(directory: ProcessDirectory, ports: ReadonlySet<number>): void {
   const votes = directory.runs.flatMap((run) => [...run.votes]);
@@ -176,8 +176,8 @@ function labelMatchesHost({ runs }: ProcessIdentity, host: string): boolean {
 }
 
 /**
- * Returns the one process with a log that fits an address: by its label, its port, or a replication id that
- * was copied from there.
+ * Returns the process with a log that has this address, or undefined unless exactly one fits. A process fits
+ * by its label, by its port, or because it created a replication id that a replica got from this address.
  */
 function findOwnerOfAddress(
   { writers, runs }: ProcessDirectory,

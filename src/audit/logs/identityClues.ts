@@ -178,8 +178,8 @@ function inferOwnId(run: ProcessRun, { leader, epoch }: LogEvent<'+vote-for-lead
 }
 
 /**
- * Learns the address of a failed node when the cluster is ok again. If a promotion has just ended the outage,
- * the only failed node is the master that was replaced.
+ * Records the address of a failed node when the cluster state becomes ok again. If a promotion has just ended
+ * the outage and only one node has failed, that node is the master that was replaced.
  */
 function inferReplacedMaster(run: ProcessRun, at: number): void {
   const [failed] = run.failed;
@@ -191,8 +191,8 @@ function inferReplacedMaster(run: ProcessRun, at: number): void {
 }
 
 /**
- * Learns the id of a replica's master when an election starts. Except in a manual failover, a replica starts
- * one only when its own master has failed.
+ * Records the id of a replica's master when the replica schedules an election. Except in a manual failover,
+ * it does so only when its own master has failed.
  */
 function inferFailedMaster(run: ProcessRun): void {
   const [failed] = run.failed;

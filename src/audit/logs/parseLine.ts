@@ -21,8 +21,8 @@ export interface ParsedLogLine {
    */
   readonly letter: string;
   /**
-   * The time in milliseconds. Null if the line has no timestamp, or comes from a signal handler, whose time
-   * is in another zone than the other lines.
+   * The time in milliseconds. Null if the line has no timestamp, or comes from a signal handler, which logs
+   * in a different time zone from the other lines.
    */
   readonly at: number | null;
   /** Whether the line has the mark `#` or the level `warning`. */

@@ -74,8 +74,8 @@ export interface LogFact extends FactDraft {
   order: number;
   readonly lines: QuotedLine[];
   /**
-   * The length of the run's list of facts when this one last repeated. Facts from this index on have come
-   * since.
+   * The length of `ProcessRun.facts` when this fact last repeated. Facts from this index on are newer than
+   * that repeat.
    */
   known: number;
 }
@@ -90,8 +90,8 @@ export interface ClockMark {
 }
 
 /**
- * A number of keys that the log shows: at a start from a `file` or from `nothing`, in a `copy` from the
- * master, or in a `save`.
+ * A number of keys that the log shows. `source` says when: at a start that loaded a `file` or loaded
+ * `nothing`, in a full sync from the master (`copy`), or in a `save`.
  */
 export interface KeyCount {
   readonly source: 'file' | 'nothing' | 'copy' | 'save';
@@ -124,8 +124,8 @@ export function createProcessRun(input: object, label: string, pid: number, at: 
     host: null as string | null,
     facts: [] as LogFact[],
     /**
-     * The latest fact of each kind, subject and cause since the last change of master. A new fact that is
-     * equal in these may be merged into it as a repeat.
+     * The latest fact for each combination of kind, subject and cause, since the last change of master. A new
+     * fact with the same combination may be merged into it as a repeat.
      */
     twins: new Map<string, LogFact>(),
     /** The other processes that its lines mention, with their roles. */
@@ -195,8 +195,7 @@ export const MAX_QUOTED_LINES = 10;
  */
 const REPEAT_MS = 15 * 60_000;
 /**
- * The gap below which a problem that returns is merged into its earlier fact, even if it had ended in
- * between.
+ * A problem that recurs within this time is merged into its earlier fact, even if it had ended in between.
  */
 const FLAP_MS = 60_000;
 const ECHO_MS = 1000;

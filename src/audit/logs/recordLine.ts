@@ -14,8 +14,8 @@ import type { QuotedLine, ProcessRole } from './types';
 const rolesByLetter: Readonly<Record<string, ProcessRole>> = { M: 'master', S: 'replica', X: 'sentinel' };
 
 /**
- * Records all that one log line says on the run of its process. `event` is null if the message is unknown.
- * `quote` returns the line for display.
+ * Updates a `ProcessRun` with everything that one of its log lines says. `event` is null if the message is
+ * unknown. `quote` returns the line for display.
  */
 export function recordLine(
   run: ProcessRun,
@@ -35,8 +35,8 @@ export function recordLine(
 }
 
 /**
- * Completes a run after its last line: adds the pending fact, and a crash or failed start that the ending
- * implies.
+ * Completes a `ProcessRun` after its last line. Adds any fact that was waiting for the next line, and a crash
+ * or failed start if the last lines imply one.
  */
 export function finishProcessRun(run: ProcessRun): void {
   flushPendingFact(run, run.last);

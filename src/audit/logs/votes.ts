@@ -7,7 +7,7 @@ import type { LogEvent } from '../../engine/log/table';
 export interface VoteTally {
   readonly epoch: number;
   readonly total: number;
-  /** The votes for the writer. Null if the log does not show the writer's ID. */
+  /** The votes for the sentinel that wrote the log. Null if the log does not show its ID. */
   readonly forWriter: number | null;
   readonly hasOwnVote: boolean;
   /** The votes for the strongest other candidate. */
@@ -107,7 +107,10 @@ interface CandidateState {
   readonly elections: Elections;
 }
 
-/** Ends the writer's election for this master, and returns its votes. */
+/**
+ * Counts the votes of the election that this sentinel has lost for the master named `group`, and stops
+ * tracking that election.
+ */
 export function tallyLostElection(
   { id, epoch: currentEpoch, last, elections }: CandidateState,
   group: string,

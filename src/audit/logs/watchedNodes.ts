@@ -36,7 +36,9 @@ export const watchedAddressesOf = (all: readonly ProcessIdentity[]): ProcessRef[
     return run && !hasEnded(run) ? [...run.watched.values()] : [];
   });
 
-/** Returns each address that a log shows to be a cluster node, with the time from which it may have been one. */
+/**
+ * Maps each address that a log shows to be a cluster node to the earliest time at which it may have been one.
+ */
 export function clusterAddressesOf(all: readonly ProcessIdentity[]): Map<ProcessRef, number> {
   const since = new Map<ProcessRef, number>();
   for (const { runs, refs } of all)
@@ -66,8 +68,8 @@ export function watchedNodesInLogs(all: readonly ProcessIdentity[]): ProcessRef[
 }
 
 /**
- * Adds the outcome that sentinels watch the cluster nodes at these addresses. It becomes the headline, or
- * comes second after lasting trouble, deleted keys or a failover.
+ * Adds the outcome that sentinels watch the cluster nodes at these addresses. The outcome comes first, as the
+ * headline, unless the first one is about lasting trouble, deleted keys or a failover. Then it comes second.
  */
 export function withWatchedNodes(story: LogStory, addresses: readonly ProcessRef[]): LogStory {
   const names = story.processes.flatMap(({ name, refs }) =>
@@ -91,10 +93,7 @@ export function withWatchedNodes(story: LogStory, addresses: readonly ProcessRef
 const isAt = (server: Server, address: ProcessRef): boolean =>
   listensAt(server, { host: hostOfRef(address), port: portOfRef(address) });
 
-/**
- * Adds an outcome to the story if the pasted output of a cluster shows that masters in the sentinels' logs
- * are its nodes.
- */
+/** Adds an outcome to the story if a master that the sentinels' logs name is a node of the pasted cluster. */
 export function addWatchedNodesToStory(story: LogStory, { deployment, servers }: Topology): LogStory {
   const nodes = deployment === 'cluster' ? servers : [];
   return withWatchedNodes(

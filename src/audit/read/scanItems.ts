@@ -72,14 +72,17 @@ export interface ServerSighting {
   readonly hasNoAddress?: true;
   /** Set if CLUSTER NODES lists this replica with `-` for its master. */
   readonly isMasterForgotten?: true;
-  /** Set if only a failed connection names it, and it is assumed to be a replica that the sentinels count. */
+  /**
+   * Set if the server appears only in a connection error, and is assumed to be one of the replicas that the
+   * sentinels count.
+   */
   readonly isOnlyRefused?: true;
   readonly migrating: readonly OpenSlotSighting[];
   readonly importing: readonly OpenSlotSighting[];
   readonly offset: number | null;
   /** Whether the output is the server's own, which outweighs what others say about it. */
   readonly isOwn: boolean;
-  /** Set if it answers a sentinel's pings with errors. */
+  /** Set if the server answers a sentinel's pings with errors. */
   readonly answersErrors?: true;
   /**
    * Whether the sighting comes from saved data such as a configuration file, which may be older than the
@@ -101,7 +104,10 @@ export interface OpenSlotSighting {
   readonly isAtReplica?: true;
 }
 
-/** The fields of one INFO or CLUSTER INFO. Finding its server may take all other outputs. */
+/**
+ * The fields of one INFO or CLUSTER INFO. It may take all the other outputs to work out which server printed
+ * it.
+ */
 export interface InfoReply {
   readonly line: number;
   /**
@@ -169,7 +175,10 @@ export type ScanItem =
       /** The number of sentinels that watch this master, including the one that was asked. */
       readonly sentinels: number | null;
       readonly owner: OutputOwner | null;
-      /** The sentinel's own address, as far as its file has it. Null if this is from a reply. */
+      /**
+       * The sentinel's own address, as far as its sentinel.conf gives it. Null if this item comes from a
+       * reply and not from that file.
+       */
       readonly self: HostAndPort | null;
       /** Whether the reply lists all masters of this sentinel. */
       readonly isOfAll?: boolean;

@@ -73,8 +73,8 @@ type Disagreement =
   | 'disagreement';
 
 /**
- * Whether this kind of symptom means that a master's own CLUSTER NODES has no running owner for a slot that
- * has one.
+ * Whether this kind of symptom means that a master's own CLUSTER NODES is out of date: it shows no running
+ * owner for a slot that does have one.
  */
 export const isStaleView = (kind: Symptom['kind']): boolean =>
   kind === 'staleImport' ||

@@ -37,8 +37,8 @@ interface VersionSources {
 }
 
 /**
- * Returns a server's release from its own output, or else from the user's answer about servers without one.
- * Returns null if it is unknown.
+ * Returns a server's release from its own output, or else the version that the user gave for servers whose
+ * output shows none. Returns null if it is unknown.
  */
 function releaseOf({ assumptions }: VersionSources, { name, version }: Server): Release | null {
   const own = assumptions.find(({ key, names }) => key === 'master-version' && names.includes(name));
@@ -51,8 +51,8 @@ function releaseOf({ assumptions }: VersionSources, { name, version }: Server): 
 const releaseCache = new WeakMap<Topology, readonly Release[]>();
 
 /**
- * Returns the distinct releases of all servers. The reported ones are cached, since a plan asks at every
- * step.
+ * Returns the distinct releases of all servers. Those that the outputs report are cached, since planning a
+ * fix calls this at every step.
  */
 function releasesIn(known: VersionSources): readonly Release[] {
   const { topology } = known;
@@ -77,8 +77,9 @@ export const hasMixedVersions = (known: VersionSources): boolean => releasesIn(k
 const VALKEY_OWN_FORMAT_RELEASE = 900;
 
 /**
- * Whether the release `reader` can load a full sync from `writer`. The table of traits covers the simulated
- * releases. For others, any later release counts as unreadable, since each may change the format.
+ * Whether the release `reader` can load a full sync from `writer`. For simulated releases, the engine's
+ * version traits decide. For others, any later release counts as unreadable, since each may change the RDB
+ * format.
  */
 function canRead(reader: Release, writer: Release): boolean {
   const version = nearestVersion(writer);
@@ -120,8 +121,8 @@ function readsOwnFormat(reader: Release, writer: Release): boolean {
 }
 
 /**
- * Returns the version obstacle to a sync of `replica` from `master`, or null. A server whose version is
- * unknown may have any of the others' versions.
+ * Returns `version` if `replica` cannot read the snapshots of `master`, `unknownVersion` if it may be unable
+ * to, or else null. A server whose version is unknown may have any of the other servers' versions.
  */
 function versionObstacle(known: VersionSources, replica: Server, master: Server): SyncObstacle | null {
   const reader = releaseOf(known, replica);

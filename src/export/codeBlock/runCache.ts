@@ -5,19 +5,19 @@ import type { Query } from '../../runs/share/query';
 import type { AnswerCache } from '../figure';
 
 interface BlockRun extends Pick<FinishedTranscript, 'triple' | 'instants' | 'hints'> {
-  /** The instants of the notes whose type `until` names. */
+  /** The times (µs) of all notes of the type that the block's `until` option names. */
   readonly noteInstants: readonly number[];
 }
 
 export interface RunCache {
   readonly transcripts: Map<string, BlockRun | Mistake>;
-  /** The frames of the stills. */
+  /** The frames that were computed for the blocks' still pictures. */
   readonly answers: AnswerCache;
 }
 
 export const createRunCache = (): RunCache => ({ transcripts: new Map(), answers: new Map() });
 
-/** Runs a block's transcript, unless one that differs only in its headlines has run before. */
+/** Runs a block's transcript, or returns the cached result of one that differs at most in its headlines. */
 export function runCached(
   script: Script,
   until: Query['until'],

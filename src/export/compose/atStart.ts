@@ -41,7 +41,10 @@ function sentinelsOf(config: Config, servers: readonly ExportedServer[]): readon
   });
 }
 
-/** Returns the node through which a node joins: the first one, or the second for the first. */
+/**
+ * Returns the node that the node at `index` meets in order to join the cluster. All meet the first node,
+ * which itself meets the second.
+ */
 const peerOf = (index: number, names: readonly string[]): string | null => names[index === 0 ? 1 : 0] ?? null;
 
 function listed({ servers, deployment }: Config): readonly Role[] {
@@ -59,8 +62,8 @@ function listed({ servers, deployment }: Config): readonly Role[] {
 }
 
 /**
- * Returns the roles of a world that gives only counts: masters, then the replicas of each in turn, then nodes
- * that have met no other.
+ * Returns the servers and their roles for a config that gives only numbers of masters and replicas. Masters
+ * come first, then the replicas of each in turn, then spare nodes that are not in the cluster.
  */
 function counted(config: Config): readonly Role[] {
   const { masters, replicas, spares, formed, deployment } = config;
@@ -83,8 +86,8 @@ function counted(config: Config): readonly Role[] {
 }
 
 /**
- * Returns a master's first slot as redis-cli deals them. It adds up in single precision, which moves some
- * borders by one.
+ * Returns the first slot that redis-cli --cluster create gives the master at `index`. redis-cli computes with
+ * 32-bit floats, which moves some boundaries by one slot.
  */
 function firstSlot(index: number, masters: number): number {
   if (index === 0 || index === masters) return index === 0 ? 0 : SLOTS;
@@ -95,8 +98,8 @@ function firstSlot(index: number, masters: number): number {
 }
 
 /**
- * The settings that compose.yaml gets even at the simulation's default. Redis's own node timeout is 15 s, and
- * that of a world is shorter.
+ * The settings that are written to compose.yaml even if they have the simulation's default value. Redis's
+ * default node timeout is 15 s, and the simulation's is shorter.
  */
 const always: readonly string[] = ['cluster-node-timeout'];
 const inCluster = [

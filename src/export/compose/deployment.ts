@@ -27,12 +27,15 @@ export type Omission =
   | { readonly type: 'keys' | 'workload' | 'network' | 'speed' | 'zones' | 'chaos' | 'operation' }
   /** Stopped processes, removed servers or omitted settings, by name. */
   | { readonly type: 'stopped' | 'removed' | 'settings'; readonly names: readonly string[] }
-  /** The server's role is out of date, so it gets another one. `master` is null if it copies no server. */
+  /**
+   * The server believes in a role that it has lost, so it is exported with another. `master` is its exported
+   * master, or null if it has none.
+   */
   | { readonly type: 'role'; readonly name: string; readonly master: string | null };
 
 export interface ExportedDeployment {
   readonly isCluster: boolean;
-  /** The version of most processes, and of the redis-cli that joins them. */
+  /** The version of most processes, and of the redis-cli that sets up the deployment. */
   readonly version: Version;
   readonly servers: readonly ExportedServer[];
   readonly sentinels: readonly ExportedSentinel[];
@@ -42,7 +45,7 @@ export interface ExportedDeployment {
 /** The name by which sentinels know the master. */
 export const GROUP = 'mymaster';
 
-/** Matches the settings that say where a server is and how it is started. compose.yaml decides those. */
+/** Matches the settings that say where a server is and how it is started. compose.yaml sets those itself. */
 const decided =
   /^(?:port|bind.*|dir|daemonize|supervised|pidfile|logfile|syslog-.*|unixsocket.*|aclfile|.*_cpulist|tls-.*|protected-mode|replicaof|slaveof|(?:replica|slave)-announce-(?:ip|port)|cluster-(?:enabled|port|config-file|announce-.*|preferred-endpoint-type))$/i;
 

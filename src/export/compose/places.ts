@@ -10,7 +10,7 @@ export interface ServerPlace {
   readonly port: number;
   readonly password: string;
   readonly version: Version;
-  /** What is in its redis.conf when it starts. */
+  /** The directives in the process's configuration file when it starts. */
   readonly directives: Directives;
 }
 
@@ -23,11 +23,12 @@ export type RealSentinel = ServerPlace & ExportedSentinel;
  */
 const FIRST_PORT = 7101;
 /**
- * The host number of the first server. Lower ones are for the gateway and whatever else Docker places there.
+ * The last byte of the first server's IP address. Lower addresses are left for Docker's gateway and whatever
+ * else Docker puts there.
  */
 const FIRST_HOST = 11;
 
-/** Returns the IP address of the process with this index. They count on: 10.177.0.255, 10.177.1.0. */
+/** Returns the IP address of the process with this index. After 10.177.0.255 comes 10.177.1.0. */
 const addressOf = (index: number): string =>
   `10.177.${(FIRST_HOST + index) >> 8}.${(FIRST_HOST + index) & 255}`;
 
@@ -44,8 +45,8 @@ export const serversOf = ({ servers, isCluster }: ExportedDeployment): readonly 
   });
 
 /**
- * The directives of every cluster node. On macOS and Windows, the host reaches servers only through its own
- * ports. So clients are sent to 127.0.0.1, while servers use their network's addresses among themselves.
+ * The directives of every cluster node. On macOS and Windows, the Docker host reaches containers only through
+ * published ports. So clients are sent to 127.0.0.1, while servers talk to each other on Docker's network.
  */
 const clustered: Directives = {
   'cluster-enabled': 'yes',

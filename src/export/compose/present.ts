@@ -57,7 +57,10 @@ function isRemoved(node: ServerView, { config, survey, peers }: DeploymentSnapsh
   );
 }
 
-/** The settings that were sent to all while the process did not run. The page repeats them when it returns. */
+/**
+ * Returns the settings that a stopped process has missed, because they were sent to all processes while it
+ * was down. The page sends them again when the process restarts.
+ */
 function missedSettings({ name, role, process }: NodeView, past: readonly Action[]): [string, string][] {
   const hasMissedSome = process !== 'up' && mayHaveMissedSettings({ type: 'restart', id: name }, past);
   return hasMissedSome ? [...broadcastSettings(past, role === 'sentinel')] : [];
@@ -73,17 +76,17 @@ function serverSettings(node: ServerView, snapshot: DeploymentSnapshot, past: re
   return Object.fromEntries(byParameter.values());
 }
 
-/** Matches the options of a group that SENTINEL SET takes with one value. */
+/** Matches the options of a monitored master that SENTINEL SET takes with one value. */
 const GROUP_OPTION =
   /^(?:quorum|down-after-milliseconds|failover-timeout|parallel-syncs|auth-(?:pass|user)|\w+-reboot-down-after-period)$/;
 
-/** Matches the lines of sentinel.conf that are no settings: what a sentinel has learned. */
+/** Matches the lines of sentinel.conf that store what a sentinel has learned, and are not settings. */
 const SENTINEL_STATE = /^(?:myid|deny-scripts-reconfig|\w+-epoch|known-\w+)$/;
 
 const isExported = ([option = '', group]: readonly string[]): boolean =>
   group === GROUP && (option === 'monitor' || GROUP_OPTION.test(option));
 
-/** Returns a sentinel's settings for the group. Empty if it does not monitor the group. */
+/** Returns a sentinel's settings for the master named `GROUP`. Empty if it does not monitor that master. */
 function sentinelSettings(
   node: SentinelView,
   snapshot: DeploymentSnapshot,
@@ -116,7 +119,10 @@ const asText = (settings: Directives): Directives =>
     ]),
   );
 
-/** The names of the settings that the file decides itself, or has no place for. */
+/**
+ * Returns the names of the run's settings that are not exported, because compose.yaml sets them itself or has
+ * no place for them.
+ */
 function omittedSettings({ settings, sentinelLines }: DeploymentSnapshot): readonly string[] {
   const ofServers = [...settings.values()]
     .flatMap((lines) => Object.keys(lines))

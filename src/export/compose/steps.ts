@@ -6,10 +6,16 @@ import type { ExportedDeployment } from './deployment';
 import { sentinelsOf, serversOf } from './places';
 import type { RealSentinel, RealServer, ServerPlace } from './places';
 
-/** The timeout of WAIT. Without its master's password, for example, a replica never gets the data. */
+/**
+ * The timeout of WAIT. One is needed because a replica may never get the data, for example without its
+ * master's password.
+ */
 const PATIENCE_MS = 60_000;
 
-/** Returns the name of the command-line client, that of the deployment's version. It talks to all servers. */
+/**
+ * Returns `redis-cli` or `valkey-cli`, to match the deployment's version. The same client is used for all
+ * servers.
+ */
 export const clientOf = (deployment: ExportedDeployment): string =>
   `${traitsOf(deployment).programPrefix}-cli`;
 
@@ -77,8 +83,8 @@ function meetSteps(servers: readonly Server[]): readonly string[] {
 }
 
 /**
- * Returns a WAIT for each master's replicas, which cannot take over before they have its data. A master takes
- * 5 s before it sends them.
+ * Returns a WAIT command for each master with replicas. A replica cannot take over before it has the master's
+ * data, and a master waits 5 s before it sends the data.
  */
 const syncSteps = (servers: readonly Server[]): readonly string[] =>
   servers.flatMap((server) => {
@@ -87,8 +93,8 @@ const syncSteps = (servers: readonly Server[]): readonly string[] =>
   });
 
 /**
- * Returns the config epoch to set on each node. A replica shows its master's epoch, but needs an unused one
- * until it is a replica: a collision could change the master's.
+ * Returns the config epoch to set on each node. A replica reports its master's epoch, but gets an unused one
+ * here. It starts as a master, and a collision of epochs could change that of its real master.
  */
 function epochsOf(servers: readonly Server[]): ReadonlyMap<string, number> {
   const masters = servers.filter(({ master }) => master === null);
@@ -103,7 +109,7 @@ function epochsOf(servers: readonly Server[]): ReadonlyMap<string, number> {
   return epochs;
 }
 
-/** Pairs each process that has a master with that server. */
+/** Returns a pair of process and master for each process that has a master. */
 function withMaster<Process extends Pick<Server, 'master'>>(
   processes: readonly Process[],
   servers: readonly Server[],

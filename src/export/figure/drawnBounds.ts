@@ -26,7 +26,9 @@ const parseTransform = (text: string, outer: Transform): Transform =>
     return (point) => then(step(point));
   }, outer);
 
-/** Returns points along a circular arc. `values` are those of a path's command `A`. */
+/**
+ * Returns points along a circular arc. The third argument has the parameters of an SVG path's `A` command.
+ */
 function arcPoints(from: Point, to: Point, [radius = 0, , , isLarge, sweep]: readonly number[]): Point[] {
   const chord = Math.hypot(to.x - from.x, to.y - from.y);
   if (chord === 0) return [];

@@ -27,7 +27,7 @@ function nextPress(moment: Moment, preset: PresetName, timeline: readonly TimedA
 
 /** A scenario that has been played to its end. */
 export interface PlayedScenario {
-  /** The moment at which each press pauses. */
+  /** The moment at which the run pauses after each press of the presentation clicker. */
   readonly pauses: readonly Moment[];
   readonly ending: Moment;
   /** The view in which the playground shows the scenario. */

@@ -20,7 +20,10 @@ const refusal =
   (why: string, line: string, what?: string) =>
   ({ node, command }: CommandReport) => ({ headline: `${node} refused ${what ?? command}: ${why}`, line });
 
-/** Returns the text function for a reply on keys. A reply that is too long for the headline is in the line. */
+/**
+ * Returns the text function for the reply to a command with keys. A reply that is too long for the headline
+ * goes in the line below it.
+ */
 const returned = (meaning?: string) => (report: CommandReport) => {
   const { node, keys, shortReply, isReplica } = report;
   const isLong = shortReply.endsWith('…');

@@ -14,7 +14,7 @@ const amounts: Readonly<Record<MetricChange['metric'], (amount: number) => strin
 const changeText = ({ metric, before, after }: MetricChange): string =>
   `${amounts[metric](after)} instead of ${metric === 'unserved' || metric === 'unwritable' ? length(before) : number(before)}`;
 
-/** The costs that a replay does not show. */
+/** The drawbacks of each mitigation that the simulated comparison does not show. */
 const hiddenCosts: Readonly<Record<MitigationKind, string>> = {
   minReplicas: '',
   maxLag: '',

@@ -24,7 +24,10 @@ const refusal =
     line,
   });
 
-/** Returns the text function for a reply on keys. A reply that is too long for the headline is in the line. */
+/**
+ * Returns the text function for the reply to a command with keys. A reply that is too long for the headline
+ * goes in the line below it.
+ */
 const returned = (meaning?: string) => (report: CommandReport) => {
   const { node, keys, shortReply, isReplica } = report;
   const isLong = shortReply.endsWith('…');

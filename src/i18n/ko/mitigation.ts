@@ -18,7 +18,7 @@ function changeText({ metric, before, after }: MetricChange): string {
   return `${names[metric]} ${amount(before)} → ${amount(after)}`;
 }
 
-/** The costs that a replay does not show. */
+/** The drawbacks of each mitigation that the simulated comparison does not show. */
 const hiddenCosts: Readonly<Record<MitigationKind, string>> = {
   minReplicas: '',
   maxLag: '',

@@ -14,8 +14,8 @@ export const UNNUMBERED_DRAFT_RULES = 7;
 export const withRulesLine = (transcript: string): string => `# Hashslot rules ${RULES}\n${transcript}`;
 
 /**
- * Puts the comment `# Hashslot rules N` before a transcript, but only if it would be read differently without
- * it.
+ * Puts the comment `# Hashslot rules N` before a transcript, but only if the transcript would be read
+ * differently without the comment.
  */
 export const withRulesLineIfNeeded = (transcript: string): string =>
   asWrittenUnder(UNNUMBERED_DRAFT_RULES, transcript) === transcript ? transcript : withRulesLine(transcript);

@@ -8,8 +8,8 @@ import { printTimed } from '../transcript/timed';
 import { LATEST_SHELL_RULES, asTypedUnder } from './oldLines';
 
 /**
- * Patterns for the typed shell lines whose effect may have changed, each with the rules number of the change.
- * A new hint does not count.
+ * Patterns for the typed shell commands whose effect may have changed between releases. `since` is the
+ * engine's rules number (`RULES`) from which the change applies. A new hint does not count as a change.
  */
 const CHANGED_LINES: readonly { readonly since: number; readonly pattern: RegExp }[] = [
   // New programs, options and paths, and the ways to write a null byte, which $(...) now drops.
@@ -45,9 +45,9 @@ function lineUnder(rules: number, { statement, show }: Line): string | null {
 }
 
 /**
- * Rewrites a transcript that was stored under the rules number `rules` (6 or later), so that it does the same
- * today. Most stay as they are. If one uses anything that the shell has gained since, all its typed lines get
- * `shellRules`, because one line may run what another has written.
+ * Rewrites a transcript that was stored under the engine's rules number `rules` (6 or later), so that it does
+ * the same today. Most transcripts stay as they are. If a transcript uses anything that the shell has gained
+ * since, all its typed lines get `shellRules`, because one line may run a file that another has written.
  */
 export function asWrittenUnder(rules: number, text: string): string {
   const script = rules >= LATEST_SHELL_RULES ? null : parseTranscript(text);

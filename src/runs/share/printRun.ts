@@ -10,7 +10,10 @@ import { limits } from './refusal';
 import type { SharedRun } from './run';
 import { readView } from './sharedView';
 
-/** Whether the run may fit into so many bytes, without printing it: a real program's commands can have many megabytes. */
+/**
+ * Whether the run's JSON may fit into `bytes`. This is a quick check that does not print the run, since a
+ * real program's commands can have many megabytes.
+ */
 export const mayFit = ({ timeline }: SharedRun, bytes: number): boolean =>
   timeline.length <= limits.actions &&
   timeline.reduce((sum, { action }) => sum + ('argv' in action ? action.argv.join('').length : 0), 0) <=

@@ -6,7 +6,7 @@ import type { SharedRun } from './run';
 
 const isLoopback = (ip: string): boolean => /^(?:127\.[\d.]+|::1|localhost)$/.test(ip);
 
-/** Whether the world has only names that Hashslot makes up, and addresses that every machine has. */
+/** Whether the world has only generated names such as n1, only loopback addresses, and no hosts or zones. */
 export const isAnonymous = ({ ip, servers }: Config): boolean =>
   isLoopback(ip) &&
   servers.every((each) => /^[ns]\d+$/.test(each.name) && isLoopback(each.ip) && !each.host && !each.zone);
@@ -27,8 +27,9 @@ export const isOwn = (run: SharedRun): boolean =>
   !(isAnonymous(run.config) && (hasPrograms(run) || isOfScenario(run.config)));
 
 /**
- * Whether a run has private names to hide. An author's run has none, nor has a world that is compared with
- * it, since that is made from it.
+ * Whether a run, or the one that it is compared with, has names of a person's own servers that should be
+ * hidden. A run that an author wrote has none. Nor has a run that is compared with it, which is derived from
+ * the author's.
  */
 export const hasNames = (run: SharedRun): boolean =>
   !run.isAuthored && (isOwn(run) || (run.beside !== undefined && hasNames(run.beside)));

@@ -6,9 +6,9 @@ import { isAction } from '../../engine/actions/notes';
 export type RedirectNote = Extract<Note, { readonly type: 'redirected' }>;
 
 export interface FailoverProgress {
-  /** The replica that was last told to take over. The promotion of that replica is planned, and has no such step. */
+  /** The replica that last started a manual failover. No redirect is shown as a step after its promotion. */
   readonly plannedReplica: string | null;
-  /** The last unplanned promotion, or null if somebody has acted since. */
+  /** The last automatic promotion, or null if there has been an action since. */
   readonly promotion: Note | null;
   /** The first redirect to the promoted node, or null if none has come. */
   readonly redirect: RedirectNote | null;
@@ -18,14 +18,17 @@ export const noFailover: FailoverProgress = { plannedReplica: null, promotion: n
 
 /** How long after a promotion a redirect still belongs to the failover. */
 const MAX_REDIRECT_DELAY_US = 2_000_000;
-/** How long the step lasts beyond the travel time of its messages. */
+/** How long the redirect is shown beyond the travel time of its messages. */
 const STEP_MARGIN_US = 2000;
 
 /** Whether a node has just been promoted, and no client has been redirected to it yet. */
 export const awaitsRedirect = ({ promotion, redirect }: FailoverProgress, now: number): boolean =>
   promotion !== null && redirect === null && now - promotion.at <= MAX_REDIRECT_DELAY_US;
 
-/** Returns the progress after one more note. It is the same object if the note changes nothing. */
+/**
+ * Returns the `FailoverProgress` updated with one more note. It is the same object if the note changes
+ * nothing.
+ */
 export function trackFailover(progress: FailoverProgress, note: Note): FailoverProgress {
   switch (note.type) {
     case 'manualFailoverStarted':
@@ -44,15 +47,15 @@ export function trackFailover(progress: FailoverProgress, note: Note): FailoverP
 }
 
 /**
- * Returns the last instant of a redirect's step. By then MOVED has reached the client, the request has reached
- * the new master, and its reply has come back.
+ * Returns the last instant at which a redirect is shown. By then MOVED has reached the client, the request
+ * has reached the new master, and the reply has come back.
  */
 export const redirectStepEnd = ({ at }: RedirectNote, { latency }: Pick<Config, 'latency'>): number =>
   at + 4 * latency + STEP_MARGIN_US;
 
 /**
- * Returns the redirect if its step is on screen at `now`, or else null. The step begins just after the note,
- * so the note's own instant is the last one that shows the promotion alone.
+ * Returns the first redirect to the new master if it is being shown at `now`, or else null. It is shown from
+ * just after its note, so the note's own instant is the last one that shows only the promotion.
  */
 export const redirectOnScreen = (
   { redirect }: FailoverProgress,

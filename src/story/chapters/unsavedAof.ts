@@ -4,9 +4,8 @@ import type { Note } from '../state/run';
 import type { Chapter } from './chapter';
 
 /**
- * Adds `isAofUnsaved` to a chapter of writes that were lost because a restarted server did not read their
- * file. It is true if appendonly was turned on and no CONFIG REWRITE followed. Other chapters are returned
- * unchanged.
+ * Adds `isAofUnsaved` to a chapter of writes that were lost although a file on disk had them. It is true if
+ * appendonly was turned on and no CONFIG REWRITE followed. Other chapters are returned unchanged.
  */
 export function withUnsavedAof(chapter: Chapter, notes: readonly Note[]): Chapter {
   const { summary, at } = chapter;

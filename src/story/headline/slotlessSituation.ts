@@ -314,8 +314,8 @@ function findStoppedServersWithRisk(group: MasterGroup): SlotlessSituation | nul
 }
 
 /**
- * Finds a sentinel that has stopped or is in TILT mode. If the other sentinels are enough for a failover and
- * a cut keeps writes from all replicas, describes the cut instead.
+ * Finds a sentinel that has stopped or is in TILT mode. If a cut also keeps writes from all replicas,
+ * describes the cut instead, unless too few sentinels are left for a failover.
  */
 function findSentinelTroubleOrCut(group: MasterGroup): SlotlessSituation | null {
   const trouble = findStoppedOrTiltedSentinel(group);

@@ -40,8 +40,8 @@ const roleLetters: Partial<Record<LogEventType, string>> = {
 };
 
 /**
- * The role letters that apply only while no role is known. A server that starts as a replica says so in its
- * next line.
+ * The role letter for each type of line that only suggests a role. It is used while no role is known. `ready`
+ * can count as M, because a server that starts as a replica says so in its next line.
  */
 const fallbackRoleLetters: typeof roleLetters = {
   ready: 'M',

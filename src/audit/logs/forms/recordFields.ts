@@ -55,7 +55,7 @@ function valuesByMeaning(fields: readonly RecordField[]): Partial<Record<FieldMe
 
 /**
  * Returns the index of the field with the log message. If no field has a timestamp or is named like a
- * message, it returns `usual`, which may be -1.
+ * message, it returns the fallback index `usual`, which may be -1.
  */
 export function findMessageIndex(fields: readonly RecordField[], usual: number): number {
   const named = fields.findIndex(([name]) => meaningOfField(name) === 'message');
@@ -81,8 +81,8 @@ const unpackField = ([name, value]: RecordField): RecordField[] =>
     : [[name, value.replace(/^"(.*)"$/, '$1')]];
 
 /**
- * Returns a label that identifies the process that wrote a record, with its best name first. `given` are all
- * fields except the message.
+ * Returns a label for the process that wrote a record, from fields such as pod, container and host. The most
+ * telling name comes first. `given` are all fields except the message.
  */
 export function writerLabelOf(given: readonly RecordField[]): string {
   const fields = given.some(([, value]) => /^[{"]/.test(value)) ? given.flatMap(unpackField) : given;

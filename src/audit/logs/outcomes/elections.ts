@@ -30,8 +30,9 @@ export function abortedFailoverOutcomes(ending: EndState, found: readonly LogOut
 }
 
 /**
- * Whether a master is still down, in an excerpt that begins after it was marked as failed. An attempt proves
- * that it was down, since a sentinel fails over a running master only on command.
+ * Whether a master is still down at the end of a log excerpt that begins after it was marked as failed. A
+ * failover attempt that nobody ordered proves that it was down, since a sentinel replaces a running master
+ * only on command.
  */
 function isStillFailed(ending: EndState, master: string, attempts: readonly ResolvedFact[]): boolean {
   const { did, got, life, failovers, mayHaveLog } = ending;

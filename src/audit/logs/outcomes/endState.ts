@@ -76,8 +76,8 @@ export const failureMarksOf = ({ got, process }: FactIndex, name: string): Resol
   );
 
 /**
- * Returns only the marks that declare a failure if there are any, since they say more than the suspicions
- * that led to them. Otherwise returns all.
+ * Returns the facts that declare a process failed, or all of `marks` if there are none. A declared failure
+ * says more than the suspicions that led to it.
  */
 export const strongestMarks = (marks: readonly ResolvedFact[]): readonly ResolvedFact[] =>
   marks.some(({ kind }) => kind === 'declares') ? marks.filter(({ kind }) => kind === 'declares') : marks;
@@ -106,8 +106,8 @@ export interface LoggedFailover {
 }
 
 /**
- * Finds the failovers in these facts. `promotions` are those that still hold, by the name of the new master,
- * and `replaced` are the old masters.
+ * Finds the failovers in these facts. In the result, `promotions` has those whose new master is still a
+ * master, by its name, and `replaced` has the names of the old masters.
  */
 export function failoversIn(facts: readonly ResolvedFact[]) {
   const failovers: LoggedFailover[] = [];
@@ -133,8 +133,8 @@ export function failoversIn(facts: readonly ResolvedFact[]) {
 }
 
 /**
- * Returns a finding that a silent process has no log, or that its log gives no reason. Returns none if its
- * log has an end or a warning, which may be the reason.
+ * Returns a finding for a process that has stopped answering: its log is missing, or gives no reason. Returns
+ * none if its log shows an exit or a warning, which may be the reason.
  */
 export function explainSilence({ process, life, did, mayHaveLog }: FactIndex, name: string): LogFinding[] {
   if (!process(name)?.hasLog) return mayHaveLog(name) ? [] : [{ kind: 'noLog', name }];
@@ -142,7 +142,10 @@ export function explainSilence({ process, life, did, mayHaveLog }: FactIndex, na
   return reasons.length > 0 ? [] : [{ kind: 'noReason', name }];
 }
 
-/** Returns these facts about a process's end, preceded by the signals that it got around a shutdown. */
+/**
+ * Returns `ends`, the facts about a process's exit, preceded by any signals that the process got within a
+ * minute of a shutdown.
+ */
 export const withStopSignal = (
   { did }: FactIndex,
   name: string,

@@ -32,8 +32,8 @@ export function sentinelTroubleOutcomes(ending: EndState): LogOutcome[] {
 }
 
 /**
- * Returns the outcome for a replica that a sentinel gave up waiting for after a failover. It includes a later
- * sync, which the replica's or the master's log may show although the sentinel did not see it.
+ * Returns the outcome for a replica that a sentinel gave up waiting for after a failover. If the replica's or
+ * the master's log shows a sync that the sentinel did not see, the outcome includes that sync.
  */
 function overdueReplicaOutcome(
   { did, got, failovers }: EndState,

@@ -8,7 +8,7 @@ import type { MergedServers } from '../servers/merge';
 import { toPort } from '../scanItems';
 import type { InfoReply, HostAndPort, ServerSighting } from '../scanItems';
 
-/** Returns the listed server that a replica's INFO names as its master. */
+/** Returns the server at the master_host and master_port of a replica's INFO, if another output lists it. */
 export const masterNamedByInfo = (
   { fields }: InfoReply,
   { servers, find }: MergedServers,
@@ -27,8 +27,8 @@ const serverAt = (
 
 /**
  * The most INFO outputs without a title that are matched to cluster nodes. With more, none is matched, since
- * each is compared with each node and each other INFO. So many usually come from a script, which writes
- * titles.
+ * each INFO is compared with every node and every other INFO. That many usually come from a script, which
+ * writes titles anyway.
  */
 const MAX_UNTITLED_INFOS = 300;
 

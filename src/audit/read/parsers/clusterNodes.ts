@@ -8,7 +8,10 @@ import { isValidNodeField, mayBeginNodeField, readNodeLine } from './nodeLine';
 import { itemsOfType } from '../scanItems';
 import type { ScanItem, OpenSlotSighting, ParseResult } from '../scanItems';
 
-/** The longest prefix before a node's id. Logs put a time and a name there, and some clients `txt:`. */
+/**
+ * The most characters that may precede a node's id in its line. Logs put a time and a name there, and some
+ * clients put `txt:`.
+ */
 const MAX_PREFIX_LENGTH = 300;
 const nodeLineStart =
   /(?:^|[^\da-z])(?=[\da-f]{40} (?:\S{0,600}:\d|\S{0,100}[x*>\]] (?:myself|master|slave)\b))/;
@@ -46,8 +49,8 @@ export function readClusterNodes(lines: readonly PastedLine[], at: number): Pars
 }
 
 /**
- * Moves the open slots on a replica's line to its master. A Valkey replica prints its master's open slots as
- * its own (M8).
+ * Moves the migrating and importing slots on a replica's line to its master. A Valkey replica prints those of
+ * its master as its own (M8).
  */
 function withOpenSlotsAtMaster(found: readonly ScanItem[]): readonly ScanItem[] {
   const replica = itemsOfType(found, 'server').find(
@@ -144,7 +147,7 @@ const continuesNodeLine = (words: readonly string[], from: number): boolean =>
   );
 
 /**
- * Whether a word is a single number. At a line break, `0-54` and `60` are more likely 0-5460 than a range and
- * a single slot.
+ * Whether a word is a single number. If a line ends in `0-54` and the next begins with `60`, that is more
+ * likely the wrapped range 0-5460 than a range and a single slot.
  */
 const isLoneSlot = (word: string): boolean => /^\d+$/.test(word);

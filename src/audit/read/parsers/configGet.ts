@@ -19,8 +19,8 @@ export const normaliseParameterName = (name: string): string =>
   name.replace('slave', 'replica').replace('primary', 'master');
 
 /**
- * Whether a word may be a parameter's name. If it was quoted (`isSure`), any plain word may be a new
- * parameter, unless another reply uses that name.
+ * Whether a word may be a parameter's name. If the word was quoted (`isSure`), any lower-case word counts,
+ * since it may be a new parameter. Field names of other replies do not.
  */
 const isConfigName = (word: string, isSure: boolean): boolean =>
   mayBeParameter(word) || (isSure && /^[a-z]{2,40}$/.test(word) && !isReplyFieldName(word));

@@ -8,12 +8,16 @@ import { itemsOfType, isIp } from '../scanItems';
 import type { ScanItem, Pod, ServerSighting } from '../scanItems';
 import type { EarlierPastes, SourceName } from '../topology';
 
-/** Whether this kind of output is still true after a failover. That holds for settings and placement. */
+/**
+ * Whether this kind of output is still true after a failover: CONFIG GET, configuration files and kubectl
+ * output are.
+ */
 export const outlastsFailover = (source: SourceName): boolean =>
   source === 'CONFIG GET' || /^kubectl|\.conf$/.test(source);
 
 /**
- * Creates a lookup that returns, for a line number, what the pastes after that line's own say about servers.
+ * Returns a function that takes a line number, and returns what all later pastes say about servers. A later
+ * paste is one below the next separator line.
  */
 function createLaterSightingsLookup(
   found: readonly ScanItem[],
@@ -33,8 +37,8 @@ function createLaterSightingsLookup(
 }
 
 /**
- * Marks pods and Kubernetes nodes as ready if a table shows them down, but a later paste shows their servers
- * running. Their placement stays.
+ * Marks pods and Kubernetes nodes as ready if a kubectl table shows them down, but a later paste shows their
+ * servers running. The table still says which pod is on which node.
  */
 export function withLaterHealth(
   found: readonly ScanItem[],
@@ -64,8 +68,9 @@ export function withLaterHealth(
 }
 
 /**
- * Describes the outputs from earlier pastes that still count. The result is empty if the text was pasted at
- * once. `recalled` are the kinds of output that a later paste has removed, but whose replicas still count.
+ * Describes the outputs from earlier pastes that are still used. The result is empty if the text was pasted
+ * all at once. `recalled` are the kinds of output that a later paste has replaced, but whose replicas are
+ * still assumed to exist.
  */
 export function describeEarlierPastes(
   found: readonly ScanItem[],

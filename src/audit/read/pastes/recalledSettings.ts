@@ -69,9 +69,9 @@ export const parseRecalledSettings = (lines: readonly PastedLine[]): readonly Re
   });
 
 /**
- * Returns sightings for the replicas that the sentinels count but no output lists any more, with the kinds of
- * output that once showed them. They are taken from the `# Known from an older …` lines (`recalled`), since
- * sentinels keep their replicas through a failover.
+ * Returns a `ServerSighting` for each replica that the sentinels count but no output lists any more, and the
+ * kinds of output that once listed those replicas. The replicas are taken from the `# Known from an older …`
+ * lines (`recalled`), since sentinels keep their replicas through a failover.
  */
 export function recalledReplicas(
   recalled: readonly RecalledSettings[],

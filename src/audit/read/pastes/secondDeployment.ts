@@ -27,8 +27,8 @@ export const findSecondDeployment = (
     : twoDeploymentsAt('groups', secondGroupLine(found, merged));
 
 /**
- * Returns the first line of sentinel output beside a cluster. Sentinels that watch one of its nodes have been
- * removed before.
+ * Returns the number of the first line of sentinel output, in a text that also has a cluster. The output of
+ * sentinels that watch a node of the cluster has already been removed.
  */
 function sentinelLine(found: readonly ScanItem[]): number | undefined {
   const first = found.findIndex(
@@ -40,8 +40,9 @@ function sentinelLine(found: readonly ScanItem[]): number | undefined {
 }
 
 /**
- * Returns the line of an INFO with cluster_enabled:0 from a server outside the cluster. A listed node may
- * just have been started without cluster-enabled, and providers that hide their shards print 0, too.
+ * Returns the line number of an INFO with cluster_enabled:0 from a server that the cluster does not list.
+ * That value alone proves nothing: a listed node may have been started without cluster-enabled, and providers
+ * that hide their shards print 0, too.
  */
 function standaloneLine(found: readonly ScanItem[], locate: LocateServer): number | undefined {
   const owners = itemsOfType(found, 'server').filter(({ seen }) => seen.slots?.length);
@@ -55,8 +56,8 @@ const slotCountOf = ({ slots }: ServerSighting): number =>
   (slots ?? []).reduce((sum, [first, last]) => sum + last - first + 1, 0);
 
 /**
- * Returns the line where a second cluster begins, in any format and even without a line between the two. Each
- * cluster assigns all slots, and they have no node in common.
+ * Returns the number of the line where a second cluster begins, in any format and even with nothing between
+ * the two. Two clusters are recognised because each assigns all slots, and they have no node in common.
  */
 function secondClusterLine(found: readonly ScanItem[]): number | undefined {
   const nodes = itemsOfType(found, 'server').flatMap(({ seen }) => (seen.id === null ? [] : seen));
@@ -75,8 +76,8 @@ function secondClusterLine(found: readonly ScanItem[]): number | undefined {
 }
 
 /**
- * Returns the line of a second running master with replicas, if no output links it to the first by a server
- * or a replication id.
+ * Returns the line number of a second running master with replicas, unless a shared server or replication id
+ * links it to the first master.
  */
 function secondGroupLine(
   found: readonly ScanItem[],
@@ -108,9 +109,7 @@ function secondGroupLine(
   return heads.find(([index]) => topOf(index) !== topOf(first))?.[1].line;
 }
 
-/**
- * Returns the replication ids in an INFO. A promoted replica keeps that of its old master as the second one.
- */
+/** Returns the replication ids in an INFO. A promoted replica keeps its old master's id in master_replid2. */
 const replicationIdsOf = ({ fields }: InfoReply): readonly string[] =>
   ['master_replid', 'master_replid2']
     .flatMap((name) => fields.get(name) ?? [])

@@ -18,7 +18,7 @@ export const listensAt = ({ ip, hostname, port }: Server, address: HostAndPort):
 export interface WatchedNodes {
   /** The addresses under which sentinels watch cluster nodes. */
   readonly addresses: readonly HostAndPort[];
-  /** All scanned items. If there are such addresses, the sentinels' output is removed. */
+  /** All scanned items, without the sentinels' output if `addresses` is not empty. */
   readonly found: readonly ScanItem[];
 }
 

@@ -18,8 +18,9 @@ export const connectedIn = ({ sightings }: MergedServers): readonly number[] =>
   );
 
 /**
- * Returns the pod of each server. A crashed container is taken for a sidecar if the cluster sees the server
- * as connected, or if it is a master that its sentinels do not flag.
+ * Returns the pod of each server. If the server seems to run, a crashed container in its pod is taken to be a
+ * sidecar. A server seems to run if the cluster sees it as connected, or if it is a master that its sentinels
+ * do not flag as down.
  */
 export function podsOfServers(
   merged: MergedServers,

@@ -21,8 +21,8 @@ import type { IgnoredFact } from '../topology';
 import { locateUntitledInfos } from '../cluster/untitledInfo';
 
 /**
- * Returns all sightings in the scanned items, including those from INFO. `strangers` are addresses in an INFO
- * that the node list of its cluster does not have.
+ * Returns what each output, including each INFO, says about each server. `strangers` are the addresses in an
+ * INFO that are missing from the cluster's list of nodes.
  */
 export function collectSightings(
   found: readonly ScanItem[],
@@ -114,7 +114,10 @@ function buildInfoContext(
   };
 }
 
-/** The addresses that the INFOs with one master_replid name. A master and its replicas share that id. */
+/**
+ * The addresses of masters and replicas in all INFOs with the same master_replid. A master and its replicas
+ * share that id.
+ */
 interface ReplicationHistory {
   readonly masters: HostAndPort[];
   replicas: readonly HostAndPort[];
@@ -138,7 +141,7 @@ function historiesOf(infos: readonly InfoReply[]): ReadonlyMap<string, Replicati
 
 const MAX_MASTERS_PER_HISTORY = 10;
 
-/** What all outputs together reveal, as far as it helps to find the server of an INFO. */
+/** The facts from all outputs that help to work out which server printed an INFO. */
 interface InfoContext {
   readonly histories: ReadonlyMap<string, ReplicationHistory>;
   /** The master of each replica that another output lists, by the replica's address. */

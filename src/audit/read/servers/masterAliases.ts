@@ -17,7 +17,7 @@ interface MasterCandidate {
   readonly index: number;
   readonly server: ServerSighting;
   readonly sightings: readonly ServerSighting[];
-  /** The sightings of the replicas that copy it. */
+  /** What the outputs say about this master's replicas. */
   readonly followers: readonly ServerSighting[];
   /** The indexes of those replicas among the servers. */
   readonly replicas: ReadonlySet<number>;
@@ -33,7 +33,10 @@ const runs = ({ server }: MasterCandidate): boolean => server.state === 'ok';
 const differ = <Value>(one: Value | undefined, other: Value | undefined): boolean =>
   one !== undefined && other !== undefined && one !== other;
 
-/** Returns the group with each master's aliases replaced by one address. */
+/**
+ * Returns the servers with one address for each master that the outputs call by several, such as a host name
+ * and an IP.
+ */
 export function mergeMasterAliases(found: readonly ScanItem[], read: ServerGroup): ServerGroup {
   let group = withSidesJoined(found, withoutOldMaster(read));
   for (let left = MAX_COMPARED_MASTERS; left > 0; left--) {
@@ -48,8 +51,8 @@ export function mergeMasterAliases(found: readonly ScanItem[], read: ServerGroup
 }
 
 /**
- * Merges each master's name with its IP after a split, in which two machines each run a master and a
- * sentinel, and each sentinel names the master on its own machine.
+ * Merges each master's host name with its IP in a split brain. That is the case in which two machines each
+ * run a master and a sentinel, and each sentinel names the master on its own machine.
  */
 function withSidesJoined(found: readonly ScanItem[], group: ServerGroup): ServerGroup {
   const sidesIn = (merged: MergedServers) =>

@@ -12,8 +12,8 @@ const booleanDirective =
 const perMasterDirective = /^sentinel (?:down-after-milliseconds|failover-timeout|parallel-syncs)$/;
 
 /**
- * Returns a symptom for each directive with which the server would not start. Its `sign` is the directive,
- * followed by `#` or by the server's error.
+ * Returns a symptom for each directive with which the server would not start. Its `sign` is the directive's
+ * name, followed by `#` if the fault is a trailing comment, or else by the server's error message.
  */
 export function invalidDirectiveSymptoms(file: readonly ConfigDirective[]): readonly Symptom[] {
   // CONFIG GET can look like a file, but has names without a value.

@@ -16,8 +16,8 @@ export function isTranscript(beginning: string): boolean {
 }
 
 /**
- * Whether a text is something that the audit can answer: output of real servers, a log, or a format that it
- * recognises and refuses.
+ * Whether a text is input for the audit: output of real servers, a log, or a format that the audit recognises
+ * but does not support.
  */
 export function looksLikeServerOutput(text: string): boolean {
   const beginning = text.slice(0, DETECTION_LENGTH);

@@ -11,7 +11,10 @@ const restartAt = (seconds: number, id: string, version?: Version): readonly Tim
   { at: at(seconds), action: { type: 'restart', id, ...(version && { version }) } },
 ];
 
-/** Returns the script that upgrades the replicas and fails over to them. Then an old master restarts, and needs a full copy. */
+/**
+ * Returns the actions that upgrade the replicas and fail over to them. An old master then restarts, and needs
+ * a full resync.
+ */
 export const upgradeScript = (version: Version): readonly TimedAction[] => [
   ...['n4', 'n5', 'n6'].flatMap((id, i) => restartAt(0.5 + i / 4, id, version)),
   ...['n4', 'n5', 'n6'].map((id, i) => commandAt(3.25 + i / 4, id, 'CLUSTER', 'FAILOVER')),
@@ -43,7 +46,10 @@ const moveByOperator = (...options: string[]): TimedAction => ({
   action: { type: 'operate', argv: ['move-slots', 'n3', CART_SLOT, ...moveOptions, ...options] },
 });
 
-/** The worlds of an atomic migration, by the node that starts it. The source needs the target's id, which valkey-cli looks up. */
+/**
+ * The scenario's world for each kind of atomic slot migration: started at the target, or at the source. The
+ * source needs the target's id, so that one uses valkey-cli, which looks the id up.
+ */
 export const atomicMigrations: Readonly<Record<'target' | 'source', ScenarioWorld>> = {
   target: movingSlot(commandAt(2, 'n2', 'CLUSTER', 'MIGRATION', 'IMPORT', CART_SLOT, CART_SLOT)),
   source: movingSlot(moveByOperator('--cluster-use-atomic-slot-migration')),
@@ -55,7 +61,7 @@ const slotThirds = [
   [10_923, 16_383],
 ] as const;
 
-/** The usual six servers, and n7 as a second replica of n1. */
+/** Three masters with one replica each, and n7 as a second replica of n1. */
 const serversWithSpare = Array.from({ length: 7 }, (_, i): PlacedServer => ({
   name: `n${i + 1}`,
   ip: '127.0.0.1',

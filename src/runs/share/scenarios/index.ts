@@ -22,7 +22,10 @@ export type PresetName = keyof typeof rows;
 export const scenarios: Readonly<Record<PresetName, Scenario>> = rows;
 export const scenarioNames = Object.keys(rows) as readonly PresetName[];
 
-/** Returns the row with this name, or null. The name may come from an address or from storage. */
+/**
+ * Returns the scenario with this name, or null. The name may be any text, since it can come from a URL or
+ * from storage.
+ */
 export const scenarioNamed = (name: string | null | undefined): Scenario | null =>
   name && Object.hasOwn(scenarios, name) ? scenarios[name as PresetName] : null;
 

@@ -7,7 +7,10 @@ type Workload = Extract<Action, { readonly type: 'workload' }>;
 
 const standalone = { deployment: 'standalone', masters: 1, replicas: 0 } as const;
 
-/** Each server answers 100 requests a second, so that an eye can follow them. A new replica is copied at once. */
+/**
+ * The config of slow servers: each answers 100 requests a second, so that a viewer can follow them. A new
+ * replica is synced without delay.
+ */
 const slowServers = {
   version: 'redis-8.8',
   'command-time': 10_000 as Duration,

@@ -3,7 +3,7 @@ import type { Config } from '../../../engine/config';
 import type { Instant, TimedAction } from '../../../engine/record';
 import type { StageViewName } from '../stageViewNames';
 
-/** The topics of the catalogue. ../topics.ts has a row for each. */
+/** The topics under which scenarios are listed. ../topics.ts has a row for each. */
 export type TopicName =
   | 'failover'
   | 'loss'
@@ -27,13 +27,21 @@ export interface ScenarioWorld {
   readonly timeline: readonly TimedAction[];
   /** The instant (µs) to show first. */
   readonly from: number;
-  /** The script upgrades servers from 7.0, so a chosen version is the target of that upgrade. */
+  /**
+   * Set if `timeline` upgrades servers from 7.0. A version that the user chooses is then the target of the
+   * upgrade.
+   */
   readonly isUpgrade?: true;
-  /** The script begins an atomic migration, which each version does in its own way, and 7.0 not at all. */
+  /**
+   * Set if `timeline` begins an atomic slot migration. Each version starts one in its own way, and 7.0 has
+   * none.
+   */
   readonly isAtomic?: true;
 }
 
-/** Names an offer by its kind, and by the node or zone that it is for. */
+/**
+ * One action that a guide suggests: the kind of offer, such as `kill`, and the node or zone that it is for.
+ */
 export interface GuideStep {
   readonly kind:
     | 'kill'
@@ -54,13 +62,25 @@ export interface GuideStep {
 export interface Guide {
   /** The offers to suggest, in order. A step is suggested only while the state of the run calls for it. */
   readonly steps: readonly GuideStep[];
-  /** The scenario ends when the world has become this deployment. Without a goal, it ends after one press for each step. */
+  /**
+   * The deployment that the world must become for the scenario to end. Without a goal, the scenario ends
+   * after one button press for each step.
+   */
   readonly goal?: Config['deployment'];
-  /** While nothing is broken, the page suggests the problem of the present deployment, and the next one as its remedy. */
+  /**
+   * If set, and nothing is broken, the page suggests an action that shows the current deployment's weakness,
+   * and then the next kind of deployment as the remedy.
+   */
   readonly suggestsGrowth?: true;
-  /** The suggested kill stays as it is while a key is followed. Otherwise it gives way to the kill of that key's master. */
+  /**
+   * If set, the guide's own kill is suggested even while a key is followed. Otherwise the page suggests
+   * killing that key's master.
+   */
   readonly ignoresFollowedKey?: true;
-  /** The steps kill a replica and then its master. In between, the page waits for another replica to migrate there. */
+  /**
+   * Set if the steps kill a replica and then its master. In between, the page waits for another replica to
+   * migrate to that master.
+   */
   readonly awaitsReplicaMigration?: true;
 }
 
@@ -68,8 +88,9 @@ export interface Guide {
 export interface Scenario {
   readonly topic: TopicName;
   /**
-   * Makes this the scenario that the topic's card opens. Each topic has exactly one. The card shows the picture
-   * on which its script and its guide end, so that picture must answer the topic's question.
+   * Makes this the scenario that the topic's card opens. Each topic has exactly one. The card shows the
+   * scenario's final picture, after its scripted and suggested actions, so that picture must answer the
+   * topic's question.
    */
   readonly isMain?: true;
   /** The view of the playground and of the thumbnail. With null, the deployment decides. */
@@ -78,7 +99,7 @@ export interface Scenario {
   readonly figureView?: StageViewName;
   /** The view that the playground had up to release 1.0.0, if it differs. Runs that were stored then still open in it. */
   readonly formerView?: StageViewName;
-  /** A phone has room for the key field or the Traffic slider. The slider gets it, unless this is set. */
+  /** If set, a phone shows the key field instead of the Traffic slider. It has room for only one of them. */
   readonly prefersKeyField?: true;
   readonly guide: Guide;
   readonly world: ScenarioWorld;
@@ -88,10 +109,12 @@ export const at = (seconds: number): Instant => (seconds * 1_000_000) as Instant
 
 export const step = (kind: GuideStep['kind'], who = ''): GuideStep => ({ kind, who });
 
-/** Returns the usual guide: kill a node or a zone, then bring it back. */
+/** Returns a guide that kills a node or a zone, and then restarts it. */
 export const killAndRestart = (who: string): Guide => ({ steps: [step('kill', who), step('restart', who)] });
 
-/** Returns a guide that ends while the node is still dead, since its return would hide what has happened. */
+/**
+ * Returns a guide that only kills a node. It suggests no restart, since that would hide what has happened.
+ */
 export const killOnly = (who: string): Guide => ({ steps: [step('kill', who)] });
 
 /** The guide of a scenario that a person only watches, or explores freely. */

@@ -27,8 +27,8 @@ export function findMissingCluster({ nodes, run }: RunFacts): Situation | null {
 }
 
 /**
- * Ranks the failovers of several masters for the headline, lowest first: those with an election, then those
- * that cannot happen, then those that may still happen.
+ * Ranks the failovers of several masters for the headline, lowest first: the most advanced, then those that
+ * cannot happen, then those that may still happen.
  */
 const FAILOVER_PRIORITY: Readonly<Record<Outlook['state'], number>> = {
   waitingVotes: 0,

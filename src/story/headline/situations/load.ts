@@ -105,9 +105,9 @@ const JOINING_SITUATIONS: ReadonlySet<SituationType> = new Set([
 ] as const);
 
 /**
- * Replaces a routine situation with one about evictions, if a server is evicting keys. Otherwise, in a world
- * with a connection pool and traffic, it replaces a calm situation with one about the load, since such a
- * world is about load.
+ * Replaces a routine situation with one about evictions, if a server is evicting keys. In a world with a
+ * connection pool and traffic, it also replaces a calm situation with a description of the load, which is
+ * that world's topic.
  */
 export function preferLoadSituation<S extends Situation | SlotlessSituation>(
   situation: S,
