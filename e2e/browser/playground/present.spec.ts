@@ -95,7 +95,7 @@ test('the page opens as a slide by address or key; a clicker goes from event to 
 
   await page.keyboard.press('b');
   await expect(page.locator('.blank')).toBeVisible();
-  await page.keyboard.press('b');
+  await page.keyboard.press('.');
   await expect(page.locator('.blank')).toHaveCount(0);
   await page.keyboard.press('Escape');
   await expect(page.locator('.header')).toBeVisible();

@@ -15,6 +15,7 @@ export function Present() {
     if (!on) return;
     const presses: Readonly<Record<string, () => void>> = {
       b: () => setBlank((before) => !before),
+      '.': () => setBlank((before) => !before), // many clickers send this instead of B
       p: () => controls.setPresenting(false),
       Escape: () => controls.setPresenting(false),
     };
