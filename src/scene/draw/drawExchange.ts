@@ -9,6 +9,7 @@ import { RAY_GROW_MS } from '../diagram/featuredRequest';
 import { redrawChanged, setAttribute, setLine, setTextContent } from './drawHelpers';
 import type { DrawOptions, Layer } from './drawHelpers';
 import { easeOut, fadeTo, stopTween, tween } from './tween';
+import type { Layers } from './layers';
 
 /** Draws a ray up to the fraction `share` of its length, with the arrowhead at that end. */
 function drawRayUpTo(group: SVGGElement, ray: RayShape, share: number, headSize: number): void {
@@ -55,12 +56,12 @@ export const THICK_LINES_FROM_PX = 18;
 
 const isDrawn = (element: SVGGElement) => element.dataset['drawn'] === 'yes';
 
-export function drawRays(layer: Layer, { rays }: Pick<Scene, 'rays'>, brush: DrawOptions): void {
-  const groups = layer
+export function drawRays(layers: Layers, { rays }: Pick<Scene, 'rays'>, brush: DrawOptions): void {
+  const groups = layers.rays
     .selectAll<SVGGElement, RayShape>('g.hs-ray')
     .data(rays, ({ key, rest, gap }) => `${key} ${rest !== undefined} ${gap !== undefined}`)
     .join((enter) => {
-      const group = enter.insert('g', '.hs-step');
+      const group = enter.append('g');
       group
         .filter(({ rest }) => rest !== undefined)
         .append('path')
@@ -102,7 +103,7 @@ export function drawRays(layer: Layer, { rays }: Pick<Scene, 'rays'>, brush: Dra
       tween(element, 'reach', timing, (share) => drawRayUpTo(element, ray, share, brush.head));
     },
   );
-  drawSteps(layer, rays, brush);
+  drawSteps(layers.steps, rays, brush);
 }
 
 function drawSteps(layer: Layer, rays: readonly RayShape[], { type }: DrawOptions): void {

@@ -62,7 +62,7 @@ export function drawFlow(layers: Layers, scene: FlowScene, brush: DrawOptions): 
   drawWatchLines(layers.watching, scene.watching, brush);
   drawCuts(layers.walls, scene, brush);
   drawLinks(layers.links, scene);
-  drawRays(layers.rays, scene, brush);
+  drawRays(layers, scene, brush);
   drawNodes(layers.nodes, scene, brush);
   drawTexts(layers.data, scene.texts);
   drawLabels(layers.labels, scene, brush);

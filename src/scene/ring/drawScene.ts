@@ -48,7 +48,7 @@ export function drawRingScene(layers: Layers, picture: RingScene, brush: DrawOpt
 export function drawRingRequest(layers: Layers, picture: RingScene, brush: DrawOptions): void {
   drawCaption(layers.ground, picture, brush);
   drawSlotMark(layers.mark, picture, brush);
-  drawRays(layers.rays, picture, brush);
+  drawRays(layers, picture, brush);
   drawClients(layers, picture.clients, brush);
   drawPills(layers.pills, picture, brush);
 }

@@ -152,7 +152,7 @@ export function drawShards(layers: Layers, scene: ShardsScene, brush: DrawOption
   drawLinks(layers.links, scene);
   drawCuts(layers.walls, scene, brush);
   drawPins(layers.tags, scene, brush);
-  drawRays(layers.rays, scene, brush);
+  drawRays(layers, scene, brush);
   drawNodes(layers.nodes, scene, brush);
   drawSquares(layers.squares, scene, brush);
   drawKeys(layers.keys, scene, brush);
