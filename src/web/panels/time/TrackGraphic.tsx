@@ -7,7 +7,7 @@ import type { TimelineStrip } from '../../store';
 import { useChosenRun } from '../../store/chosenRun';
 import { currentMarks } from '../../store/marks';
 import { useBranchPair } from './branchComparison';
-import { MARK_RADIUS, hiddenOutages, visibleMarks, instantToX } from './viewport';
+import { MARK_RADIUS, hiddenOutages, visibleMarks, instantToX, withoutPiles } from './viewport';
 import type { TrackViewport } from './viewport';
 
 const HEIGHT = 44;
@@ -65,11 +65,8 @@ const Marks = memo(function Marks({ view, width }: Props) {
   const { marks, unserved, open } = useStateOf(useChosenRun(), (state) => state.strip);
   const inLesson = useStore(({ opened }) => opened?.world.lesson !== undefined);
   const known = useLive(({ end }) => (inLesson ? end : Infinity)); // a step does not give away what it has in store
-  const shown = visibleMarks(
-    view,
-    marks.filter(({ at }) => at <= known),
-    width,
-  );
+  const knownMarks = marks.filter(({ at }) => at <= known);
+  const shown = withoutPiles(visibleMarks(view, knownMarks, width));
   const ended = (open ? unserved.slice(0, -1) : unserved).filter(([, to]) => to <= known);
   const hidden = hiddenOutages(
     view,
@@ -90,9 +87,9 @@ const Marks = memo(function Marks({ view, width }: Props) {
           rx="1.5"
         />
       ))}
-      {shown.map(({ mark: { at, kind, n }, x }) => (
+      {shown.map(({ mark: { kind }, x }, index) => (
         <circle
-          key={`${at} ${n}`}
+          key={index}
           className={`strip-mark strip-${kind} hs-tone-${tones[kind]}`}
           cx={x}
           cy={MIDDLE}

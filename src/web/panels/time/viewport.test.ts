@@ -7,6 +7,7 @@ import {
   hiddenOutages,
   instantAt,
   visibleMarks,
+  withoutPiles,
   panViewport,
   spanFor,
   wholeRunViewport,
@@ -71,6 +72,12 @@ test('of several marks in one place the last lies on top, and those out of sight
     ['election', 50],
     ['promoted', 50],
   ]);
+});
+
+test('of overlapping dots of one kind, only the first is drawn', () => {
+  const dot = (x: number, kind: 'fault' | 'promoted') => ({ x, mark: { at: x, kind, n: 1, who: 'n1' } });
+  const dots = [dot(10, 'fault'), dot(10, 'fault'), dot(18, 'fault'), dot(24, 'fault'), dot(26, 'promoted')];
+  expect(withoutPiles(dots).map(({ x }) => x)).toEqual([10, 24, 26]);
 });
 
 test('an outage counts as hidden if the marks leave too little of it', () => {

@@ -87,6 +87,18 @@ export const visibleMarks = (
 export const MARK_RADIUS = 6;
 /** How far a mark's dot extends to each side, including its outline. */
 const MARK_HALF_WIDTH_PX = MARK_RADIUS + 1;
+
+/** Returns the marks without those that would overlap an earlier dot of the same kind. */
+export function withoutPiles<Placed extends { mark: Mark; x: number }>(marks: readonly Placed[]): Placed[] {
+  const kept: Placed[] = [];
+  for (const placed of marks) {
+    const last = kept.at(-1);
+    const isOnPile = last?.mark.kind === placed.mark.kind && placed.x - last.x < 2 * MARK_RADIUS;
+    if (!isOnPile) kept.push(placed);
+  }
+  return kept;
+}
+
 /**
  * The smallest uncovered width at which an outage on the track counts as visible between the dots of the
  * marks.
