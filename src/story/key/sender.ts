@@ -4,6 +4,7 @@ import type { ClientView } from '../../engine/survey/view';
 import { createCutTest } from '../state/cuts';
 import { isUp } from '../state/run';
 import type { Note, RunView } from '../state/run';
+import { hasSlots } from '../state/servers';
 
 /** The default client of the command field. It follows redirects, and asks the sentinels for the master. */
 const FIELD_CLIENT = 'c1';
@@ -52,4 +53,23 @@ export function chooseSentinelFor(
   const sentinels = nodes.filter(({ role }) => role === 'sentinel');
   const running = sentinels.filter(isUp);
   return (running.find(({ name }) => name === selection) ?? running[0] ?? sentinels[0])?.name ?? null;
+}
+
+/** Matches commands that concern one server. A cluster client would send each to a node of its own choice. */
+const SERVER_COMMANDS =
+  /^(?:config|cluster|info|role|dbsize|keys|scan|flush(?:all|db)|(?:bg)?save|bgrewriteaof|lastsave|shutdown|debug)$/i;
+
+/**
+ * Returns the cluster node that gets a command such as CONFIG or INFO: the selected one, or else the first
+ * master that runs. Null for any other command, and outside a cluster.
+ */
+export function chooseServerFor(
+  [command = '']: readonly string[],
+  { nodes, selection }: Pick<RunView, 'nodes'> & { readonly selection: string | null },
+  isCluster: boolean,
+): string | null {
+  if (!isCluster || !SERVER_COMMANDS.test(command)) return null;
+  const running = nodes.filter(isUp);
+  const selected = running.find(({ name }) => name === selection);
+  return (selected ?? running.find(hasSlots))?.name ?? null;
 }

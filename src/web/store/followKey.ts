@@ -1,6 +1,6 @@
 // Follows one key through the run, and sends commands from the key field on the stage.
 // Boundary: following a key changes nothing in a run.
-import { chooseFieldSender, chooseSentinelFor } from '../../story/key/sender';
+import { chooseFieldSender, chooseSentinelFor, chooseServerFor } from '../../story/key/sender';
 import { commandToReadKey } from '../../story/key/fieldInput';
 import { sendAction } from './acting';
 import { sendToRun, session } from './session';
@@ -40,8 +40,8 @@ export function followForLesson(key: string | null): void {
 
 /**
  * Sends a command from the key field to `server`, or else through the client that `chooseFieldSender` picks.
- * A SENTINEL command goes to a sentinel. If the run is paused, time advances until the reply has arrived and
- * a replica has had time to catch up.
+ * A SENTINEL command goes to a sentinel, and one such as CONFIG to a fixed node. If the run is paused, time
+ * advances until the reply has arrived and a replica has had time to catch up.
  */
 export function sendKeyFieldCommand(argv: readonly string[], server?: string): void {
   flushPendingRead?.();
@@ -52,6 +52,7 @@ export function sendKeyFieldCommand(argv: readonly string[], server?: string): v
     const id =
       server ??
       chooseSentinelFor(argv, state.getState()) ??
+      chooseServerFor(argv, state.getState(), state.getState().run?.config.deployment === 'cluster') ??
       chooseFieldSender(state.getState(), live.getState().clients);
     sendAction({ type: 'act', action: { type: 'command', id, argv }, isTyped: true, lingers: true }, opened);
   }

@@ -6,7 +6,7 @@ import { catalogue as en } from '../../../../src/i18n/en';
 import { presetNamed } from '../../../../src/runs/share/presets';
 import { keyEventText, setChapterText } from '../../../../src/story/chapters/keyChapters';
 import { commandFeedback } from '../../../../src/story/key/reply';
-import { chooseFieldSender, chooseSentinelFor } from '../../../../src/story/key/sender';
+import { chooseFieldSender, chooseSentinelFor, chooseServerFor } from '../../../../src/story/key/sender';
 import { micros } from '../../../../src/story/offers/offer';
 import { chaptersOf } from '../../../../src/story/chapters';
 import { chapterText } from '../../../../src/story/chapters/text';
@@ -132,6 +132,21 @@ test('a SENTINEL command goes to the selected sentinel, or else to one that runs
   );
   expect(targets).toEqual(['s2', 's2', 's2', 's3']);
   expect(chooseSentinelFor(['GET', 'a'], { nodes, selection: 's3' })).toBeNull();
+});
+
+test('a command for one server goes to the selected node of a cluster, or else to the first master', () => {
+  const page = open('three-masters', 'a');
+  page.press({ type: 'act', action: { type: 'kill', id: 'n1' } });
+  page.wait(100);
+  const { nodes } = page.picture();
+  const target = (line: string, selection: string | null, isCluster = true) =>
+    chooseServerFor(line.split(' '), { nodes, selection }, isCluster);
+  expect([null, 'n1', 'n6'].map((selection) => target('config get maxmemory', selection))).toEqual([
+    'n2',
+    'n2',
+    'n6',
+  ]);
+  expect([target('GET a', 'n6'), target('INFO', 'n6', false)]).toEqual([null, null]);
 });
 
 test.each([
