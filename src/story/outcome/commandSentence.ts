@@ -89,8 +89,10 @@ export function describeCommandOutcome(
   const redirectLine = redirect && reason !== 'redirected' && commands.redirect(redirect);
   // A quoted reply has no full stop, so it comes last.
   const endsWithReply = reply !== '' && sentence.line.endsWith(reply);
+  // With the news of the key and a redirect, a third sentence would not fit on a phone.
+  const hasRoom = reason !== 'followedKey' || !redirectLine;
   const notes = sentences(
-    unreached !== null && commands.unreached(unreached),
+    unreached !== null && hasRoom && commands.unreached(unreached),
     redirectLine,
     isRetrying && commands.retrying,
   );
