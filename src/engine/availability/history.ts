@@ -11,8 +11,8 @@ interface Period extends Omit<PastCondition, 'overAt'> {
   /** The instant until which the period must last to be reported. */
   readonly countsAt: number;
   readonly to: number | null;
-  /** Whether it ended because the server got better, not because it died or something worse came. */
-  readonly recovered: boolean;
+  /** Why it ended: the server got better, it died, or another condition came. Null while it lasts. */
+  readonly end: 'recovered' | 'died' | 'replaced' | null;
   /** The first key of the DEL that kept the server busy in this period. Null for any other period. */
   readonly deletes: string | null;
 }
@@ -35,9 +35,9 @@ interface Change {
 
 function ended(period: Period, { process, now, episode }: Change): Period[] {
   if (period.to !== null) return [period];
-  return now < period.countsAt
-    ? []
-    : [{ ...period, to: now, recovered: process.status !== 'dead' && episode === null }];
+  if (now < period.countsAt) return [];
+  const end = process.status === 'dead' ? 'died' : episode === null ? 'recovered' : 'replaced';
+  return [{ ...period, to: now, end }];
 }
 
 /** The history after a server's episode has changed. Pauses are recorded in survey/pauses.ts. */
@@ -50,21 +50,21 @@ export function nextHistory(history: History | null, change: Change): History {
   if (
     condition !== 'busy' &&
     last?.condition === condition &&
-    last.recovered &&
+    (last.end === 'recovered' || last.end === 'replaced') &&
     now - (last.to ?? now) < RELAPSE
   )
-    return { immutable: true, periods: [...periods.slice(0, -1), { ...last, to: null, recovered: false }] };
+    return { immutable: true, periods: [...periods.slice(0, -1), { ...last, to: null, end: null }] };
   const deletes =
     (command === 'DEL' && input?.type === 'message' && (input.message as Request).argv[1]) || null;
   const countsAt = condition === 'busy' ? episode.from : now + LONG_WAIT;
-  const begun = { condition, command, from: now, countsAt, to: null, recovered: false, deletes };
+  const begun = { condition, command, from: now, countsAt, to: null, end: null, deletes };
   return { immutable: true, periods: [...periods.slice(-MAX_PERIODS), begun] };
 }
 
 export const pastConditions = (history: History | null | undefined, now: number): PastCondition[] =>
   (history?.periods ?? [])
     .filter(({ countsAt }) => countsAt <= now)
-    .map(({ condition, command, from, to, recovered }) => {
-      const isOver = recovered && (condition === 'busy' || now - (to ?? now) >= RELAPSE);
+    .map(({ condition, command, from, to, end }) => {
+      const isOver = end === 'recovered' && (condition === 'busy' || now - (to ?? now) >= RELAPSE);
       return { condition, command, from, overAt: isOver ? to : null };
     });

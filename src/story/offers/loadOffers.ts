@@ -156,7 +156,7 @@ export function loadRemedyOffers(context: OfferContext): readonly Offer[] {
   const full = servers.filter(isFull);
   const nodes = busy.length > 0 ? busy : full;
   if (nodes.length === 0 || config?.lab) return [];
-  // A server cannot join while the others answer too late, or while redis-cli is running.
+  // A server cannot join while the others answer too late, redis-cli is running, or a slot is open.
   const mayAdd =
     servers
       .filter((node) => !isRetired(node, context))
@@ -165,6 +165,7 @@ export function loadRemedyOffers(context: OfferContext): readonly Offer[] {
           (condition ?? 'outOfMemory') === 'outOfMemory' &&
           state === 'up' &&
           !relations.operated &&
+          relations.migrating.length + relations.importing.length === 0 &&
           relations.takesCommands &&
           relations.slowTo.length === 0 &&
           (knows <= 1 || relations.lacks.length === 0),

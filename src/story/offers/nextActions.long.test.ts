@@ -182,3 +182,28 @@ test('a script is ahead until its last action, unless the timeline has dropped t
   expect([3e6, 4e6].map((now) => isScriptAhead(now, timeline, 'partition'))).toEqual([true, false]);
   expect(isScriptAhead(3e6, [], 'partition')).toBe(false);
 });
+
+describe('a master that is out of memory', () => {
+  const full = [1, say('n1', 'CONFIG SET maxmemory 1mb'), 3];
+  const scaleOut: Action[] = [{ type: 'add' }, { type: 'operate', argv: ['scale-out', 'n7'] }];
+
+  test('is offered no scale-out while a slot is open, since redis-cli would refuse', () => {
+    expect(belowStory(stateAfter('three-masters', full))?.[0]).toBe('scaleOut n1*');
+    const state = stateAfter('three-masters', [
+      ...full,
+      ...scaleOut,
+      9.5,
+      kill('n7'),
+      19.5,
+      restart('n7'),
+      29.5,
+    ]);
+    expect(state.context.servers[0]?.relations.migrating).toHaveLength(1);
+    expect(belowStory(state)).toEqual(['larger n1*', 'replay']);
+  });
+
+  test('has one such period while its slots move away', () => {
+    const [n1] = stateAfter('three-masters', [...full, ...scaleOut, 20]).context.servers;
+    expect(n1?.history?.map(({ condition }) => condition)).toEqual(['outOfMemory']);
+  });
+});

@@ -102,7 +102,7 @@ const symptoms: Readonly<Partial<Record<PresetName, Phrases>>> = {
     ko: 'CROSSSLOT 오류, 여러 키 명령 실패, 키를 같은 노드에 저장',
   },
   reshard: {
-    en: 'errors and redirects during resharding or rebalancing, TRYAGAIN',
+    en: 'errors and redirects during resharding or rebalancing, TRYAGAIN, open slot, interrupted migration, --cluster fix',
     ko: '리샤딩 중 오류, 슬롯 이동 중 TRYAGAIN',
   },
   'atomic-migration': {
