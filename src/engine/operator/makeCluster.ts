@@ -121,12 +121,27 @@ function* assignSlots(
   }
 }
 
+/**
+ * Tells each node the owners of the slots that it imports and knows no owner of. A node ignores claims to a
+ * slot that it imports, so it stays down if the slot's source has been replaced meanwhile.
+ */
+function* nameOwnersOfImports(loaded: readonly LoadedNode[], version: Version): Program<void> {
+  for (const { node, friends } of loaded) {
+    const covered = coveredSlots([node, ...friends]);
+    for (const { slot } of node.importing.filter((open) => covered[open.slot] === 0)) {
+      const owner = loaded.find((other) => within(other.node.slots, [slot, slot]).length > 0);
+      if (owner) yield* command(version, node, 'CLUSTER', 'SETSLOT', String(slot), 'NODE', owner.node.id);
+    }
+  }
+}
+
 export function* joinNodes({ plan, version }: Programs['joinNodes']['input']): Program<null> {
   const shards = yield* load(plan);
   const loaded = shards.flat();
   const masters = yield* mastersOf(shards);
   const nodes = loaded.map(({ node }) => node);
   yield* assignSlots(masters, [...nodes, ...loaded.flatMap(({ friends }) => friends)], version);
+  yield* nameOwnersOfImports(loaded, version);
   for (const [index, { node, friends }] of loaded.entries())
     if (friends.length === 0)
       yield* tryCommand(version, node, 'CLUSTER', 'SET-CONFIG-EPOCH', String(index + 1));
