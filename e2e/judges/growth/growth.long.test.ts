@@ -69,7 +69,10 @@ test.each([...sweep(90, 9), lateCopy])(
 /** The target dies with its reply under way; with moved keys in the source's file; before its replica knows of a slot. */
 const duringMigrate = [270_101_007, 270_101_052, 270_101_070];
 
-test.each([...sweep(90, 9), ...duringMigrate])(
+/** The source is replaced while the target imports a slot, which then has no owner in the target's table. */
+const ownerlessImport = 270_104_049;
+
+test.each([...new Set([...sweep(90, 9), ...duringMigrate, ownerlessImport])])(
   '[O17] after a kill, the same line continues, and every loss is counted: seed %i',
   (seed) => {
     const run = grownWorld(seed);
@@ -133,7 +136,10 @@ test.each([1, 2])('[O18] the cluster then grows by a master, and shrinks by any:
   expect([nodes[0]?.process, totals.writesLost, totals.writesAtRisk]).toEqual(['dead', 0, 0]);
 });
 
-test.each(sweep(40, 4))(
+/** An earlier loss of keys is no longer shown; masters without slots declare a failure. */
+const rareSentences = [270_104_030, 270_104_032];
+
+test.each([...new Set([...sweep(40, 4), ...rareSentences])])(
   'each sentence holds while a world grows, and in a failover after it: seed %i',
   (seed) => {
     const run = grownWorld(seed);

@@ -49,7 +49,20 @@ function nodeTimeout(run: RunState, { cluster: { id } }: SeenNode, nodes: readon
   });
 }
 
-function inCluster(run: RunState, { outlook }: Survey): (view: ServerView) => Countdown | null {
+/**
+ * Whether masters without slots are enough to declare a node failed. They may then do so before the timeout
+ * of any master with slots has run out.
+ */
+function haveEmptyMastersQuorum(views: Survey['nodes']): boolean {
+  const owners = views.filter(({ slots }) => slots.length > 0);
+  const empty = views.filter(
+    (view) => view.role === 'master' && view.process === 'up' && view.slots.length === 0 && view.knows > 1,
+  );
+  return empty.length > owners.length / 2;
+}
+
+function inCluster(run: RunState, { outlook, nodes: views }: Survey): (view: ServerView) => Countdown | null {
+  const isTimeoutDecisive = !haveEmptyMastersQuorum(views);
   const nodes = nodesOf(run);
   const byIndex = new Map(nodes.map((node) => [node.index, node]));
   const missed = new Set(outlook.flatMap(({ master, willSuspect }) => (willSuspect ? master : [])));
@@ -68,7 +81,7 @@ function inCluster(run: RunState, { outlook }: Survey): (view: ServerView) => Co
     const due = retries.get(name);
     if (due && !election) return { kind: 'retry', from: toInstant(cluster.election.startsAt), until: due };
     const isUnnoticed = suspicions === 0 && !failed && (process !== 'up' || missed.has(name));
-    return isUnnoticed ? firstSilence(run, nodeTimeout(run, seen, nodes)) : null;
+    return isUnnoticed && isTimeoutDecisive ? firstSilence(run, nodeTimeout(run, seen, nodes)) : null;
   };
 }
 
