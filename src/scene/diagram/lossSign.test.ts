@@ -40,6 +40,7 @@ test.each([
   [170, 1, 3, '123 writes lost'],
   [84, 1, 1, '123 lost'],
   [84, 2, 3, '123 lost'],
+  [70, 1, 0, '123 lost'],
 ] as const)('a room of %i px and %i lines holds %i tiles and "%s"', (width, lines, tiles, text) => {
   const typography = { type: fontSizesFor(390, 'light'), measure: estimateTextWidth };
   const loss = { name: 'n1', writes: 123, keys: 0, captions: ['123 writes lost', '123 lost'] };

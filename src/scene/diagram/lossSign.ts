@@ -48,11 +48,14 @@ interface SignVariant {
   readonly width: number;
 }
 
-/** Lists the ways to draw a loss, the best first. Fewer tiles are preferred to a shorter caption. */
+/**
+ * Lists the ways to draw a loss, the best first. Fewer tiles are preferred to a shorter caption,
+ * and the last resort is the shortest caption without a tile.
+ */
 function variantsOf({ writes, keys, captions }: ServerLoss, typography: Typography): SignVariant[] {
   const { type, measure } = typography;
   const tiles = Math.min(MAX_TILES, writes + keys);
-  return captions.flatMap((caption) => {
+  const withTiles = captions.flatMap((caption) => {
     const inOneLine = Array.from({ length: tiles }, (_, dropped) => ({
       tiles: tiles - dropped,
       caption,
@@ -62,6 +65,8 @@ function variantsOf({ writes, keys, captions }: ServerLoss, typography: Typograp
     const width = Math.max(tilesWidth(tiles, type.facts), measure(caption, 'strong', type.facts));
     return inOneLine.toSpliced(1, 0, { tiles, caption, isStacked: true, width });
   });
+  const caption = captions.at(-1) ?? '';
+  return [...withTiles, { tiles: 0, caption, isStacked: false, width: signWidth(0, caption, typography) }];
 }
 
 const anchorShares: Readonly<Record<TextAnchor, number>> = { start: 0, middle: 0.5, end: 1 };
