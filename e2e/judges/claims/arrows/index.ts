@@ -67,6 +67,13 @@ function isAttempted({ kind, from, to }: ArrowMessage, notes: readonly Note[]): 
         process === candidate && (type === 'electionStarted' || type === '+try-failover'),
     );
   if (kind === 'voteRequest') return askedAt(from) >= 0;
+  if (kind === 'promote')
+    return notes
+      .slice(askedAt(from))
+      .some(
+        (note) =>
+          note.type === '+failover-state-wait-promotion' && note.process === from && note.about === to,
+      );
   return (
     kind === 'vote' &&
     notes.slice(askedAt(to)).some((note) => note.type === 'voted' && note.process === from && note.for === to)

@@ -48,6 +48,11 @@ function statements(screen: Screen): readonly Statement[] {
       .filter(({ kind }) => kind === 'lost')
       .map(pileText)
       .join('\n');
+  // A loss from before the latest fault has no sign any more.
+  const signed = new Set(simulation.data(screen.look.nodes).lost.map(({ name }) => name));
+  const keysWithSign = screen.look.nodes
+    .flatMap(({ name, keyLosses = [] }) => (signed.has(name) ? keyLosses : []))
+    .reduce((sum, { keys }) => sum + keys, 0);
   return [
     said(
       'count',
@@ -77,7 +82,7 @@ function statements(screen: Screen): readonly Statement[] {
       : [
           said('story', story, (text) => ({ 'the chapters add up to them': keysIn(text) === keysLost })),
           said('piles', piles, (text) => ({
-            'the piles add up to them': !text || keysIn(text) === keysLost,
+            'the piles add up to them': keysIn(text) === keysWithSign,
           })),
         ]),
   ];

@@ -99,7 +99,9 @@ export const countdowns: ClaimJudge = {
             ...claims[kind].holds(node, until - from, truthOf(run.simulation), screen),
           }),
         checkInFork() {
-          if (until - look.at > MAX_WAIT_US) return null;
+          // A command that is still on its way may change the timeout.
+          const isCommandUnderWay = run.notes.some(({ type, at }) => type === 'command' && at === look.at);
+          if (until - look.at > MAX_WAIT_US || isCommandUnderWay) return null;
           const delay = delayOf(node, countdown, screen);
           return firstFalse({
             'it does not end earlier': delay === null || delay >= -slackOf(countdown),
