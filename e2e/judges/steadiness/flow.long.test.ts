@@ -12,7 +12,7 @@ import { SECOND, randomRunToPlay, scenario } from './runs';
 const CLIENTS = 'clients';
 
 /** A server's box reaches from its node to the end of the place for its caption. */
-function geometryOf({ layout, strips }: FlowScene): FrameGeometry {
+function geometryOf({ layout, strips, storage }: FlowScene): FrameGeometry {
   const rows = layout.islands
     .flatMap((island) => island.rows)
     .flatMap(({ names: [name = ''], label, strip, caption }) =>
@@ -22,7 +22,13 @@ function geometryOf({ layout, strips }: FlowScene): FrameGeometry {
   const marks = strips.map(
     ({ key, writesPerTile }) => [key, { unit: writesPerTile, placement: '' }] as const,
   );
-  return { boxes: new Map([...rows, ...clients]), marks: new Map(marks), amounts: new Map() };
+  // A single server may have a picture of its memory and disk in place of tiles.
+  const storageMark = storage.length > 0 ? [['storage', { unit: 1, placement: '' }] as const] : [];
+  return {
+    boxes: new Map([...rows, ...clients]),
+    marks: new Map([...marks, ...storageMark]),
+    amounts: new Map(),
+  };
 }
 
 function changesBetween(before: RecordedFrame, now: RecordedFrame): string[] {
