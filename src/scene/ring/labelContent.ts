@@ -94,8 +94,8 @@ const withPlainFirstLine = (lines: readonly LabelLine[]): LabelLine[] =>
   lines.map((line, index) => (index === 0 ? { ...line, isPlain: true } : line));
 
 /**
- * Fits the parts into a label's box. Returns the label, with the followed key's value and the sign for lost
- * writes if it has them, or null if no part fits.
+ * Lays out a node's label from its `parts`, such as role, status and lost writes. A part that does not fit in
+ * `place` gets a shorter wording, or is left out. Returns null if no part fits.
  */
 export function fitLabelContent(
   parts: readonly LabelPart[],

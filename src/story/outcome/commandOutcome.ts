@@ -77,8 +77,8 @@ function isAnsweredBySituation(command: UserCommand, facts: RunFacts): boolean {
 }
 
 /**
- * Whether the state of the followed key shows the value that the command wrote or read, or what has become of
- * that value.
+ * Whether a headline about the followed key can answer the command. It can if the command made the key's
+ * latest write, or read the value that the key has now, or was a stale read.
  */
 function isShownByKey(
   { note, argv, keys, node, reply }: UserCommand,

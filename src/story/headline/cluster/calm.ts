@@ -229,9 +229,9 @@ function isJustRepaired({ notes, recentFrom }: RunFacts): boolean {
 }
 
 /**
- * Replaces the situation `promoted` with the first redirect to the new master, while that redirect is
- * happening. It does not do so just after a repair or while writes are at risk, as with any redirect of the
- * workload.
+ * Returns a situation about the first MOVED to a new master, in place of `promoted`, while a client follows
+ * it. Otherwise returns `situation` unchanged, also just after a fault was undone or while writes are at
+ * risk.
  */
 export function preferFailoverRedirect(situation: Situation, facts: RunFacts): Situation {
   const { failoverRedirect, atRisk } = facts;

@@ -188,8 +188,8 @@ async function openServedCopy(opening: Opening, verdict: SharedRunInfo['verdict'
 }
 
 /**
- * Opens a transcript. Its commands wait for their replies, so it is first run once to learn when each command
- * was sent.
+ * Opens a parsed transcript as the page's run. A transcript's lines may wait for replies, so it first runs in
+ * the background to give each action its time. `search` is a query string with options for the playback.
  */
 async function openScript(name: string, script: Script, search = ''): Promise<void> {
   const isCopy = isServedCopy(script);

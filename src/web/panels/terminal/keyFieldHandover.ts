@@ -28,9 +28,9 @@ interface WindowControls {
 }
 
 /**
- * Handles requests to show a client's window, or to run a line from the key field. The key field passes on
- * lines that occupy their connection, so each gets a new window. The lines of an open transaction stay in one
- * window.
+ * Handles requests to show a client's terminal window, or to run a line from the stage's command field. Such
+ * a line needs a connection of its own, as BLPOP and SUBSCRIBE do, so each gets a new window. The lines of an
+ * open transaction stay in one window.
  */
 export function useTerminalRequests(windows: WindowControls): void {
   const request = useTerminalRequest();
