@@ -46,11 +46,15 @@ test.each([
   expect(counts.size).toBeGreaterThan(0);
 });
 
-test('half way through an upgrade, the advice leaves no replica empty', () => {
-  const counts = new Map<string, number>();
-  expect(checkHalfUpgraded(2, counts, 'plain')).toEqual([]);
-  expect(counts.get('findings')).toBe(1);
-});
+// In the second run, the old master returns as a replica and migrates to a newer master of another shard.
+test.each([2, 270_104_001])(
+  'half way through an upgrade, the advice leaves no replica empty, seed %i',
+  (seed) => {
+    const counts = new Map<string, number>();
+    expect(checkHalfUpgraded(seed, counts, 'plain')).toEqual([]);
+    expect(counts.get('findings')).toBe(1);
+  },
+);
 
 test.each([
   [6, 'plain'],

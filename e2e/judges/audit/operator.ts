@@ -87,14 +87,22 @@ export function upgradeNamed(scene: Scene, { text, nameOf }: Advice): void {
   }
 }
 
+/** The version of a server's master, if it is not the default. With `isAny`, every running node of a cluster counts. */
+function versionToMatch(scene: Scene, name: string, isAny: boolean): ServerView['version'] | undefined {
+  const peers = isAny && scene.simulation.config.deployment === 'cluster' ? serversOf(scene) : [];
+  const candidates = [headOf(scene, name), ...peers.filter(isUp)];
+  return candidates.find((one) => one && one.version !== DEFAULT_VERSION)?.version;
+}
+
 function start(scene: Scene, sentence: string, { text, nameOf }: Advice): void {
   const upgrades = text.includes('upgrade it first');
+  const isAny = text.includes('in a cluster, of any node');
   const leader = sentence.includes('replicaof') ? leaderOf(scene) : undefined;
   const named = sentence.split(/,? /).flatMap((word) => nameOf(word) ?? []);
   const dead = [...serversOf(scene), ...sentinelsOf(scene)].filter((one) => !isUp(one));
   for (const { name, version } of dead.filter((one) => named.length === 0 || named.includes(one.name))) {
-    const newer = name.startsWith('n') && version === DEFAULT_VERSION && headOf(scene, name)?.version;
-    act(scene, `restart ${name}${upgrades && newer && newer !== version ? ` version=${newer}` : ''}`);
+    const newer = name.startsWith('n') && version === DEFAULT_VERSION && versionToMatch(scene, name, isAny);
+    act(scene, `restart ${name}${upgrades && newer ? ` version=${newer}` : ''}`);
     if (!leader || !name.startsWith('n')) continue;
     // REPLICAOF stands for a line of its configuration. The first command after a power cut only finds the old connection dead.
     send(scene, name, 'PING');

@@ -85,7 +85,7 @@ export const lostMasterSteps: AdviceTexts<LostMasterSteps & PromotionSteps> = {
   startAsReplica: (inThatCase) =>
     `${start(inThatCase)} the old master only with replicaof and the new master’s address in its configuration, and upgrade it first if the new master has a newer version.`,
   startWhenReplaced: (master, inThatCase) =>
-    `${start(inThatCase)} ${master} again only after it has been replaced. If its version is older than that of its new master, upgrade it first, or it stays empty.`,
+    `${start(inThatCase)} ${master} again only after it has been replaced. If its version is older than that of its new master (in a cluster, of any node), upgrade it first, or it may stay empty.`,
   upgradeBeforeReturn: (master) =>
     `After a promotion, ${master} returns as a replica: upgrade it first if its successor has a newer version.`,
   upgradeFirst:

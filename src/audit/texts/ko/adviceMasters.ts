@@ -14,7 +14,6 @@ const checkReplicas =
   '실행 중인 레플리카마다 DBSIZE와 INFO replication 결과를 확인하세요. 모두 비어 있거나 크게 뒤처져 있다면 승격하지 말고 마스터를 기존 데이터 파일로 시작하세요. 데이터가 있다면 slave_repl_offset 값이 가장 큰 레플리카부터 승격하세요.';
 const stillNamed = 'SENTINEL get-master-addr-by-name 결과가 아직 종료된 마스터인지 먼저 확인하세요.';
 const checkDead = '다른 호스트에서도 장애인지 확인하세요. 아직 실행 중이면 그쪽에 쓴 데이터는 유실됩니다.';
-const upgradeFirst = '마스터보다 버전이 낮은 서버는 빈 상태로 남으므로 업그레이드한 뒤에 시작하세요.';
 const best = (replicas: Names): string =>
   replicas.length === 1 ? '그 레플리카' : 'slave_repl_offset 값이 가장 큰 레플리카';
 const byKeys = (replicas: Names): string =>
@@ -86,10 +85,10 @@ export const lostMasterSteps: AdviceTexts<LostMasterSteps & PromotionSteps> = {
   startAsReplica: (inThatCase) =>
     `${inThatCase ? '이 경우 ' : ''}이전 마스터는 설정의 replicaof에 새 마스터 주소를 넣은 뒤에만 시작하세요. 새 마스터의 버전이 더 높으면 먼저 업그레이드하세요.`,
   startWhenReplaced: (master, inThatCase) =>
-    `${inThatCase ? '이 경우 ' : ''}${josa(master, '은/는')} 승격이 끝난 뒤에만 다시 시작하세요. ${upgradeFirst}`,
+    `${inThatCase ? '이 경우 ' : ''}${josa(master, '은/는')} 승격이 끝난 뒤에만 다시 시작하세요. 새 마스터보다(클러스터에서는 다른 노드 중 하나보다) 버전이 낮으면 빈 상태로 남을 수 있으므로 업그레이드한 뒤에 시작하세요.`,
   upgradeBeforeReturn: (master) =>
     `승격 뒤에는 ${josa(master, '이/가')} 레플리카로 복귀하므로, 새 마스터의 버전이 더 높으면 먼저 업그레이드하세요.`,
-  upgradeFirst,
+  upgradeFirst: '마스터보다 버전이 낮은 서버는 빈 상태로 남으므로 업그레이드한 뒤에 시작하세요.',
 
   first: '먼저',
   otherwiseFirst: '그 오류가 없다면 먼저',
