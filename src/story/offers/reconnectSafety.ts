@@ -118,8 +118,9 @@ const enablesStaleCandidate = (node: ServerView, context: OfferContext): boolean
   );
 
 /**
- * Whether the node would come back as a master while an old master, which the sentinels have replaced, still
- * runs and has writes that the node lacks. Only one of the two can stay master.
+ * Whether the node would come back as a master that lacks writes, while an old master, which the sentinels
+ * have replaced, still runs. Only one of the two can stay master. The writes may be on the old master or on
+ * its replicas.
  */
 const rivalsReplacedMaster = (node: ServerView, { deployment, servers }: OfferContext): boolean =>
   deployment === 'sentinel' &&
@@ -127,7 +128,8 @@ const rivalsReplacedMaster = (node: ServerView, { deployment, servers }: OfferCo
   node.relations.startsAsReplicaOf === null &&
   !node.relations.replaced &&
   !node.spare &&
-  servers.some((one) => isUp(one) && isMaster(one) && one.relations.replaced && lacksWritesOf(node, one));
+  node.relations.lacksWritesOf.length > 0 &&
+  servers.some((one) => isUp(one) && isMaster(one) && one.relations.replaced);
 
 /**
  * Whether the sentinels are about to change roles, because one of them takes a replica for the master, or
