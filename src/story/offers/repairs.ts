@@ -115,14 +115,30 @@ export const allRepairOffers = (context: OfferContext): readonly Offer[] => [
 ];
 
 /**
+ * Whether the node still suspects a running master because their link has only just healed. If the node were
+ * promoted now, that suspicion would count, and could get the master replaced while it takes writes.
+ */
+const hasStaleSuspicion = ({ name, relations }: ServerView, { servers, isApart }: OfferContext): boolean =>
+  servers.some(
+    (one) =>
+      isUp(one) &&
+      hasSlots(one) &&
+      one.suspectedBy.includes(name) &&
+      relations.resendsTo.includes(one.name) &&
+      !isApart(name, one.name),
+  );
+
+/**
  * Offers the least forceful promotion of a replica whose master is gone for good. Of several such replicas,
- * the one with the most keys is chosen.
+ * the one with the most keys is chosen. An empty replica has nothing to save, so it can wait until its
+ * suspicions are up to date.
  */
 const orphanPromotionOffer = (context: OfferContext): readonly Offer[] =>
   context.servers
     .filter((node) => isOrphanedReplica(node, context))
     .toSorted((a, b) => b.keys - a.keys)
     .slice(0, MAX_REPAIR_CANDIDATES)
+    .filter((node) => node.keys > 0 || !hasStaleSuspicion(node, context))
     .flatMap((node) => [...clusterPromotionOffers(node, context), ...unlockOffers(node, context)])
     .slice(0, 1);
 

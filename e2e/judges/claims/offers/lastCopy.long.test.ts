@@ -104,6 +104,15 @@ test.each([
   expect(simulation.survey().nodes.find((node) => node.name === name)?.linkUp).toBe(true);
 });
 
+test('an empty replica of a lost master is not promoted while it still suspects masters after a heal', () => {
+  const healed =
+    'cluster masters=5 replicas=1 cluster-node-timeout=3000 rate=20 save=no seed=7; run until=1s; kill n5; restart n5 disk=no; run until=10s; cut n1 n4 n8 n9 n10 | n2 n3 n5 n6 n7 w1; run until=33s; heal';
+  const suggestedAfter = (time: string) =>
+    rankOffers(contextOf(screenAfter(`${healed}; run for=${time}`).run.simulation), null).map(textOf);
+  expect(suggestedAfter('20ms').join()).not.toContain('Make n10 the master');
+  expect(suggestedAfter('10s').join()).toContain('Make n10 the master');
+});
+
 test('the judge rejects a heal that lets a replica copy an empty master', () => {
   const heal = made('healAll', {}, actionOf('heal'));
   expect(whyDestructive(screenAfter(`${pair}; cut n1 | n2; ${emptied}`), heal)).toContain('it destroys');
