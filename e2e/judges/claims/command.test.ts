@@ -168,6 +168,20 @@ test('after a failover, the line says that the client first tried the dead maste
   );
 });
 
+test('the line names the server that the client tried first only if no other one has failed', () => {
+  const moved = [
+    'cluster masters=5 replicas=0 cluster-node-timeout=2000 rate=5 keys=100 reads=50% seed=270104015',
+    'at 500ms client c1 SET user:1 v0; run until=1728.512ms',
+    'kill n2; kill n1; restart n1 port=7200; restart n2 port=7201',
+    ...[3, 4, 5].map((n) => `kill n${n}; restart n${n} port=${7199 + n}`),
+    'at 2345.005ms client c2 MSET {user:1}b 1 user:1 v1; at 3036.018ms kill n2',
+    'run until=8220.512ms; client c1 SET user:1 v2',
+  ].join('; ');
+  expect(sentenceAfter(moved, 'user:1')).not.toContain('tried');
+  const failover = `${busy}; client c1 SET bar 1; run for=1s; kill n1; run for=4s; client c1 GET bar`;
+  expect(sentenceAfter(failover, undefined, '1s')).toContain('The client first tried n1');
+});
+
 test('a replica that has missed an EXPIRE is not said to have a copy', () => {
   const expire = 'run for=0.1s; client c1 EXPIRE s 600';
   const written = `${pair}; client c1 SET s ann EX 20; run for=0.1s`;

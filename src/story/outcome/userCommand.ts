@@ -1,5 +1,6 @@
 // Collects from the notes what has happened to a command of the user: its redirect, its reply, or that its
 // client gave up. Pure.
+import { isProcessOrLinkLoss } from '../../engine/actions/notes';
 import { splitText } from '../../runs/transcript/words';
 import { guessFirstKey } from '../key/firstKey';
 import { withTerminalCommands } from '../key/terminalCommands';
@@ -62,6 +63,10 @@ function unansweredLine(note: Note, facts: RunFacts): UserCommand | null {
 
 const isEnd = ({ type }: Note): boolean => type === 'reply' || type === 'gaveUp';
 
+/** Returns the server that a client has failed to reach, if the note records such a failure. */
+const failedServerOf = (note: Note): string | undefined =>
+  note.type === 'clientRefused' || note.type === 'clientTimeout' ? note.to : undefined;
+
 /**
  * Returns the server that the command's client failed to reach, if that failure was the first thing to happen
  * after the command was sent.
@@ -72,12 +77,17 @@ function unreachedServer(
   { notes }: RunFacts,
 ): string | undefined {
   const next = notes.find((each) => each.n > n && each.process === process);
-  if (next?.type !== 'clientRefused' && next?.type !== 'clientTimeout') return undefined;
+  const server = next && failedServerOf(next);
+  if (!next || server === undefined) return undefined;
+  // The page gets no note of a repeated failure, so the client may have tried another failing server first.
+  const fault = notes.findLast((each) => each.n < n && isProcessOrLinkLoss(each))?.n ?? 0;
+  if (notes.some((each) => each.n > fault && each.n < next.n && (failedServerOf(each) ?? server) !== server))
+    return undefined;
   // While an earlier command is under way, the failure may be its own.
   const earlier = notes.findLast((each) => each.n < n && each.type === 'command' && each.process === process);
   if (earlier && !notes.some((each) => each.n < n && isEnd(each) && each.causes.includes(earlier.n)))
     return undefined;
-  return next.n <= (effects[0]?.n ?? Infinity) ? next.to : undefined;
+  return next.n <= (effects[0]?.n ?? Infinity) ? server : undefined;
 }
 
 /** Returns what has happened so far to the command of a `command` or `typed` note. Null if it has none. */
