@@ -164,6 +164,13 @@ export function keyNewsOf(view: KeyView, notes: readonly Note[], format: ValueFo
   };
 }
 
+/**
+ * Whether the `KeyNews` only states the key's current value. As a headline, it would read as the reply to an
+ * older command.
+ */
+export const isMereValue = (news: KeyNews): boolean =>
+  ['set', 'holds', 'absent'].includes(news.type) && !('lacked' in news);
+
 /** Returns the instant (µs) at which the key last expired or was evicted, or -1. */
 export const keyRemovedAt = ({ fates }: KeyView): number =>
   fates.findLast(({ type }) => type === 'expired' || type === 'evicted')?.at ?? -1;

@@ -2,6 +2,7 @@
 // that the service goes on. Pure.
 import type { Catalogue } from '../../i18n';
 import type { ChapterSummary } from '../../i18n/chapters';
+import type { KeyView } from '../../worker/key/keyView';
 import { chapterText } from '../chapters/text';
 import { headlineTraitsOf } from '../headline/headline';
 import type { Headline } from '../headline/headline';
@@ -25,7 +26,7 @@ export interface GeneralOutcome extends OutcomeBase {
 const AFTERMATH_US = 1_000_000;
 
 /** Whether the situation already describes what the action has done. */
-function isDescribedBySituation(note: Note, facts: RunFacts): boolean {
+function isDescribedBySituation(note: Note, facts: RunFacts, keyView: KeyView | null): boolean {
   const { phase } = headlineTraitsOf(facts);
   switch (note.type) {
     case 'chaosChanged':
@@ -33,7 +34,7 @@ function isDescribedBySituation(note: Note, facts: RunFacts): boolean {
       return false;
     case 'workloadChanged':
     case 'cpuChanged':
-      return isLoadDescribed(note, facts);
+      return isLoadDescribed(note, facts, keyView);
     case 'added':
       return isAllServed(facts) || facts.run.config.lab === true;
     case 'linkChanged':
@@ -43,8 +44,8 @@ function isDescribedBySituation(note: Note, facts: RunFacts): boolean {
   }
 }
 
-export const findGeneralOutcome: OutcomeFinder<GeneralOutcome> = ({ note }, facts) => {
-  if (isDescribedBySituation(note, facts)) return null;
+export const findGeneralOutcome: OutcomeFinder<GeneralOutcome> = ({ note }, facts, keyView) => {
+  if (isDescribedBySituation(note, facts, keyView)) return null;
   if (note.type !== 'diskStalled' && note.type !== 'added') return { kind: 'general', note };
   const stall = note.type === 'diskStalled' ? note.stall : 0;
   return { kind: 'general', note, through: { n: note.n, at: note.at + stall + AFTERMATH_US } };

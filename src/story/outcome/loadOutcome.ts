@@ -3,11 +3,14 @@
 import { ALL_SERVERS } from '../../engine/names';
 import type { Catalogue } from '../../i18n';
 import type { MasterDemand, MemoryUse } from '../../i18n/actionOutcomes';
+import type { KeyView } from '../../worker/key/keyView';
 import { remedyAttemptOf } from '../chapters/remedies';
+import { headlineTraitsOf } from '../headline/headline';
 import type { Headline } from '../headline/headline';
+import { isMereValue, keyHeadlineOf } from '../headline/keyNews';
 import { isStrained } from '../headline/situations/load';
 import { nodesSubject } from '../headline/subjects/shared';
-import { keyText } from '../key/text';
+import { keyText, valueText } from '../key/text';
 import { demandOnMasters, memoryUseOf } from '../state/demand';
 import { latestNoteOfType } from '../state/facts';
 import type { RunFacts } from '../state/facts';
@@ -65,23 +68,33 @@ function loadChangeOf(note: Note, { notes, run, hotKey }: RunFacts): LoadChange 
   return { change: rate < before ? 'less' : 'more', amount: rate };
 }
 
+/**
+ * Whether the headline says who shares the load. It does so in a calm world with a connection pool, unless
+ * news of the followed key replaces it.
+ */
+function isSharingDescribed(facts: RunFacts, keyView: KeyView | null): boolean {
+  if (!hasConnectionPool(facts.run.config) || headlineTraitsOf(facts).phase !== 'calm') return false;
+  const keyHeadline = keyView && keyHeadlineOf(keyView, facts, (value) => valueText(value));
+  return !keyHeadline || isMereValue(keyHeadline.news);
+}
+
 /** Whether the situation tells more about reads from replicas: who shares the load, or a stale read. */
-const isReadingDescribed = (note: Note, { notes, run, justFrom }: RunFacts): boolean =>
-  hasConnectionPool(run.config) ||
-  (latestNoteOfType(notes, 'staleRead')?.n ?? 0) >= Math.max(note.n, justFrom);
+const isReadingDescribed = (note: Note, facts: RunFacts, keyView: KeyView | null): boolean =>
+  isSharingDescribed(facts, keyView) ||
+  (latestNoteOfType(facts.notes, 'staleRead')?.n ?? 0) >= Math.max(note.n, facts.justFrom);
 
 /**
  * Whether the headline should describe the situation, such as an overload that goes on, instead of this
  * change of load.
  */
-export const isLoadDescribed = (note: Note, facts: RunFacts): boolean =>
+export const isLoadDescribed = (note: Note, facts: RunFacts, keyView: KeyView | null): boolean =>
   isStrained(facts) ||
   (note.type === 'workloadChanged' &&
     (note.readFrom ?? 'master') !== 'master' &&
-    isReadingDescribed(note, facts));
+    isReadingDescribed(note, facts, keyView));
 
-export const findLoadOutcome: OutcomeFinder<LoadOutcome> = ({ note }, facts) => {
-  const change = isLoadDescribed(note, facts) ? null : loadChangeOf(note, facts);
+export const findLoadOutcome: OutcomeFinder<LoadOutcome> = ({ note }, facts, keyView) => {
+  const change = isLoadDescribed(note, facts, keyView) ? null : loadChangeOf(note, facts);
   if (!change) return null;
   const demands = demandOnMasters(facts.nodes, facts);
   const demand =

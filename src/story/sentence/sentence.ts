@@ -17,7 +17,7 @@ import type { RunFacts } from '../state/facts';
 import { isAllServed } from '../state/run';
 import { keyPlacesAfterGrowth } from '../headline/growth';
 import { hasUrgentHeadline, headlineOf, headlineTraitsOf } from '../headline/headline';
-import { keyHeadlineOf, keyNewsSentence } from '../headline/keyNews';
+import { isMereValue, keyHeadlineOf, keyNewsSentence } from '../headline/keyNews';
 import { withDataLossAsHeadline } from '../headline/lossFirst';
 import { lostKeysHeadline } from '../headline/lostKeys';
 import { isStrained } from '../headline/situations/load';
@@ -150,13 +150,6 @@ function situationSentence(
   // A compared world may show no line, so lost data must be in its headline.
   return isCompared ? withDataLossAsHeadline(facts, describe, words) : describe(facts);
 }
-
-/**
- * Whether the `KeyNews` only states the key's current value. As a headline, it would read as the reply to an
- * older command.
- */
-const isMereValue = (news: KeyNews): boolean =>
-  ['set', 'holds', 'absent'].includes(news.type) && !('lacked' in news);
 
 /** Whether the latest event is the promotion of a master that lacks what the user's last command wrote. */
 function isPromotedWithoutWrite(news: KeyNews, { write }: KeyView, { notes }: RunFacts): boolean {

@@ -59,6 +59,7 @@ const ownKeys = ['name Ada', 'pet cat', 'b 1']
   .map((pair) => `client c1 SET ${pair}; run for=0.1s`)
   .join('; ');
 const cluster = `cluster replicas=1 rate=100 seed=7; run for=1s; ${ownKeys}`;
+const pooled = `replication replicas=1 rate=20 connections=4 seed=7; run for=1s; ${ownKeys}`;
 const atomic = `cluster replicas=0 version=redis-8.8 rate=5 seed=7; run for=1s; ${ownKeys}`;
 const grown = `${atomic}; add; operator scale-out n4; run for=6s`;
 const watched = 'sentinel replicas=2 rate=20 seed=7; run for=1s';
@@ -126,6 +127,12 @@ test.each([
   [`${alone}; cpu n1 command-time=5ms`, 'n1 can now answer 200 requests a second / n1 gets about 30'],
   [`${alone}; workload rate=140; run for=6s; cpu n1 command-time=5ms; run for=8s`, 'n1 keeps up again /'],
   [`${cluster}; workload read-from=any`, 'Clients now read from replicas, too /'],
+  [`${pooled}; workload read-from=any`, 'n1 and a replica share the load /'],
+  [`${pooled}; add; run for=1s; workload read-from=any`, 'now read from replicas, too /'],
+  [
+    `${pooled}; client c1 SET b 2 PX 100; run for=1s; workload read-from=any`,
+    'now read from replicas, too /',
+  ],
   [`${alone}; workload value-size=8192`, 'values of 8 kB / No master has a memory limit.'],
   [`${cluster}; chaos rate=1`, 'Random faults are on /'],
   [`${cluster}; disk n4 stall=1s; run for=2s`, 'You stalled the disk of n4 for 1.0 s / All keys are served.'],
