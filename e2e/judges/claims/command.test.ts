@@ -161,7 +161,7 @@ test.each([
 test('after a failover, the line says that the client first tried the dead master', () => {
   const failover = `${busy}; client c1 SET bar 1; run for=1s; kill n1; run for=4s`;
   expect(sentenceAfter(`${failover}; client c1 GET bar`, 'bar', '1s')).toMatch(
-    /^Your key "bar" survived \/ n4 is its master now.*The client first tried n1, but could not reach it\./,
+    /^Your key "bar" survived \/ n4 is its master now.*The client first tried n1, but could not reach it\.$/,
   );
   expect(sentenceAfter(`${failover}; client c1 GET bar; run for=1s; client c1 GET bar`, 'bar')).not.toContain(
     'tried',

@@ -89,11 +89,11 @@ export function describeCommandOutcome(
   const redirectLine = redirect && reason !== 'redirected' && commands.redirect(redirect);
   // A quoted reply has no full stop, so it comes last.
   const endsWithReply = reply !== '' && sentence.line.endsWith(reply);
-  // With the news of the key and a redirect, a third sentence would not fit on a phone.
-  const hasRoom = reason !== 'followedKey' || !redirectLine;
+  // A third sentence would not fit on a phone. The picture shows the redirect, but not the failed attempt.
+  const hasRoomForRedirect = reason !== 'followedKey' || unreached === null;
   const notes = sentences(
-    unreached !== null && hasRoom && commands.unreached(unreached),
-    redirectLine,
+    unreached !== null && commands.unreached(unreached),
+    hasRoomForRedirect && redirectLine,
     isRetrying && commands.retrying,
   );
   const line = endsWithReply
