@@ -113,6 +113,9 @@ test('the editor gives its terms to the preview, the exports and the draft', asy
     .getByRole('dialog')
     .getByRole('button', { name: /^Failover/ })
     .click();
-  await expect(page.getByRole('textbox', { name: 'Transcript' })).toContainText('kill n1');
+  await expect(page.getByRole('textbox', { name: 'Transcript' })).toContainText('A primary dies');
   expect(await codeOf(page, 'Code block')).toMatch(/^```hashslot .*terms=primary/);
+  await button(page, 'Text').click();
+  await page.getByLabel('Say “primary” instead of “master”').uncheck();
+  await expect(page.getByRole('textbox', { name: 'Transcript' })).toContainText('A master dies');
 });

@@ -9,6 +9,7 @@ import { draftName } from './draft';
 import { MAX_DRAFTS, createSavedDraft } from './draftStorage';
 import type { SavedDraft } from './draftStorage';
 import { drafts, useEditorTexts } from './editorContext';
+import { exampleLineRewriter } from './exampleTerms';
 
 const BLANK_DRAFT = { text: 'cluster masters=3 replicas=1\n', options: { bare: 'yes' } };
 
@@ -19,8 +20,11 @@ const BLANK_DRAFT = { text: 'cluster masters=3 replicas=1\n', options: { bare: '
 const MAX_TOOLTIP_LENGTH = 600;
 
 /** Returns a new draft with the writer's terminology, which outlasts the choice of an example. */
-const withTerms = (draft: SavedDraft, terms: string | undefined): SavedDraft =>
-  terms ? createSavedDraft({ text: draft.text, options: { ...draft.options, terms } }) : draft;
+function withTerms(draft: SavedDraft, terms: string | undefined): SavedDraft {
+  if (!terms) return draft;
+  const text = draft.text.split('\n').map(exampleLineRewriter(terms)).join('\n');
+  return createSavedDraft({ text, options: { ...draft.options, terms } });
+}
 
 interface Props {
   /** The `terms` option of the open draft. */

@@ -11,6 +11,7 @@ import { instantOfLine, lineOfMark } from './compile';
 import type { CompiledTranscript } from './compile';
 import type { Draft } from './draft';
 import type { EditKind, SavedDraft } from './draftStorage';
+import { exampleLineRewriter } from './exampleTerms';
 import { LineHelp } from './LineHelp';
 import { explainMistake, slotsWithoutMaster } from './mistakes';
 import { SITE_URL, useEditorTexts } from './editorContext';
@@ -135,9 +136,10 @@ export function Workspace({ draft, onDraft, onPaste, onTidied }: Props) {
           isPending={text !== draft.text}
           outdated={mistake && texts.outdated(mistake.line)}
           site={SITE_URL}
-          onChange={(change) =>
-            onDraft((old) => ({ options: withOptionsChange(old.options, change) }), 'edited')
-          }
+          onChange={(change) => {
+            onDraft((old) => ({ options: withOptionsChange(old.options, change) }), 'edited');
+            if ('terms' in change) field.current?.rewriteLines(exampleLineRewriter(change['terms']));
+          }}
           onSeek={seek}
         />
       )}

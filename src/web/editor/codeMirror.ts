@@ -65,6 +65,8 @@ export interface TextField {
   underline(problems: readonly EditorProblem[]): void;
   /** Moves the cursor to a line and a column, both counted from 1. The default is the end of the line. */
   goTo(line: number, column?: number): void;
+  /** Replaces each line with the result of `rewrite`, as one edit that can be undone. */
+  rewriteLines(rewrite: (line: string) => string): void;
   focus(): void;
   destroy(): void;
 }
@@ -208,6 +210,13 @@ export function createTextField(host: HTMLElement, options: TextFieldOptions): T
       const { scrollDOM } = view;
       const lowest = bottom + 2 * view.documentPadding.top - scrollDOM.clientHeight;
       scrollDOM.scrollTop = Math.min(top, Math.max(lowest, scrollDOM.scrollTop));
+    },
+    rewriteLines(rewrite) {
+      const { doc } = view.state;
+      const changes = Array.from({ length: doc.lines }, (_, index) => doc.line(index + 1)).flatMap(
+        ({ from, to, text }) => (rewrite(text) === text ? [] : { from, to, insert: rewrite(text) }),
+      );
+      view.dispatch({ changes });
     },
     focus: () => view.focus(),
     destroy: () => view.destroy(),

@@ -1,0 +1,45 @@
+// Puts the headlines of the gallery's examples into the writer's terminology.
+// Boundary: only lines that an example has letter for letter are changed, so a writer's own text stays.
+import { roleNoun as english } from '../../i18n/en/roleNoun';
+import { roleNoun as korean } from '../../i18n/ko/roleNoun';
+import { withTerminology } from '../../i18n/terminology';
+import { languageCodes } from '../../runs/share/languages';
+import { exampleNames, readExample } from '../gallery/examples';
+
+const roleNouns = (): string[] => [
+  english.masters,
+  english.Masters,
+  english.master,
+  english.Master,
+  korean.master,
+];
+
+function withPrimary(markLine: string): string {
+  const primaries = withTerminology('primary', roleNouns);
+  return markLine.replace(/".*"/, (headline) =>
+    withTerminology('master', roleNouns).reduce(
+      (text, noun, index) => text.replaceAll(noun, primaries[index] ?? noun),
+      headline,
+    ),
+  );
+}
+
+const exampleMarkLines = (): string[] =>
+  exampleNames
+    .flatMap((name) =>
+      languageCodes.flatMap((language) => readExample(name, language).transcript.split('\n')),
+    )
+    .filter((line) => line.startsWith('mark '));
+
+/**
+ * Returns a function that rewrites one line of a transcript for the option `terms`. It changes the `mark`
+ * lines of the examples, in either direction, and returns any other line as it is.
+ */
+export function exampleLineRewriter(terms: string | null | undefined): (line: string) => string {
+  const replacements = new Map(
+    exampleMarkLines().map((line) =>
+      terms === 'primary' ? [line, withPrimary(line)] : [withPrimary(line), line],
+    ),
+  );
+  return (line) => replacements.get(line) ?? line;
+}
