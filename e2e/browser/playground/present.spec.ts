@@ -95,8 +95,13 @@ test('the page opens as a slide by address or key; a clicker goes from event to 
 
   await page.keyboard.press('b');
   await expect(page.locator('.blank')).toBeVisible();
-  await page.keyboard.press('.');
+  await page.keyboard.press('b');
   await expect(page.locator('.blank')).toHaveCount(0);
+  await page.keyboard.press('.');
+  await expect(page.locator('.blank')).toBeVisible();
+  await page.keyboard.press('PageUp'); // brings the picture back, and takes no step
+  await expect(page.locator('.blank')).toHaveCount(0);
+  await expect(page.locator('.sentence')).toContainText('vote has arrived');
   await page.keyboard.press('Escape');
   await expect(page.locator('.header')).toBeVisible();
   await page.keyboard.press('p');

@@ -33,7 +33,7 @@ export const reading: ReadingTexts = {
     ['f', 'full screen'],
     [
       'p',
-      'present: Page Down plays to the next result or lesson step; Page Up goes back; b blanks the screen',
+      'present: Page Down plays to the next result or lesson step; Page Up goes back; b or . blanks the screen',
     ],
     ['Tab, arrows', 'from node to node; Enter selects'],
     ['Esc', 'close, or clear the selection'],

@@ -6,6 +6,22 @@ import { isShortcutAllowed } from '../../ui/shortcuts';
 import { useWords } from '../../ui/words';
 import { PresentBar } from './PresentBar';
 
+/** While the screen is blank, Page Down and Page Up only bring it back, so that no step passes unseen. */
+function useUnblankOnPaging(isBlank: boolean, unblank: () => void): void {
+  useEffect(() => {
+    if (!isBlank) return;
+    const onKey = (event: KeyboardEvent) => {
+      if (event.key !== 'PageDown' && event.key !== 'PageUp') return;
+      event.preventDefault();
+      event.stopPropagation();
+      unblank();
+    };
+    // The window's listeners come before those of the document, where the clicker listens.
+    addEventListener('keydown', onKey, { capture: true });
+    return () => removeEventListener('keydown', onKey, { capture: true });
+  }, [isBlank, unblank]);
+}
+
 export function Present() {
   const { labels } = useWords();
   const on = useStore((state) => state.presenting);
@@ -31,6 +47,7 @@ export function Present() {
     document.addEventListener('keydown', onKey, { capture: true });
     return () => document.removeEventListener('keydown', onKey, { capture: true });
   }, [on]);
+  useUnblankOnPaging(blank, () => setBlank(false));
   if (!on) return null;
   return (
     <>
