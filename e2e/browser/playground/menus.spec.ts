@@ -110,6 +110,14 @@ test('a subscription continues in the terminal, and gets what the field publishe
   await expect(page.locator('.terminal')).toContainText('"hi"');
 });
 
+test('reports from the field are shown whole, in one terminal window', async ({ page }) => {
+  await openPage(page);
+  await type(page, 'CLUSTER NODES');
+  await expect(page.locator('.terminal')).toContainText('10923-16383');
+  await type(page, 'cluster info');
+  await expect(page.locator('.terminal')).toContainText(/10923-16383.*cluster_known_nodes:6/s);
+});
+
 test('a transaction from the field stays on one connection', async ({ page }) => {
   await openPage(page, '?scenario=alone&speed=1');
   for (const [line, reply] of [

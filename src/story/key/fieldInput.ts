@@ -31,6 +31,10 @@ const straightQuoted = /"(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])*'/g;
 export const isShellLine = (line: string): boolean =>
   /^\s*(?:redis|valkey)-(?:cli|benchmark)(?:\s|$)/.test(line);
 
+/** Whether the line asks for a report of many lines, which only a terminal has room for. */
+export const isReportLine = (line: string): boolean =>
+  /^\s*(?:info|cluster\s+(?:info|nodes|shards|slots))(?:\s|$)/i.test(line);
+
 type CommandInfoQuery = Extract<Question, { readonly kind: 'command' }>;
 
 /** Builds the query that looks a line up in the engine's command table, which the page does not load. */

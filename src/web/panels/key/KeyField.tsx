@@ -8,6 +8,7 @@ import {
   draftKeysOf,
   draftCommandInfoQuery,
   commandInfoQuery,
+  isReportLine,
   parseFieldInput,
 } from '../../../story/key/fieldInput';
 import type { FieldInput } from '../../../story/key/fieldInput';
@@ -77,17 +78,18 @@ export function KeyField({ hasTerminal = false }: { readonly hasTerminal?: boole
     const typed = redirectIfInTransaction(parseFieldInput(line, answer));
     setSubmitted({ line, typed });
     if (typed.type === 'quotes' || typed.type === 'curlyQuotes') return reportUnsentLine(typed.type);
-    if (typed.type === 'key')
+    const isReport = typed.type === 'command' && isReportLine(line);
+    if (hasTerminal && (isReport || typed.type === 'needsTerminal')) {
+      setSubmitted(null);
+      continueInTerminal({ line });
+    } else if (typed.type === 'key')
       controls.readKey(typed.key, (argv) =>
         setSubmitted((now) =>
           now?.typed === typed ? { line, typed: { ...typed, type: 'command', argv } } : now,
         ),
       );
     else if (typed.type === 'command') followAndSend(typed);
-    else if (typed.type === 'needsTerminal' && hasTerminal) {
-      setSubmitted(null);
-      continueInTerminal({ line });
-    } else return;
+    else return;
     setLine((now) => (now.startsWith(line) ? now.slice(line.length) : now)); // keep what was typed meanwhile
   }
 

@@ -3,7 +3,7 @@
 import { openingLine } from '../../../runs/rediscli';
 import { useEffect } from 'react';
 import { toBytes } from '../../../runs/transcript/bytes';
-import { commandInfoQuery, isShellLine, parseFieldInput } from '../../../story/key/fieldInput';
+import { commandInfoQuery, isReportLine, isShellLine, parseFieldInput } from '../../../story/key/fieldInput';
 import { controls, front, useStore } from '../../store';
 import { fieldTransaction, useFieldWindow, useTerminalRequest } from '../../store/terminalRequest';
 import { defaultTerminalTarget } from './windows';
@@ -20,6 +20,19 @@ export async function followKeyOf(line: string): Promise<void> {
   if (typed?.type === 'command' && typed.key !== null) controls.followKey(typed.key);
 }
 
+/** Returns the window that was opened with `opening`, and has since been used only for reports. */
+function findReportWindow(opening: string): string | undefined {
+  const past = controls.pastActions(front);
+  const isOnlyForReports = (id: string): boolean =>
+    past
+      .filter((action) => 'id' in action && action.id === id)
+      .slice(1)
+      .every((action) => action.type === 'type' && isReportLine(action.line));
+  return past
+    .flatMap((action) => (action.type === 'type' && action.line === opening ? action.id : []))
+    .findLast(isOnlyForReports);
+}
+
 interface WindowControls {
   choose(window: string): void;
   /** Records that redis-cli has been started in the window. */
@@ -30,7 +43,7 @@ interface WindowControls {
 /**
  * Handles requests to show a client's terminal window, or to run a line from the stage's command field. Such
  * a line needs a connection of its own, as BLPOP and SUBSCRIBE do, so each gets a new window. The lines of an
- * open transaction stay in one window.
+ * open transaction stay in one window, and so do the reports of one server.
  */
 export function useTerminalRequests(windows: WindowControls): void {
   const request = useTerminalRequest();
@@ -39,18 +52,27 @@ export function useTerminalRequests(windows: WindowControls): void {
     useTerminalRequest.setState(null, true);
     if ('client' in request) return windows.chooseClient(request.client);
     const isForShell = isShellLine(request.line);
+    const isReport = isReportLine(request.line);
     const transactionWindow = fieldTransaction(controls.pastActions(front)) && useFieldWindow.getState();
     if (transactionWindow && !isForShell) {
       controls.typeLine(transactionWindow, toBytes(request.line));
       return windows.choose(transactionWindow);
     }
-    const { run, nodes } = useStore.getState();
+    const { run, nodes, selection } = useStore.getState();
     const numbers = (run?.processes ?? []).map((each) => Number(/^t(\d+)$/.exec(each)?.[1] ?? 0));
     const name = `t${Math.max(0, ...numbers) + 1}`;
-    const server = nodes.find((node) => node.name === defaultTerminalTarget(nodes, null));
+    const server = nodes.find(
+      (node) => node.name === defaultTerminalTarget(nodes, isReport ? selection : null),
+    );
     if (!server) return;
+    const opening = openingLine(server, run?.config.deployment === 'cluster');
+    const reportWindow = isReport && findReportWindow(opening);
+    if (reportWindow) {
+      controls.typeLine(reportWindow, toBytes(request.line));
+      return windows.choose(reportWindow);
+    }
     if (!isForShell) {
-      controls.typeLine(name, openingLine(server, run?.config.deployment === 'cluster'));
+      controls.typeLine(name, opening);
       useFieldWindow.setState(name, true);
     }
     controls.typeLine(name, toBytes(request.line));
