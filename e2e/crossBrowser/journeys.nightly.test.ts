@@ -9,7 +9,7 @@ import { blogPost } from '../browser/figures/blogPost';
 import * as inPage from './inPage';
 import { browsers, launch, whyMissing } from './launch';
 import { expectScriptedHash } from './scriptedRun';
-import { dist, serveSite } from './site';
+import { dist, serveHostPage, serveSite } from './site';
 import { keys, patience } from './webdriver';
 import type { Session } from './webdriver';
 
@@ -234,18 +234,9 @@ describe.for(browsers)('$name', { timeout: 3 * patience.timeout }, (browser) => 
   });
 
   test('a figure on another origin loads the parts of its run into its worker', async () => {
-    const other = await serveSite();
-    onTestFinished(() => other.close());
-    await page.goto('about:blank'); // our own pages allow no frame of another origin
-    await page.evaluate((address: string) => {
-      const frame = Object.assign(document.createElement('iframe'), {
-        src: address,
-        width: 800,
-        height: 600,
-      });
-      document.body.replaceChildren(frame);
-      return new Promise((resolve) => frame.addEventListener('load', () => resolve(null)));
-    }, `${other.url}embed.html?scenario=sentinel&speed=10`);
+    const host = await serveHostPage(`${site.url}embed.html?scenario=sentinel&speed=10`);
+    onTestFinished(host.close);
+    await page.goto(host.url);
     await page.send('/frame', { id: await page.find('iframe') });
     await page.find('[data-node=s1]');
     const files = await page.evaluate(() => performance.getEntriesByType('resource').map(({ name }) => name));

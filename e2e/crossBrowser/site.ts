@@ -31,3 +31,15 @@ export async function serveSite() {
   };
   return site;
 }
+
+/** Serves a page that shows `address` in an iframe, from an origin of its own and without a security policy. */
+export async function serveHostPage(address: string) {
+  const html = `<!doctype html><iframe src="${address.replaceAll('&', '&amp;')}" width="800" height="600"></iframe>`;
+  const server = createServer((_, response) =>
+    response.writeHead(200, { 'content-type': 'text/html' }).end(html),
+  );
+  return {
+    url: `http://127.0.0.1:${await listen(server)}/`,
+    close: () => server.close().closeAllConnections(),
+  };
+}
