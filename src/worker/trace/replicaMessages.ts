@@ -77,7 +77,7 @@ export function linkCountedReplicas(links: ReplicaLinks, reply: RecordedMessage,
   const firsts = [...(links.get(reply.from)?.values() ?? [])]
     .toSorted((a, b) => b.heardOrder - a.heardOrder)
     .flatMap(({ acknowledgements }) => acknowledgements.find((each) => offsetOf(each, kind) >= offset) ?? []);
-  for (const acknowledgement of firsts.slice(0, Number(count.value))) link(reply, acknowledgement);
+  for (const acknowledgement of firsts.slice(0, count.value)) link(reply, acknowledgement);
 }
 
 /**
