@@ -6,11 +6,12 @@ import type { Headline } from '../headline/headline';
 import { keyNewsOf, keyNewsSentence } from '../headline/keyNews';
 import { serverOwnsSlot } from '../headline/situations/nodes';
 import type { Tone } from '../headline/situations/tone';
-import { requestSubject } from '../headline/subjects/shared';
+import { nodesSubject, requestSubject } from '../headline/subjects/shared';
 import type { SentenceWithSubject } from '../headline/subjects/shared';
 import type { Subject } from '../headline/subjects/subject';
 import { valueFormatterFor } from '../key/text';
 import type { RunFacts } from '../state/facts';
+import { isAllServed } from '../state/run';
 import type { CommandOutcome } from './commandOutcome';
 import type { FollowedKeyOptions } from './shapes';
 
@@ -33,7 +34,9 @@ function subjectOf({ node, reason, redirect, placement, slots }: CommandOutcome,
     slots.some((slot) => serverOwnsSlot(server, slot) || server.relations.importing.includes(slot)),
   );
   const names = holders.map(({ name }) => name);
-  return requestSubject(node || null, placement?.owner, names, redirect?.by);
+  // While all is served, a command waits only for a moment, and may not have left its client yet.
+  const mayBeUnsent = reason === 'waiting' && !redirect && isAllServed(facts);
+  return (mayBeUnsent ? nodesSubject : requestSubject)(node || null, placement?.owner, names, redirect?.by);
 }
 
 /**
