@@ -225,12 +225,17 @@ const headlinesIn = (marks: Landmarks) =>
     return stage?.checkVisibility() ? { headline, stage } : [];
   });
 
+/** Whether the element has a size. A path of one dot has none, but its round line cap is painted. */
+function hasExtent(element: Element): boolean {
+  const { width, height } = element.getBoundingClientRect();
+  return width + height > 0 || (element.matches('.hs-requests') && Boolean(element.getAttribute('d')));
+}
+
 /** An SVG group counts as visible even if all that it contains is hidden. */
 const isPainted = (element: Element): boolean =>
   element instanceof SVGGElement
     ? [...element.children].some(isPainted)
-    : element.checkVisibility({ opacityProperty: true, visibilityProperty: true }) &&
-      element.getBoundingClientRect().width + element.getBoundingClientRect().height > 0;
+    : element.checkVisibility({ opacityProperty: true, visibilityProperty: true }) && hasExtent(element);
 
 const missingSigns = (marks: Landmarks): string[] =>
   headlinesIn(marks).flatMap(({ headline, stage }) =>
