@@ -63,6 +63,8 @@ export interface FlowTexts {
   readonly noClients: readonly string[];
   /** The label of the remaining servers, which share one row. */
   others(count: number, areMasters: boolean): string;
+  /** The same label for a narrow stage, without the count. */
+  readonly othersBriefly: string;
   /** Says that a server in a shared row has sent a failure report, for which the row has no lane. */
   report(from: string, about: string): string;
   /** Names the zones of the servers that share a row, which is in no zone's box. */

@@ -73,6 +73,7 @@ export const flow: FlowTexts = {
     areMasters
       ? count(others, `other ${roleNoun.master}`, `other ${roleNoun.masters}`)
       : count(others, 'other server', 'other servers'),
+  othersBriefly: 'others',
   report: (from, about) => `${from} reports ${about} as down`,
   inZones: (zones) => `in ${zones.length > 1 ? 'zones' : 'zone'} ${zones.join(', ')}`,
   shown: (shown) => `${number(shown)} shown`,

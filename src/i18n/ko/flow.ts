@@ -62,6 +62,7 @@ export const flow: FlowTexts = {
   outside: '클러스터 밖',
   noClients: ['클라이언트', '없음'],
   others: (others, areMasters) => `다른 ${areMasters ? roleNoun.master : '서버'} ${number(others)}대`,
+  othersBriefly: '나머지',
   report: (from, about) => `${from}: ${about} 장애 보고`,
   inZones: (zones) => `존 ${zones.join(', ')}에 있음`,
   shown: (shown) => `${number(shown)}대만 표시`,

@@ -18,12 +18,12 @@ function sharedRowLines({ names, label }: PlacedRow, request: FlowSceneRequest):
   const members = input.nodes.filter(({ name }) => names.includes(name));
   const { flow } = input.texts;
   const drawnCount = names.filter((name) => layout.seats.has(name)).length;
-  const title = flow.others(
-    names.length,
-    members.every(({ role }) => role === 'master'),
-  );
+  const areMasters = members.every(({ role }) => role === 'master');
+  const title = flow.others(names.length, areMasters);
   if (measure(title, 'strong', type.title) > label.right - label.left)
-    return drawnCount < names.length ? [{ text: `+${names.length - drawnCount}`, tone: 'ink' }] : [];
+    return drawnCount < names.length
+      ? [{ text: `+${names.length - drawnCount}`, tone: 'ink' }]
+      : [{ text: flow.othersBriefly, tone: 'quiet' }];
   const report = arrowMessagesIn(input, []).find(
     ({ kind, from, to }) => kind === 'report' && names.includes(from) && names.includes(to),
   );
@@ -51,8 +51,9 @@ export function sharedRowLabel(row: PlacedRow, request: FlowSceneRequest): FlowA
   const lines = sharedRowLines(row, request)
     .slice(0, layout.sizes.lines)
     .filter(
-      ({ text }, at) =>
-        (at === 0 ? measure(text, 'strong', type.title) : measure(text, 'plain', type.facts)) <= right - left,
+      ({ text, tone }) =>
+        (tone === 'ink' ? measure(text, 'strong', type.title) : measure(text, 'plain', type.facts)) <=
+        right - left,
     );
   const texts = lines.map(({ text, tone }, at): TextShape => {
     const [isStrong, size] = tone === 'ink' ? [true, type.title] : [false, type.facts];

@@ -71,7 +71,7 @@ export function placeClientBoxes(
       .filter(isServer)
       .filter(({ name }) => serverRows.some((row) => row.names[0] === name));
     const masters = writeTargets(servers, input).map(({ name }) => name);
-    const assumesClients = all.length === 0 && masters.length > 0;
+    const assumesClients = all.length === 0 && (masters.length > 0 || input.subject?.message === 'request');
     if (names.length === 0 && !assumesClients) return [];
     if (
       masters.length === 0 &&
