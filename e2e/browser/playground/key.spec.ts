@@ -42,7 +42,7 @@ test('the headline tells a refused command, and one without a key', async ({ pag
   await openPage(page, '?t=2s&autoplay=no');
   const field = page.getByRole('textbox', { name: 'Try a key or a command' });
   for (const [line, place, text] of [
-    ['FLUSHALL', '.headline', /^n6 refused the write: a replica is read-only$/],
+    ['CLUSTER FAILOVER', '.headline', /^n1 answered CLUSTER FAILOVER with an error$/],
     ['MSET owner 1 name 2', '.headline', /^CROSSSLOT: owner and name are in different slots$/],
     ['SET name "Ada L', '.headline', /^Your command was not sent$/],
     ['PING', '.headline', /^n\d answered PING$/],
