@@ -81,6 +81,21 @@ const worldOf = (lastGood: CompiledTranscript | null) => ({
   deployment: lastGood?.run.config.deployment,
 });
 
+/** Calls `goTo` once, after the first run, with the line where the figure ends. */
+function useInitialCursor(
+  lastGood: CompiledTranscript | null,
+  { options }: Draft,
+  goTo: (line: number) => unknown,
+): void {
+  const placeCursor = useEffectEvent(() => {
+    const { until } = options;
+    const line = lastGood && (until === undefined ? Infinity : lineOfMark(lastGood, until));
+    if (line) goTo(line);
+  });
+  const hasRun = lastGood !== null;
+  useEffect(() => void (hasRun && placeCursor()), [hasRun]);
+}
+
 export function Workspace({ draft, onDraft, onPaste, onTidied }: Props) {
   const texts = useEditorTexts();
   const { attempt, failure } = useRetry();
@@ -96,14 +111,7 @@ export function Workspace({ draft, onDraft, onPaste, onTidied }: Props) {
   const handlers = { onText, onPaste, onTidied, onCursor };
   const field = useTextField(host, { text: draft.text, texts, world, ...handlers }, problems);
 
-  // After the first run, the cursor moves to the line where the figure ends.
-  const placeCursor = useEffectEvent(() => {
-    const { until } = draft.options;
-    const line = lastGood && !cursor && (until === undefined ? Infinity : lineOfMark(lastGood, until));
-    if (line) field.current?.goTo(line);
-  });
-  const hasRun = lastGood !== null;
-  useEffect(() => void (hasRun && placeCursor()), [hasRun]);
+  useInitialCursor(lastGood, draft, (line) => !cursor && field.current?.goTo(line));
 
   function seek(instant: number, mark?: Mark): void {
     const line = lastGood && !mistake && lineOfMark(lastGood, mark?.name);
