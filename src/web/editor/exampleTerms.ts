@@ -1,5 +1,5 @@
 // Puts the headlines of the gallery's examples into the writer's terminology.
-// Boundary: only lines that an example has letter for letter are changed, so a writer's own text stays.
+// Boundary: only lines that exactly match an example are changed, so a writer's own text stays.
 import { roleNoun as english } from '../../i18n/en/roleNoun';
 import { roleNoun as korean } from '../../i18n/ko/roleNoun';
 import { withTerminology } from '../../i18n/terminology';

@@ -1,5 +1,5 @@
 // Present mode, which shows the page as a slide. Renders its toolbar and close button, and handles the keys B
-// (blank the screen), P and Escape (leave).
+// and full stop (blank the screen), P and Escape (leave).
 import { useEffect, useState } from 'react';
 import { controls, useStore } from '../../store';
 import { isShortcutAllowed } from '../../ui/shortcuts';
