@@ -8,7 +8,9 @@ import {
   openDetailsOf,
   openMore,
   openPage,
+  realClock,
   seriousViolations,
+  switchToFastClock,
   test,
 } from '../fixtures';
 
@@ -115,17 +117,22 @@ test('by keyboard: Enter opens, arrows move, Escape gives the node back, Enter d
   await expect(node(page, 'n2')).toBeFocused();
 });
 
-test('a screen reader reaches Kill with three tabs, and hears what the failover has cost', async ({
-  page,
-}) => {
-  await openPage(page, '?scenario=three-masters&seed=7');
-  await expect(page.locator('.first-stage')).toHaveCount(0);
-  for (let tabs = 0; tabs < 3; tabs++) await page.keyboard.press('Tab');
-  await expect(button(page, 'Kill n1')).toBeFocused();
-  await page.keyboard.press('Enter');
-  await expect(node(page, 'n1')).toHaveAttribute('data-countdown', 'silence');
-  await expect(page.locator('.announcer')).toContainText(/n4 is the new master\. .*\d s.* lost/, {
-    timeout: 30_000,
+test.describe('at the real pace', () => {
+  test.use(realClock);
+
+  test('a screen reader reaches Kill with three tabs, and hears what the failover has cost', async ({
+    page,
+  }) => {
+    await openPage(page, '?scenario=three-masters&seed=7');
+    await expect(page.locator('.first-stage')).toHaveCount(0);
+    for (let tabs = 0; tabs < 3; tabs++) await page.keyboard.press('Tab');
+    await expect(button(page, 'Kill n1')).toBeFocused();
+    await page.keyboard.press('Enter');
+    await expect(node(page, 'n1')).toHaveAttribute('data-countdown', 'silence');
+    await switchToFastClock(page);
+    await expect(page.locator('.announcer')).toContainText(/n4 is the new master\. .*\d s.* lost/, {
+      timeout: 30_000,
+    });
   });
 });
 

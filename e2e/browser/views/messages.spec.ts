@@ -31,6 +31,7 @@ function streamsWithCanvasDots(streams: Element[]): string[] {
     const lane = stream.querySelector<SVGPathElement>('.hs-request-lane');
     if (!pen || !lane?.getAttribute('d')) return false;
     const { x, y, width, height } = lane.getBBox();
+    if (width < 1 || height < 1) return false; // not laid out yet
     const { data } = pen.getImageData(x, y, width, height);
     const { fill } = getComputedStyle(lane);
     return data.some((_, at) => at % 4 === 0 && `rgb(${data.subarray(at, at + 3).join(', ')})` === fill);
