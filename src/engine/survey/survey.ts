@@ -64,7 +64,8 @@ import { placementOf } from '../world/zones';
 import type { ElectionView, Range, Segment, ServerView, Survey } from './view';
 import { withoutSlots } from './slotless/withoutSlots';
 import type { ServerAlone } from './slotless/withoutSlots';
-import { isOutOfMemory } from '../server/reports/memory';
+import { memoryLimitViewOf } from './load/memoryLimit';
+import type { MemoryLimitView } from './load/memoryLimit';
 import { inEffect } from '../availability/condition';
 import { withRelations } from './relations';
 import { withCountdowns } from './failover/countdowns';
@@ -175,8 +176,7 @@ type OwnView = Pick<
   | 'unmeasured'
   | 'linkUp'
   | 'refusesWrites'
-  | 'outOfMemory'
-  | 'maxmemoryPolicy'
+  | keyof MemoryLimitView
   | 'condition'
   | 'busyWith'
   | 'hotKey'
@@ -227,9 +227,7 @@ function ownView(run: RunState, seen: SeenServer, master: SeenServer | null, lea
     unmeasured: whyUnmeasured(run, seen, leaders),
     linkUp: replicaLink(server).up,
     refusesWrites: status === 'up' && isMaster && lacksReplicas(server),
-    ...(status === 'up' && isOutOfMemory(server)
-      ? { outOfMemory: true, maxmemoryPolicy: server.parameters['maxmemory-policy'] }
-      : { outOfMemory: false }),
+    ...memoryLimitViewOf(server, status === 'up'),
     condition: episode?.condition ?? null,
     busyWith: episode?.command ?? null,
     hotKey: episode?.condition === 'overloaded' ? hotKeyOf(run, processAtIndex(run, index)) : null,

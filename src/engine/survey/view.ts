@@ -91,6 +91,8 @@ export interface ServerView extends ProcessView {
   readonly outOfMemory?: boolean;
   /** Its maxmemory-policy, only while it is out of memory. */
   readonly maxmemoryPolicy?: string;
+  /** Whether it would be over maxmemory even without keys. Set only while it is out of memory. */
+  readonly isFullWhenEmpty?: boolean;
   /** Why it is slow or refuses requests. Null if it is well, or its process is not up. */
   readonly condition: ServerCondition | null;
   /** With the condition `busy`: the command in capitals, if a client has sent it. */

@@ -184,8 +184,13 @@ test('a script is ahead until its last action, unless the timeline has dropped t
 });
 
 describe('a master that is out of memory', () => {
-  const full = [1, say('n1', 'CONFIG SET maxmemory 1mb'), 3];
+  const full = [1, say('n1', 'CONFIG SET maxmemory 1600500'), 3]; // just above an empty node
   const scaleOut: Action[] = [{ type: 'add' }, { type: 'operate', argv: ['scale-out', 'n7'] }];
+
+  test('is offered no scale-out if even an empty server is over its limit', () => {
+    const state = stateAfter('three-masters', [1, say('n1', 'CONFIG SET maxmemory 1mb'), 3]);
+    expect(belowStory(state)).toEqual(['larger n1*', 'replay']);
+  });
 
   test('is offered no scale-out while a slot is open, since redis-cli would refuse', () => {
     expect(belowStory(stateAfter('three-masters', full))?.[0]).toBe('scaleOut n1*');
