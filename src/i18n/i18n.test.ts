@@ -1,6 +1,7 @@
 // Texts in both languages: correct particles, times as people read them, whole sentences.
 import { describe, expect, test } from 'vitest';
 import { differences, differing, replies } from '../../e2e/redis/recordings/summary.json';
+import { refusalText } from '../engine/actions/refusals';
 import type { Note } from '../engine/record';
 import type { ServerView } from '../engine/survey/view';
 import type { ShareRefusal } from '../runs/share/refusal';
@@ -138,6 +139,13 @@ describe('what is refused', () => {
   test('is said in the language of the page', () => {
     expect(english.trouble?.actionRefused(refusal)).toBe('n1 is dead');
     expect(korean.trouble.actionRefused(refusal)).toBe('n1은 종료된 상태입니다');
+  });
+
+  test('calls a named client by its name', () => {
+    const notNode = { ...refusal, why: 'notNode', about: 'c:web' } as const;
+    expect(refusalText(notNode)).toBe('web is not a node');
+    expect(english.trouble?.actionRefused(notNode)).toBe('web is not a node');
+    expect(korean.trouble.actionRefused(notNode)).toMatch(/^web/);
   });
 
   test('names the limit of servers that can become a cluster', () => {

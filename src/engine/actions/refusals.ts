@@ -1,5 +1,6 @@
 // Why an action was refused: the reason, the process or value that it is about, and an English text for the command line.
 // The page has its own texts in every language, so the worker sends only the reason.
+import { shownName } from '../names';
 
 export type RefusalReason =
   | 'unknown'
@@ -91,4 +92,4 @@ const words: Readonly<Record<RefusalReason, (about: string, allowed: string) => 
 };
 
 export const refusalText = ({ why, about, allowed = '' }: ActionRefusal): string =>
-  words[why](about, allowed);
+  words[why](shownName(about), allowed);

@@ -1,5 +1,6 @@
 // What went wrong, in English.
 import type { RefusalReason } from '../../engine/actions/refusals';
+import { shownName } from '../../engine/names';
 import type { TroubleTexts } from '../catalogue';
 import { roleNoun } from './roleNoun';
 
@@ -63,7 +64,7 @@ export const trouble: TroubleTexts = {
     silent: 'The simulation has not answered for a minute. It may still be computing.',
     tryAgain: 'Restart it',
   },
-  actionRefused: ({ why, about, allowed = '' }) => actionRefused[why](about, allowed),
+  actionRefused: ({ why, about, allowed = '' }) => actionRefused[why](shownName(about), allowed),
   configRefused: ({ field, value, allowed }) => `${field} cannot be ${value}. Allowed: ${allowed}.`,
   ignoredVersion: (version) =>
     `The version in the address (${version}) is ignored: a shared run or a lesson keeps its own.`,

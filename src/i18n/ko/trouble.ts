@@ -1,6 +1,7 @@
 // What went wrong, in Korean.
 import type { ConfigError } from '../../engine/config';
 import type { RefusalReason } from '../../engine/actions/refusals';
+import { shownName } from '../../engine/names';
 import type { TroubleTexts } from '../catalogue';
 import { josa } from '../josa';
 import { roleNoun } from './roleNoun';
@@ -90,7 +91,7 @@ export const trouble: TroubleTexts = {
     silent: '시뮬레이션이 1분 동안 응답하지 않습니다. 아직 계산 중일 수 있습니다.',
     tryAgain: '다시 시작',
   },
-  actionRefused: ({ why, about, allowed = '' }) => actionRefused[why](about, allowed),
+  actionRefused: ({ why, about, allowed = '' }) => actionRefused[why](shownName(about), allowed),
   configRefused,
   ignoredVersion: (version) =>
     `공유된 실행과 레슨은 원래 버전을 유지하므로 주소에 지정한 ${version} 버전은 적용하지 않습니다.`,
