@@ -110,7 +110,10 @@ describe('the world', () => {
     expect(printWorld(parseWorld(tokensOf(line)))).toBe(line);
   });
   test.each([
-    ['cluster master=3', 'line 1, column 9: expected one of seed, version, masters,'],
+    ['cluster colour=3', 'line 1, column 9: expected one of seed, version, masters,'],
+    ['cluster primaries=3', 'line 1, column 9: primaries: this setting is called masters'],
+    ['cluster master=3', 'master: this setting is called masters'],
+    ['sentinel slaves=2', 'slaves: this setting is called replicas'],
     ['cluster cluster-port=9000', 'line 1, column 9: cluster-port: 9000 is not simulated: the world says'],
     ['cluster tls-port=7443', 'line 1, column 9: tls-port=7443: No tls-cert-file configured!'],
     [

@@ -100,7 +100,19 @@ const notNamed: readonly string[] = ['deployment', 'parameters', 'servers'];
 export const isField = (name: string): name is Field =>
   !notNamed.includes(name) && Object.hasOwn(configFields, name);
 
+/** Names that people write for a setting, with its real name. */
+const mistakenNames: ReadonlyMap<string, Field> = new Map([
+  ['primaries', 'masters'],
+  ['primary', 'masters'],
+  ['master', 'masters'],
+  ['shards', 'masters'],
+  ['replica', 'replicas'],
+  ['slaves', 'replicas'],
+]);
+
 export function parseField(name: string, value: string, column: number): unknown {
+  const meant = mistakenNames.get(name);
+  if (meant) throw new TranscriptSyntaxError(column, `${name}: this setting is called ${meant}`);
   if (!isField(name)) {
     const names = Object.keys(configFields).filter((field) => !notNamed.includes(field));
     throw new TranscriptSyntaxError(
