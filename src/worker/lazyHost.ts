@@ -52,6 +52,22 @@ const isRepeatable = (message: ToWorker): boolean => isJob(message) || message.t
 /** Whether a run can go on without this message. */
 const isSkippable = ({ type }: ToWorker): boolean => type === 'act' || type === 'look' || type === 'want';
 
+/** How long a message waits for its code. A download that takes longer counts as failed. */
+const DOWNLOAD_TIMEOUT_MS = 20_000;
+
+/** Resolves to null when the download has succeeded, or to the reason why it has failed or timed out. */
+function failureOf(download: Promise<unknown>): Promise<{ readonly reason: unknown } | null> {
+  return new Promise((resolve) => {
+    const timer = setTimeout(() => resolve({ reason: 'the download has timed out' }), DOWNLOAD_TIMEOUT_MS);
+    void download
+      .then(
+        () => resolve(null),
+        (reason: unknown) => resolve({ reason }),
+      )
+      .finally(() => clearTimeout(timer));
+  });
+}
+
 /** Creates a loader that downloads `LazyCode` and remembers what has arrived. */
 function createLoader(downloads: Downloads, post: HostOptions['post']) {
   const loaded = new Set<LazyCode>();
@@ -105,10 +121,7 @@ export function createLazyHost(options: HostOptions, downloads: Downloads): Host
     const { run } = message;
     waiting = [message];
     post({ type: 'loading', run, isLoading: true });
-    const failed = await loader.load(code).then(
-      () => null,
-      (reason: unknown) => ({ reason }),
-    );
+    const failed = await failureOf(loader.load(code));
     post({ type: 'loading', run, isLoading: false });
     if (!failed) resume(waiting);
     else if (isSkippable(message)) post({ type: 'stalled', run, message });
