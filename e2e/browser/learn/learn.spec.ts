@@ -9,6 +9,7 @@ import {
   openCatalogue,
   openPage,
   openTool,
+  realClock,
   seriousViolations,
   test,
 } from '../fixtures';
@@ -271,21 +272,25 @@ async function drop(page: Page, name: string, content: string): Promise<void> {
   await page.dispatchEvent('body', 'drop', { dataTransfer: data });
 }
 
-test('anybody’s lesson opens when it is dropped; one with a wrong line is refused, and the run stays', async ({
-  page,
-}) => {
-  await openPage(page, '?scenario=alone');
-  await drop(page, 'wrong.md', own.replace('kill n1', 'kil n1'));
-  await expect(page.getByText('wrong.md cannot be opened')).toContainText(/line 11, column 1.*kil n1/i);
-  await expect(node(page, 'n2')).toHaveCount(0);
+test.describe('at the real pace', () => {
+  test.use(realClock);
 
-  await drop(page, 'own.md', own);
-  await expect(page.getByRole('heading', { name: 'My own lesson' })).toBeVisible();
-  await expect(page).toHaveURL(/#l1:/);
-  await page.reload(); // its address contains it
-  await button(page, 'Kill n1').click();
-  await button(page, 'Skip ahead').click();
-  await expect(page.getByText('“promoted” did not happen within 2.0 s')).toBeVisible();
+  test('anybody’s lesson opens when it is dropped; one with a wrong line is refused, and the run stays', async ({
+    page,
+  }) => {
+    await openPage(page, '?scenario=alone');
+    await drop(page, 'wrong.md', own.replace('kill n1', 'kil n1'));
+    await expect(page.getByText('wrong.md cannot be opened')).toContainText(/line 11, column 1.*kil n1/i);
+    await expect(node(page, 'n2')).toHaveCount(0);
+
+    await drop(page, 'own.md', own);
+    await expect(page.getByRole('heading', { name: 'My own lesson' })).toBeVisible();
+    await expect(page).toHaveURL(/#l1:/);
+    await page.reload(); // its address contains it
+    await button(page, 'Kill n1').click();
+    await button(page, 'Skip ahead').click();
+    await expect(page.getByText('“promoted” did not happen within 2.0 s')).toBeVisible();
+  });
 });
 
 test('a reload starts a task again, and says so', async ({ page }) => {

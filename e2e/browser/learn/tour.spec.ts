@@ -62,8 +62,7 @@ test('a clicker, the keyboard, Back and the browser move through the steps', asy
   await button(page, 'Kill the master').press('Space');
   await expectStep(page, 6);
   await expect(button(page, 'Next')).toBeFocused();
-  await button(page, 'Watch again').click();
-  await expectStep(page, 5);
+  await Promise.all([page.waitForURL(/&step=5$/), button(page, 'Watch again').click()]); // it stays only briefly
   await expectStep(page, 6);
 });
 

@@ -8,7 +8,9 @@ import {
   node,
   openPage,
   openTool,
+  realClock,
   seriousViolations,
+  switchToFastClock,
   test,
 } from '../fixtures';
 
@@ -20,37 +22,42 @@ const metricValues = async (page: Page, name: string): Promise<readonly number[]
     Number.parseFloat(text.replaceAll(',', '')),
   );
 
-test('what was done is done in the other world, too: only one of them comes back', async ({ page }) => {
-  await openPage(page, '?scenario=three-masters&seed=7&speed=10&autoplay=no&t=2s');
-  await page.getByRole('button', { name: 'Kill n1' }).first().click();
-  await expect(node(page, 'n1')).toHaveAttribute('data-process', 'dead');
-  await openTool(page, 'Compare');
-  await page.getByRole('button', { name: 'No replicas' }).click();
-  await expect(other(page).locator('[data-node]')).toHaveCount(3);
-  await expect(page.locator('[data-figure="failover"] td')).toHaveText(['none yet', 'none yet']);
-  await jumpTo(page, 'n4 becomes master');
-  await expect(other(page).locator('[data-node="n1"]')).toHaveAttribute('data-state', 'failed');
-  await expect(node(page, 'n4')).toHaveAttribute('data-role', 'master');
-  await page.getByRole('button', { name: 'Play', exact: true }).click();
-  await expect(async () => {
-    const [a = 0, b = 0] = await metricValues(page, 'unserved');
-    expect(a).toBeGreaterThan(0);
-    expect(b).toBeGreaterThan(a);
-  }).toPass();
-  expect(await seriousViolations(page)).toEqual([]);
-  await page
-    .getByRole('tab', { name: 'Story' })
-    .or(page.getByRole('button', { name: 'Close' }))
-    .click();
-  await expect(page.locator('.strip-promoted')).toHaveCount(1);
-  await page.getByLabel('B No replicas').check();
-  await expect(page.locator('.track-letter')).toHaveText('B');
-  await expect(page.locator('.strip-promoted')).toHaveCount(0);
-  await expect(page.locator('.strip-fault')).toHaveCount(1);
-  await expect(page.locator('.chapters')).not.toContainText('n4');
-  await page.getByRole('button', { name: 'Stop comparing' }).click();
-  await expect(other(page)).toHaveCount(0);
-  await expect(page.locator('.counters')).toBeVisible();
+test.describe('at the real pace', () => {
+  test.use(realClock);
+
+  test('what was done is done in the other world, too: only one of them comes back', async ({ page }) => {
+    await openPage(page, '?scenario=three-masters&seed=7&speed=1&autoplay=no&t=2s');
+    await page.getByRole('button', { name: 'Kill n1' }).first().click();
+    await expect(node(page, 'n1')).toHaveAttribute('data-process', 'dead');
+    await openTool(page, 'Compare');
+    await page.getByRole('button', { name: 'No replicas' }).click();
+    await expect(other(page).locator('[data-node]')).toHaveCount(3);
+    await expect(page.locator('[data-figure="failover"] td')).toHaveText(['none yet', 'none yet']);
+    await jumpTo(page, 'n4 becomes master');
+    await expect(other(page).locator('[data-node="n1"]')).toHaveAttribute('data-state', 'failed');
+    await expect(node(page, 'n4')).toHaveAttribute('data-role', 'master');
+    await switchToFastClock(page);
+    await page.getByRole('button', { name: 'Play', exact: true }).click();
+    await expect(async () => {
+      const [a = 0, b = 0] = await metricValues(page, 'unserved');
+      expect(a).toBeGreaterThan(0);
+      expect(b).toBeGreaterThan(a);
+    }).toPass();
+    expect(await seriousViolations(page)).toEqual([]);
+    await page
+      .getByRole('tab', { name: 'Story' })
+      .or(page.getByRole('button', { name: 'Close' }))
+      .click();
+    await expect(page.locator('.strip-promoted')).toHaveCount(1);
+    await page.getByLabel('B No replicas').check();
+    await expect(page.locator('.track-letter')).toHaveText('B');
+    await expect(page.locator('.strip-promoted')).toHaveCount(0);
+    await expect(page.locator('.strip-fault')).toHaveCount(1);
+    await expect(page.locator('.chapters')).not.toContainText('n4');
+    await page.getByRole('button', { name: 'Stop comparing' }).click();
+    await expect(other(page)).toHaveCount(0);
+    await expect(page.locator('.counters')).toBeVisible();
+  });
 });
 
 test('a pair that says much is one click away: a cut-off master takes writes, or refuses them', async ({
