@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { clickThrough } from '../../../e2e/judges/picture/clicker';
 import type { SummaryType } from '../../i18n/chapters';
 import type { BlockedStep } from '../../i18n/upcomingSteps';
-import { presets } from '../../runs/share/presets';
+import { presetFor, presets } from '../../runs/share/presets';
 import { scenarios } from '../../runs/share/scenarios';
 import type { PresetName } from '../../runs/share/scenarios';
 import { storyOf } from '../chapters';
@@ -129,3 +129,16 @@ describe.each(presets)('$name', (preset) => {
     expect(backwards.toReversed()).toEqual(forwards.slice(0, -1));
   });
 });
+
+test.each(['three-masters', 'partition'] as const)(
+  'a clicker rests at the vote of %s on Valkey, which holds it at once',
+  (name) => {
+    const preset = presetFor(name);
+    const { forwards, backwards } = clickThrough({
+      ...preset,
+      config: { ...preset.config, version: 'valkey-9.1' },
+    });
+    expect(forwards.join('\n')).toMatch(/asks for votes.*\n.*vote has arrived.*\n.*is the new master/);
+    expect(backwards.toReversed()).toEqual(forwards.slice(0, -1));
+  },
+);

@@ -137,8 +137,9 @@ export function onBeatNote(beat: ClickerBeat, note: Note, side: OpenRun): boolea
   const delay = isFault ? FAULT_US : delayAfter(note, isFailoverStep(note, side), beat);
   if (delay === null) return false;
   const { pauseAt, pausesOn } = beat;
-  if (pauseAt !== null && note.at <= pauseAt && !(pausesOn === 'fault' && note.at + delay < pauseAt))
-    return false;
+  // On Valkey, a whole election can pass while the FAIL message is still spreading.
+  const mayPauseSooner = pausesOn === 'fault' || (pausesOn === 'other' && note.type === 'electionStarted');
+  if (pauseAt !== null && note.at <= pauseAt && !(mayPauseSooner && note.at + delay < pauseAt)) return false;
   const isPromotion = note.type === 'promoted' || note.type === '+switch-master';
   beat.pauseAt = note.at + delay;
   beat.pausesOn = isFault ? 'fault' : isPromotion ? 'promotion' : 'other';
