@@ -1,7 +1,7 @@
 // A download that never ends. e2e/judges/loading has delayed and failing downloads in whole runs.
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { create } from '../engine';
-import { presetFor } from '../runs/share/presets';
+import { create, parseConfig } from '../engine';
+import type { Config } from '../engine';
 import { createLazyHost } from './lazyHost';
 import type { FromWorker } from './protocol';
 
@@ -15,8 +15,8 @@ test('a download that hangs is reported like one that fails, and the run can go 
     { create, post: ({ type }) => void answers.push(type), wall: { now: () => 0, sliceMs: 28, share: 0 } },
     { installPart: never, loadJobs: never },
   );
-  const { config, seed } = presetFor('three-masters');
-  host.receive({ type: 'open', run: 1, config, seed, timeline: [], from: 0 });
+  const config = parseConfig({ masters: 3 }) as Config;
+  host.receive({ type: 'open', run: 1, config, seed: 7, timeline: [], from: 0 });
   host.receive({ type: 'act', run: 1, action: { type: 'command', id: 'c1', argv: ['LPUSH', 'list', 'a'] } });
   host.receive({ type: 'tick', run: 1, elapsed: 0 });
 

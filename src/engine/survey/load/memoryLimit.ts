@@ -1,9 +1,9 @@
 // How a server stands towards its maxmemory. Source: SPEC K25. Boundary: reads only.
 import { isOutOfMemory, memoryUse } from '../../server/reports/memory';
 import type { ServerState } from '../../server/state';
-import type { NodeView } from '../view';
+import type { ServerView } from '../view';
 
-export type MemoryLimitView = Pick<NodeView, 'outOfMemory' | 'maxmemoryPolicy' | 'isFullWhenEmpty'>;
+export type MemoryLimitView = Pick<ServerView, 'outOfMemory' | 'maxmemoryPolicy' | 'isFullWhenEmpty'>;
 
 /** Returns whether a server is over its maxmemory, and if so, the facts that decide which remedies can help. */
 export function memoryLimitViewOf(server: ServerState, isUp: boolean): MemoryLimitView {
