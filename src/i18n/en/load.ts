@@ -104,7 +104,13 @@ export const loadChapters: Pick<ChapterTexts['summaries'], 'traffic' | 'strain' 
     },
     line: ({ change }) => (change === 'hot' ? 'Half of all requests ask for it.' : ''),
   },
-  strain: { title: (of) => trouble(of).headline, line: (of) => trouble(of).line },
+  strain: {
+    title: (of) => trouble(of).headline,
+    line: (of) =>
+      of.kind === 'eviction'
+        ? 'Keys are dropped to get below maxmemory. If that is not enough, writes fail.'
+        : trouble(of).line,
+  },
   relief: { title: ({ kind }) => cures[kind].slice(0, -1) },
   remedy: {
     title: ({ remedy, nodes }) =>

@@ -111,7 +111,13 @@ export const loadChapters: Pick<ChapterTexts['summaries'], 'traffic' | 'strain' 
     },
     line: ({ change }) => (change === 'hot' ? '전체 요청의 절반이 이 키를 사용합니다.' : ''),
   },
-  strain: { title: (of) => trouble(of).headline, line: (of) => trouble(of).line },
+  strain: {
+    title: (of) => trouble(of).headline,
+    line: (of) =>
+      of.kind === 'eviction'
+        ? 'maxmemory를 넘지 않도록 키를 지웁니다. 그래도 부족하면 쓰기가 실패합니다.'
+        : trouble(of).line,
+  },
   relief: { title: ({ kind }) => cures[kind].slice(0, -1) },
   remedy: {
     title: ({ remedy, nodes }) =>

@@ -215,3 +215,21 @@ test('a server without a pool that evicts keys says so', () => {
     expect.arrayContaining(['slotless/strained', 'chapters/strain', 'marks/evicting']),
   );
 });
+
+describe('a master whose maxmemory is too low for any key', () => {
+  function emptied() {
+    const page = visit('three-masters');
+    for (const setting of ['maxmemory 1mb', 'maxmemory-policy allkeys-lru']) {
+      page.wait(3);
+      page.act(`node n1 CONFIG SET ${setting}`);
+    }
+    page.wait(5);
+    return page;
+  }
+
+  test('is not said to take new keys', () => {
+    const page = emptied();
+    expect(page.line()).toContain('no key left to evict');
+    expect(page.story().find((chapter) => chapter.includes('evicts'))).toContain('writes fail');
+  });
+});
