@@ -101,7 +101,7 @@ export type FailoverCost = Cost & { readonly overlaps?: boolean };
 /** The fields of a cost that are about data. */
 export type Loss = Pick<
   Cost,
-  'lost' | 'keysLost' | 'atRisk' | 'earlierLoss' | 'earlierOutage' | 'isInHeadline'
+  'lost' | 'keysLost' | 'atRisk' | 'earlierLoss' | 'earlierOutage' | 'isInHeadline' | 'hasEvicted'
 >;
 
 /** What the last incident has cost. */
@@ -122,6 +122,8 @@ export interface Cost {
   readonly earlierOutage: boolean;
   /** Whether writes from before this incident are lost too, so that the run's counter shows more. */
   readonly earlierLoss: boolean;
+  /** Whether the counter shows evicted keys. They do not count as lost, but they are gone. */
+  readonly hasEvicted?: boolean | undefined;
   /** Whether the headline already counts all that is lost, so that the line below it does not. */
   readonly isInHeadline?: boolean | undefined;
 }

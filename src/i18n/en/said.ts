@@ -58,9 +58,10 @@ export function lossOf(loss: Loss): string {
   if (loss.isInHeadline) return '';
   const { lost, keysLost, atRisk: open, earlierLoss, earlierOutage } = loss;
   const write = `${earlierLoss ? 'further ' : ''}acknowledged write`;
+  const none = loss.hasEvicted ? 'Keys were evicted to free memory.' : `No ${write} was lost.`;
   const when = earlierOutage ? ' in this run' : '';
   const keys = keysLost > 0 ? `${count(keysLost, 'initial key was', 'initial keys were')} lost${when}. ` : '';
-  if (!lost) return open > 0 ? keys + atRisk(open) : keys.trim() || `No ${write} was lost.`;
+  if (!lost) return open > 0 ? keys + atRisk(open) : keys.trim() || none;
   const sure = `${keys}${count(lost, `${write} was`, `${write}s were`)} lost`;
   return open > 0 ? `${sure}, and ${number(open)} more may be.` : `${sure}.`;
 }

@@ -44,9 +44,10 @@ export const atRisk = (writes: number): string =>
 export function lossOf(loss: Loss): string {
   if (loss.isInHeadline) return '';
   const { lost, keysLost, atRisk: open, earlierLoss, earlierOutage } = loss;
-  const none = earlierLoss
+  const noLoss = earlierLoss
     ? '추가로 유실된 쓰기는 없습니다.'
     : 'OK 응답을 받은 쓰기는 하나도 유실되지 않았습니다.';
+  const none = loss.hasEvicted ? '메모리를 확보하려고 키를 축출했습니다.' : noLoss;
   const when = earlierOutage ? '지금까지 ' : '';
   const keys = keysLost > 0 ? `${when}초기 키 ${number(keysLost)}개가 유실됐습니다. ` : '';
   if (!lost) return open > 0 ? keys + atRisk(open) : keys.trim() || none;

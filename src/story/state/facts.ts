@@ -74,6 +74,7 @@ export const runMetricsOf = (totals: Totals, clients: readonly ClientView[]): Ru
   atRisk: totals.writesAtRisk,
   earlierOutage: toWholeMs(totals.unserved) > toWholeMs(totals.unservedInIncident),
   earlierLoss: writesStillLost(totals) > totals.lostInIncident,
+  hasEvicted: totals.keysEvicted > 0,
 });
 
 /** How long a redirect or a stale read is shown, in virtual time. */
@@ -176,7 +177,8 @@ export const doOutagesDiffer = ({ unserved, unreadable }: Totals): boolean =>
 export function incidentCostOf(facts: RunFacts): Cost {
   const { unserved, outages, lost, keysLost, atRisk, earlierOutage, earlierLoss, isInHeadline } = facts;
   const ongoing = !isAllWritable(facts);
-  return { unserved, outages, ongoing, lost, keysLost, atRisk, earlierOutage, earlierLoss, isInHeadline };
+  const loss = { lost, keysLost, atRisk, earlierLoss, isInHeadline, hasEvicted: facts.hasEvicted };
+  return { unserved, outages, ongoing, earlierOutage, ...loss };
 }
 
 /** The latency from which a link counts as slow, because a replica behind it lags visibly. */

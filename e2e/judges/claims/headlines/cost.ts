@@ -23,7 +23,7 @@ const faults: ReadonlySet<string> = new Set([
 export function costClauses(cost: Cost, screen: Screen): Clauses {
   const { simulation, notes } = screen.run;
   const { missing, since, outages } = simulation.service();
-  const { writesLost, writesRecovered, lostInIncident, keysLost } = totals(simulation.state);
+  const { writesLost, writesRecovered, lostInIncident, keysLost, keysEvicted } = totals(simulation.state);
   const tails = [simulation.now - (since ?? simulation.now)];
   for (const [from, to] of outages.toReversed()) tails.push((tails.at(-1) ?? 0) + to - from);
   const isShownAs = (us: number): boolean => Math.abs(us - cost.unserved) <= 500;
@@ -46,6 +46,7 @@ export function costClauses(cost: Cost, screen: Screen): Clauses {
     'the outage is over': cost.ongoing || screen.look.ring.every(({ served }) => served),
     'so many writes were lost': cost.lost === lostInIncident,
     'so many initial keys were lost': cost.keysLost === keysLost,
+    'evicted keys are mentioned, if there are any': Boolean(cost.hasEvicted) === keysEvicted > 0,
     'the loss is that of the counter, or is marked as a part':
       cost.earlierLoss === cost.lost < writesLost - writesRecovered,
     ...riskClauses(cost.atRisk, screen),

@@ -232,4 +232,12 @@ describe('a master whose maxmemory is too low for any key', () => {
     expect(page.line()).toContain('no key left to evict');
     expect(page.story().find((chapter) => chapter.includes('evicts'))).toContain('writes fail');
   });
+
+  test('does not recover as if it still had its keys', () => {
+    const page = emptied();
+    page.press('twice the memory');
+    page.wait(4);
+    expect(page.headlines.at(-1)).toBe('All keys are served again');
+    expect(page.line()).toMatch(/s without \w+\. Keys were evicted to free memory\.$/);
+  });
 });
