@@ -108,6 +108,8 @@ export type Loss = Pick<
 export interface Cost {
   /** µs without service, rounded as the counter rounds. */
   readonly unserved: number;
+  /** Whether only writes have failed in this run, so that `unserved` is called the time without writes. */
+  readonly isWritesOnly?: boolean | undefined;
   /** How many ended outages `unserved` adds up. */
   readonly outages: number;
   /** Whether writes still fail, so that `unserved` is not final. */

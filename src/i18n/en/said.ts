@@ -74,7 +74,8 @@ export function costOf(cost: Cost, steady: string): string {
   const { unserved, outages, ongoing, earlierOutage } = cost;
   if (ongoing) return `Service is not back yet. ${hasLoss(cost) ? lossOf(cost) : ''}`.trim();
   const several = ` in ${earlierOutage ? 'the last ' : ''}${number(outages)} outages`;
-  const without = `${length(unserved)} without service${outages > 1 ? several : earlierOutage ? ' this time' : ''}.`;
+  const missing = cost.isWritesOnly ? 'writes' : 'service';
+  const without = `${length(unserved)} without ${missing}${outages > 1 ? several : earlierOutage ? ' this time' : ''}.`;
   const gap = unserved > 0 ? without : earlierOutage ? 'No outage this time.' : steady;
   return `${gap} ${lossOf(cost)}`.trim();
 }

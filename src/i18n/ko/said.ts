@@ -59,10 +59,11 @@ export function lossOf(loss: Loss): string {
 export function costOf(cost: Cost, steady: string): string {
   const { unserved, outages, ongoing, earlierOutage } = cost;
   if (ongoing) return `서비스가 아직 복구되지 않았습니다. ${hasLoss(cost) ? lossOf(cost) : ''}`.trim();
+  const outage = cost.isWritesOnly ? '쓰기 중단' : '서비스 중단';
   const without =
     outages > 1
-      ? `${earlierOutage ? '최근 ' : ''}서비스 중단 ${number(outages)}회, 합계 ${length(unserved)}.`
-      : `${earlierOutage ? '이번 ' : ''}서비스 중단 ${length(unserved)}.`;
+      ? `${earlierOutage ? '최근 ' : ''}${outage} ${number(outages)}회, 합계 ${length(unserved)}.`
+      : `${earlierOutage ? '이번 ' : ''}${outage} ${length(unserved)}.`;
   const gap = unserved > 0 ? without : earlierOutage ? '이번에는 서비스 중단이 없었습니다.' : steady;
   return `${gap} ${lossOf(cost)}`.trim();
 }

@@ -60,11 +60,16 @@ export const toWholeMs = (us: number): number => Math.round(us / 1000) * 1000;
 export const writesStillLost = ({ writesLost, writesRecovered }: Totals): number =>
   writesLost - writesRecovered;
 
+/** Whether the run has had an outage of writes, but none of reads. */
+export const haveOnlyWritesFailed = ({ unserved, unreadable }: Totals): boolean =>
+  toWholeMs(unserved) > 0 && unreadable === 0;
+
 /** Extracts what sentences need from the run's counters and clients, which change all the time. */
 export const runMetricsOf = (totals: Totals, clients: readonly ClientView[]): RunMetrics => ({
   ...workloadSettingsOf(clients),
   writesTo: commonMaster(clients),
   unserved: toWholeMs(totals.unservedInIncident),
+  isWritesOnly: haveOnlyWritesFailed(totals),
   outages: totals.outagesInIncident,
   outageFrom: totals.outageFrom,
   lastOutageFrom: totals.lastOutageFrom,
@@ -178,7 +183,7 @@ export function incidentCostOf(facts: RunFacts): Cost {
   const { unserved, outages, lost, keysLost, atRisk, earlierOutage, earlierLoss, isInHeadline } = facts;
   const ongoing = !isAllWritable(facts);
   const loss = { lost, keysLost, atRisk, earlierLoss, isInHeadline, hasEvicted: facts.hasEvicted };
-  return { unserved, outages, ongoing, earlierOutage, ...loss };
+  return { unserved, isWritesOnly: facts.isWritesOnly, outages, ongoing, earlierOutage, ...loss };
 }
 
 /** The latency from which a link counts as slow, because a replica behind it lags visibly. */

@@ -22,7 +22,7 @@ const faults: ReadonlySet<string> = new Set([
 
 export function costClauses(cost: Cost, screen: Screen): Clauses {
   const { simulation, notes } = screen.run;
-  const { missing, since, outages } = simulation.service();
+  const { missing, missingReads, since, outages } = simulation.service();
   const { writesLost, writesRecovered, lostInIncident, keysLost, keysEvicted } = totals(simulation.state);
   const tails = [simulation.now - (since ?? simulation.now)];
   for (const [from, to] of outages.toReversed()) tails.push((tails.at(-1) ?? 0) + to - from);
@@ -43,6 +43,7 @@ export function costClauses(cost: Cost, screen: Screen): Clauses {
       !isFinal || cost.lost <= ledgerOf(simulation.state).losses - lostEarlier,
     'the time is that of the counter, or is marked as a part': cost.earlierOutage || isShownAs(missing),
     'there was an earlier outage': !cost.earlierOutage || missing > cost.unserved,
+    'no read has failed': !cost.isWritesOnly || missingReads === 0,
     'the outage is over': cost.ongoing || screen.look.ring.every(({ served }) => served),
     'so many writes were lost': cost.lost === lostInIncident,
     'so many initial keys were lost': cost.keysLost === keysLost,

@@ -121,3 +121,7 @@ test('clients that are pointed at a replica are not told that the master has cha
     /^Clients write to n2, which is a replica .* n1 is the master, but/,
   );
 });
+
+test('an outage in which no read failed is a time without writes', () => {
+  expect(lastOf('cluster masters=3 replicas=0', 1, ...full('n1'), 1)).toContain('/ 1.0 s without writes.');
+});

@@ -4,7 +4,12 @@ import { useCallback, useMemo } from 'react';
 import type { ReactNode } from 'react';
 import type { Catalogue } from '../../../i18n';
 import { terminalErrorCount } from '../../../story/chapters/errorReplies';
-import { doOutagesDiffer, toWholeMs, writesStillLost } from '../../../story/state/facts';
+import {
+  doOutagesDiffer,
+  haveOnlyWritesFailed,
+  toWholeMs,
+  writesStillLost,
+} from '../../../story/state/facts';
 import { controls, useStateOf, useStore } from '../../store';
 import type { LiveValues, RunStores, Totals } from '../../store';
 import { LiveText } from '../../ui/LiveText';
@@ -177,6 +182,7 @@ export function Counters({ max = Infinity }: { readonly max?: number }) {
   const { counters } = useWords().labels;
   const hasPrograms = useHasRealClients();
   const readsDiffer = useRunLive(({ totals }) => doOutagesDiffer(totals));
+  const isWritesOnly = useRunLive(({ totals }) => haveOnlyWritesFailed(totals));
   const hasLong = useRunLive(({ totals }) => hasLongValue(totals));
   const hasLostKeys = useRunLive(({ totals }) => totals.keysLost > 0);
   const fate = useRunLive(({ totals }) => writesMetric(totals));
@@ -204,7 +210,9 @@ export function Counters({ max = Infinity }: { readonly max?: number }) {
       aria-label={counters.name}
     >
       {shown.has('unserved') && (
-        <Counter of="unserved">{readsDiffer ? counters.unwritable : counters.unserved}</Counter>
+        <Counter of="unserved">
+          {readsDiffer || isWritesOnly ? counters.unwritable : counters.unserved}
+        </Counter>
       )}
       {shown.has('unreadable') && <Counter of="unreadable">{counters.unreadable}</Counter>}
       {shown.has('errors') && (
