@@ -229,6 +229,8 @@ export function trackRequestNote(tracker: RequestTracker, note: Note): TrackedRe
       return note.process === 'op' ? null : onCommand(tracker, note, note.argv); // the operator's line is no Redis command
     case 'typed':
       return onCommand(tracker, note, commandIn(note.line));
+    case 'reply':
+      return onFinalReply(tracker, note);
     case 'printed':
       return onPrinted(tracker, note);
     case 'staleRead':
@@ -320,6 +322,17 @@ function onEnd(tracker: RequestTracker, { process: to, at }: Note): TrackedReque
   const last = own?.hops.at(-1);
   if (own?.argv[0]?.toUpperCase() !== 'SHUTDOWN' || last?.how !== 'waiting' || last.to !== to) return null;
   return storeRequest(tracker, { ...withFailedHop(own, { to, how: 'disconnected', at }), done: true });
+}
+
+/** Ends the user's request when its client stops retrying. The last refusal is then the command's reply. */
+function onFinalReply(
+  tracker: RequestTracker,
+  note: Note & { readonly from: string },
+): TrackedRequest | null {
+  const { own } = tracker;
+  if (!own || own.done || !note.causes.some((cause) => cause === own.cause)) return null;
+  const last = own.hops.findLastIndex(({ to, how }) => to === note.from && how === 'error');
+  return last < 0 ? null : storeRequest(tracker, { ...own, hops: own.hops.slice(0, last + 1), done: true });
 }
 
 /**
