@@ -39,3 +39,16 @@ test('when a client stops retrying, its arrows are at the server whose refusal i
   expect(refusals.length).toBeGreaterThan(10);
   for (const { from, rays } of refusals) expect(rays.map(({ server }) => server)).toEqual([from, from]);
 });
+
+test('a command that waits for TCP to retransmit is in the middle, and not a request of the workload', () => {
+  const page = openOutage();
+  page.act(say('c0', 'SET name Ada'));
+  page.seek(57_600_000);
+  page.act({ type: 'heal' });
+  page.seek(65_000_000);
+  page.play(1, { ticks: 5 });
+  const pictures = page.watch('SET name Bob', 7);
+  expect(pictures.at(-1)?.ring.map(({ blocker }) => blocker?.cause)).toContain('retransmission');
+  for (const { scene } of pictures)
+    expect(scene.clients.flatMap(({ lines }) => lines.map(({ text }) => text))).toContain('SET name Bob');
+});

@@ -47,6 +47,15 @@ export function lastingUserCommand(all: RequestTracker, now: number): TrackedReq
   return isTyped && lastChangeAt < own.at && requestEndOf(own) <= now ? own : null;
 }
 
+/**
+ * Returns the latest action's command while its client has not got it onto the network, for example because
+ * TCP has yet to retransmit. No message features such a command during play.
+ */
+export function unsentUserCommand({ own, lastAction }: RequestTracker, now: number): TrackedRequest | null {
+  if (!own || own.hops.length > 0 || own.cause < lastAction || !isClientName(own.client)) return null;
+  return now - own.at <= USER_COMMAND_STAYS_US ? own : null;
+}
+
 function findStuckRequest(simulation: Run, { ring }: Survey): TrackedRequest | null {
   const blocking = new Set(ring.flatMap(({ blocker }) => blocker?.node ?? []));
   const stuck = blocking.size > 0 && simulation.read(({ run }) => stuckRequest(run, blocking));

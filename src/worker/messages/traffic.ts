@@ -30,7 +30,12 @@ import {
 } from './flights';
 import type { ProcessFinder, FlightSampler } from './flights';
 import { withoutOutdatedHops } from './outdatedHops';
-import { haveProgramsLeft, featuredRequestInPause, lastingUserCommand } from './pausedRequest';
+import {
+  haveProgramsLeft,
+  featuredRequestInPause,
+  lastingUserCommand,
+  unsentUserCommand,
+} from './pausedRequest';
 import type { Frame } from '../protocol';
 import {
   copyRequestTracker,
@@ -126,7 +131,10 @@ function currentFeaturedRequest(
   now: number,
 ): TrackedRequest | null {
   if (haveProgramsLeft(requests, now)) exchanges.shown = null;
-  const sample = lastingUserCommand(requests, now) ?? featuredRequestInPlay(exchanges, now);
+  const sample =
+    lastingUserCommand(requests, now) ??
+    unsentUserCommand(requests, now) ??
+    featuredRequestInPlay(exchanges, now);
   const present = sample && withoutOutdatedHops(sample, requests, survey);
   if (present?.hops.length === 0 && (present !== sample || present.done)) exchanges.age = Infinity;
   return present;
