@@ -37,7 +37,7 @@ function limitArrows(all: readonly ArrowMessage[]): readonly ArrowMessage[] {
  * Whether a "no answer" or failure report arrow is out of date, because the cut has healed or a replica was
  * promoted. Pings stay pending until the connections are open again, but that does not indicate a failure. A
  * "no answer" is also out of date once the silent node is marked as failed and has no running replica, since
- * no election would ever replace that node.
+ * no election would ever replace that node. A report is also out of date once a cut blocks its way.
  */
 function isLeftOver(
   { kind, from, to, about }: ArrowMessage,
@@ -51,6 +51,7 @@ function isLeftOver(
   );
   if (kind === 'noAnswer' && suspect?.state === 'failed' && !hasReplica) return true;
   const isCut = createCutTest(cuts);
+  if (kind === 'report' && isCut(from, to)) return true;
   if (!sender || suspect?.process !== 'up' || isCut(from, suspect.name) || isCut(suspect.name, from))
     return false;
   return !suspect.suspectedBy.includes(from) || sender.suspectedBy.length > 0;

@@ -128,6 +128,15 @@ test('[V11] a vote that a cut prevents is seen to be missing', () => {
   expect(arrows).toEqual(['n2 vote n4', 'n4 voteRequest n3 in vain']);
 });
 
+test('a failure report is not drawn across a cut', () => {
+  const reported = `${killed.replace('replicas=1', 'replicas=0')}; run until=fail`;
+  const reportsAfter = (transcript: string) =>
+    drawn(transcript).arrows.filter((one) => one.includes('report'));
+  expect(reportsAfter(reported)).not.toEqual([]);
+  for (const name of ['n2', 'n3'])
+    expect(reportsAfter(`${reported}; cut ${name} | *; run for=1s`)).toEqual([]);
+});
+
 test('[V11] a master that refuses sends nothing, and its label says why', () => {
   const twice = `${calm.replace('replicas=1', 'replicas=2')}; node n4 CLUSTER FAILOVER FORCE; node n5 CLUSTER FAILOVER FORCE`;
   const { labelOf } = drawn(
