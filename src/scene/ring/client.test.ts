@@ -79,6 +79,11 @@ test("a program's long key keeps both its ends", () => {
   expect(key?.text).toMatch(/^bull.*….*4711$/);
 });
 
+test("the workload's long key is abbreviated, and not left out", () => {
+  const long = asked && { ...asked, client: 'w1', text: 'GET bg:1022411234567890' };
+  expect(told(long).at(-1)).toMatch(/"GET" "bg:\d*…\d*890"/);
+});
+
 test.each([
   ['bull:{mail}:stalled-check:4711', /^…\{mail\}….*4711$/],
   ['bull:{mail}:wait', /^…\{mail\}:wait$/],
