@@ -153,7 +153,7 @@ export type ArrowKind = SentMessage['kind'] | 'update' | 'handover' | 'publish';
 type UnnamedCause =
   | ('dead' | 'frozen' | 'loading' | 'diskStalled' | 'busy' | 'paused' | 'outOfMemory' | 'noReplicas')
   | ('clusterDown' | 'oldAddress' | 'announcedAddress' | 'noOwner' | 'redirectLoop')
-  | ('retransmission' | 'noSentinel' | 'readOnly' | 'masterDown');
+  | ('noSentinel' | 'readOnly' | 'masterDown');
 
 /**
  * The labels that say why writes fail at a server. A new cause needs a label in each language, or a place in

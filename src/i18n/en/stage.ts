@@ -157,6 +157,7 @@ export const shared: Readonly<
 
 const blockers: BlockerLabels = {
   unreachable: ['cut off from a client'],
+  retransmission: ['a client still waits'],
   slowLink: ['slow link to a client'],
   noAuth: ['asks for a password'],
   maxClients: ['too many clients'],

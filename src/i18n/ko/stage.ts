@@ -157,6 +157,7 @@ export const shared: Readonly<
 
 const blockers: BlockerLabels = {
   unreachable: ['클라이언트와 단절'],
+  retransmission: ['TCP 재전송 대기'],
   slowLink: ['클라이언트 링크 지연'],
   noAuth: ['비밀번호 필요'],
   maxClients: ['연결 수 초과'],

@@ -22,6 +22,12 @@ test('no label blames a new master for clients that write elsewhere', () => {
   expect(shortest).toEqual(['awaits clients', '클라이언트 대기']);
 });
 
+test("a master's label does not say that requests fail while only one client waits for TCP", () => {
+  const healed = `${cluster.replace('seed=7', 'client-timeout=60s seed=7')}; client c1 SET name Ada; cut c1 | n2; client c1 GET name wait=no; run for=7s; heal; run for=1s`;
+  const label = labels.statements(screenAfter(healed)).find(({ kind }) => kind.includes('blocked'));
+  expect([label?.text(en), label?.text(ko)]).toEqual(['n2: a client still waits', 'n2: TCP 재전송 대기']);
+});
+
 test('a master that has dropped a slot is not labelled with it', () => {
   const said = labels.statements(screenAfter(`${cluster}; node n1 CLUSTER DELSLOTS 100; run for=6s`));
   for (const words of [en, ko])
