@@ -58,6 +58,8 @@ export interface FigureTexts {
     readonly mermaidCopied: string;
     /** The advice on which export format suits which kind of site, such as SVG for GitHub. */
     readonly which: string;
+    /** The same advice for a sequence diagram, which does not move. */
+    readonly whichWithoutGif: string;
   };
   readonly codes: {
     readonly name: string;

@@ -26,6 +26,7 @@ test('a failover unfolds as a sequence diagram, and an arrow opens its message',
   await page.getByRole('button', { name: 'Share' }).click();
   const editor = await editorFromShare(page);
   await expect(preview(editor)).toHaveAttribute('alt', /^Sequence diagram\. n4 is the new master/);
+  await expect(editor.getByText(/^Blogs and slides: PNG\. /)).toBeVisible();
   await editor.close();
   await expect(page.getByRole('dialog').getByRole('textbox').first()).toHaveValue(/view=sequence/);
   await page.keyboard.press('Escape');

@@ -57,6 +57,8 @@ export const figure: FigureTexts = {
     mermaidCopied: 'The Mermaid text is on the clipboard.',
     which:
       'Blogs and slides: PNG or GIF. GitHub: SVG. VitePress and Docusaurus: code block. Your own HTML: element or iframe.',
+    whichWithoutGif:
+      'Blogs and slides: PNG. GitHub: SVG. VitePress and Docusaurus: code block. Your own HTML: element or iframe.',
   },
   codes: {
     name: 'Live figure',

@@ -56,6 +56,8 @@ export const figure: FigureTexts = {
     mermaidCopied: 'Mermaid 텍스트를 클립보드에 복사했습니다.',
     which:
       '블로그와 슬라이드에는 PNG나 GIF, GitHub에는 SVG, VitePress와 Docusaurus에는 코드 블록, HTML에는 요소나 iframe을 쓰세요.',
+    whichWithoutGif:
+      '블로그와 슬라이드에는 PNG, GitHub에는 SVG, VitePress와 Docusaurus에는 코드 블록, HTML에는 요소나 iframe을 쓰세요.',
   },
   codes: {
     name: '삽입 코드',

@@ -139,6 +139,7 @@ export function FigureMaker({ source, options, isPending = false, site, onChange
   }
 
   const choice = { design, onChange };
+  const hint = design.choices.view === 'sequence' ? texts.exports.whichWithoutGif : texts.exports.which;
   return (
     <section className="figure-maker" aria-label={texts.name}>
       <ChoiceBar {...choice} />
@@ -171,7 +172,7 @@ export function FigureMaker({ source, options, isPending = false, site, onChange
       )}
       <div className="figure-foot">
         <CopyFeedback copying={copying} />
-        {!form && <p className="muted">{texts.exports.which}</p>}
+        {!form && <p className="muted">{hint}</p>}
       </div>
     </section>
   );
