@@ -4,7 +4,7 @@ import type { Selection } from 'd3';
 import { hueClass } from '../diagram/hues';
 import type { Layer } from '../draw/drawHelpers';
 import type { NodeView } from '../../story/state/run';
-import { ROW_LABEL_LINE_EM } from './layout';
+import { ROW_LABEL_LINE_EM, labelLiftOf } from './layout';
 import type { LaneShape, RowShape, SequenceLayout } from './layout';
 
 type Group<D> = Selection<SVGGElement, D, SVGGElement, unknown>;
@@ -74,7 +74,9 @@ export const extraLabelHeight = ({ lines }: RowShape, fontSize: number): number 
 /** Returns the y of the middle of a label's first line. */
 function firstLineY(shape: RowShape, fontSize: number): number {
   const extra = extraLabelHeight(shape, fontSize);
-  return shape.y - (shape.row.type === 'arrow' ? 0.62 * fontSize + extra : extra / 2);
+  return (
+    shape.y - (shape.row.type === 'arrow' ? 0.62 * fontSize + extra + labelLiftOf(shape.row) : extra / 2)
+  );
 }
 
 /** Draws a background behind each label. It hides the lanes' lines, but no arrow. */

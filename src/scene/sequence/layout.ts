@@ -68,6 +68,10 @@ const MIN_TIP_GAP_PX = 1;
 /** The fraction of the way to its receiver at which the arrow of an undelivered message ends. */
 const UNDELIVERED_SHARE = 0.62;
 
+/** Returns how far a row's label is raised, px. The label of a lost message must clear its cross. */
+export const labelLiftOf = (row: SequenceRow): number =>
+  row.type === 'arrow' && row.fate === 'lost' ? 4 : 0;
+
 const goesRight = ({ from, to }: ArrowRow, lanes: readonly Lane[]): boolean =>
   lanes.find(({ id }) => id === from || id === to)?.id === from;
 
@@ -218,7 +222,10 @@ function placeRowsVertically(
   { height, fontSize }: SequenceSpace,
 ) {
   const units = rows.map((row, i) => heightUnitsOf(row, rows[i - 1], lanes));
-  const extras = lineCounts.map((count) => Math.max(0, count - 1) * ROW_LABEL_LINE_EM * fontSize);
+  const extras = rows.map((row, i) => {
+    const count = lineCounts[i] ?? 0;
+    return count === 0 ? 0 : (count - 1) * ROW_LABEL_LINE_EM * fontSize + labelLiftOf(row);
+  });
   const total = units.reduce((sum, each) => sum + each, 0.6);
   const extra = extras.reduce((sum, each) => sum + each, 0);
   const rowHeight = Math.max(1.38 * fontSize, Math.min(2.3 * fontSize, (height - extra - 1) / total));

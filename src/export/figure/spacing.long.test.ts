@@ -1,0 +1,23 @@
+// The texts of a client's requests in a still: their places, margins and backgrounds.
+import { expect, test } from 'vitest';
+import { stillAfter } from './testdata/still';
+
+const cart = [
+  'cluster masters=3 replicas=1 version=valkey-9.1',
+  'client checkout SET {user:7}:cart book',
+  'run for=1s',
+];
+
+/** Returns the numbers that the groups of `pattern` match in a picture. */
+function numbersIn(svg: string, pattern: RegExp): number[] {
+  expect(svg).toMatch(pattern);
+  return pattern.exec(svg)?.slice(1).map(Number) ?? [];
+}
+
+test('the cross of a lost message is below the letters of its label', () => {
+  const lost = [...cart, 'cut n1 | *', 'client checkout SET {user:7}:cart pen', 'run for=2s'];
+  const { svg } = stillAfter(lost, { view: 'sequence' });
+  const [baseline = 0] = numbersIn(svg, / y="([\d.]+)"[^>]*>SET \{user:7\}:cart pen</);
+  const [top = 0] = numbersIn(svg, /,([\d.]+)l8,8/);
+  expect(top - baseline).toBeGreaterThan(5);
+});
