@@ -20,6 +20,8 @@ import type { Work } from './work';
 const FONT_SIZE = 13;
 /** The height into which rows are fitted before the figure grows, px. */
 const USUAL_HEIGHT = 620;
+/** Makes the labels' backgrounds white in a transparent light figure, since its PNG and most pages are white. */
+const CLEAR_CSS = ':root { --hs-paper: light-dark(#ffffff, #0f1318); }';
 
 const layerIn = (sheet: VirtualSvgElement) => select(sheet as unknown as SVGGElement).append('g');
 
@@ -52,11 +54,12 @@ export function* stillSequence(run: FigureRun, options: FigureOptions): Work<Fig
     width,
     height: head + Math.ceil((layout.height * width) / layout.width) + footHeight(options),
   };
-  const printer = createSvgPrinter(css, theme);
+  const isClear = options.bare === true && !options.keepsBackground;
+  const printer = createSvgPrinter(isClear ? css + CLEAR_CSS : css, theme);
   const result = paragraphOf(said.headline, said.line);
   const svg = printer.file({
     ...size,
-    isClear: options.bare === true && !options.keepsBackground,
+    isClear,
     language: words.language,
     title: said.headline,
     description: paragraphOf(

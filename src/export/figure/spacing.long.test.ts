@@ -21,3 +21,9 @@ test('the cross of a lost message is below the letters of its label', () => {
   const [top = 0] = numbersIn(svg, /,([\d.]+)l8,8/);
   expect(top - baseline).toBeGreaterThan(5);
 });
+
+test('a transparent sequence diagram has white behind its labels, and an opaque one its own background', () => {
+  const fillsOf = (bare: boolean) =>
+    new Set(stillAfter(cart, { view: 'sequence', bare }).svg.match(/#\w+(?=" fill-opacity="0.85")/g));
+  expect([fillsOf(true), fillsOf(false)]).toEqual([new Set(['#ffffff']), new Set(['#fbfaf7'])]);
+});
