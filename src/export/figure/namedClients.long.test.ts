@@ -4,6 +4,7 @@ import { catalogue as en } from '../../i18n/en';
 import { catalogue as ko } from '../../i18n/ko';
 import { figureOf, viewNames } from '.';
 import { ran } from './testdata/paused';
+import { stillAfter } from './testdata/still';
 
 const lines = [
   'sentinel replicas=1 down-after-milliseconds=1000 seed=7',
@@ -31,4 +32,10 @@ test.for(viewNames)('%s shows a named client by its name', (view) => {
   expect(texts[0]).toMatch(/\bweb\b/);
   expect(texts[2]).toContain('batch');
   expect(texts.flatMap((text) => text.match(/.{0,40}\bc:[wb].{0,20}/g) ?? [])).toEqual([]);
+});
+
+test.for(['flow', 'sequence'] as const)('%s shortens a long name only where it has no room', (view) => {
+  const long = ['replication replicas=2', 'client checkout-service-eu SET cart book', 'run for=1s'];
+  expect(stillAfter(long, { view }).svg).toContain('>checkout-service-eu</text>');
+  expect(stillAfter(long, { view, width: 320 }).svg).toMatch(/>che[\w-]*…<\/text>/);
 });

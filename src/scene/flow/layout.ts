@@ -1,7 +1,7 @@
 // Computes and caches Flow's layout: the positions of islands (sides of a partition), rows, nodes, labels and
 // strips. Pure.
-import { isTrafficName } from '../../engine/names';
-import { keyText } from '../../story/key/text';
+import { isClientName, isNamedClient, isTrafficName, shownName } from '../../engine/names';
+import { keyText, truncateWithEllipsis } from '../../story/key/text';
 import type { Box } from '../diagram/geometry';
 import type { LabelPosition } from '../diagram/labels';
 import { addButtonOn, hasAddButton, reuseEqualLayout, arrowAndDotSizes } from '../diagram/layout';
@@ -18,7 +18,7 @@ import { mostImportantNodes } from './rows';
 import type { FlowRow } from './rows';
 import { placeSentinels } from './sentinels';
 import { computeFlowSizes } from './sizes';
-import type { FlowSizes } from './sizes';
+import type { ColumnContents, FlowSizes } from './sizes';
 import { stackRows, relativeRowHeight } from './stack';
 import type { StackedIsland } from './stack';
 import { countWrites } from './tileGrid';
@@ -34,6 +34,10 @@ const CAPTION_GAP_PX = 6;
 const MAX_TILES_PER_STRIP = 9;
 const MAX_STRIP_EM = 24;
 const RESERVED_TILES_STEP = 4;
+/** A client's card shows at most this many letters of its name. */
+const MAX_NAME_LETTERS = 20;
+/** The width that the rows keep when the clients' column grows for a long name, in em. */
+const MIN_ROW_EM_BESIDE_NAME = 22;
 
 /**
  * Returns the node radius (px) at which each of these nodes has room for its name. Long names do not count;
@@ -196,12 +200,35 @@ function diskBox(
   return { left, right: sizes.right, top: found.y - half, bottom };
 }
 
+/** Returns the names that an author has given to clients, in a transcript or with CLIENT SETNAME. */
+const givenNames = ({ processes, clientDetails = [] }: StageInput): string[] =>
+  [
+    ...processes.filter(isNamedClient).map(shownName),
+    ...clientDetails.flatMap(({ name, label }) => (label && isClientName(name) ? label : [])),
+  ].toSorted();
+
+/** Returns the sizes of the columns. The clients' column fits their longest name, if the rows can spare the room. */
+function sizesWithNames(
+  rowHeight: number,
+  contents: ColumnContents,
+  { input, size, type, measure }: ViewLayoutRequest,
+): FlowSizes {
+  const widths = givenNames(input).map((name) =>
+    measure(truncateWithEllipsis(name, MAX_NAME_LETTERS), 'strong', type.mono),
+  );
+  const word = Math.max(contents.word, ...widths);
+  const sizes = computeFlowSizes(size.width, rowHeight, type, { ...contents, word });
+  return sizes.right - sizes.label >= MIN_ROW_EM_BESIDE_NAME * type.facts
+    ? sizes
+    : computeFlowSizes(size.width, rowHeight, type, contents);
+}
+
 function measureLayout(request: ViewLayoutRequest) {
-  const { input, size, type, measure } = request;
+  const { input, type, measure } = request;
   const sentinels = input.nodes.filter(isSentinel).filter(({ name }) => input.only?.includes(name) ?? true);
   const sentinelRadius = radiusForNames(sentinels, type);
   const { pitch: rowHeight, stacked, servers } = stackRows(request, sentinelRadius);
-  const baseSizes = computeFlowSizes(size.width, rowHeight, type, {
+  const contents: ColumnContents = {
     word: measure(input.texts.flow.clients, 'strong', type.facts),
     radius: radiusForNames(input.nodes, type),
     hasSentinels: sentinels.length > 0,
@@ -209,7 +236,8 @@ function measureLayout(request: ViewLayoutRequest) {
     hasFollowedKey: Boolean(input.key),
     hasLongStreams: input.isPlayground === true,
     stripLength: (square) => neededStripLength(square, request),
-  });
+  };
+  const baseSizes = sizesWithNames(rowHeight, contents, request);
   // A document's text may count the tiles of a small figure, so a phone must show as many as a laptop.
   const sizes =
     input.isBare && !baseSizes.isWide
@@ -290,6 +318,7 @@ const sameInput = (a: StageInput, b: StageInput): boolean =>
   a.data?.disk?.name === b.data?.disk?.name &&
   a.data?.lostSinceFault?.join() === b.data?.lostSinceFault?.join() &&
   a.data?.actionTargets?.join() === b.data?.actionTargets?.join() &&
+  givenNames(a).join() === givenNames(b).join() &&
   a.key?.master === b.key?.master &&
   !a.key === !b.key &&
   (a.processes.some(isTrafficName) || a.data?.tiles === b.data?.tiles);

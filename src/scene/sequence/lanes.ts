@@ -11,6 +11,8 @@ import type { SequenceRow } from './rows';
 export interface Lane {
   readonly id: string;
   readonly label: string;
+  /** A shorter label, for a diagram that has no room for a client's whole name. */
+  readonly shortLabel?: string;
   readonly kind: 'client' | 'server' | 'sentinel' | 'group';
   readonly members: readonly string[];
   /** The changes of role or state over time. Empty for a client or a group. */
@@ -22,6 +24,8 @@ const GROUP_LANE_ID = '*';
 const CONSOLE_LANE_ID = 'redis-cli';
 const MAX_VOTER_LANES = 4;
 const MAX_SERVER_LANES = 8;
+const MAX_NAME_LETTERS = 40;
+const MAX_SHORT_NAME_LETTERS = 14;
 
 const isClient = ({ kind }: TracedProcess): boolean => !['node', 'server', 'sentinel'].includes(kind);
 const processesInRow = (row: SequenceRow): readonly string[] =>
@@ -94,9 +98,10 @@ function clientLabel(
   { name, kind, label }: TracedProcess,
   all: readonly TracedProcess[],
   { sequence }: Catalogue,
+  maxLetters: number,
 ): string {
-  if (label) return truncateWithEllipsis(label, 14);
-  if (isNamedClient(name)) return truncateWithEllipsis(shownName(name), 14);
+  if (label) return truncateWithEllipsis(label, maxLetters);
+  if (isNamedClient(name)) return truncateWithEllipsis(shownName(name), maxLetters);
   if (kind === 'operator') return 'operator';
   if (kind === 'sockets') return sequence.lanes.programs;
   if (kind === 'workload')
@@ -125,7 +130,8 @@ export function chooseSequenceLanes(
       .filter(({ kind }) => kind !== 'plain')
       .map((client): Lane => ({
         id: client.name,
-        label: clientLabel(client, clients, words),
+        label: clientLabel(client, clients, words, MAX_NAME_LETTERS),
+        shortLabel: clientLabel(client, clients, words, MAX_SHORT_NAME_LETTERS),
         kind: 'client',
         members: [client.name],
         changes: [],

@@ -95,15 +95,17 @@ function heightUnitsOf(row: SequenceRow, above: SequenceRow | undefined, lanes: 
 }
 
 /**
- * Returns the lanes to draw. On a narrow stage all clients share the first one's lane, so that servers are
- * not pushed out of sight.
+ * Returns the lanes to draw. Long names are shortened if the heads would be crowded. On a narrow stage all
+ * clients share the first one's lane, so that servers are not pushed out of sight.
  */
 function lanesToDraw(
   room: SequenceSpace,
-  { lanes }: Sequence,
+  sequence: Sequence,
   gutter: number,
   words: Catalogue,
 ): readonly Lane[] {
+  if (layOutColumns(sequence.lanes, room, gutter).fit === 'roomy') return sequence.lanes;
+  const lanes = sequence.lanes.map((lane) => ({ ...lane, label: lane.shortLabel ?? lane.label }));
   const clients = lanes.filter(({ kind }) => kind === 'client');
   const [first, second] = clients;
   if (!first || !second || room.width >= 560 || layOutColumns(lanes, room, gutter).fit === 'roomy')
