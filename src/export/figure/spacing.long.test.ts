@@ -1,5 +1,8 @@
 // The texts of a client's requests in a still: their places, margins and backgrounds.
 import { expect, test } from 'vitest';
+import { estimateTextWidth } from '../../scene/diagram/fontSizes';
+import { flow } from '../../scene/flow';
+import { pausedIn } from './testdata/paused';
 import { stillAfter } from './testdata/still';
 
 const cart = [
@@ -26,4 +29,21 @@ test('a transparent sequence diagram has white behind its labels, and an opaque 
   const fillsOf = (bare: boolean) =>
     new Set(stillAfter(cart, { view: 'sequence', bare }).svg.match(/#\w+(?=" fill-opacity="0.85")/g));
   expect([fillsOf(true), fillsOf(false)]).toEqual([new Set(['#ffffff']), new Set(['#fbfaf7'])]);
+});
+
+const redirect = [
+  ...cart,
+  'kill n1',
+  'run until=promoted',
+  'run for=1s',
+  'client checkout GET {user:7}:cart',
+];
+
+test('in Flow, a command keeps a margin within its card', () => {
+  const { clients } = pausedIn(flow, redirect, null, { width: 760, height: 570 }).scene;
+  const [card] = clients;
+  const command = card?.lines.find(({ kind }) => kind === 'command')?.text ?? '';
+  const width = (card?.box.right ?? 0) - (card?.box.left ?? 0);
+  expect(command).toBe('GET {user:7}:cart');
+  expect(width - estimateTextWidth(command, 'mono', 12)).toBeGreaterThan(10);
 });

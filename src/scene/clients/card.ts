@@ -26,6 +26,8 @@ export interface CardLimits {
   readonly isInline?: boolean;
   /** Whether to leave out the key's slot, because the view shows it elsewhere. */
   readonly omitsSlot?: boolean;
+  /** Whether the card may exceed `width` by up to 1 em, so that a text which fills it keeps a margin. */
+  readonly growsForMargin?: boolean;
 }
 
 type CardText = Pick<ClientLine, 'kind' | 'text' | 'tone'>;
@@ -131,13 +133,15 @@ export function fitCard(content: ClientContent, room: CardLimits, request: CardR
   const heightOf = (rows: ClientCard['rows']): number => sum(rows.map((row) => rowHeight(row, em)));
   const fits = (rows: ClientCard['rows']): boolean =>
     heightOf(rows) <= room.height - 2 && rows.every((row) => rowWidth(row, em) <= innerWidth);
+  const widthOf = (rows: ClientCard['rows']): number => {
+    const textWidth = Math.max(em, ...rows.map((row) => rowWidth(row, em)));
+    const maxWidth = room.growsForMargin ? Math.max(room.width, textWidth + em) : room.width;
+    return Math.min(maxWidth, textWidth + 2 * spacing.side * em);
+  };
   const cardOf = (rows: ClientCard['rows']): ClientCard => ({
     content,
     rows,
-    width: Math.min(
-      room.width,
-      Math.max(em, ...rows.map((row) => rowWidth(row, em))) + 2 * spacing.side * em,
-    ),
+    width: widthOf(rows),
     height: Math.min(room.height, Math.max(em * 2.3, heightOf(rows) + 2 * spacing.above * em)),
   });
   const names = content.labels.map((lines) => itemsOf(cardTexts('name', 'ink', ...lines)));

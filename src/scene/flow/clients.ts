@@ -327,6 +327,7 @@ function cardsOn(placed: PlacedClients, exchange: Exchange | null, request: Flow
       width: right - left + spare,
       height: Math.max(bottom - top, type.mono * 2.8, free),
       omitsSlot: true,
+      growsForMargin: layout.sizes.node - right > type.facts * 7,
     };
     const card = fitCard(content, room, request);
     const width = Math.max(right - left, card.width);

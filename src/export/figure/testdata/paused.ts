@@ -28,10 +28,11 @@ export function pausedIn<L extends Layout, S extends Scene<L>>(
   view: StageView<L, S>,
   lines: readonly string[],
   selection: string | null = null,
+  size = { width: 1060, height: 670 },
 ) {
   const done = ran(lines);
   const watcher = watch(done.triple, null);
-  const staging = createStageState({ width: 1060, height: 670 }, estimateTextWidth, view);
+  const staging = createStageState(size, estimateTextWidth, view);
   function* look() {
     const moment = yield* watcher.momentAt(done.instants.at(-1) ?? 0);
     const input = { ...inputFrom(moment, en), selection };
