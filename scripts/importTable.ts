@@ -162,7 +162,7 @@ const folders: Readonly<Record<string, readonly string[]>> = {
   'engine/world': [...processes, 'engine/checkers', 'type:engine/survey/view'],
   'engine/actions/notes': ['engine/actions/fields', 'type:engine/record'],
   'engine/actions/fields': ['engine/actions/ranges', 'engine/versions'],
-  'engine/actions/refusals': [],
+  'engine/actions/refusals': ['engine/names'],
   'engine/actions': [...inWorld, 'engine/record', 'engine/actions/fields', 'type:engine/actions/refusals'],
   'engine/availability': [...inWorld, 'type:engine/survey/view'],
   'engine/survey': [
