@@ -174,6 +174,11 @@ test('a scenario waits for the first press, and its last press opens the next qu
   await untilRest(page);
   await page.keyboard.press('PageUp');
   await expect(page.locator('.scene')).toContainText('Full resync');
+  for (const text of ['is cut', 'Partial resync', '3 missing']) {
+    await untilRest(page);
+    await page.keyboard.press('PageUp');
+    await expect(page.locator('.scene')).toContainText(text);
+  }
 });
 
 test("a scenario names its question, and a teacher's what-if leads on to its kill", async ({ page }) => {

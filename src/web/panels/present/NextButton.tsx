@@ -7,7 +7,7 @@ import { useStore } from '../../store';
 import { useIsServed } from '../../ui/runStatus';
 import { useWords } from '../../ui/words';
 import { useOfferContext } from '../act/useOfferContext';
-import { goBackOneStep, openNextTopic } from './topicNavigation';
+import { goBackOneStep, openNextTopic, rememberStop } from './topicNavigation';
 import { useClickerPress } from './useClickerPress';
 import { usePressHandler } from './usePressHandler';
 
@@ -42,7 +42,11 @@ export function NextButton({ mayAct }: { readonly mayAct: boolean }) {
   const next = useClickerPress({ mayAct, mayEnd: mayAct && !isServed });
   const topic = useStore(({ run, notes }) => nextTopic(run?.preset ?? null, notes));
   const playBeat = usePressHandler(isServed);
-  const press = (): void => (next === 'end' ? openNextTopic(topic.scenario) : playBeat(next));
+  const press = (): void => {
+    if (next === 'end') return openNextTopic(topic.scenario);
+    rememberStop(next !== 'continue');
+    playBeat(next);
+  };
   useClicker(press, goBackOneStep);
   const look =
     next === 'continue'

@@ -6,20 +6,44 @@ import { openScenario } from '../act/openScenario';
 type RunToOpen = NonNullable<ReturnType<typeof controls.currentOpening>>;
 
 /** Maps a run that the clicker opened to the run that was open before, so that Page Up can return to it. */
-const previousRuns = new WeakMap<object, RunToOpen>();
+const previousRuns = new WeakMap<object, { readonly run: RunToOpen; readonly stops: readonly number[] }>();
+/** The instants (µs) at which the clicker has rested in a run. */
+const clickerStops = new WeakMap<object, readonly number[]>();
+/** The same for a run that Page Up has reopened. The worker does not know its stops, since the run is new there. */
+const restoredStops = new WeakMap<object, readonly number[]>();
+
+const now = (): number => frames.current()?.at ?? 0;
+
+/** Records the instant from which a press goes on. If the press acts, that is the instant before the action. */
+export function rememberStop(willAct: boolean): void {
+  const { opened, playing } = useStore.getState();
+  if (!opened || playing) return;
+  const stop = Math.max(0, willAct ? now() - 1 : now());
+  clickerStops.set(opened, [...(clickerStops.get(opened) ?? []).filter((at) => at < stop), stop]);
+}
 
 export function openNextTopic(scenario: PresetName): void {
   const opening = controls.currentOpening();
-  const { strip } = useStore.getState();
-  const at = frames.current()?.at ?? 0;
+  const { strip, opened: before } = useStore.getState();
+  const run = opening && { ...opening, timeline: strip.actions, from: now() };
+  const stops = (before && clickerStops.get(before)) ?? [];
   openScenario(scenario);
   const { opened } = useStore.getState();
-  if (opening && opened) previousRuns.set(opened, { ...opening, timeline: strip.actions, from: at });
+  if (run && opened) previousRuns.set(opened, { run, stops });
+}
+
+function reopen(run: RunToOpen, stops: readonly number[]): void {
+  controls.openNewRun(run);
+  const { opened } = useStore.getState();
+  if (opened) for (const known of [clickerStops, restoredStops]) known.set(opened, stops);
 }
 
 export function goBackOneStep(): void {
-  const { opened } = useStore.getState();
-  const before = opened && (frames.current()?.at ?? 0) <= opened.world.from && previousRuns.get(opened);
-  if (before) controls.openNewRun(before);
-  else controls.skip(true);
+  const { opened, playing } = useStore.getState();
+  if (!opened || now() > opened.world.from) return controls.skip(true);
+  const before = previousRuns.get(opened);
+  if (before) return reopen(before.run, before.stops);
+  const stop = restoredStops.get(opened)?.findLast((at) => at < now());
+  if (stop === undefined || playing) controls.skip(true);
+  else controls.seek(stop);
 }
