@@ -37,5 +37,12 @@ test.for(viewNames)('%s shows a named client by its name', (view) => {
 test.for(['flow', 'sequence'] as const)('%s shortens a long name only where it has no room', (view) => {
   const long = ['replication replicas=2', 'client checkout-service-eu SET cart book', 'run for=1s'];
   expect(stillAfter(long, { view }).svg).toContain('>checkout-service-eu</text>');
-  expect(stillAfter(long, { view, width: 320 }).svg).toMatch(/>che[\w-]*…<\/text>/);
+  expect(stillAfter(long, { view, width: 320 }).svg).toMatch(/>che[\w-]*…[\w-]*<\/text>/);
+});
+
+test.for(['flow', 'sequence'] as const)('%s keeps the ends of long names, where they differ', (view) => {
+  const two = [1, 2].map((n) => `client checkout-service-eu-west-${n} SET cart book`);
+  const { svg } = stillAfter(['cluster', ...two, 'kill n1', 'run until=promoted', ...two], { view });
+  expect(svg).toMatch(/>checko[\w…-]*-1</);
+  expect(svg).toMatch(/>checko[\w…-]*-2</);
 });

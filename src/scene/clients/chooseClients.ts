@@ -5,7 +5,7 @@ import type { FormattedClient } from '../../worker/messages/formatRequest';
 import { senderNameOf, isRequestMuted, isSuccessfulPublish } from '../diagram/requestRays';
 import type { SlotTableCell } from '../diagram/shapes';
 import type { Exchange, Hop, StageInput } from '../diagram/input';
-import { truncateWithEllipsis } from '../../story/key/text';
+import { truncateInMiddle, truncateWithEllipsis } from '../../story/key/text';
 import { slotTableCells } from './slotTable';
 
 export interface ClientContent {
@@ -69,7 +69,8 @@ function clientTitles(
   { texts }: StageInput,
 ): string[] {
   const ownName = givenName || (isNamedClient(name) && shownName(name));
-  if (ownName) return [20, 12, 7, 4].map((maxLength) => truncateWithEllipsis(ownName, maxLength));
+  if (ownName)
+    return [20, 12, 7, 4].map((max) => (max < 12 ? truncateWithEllipsis : truncateInMiddle)(ownName, max));
   if (isTrafficName(name)) return [texts.idle, name];
   if (!isClientName(name)) return [texts.clients.cli, 'cli'];
   return [isOnlyClient ? texts.clients.unnamed : texts.client(name), name];

@@ -1,7 +1,7 @@
 // Computes and caches Flow's layout: the positions of islands (sides of a partition), rows, nodes, labels and
 // strips. Pure.
 import { isClientName, isNamedClient, isTrafficName, shownName } from '../../engine/names';
-import { keyText, truncateWithEllipsis } from '../../story/key/text';
+import { keyText, truncateInMiddle } from '../../story/key/text';
 import type { Box } from '../diagram/geometry';
 import type { LabelPosition } from '../diagram/labels';
 import { addButtonOn, hasAddButton, reuseEqualLayout, arrowAndDotSizes } from '../diagram/layout';
@@ -214,7 +214,7 @@ function sizesWithNames(
   { input, size, type, measure }: ViewLayoutRequest,
 ): FlowSizes {
   const widths = givenNames(input).map((name) =>
-    measure(truncateWithEllipsis(name, MAX_NAME_LETTERS), 'strong', type.mono),
+    measure(truncateInMiddle(name, MAX_NAME_LETTERS), 'strong', type.mono),
   );
   const word = Math.max(contents.word, ...widths);
   const sizes = computeFlowSizes(size.width, rowHeight, type, { ...contents, word });

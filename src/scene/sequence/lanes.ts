@@ -4,7 +4,7 @@
 import { isNamedClient, shownName } from '../../engine/names';
 import type { Catalogue } from '../../i18n';
 import type { ProcessStateChange, Trace, TracedProcess } from '../../worker/trace/types';
-import { truncateWithEllipsis } from '../../story/key/text';
+import { truncateInMiddle } from '../../story/key/text';
 import type { Note } from '../../story/state/run';
 import type { SequenceRow } from './rows';
 
@@ -100,8 +100,8 @@ function clientLabel(
   { sequence }: Catalogue,
   maxLetters: number,
 ): string {
-  if (label) return truncateWithEllipsis(label, maxLetters);
-  if (isNamedClient(name)) return truncateWithEllipsis(shownName(name), maxLetters);
+  if (label) return truncateInMiddle(label, maxLetters);
+  if (isNamedClient(name)) return truncateInMiddle(shownName(name), maxLetters);
   if (kind === 'operator') return 'operator';
   if (kind === 'sockets') return sequence.lanes.programs;
   if (kind === 'workload')

@@ -14,6 +14,14 @@ export function truncateWithEllipsis(text: string, maxLength: number): string {
   return letters.length > maxLength ? `${letters.slice(0, maxLength - 1).join('')}…` : text;
 }
 
+/** Shortens a name to `maxLength` characters by cutting out its middle, since similar names differ at their ends. */
+export function truncateInMiddle(name: string, maxLength: number): string {
+  const letters = Array.from(name);
+  if (letters.length <= maxLength) return name;
+  const head = maxLength >> 1;
+  return `${letters.slice(0, head).join('')}…${letters.slice(head + 1 - maxLength).join('')}`;
+}
+
 /**
  * Formats a key, truncated to `letters` characters. It is quoted only if it is empty, or has white space or
  * an escape.
