@@ -61,10 +61,7 @@ export const commands: CommandTexts = {
       'It answered WRONGTYPE. TYPE shows what a key holds, and DEL frees its name.',
     ),
     clusterDown: refusal('the cluster is down', 'It answered CLUSTERDOWN.'),
-    outOfMemory: refusal(
-      'its memory is full',
-      'It answered OOM. It is over maxmemory, and cannot evict enough.',
-    ),
+    outOfMemory: refusal('its memory is full', 'It answered OOM. It is over maxmemory.'),
     noReplicas: refusal(
       'too few replicas',
       'It answered NOREPLICAS: min-replicas-to-write asks for more that are in sync.',

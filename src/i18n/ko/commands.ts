@@ -72,10 +72,7 @@ export const commands: CommandTexts = {
       'WRONGTYPE 오류입니다. TYPE 명령으로 타입을 확인하거나 DEL 명령으로 키를 지우세요.',
     ),
     clusterDown: refusal('클러스터가 중단돼', 'CLUSTERDOWN 오류입니다.'),
-    outOfMemory: refusal(
-      '메모리가 가득 차',
-      'OOM 오류입니다. maxmemory를 넘었고 축출로도 공간을 확보하지 못했습니다.',
-    ),
+    outOfMemory: refusal('메모리가 가득 차', 'OOM 오류입니다. maxmemory를 넘었습니다.'),
     noReplicas: refusal(
       '동기화된 레플리카가 부족해',
       'min-replicas-to-write 설정에 따른 NOREPLICAS 오류입니다.',
