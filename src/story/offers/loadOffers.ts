@@ -140,8 +140,8 @@ function newShardOffers(
     return who.growth?.noCluster === null && context.rate && who.condition !== 'outOfMemory'
       ? [createOffer('split', { who }, { type: 'operate', argv: [MAKE_CLUSTER] })]
       : [];
-  // Giving keys away cannot help a server that is full without any.
-  if (!mayAdd || who.isFullWhenEmpty || (isFull(who) && who.keys === 0)) return [];
+  // A server that is full without any keys has none to give away.
+  if (!mayAdd || (isFull(who) && who.keys === 0)) return [];
   const { name, start } = findOrAddServer(context);
   return [createOffer('scaleOut', { who, whom: name }, ...start, operatorAction('scale-out', name))];
 }

@@ -207,7 +207,13 @@ function loadSuggestions(context: OfferContext, isScriptAhead: boolean): readonl
   const isJoining =
     isScaling(context) ||
     servers.filter(isUp).some(({ spare, knows }) => spare || (knows === 1 && servers.length > 1));
-  return [...loadRemedyOffers(context), ...(isCalm && !isJoining ? moreLoadOffers(context) : [])];
+  // Giving keys away cannot help a server that would be full without any.
+  const mayHelp = ({ kind, who }: Offer): boolean =>
+    kind !== 'scaleOut' || !servers.some(({ name, isFullWhenEmpty }) => name === who && isFullWhenEmpty);
+  return [
+    ...loadRemedyOffers(context).filter(mayHelp),
+    ...(isCalm && !isJoining ? moreLoadOffers(context) : []),
+  ];
 }
 
 /**
