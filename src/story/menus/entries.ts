@@ -9,7 +9,7 @@ import { keySlot } from '../../engine/server/keyspace/slot';
 import { hasSlots } from '../state/servers';
 import { canReshard } from '../offers/clusterOffers';
 import { reshardActionFor, slotMoveRefusal } from '../offers/gestures';
-import { findOrAddServer } from '../offers/loadOffers';
+import { loadRemedyOffers, findOrAddServer } from '../offers/loadOffers';
 import { healLinkOffer } from '../offers/networkOffers';
 import { rankOffers } from '../offers/ranking';
 import {
@@ -250,7 +250,7 @@ function addOffers(context: MenuContext): Offer[] {
   const id = `c${number}`;
   const argv = ['CLIENT', 'SETNAME', clientNames[number - 2] ?? `app${number}`];
   // A full master blocks writes, and a new master is a remedy for that.
-  const remedies = context.blockers.length > 0 ? rankOffers(context, context.preset) : [];
+  const remedies = context.blockers.length > 0 ? loadRemedyOffers(context) : [];
   return [
     ...newServerOffers(context),
     ...pickByKind(remedies, 'scaleOut'),
