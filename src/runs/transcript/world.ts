@@ -100,7 +100,7 @@ const notNamed: readonly string[] = ['deployment', 'parameters', 'servers'];
 export const isField = (name: string): name is Field =>
   !notNamed.includes(name) && Object.hasOwn(configFields, name);
 
-/** Names that people write for a setting, with its real name. */
+/** Maps a wrong name that people often write to the setting that they mean. */
 const mistakenNames: ReadonlyMap<string, Field> = new Map([
   ['primaries', 'masters'],
   ['primary', 'masters'],

@@ -1,4 +1,4 @@
-// How a server stands towards its maxmemory. Source: SPEC K25. Boundary: reads only.
+// Reports whether a server is over its maxmemory. Source: SPEC K25. Boundary: reads only.
 import { isOutOfMemory, memoryUse } from '../../server/reports/memory';
 import type { ServerState } from '../../server/state';
 import type { ServerView } from '../view';

@@ -9,12 +9,12 @@ type RunToOpen = NonNullable<ReturnType<typeof controls.currentOpening>>;
 const previousRuns = new WeakMap<object, { readonly run: RunToOpen; readonly stops: readonly number[] }>();
 /** The instants (µs) at which the clicker has rested in a run. */
 const clickerStops = new WeakMap<object, readonly number[]>();
-/** The same for a run that Page Up has reopened. The worker does not know its stops, since the run is new there. */
+/** The earlier stops of a run that Page Up has reopened. The worker treats it as a new run, and has none. */
 const restoredStops = new WeakMap<object, readonly number[]>();
 
 const now = (): number => frames.current()?.at ?? 0;
 
-/** Records the instant from which a press goes on. If the press acts, that is the instant before the action. */
+/** Records where a press begins, so that Page Up can return there. For an action, that is 1 µs before it. */
 export function rememberStop(willAct: boolean): void {
   const { opened, playing } = useStore.getState();
   if (!opened || playing) return;
