@@ -47,3 +47,24 @@ for (const [width, height] of [
     await expect(page.locator('#story').getByText('n2 answers').last()).toBeInViewport({ ratio: 1 });
   });
 }
+
+test('the story follows a suggestion that is pressed while the panel still scrolls', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 720 });
+  await openPage(page, '?scenario=three-masters&seed=7&speed=20');
+  await typeInKeyField(page, 'SET name Ada');
+  await addEmptyServer(page);
+  await openDrawer(page);
+  const suggestions = page.locator('.next-steps > button');
+  const add = suggestions.getByText('Add n7 to the cluster');
+  await expect(add).toBeInViewport({ ratio: 1 });
+  // A scroll event comes with the next frame, and so after this click.
+  const scrolled = await add.evaluate((button: HTMLElement) => {
+    const panel = button.closest('.panel')!;
+    const before = panel.scrollTop;
+    panel.scrollBy({ top: -10 });
+    button.click();
+    return before - panel.scrollTop;
+  });
+  expect(scrolled).toBe(10);
+  await expect(suggestions.getByText('Give n7 a share')).toBeInViewport({ ratio: 1 });
+});

@@ -61,6 +61,7 @@ export function useAutoScroll(): RefObject<HTMLDivElement | null> {
     let lastWhy: Element | null = null;
     let lastAnswersHeight = 0;
     const onScroll = () => {
+      if (panel.scrollTop === lastScrollTop) return;
       // Our own scrolling updates `lastScrollTop`, and a story that shrinks stays at its end. Any other
       // upward scroll is the reader's.
       const isAtEnd = panel.scrollHeight - panel.clientHeight - panel.scrollTop < 1;
@@ -70,6 +71,7 @@ export function useAutoScroll(): RefObject<HTMLDivElement | null> {
     };
     const onClick = ({ target }: Event) => {
       if (!(target instanceof Element)) return;
+      onScroll(); // a scroll just before this click has had no event yet, and the click must be handled after it
       if (target.closest('.chapter, .all-steps')) isFollowing = false; // an opened chapter stays in its place
       // A reader who presses a suggestion in sight wants to see its result.
       const isInSight = target.getBoundingClientRect().top < panel.getBoundingClientRect().bottom;
