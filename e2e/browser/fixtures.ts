@@ -107,6 +107,15 @@ export const nightlyUnless = (isFirst: boolean): string => (isFirst ? '' : ' @ni
 export async function openPage(page: Page, address = ''): Promise<void> {
   await page.goto(address);
   await firstFrame(page);
+  await waitForStartTime(page, address);
+}
+
+/** Waits until a paused page has reached the `t` of its address. It already shows frames on its way there. */
+async function waitForStartTime(page: Page, address: string): Promise<void> {
+  const seconds = /[?&]t=([\d.]+)s/.exec(address)?.[1];
+  const track = page.locator('.strip');
+  if (!seconds || !address.includes('autoplay=no') || (await track.count()) === 0) return;
+  await expect(track).toHaveAttribute('aria-valuenow', String(Math.round(Number(seconds) * 1000)));
 }
 
 /** What a page of this world opens from now on is larger than it asks for. */
