@@ -219,6 +219,7 @@ test('element, frame and link show the chosen figure on another page', async ({ 
   await page.keyboard.press('Escape');
   await button(page, 'Code block').click();
   await page.getByLabel('Starts by itself').uncheck();
+  await shown(page); // the code follows the preview
   const element = await codeOf(page, 'Element');
   const frame = await codeOf(page, 'iframe');
   const link = await codeOf(page, 'Link');

@@ -59,18 +59,21 @@ test.describe('on a wide page', () => {
     page,
     show,
   }) => {
-    const marked = 'cluster\nrun until=2s\nkill n1\nrun until=3s\nmark dead\nrun until=5s\nmark end';
+    const marked =
+      'cluster\nrun until=2s\nkill n1\nrun until=3s\nmark dead "Dead"\nrun until=5s\nmark end "End"';
     const deck = '<script>document.onkeydown = ({ key }) => { document.title += key }</script>';
-    await show(`${deck}<hashslot-player present transcript="${marked}"></hashslot-player>`);
+    await show(`${deck}<hashslot-player present transcript='${marked}'></hashslot-player>`);
     await expect.poll(() => player(page).evaluate(({ totals }: Player) => totals)).not.toBeNull();
-    for (const [key, at] of [
-      ['PageDown', 3],
-      ['ArrowRight', 5],
-      ['PageUp', 3],
-      ['PageDown', 5],
+    const headline = () => player(page).evaluate(({ currentHeadline }: Player) => currentHeadline);
+    for (const [key, at, title] of [
+      ['PageDown', 3, 'Dead'],
+      ['ArrowRight', 5, 'End'],
+      ['PageUp', 3, 'Dead'],
+      ['PageDown', 5, 'End'],
     ] as const) {
       await page.keyboard.press(key);
       await expect.poll(() => timeOf(page)).toBe(at);
+      await expect.poll(headline).toBe(title); // with it, the element learns whether there is a next step
     }
     expect(await page.title()).toBe('');
     await expect.poll(() => page.keyboard.press('PageDown').then(() => page.title())).toBe('PageDown');

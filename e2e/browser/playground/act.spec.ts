@@ -216,14 +216,14 @@ test('an interrupted reshard leaves a slot open, and the page mends it', async (
 });
 
 test('behind a password, the list of actions says why some are missing', async ({ page }) => {
-  const text = 'cluster requirepass=pw masterauth=pw rate=0 seed=7\nrun until=1s';
+  const text = 'cluster masters=4 requirepass=pw masterauth=pw rate=0 seed=7\nrun until=1s';
   await openPage(page, '');
   await button(page, 'Share').click();
   await page
     .locator('input[type="file"]')
     .setInputFiles({ name: 'a.txt', mimeType: 'text/plain', buffer: Buffer.from(text) });
   await expect(button(page, 'Topics: Your own')).toBeVisible();
-  await openMore(page, 'n4');
+  await openMore(page, 'n8'); // a replica that the previous run does not have
   await expect(page.getByText('does not know the password')).toBeVisible();
   await expect(page.locator('[data-offer="promote"]')).toHaveCount(0);
 });

@@ -65,9 +65,15 @@ for (const view of ['ring', 'shards'])
   test(`the pin at a key's slot opens the key's menu, which moves the slot, in ${view}`, async ({ page }) => {
     await openPage(page, `${PAUSED}&view=${view}`);
     await typeInKeyField(page, 'SET name Ada');
-    await expect(page.locator('[data-key="name"]').first()).toBeAttached();
-    const pin = await page.locator('path.hs-pin, g.hs-pin rect').first().boundingBox();
-    await page.mouse.click((pin?.x ?? 0) + (pin?.width ?? 0) / 2, (pin?.y ?? 0) + (pin?.height ?? 0) / 2);
+    await expect(page.locator('.headline')).toHaveText('You set name to "Ada"');
+    // Found and measured in one step, since a redraw replaces the pin's elements.
+    const pin = await page.evaluate(() => {
+      const { x, y, width, height } = document
+        .querySelector('path.hs-pin, g.hs-pin rect')!
+        .getBoundingClientRect();
+      return { x: x + width / 2, y: y + height / 2 };
+    });
+    await page.mouse.click(pin.x, pin.y);
     await expect(menu(page)).toContainText('string in slot 5798 on n2');
     await menuItem(page, 'Move its slot to n3').click();
     await expect(page.locator('[data-key="name"][data-on="n3"]').first()).toBeAttached({ timeout: 20_000 });

@@ -103,7 +103,7 @@ test('an engine that breaks leaves a report with seed and timeline, and a page t
     });`;
     await route.fulfill({ response, body: `${fault}${await response.text()}` });
   });
-  await openPage(page, '?scenario=three-masters&seed=77');
+  await openPage(page, '?scenario=three-masters&seed=77&autoplay=no&t=1s');
   await node(page, 'n1').click();
   await page.getByRole('menuitem', { name: 'Kill n1' }).first().click();
   const alert = page.getByRole('alert');

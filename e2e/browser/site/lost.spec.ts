@@ -55,6 +55,7 @@ test('a run that was playing plays on', async ({ page }) => {
   await openPage(page, FAST);
   await killFirst(page);
   await play(page).click();
+  await expect(clock(page)).not.toHaveText('0:02.0');
   await lose(page);
   await expect(node(page, 'n4')).toHaveAttribute('data-role', 'master');
 });
