@@ -59,7 +59,8 @@ test('the story follows a suggestion that is pressed while the panel still scrol
   await expect(add).toBeInViewport({ ratio: 1 });
   // A scroll event comes with the next frame, and so after this click.
   const scrolled = await add.evaluate((button: HTMLElement) => {
-    const panel = button.closest('.panel')!;
+    const panel = button.closest('.panel');
+    if (!panel) throw new Error('the suggestion is not in a panel');
     const before = panel.scrollTop;
     panel.scrollBy({ top: -10 });
     button.click();

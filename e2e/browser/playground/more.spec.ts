@@ -68,9 +68,9 @@ for (const view of ['ring', 'shards'])
     await expect(page.locator('.headline')).toHaveText('You set name to "Ada"');
     // Found and measured in one step, since a redraw replaces the pin's elements.
     const pin = await page.evaluate(() => {
-      const { x, y, width, height } = document
-        .querySelector('path.hs-pin, g.hs-pin rect')!
-        .getBoundingClientRect();
+      const shape = document.querySelector('path.hs-pin, g.hs-pin rect');
+      if (!shape) throw new Error('no pin is drawn');
+      const { x, y, width, height } = shape.getBoundingClientRect();
       return { x: x + width / 2, y: y + height / 2 };
     });
     await page.mouse.click(pin.x, pin.y);
