@@ -110,7 +110,7 @@ export async function openPage(page: Page, address = ''): Promise<void> {
   await waitForStartTime(page, address);
 }
 
-/** Waits until a paused page has reached the `t` of its address. It already shows frames on its way there. */
+/** Waits until a paused page has reached the `t` of its address. Its first frame may show an earlier time. */
 async function waitForStartTime(page: Page, address: string): Promise<void> {
   const seconds = /[?&]t=([\d.]+)s/.exec(address)?.[1];
   const track = page.locator('.strip');

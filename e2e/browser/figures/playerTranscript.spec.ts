@@ -73,7 +73,7 @@ test.describe('on a wide page', () => {
     ] as const) {
       await page.keyboard.press(key);
       await expect.poll(() => timeOf(page)).toBe(at);
-      await expect.poll(headline).toBe(title); // with it, the element learns whether there is a next step
+      await expect.poll(headline).toBe(title); // the element now knows if a next step exists
     }
     expect(await page.title()).toBe('');
     await expect.poll(() => page.keyboard.press('PageDown').then(() => page.title())).toBe('PageDown');
