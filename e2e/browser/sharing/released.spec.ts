@@ -205,3 +205,53 @@ test.describe('of rules 7', () => {
     await expect(page.getByText('Handed in on this device (1)')).toBeVisible();
   });
 });
+
+test.describe('of rules 8', () => {
+  const SIDES = ['A appendonly no', 'B appendonly yes'];
+
+  test('a comparison has both sides, and follows its key', async ({ page }) => {
+    await openPage(page, linkIn('runs/share', 'rules-8-remedy'));
+    await expect(page.locator('.world-name')).toHaveText(SIDES);
+    await expect(page.getByRole('button', { name: 'Stop following city' })).toBeVisible();
+    await expect(page.locator('.trouble')).toHaveText(['', '']);
+  });
+
+  test('a link to Flow has its two masters', async ({ page }) => {
+    await openPage(page, linkIn('runs/share', 'rules-8-two-masters'));
+    for (const name of ['n1', 'n2']) await expect(node(page, name)).toHaveAttribute('data-role', 'master');
+    await expect(page.locator('.trouble')).toHaveText('');
+  });
+
+  test('a live figure has its headline and its word for a master', async ({ page }) => {
+    await page.goto(`embed.html${linkIn('node/cli', 'rules-8-figure')}`);
+    await expect(page.locator('.headline')).toHaveText('내 master는 그대로 & <n2>');
+    await expect(page.getByText('becomes primary').first()).toBeVisible();
+  });
+
+  const waysIn: Readonly<Record<string, (page: Page) => Promise<unknown>>> = {
+    'its link': (page) => page.goto(`editor/${linkIn('node/cli', 'rules-8-editor')}`),
+    async 'its draft'(page) {
+      await restoreStorage(page, 'rules-8-editor-storage.txt');
+      await page.goto('editor/');
+    },
+  };
+
+  for (const [way, open] of Object.entries(waysIn))
+    test(`the editor opens ${way} with its text and its choices`, async ({ page }) => {
+      await open(page);
+      await expect(page.getByRole('textbox', { name: 'Transcript' })).toContainText(/^# Two named clients/);
+      await expect(page.getByRole('radio', { name: 'Sequence' })).toBeChecked();
+      await expect.poll(() => shown(page)).toMatch(/width="600".*fill="#0f1318".*becomes primary/s);
+    });
+
+  test('a browser keeps its comparison, its progress and its handed-in work', async ({ page }) => {
+    await restoreStorage(page, 'rules-8-browser-storage.txt');
+    await openPage(page, './');
+    await page.getByRole('button', { name: 'Back to your run' }).click();
+    await expect(page.locator('.world-name')).toHaveText(SIDES);
+    await openCatalogue(page);
+    await expect(page.locator('.lessons li').filter({ hasText: 'Stop the cluster' })).toContainText(/done/i);
+    await openPage(page, '?class');
+    await expect(page.getByText('Handed in on this device (1)')).toBeVisible();
+  });
+});

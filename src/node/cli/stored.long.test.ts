@@ -149,6 +149,44 @@ describe('what was made under rules 7', () => {
   );
 });
 
+describe('what was made under rules 8', () => {
+  test('work keeps its mark and its number', async () => {
+    const { out } = await call('check rules-8-handed-puzzle-stop.txt --json');
+    expect(JSON.parse(out)).toMatchObject({
+      number: 18,
+      verdict: { goal: 'reached', actions: 2, remarks: [] },
+    });
+    expect((await call('run rules-8-handed-puzzle-stop.txt --json')).out).toContain('"ef3302c87367274f"');
+  });
+
+  test.each(['editor-draft.md', 'editor.link.txt', 'figure.link.txt', 'figure-element.txt'])(
+    'a figure keeps its run, its options and its marks: %s',
+    async (name) => {
+      const { out } = await call(`run rules-8-${name} --json`);
+      expect(out).toContain('"end":2103142,"hash":"4e4d9ce89694aab8"');
+      expect(out.match(/"type":"writeLost"/g)).toHaveLength(1);
+      expect(await call(`figure rules-8-${name} --at end --out end.svg`)).toMatchObject({ code: 0, err: '' });
+      const svg = read('end.svg');
+      for (const text of ['내 master는 그대로 &amp; &lt;n2&gt;', 'becomes primary', '>web<', '>worker<'])
+        expect(svg).toContain(text);
+      expect(svg).toMatch(/width="600".*fill="#0f1318"/s);
+    },
+  );
+
+  test.each(['rules-8-erase.txt', '../../../../runs/share/testdata/released/rules-8-erase.link.txt'])(
+    'an erased disk stays empty: %s',
+    async (name) => {
+      const text = readFileSync(join(import.meta.dirname, 'testdata/released', name), 'utf8');
+      const { out } = await call('run - --json', text);
+      expect(out).toContain('"type":"erased"');
+      expect(out).toContain('"end":4502032,"hash":"b87ddb40a663fd28"');
+      expect(out).toMatch(/"GET","name".*\n.*"process":"c:shop".*"value":null/);
+      expect(await call('figure - --at kept --out kept.svg', text)).toMatchObject({ code: 0, err: '' });
+      expect(read('kept.svg')).toContain('dump.rdb has name');
+    },
+  );
+});
+
 describe('a study of rules 3', () => {
   const STUDY = 'study study.txt --vary cluster-node-timeout=1000,2000 --threads 1';
   const MERGE = 'study --merge study-shard-1.jsonl study-shard-2.jsonl';

@@ -42,13 +42,18 @@ const released = join(import.meta.dirname, 'testdata/released');
 /** Since rules 5, Redis 8.8 sends its replicas one more command for each XREADGROUP. */
 const changed: ReadonlySet<string> = new Set(['rules-4-scripts.link.txt']);
 
+async function openSaved(name: string): Promise<SharedRun> {
+  const text = readFileSync(join(released, name), 'utf8').trim();
+  const run = name.endsWith(FILE_ENDING) ? readFile(text) : await readLink(text.replace(/^[^#]*#/, ''));
+  if (isRefusal(run)) throw new Error(`refused: ${JSON.stringify(run)}`);
+  return run;
+}
+
 describe('what people saved with earlier releases', () => {
   test.each(readdirSync(released))(
     'opens whole, and is the same run unless its rule has changed: %s',
     async (name) => {
-      const text = readFileSync(join(released, name), 'utf8').trim();
-      const run = name.endsWith(FILE_ENDING) ? readFile(text) : await readLink(text.replace(/^[^#]*#/, ''));
-      if (isRefusal(run)) throw new Error(`refused: ${JSON.stringify(run)}`);
+      const run = await openSaved(name);
       expect(run.timeline.length).toBeGreaterThan(0);
       expect(isSameRun(hashOf(run), run.hash ?? '')).toBe(!changed.has(name));
     },
@@ -57,13 +62,40 @@ describe('what people saved with earlier releases', () => {
   test.each([
     { name: 'rules-7-grown', masters: ['n1', 'n3', 'n4'], outageSeconds: 2 },
     { name: 'rules-7-settings', masters: ['n3', 'n4', 'n5'], outageSeconds: 2.6 },
-  ])('keeps its outcome: $name', ({ name, masters, outageSeconds }) => {
-    const run = readFile(readFileSync(join(released, name + FILE_ENDING), 'utf8')) as SharedRun;
-    const { nodes, totals } = simulationOf(run).survey();
+  ])('keeps its outcome: $name', async ({ name, masters, outageSeconds }) => {
+    const { nodes, totals } = simulationOf(await openSaved(name + FILE_ENDING)).survey();
     const running = nodes.filter((node) => node.role === 'master' && node.process === 'up');
     expect(running.map((node) => node.name)).toEqual(masters);
     expect(totals.unserved / 1e6).toBeCloseTo(outageSeconds, 1);
     expect(totals.writesLost).toBe(0);
+  });
+
+  test.each(['.link.txt', FILE_ENDING])('keeps both runs of a comparison: rules-8-remedy%s', async (form) => {
+    const run = await openSaved(`rules-8-remedy${form}`);
+    const sides = [run, run.beside as SharedRun].map((side) => [
+      side.config.parameters['appendonly'],
+      side.timeline.length,
+      simulationOf(side).survey().totals.writesLost,
+      hashOf(side),
+    ]);
+    expect(sides).toEqual([
+      ['no', 3, 90, '090aad536fa5bad6'],
+      ['yes', 3, 0, '0f8ffd0da76892ee'],
+    ]);
+    expect(run).toMatchObject({ seed: 81, at: 10_151_770, config: { 'key-names': 'background' } });
+  });
+
+  test('keeps two masters, and the writes at risk', async () => {
+    const { nodes, totals } = simulationOf(await openSaved('rules-8-two-masters.link.txt')).survey();
+    expect(nodes.filter(({ role }) => role === 'master').map(({ name }) => name)).toEqual(['n1', 'n2']);
+    expect(totals.writesAtRisk).toBe(24);
+  });
+
+  test('keeps an erased disk, its lost write and its marks', async () => {
+    const run = await openSaved('rules-8-erase.link.txt');
+    expect(run.marks?.map(({ name }) => name)).toEqual(['kept', 'empty']);
+    expect(run.timeline).toHaveLength(5);
+    expect(simulationOf(run).survey().totals.writesLost).toBe(1);
   });
 });
 
