@@ -149,6 +149,24 @@ describe('what was made under rules 7', () => {
   );
 });
 
+describe('a mark whose name has since become a type of note', () => {
+  test.each(['rules-7-mark-erased.txt', 'rules-7-mark-erased.hashslot.json'])(
+    'is kept, also in a link: %s',
+    async (name) => {
+      const { out } = await call(`figure ${name} --at erased --out erased.svg --site https://your.site/`);
+      expect(read('erased.svg')).toContain('All keys are gone');
+      const link = /https:\S+#d1:[\w.-]+/.exec(out)?.[0];
+      expect((await call('run -', link)).out).toContain('mark erased "All keys are gone"');
+    },
+  );
+
+  test('is where a code block ends, and where a link goes', () => {
+    const block = `\`\`\`hashslot id=f until=erased\n${read('rules-7-mark-erased.txt')}\`\`\``;
+    const html = new MarkdownIt().use(markdownItHashslot).render(`${block}\n\n[Look](#f "go: erased")`);
+    expect(html).toMatch(/alt="All keys are gone.*go="erased"/s);
+  });
+});
+
 describe('what was made under rules 8', () => {
   test('work keeps its mark and its number', async () => {
     const { out } = await call('check rules-8-handed-puzzle-stop.txt --json');

@@ -55,10 +55,17 @@ describe('a mark', () => {
     expect(parseQuery('t=ded', marks).problems[0]?.allowed).toContain('or a mark (dead, 끝)');
   });
 
+  test('may have the name of a type of note, and then `until` means the mark', () => {
+    const named = run(CLUSTER, 'kill n1', 'run for=1ms', 'mark promoted', 'run until=promoted');
+    expect(named.triple.end).toBeGreaterThan(500_000);
+    const query = parseQuery('from=promoted&t=promoted&until=promoted', named.marks);
+    expect(query).toMatchObject({ from: 1000, t: 1000, until: 1000, problems: [] });
+    expect(parseQuery('until=promoted', marks).until).toBe('promoted');
+  });
+
   test.each([
     ['mark', 'column 5: expected a name'],
     ['mark 2s', 'column 6: 2s is a time'],
-    ['mark promoted', 'column 6: promoted is a type of note'],
     ['mark outcome', 'column 6: outcome has a meaning'],
     ['mark "a b"', 'column 6: expected a name'],
     ['mark b n1 is dead', 'column 8: expected a headline in double quotes'],

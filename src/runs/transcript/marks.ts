@@ -1,6 +1,5 @@
 // Marks give names to instants: mark promoted-at "n4 takes over". Source: the transcript format.
 // Boundary: a mark is no action, so it is not in the timeline and changes no hash.
-import { isNoteType } from './notes';
 import { parseTime } from './quantities';
 import { TranscriptSyntaxError } from './script';
 import type { Line, Script, Token } from './script';
@@ -49,9 +48,12 @@ export const printMark = ({ name, headline }: Mark): string =>
 
 export const isMarkName = (name: string): boolean => problemWith(name, []) === null;
 
+/**
+ * Returns why a mark cannot have this name, or null. Marks are stored, so the refused names must never grow. A
+ * type of note is allowed, since releases add some: where a name could mean either, it means the mark.
+ */
 function problemWith(name: string, before: readonly Line[]): string | null {
   if (parseTime(name) !== null) return `${name} is a time; a mark needs another name`;
-  if (isNoteType(name)) return `${name} is a type of note; a mark needs another name`;
   if (name === OUTCOME) return `${name} has a meaning of its own; a mark needs another name`;
   if (!NAME.test(name)) return `expected a name of up to 40 letters, digits and hyphens, not ${name}`;
   const same = before.find(({ mark }) => mark?.name === name);
