@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { serveFiles } from '../src/node/cli/fileServer';
 import { tempFolder } from '../src/node/cli/testdata/program';
-import { THUMBNAILS_MODULE, sectionOf, startPageWriter, writtenFolder } from './articles.mjs';
+import { sectionOf, startPageWriter, writtenFolder } from './articles.mjs';
 
 const folder = tempFolder();
 const pages = startPageWriter(folder);
@@ -25,12 +25,10 @@ test.each([
   expect([whole, folder].map((site) => existsSync(join(site, other)))).toEqual([true, false]);
 });
 
-test("the catalogue's pictures are as in the whole site", async () => {
-  const paths = [THUMBNAILS_MODULE, 'learn/topics/failover.svg'];
-  expect(paths.map(sectionOf)).toEqual(['thumbnails', 'thumbnails']); // the first request writes both
+test("a topic's picture is as in the whole site", async () => {
+  const path = 'learn/topics/failover.svg';
   const whole = await writtenFolder('thumbnails');
-  for (const path of paths)
-    expect(await (await fetch(server.url + path)).text()).toBe(readFileSync(join(whole, path), 'utf8'));
+  expect(await (await fetch(server.url + path)).text()).toBe(readFileSync(join(whole, path), 'utf8'));
 });
 
 test.each(['learn/nothing/', 'nothing.js'])('%s is not found', async (address) => {

@@ -19,14 +19,13 @@ export function siteAddress(given) {
   return new URL(given).href.replace(/[?#].*$/, '').replace(/\/*$/, '/');
 }
 
-/** The module with the catalogue's pictures. A build bundles it, and `npm start` serves it under this path. */
-export const THUMBNAILS_MODULE = 'assets/thumbnails.mjs';
+/** The module with the catalogue's pictures. The section `thumbnails` writes it, and Vite bundles it. */
+export const THUMBNAILS_MODULE = 'thumbnails.mjs';
 
 /** @typedef {'thumbnails' | 'articles' | 'example' | 'gallery' | 'site' | 'manual'} Section */
 
 /** @type {Readonly<Record<string, Section>>} `site` has the header's script, the search and the glossary. */
 const sections = {
-  [THUMBNAILS_MODULE]: 'thumbnails',
   'learn/topics/': 'thumbnails',
   'learn/': 'articles',
   'example/': 'example',

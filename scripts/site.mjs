@@ -1,7 +1,7 @@
 // Builds what browsers load: the site in dist/, and the two self-contained pages in dist/single/. vite.config.ts says how.
 import { copyFileSync, cpSync, mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
-import { basename, join } from 'node:path';
-import { THUMBNAILS_MODULE, writtenFolder } from './articles.mjs';
+import { join } from 'node:path';
+import { writtenFolder } from './articles.mjs';
 import { root } from './install.mjs';
 
 export const dist = join(root, 'dist');
@@ -17,20 +17,13 @@ export async function viteBuild(config) {
   await build({ root, logLevel: 'warn', ...config });
 }
 
-/** Makes the catalogue import its pictures from a file beside it, so that the build need not wait for them. */
-const externalThumbnails = {
-  external: ['virtual:thumbnails'],
-  output: { paths: { 'virtual:thumbnails': `./${basename(THUMBNAILS_MODULE)}` } },
-};
-
-/** The playground, the embedded page, the editor and the element. With `defersThumbnails`, the caller has to write `THUMBNAILS_MODULE`. */
-export async function buildPages({ defersThumbnails = false } = {}) {
+/** The playground, the embedded page, the editor and the element. */
+export async function buildPages() {
   mkdirSync(dist, { recursive: true });
   for (const name of siteEntries()) rmSync(join(dist, name), { recursive: true });
-  const rolldownOptions = defersThumbnails ? externalThumbnails : {};
   await Promise.all([
-    viteBuild({ build: { emptyOutDir: false, rolldownOptions } }), // other projects may import from dist/package
-    defersThumbnails || writtenFolder('thumbnails'), // on another core, before Vite asks for them
+    viteBuild({ build: { emptyOutDir: false } }), // other projects may import from dist/package
+    writtenFolder('thumbnails'), // on another core, before Vite asks for them
   ]);
   // `docusaurus serve` redirects each .html file, and drops the base path and the query on the way.
   copyFileSync(join(dist, 'embed.html'), join(dist, 'embed.htm'));

@@ -10,8 +10,8 @@ import { root } from '../../../scripts/install.mjs';
 
 export const run = promisify(execFile);
 
-/** Without what `npm test` says about this checkout. */
-const env = {
+/** The environment for npm in another folder, without what `npm test` says about this checkout. */
+export const npmEnvironment = {
   ...Object.fromEntries(
     Object.entries(process.env).filter(
       ([name]) => !/^npm_config_(?:local_prefix|ignore_scripts)$/i.test(name),
@@ -23,7 +23,7 @@ const env = {
 };
 
 /** Through a shell, since npm is a script on Windows. */
-export const shell = (cwd: string, command: string) => promisify(exec)(command, { cwd, env });
+export const shell = (cwd: string, command: string) => promisify(exec)(command, { cwd, env: npmEnvironment });
 
 /** Makes a project with `npm install ARGS`, and returns its folder. */
 export async function install(folder: string, args: string): Promise<string> {
