@@ -44,6 +44,7 @@ export function noReplica({
   replaced,
   oldIds,
   mayTakeBack,
+  hasZones,
 }: Finding<'noReplica'>): AdviceSteps {
   const needsServers = left.length > 0 && down.length === 0;
   return adviceSteps(
@@ -53,7 +54,7 @@ export function noReplica({
     (down.length > 0 || replaced) && 'upgradeFirst',
     mayTakeBack && 'dropImportMark',
     commands.length > 0 && ['moveSpareServers', replaced !== undefined],
-    needsServers && (replaced ? 'addReplicaIfMissing' : ['addReplica', left]),
+    needsServers && (replaced ? 'addReplicaIfMissing' : ['addReplica', left, hasZones ? 'zone' : 'host']),
     needsServers && oldIds && ['joinWithNewId', oldIds],
   );
 }

@@ -212,7 +212,7 @@ export interface ServerSteps {
   startReplaced: [masters: Names];
   dropImportMark: [];
   moveSpareServers: [isOtherwise: boolean];
-  addReplica: [masters: Names];
+  addReplica: [masters: Names, of: 'host' | 'zone'];
   addReplicaIfMissing: [];
   joinWithNewId: [oldIds: Names];
   joinLoneNode: [];

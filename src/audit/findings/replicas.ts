@@ -46,6 +46,7 @@ export const noReplica: FindingRule = (facts) => {
     down,
     left,
     commands,
+    ...(facts.model.config.servers.some(({ zone }) => zone) && ({ hasZones: true } as const)),
     ...(replaced.length > 0 && { replaced }),
     ...(oldIds.length > 0 && { oldIds }),
     ...takeBackFlag(facts, replaced),

@@ -191,6 +191,8 @@ export interface FindingData {
     readonly masters: Names;
     readonly down: Names;
     readonly left: Names;
+    /** Set if zones are known, so that a new replica belongs in another one. */
+    readonly hasZones?: true;
     /** Dead masters without slots, which `masters` may have replaced. */
     readonly replaced?: Names;
     /** The old ids of servers that have a new one, and may run outside the cluster. */

@@ -4,8 +4,8 @@ import { hostOf } from '../../engine/servers';
 import type { PlacedServer } from '../../engine/servers';
 import { judgeLoss, isFatalRuling } from '../verdict/judgeLoss';
 import { deploymentLayoutOf } from '../verdict/layout';
-import type { DeploymentState } from '../verdict/model';
-import type { Domain } from './fix';
+import type { DeploymentState, Model } from '../verdict/model';
+import type { Domain, Place } from './fix';
 
 export interface FailureDomain extends Domain {
   /** The domain's index in the list of all domains. */
@@ -54,9 +54,21 @@ export function fatalDomains(
   return new Set(all.filter(({ names }) => isFatalRuling(judgeLoss(layout, names))));
 }
 
-/** Returns the hosts and zones among these domains, for use in a sentence. Single servers are dropped. */
-export const hostsAndZonesIn = (domains: readonly Domain[]): readonly Domain[] =>
-  domains.filter(({ of }) => of !== 'server').map(({ of, name }) => ({ of, name }));
+/** Returns a domain as a host or zone. A single server stands for its host, or for none if that is unknown. */
+export function placeOf({ config, topology }: Model, { of, name }: Domain): Place | null {
+  if (of !== 'server') return { of, name };
+  const server = config.servers.find((one) => one.name === name);
+  // The model makes up the addresses that the pasted output lacks.
+  const isKnown = server?.host || topology.servers.some((one) => one.name === name && one.ip === server?.ip);
+  return server && isKnown ? { of: 'host', name: hostOf(server) } : null;
+}
+
+/**
+ * Returns these domains as hosts and zones, for use in a sentence. The list is empty if all are single
+ * servers, since "another host" then says enough.
+ */
+export const hostsAndZonesIn = (model: Model, domains: readonly Domain[]): readonly Domain[] =>
+  domains.every(({ of }) => of === 'server') ? [] : domains.flatMap((domain) => placeOf(model, domain) ?? []);
 
 export function groupBy<Item, Key>(items: Iterable<Item>, keyOf: (item: Item) => Key): Map<Key, Item[]> {
   const groups = new Map<Key, Item[]>();

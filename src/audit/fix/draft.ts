@@ -52,7 +52,9 @@ export const unusableServersIn = ({
 export function shortfall({ master, replicas }: DraftShard, domain: FailureDomain): number {
   const left = [master, ...replicas].filter(({ domains }) => !domains.includes(domain));
   const next = left[0] === master ? [master] : left;
-  return Math.max(0, Math.max(0, ...next.map(({ minReplicas }) => minReplicas)) + 1 - left.length);
+  const needed = 1 + Math.max(0, ...[master, ...next].map(({ minReplicas }) => minReplicas));
+  const lacksHeir = left[0] !== master && !left.some((replica) => replica.canTakeOver);
+  return Math.max(Number(lacksHeir), needed - left.length);
 }
 
 /**

@@ -10,7 +10,7 @@ import type { Names } from '../read/topology';
 export interface Fix {
   /**
    * What the fix achieves. `needless`: no single loss stops the deployment. `complete`: none does after the
-   * steps. `partial`: fewer do. `impossible`: no command helps.
+   * steps. `partial`: fewer do, or fewer servers must be added. `impossible`: no command helps.
    * Nothing is planned for the other outcomes. `down`: keys are not served now. `openSlot`: a slot is being
    * moved. `managed`: a provider runs it. `blocked`: the helpful steps would need a sync that fails, promote
    * an older server, or lower a master's min-replicas-to-write.
@@ -37,7 +37,7 @@ export interface Fix {
   readonly after: Model;
   /** The losses of one server, host or zone that stop `after`. Empty while it is down or managed. */
   readonly fatal: readonly Loss[];
-  /** What is missing to survive the losses in `fatal`. One new server may cover two of these entries. */
+  /** What `after` needs to survive the losses in `fatal`, in the order in which to supply it. */
   readonly missing: readonly FixShortage[];
 }
 
@@ -69,11 +69,19 @@ export interface Domain {
   readonly name: string;
 }
 
+/** A host or zone. */
+export interface Place extends Domain {
+  readonly of: 'host' | 'zone';
+}
+
+/** Where a new server must run: in an existing host or zone, or in a new one. `isAnother` marks a second new one. */
+export type NewServerPlace = Place | { readonly of: Place['of']; readonly isAnother: boolean };
+
 /** Something that a deployment lacks, or that blocks a plan, and that the fix's commands cannot supply. */
 export type FixShortage =
   /**
-   * `count` more replicas are needed for the `masters`, outside the hosts or zones in `outside`. `masters` is
-   * empty if any master can have them, and `outside` is empty if any other host will do.
+   * Each of the `masters` needs `count` more replicas, outside the hosts or zones in `outside`. That is empty
+   * if any host will do that the shard does not use yet.
    */
   | {
       readonly type: 'replica';
@@ -81,9 +89,18 @@ export type FixShortage =
       readonly masters: Names;
       readonly outside: readonly Domain[];
     }
+  /** Each of the `masters` needs a replica in `place`, which is to replace it there. */
+  | { readonly type: 'futureMaster'; readonly masters: Names; readonly place: NewServerPlace }
+  /** Once the servers are added, failovers must spread the masters. The next fix plans them. */
+  | { readonly type: 'failovers' }
   | { readonly type: 'sentinel'; readonly count: number; readonly outside: readonly Domain[] }
-  /** More masters with slots are needed, each with a replica. */
-  | { readonly type: 'master'; readonly count: number }
+  /** A second or third master with slots is needed, with this many `replicas`. */
+  | {
+      readonly type: 'master';
+      readonly number: number;
+      readonly replicas: number;
+      readonly place: NewServerPlace;
+    }
   /**
    * More zones or hosts are needed. However the `masters` are spread over the `have` existing ones, one holds
    * too many.

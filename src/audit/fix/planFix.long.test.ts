@@ -9,6 +9,7 @@ import { master, sixNodes, stepText, thirds } from '../testdata/findingsSample';
 import { clusterIn, damagedClusters, groupIn, groups, withMinReplicas } from './testdata/placements';
 
 const stepsOf = (model: Model): readonly string[] => planFix(model).steps.map(stepText);
+const inNewZone = [{ type: 'futureMaster', place: { of: 'zone', isAnother: false } }, { type: 'failovers' }];
 const zone = (name: string) => ({ of: 'zone', name });
 
 describe('a cluster', () => {
@@ -74,13 +75,13 @@ describe('a cluster', () => {
 
 describe('what is missing', () => {
   test.each([
-    ['a b, b a, a b', [{ type: 'domain', of: 'zone', have: 2, need: 3 }]],
-    ['a b, b c, c a, a c', [{ type: 'domain', of: 'zone', have: 3, need: 4, masters: 4 }]],
-    ['a b, b c', [{ type: 'master', count: 1 }]],
+    ['a b, b a, a b', [{ type: 'domain', of: 'zone', have: 2, need: 3 }, ...inNewZone]],
+    ['a b, b c, c a, a c', [{ type: 'domain', of: 'zone', have: 3, need: 4, masters: 4 }, ...inNewZone]],
+    ['a b, b c', [{ type: 'master', number: 3, replicas: 1, place: zone('c') }]],
     ['a a, b a, c a', [{ type: 'replica', count: 1, masters: ['m1'], outside: [zone('a')] }]],
     [
       'a b, a b, a b, b a, b a, c a',
-      [{ type: 'replica', count: 1, masters: [], outside: [zone('a'), zone('b')] }],
+      [{ type: 'futureMaster', masters: ['m1'], place: zone('c') }, { type: 'failovers' }],
     ],
     [
       'a bx, b c, c a',
@@ -89,13 +90,18 @@ describe('what is missing', () => {
         { type: 'replica', masters: ['m1'] },
       ],
     ],
-    ['a b, a c~, b a', [{ type: 'repair', names: ['r2'] }, { type: 'domain' }, { type: 'replica' }]],
+    ['a b, a c~, b a', [{ type: 'repair', names: ['r2'] }, { type: 'domain' }, ...inNewZone]],
   ])('in %s', (layout, missing) => {
     expect(planFix(clusterIn(layout))).toMatchObject({ outcome: 'impossible', steps: [], missing });
   });
+  test('comes with the moves that save new servers, although as many losses stop it', () => {
+    const { steps, missing } = planFix(clusterIn('a a, a a, b b, b b'));
+    expect(steps.length).toBeGreaterThan(0);
+    expect(missing.filter(({ type }) => type === 'replica')).toEqual([]);
+  });
   test('comes with the commands that help meanwhile', () => {
     const fix = planFix(clusterIn('a a, a b, b b'));
-    expect(fix).toMatchObject({ outcome: 'partial', missing: [{ type: 'domain' }] });
+    expect(fix).toMatchObject({ outcome: 'partial', missing: [{ type: 'domain' }, ...inNewZone] });
     expect(fix.fatal.map(({ cases }) => cases[0].domain)).toEqual(['a']);
   });
 });

@@ -10,7 +10,9 @@ import { directiveOf, deploymentLayoutOf, minReplicasOf } from '../verdict/layou
 import type { DeploymentLayout } from '../verdict/layout';
 import { singleLossesOf } from '../verdict/losses';
 import type { Model } from '../verdict/model';
-import { clusterPlans, missingInCluster } from './cluster';
+import { clusterPlans } from './cluster';
+import { missingInCluster } from './clusterShortages';
+import { countNewServers } from './countNewServers';
 import { applySteps } from './applySteps';
 import { failingResyncs, olderPromotedReplicas } from './resyncs';
 import { failureDomains, fatalDomains } from './domains';
@@ -91,8 +93,8 @@ const fatalLosses = (layout: DeploymentLayout): Fix['fatal'] =>
   singleLossesOf(layout).filter(({ ruling }) => isFatalRuling(ruling));
 
 /**
- * Returns the allowed plan that leaves the fewest fatal domains, and then has the fewest steps. A plan counts
- * only if it survives every loss that the deployment survives today.
+ * Returns the allowed plan that leaves the fewest fatal domains, then needs the fewest new servers, and then
+ * has the fewest steps. A plan counts only if it survives every loss that the deployment survives today.
  */
 function bestPlan(
   today: Plan,
@@ -105,7 +107,10 @@ function bestPlan(
   const consider = (steps: readonly FixStep[]): ReadonlySet<FailureDomain> => {
     const after = applySteps(model, steps);
     const fatal = steps.length > 0 ? fatalDomains(after, domains) : today.fatal;
-    const isBetter = (fatal.size - best.fatal.size || steps.length - best.steps.length) < 0;
+    const isBetter =
+      (fatal.size - best.fatal.size ||
+        (fatal.size > 0 && newServersFor(after, domains) - newServersFor(best.after, domains)) ||
+        steps.length - best.steps.length) < 0;
     if (isBetter && isAllowed(steps) && [...fatal].every((domain) => today.fatal.has(domain)))
       best = { steps, after, fatal };
     return fatal;
@@ -142,11 +147,14 @@ const mayMigrate = ({ config }: Model, steps: readonly FixStep[]): boolean =>
   steps.some(({ type }) => type === 'replicate') &&
   config.servers.some((server) => directiveOf(server, config, 'cluster-allow-replica-migration') !== 'no');
 
+const shortagesOf = (model: Model, layout: DeploymentLayout, domains: FailureDomains) =>
+  (model.config.deployment === 'cluster' ? missingInCluster : missingOutsideCluster)(model, layout, domains);
+
+const newServersFor = (model: Model, domains: FailureDomains): number =>
+  countNewServers(shortagesOf(model, deploymentLayoutOf(model), domains));
+
 function missingIn(model: Model, layout: DeploymentLayout, domains: FailureDomains): readonly FixShortage[] {
-  const missing =
-    model.config.deployment === 'cluster'
-      ? missingInCluster(model, layout, domains)
-      : missingOutsideCluster(model, layout, domains);
+  const missing = shortagesOf(model, layout, domains);
   const lacksSentinels = missing.some(({ type }) => type === 'sentinel');
   const lacksServers = missing.some(({ type }) => type !== 'sentinel');
   const masterless = lacksServers ? masterlessReplicasIn(model.topology) : [];

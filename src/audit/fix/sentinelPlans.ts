@@ -9,7 +9,8 @@ import { sentinelAddress, sentinelName } from '../verdict/members';
 import type { Model } from '../verdict/model';
 import { failoverInProgressSymptom } from '../verdict/symptoms';
 import { allowPromotionStep } from './applySteps';
-import { groupBy, hostsAndZonesIn } from './domains';
+import { countNewServers } from './countNewServers';
+import { failureDomains, groupBy, hostsAndZonesIn } from './domains';
 import type { FailureDomains, FailureDomain } from './domains';
 import type { FixStep, FixShortage } from './fix';
 import { unusableServersIn } from './draft';
@@ -121,7 +122,11 @@ function preferSteps({ config, replicas, dead }: DeploymentLayout, next: PlacedS
   ];
 }
 
-function missingInGroup(layout: DeploymentLayout, { around }: FailureDomains): readonly FixShortage[] {
+function missingInGroup(
+  model: Model,
+  layout: DeploymentLayout,
+  { around }: FailureDomains,
+): readonly FixShortage[] {
   const { config, voters, dead } = layout;
   const servers = usableIn(layout);
   const [master] = servers;
@@ -129,10 +134,17 @@ function missingInGroup(layout: DeploymentLayout, { around }: FailureDomains): r
   const isOutside = (domain: FailureDomain, name: string): boolean => !around.get(name)?.includes(domain);
   const needed = 1 + Math.max(...servers.map((server) => minReplicasOf(server, config)));
   const lacks = [...new Set(servers.flatMap(({ name }) => around.get(name)?.at(-1) ?? []))]
-    .map((top) => ({ top, count: needed - servers.filter(({ name }) => isOutside(top, name)).length }))
+    .map((top) => {
+      const others = servers.filter(({ name }) => isOutside(top, name));
+      const lacksHeir = !others.some((one) => one === master || canTakeOver(one, config));
+      return { top, count: Math.max(Number(lacksHeir), needed - others.length) };
+    })
     .filter(({ count }) => count > 0);
   const count = Math.max(0, ...lacks.map((lack) => lack.count));
-  const outside = hostsAndZonesIn(lacks.map(({ top }) => top));
+  const outside = hostsAndZonesIn(
+    model,
+    lacks.map(({ top }) => top),
+  );
   const replicas: readonly FixShortage[] =
     count > 0 ? [{ type: 'replica', count, masters: [master.name], outside }] : [];
   const home = around.get(master.name)?.slice(-1) ?? [];
@@ -141,10 +153,11 @@ function missingInGroup(layout: DeploymentLayout, { around }: FailureDomains): r
   );
   // Each new sentinel votes, and also counts among all: left + n > (all + n) / 2.
   const forMajority = voters.size === 0 ? MIN_SENTINELS : voters.size - 2 * left.length + 1;
+  const forQuorum = voters.size === 0 ? 0 : Math.max(config.quorum, ...layout.quorums.values()) - left.length;
   // No plan lowers a quorum to 1.
-  const more = Math.max(forMajority, voters.size === 1 && layout.need > 1 ? MIN_SENTINELS - 1 : 0);
+  const more = Math.max(forMajority, forQuorum, voters.size === 1 && layout.need > 1 ? MIN_SENTINELS - 1 : 0);
   return more > 0
-    ? [...replicas, { type: 'sentinel', count: more, outside: hostsAndZonesIn(home) }]
+    ? [...replicas, { type: 'sentinel', count: more, outside: hostsAndZonesIn(model, home) }]
     : replicas;
 }
 
@@ -174,12 +187,18 @@ export function missingOutsideCluster(
   layout: DeploymentLayout,
   domains: FailureDomains,
 ): readonly FixShortage[] {
-  const missing = missingInGroup(layout, domains);
+  const missing = missingInGroup(model, layout, domains);
   const names = layout.dead.filter((name) => layout.voters.has(name));
   const voters = new Set([...layout.voters].filter((name) => !names.includes(name)));
   const isWorthIt =
     names.length > 0 && voters.size >= MIN_SENTINELS && missing.some(({ type }) => type === 'sentinel');
   if (!isWorthIt || !canResetSentinels(model, layout)) return missing;
   const watched = model.topology.watched?.name ?? '<name>';
-  return [{ type: 'reset', names, watched }, ...missingInGroup({ ...layout, voters }, domains)];
+  // The user may forget them or bring them back, and what is added must be enough either way.
+  const revived = { ...layout, dead: layout.dead.filter((name) => !names.includes(name)) };
+  const [worst = []] = [
+    missingInGroup(model, { ...layout, voters }, domains),
+    missingInGroup(model, revived, failureDomains(revived)),
+  ].toSorted((a, b) => countNewServers(b) - countNewServers(a));
+  return [{ type: 'reset', names, watched }, ...worst];
 }

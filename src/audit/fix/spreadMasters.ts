@@ -16,15 +16,21 @@ const MAX_FAILOVER_CHAIN = 3;
 export const mastersByDomain = ({ shards }: FixDraft): ReadonlyMap<TopDomain, readonly DraftShard[]> =>
   groupBy(shards, ({ master }) => master.top);
 
-export function spreadMasters(draft: FixDraft): void {
+/** Spreads the masters by failovers, and moves a replica in where a shard has none in a domain with room. */
+export const spreadMasters = (draft: FixDraft): void => spread(draft, fetchMaster);
+
+/** Spreads the masters as far as failovers alone can. */
+export const promoteInPlace = (draft: FixDraft): void => spread(draft, () => false);
+
+function spread(draft: FixDraft, lastResort: typeof fetchMaster): void {
   if (draft.mostMasters === 0) return;
   for (const top of mastersByDomain(draft).keys())
-    while (moveOneMasterOut(draft, top)) {
+    while (moveOneMasterOut(draft, top, lastResort)) {
       // Each round takes one master out of the domain.
     }
 }
 
-function moveOneMasterOut(draft: FixDraft, top: TopDomain): boolean {
+function moveOneMasterOut(draft: FixDraft, top: TopDomain, lastResort: typeof fetchMaster): boolean {
   const masters = mastersByDomain(draft);
   const here = masters.get(top) ?? [];
   if (!top || here.length <= draft.mostMasters) return false;
@@ -32,7 +38,7 @@ function moveOneMasterOut(draft: FixDraft, top: TopDomain): boolean {
     !node.top || (masters.get(node.top)?.length ?? 0) < draft.mostMasters;
   const chain = shortestFailoverChain(top, masters, hasRoom);
   for (const [shard, replica] of chain ?? []) promoteReplica(shard, replica);
-  return chain !== null || fetchMaster(draft, here, hasRoom);
+  return chain !== null || lastResort(draft, here, hasRoom);
 }
 
 /**

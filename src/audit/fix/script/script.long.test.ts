@@ -23,17 +23,27 @@ case "$*" in
   *) echo OK ;;
 esac`;
 
-function run(model: Model, cases = '', more: Readonly<Record<string, string>> = {}) {
+function run(
+  model: Model,
+  cases = '',
+  more: Readonly<Record<string, string>> = {},
+  advice: readonly string[] = [],
+) {
   const folder = mkdtempSync(join(tmpdir(), 'hashslot-script-'));
   try {
     writeFileSync(join(folder, 'cli'), standIn(cases));
     writeFileSync(join(folder, 'log'), '');
-    writeFileSync(join(folder, 'fix.sh'), fixScript(model, planFix(model)));
+    writeFileSync(join(folder, 'fix.sh'), fixScript(model, planFix(model), advice));
     writeFileSync(join(folder, 'valkey-cli'), `#!/bin/sh${standIn(cases)}`, { mode: 0o755 });
     const env = { PATH: process.env['PATH'], CLI: 'sh cli', WAIT_SECONDS: '0', ...more };
-    const { status, stderr } = spawnSync('/bin/sh', ['fix.sh'], { cwd: folder, env, encoding: 'utf8' });
+    const { status, stdout, stderr } = spawnSync('/bin/sh', ['fix.sh'], {
+      cwd: folder,
+      env,
+      encoding: 'utf8',
+    });
     return {
       status,
+      stdout,
       stderr,
       sent: readFileSync(join(folder, 'log'), 'utf8').replace(/.*permission-check\n/g, ''),
       hasRunText: existsSync(join(folder, 'ran')),
@@ -59,6 +69,14 @@ if (process.platform !== 'win32')
         sent.match(/^--tls --user admin -h 10\.1\.0\.\d -p 26379 --raw SENTINEL SET shop quorum 2$/gm),
       ).toHaveLength(3);
     });
+    test.each([highQuorum, groupIn('a a | a b c')])(
+      'ends with the servers that are still missing',
+      (model) => {
+        const advice = "Add a replica for m'; touch ran; '.";
+        const { stdout, hasRunText } = run(model, '', {}, [advice]);
+        expect({ last: stdout.split('\n').at(-2), hasRunText }).toEqual({ last: advice, hasRunText: false });
+      },
+    );
     test('gives the sentinels options of their own', () => {
       const { status, sent } = run(highQuorum, '', { CLI_OPTIONS: '--tls', SENTINEL_OPTIONS: '' });
       expect(status).toBe(0);

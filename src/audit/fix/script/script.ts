@@ -36,8 +36,11 @@ interface ScriptContext {
 const addressVariable = ({ numbers }: ScriptContext, name: string): string => `"$NODE_${numbers.get(name)}"`;
 const idVariable = ({ numbers }: ScriptContext, name: string): string => `"$id_${numbers.get(name)}"`;
 
-export function fixScript(model: Model, fix: Fix): string {
-  if (fix.steps.length === 0) return `#!/bin/sh\necho 'This fix has no commands.'\n`;
+/** Returns the script. It ends by printing `advice`, the sentences about what its commands cannot supply. */
+export function fixScript(model: Model, fix: Fix, advice: readonly string[] = []): string {
+  const rest = advice.map((sentence) => `printf '%s\\n' ${shellQuote(sentence)}`);
+  if (fix.steps.length === 0)
+    return `${['#!/bin/sh', "echo 'This fix has no commands.'", ...rest].join('\n')}\n`;
   const running = processesOf(model, fix);
   const script = { model, running, numbers: new Map(running.map(({ name }, index) => [name, index + 1])) };
   const isCluster = model.config.deployment === 'cluster';
@@ -74,6 +77,7 @@ export function fixScript(model: Model, fix: Fix): string {
       ...roleCheckLines(script, fix.after),
       ...(fix.pausesMigration ? ['resume_migration'] : []),
       `echo 'Done.${sets ? ' CONFIG SET lasts until a restart: change redis.conf too, or send CONFIG REWRITE.' : ''}'`,
+      ...(rest.length > 0 ? ["echo 'A single loss can still stop the deployment.'", ...rest] : []),
     ],
   ];
   return `${blocks.flatMap((lines) => (lines.length > 0 ? lines.join('\n') : [])).join('\n\n')}\n`;

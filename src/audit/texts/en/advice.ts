@@ -4,7 +4,7 @@ import { count, list } from '../../../i18n/en/format';
 import { adviceFormatter } from '../findings';
 import { lossSteps, lostMasterSteps } from './adviceMasters';
 import { slotSteps } from './adviceSlots';
-import { at, names, startIfStopped, them } from './grammar';
+import { at, eachOf, names, startIfStopped, them } from './grammar';
 
 export const advice: AdviceTexts = {
   ...lostMasterSteps,
@@ -61,7 +61,7 @@ export const advice: AdviceTexts = {
     'Before the start, find the line with “myself” in its nodes.conf, and delete each part in square brackets of the form [SLOT-<-NODE_ID] at its end. Such a part marks a slot that the server was importing: with it, Valkey can take the shard back with old data, and wipe its successor.',
   moveSpareServers: (isOtherwise) =>
     `${isOtherwise ? 'If that is not possible, these' : 'These'} commands of the fix move servers here that are not missed elsewhere.`,
-  addReplica: (masters) => `Add a replica for ${names(masters)}.`,
+  addReplica: (masters, of) => `Add a replica for ${eachOf(masters)}, ${at[of]} another ${of}.`,
   addReplicaIfMissing: 'Add a replica only where one is still missing after that.',
   joinWithNewId: (oldIds) =>
     `The server that had the id ${oldIds.length === 1 ? oldIds[0] : `${oldIds[0]} (or another old id)`} no longer answers with that id, as after a reset or the loss of its nodes.conf, so it does not come back by itself. If CLUSTER NODES on it lists only itself, it can be the new replica: stop it, move the files in its data directory to a safe place, and start it empty, with the version of its future master. Then send it CLUSTER MEET with the address of that master and, a few seconds later, CLUSTER REPLICATE with that master’s id.`,
@@ -123,7 +123,7 @@ export const advice: AdviceTexts = {
   fixesAll: (commands) =>
     `After ${count(commands, 'command', 'commands')}, no single server, known host or known zone stops it.`,
   fixesSome: (commands) =>
-    `After ${count(commands, 'command', 'commands')}, fewer losses stop it. The others need more servers.`,
+    `${count(commands, 'command helps', 'commands help')}, but it also needs more servers.`,
   giveMasterFirst:
     'A replica without a known master is not counted. Give it a master first, then paste the output again.',
   deadSentinelsCount: 'Sentinels that do not answer still count. No server has to be added.',

@@ -148,7 +148,7 @@ export const findings: FindingTexts = {
           : `Only two masters have slots: ${names(masters)}`,
       cost: `If ${masters.length === 1 ? 'it' : 'one of them'} fails, its replicas cannot take over by themselves.`,
       rule: 'An election needs the votes of a majority of all masters with slots. The failed one counts, but cannot vote.',
-      todo: `Add a third master and a replica with ${cli} --cluster add-node, then give it slots with --cluster rebalance --cluster-use-empty-masters.`,
+      todo: `Add ${masters.length === 1 ? 'two masters and their' : 'a third master and its'} replicas with ${cli} --cluster add-node. Only then move slots there, with --cluster rebalance --cluster-use-empty-masters.`,
     }),
     noReplica: ({ masters, down }) => ({
       title: `${names(masters)} ${has(masters)} no replica${down.length > 0 ? ' that answers' : ''}`,

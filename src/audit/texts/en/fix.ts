@@ -1,15 +1,17 @@
 // English: the commands after which no single server, host or zone stops a deployment, and the servers that are missing for that.
 // The data is described in src/audit/fix/fix.ts.
-import type { Domain, FixShortage } from '../../fix';
+import type { Domain, FixShortage, NewServerPlace } from '../../fix';
 import type { FixTexts } from '../findings';
-import { number } from '../../../i18n/en/format';
+import { list, number } from '../../../i18n/en/format';
 import { adviceOnFix } from '../../advice/fix';
 import { say } from './advice';
-import { names } from './grammar';
+import { at, eachOf, names } from './grammar';
 
 const outsideOf = (domains: readonly Domain[]): string =>
-  domains.length === 0 ? '' : ` outside ${names(domains.map(({ of, name }) => `${of} ${name}`))}`;
+  domains.length === 0 ? '' : ` outside ${list(domains.map(({ of, name }) => `${of} ${name}`))}`;
 const some = (n: number, what: string): string => (n === 1 ? `a ${what}` : `${number(n)} ${what}s`);
+const placeOf = (place: NewServerPlace): string =>
+  `${at[place.of]} ${'name' in place ? `${place.of} ${place.name}` : `${place.isAnother ? 'another' : 'a'} new ${place.of}`}`;
 
 const obstacles = {
   version: 'Give it that server’s version first: it may be unable to read the snapshot.',
@@ -22,13 +24,18 @@ const obstacles = {
 function missing(what: FixShortage): string {
   switch (what.type) {
     case 'replica':
-      return what.masters.length > 0
-        ? `Add ${some(what.count, 'replica')} for ${names(what.masters)}${what.outside.length > 0 ? ',' : ''}${outsideOf(what.outside)}.`
-        : `Add ${some(what.count, 'replica')}${outsideOf(what.outside)}, so that more masters can run there.`;
+      return `Add ${some(what.count, 'replica')} for ${eachOf(what.masters)},${outsideOf(what.outside) || ' on a host that its shard does not use yet'}.`;
+    case 'futureMaster':
+      return `Add a replica for ${eachOf(what.masters)} ${placeOf(what.place)}, to become a master there.`;
+    case 'failovers':
+      return 'Then paste the output again: the next fix spreads the masters with failovers.';
     case 'sentinel':
       return `Add ${some(what.count, 'sentinel')}${outsideOf(what.outside)}, ${what.count === 1 ? '' : 'each '}on a host of its own.${what.count > 1 && what.outside.length > 0 ? ' Fewer are enough if you move some there.' : ''}`;
-    case 'master':
-      return `Add ${what.count === 1 ? 'a third master with slots and a replica' : 'two masters, each with slots and a replica'}: a failover needs the votes of a majority of the masters.`;
+    case 'master': {
+      const { of } = what.place;
+      const replicas = `${some(what.replicas, 'replica')} ${what.replicas > 1 ? `that share no ${of} with it or each other` : `${at[of]} another ${of}`}`;
+      return `Add a ${what.number === 2 ? 'second' : 'third'} master ${placeOf(what.place)}, with ${replicas}, and then give it slots.${what.number === 2 ? '' : ' A failover needs the votes of a majority of the masters.'}`;
+    }
     case 'domain': {
       const { of, have, need, masters } = what;
       const more =
@@ -37,7 +44,7 @@ function missing(what: FixShortage): string {
         have === 1
           ? `all masters are lost with the one ${of}`
           : `of ${have} ${of}s, one always holds at least half of ${masters} masters`;
-      return `Add servers ${of === 'zone' ? 'in' : 'on'} ${more}: ${why}.${need > 3 ? ` With five masters, three ${of}s are enough.` : ''}`;
+      return `It needs ${more}: ${why}.${need > 3 ? ` With five masters, three ${of}s are enough.` : ''}`;
     }
     case 'copy':
       return `${what.replica} would have to copy ${what.master}. ${obstacles[what.why]}`;

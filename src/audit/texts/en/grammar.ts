@@ -9,6 +9,8 @@ export const shortList = (all: Names, most = 3): string =>
     ? `${all.slice(0, most - 1).join(', ')} and ${number(all.length - most + 1)} more`
     : list(all);
 export const names = (all: Names): string => shortList(all, 4);
+/** Lists all names, for advice that cannot be followed without them. */
+export const eachOf = (all: Names): string => `${all.length > 1 ? 'each of ' : ''}${list(all)}`;
 /** Returns a list of names, followed by the singular or plural verb that agrees with it. */
 export const namesWithVerb = (all: Names, one: string, many: string): string =>
   `${shortList(all)} ${all.length === 1 ? one : many}`;

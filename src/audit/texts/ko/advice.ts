@@ -1,7 +1,7 @@
 // Korean: the steps of advice about single servers, settings and placement, and all steps as text. audit/advice chooses them.
 import type { AdviceTexts } from '../../advice/steps';
 import { josa } from '../../../i18n/josa';
-import { number } from '../../../i18n/ko/format';
+import { list, number } from '../../../i18n/ko/format';
 import { adviceFormatter } from '../findings';
 import { lossSteps, lostMasterSteps } from './adviceMasters';
 import { slotSteps } from './adviceSlots';
@@ -62,7 +62,8 @@ export const advice: AdviceTexts = {
     '시작하기 전에 그 노드의 nodes.conf에서 “myself”가 있는 줄을 찾아, 줄 끝에 [슬롯 번호-<-노드 ID] 형태의 항목이 있으면 대괄호까지 모두 지우세요. 가져오던 슬롯의 표시이며, 남아 있으면 Valkey가 오래된 데이터로 샤드를 되찾아 새 마스터의 데이터를 지울 수 있습니다.',
   moveSpareServers: (isOtherwise) =>
     `${isOtherwise ? '다시 시작할 수 없다면 ' : ''}아래 명령으로 여유 있는 노드를 이 마스터의 레플리카로 옮기세요.`,
-  addReplica: (masters) => `${names(masters)}에 레플리카를 추가하세요.`,
+  addReplica: (masters, of) =>
+    `${list(masters)}의 레플리카를 ${masters.length > 1 ? '각각 ' : ''}마스터와 다른 ${domainWords[of]}에 추가하세요.`,
   addReplicaIfMissing: '그래도 레플리카가 없는 마스터에만 레플리카를 추가하세요.',
   joinWithNewId: (oldIds) =>
     `이전에 ${names(oldIds)} ID를 쓰던 서버는 이제 그 ID로 응답하지 않아 자동으로 복귀하지 않습니다. 초기화됐거나 nodes.conf 파일이 사라졌을 수 있습니다. 그 서버의 CLUSTER NODES에 자신만 나온다면 새 레플리카로 쓸 수 있습니다. 서버를 종료하고 데이터 디렉터리의 파일을 안전한 곳으로 옮긴 뒤, 마스터와 같은 버전의 빈 서버로 시작하세요. 그다음 그 서버에서 마스터의 주소로 CLUSTER MEET 명령을, 몇 초 뒤 마스터의 ID로 CLUSTER REPLICATE 명령을 실행하세요.`,
@@ -122,8 +123,7 @@ export const advice: AdviceTexts = {
   nothingToMove: '서버 한 대나 확인된 호스트, 존 하나를 잃어도 중단되지 않으므로 옮길 서버가 없습니다.',
   fixesAll: (commands) =>
     `명령 ${number(commands)}개를 실행하면 서버 한 대나 확인된 호스트, 존 하나를 잃어도 중단되지 않습니다.`,
-  fixesSome: (commands) =>
-    `명령 ${number(commands)}개로 중단되는 경우를 줄일 수 있습니다. 나머지는 서버를 추가해야 합니다.`,
+  fixesSome: (commands) => `명령 ${number(commands)}개가 도움이 되지만, 서버도 추가해야 합니다.`,
   giveMasterFirst:
     '마스터를 알 수 없는 레플리카는 계산에서 제외했습니다. 먼저 마스터를 지정한 뒤 다시 붙여 넣으세요.',
   deadSentinelsCount: '응답 없는 센티널이 아직 과반수 계산에 포함됩니다. 서버를 추가할 필요는 없습니다.',

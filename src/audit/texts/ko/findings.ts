@@ -133,7 +133,7 @@ export const findings: FindingTexts = {
       title: `슬롯을 가진 마스터 ${masters.length}대뿐(${names(masters)})`,
       cost: `${masters.length === 1 ? '이 마스터에' : '한 대라도'} 장애가 나면 레플리카가 자동으로 승격되지 못합니다.`,
       rule: '승격에는 슬롯을 가진 마스터 과반수의 표가 필요한데, 장애가 난 마스터는 전체 수에 포함되지만 투표할 수 없습니다.',
-      todo: `${cli} --cluster add-node로 세 번째 마스터와 레플리카를 추가한 뒤 --cluster rebalance --cluster-use-empty-masters로 슬롯을 나누세요.`,
+      todo: `${cli} --cluster add-node로 ${masters.length === 1 ? '마스터 2대와 그' : '세 번째 마스터와'} 레플리카를 모두 추가한 뒤 --cluster rebalance --cluster-use-empty-masters로 슬롯을 나누세요.`,
     }),
     noReplica: ({ masters, down }) => ({
       title: `${names(masters)}에 ${down.length > 0 ? '응답하는 ' : ''}레플리카 없음`,

@@ -1,6 +1,6 @@
 // Korean: the commands after which no single server, host or zone stops a deployment, and the servers that are missing for that.
 // The data is described in src/audit/fix/fix.ts.
-import type { Domain, FixShortage } from '../../fix';
+import type { Domain, FixShortage, NewServerPlace } from '../../fix';
 import type { FixTexts } from '../findings';
 import { josa } from '../../../i18n/josa';
 import { list, number } from '../../../i18n/ko/format';
@@ -9,9 +9,12 @@ import { say } from './advice';
 import { domainWords, names } from './grammar';
 
 const outsideOf = (domains: readonly Domain[]): string =>
-  domains.length === 0
-    ? ''
-    : `${list(domains.slice(0, 4).map(({ of, name }) => `${domainWords[of]} ${name}`))}${domains.length > 4 ? ' 등의' : ''} 밖에 `;
+  domains.length === 0 ? '' : `${list(domains.map(({ of, name }) => `${domainWords[of]} ${name}`))} 밖에 `;
+const placeOf = (place: NewServerPlace): string =>
+  'name' in place
+    ? `${domainWords[place.of]} ${place.name}`
+    : `${place.isAnother ? '또 다른 ' : ''}새 ${domainWords[place.of]}`;
+const each = (masters: readonly string[]): string => (masters.length > 1 ? '각각 ' : '');
 
 const obstacles = {
   version: '스냅샷을 읽지 못할 수 있으니 먼저 버전을 맞추세요.',
@@ -24,17 +27,19 @@ const obstacles = {
 function missing(what: FixShortage): string {
   switch (what.type) {
     case 'replica':
-      return what.masters.length > 0
-        ? `${outsideOf(what.outside)}${names(what.masters)}의 레플리카 ${number(what.count)}대를 추가하세요.`
-        : `마스터를 더 분산할 수 있도록 ${outsideOf(what.outside)}레플리카 ${number(what.count)}대를 추가하세요.`;
+      return `${outsideOf(what.outside) || '해당 샤드가 아직 쓰지 않는 호스트에 '}${list(what.masters)}의 레플리카를 ${each(what.masters)}${number(what.count)}대 추가하세요.`;
+    case 'futureMaster':
+      return `${placeOf(what.place)}에 ${list(what.masters)}의 레플리카를 ${each(what.masters)}1대 추가하세요. 나중에 마스터로 승격할 서버입니다.`;
+    case 'failovers':
+      return '그런 다음 출력을 다시 붙여 넣으면 마스터를 분산하는 페일오버 명령을 안내합니다.';
     case 'sentinel':
       return `${outsideOf(what.outside)}센티널 ${number(what.count)}대를 별도 호스트로 추가하세요.${what.count > 1 && what.outside.length > 0 ? ' 기존 센티널을 옮기면 더 적게 추가해도 됩니다.' : ''}`;
     case 'master':
-      return `슬롯과 레플리카를 가진 마스터 ${what.count}대를 추가하세요. 페일오버에는 마스터 과반수의 표가 필요합니다.`;
+      return `${placeOf(what.place)}에 ${what.number === 2 ? '두' : '세'} 번째 마스터를, ${what.replicas > 1 ? '각각 ' : ''}다른 ${domainWords[what.place.of]}에 그 레플리카 ${what.replicas}대를 추가한 뒤 슬롯을 나누세요.${what.number === 2 ? '' : ' 페일오버에는 마스터 과반수의 표가 필요합니다.'}`;
     case 'domain': {
       const { have, need, masters } = what;
       const word = domainWords[what.of];
-      return `${word} ${need - have}개를 늘려 서버를 추가하세요. ${word} ${have}개로는 마스터 ${masters}대의 절반 이상이 한곳에 모입니다.${need > 3 ? ` 마스터가 5대이면 ${word} 3개로 충분합니다.` : ''}`;
+      return `${word} ${need - have}개가 더 필요합니다. ${word} ${have}개로는 마스터 ${masters}대의 절반 이상이 한곳에 모입니다.${need > 3 ? ` 마스터가 5대이면 ${word} 3개로 충분합니다.` : ''}`;
     }
     case 'copy':
       return `${josa(what.replica, '이/가')} ${josa(what.master, '을/를')} 복제해야 합니다. ${obstacles[what.why]}`;

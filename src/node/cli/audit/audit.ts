@@ -62,7 +62,7 @@ export async function audit(args: Arguments): Promise<number> {
   const report = reportOf({ reported, audit: audited, results, fix, gate, story: told.story });
   const howTo = script === undefined ? undefined : howToApply(script, fix, args);
   const code = print(report, printReport(withAdviceOnce(report, audited), howTo), told);
-  if (script !== undefined) save(script, fixScript(model, fix));
+  if (script !== undefined) save(script, fixScript(model, fix, report.fix.missing));
   return code;
 }
 

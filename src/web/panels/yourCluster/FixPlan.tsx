@@ -25,7 +25,8 @@ function FixDetails({ audit, loss }: Props) {
   const after = useMemo(() => (fix.steps.length > 0 ? auditOf(fix.after) : null), [fix]);
   const headline = audit.verdict.type === 'fatal' && audit.verdict.loss !== loss ? [audit.verdict.loss] : [];
   const shown = [...headline, loss];
-  const script = () => fixScript(audit.model, fix);
+  const missing = fix.missing.map(texts.missing);
+  const script = () => fixScript(audit.model, fix, missing);
   return (
     <div className="yours-more">
       <p>{texts.summary(fix)}</p>
@@ -51,7 +52,7 @@ function FixDetails({ audit, loss }: Props) {
           {texts.stillFatal}: {fix.fatal.map((one) => yours.lossName(one, 'crash', fix.fatal)).join('; ')}
         </p>
       )}
-      {fix.missing.map(texts.missing).map((text) => (
+      {missing.map((text) => (
         <p key={text}>{text}</p>
       ))}
       {after && (
