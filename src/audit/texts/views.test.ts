@@ -116,3 +116,16 @@ test('a failed node without address and slots is to be forgotten', () => {
   expect(advice).toContain(`CLUSTER FORGET ${ghost}`);
   expect(advice).not.toContain('Start');
 });
+
+test('a FAIL that only a cut-off replica still holds is a suspicion', () => {
+  const line = (node: number, own: number): string => {
+    const isStale = own === 4 && node === 1;
+    const role = node === 4 ? `slave ${'1'.repeat(40)}` : `master${isStale ? ',fail' : ''} -`;
+    const slots = ['0-5460', '5461-10922', '10923-16383'][node - 1] ?? '';
+    const times = isStale ? '2000 1000' : '0 60000';
+    return `${String(node).repeat(40)} 10.0.0.${node}:6379@16379 ${node === own ? 'myself,' : ''}${role} ${times} ${node} connected ${slots}`;
+  };
+  const views = [1, 2, 3, 4].map((own) => [1, 2, 3, 4].map((node) => line(node, own)).join('\n'));
+  expect(audited(...views)).toMatchObject({ model: { dead: [] }, verdict: { type: 'unexplained' } });
+  expect(audited(...views.slice(1)).model.dead).toEqual(['10.0.0.1']);
+});

@@ -130,6 +130,28 @@ export function withLatestViews(found: readonly ScanItem[]): readonly ScanItem[]
 }
 
 /**
+ * Turns a FAIL flag into a suspicion if its node has printed a view since, and most masters list it without a
+ * flag. A node that is cut off from another keeps such a flag after all others have cleared it.
+ */
+export function withoutOutvotedFailures(found: readonly ScanItem[]): readonly ScanItem[] {
+  const views = clusterViewsIn(found);
+  const voters = views.filter(({ own }) => own.slots?.length);
+  const isOutvoted = ({ id, heardAtMs = Infinity }: ServerSighting): boolean => {
+    const view = views.find(({ own }) => own.id === id);
+    if (!view || maxOverNodes(view, (seen) => seen.heardAtMs ?? 0) <= heardAtMs) return false;
+    const calm = voters.filter(({ nodes }) => nodes.some((seen) => seen.id === id && seen.state === 'ok'));
+    return (
+      2 * calm.filter((one) => one !== view).length > view.nodes.filter(({ slots }) => slots?.length).length
+    );
+  };
+  return found.map((item) =>
+    item.type === 'server' && item.seen.state === 'fail' && isOutvoted(item.seen)
+      ? { ...item, seen: { ...item.seen, state: 'fail?' } }
+      : item,
+  );
+}
+
+/**
  * Returns the first line of a view that shares no node id with the first cluster, if there is one. Both sides
  * of a partition know the same ids, and a view of one line proves nothing.
  */

@@ -1,7 +1,7 @@
 // Scans the pasted lines once, and lets each parser take the output that it recognises.
 // Boundary: items keep the order of the text. readTopology.ts combines them.
 import { readClusterCheck } from '../parsers/clusterCheck';
-import { withLatestViews } from '../cluster/clusterViews';
+import { withLatestViews, withoutOutvotedFailures } from '../cluster/clusterViews';
 import { readConfFile } from '../parsers/confFile';
 import { isLogLine, isPrompt } from './classifyLine';
 import { readDbsize } from '../parsers/dbsize';
@@ -31,7 +31,8 @@ export interface LineBlock {
  */
 export function scanLines(lines: readonly PastedLine[]): readonly ScanItem[] {
   const found = scanBlocks(lines).flatMap((block) => block.found);
-  return withPromotedMasters(resolveMasks(withLatestViews(withDeadMasterAddresses(applyHeadings(found)))));
+  const latest = withLatestViews(withDeadMasterAddresses(applyHeadings(found)));
+  return withPromotedMasters(resolveMasks(withoutOutvotedFailures(latest)));
 }
 
 export function scanBlocks(lines: readonly PastedLine[]): readonly LineBlock[] {
