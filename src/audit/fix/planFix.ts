@@ -5,7 +5,6 @@ import { activeMigrationsIn } from '../read/parsers/slotMigration';
 import { verdictOf } from '../verdict/audit';
 import { emptySuccessorsIn } from '../verdict/emptySuccessors';
 import { judgeLoss, isFatalRuling } from '../verdict/judgeLoss';
-import { masterlessReplicasIn } from '../verdict/keyHolders';
 import { directiveOf, deploymentLayoutOf, minReplicasOf } from '../verdict/layout';
 import type { DeploymentLayout } from '../verdict/layout';
 import { singleLossesOf } from '../verdict/losses';
@@ -157,7 +156,7 @@ function missingIn(model: Model, layout: DeploymentLayout, domains: FailureDomai
   const missing = shortagesOf(model, layout, domains);
   const lacksSentinels = missing.some(({ type }) => type === 'sentinel');
   const lacksServers = missing.some(({ type }) => type !== 'sentinel');
-  const masterless = lacksServers ? masterlessReplicasIn(model.topology) : [];
+  const masterless = lacksServers ? model.masterless : [];
   const unattached = [false, true].flatMap((areDown): readonly FixShortage[] => {
     const some = masterless.filter((name) => model.dead.includes(name) === areDown);
     return some.length > 0 ? [{ type: 'masterless', names: some, areDown }] : [];

@@ -1,9 +1,9 @@
 // Lists the servers and settings of a pasted deployment for a report.
 // Boundary: it shows only pasted addresses, and none that the model has made up.
+import { roleOf } from '../verdict';
 import type { Model } from '../verdict';
 import { configFields } from '../../engine/config';
 import type { Config } from '../../engine/config';
-import { isSentinelName } from '../../engine/names';
 import { rangeText } from '../../i18n/format';
 import { deploymentAtStart } from '../../export/compose/atStart';
 import { isDecided } from '../../export/compose/deployment';
@@ -17,7 +17,8 @@ export const reportInventoryOf = (model: Model): Pick<ReportData, 'servers' | 's
   settings: [...settingsOf(model), ...sentinelSettingsOf(model.config)],
 });
 
-function processesOf({ config, topology, stopped }: Model): readonly ReportServer[] {
+function processesOf(model: Model): readonly ReportServer[] {
+  const { config, topology, stopped } = model;
   const pasted = new Map<string, { readonly ip: string; readonly port: number }>([
     ...topology.servers.map((server) => [server.name, server] as const),
     ...topology.sentinels.map((sentinel, index) => [`s${index + 1}`, sentinel] as const),
@@ -29,7 +30,7 @@ function processesOf({ config, topology, stopped }: Model): readonly ReportServe
       zone: zone ?? '',
       host: host ?? '',
       isDead: stopped.includes(name),
-      role: isSentinelName(name) ? 'sentinel' : master === null ? 'master' : 'replica',
+      role: roleOf(model, { name, master }),
       master: master ?? '',
       address: ip && `${ip.includes(':') ? `[${ip}]` : ip}:${port}`,
       slots: slots.map(rangeText).join(', '),

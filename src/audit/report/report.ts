@@ -85,7 +85,7 @@ export interface ReportServer {
   readonly host: string;
   readonly isDead: boolean;
   readonly role: 'master' | 'replica' | 'sentinel';
-  /** The name of the server's master if it is a replica, and otherwise ''. */
+  /** The name of the server's master if it is a replica of a known one, and otherwise ''. */
   readonly master: string;
   readonly address: string;
   readonly slots: string;

@@ -6,6 +6,7 @@ import { samples, secretsIn } from '../testdata/private';
 import { summarise } from '../../runs/study/summary';
 import type { Summary } from '../../runs/study/summary';
 import { readTopology } from '../read';
+import { incident } from '../testdata/incidents';
 import { read } from '../testdata/reading';
 import { auditTexts } from '../texts';
 import { anonymiseResults } from '../trials/anonymiseResults';
@@ -86,4 +87,12 @@ test('a report that is saved before any run has both rolling restarts, and says 
   );
   const open = { end: 'unknown', happens: 'Not measured yet.' };
   expect(losses.filter(({ what }) => what.startsWith('Rolling restart'))).toMatchObject([open, open]);
+});
+
+test('a replica without a known master is listed and lost as a replica', () => {
+  const results = judged(modelOf(read(incident('replica-without-master'))) as Model);
+  const facts = buildReportData(results, auditTexts.en);
+  const { markdown } = renderReport({ ...facts, date: 'today', picture: null }, auditTexts.en.report);
+  expect(markdown).toMatch(/\| 192.0.2.4 +\| replica of an unknown master/);
+  expect(results.audit.losses.find(({ cases }) => cases[0].names.join() === '192.0.2.4')?.of).toBe('replica');
 });

@@ -18,6 +18,7 @@ test.each<UnsimulatedFact>([
   { what: 'unsynced', names: ['n4'] },
   { what: 'barred', names: ['n4', 'n5'] },
   { what: 'unfailed', names: ['n2'] },
+  { what: 'masterless', names: ['n4'] },
   { what: 'unreached' },
   { what: 'addresses' },
   { what: 'partition' },

@@ -6,7 +6,7 @@ import type { Names, Partition, WriteRefusal, Server, SourceName, Topology } fro
 import { commandStep } from './assumptions';
 import type { AssumptionCollector } from './assumptions';
 import { possibleAddressesOf } from './inferredSlots';
-import { sentinelName } from './members';
+import { masterlessReplicasIn, sentinelName } from './members';
 import type { ModelMembers } from './members';
 import { abstainingSentinelsIn, sentinelsNotCountingDead, sentinelHealthOf } from './sentinelHealth';
 import type { SentinelHealth } from './sentinelHealth';
@@ -33,6 +33,8 @@ export interface Health extends SentinelHealth {
   readonly mayBeEmpty: Names;
   /** Running replicas that have none of their master's keys, and that nothing but age or a setting keeps from a failover. */
   readonly emptyReplicas: Names;
+  /** The replicas whose master no node knows. The simulated world has them as masters without slots. */
+  readonly masterless: Names;
   /** Running servers that refuse writes, or would as masters. */
   readonly refusing: readonly { readonly name: string; readonly cause: WriteRefusal }[];
   /**
@@ -87,6 +89,7 @@ export function healthOf(topology: Topology, members: ModelMembers, gaps: Assump
     neverSynced: namesOf(neverSynced),
     mayBeEmpty: namesOf(neverSynced.filter((one) => !showsData(one))),
     emptyReplicas: namesOf(empty),
+    masterless: masterlessReplicasIn(topology),
     abstaining,
     notCounting: sentinelsNotCountingDead(members, dead, gaps),
     ...sentinelHealthOf(topology, members, dead, stuck),

@@ -10,7 +10,7 @@ export { judgeLoss, isFatalRuling } from './judgeLoss';
 export type { PromotionBarrier, Ruling } from './judgeLoss';
 export { deploymentLayoutOf } from './layout';
 export type { DeploymentLayout } from './layout';
-export { chosenLoss, domainsOf, lossesOf } from './losses';
+export { chosenLoss, domainsOf, lossesOf, roleOf } from './losses';
 export type { Loss, LossCase, Role } from './losses';
 export { assumedSettingsOf, modelOf } from './model';
 export type { DeploymentState, Model, ModelRefusal } from './model';

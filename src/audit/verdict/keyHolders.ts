@@ -27,14 +27,6 @@ export const versionThatFailsOldIds = ({ config, dead }: Model): Version | undef
     .flatMap(({ name }) => (dead.includes(name) ? [] : versionOf(config, name)))
     .find((version) => traitsOf({ version }).strangerFails);
 
-/** Returns the replicas whose master no node knows, as after CLUSTER FORGET. */
-export const masterlessReplicasIn = ({ deployment, servers }: Topology): readonly string[] =>
-  servers.flatMap(({ name, role, master, state }) =>
-    deployment === 'cluster' && role === 'replica' && !master && state !== 'handshake' && state !== 'noaddr'
-      ? name
-      : [],
-  );
-
 /**
  * Returns the running replicas of `master` if some nodes have forgotten its id, or else none. Those nodes
  * give them no vote.
@@ -55,8 +47,8 @@ export function unelectableReplicasOf(
  * Returns the running replicas without a known master. They may have the only copy of slots that have no
  * owner.
  */
-export const strandedReplicasIn = ({ topology, dead }: Model): readonly string[] =>
-  masterlessReplicasIn(topology).filter((name) => !dead.includes(name));
+export const strandedReplicasIn = ({ masterless, dead }: Model): readonly string[] =>
+  masterless.filter((name) => !dead.includes(name));
 
 /** Returns the running servers that have keys in the slots of a master that has lost its address. */
 export function keyHoldersOf({ servers }: Topology, master: string): readonly Server[] {

@@ -5,6 +5,7 @@ import { isSentinelName } from '../../engine/names';
 import { hostOf } from '../../engine/servers';
 import type { PlacedServer } from '../../engine/servers';
 import type { Names } from '../read/topology';
+import type { Health } from './health';
 import { replicaDonorsIn, judgeLoss, isFatalRuling } from './judgeLoss';
 import type { Ruling } from './judgeLoss';
 import { canTakeOver, minReplicasOf } from './layout';
@@ -30,8 +31,13 @@ export interface Loss {
   readonly ruling: Ruling;
 }
 
-export const roleOf = ({ name, master }: PlacedServer): Role =>
-  isSentinelName(name) ? 'sentinel' : master === null ? 'master' : 'replica';
+export function roleOf(
+  { masterless }: Health,
+  { name, master }: Pick<PlacedServer, 'name' | 'master'>,
+): Role {
+  if (isSentinelName(name)) return 'sentinel';
+  return master === null && !masterless.includes(name) ? 'master' : 'replica';
+}
 
 const namesOf = (servers: readonly PlacedServer[]): Names => servers.map(({ name }) => name);
 
@@ -67,7 +73,7 @@ export function singleLossesOf(layout: DeploymentLayout): readonly Loss[] {
       rows(
         role,
         running
-          .filter((server) => roleOf(server) === role)
+          .filter((server) => roleOf(layout, server) === role)
           .map(({ name }) => ({ domain: '', names: [name] })),
       ),
     ),
@@ -95,7 +101,7 @@ export const chosenLoss = (layout: DeploymentLayout, names: Names): Loss =>
 function lossGrouperFor(
   layout: DeploymentLayout,
 ): (of: Loss['of'], cases: readonly LossCase[]) => readonly Loss[] {
-  const roleByName = new Map(layout.config.servers.map((server) => [server.name, roleOf(server)]));
+  const roleByName = new Map(layout.config.servers.map((server) => [server.name, roleOf(layout, server)]));
   return (of, cases) => {
     const rows = new Map<string, Loss & { readonly cases: [LossCase, ...LossCase[]] }>();
     for (const one of cases) {

@@ -74,6 +74,14 @@ function assumeNodeListComplete({ servers, read }: Topology, gaps: AssumptionCol
   gaps.assume({ key: 'unlisted', value: '', names, isGuess, ask: commandStep('CLUSTER NODES') });
 }
 
+/** Returns the replicas whose master no node knows, as after CLUSTER FORGET. */
+export const masterlessReplicasIn = ({ deployment, servers }: Topology): readonly string[] =>
+  servers.flatMap(({ name, role, master, state }) =>
+    deployment === 'cluster' && role === 'replica' && !master && state !== 'handshake' && state !== 'noaddr'
+      ? name
+      : [],
+  );
+
 export const addressOf = ({ ip, port }: Pick<Server, 'ip' | 'port'>): string => `${ip}:${port}`;
 
 /**

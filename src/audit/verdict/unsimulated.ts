@@ -20,6 +20,8 @@ export type UnsimulatedFact =
    * The output shows these masters without an address but not as failed. In the run they are FAIL at once.
    */
   | { readonly what: 'unfailed'; readonly names: Names }
+  /** These replicas have no known master. In the run they are masters without slots. */
+  | { readonly what: 'masterless'; readonly names: Names }
   | { readonly what: 'managed'; readonly service: ManagedService }
   /**
    * A symptom that the output reports but does not explain. `sign` is its evidence, such as an error code,
@@ -57,6 +59,7 @@ export function unsimulatedIn({ model, layout, verdict }: Audit): readonly Unsim
     unsynced.length > 0 && { what: 'unsynced', names: unsynced },
     barred.length > 0 && { what: 'barred', names: barred },
     unfailed.length > 0 && { what: 'unfailed', names: unfailed },
+    model.masterless.length > 0 && { what: 'masterless', names: model.masterless },
     model.isUnreached && { what: 'unreached' },
     verdict.type === 'twoMasters' && model.config.deployment === 'cluster' && { what: 'secondMaster' },
     symptom && { what: 'symptom', sign: symptom.sign },

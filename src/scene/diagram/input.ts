@@ -172,6 +172,8 @@ export interface WhatIf {
    * are unknown.
    */
   readonly symptoms?: { readonly silent: string; readonly unlinked: string };
+  /** The pasted replicas whose master is unknown. The run has them as masters without slots. */
+  readonly masterless?: readonly string[];
 }
 
 /**

@@ -7,6 +7,7 @@ import type { GivenServer } from '../../engine/servers';
 import { distance } from '../diagram/geometry';
 import { abbreviateNames } from '../diagram/abbreviations';
 import type { StageInput } from '../diagram/input';
+import { withWhatIf } from '../diagram/withWhatIf';
 import { createStageState, updateStageState } from '../stage/stageState';
 import { stageInputWith } from '../testdata/cluster';
 import { estimateTextWidth } from '../diagram/fontSizes';
@@ -148,4 +149,16 @@ test('a loss that is thought of marks its servers, and takes the place of the cl
   expect(nodes.flatMap(({ name, lost }) => (lost ? name : []))).toEqual(whatIf.names);
   expect(centre?.lines.map(({ text }) => text).join(' ')).toBe('what if zone a is lost');
   expect([clients, rays]).toEqual([[], []]);
+});
+
+test.each([laptop, phone])('a replica without a known master is no master, at %j', (size) => {
+  const { nodes, ring } = create(
+    { servers: [...cluster([0, 0, 0]), { name: 'stray' }], rate: 0 },
+    1,
+  ).survey();
+  const whatIf = { names: [], title: 'now', line: 'as pasted', masterless: ['stray'] };
+  const scene = pictureOf(cluster([0, 0, 0]), size, withWhatIf(stageInputWith({ nodes, ring }), whatIf));
+  const { look, label, spoken } = scene.nodes.find(({ name }) => name === 'stray') ?? {};
+  expect(look).toBe('replica');
+  expect([spoken, ...(label?.lines ?? []).map(({ text }) => text)].join()).not.toMatch(/master|null/);
 });

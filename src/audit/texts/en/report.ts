@@ -32,7 +32,7 @@ export const report: ReportTexts = {
   server: 'Server',
   role: 'Role',
   master: 'master',
-  replicaOf: (master) => `replica of ${master}`,
+  replicaOf: (master) => `replica of ${master || 'an unknown master'}`,
   dead: 'down',
   sentinel: 'sentinel',
   address: 'Address',

@@ -16,6 +16,8 @@ function named(fact: UnsimulatedFact): string {
       return `the real reason why ${shortList(fact.names)} did not take over (old data stands in for it)`;
     case 'unfailed':
       return `whatever has kept a replica from replacing ${shortList(fact.names)}`;
+    case 'masterless':
+      return `the unknown master of ${shortList(fact.names)} (an empty master stands in for such a replica)`;
     case 'unreached':
       return 'the real reason why the sentinels miss the master (a cut stands in for it)';
     case 'addresses':

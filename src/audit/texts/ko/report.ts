@@ -32,7 +32,7 @@ export const report: ReportTexts = {
   server: '서버',
   role: '역할',
   master: '마스터',
-  replicaOf: (master) => `${master}의 레플리카`,
+  replicaOf: (master) => `${master || '알 수 없는 마스터'}의 레플리카`,
   dead: '장애',
   sentinel: '센티널',
   address: '주소',

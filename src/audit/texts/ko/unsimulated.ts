@@ -16,6 +16,8 @@ function named(fact: UnsimulatedFact): string {
       return `오래된 데이터로 대신한 ${shortList(fact.names)} 승격 실패의 실제 원인`;
     case 'unfailed':
       return `${shortList(fact.names)}의 페일오버가 일어나지 않은 원인`;
+    case 'masterless':
+      return `빈 마스터로 대신한 ${shortList(fact.names)}의 레플리카 역할`;
     case 'unreached':
       return '네트워크 차단으로 대신한 센티널과 마스터 간 연결 실패의 실제 원인';
     case 'addresses':

@@ -1,6 +1,6 @@
 // The result of an audit as plain data: what `--json` prints, and what text.ts lays out. docs/reference/audit.md describes every field.
 // Boundary: programs read this, so each field is named here and none is passed through.
-import { ruleVersionsOf, verdictOf } from '../../../audit/verdict';
+import { roleOf, ruleVersionsOf, verdictOf } from '../../../audit/verdict';
 import type { Assumption, Audit, Model } from '../../../audit/verdict';
 import type { Fix } from '../../../audit/fix';
 import { endOfLoss } from '../../../audit/trials/result';
@@ -11,7 +11,6 @@ import { logTexts, addWatchedNodesToModel, withLoggedReasons } from '../../../au
 import type { LogStory } from '../../../audit/logs';
 import type { FindingTexts } from '../../../audit/texts/findings';
 import { logsOf } from './logs';
-import { isSentinelName } from '../../../engine/names';
 import { findings as words } from '../../../audit/texts/en/findings';
 import { yours } from '../../../audit/texts/en/panel';
 import { findingParts, findingText } from '../../../audit/texts/findings';
@@ -113,7 +112,7 @@ function verdictIn(audit: Audit, results: readonly LossResult[]) {
 const serversOf = (model: Model) =>
   processesOf(model).map(({ name, ip, port, master, host, zone }) => ({
     name,
-    role: isSentinelName(name) ? 'sentinel' : master === null ? 'master' : 'replica',
+    role: roleOf(model, { name, master }),
     master,
     ip: ip || null,
     port,

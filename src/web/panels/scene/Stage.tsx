@@ -17,6 +17,7 @@ import { useLazyImport } from '../../ui/lazyComponent';
 import type { StageView } from '../../../scene/stage/view';
 import { createDiagram } from '../../view/diagram';
 import { isKeylessRun } from '../../../scene/diagram/keyCounts';
+import { withWhatIf } from '../../../scene/diagram/withWhatIf';
 import type { Layout } from '../../../scene/diagram/layout';
 import type { StageInput } from '../../../scene/diagram/input';
 import { useRunState, useRunStores } from '../../ui/runStores';
@@ -53,7 +54,7 @@ function buildStageInput(
   const input: StageInput = isSlideMode()
     ? { ...usual, settings: { ...usual.settings, theme: 'slide' } }
     : usual;
-  if (now.verdict) return { ...input, whatIf: now.verdict(words).whatIf };
+  if (now.verdict) return withWhatIf(input, now.verdict(words).whatIf);
   const key = stageKeyOf(now.as === null ? now.keyView : null, words);
   const largestRing = otherRingRadius(stores, input.deployment);
   const { only, isBare, hasMesh, showsModulo } = useAuthorOptions.getState();

@@ -17,6 +17,7 @@ import { RULES } from '../../../runs/share/rules';
 import { readView } from '../../../runs/share/sharedView';
 import { printScenario } from '../../../audit/trials/printScenario';
 import type { StageInput } from '../../../scene/diagram/input';
+import { withWhatIf } from '../../../scene/diagram/withWhatIf';
 import { createRingStillRenderer } from '../../../scene/ring/still';
 import { startEngine } from '../../../worker/page/startEngine';
 import { controls, front, useStore } from '../../store';
@@ -90,12 +91,17 @@ async function drawReportPicture(
   if (!record || !stageVerdict) return null;
   if (hasNames) {
     const input = stageInputOfReplay({ run: record.triple, stores: front }, words);
-    return drawReportStill({ ...input, whatIf: stageVerdict(words).whatIf }, words);
+    return drawReportStill(withWhatIf(input, stageVerdict(words).whatIf), words);
   }
   const { verdict } = currentVerdict(audit, rows, summaries);
   const loss = verdict.type === 'fatal' ? verdict.loss : null;
   const { centre, present, symptoms } = words.yours;
-  const whatIf = { names: loss?.cases[0].names ?? [], ...(loss ? centre(loss, 'crash') : present), symptoms };
+  const whatIf = {
+    names: loss?.cases[0].names ?? [],
+    ...(loss ? centre(loss, 'crash') : present),
+    symptoms,
+    masterless: audit.model.masterless,
+  };
   const { end: at, ...triple } = record.triple;
   const engine = await startEngine();
   try {
@@ -103,7 +109,7 @@ async function drawReportPicture(
       { ...triple, at, rules: RULES, hash: null, view: readView(null) },
       engine,
     );
-    return drawReportStill({ ...stageInputOfReplay(anonymized, words), whatIf }, words);
+    return drawReportStill(withWhatIf(stageInputOfReplay(anonymized, words), whatIf), words);
   } finally {
     engine.close();
   }

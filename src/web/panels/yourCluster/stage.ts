@@ -46,7 +46,12 @@ function stageVerdictOf({ audit, rows, summaries, open }: YourClusterState): Sta
     const { now } = audit;
     const troubled =
       now.rule === 'refusing' || now.rule === 'unreached' || now.rule === 'cutOff' ? now.masters : [];
-    const whatIf = { names: loss?.cases[0].names ?? troubled, ...centre, symptoms: texts.symptoms };
+    const whatIf = {
+      names: loss?.cases[0].names ?? troubled,
+      ...centre,
+      symptoms: texts.symptoms,
+      masterless: audit.model.masterless,
+    };
     cache.set(language, { headline, line, whatIf });
     return { headline, line, whatIf };
   };

@@ -1,0 +1,16 @@
+// Turns the stage's input into the picture of a pasted deployment.
+// Boundary: symptomTexts.ts replaces the labels.
+import type { StageInput, WhatIf } from './input';
+
+/** Adds the loss in question, and shows each replica without a known master as the replica that it is. */
+export const withWhatIf = (input: StageInput, whatIf: WhatIf | null): StageInput => ({
+  ...input,
+  whatIf,
+  nodes: whatIf?.masterless?.length
+    ? input.nodes.map((node) =>
+        node.role === 'master' && whatIf.masterless?.includes(node.name)
+          ? { ...node, role: 'replica' }
+          : node,
+      )
+    : input.nodes,
+});
