@@ -17,6 +17,7 @@ export const tutorials: readonly Tutorial[] = [
   { name: 'valkey', version: 'valkey-9.1' },
   ...versions.map((version) => ({ name: `benchmark.${version}`, version })),
   ...versions.map((version) => ({ name: 'backup', version })),
+  ...versions.map((version) => ({ name: 'option-order', version })),
   ...versions.map((version) => ({ name: 'stray-keys', version, recording: `stray-keys-${version}` })),
 ];
 

@@ -170,17 +170,28 @@ interface OptionParserState {
   warns: boolean;
 }
 
+const createParserState = (version: Version, subcommand = ''): OptionParserState => ({
+  version,
+  options: { ...presets, subcommand, version },
+  args: [],
+  user: null,
+  password: null,
+  warns: true,
+});
+
+/** Returns how many values follow the option that `words` begin with, or null if --cluster does not take it. */
+export function countOptionValues(
+  [word = '', ...following]: readonly string[],
+  version: Version,
+): number | null {
+  const taken = readOption(createParserState(version), word, following);
+  return typeof taken === 'number' ? taken : null;
+}
+
 /** The options, or what redis-cli says instead of beginning. `argv` begins with the subcommand. */
 export function parseOptions({ argv, ahead = [], version }: CommandLine): Options | EarlyExit {
   const [subcommand = '', ...words] = argv;
-  const read: OptionParserState = {
-    version,
-    options: { ...presets, subcommand, version },
-    args: [],
-    user: null,
-    password: null,
-    warns: true,
-  };
+  const read = createParserState(version, subcommand);
   const said = readWords(read, ahead) ?? readWords(read, words);
   if (said !== null) return said;
   const { options, args, user, password, warns } = read;

@@ -27,7 +27,7 @@ export function spelledOut(nodes: readonly NamedNode[], argv: readonly string[],
     if (word.startsWith('--')) option = word;
     const wantsId = idOptions.has(option) || (argv[0] === 'del-node' && i === 2);
     if (argv[0] === 'call' && i > 1) return word;
-    if (i === 0 || argv[i - 1] === '-a') return word;
+    if (i === 0 || /^(?:-a|--pass|--user)$/.test(argv[i - 1] ?? '')) return word;
     const takesPort = ports && (wantsId || (option === '' && (argv[0] !== MOVE_SLOTS || i === 1)));
     return word.replace(/(?<=^|,)[^,=]+/g, (name) => {
       const node = isPortName(name) && !takesPort ? undefined : nodes.find((each) => each.name === name);

@@ -63,11 +63,12 @@ export function startCli(call: Call): number | Wait {
   }
   if (started.type === 'cluster') {
     const argv = spelledOut(terminal.nodes.all, started.argv);
-    refuseImport(call, argv);
+    const ahead = spelledOut(terminal.nodes.all, ['', ...started.ahead]).slice(1);
+    refuseImport(call, [...argv, ...ahead]);
     const input = job.shellRules !== 4 && ASKS_NOTHING.test(argv[0] ?? '') ? null : takeInput(call);
     const answers = linesOf(input ?? '');
     const interactive = input === null || ownProgram(argv[0]) !== null; // only an action may run our own programs
-    const action = { type: 'operate', argv, ahead: started.ahead, version, answers, interactive };
+    const action = { type: 'operate', argv, ahead, version, answers, interactive };
     terminal.programs.push({ ...createOperator(), owner: job.id });
     toCli(call, { type: 'action', action, cause: job.cause });
   } else {

@@ -8,6 +8,7 @@ import type { SearchMode } from './search/findings';
 import { isBefore } from './sh/job';
 import type { LineRules } from './sh/job';
 import { refuse } from './sh/limits';
+import { countOptionValues } from '../operator/options';
 import { cliName, cliVersion, schemeOf } from '../operator/words';
 import { traitsOf } from '../versions';
 import type { Version } from '../versions';
@@ -140,6 +141,14 @@ export function readOptions(line: CommandLine, input: () => string | null, isTer
     if (word === '--cluster') return { type: 'cluster', argv: words.slice(i + 1), ahead: words.slice(0, i) };
     if (!word.startsWith('-')) return begun(read, words.slice(i), input);
     if (word === '-v' || word === '--version') return said(cliVersion(read), 0);
+    // O13. What --cluster takes after its subcommand, it also takes before it.
+    const isForCluster =
+      word.startsWith('--cluster-') || (notSimulated.has(word) && words.includes('--cluster', i));
+    const values = isForCluster ? countOptionValues(words.slice(i), version) : null;
+    if (values !== null) {
+      i += values;
+      continue;
+    }
     checkSimulated(line, word);
     if (readFlag(read, word)) continue;
     const value = words[i + 1];
