@@ -4,7 +4,7 @@ import type { Config, Instant, Note, TimedAction } from '../../src/engine';
 import { refusalText } from '../../src/engine/actions/refusals';
 import { describeMistake, isMistake, parseTranscript, runTranscript } from '../../src/runs/transcript';
 import type { Script, Triple } from '../../src/runs/transcript';
-import { isWaitedFor } from '../../src/runs/transcript/run';
+import { isWaitedFor } from '../../src/runs/transcript/patience';
 import { tapOf } from './randomRun';
 import type { RandomRun } from './randomRun';
 

@@ -56,6 +56,7 @@ export type { KeyCopy, StoredKeyValue } from './insight/keyCopies';
 export { processStateOf } from './insight/processState';
 export type { ProcessState } from './insight/processState';
 export { redacted } from './server/clients/redacted';
+export { blockingTimeOf } from './client/blockingTime';
 export { failureIn } from './client/programs';
 export { firstKey, isWrite, keysOf } from './client/keys';
 export { sha1 } from './server/scripts/sha1';

@@ -7,6 +7,7 @@ import { after, milliseconds } from '../kernel/time';
 import type { ReplyMessage } from '../server/messages';
 import { createRequest } from '../server/resp';
 import { keySlot } from '../server/keyspace/slot';
+import { BLOCKED_TIMER } from './blocked';
 import { countFailure, end, giveUp } from './failures';
 import { memberFor, watchAge } from './group';
 import type { ClientGroup } from './groupState';
@@ -65,7 +66,9 @@ export function beginExchange(
     request: createRequest(argv, { exchange: client.requests, cause }),
     slot: key === null ? -1 : keySlot(key),
     askedAt: out.now,
+    sentAt: out.now,
     deadline: wait ? after(out.now, client.timeout) : null,
+    isExtended: false,
     purpose: purposeOf(client, argv),
     quiet,
     node: -1,
@@ -106,7 +109,7 @@ export function ask(
   if (purpose === 'transaction' && beginTransaction(client, exchange, out)) return;
   exchange.target = node;
   exchange.next = 'table';
-  if (client.pool) exchange.node = freeConnection(client, client.pool, node);
+  if (client.pool) exchange.node = freeConnection(client, node);
   else if (waitsForTransaction(client, exchange, node)) exchange.node = TRANSACTION;
   else exchange.node = sessionFor(client, purpose, node, out);
   if (client.pool && exchange.node < 0) {
@@ -114,6 +117,7 @@ export function ask(
     return enqueue(client.pool, node, exchange, asking, out);
   }
   exchange.attempts += 1;
+  exchange.sentAt = out.now;
   if (isReadReplica(client, node)) allowReads(client, exchange.node, out);
   if (asking) transmit(client, exchange.node, ASKING_ANSWER, askingRequest(), out);
   if (purpose === 'transaction') enterTransaction(client, exchange.node, node, out);
@@ -131,18 +135,29 @@ export function dequeued(
   out: Outbox,
 ): Exchange | undefined {
   const exchange = exchangeOf(client, number);
-  if (exchange?.deadline !== null) return exchange;
+  if (exchange?.deadline === null) restartTimeout(client, exchange, out);
+  return exchange;
+}
+
+function restartTimeout(client: ClientState, exchange: Exchange, out: Outbox): void {
   exchange.deadline = after(out.now, client.timeout);
-  forgetExchange(client, number);
+  forgetExchange(client, exchange.number);
   client.exchanges.push(exchange);
   watchDeadline(client, exchange, out);
-  return exchange;
+}
+
+/** C97. Gives a blocked command the usual timeout again, since its server no longer holds it. */
+function endExtension(client: ClientState, exchange: Exchange, out: Outbox): void {
+  if (!exchange.isExtended) return;
+  exchange.isExtended = false;
+  out.cancelTimer(BLOCKED_TIMER, exchange.number);
+  restartTimeout(client, exchange, out);
 }
 
 /** C90. Gives the free connections of that node to the requests that have waited longest. */
 export function sendQueued(client: ClientState, pool: Pool, node: number, out: Outbox): void {
   const queue = pool.queues.get(node) ?? [];
-  while (queue.length > 0 && freeConnection(client, pool, node) >= 0) {
+  while (queue.length > 0 && freeConnection(client, node) >= 0) {
     const next = queue.shift() as QueuedRequest;
     const exchange = dequeued(client, next, out);
     if (exchange) ask(client, exchange, node, out, next.asking);
@@ -267,6 +282,7 @@ function follow(
   // The other nodes have not noticed yet that this one has failed, so there is no point in asking it again.
   if (node === exchange.lost) return pause(client, exchange, out);
   if (isSpent(client, exchange)) return end(client, exchange, 'hops', aside.cause, out);
+  endExtension(client, exchange, out);
   client.redirects += 1;
   const to = linkAt(client, node).name;
   const news = how === 'MOVED' ? correctSlot(client, slot, node, out.now) : true;
@@ -338,6 +354,7 @@ function pause(client: ClientState, exchange: Exchange, out: Outbox): void {
   if (request.aside.cause === NO_NOTE)
     exchange.request = createRequest(request.argv, { exchange: number, cause: client.why });
   exchange.node = -1;
+  endExtension(client, exchange, out);
   out.setTimer('retry', exchange.number, after(out.now, exchange.quiet ? TROUBLE_PAUSE : RETRY_PAUSE));
   refreshTable(client, { but: exchange.lost, pause: TROUBLE_PAUSE }, out);
 }

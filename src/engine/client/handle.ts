@@ -6,6 +6,7 @@ import { after } from '../kernel/time';
 import { SLOTS } from '../server/keyspace/slot';
 import type { Reply } from '../server/reply';
 import type { ReplyMessage, ServerMessage } from '../server/messages';
+import { BLOCKED_TIMER, extendWait } from './blocked';
 import {
   ask,
   askByTable,
@@ -286,6 +287,11 @@ function onTimer(client: ClientState, timer: string, key: number, out: Outbox): 
       return;
     case 'deadline':
       return onDeadline(client, out);
+    case BLOCKED_TIMER: {
+      const exchange = exchangeOf(client, key);
+      if (exchange) timeOut(client, exchange, out);
+      return;
+    }
     case POOL_TIMER:
       if (client.pool) onPoolTimeout(client, client.pool, key, out);
       return;
@@ -321,11 +327,15 @@ function onDeadline(client: ClientState, out: Outbox): void {
       client.watching = true;
       return out.setTimer('deadline', 0, exchange.deadline);
     }
-    const { node, lost } = exchange;
-    forgetExchange(client, exchange.number);
-    if (node >= 0) expire(client, exchange, onLateAnswer(client, exchange, out), out);
-    else expire(client, exchange, lost < 0 ? null : out.blame(linkAt(client, lost)), out);
+    if (!extendWait(client, exchange, out)) timeOut(client, exchange, out);
   }
+}
+
+function timeOut(client: ClientState, exchange: Exchange, out: Outbox): void {
+  const { node, lost } = exchange;
+  forgetExchange(client, exchange.number);
+  if (node >= 0) expire(client, exchange, onLateAnswer(client, exchange, out), out);
+  else expire(client, exchange, lost < 0 ? null : out.blame(linkAt(client, lost)), out);
 }
 
 /**

@@ -5,7 +5,7 @@ import { after } from '../kernel/time';
 import { linkAt } from './links';
 import { MAX_CONNECTIONS } from '../actions/ranges';
 import { SESSIONS, createLink } from './state';
-import type { ClientState, Exchange, Pool, QueuedRequest } from './state';
+import type { ClientState, Exchange, Link, Pool, QueuedRequest } from './state';
 
 /** The timer for requests that wait for a pooled connection. Its key is the node. */
 export const POOL_TIMER = 'pool';
@@ -15,26 +15,39 @@ const POOLED = SESSIONS + (1 << 20);
 
 const indexOf = (node: number, place: number): number => POOLED + node * MAX_CONNECTIONS + place;
 
+/** How many pooled connections a client may have to a node. A person's client opens them only while it is blocked (C97). */
+const sizeOf = ({ kind, pool }: ClientState): number =>
+  kind === 'workload' ? (pool?.size ?? 0) : MAX_CONNECTIONS;
+
 /**
  * Returns the keys in `ClientState.sessions` of that node's pooled connections that have been used so far.
  */
-export const connectionsOf = ({ pool, sessions }: ClientState, node: number): number[] =>
-  Array.from({ length: pool?.size ?? 0 }, (_, place) => indexOf(node, place)).filter((at) =>
-    sessions.has(at),
+export const connectionsOf = (client: ClientState, node: number): number[] =>
+  Array.from({ length: sizeOf(client) }, (_, place) => indexOf(node, place)).filter((at) =>
+    client.sessions.has(at),
   );
 
 /**
- * Returns the key in `ClientState.sessions` of the node's first pooled connection without a request, and adds
+ * Returns the key in `ClientState.sessions` of the node's first pooled connection that is usable, and adds
  * that connection if it is new. -1 if all are busy.
  */
-export function freeConnection(client: ClientState, { size }: Pool, node: number): number {
-  for (let index = indexOf(node, 0), end = index + size; index < end; index++) {
+export function pooledConnection(
+  client: ClientState,
+  node: number,
+  isUsable: (link: Link) => boolean,
+): number {
+  for (let index = indexOf(node, 0), end = index + sizeOf(client); index < end; index++) {
     const link = client.sessions.get(index);
     if (link === undefined) client.sessions.set(index, { ...createLink(linkAt(client, node)), node });
-    if (link === undefined || link.waiting.length === 0) return index;
+    if (link === undefined || isUsable(link)) return index;
   }
   return -1;
 }
+
+const isIdle = (link: Link): boolean => link.waiting.length === 0;
+
+export const freeConnection = (client: ClientState, node: number): number =>
+  pooledConnection(client, node, isIdle);
 
 export const queueAt = ({ pool }: ClientState, node: number): readonly QueuedRequest[] =>
   pool?.queues.get(node) ?? [];

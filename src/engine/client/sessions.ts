@@ -2,6 +2,7 @@
 // There is one for a transaction, one for channels, and one for each node with shard channels.
 // Source: SPEC C65, C66; the dedicated connections of ioredis (subscriber) and node-redis (isolated pool).
 import type { Outbox } from '../kernel/process';
+import { unblockedConnection } from './blocked';
 import { closeLink, linkAt } from './links';
 import type { ClientState, Exchange, Link } from './state';
 import { SESSIONS, createLink } from './state';
@@ -17,7 +18,7 @@ export type Purpose = Exchange['purpose'];
 export function sessionFor(client: ClientState, purpose: Purpose, node: number, out: Outbox): number {
   switch (purpose) {
     case 'pool':
-      return node;
+      return unblockedConnection(client, node);
     case 'transaction':
       if (client.transaction?.node !== undefined && client.transaction.node >= 0) return TRANSACTION;
       return open(client, TRANSACTION, node, out);

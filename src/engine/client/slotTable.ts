@@ -4,6 +4,7 @@ import type { NoteNumber, Outbox } from '../kernel/process';
 import { after, milliseconds, seconds } from '../kernel/time';
 import type { Duration, Instant } from '../kernel/time';
 import type { Reply } from '../server/reply';
+import { unblockedConnection } from './blocked';
 import { SLOTS_ANSWER, learnNode, randomNode, slotsRequest, transmit } from './links';
 import { tell } from './said';
 import type { ClientState, Link, TableRange } from './state';
@@ -37,7 +38,7 @@ export function refreshTable(
   if (client.refreshing >= 0 || client.table.length === 0) return;
   if (client.refreshedAt !== null && after(client.refreshedAt, pause) > out.now) return;
   client.refreshedAt = out.now;
-  client.refreshing = randomNode(client, but, out);
+  client.refreshing = unblockedConnection(client, randomNode(client, but, out));
   transmit(client, client.refreshing, SLOTS_ANSWER, slotsRequest(), out);
   out.setTimer('refresh', 0, after(out.now, client.timeout));
 }

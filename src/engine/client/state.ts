@@ -60,10 +60,15 @@ export interface Exchange {
   /** Slot of its first key, or -1. */
   readonly slot: number;
   readonly askedAt: Instant;
+  /** When it was last sent. */
+  sentAt: Instant;
   /**
-   * When the command times out. Null without a timeout, and while it waits in a pool for its first sending.
+   * When the command times out. Null without a timeout, while it waits in a pool for its first sending, and
+   * while `isExtended`.
    */
   deadline: Instant | null;
+  /** C97. It is a blocking command, and the client waits for it beyond its timeout. */
+  isExtended: boolean;
   /** The connection that it needs: the pool's, or one that other commands must not share. */
   readonly purpose: 'pool' | 'transaction' | 'listening' | 'shardListening';
   /** Whether the client has sent the command by itself, to subscribe again. Its reply is not noted. */

@@ -1,5 +1,6 @@
 // How long the commands of real programs wait for their replies. Source: SPEC C96 (ours).
 // Boundary: it only measures. sockets.ts reports what each connection sends and receives.
+import { blockingTimeOf } from './blockingTime';
 
 /** Commands that one connection has sent at the same instant. A command that may block has a batch of its own. */
 interface Batch {
@@ -24,51 +25,6 @@ export interface PendingCommands {
 
 export const createPendingCommands = (): PendingCommands => ({ batches: [], unblockedAt: 0, replies: 'on' });
 
-const SECOND_US = 1_000_000;
-const MILLISECOND_US = 1000;
-
-/**
- * Converts the timeout of a blocking command to microseconds; 0 means Infinity. An invalid one gives 0, since
- * its error comes at once.
- */
-function toMicroseconds(word: string | undefined, unit: number): number {
-  const amount = Number(word);
-  return amount === 0 ? Infinity : amount > 0 ? Math.ceil(amount * unit) : 0;
-}
-
-function timeoutOf(name: string, argv: readonly string[]): number {
-  switch (name) {
-    case 'blpop':
-    case 'brpop':
-    case 'blmove':
-    case 'brpoplpush':
-    case 'bzpopmin':
-    case 'bzpopmax':
-      return toMicroseconds(argv.at(-1), SECOND_US);
-    case 'blmpop':
-    case 'bzmpop':
-      return toMicroseconds(argv[1], SECOND_US);
-    case 'wait':
-    case 'waitaof':
-      return toMicroseconds(argv.at(-1), MILLISECOND_US);
-    case 'xread':
-    case 'xreadgroup':
-      return streamTimeoutOf(argv);
-    default:
-      return 0;
-  }
-}
-
-function streamTimeoutOf(argv: readonly string[]): number {
-  for (let at = 1; at < argv.length; at++) {
-    const option = argv[at]?.toLowerCase();
-    if (option === 'streams') break;
-    if (option === 'block') return toMicroseconds(argv[at + 1], MILLISECOND_US);
-    if (option === 'group') at += 2;
-  }
-  return 0;
-}
-
 /**
  * Updates the connection's CLIENT REPLY mode, and returns whether this command will get a reply. After SYNC
  * or PSYNC, a connection gets no more replies.
@@ -90,7 +46,7 @@ export function addCommand(
 ): void {
   const name = argv[0]?.toLowerCase() ?? '';
   if (!expectsReply(pending, name, argv)) return;
-  const timeout = timeoutOf(name, argv);
+  const timeout = blockingTimeOf(argv);
   const last = pending.batches.at(-1);
   if (last?.sentAt === now && last.timeout === 0 && timeout === 0) {
     last.count += 1;

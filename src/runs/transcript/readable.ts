@@ -5,8 +5,8 @@ import type { Instant, NoteNumber } from '../../engine/record';
 import { printAction } from './actions';
 import { printMark } from './marks';
 import type { Mark } from './marks';
+import { blockingTimeIn, isWaitedFor, patienceFor } from './patience';
 import { printTime } from './quantities';
-import { isWaitedFor, patienceFor } from './run';
 import type { Triple } from './script';
 import { shortWorld } from './shortWorld';
 import { printTimed } from './timed';
@@ -90,6 +90,7 @@ function createWaiting({ config, seed, timeline }: Triple): (index: number, next
     const command = latest;
     const deadline = asked.at + patienceFor(asked.action, config);
     if (!runTo(Math.min(next, deadline), () => answered.has(command))) return null;
-    return answered.has(command) || deadline <= next ? simulation.now : null;
+    const hasTimedOut = deadline <= next && blockingTimeIn(asked.action) === 0;
+    return answered.has(command) || hasTimedOut ? simulation.now : null;
   };
 }

@@ -2,11 +2,12 @@
 // Source: the transcript format. Boundary: time passes only where a line says so, or while a command waits for its reply.
 import { create, seededShare, receiversOf } from '../../engine';
 import { refusalText } from '../../engine/actions/refusals';
-import type { Config, Simulation } from '../../engine';
+import type { Simulation } from '../../engine';
 import type { Action, Duration, Instant, Listener, Note, NoteNumber, TimedAction } from '../../engine/record';
 import { withMastersIn } from './masterOf';
 import { noteInstead } from './hints';
 import { printNote } from './notes';
+import { blockingTimeIn, deadlineFor, isWaitedFor } from './patience';
 import type {
   Line,
   LineHint,
@@ -79,6 +80,7 @@ interface PendingCommandLine {
 
 interface TranscriptRunState {
   readonly simulation: Simulation;
+  readonly lines: readonly Line[];
   show: ShownNoteTypes;
   /** Actions of `at` lines that are still to come, by instant and then in order. */
   readonly pending: { readonly at: Instant; readonly action: Action; readonly line: Line }[];
@@ -106,8 +108,9 @@ interface TranscriptRunState {
   ranges: number;
 }
 
-const createRunning = (simulation: Simulation): TranscriptRunState => ({
+const createRunning = (simulation: Simulation, { lines }: Script): TranscriptRunState => ({
   simulation,
+  lines,
   show: new Set(),
   pending: [],
   timeline: [],
@@ -138,7 +141,7 @@ export function runTranscript(script: Script, options: RunOptions = {}): Finishe
       else early.push(note);
     },
   });
-  const running = createRunning(simulation);
+  const running = createRunning(simulation, script);
   held.running = running;
   for (const note of early) hear(running, note);
 
@@ -245,16 +248,6 @@ function carryOut(running: TranscriptRunState, line: Line, statement: Statement)
   }
 }
 
-export const isWaitedFor = (action: Action): boolean =>
-  action.type === 'operate' || (action.type === 'command' && action.wait !== false);
-
-/** How long a line waits for an operator's command, which takes as long as its work does. */
-const OPERATOR_LIMIT_US = 3_600_000_000;
-
-/** How long a line waits for the reply to its command. */
-export const patienceFor = (action: Action, config: Config): number =>
-  action.type === 'operate' ? OPERATOR_LIMIT_US : config['client-timeout'];
-
 const wrong = (line: Line, message: string): Mistake => ({
   line: line.number,
   column: line.text.search(/\S/) + 1,
@@ -313,10 +306,15 @@ function performPending(running: TranscriptRunState): Mistake | null {
   return perform(running, next.line, next.action);
 }
 
-/** Sends a command and lets time pass until its reply has come, or until the client's timeout. */
+/** Sends a command and lets time pass until its reply has come, or until the line's deadline. */
 function ask(running: TranscriptRunState, line: Line, action: Action): Mistake | null {
   const { simulation } = running;
-  const deadline = (simulation.now + patienceFor(action, simulation.config)) as Instant;
+  const deadline = deadlineFor(action, {
+    now: simulation.now,
+    config: simulation.config,
+    lastDueAt: running.pending.at(-1)?.at ?? simulation.now,
+    laterLines: () => running.lines.filter(({ number }) => number > line.number),
+  }) as Instant;
   const mistake = perform(running, line, action);
   if (mistake) return mistake;
   const waiting: PendingCommandLine = {
@@ -334,7 +332,10 @@ function ask(running: TranscriptRunState, line: Line, action: Action): Mistake |
   simulation.runUntil(simulation.now);
   if (!waiting.answered && isShown(running.show, 'reply')) {
     const early = waiting.gaveUp !== null && simulation.now < deadline;
-    running.results.push(early ? `(gave up: ${waiting.gaveUp})` : '(timeout)');
+    const isBlocked = waiting.gaveUp === null && blockingTimeIn(action) > 0;
+    running.results.push(
+      early ? `(gave up: ${waiting.gaveUp})` : isBlocked ? '(still waiting)' : '(timeout)',
+    );
   }
   return null;
 }
