@@ -68,6 +68,7 @@ export interface FigureTexts {
     readonly hints: Readonly<Record<Form, string>>;
     readonly copy: string;
     readonly tooLarge: string;
+    readonly keepsNames: string;
     readonly plays: string;
     readonly loops: string;
     /** The label of the choice that sets a code block's option `animate`. */

@@ -11,9 +11,27 @@ export interface Bug {
 
 type PrintRun = (run: RunSoFar) => string;
 
-export function panicMessageOf({ error, message, run }: Bug, print: PrintRun): FromWorker {
+/** What a report says of a bug. */
+export type ReportedBug = Omit<Bug, 'message'> & { readonly message: object };
+
+/**
+ * A report is made to be published, so `hide` replaces the names of listed servers. Without it, or if it fails,
+ * such a run is left out.
+ */
+export function panicMessageOf(bug: Bug, print: PrintRun, hide?: (bug: Bug) => ReportedBug): FromWorker {
+  const config = bug.run?.config ?? (bug.message.type === 'open' ? bug.message.config : null);
+  const { error, message, run } = config?.servers?.length ? hideSafely(bug, hide) : bug;
   const parts = [error, `while it handled ${JSON.stringify(message)}`, run ? printSafely(run, print) : ''];
-  return { type: 'panic', run: message.run, error, report: parts.join('\n\n') };
+  return { type: 'panic', run: bug.message.run, error: bug.error, report: parts.join('\n\n') };
+}
+
+function hideSafely(bug: Bug, hide?: (bug: Bug) => ReportedBug): ReportedBug {
+  const bare = { error: bug.error, message: { type: bug.message.type }, run: null };
+  try {
+    return hide?.(bug) ?? bare;
+  } catch {
+    return bare;
+  }
 }
 
 function printSafely(run: RunSoFar, print: PrintRun): string {

@@ -8,6 +8,7 @@ import { copyRun } from '../runs/transcript/copy';
 import { readableTranscript } from '../runs/transcript/readable';
 import { runnerOf } from '../runs/study/runner';
 import { panicMessageOf } from './bugReport';
+import { namelessBug } from './namelessBug';
 import type { TranscriptResult, FromWorker, Job } from './protocol';
 import type { HostOptions, Jobs } from './runHost';
 import { createTracer } from './trace/tracer';
@@ -30,7 +31,7 @@ export function createJobs(post: HostOptions['post']): Jobs {
         return { type: 'traced', run, trace: trace(job.wanted) };
     }
   }
-  return { run: runJob, reportBug: (bug) => post(panicMessageOf(bug, copyRun)) };
+  return { run: runJob, reportBug: (bug) => post(panicMessageOf(bug, copyRun, namelessBug)) };
 }
 
 /**

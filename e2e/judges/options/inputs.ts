@@ -25,6 +25,13 @@ export const files: Readonly<Record<string, string | Buffer>> = {
   'lab.txt':
     'lab seed=7\n$ redis-server --port 7000 --daemonize yes\n$ redis-server --port 7001 --daemonize yes\nrun until=4s show=all\n',
   'servers.txt': 'replication\nserver a 10.0.1.1:6379\nserver b 10.0.2.1:6379 master=a\n',
+  'listed.txt': `cluster rate=100
+server cache-0 10.0.1.1:6379 epoch=1 slots=0-8191
+server cache-1 10.0.2.1:6379 epoch=2 slots=8192-16383
+run until=1s
+kill cache-0
+run until=4s
+`,
   'versions.txt': 'standalone\nserver a 10.0.1.1:6379 version=redis-8.8\n',
   'saved.json': read('runs/share/testdata/released/partition-file.hashslot.json'),
   'link.txt': LINK,

@@ -59,7 +59,7 @@ const tlsServer = {
 } as const;
 const PLAIN = 'redis://127.0.0.1:PORT';
 
-const still = { refuses: ['from'] } as const;
+const still = { refuses: ['from'], warns: ['names'] } as const;
 /** A sequence shows typed commands anyway, so this is a key of the workload. */
 const untyped = { follow: '--follow page:59' };
 const figure: Table['figure'] = {
@@ -79,40 +79,54 @@ const figure: Table['figure'] = {
     terms: '--terms primary',
     theme: '--theme dark',
     site: '--site https://your.site/',
+    names: '--names',
     encoding,
   },
   inputs: {
     'a transcript': { argv: 'run.txt --out a.svg', ...still },
     'standard input': { argv: '- --out a.svg', ...still },
     'a mark with a headline': { argv: 'marks.txt --out a.svg', ...still },
-    'a lab': { argv: 'lab.txt --out a.svg', ...still, warns: ['mesh'], examples: { only: '--only 7000' } },
+    'a lab': {
+      argv: 'lab.txt --out a.svg',
+      ...still,
+      warns: ['mesh', 'names'],
+      examples: { only: '--only 7000' },
+    },
     'a saved run': { argv: 'saved.json --out a.svg', ...still },
-    'a link': { argv: 'LINK --out a.svg', ...still, warns: ['encoding'] },
-    Flow: { argv: 'run.txt --out a.svg --view flow', ...still, warns: ['mesh'] },
-    'a moving figure': { argv: 'marks.txt --out a.svg --animate' },
+    'a link': { argv: 'LINK --out a.svg', ...still, warns: ['encoding', 'names'] },
+    Flow: { argv: 'run.txt --out a.svg --view flow', ...still, warns: ['mesh', 'names'] },
+    'a moving figure': { argv: 'marks.txt --out a.svg --animate', warns: ['names'] },
+    'own servers': {
+      argv: 'listed.txt --out a.svg',
+      refuses: ['from'],
+      examples: { names: { use: '--names', beside: '--site https://your.site/' }, only: '--only cache-0' },
+    },
     'a sequence diagram': {
       argv: 'run.txt --out a.svg --view sequence',
       refuses: ['animate'],
-      warns: ['mesh'],
+      warns: ['mesh', 'names'],
       examples: untyped,
     },
     Mermaid: {
       argv: 'run.txt --out a.mmd',
-      warns: ['bare', 'mesh', 'width', 'theme'],
+      warns: ['bare', 'mesh', 'width', 'theme', 'names'],
       refuses: ['animate', 'view', 'site'],
       examples: untyped,
     },
     logs: {
       argv: 'redis.log --out a.svg',
-      refuses: ['at', 'animate', 'from', 'view', 'follow', 'only', 'bare', 'mesh', 'terms', 'site'],
+      refuses: ['at', 'animate', 'from', 'view', 'follow', 'only', 'bare', 'mesh', 'terms', 'site', 'names'],
     },
   },
 };
 
 const ofServers = ['from', 'lose', 'fault', 'assume', 'zones', ...login] as const;
-const ofRun = { refuses: ['merge', ...ofServers] } as const;
+const ofRun = { refuses: ['merge', ...ofServers], warns: ['names'] } as const;
 const LOSS = '--lose cache-0 --runs 1';
-const inZones = { zones: { use: '--zones cache-*', beside: '--keep kept.jsonl' } };
+const inZones = {
+  zones: { use: '--zones cache-*', beside: '--keep kept.jsonl' },
+  names: { use: '--names', beside: '--report a.md' },
+};
 const study: Table['study'] = {
   examples: {
     runs: '--runs 2',
@@ -122,6 +136,7 @@ const study: Table['study'] = {
     json: '--json',
     csv: '--csv',
     report: '--report a.md',
+    names: '--names',
     threads: { use: '--threads 1', isSameBecause: 'it changes only the speed' },
     keep: '--keep kept.jsonl',
     shard: '--shard 1/2',
@@ -134,15 +149,16 @@ const study: Table['study'] = {
   inputs: {
     'a transcript': { argv: 'run.txt --runs 1', ...ofRun },
     'a saved run': { argv: 'saved.json --runs 1', ...ofRun },
-    'a link': { argv: 'LINK --runs 1', ...ofRun, warns: ['encoding'] },
+    'a link': { argv: 'LINK --runs 1', ...ofRun, warns: ['encoding', 'names'] },
     'a shard': {
       argv: 'run.txt --runs 1 --shard 1/1',
       refuses: [...ofRun.refuses, 'csv', 'fail', 'report'],
+      warns: ['names'],
       examples: { json: { use: '--json', isSameBecause: 'a shard prints JSON anyway' } },
     },
     'the files of shards': {
       argv: '1.jsonl 2.jsonl --merge',
-      warns: ['threads', 'encoding'],
+      warns: ['threads', 'encoding', 'names'],
       refuses: [...ofServers, 'runs', 'from-seed', 'vary', 'keep', 'shard'],
     },
     'the output of servers': {

@@ -3,6 +3,8 @@ import { rulesNamedIn } from '../../runs/share/blockRules';
 import { parseFigureScript } from '../../runs/share/figureScript';
 import { leadIn } from '../../runs/share/leadIn';
 import { isLanguage, languageCodes } from '../../runs/share/languages';
+import { namelessFigure } from '../../runs/share/namelessFigure';
+import type { FigureHider } from '../../runs/share/namelessFigure';
 import { asWrittenUnder } from '../../runs/share/oldTranscripts';
 import { limits } from '../../runs/share/refusal';
 import { RULES } from '../../runs/share/rules';
@@ -40,6 +42,8 @@ export interface EmbeddedFigure {
   /** The figure's run, against which links to it are checked. It ends where the still is drawn. */
   readonly run: MarkedRun;
   readonly query: Query;
+  /** What has replaced the names of the figure's servers, or null if they are kept. */
+  readonly hider: FigureHider | null;
   /**
    * The warnings about probable mistakes in the figure's transcript, and about what went wrong in its run.
    */
@@ -88,6 +92,12 @@ interface AnimationOptions {
   readonly cache: PictureCache;
 }
 
+const NAMES_HIDDEN: Mistake = {
+  line: 0,
+  column: 1,
+  message: 'the names, addresses and passwords of your servers are replaced; the option names keeps them',
+};
+
 function embed(
   { info, transcript: written }: Block,
   site: Attributes,
@@ -95,14 +105,22 @@ function embed(
   runs: RunCache,
 ): EmbeddedFigure | Mistake {
   // An article is built again with each release, so its blocks follow the present rules unless they name others.
-  const transcript = asWrittenUnder(rulesNamedIn(written) ?? RULES, written);
-  const options = parseInfo(withStraightQuotes(info, transcript));
+  const source = asWrittenUnder(rulesNamedIn(written) ?? RULES, written);
+  const options = parseInfo(withStraightQuotes(info, source));
   if (isMistake(options)) return options;
-  const { animate, ...given } = Object.fromEntries([...options].map(([name, { value }]) => [name, value]));
+  const {
+    animate,
+    names = 'no',
+    ...chosen
+  } = Object.fromEntries([...options].map(([name, { value }]) => [name, value]));
+  const hider = isOn(names) ? null : namelessFigure(source);
+  const transcript = hider?.transcript ?? source;
+  const given = hider?.options(chosen) ?? chosen;
   const values = new URLSearchParams({ ...site, ...given });
   const finished = carryOut(transcript, values.toString(), runs);
   if (isMistake(finished)) return finished;
-  const { warnings, ...done } = finished;
+  const { warnings: ofRun, ...done } = finished;
+  const warnings = hider ? [NAMES_HIDDEN, ...ofRun] : ofRun;
   const query = parseQuery(values.toString(), done.marks);
   const inOption = (name: string, message: string, column = 1): Mistake => ({
     line: 0,
@@ -132,6 +150,7 @@ function embed(
     ...stills,
     run,
     query,
+    hider,
     warnings,
     animated(hasSteps) {
       if (!(animate === undefined ? animating.animate : isOn(animate))) return figure;

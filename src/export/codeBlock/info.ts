@@ -13,6 +13,7 @@ const flags: readonly string[] = [
   'mesh',
   'present',
   'animate',
+  'names',
 ];
 const loadings: readonly string[] = ['lazy', 'eager', 'click'];
 export const optionNames: readonly string[] = [
@@ -53,7 +54,7 @@ export function parseInfo(info: string): ReadonlyMap<string, Option> | Mistake {
   return options;
 }
 
-/** Parses a value as a figure's flag. `animate` is no parameter of a figure, but takes the same values. */
+/** Parses a value as a figure's flag. `animate` and `names` are no parameters of a figure, but take the same values. */
 const asFlag = (value: string) => parseQuery(new URLSearchParams({ loop: value }).toString());
 
 export const isOn = (value: string): boolean => asFlag(value).loop === true;
@@ -64,7 +65,7 @@ export const isOn = (value: string): boolean => asFlag(value).loop === true;
  */
 export function allowedInstead(name: string, value: string): string | undefined {
   if (name === 'loading') return loadings.includes(value) ? undefined : loadings.join(', ');
-  if (name === 'animate') return asFlag(value).problems[0]?.allowed;
+  if (name === 'animate' || name === 'names') return asFlag(value).problems[0]?.allowed;
   if (name === 'id') return /^[a-z][\w-]*$/i.test(value) ? undefined : 'a name such as failover';
   if (name === 'width') return parseWidth(value) ? undefined : `${MIN_WIDTH} to ${MAX_WIDTH}`;
   if (name === 't' || checkedFigureFields.some((field) => field === name)) return undefined;

@@ -102,6 +102,15 @@ const checks = new Map<string, Check>([
   ['set', checkSetting],
 ]);
 
+/** The option of a figure whose values are like those of each kind of link. */
+const optionsOfVerbs: Readonly<Record<string, string>> = {
+  go: 't',
+  step: 't',
+  total: 't',
+  act: 'actions',
+  point: 'selected',
+};
+
 /**
  * Turns a link into the attributes of a `<hashslot-link>`. Returns null for an ordinary link, and a message
  * for a mistake. `figures` are those of the page, by id.
@@ -110,13 +119,14 @@ export function direct(
   { href, title, text }: Link,
   figures: ReadonlyMap<string, EmbeddedFigure>,
 ): DirectingLink | string | null {
-  const [, verb = '', value = ''] = /^(\w+):\s*(.*?)\s*$/s.exec(title) ?? [];
+  const [, verb = '', written = ''] = /^(\w+):\s*(.*?)\s*$/s.exec(title) ?? [];
   if (verb === '' || !href.startsWith('#')) return null;
   const id = href.slice(1);
   const figure = figures.get(id);
   const check = checks.get(verb);
   if (!figure) return check ? `there is no figure with id=${id}` : null;
   if (!check) return `expected ${[...checks.keys()].join(', ')}, not ${verb}`;
+  const value = figure.hider?.option(optionsOfVerbs[verb] ?? '', written) ?? written;
   const checked = value === '' ? { wrong: 'expected a value' } : check(value, figure, text);
   return checked.wrong !== undefined
     ? `${verb}: ${checked.wrong}`

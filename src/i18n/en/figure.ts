@@ -77,6 +77,7 @@ export const figure: FigureTexts = {
     },
     copy: 'Copy',
     tooLarge: 'This run is too large for this form. Save a picture instead.',
+    keepsNames: 'Keep the names, addresses and passwords of my servers in links and code',
     plays: 'Starts by itself',
     loops: 'Repeats',
     animates: 'Loads the simulator only on a click',

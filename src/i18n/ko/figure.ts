@@ -77,6 +77,7 @@ export const figure: FigureTexts = {
     },
     copy: '복사',
     tooLarge: '실행이 너무 커서 이 형식에 담을 수 없습니다. 이미지로 저장하세요.',
+    keepsNames: '링크와 코드에 내 서버의 이름, 주소, 비밀번호 포함',
     plays: '자동 재생',
     loops: '반복 재생',
     animates: '클릭할 때만 시뮬레이터 불러오기',

@@ -36,7 +36,7 @@ import { markNamed, orMarks, parseTime, printTime } from '../../runs/transcript'
 import type { Mark } from '../../runs/transcript';
 import { headlineAt } from '../../runs/transcript/marks';
 import { figureMistakes } from '../../scene/figureMistakes';
-import { withChoices } from './figureChoices';
+import { toPublish, withChoices } from './figureChoices';
 import { figureInputOf } from './figureInput';
 import type { FigureInput } from './figureInput';
 import { logsIn, readerOf } from './logs';
@@ -53,8 +53,8 @@ const tooMuch: Readonly<Record<ExceededLimit['exceeds'], string>> = {
   kilobytes: `a moving figure has at most ${movingLimits.kilobytes} kB; choose a part of the run with --from and --at`,
 };
 
-export async function figure(args: Arguments): Promise<number> {
-  const { files, values } = args;
+export async function figure(given: Arguments): Promise<number> {
+  const { files, values } = given;
   if (files.length === 0) expectFiles(files, 1);
   const out = values.get('out');
   if (out === undefined) throw new UsageError('--out NAME.svg is missing; see hashslot figure --help');
@@ -68,8 +68,9 @@ export async function figure(args: Arguments): Promise<number> {
   if (isMermaid && site !== null)
     throw new UsageError('--site prints code for a picture, so it needs an .svg');
   mustBeWritable(out);
-  const input = await inputOf(args);
-  if ('outcomes' in input) return figureOfLogs(input, out, args);
+  const read = await inputOf(given);
+  if ('outcomes' in read) return figureOfLogs(read, out, given);
+  const { args, input } = toPublish(given, read);
   const options = await chosenIn(withChoices(args, input, isMermaid), input, isMermaid);
   warnOfUnused(args, options, isMermaid);
   const isExact = args.values.has('at') || options.at !== input.run.at;

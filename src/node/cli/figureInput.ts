@@ -1,6 +1,9 @@
 // The run of a figure, from a transcript, a saved run or a link. Boundary: mistakes are thrown, warnings go to standard error.
 import type { Options } from '../../export/reader';
 import { authoredOf } from '../../runs/share/authored';
+import { ALL_IDS, nameless } from '../../runs/share/nameless';
+import { figureHiderOf, namelessFigure } from '../../runs/share/namelessFigure';
+import type { FigureHider } from '../../runs/share/namelessFigure';
 import type { View } from '../../runs/share/query';
 import { RULES } from '../../runs/share/rules';
 import type { SharedRun } from '../../runs/share/run';
@@ -32,6 +35,8 @@ export interface FigureInput {
   readonly view?: View | null;
   /** The options of a figure, if the input is one. */
   readonly options?: Options;
+  /** What has replaced the names of the run's servers, if they were hidden. */
+  readonly hider?: FigureHider;
 }
 
 export async function figureInputOf(file: string, encoding?: string, read?: Input): Promise<FigureInput> {
@@ -43,18 +48,37 @@ export async function figureInputOf(file: string, encoding?: string, read?: Inpu
   return { run: end === at ? saved : { ...saved, at: end, hash: null }, marks, follow, view, options };
 }
 
-function ofTranscript({ name, text }: Input): FigureInput {
+/** Returns the input without the names, addresses and passwords of somebody's own servers, as Share does. */
+export function withoutNames(input: FigureInput): FigureInput {
+  const figure = input.transcript && namelessFigure(input.transcript.join('\n'));
+  const hider = input.transcript ? figure : figureHiderOf(input.run);
+  if (!hider) return input;
+  const marks = input.marks?.map((mark) => hider.mark(mark));
+  const hidden = figure
+    ? ofTranscript({ name: 'the run without names', text: figure.transcript }, () => undefined)
+    : { run: { ...nameless(input.run, ALL_IDS), marks }, marks };
+  const { follow, options } = input;
+  return {
+    ...input,
+    ...hidden,
+    follow: follow && hider.option('follow', follow),
+    options: options && hider.options(options),
+    hider,
+  };
+}
+
+function ofTranscript({ name, text }: Input, report = warn): FigureInput {
   function validate<T extends object>(result: T | Mistake): T {
     if (isMistake(result)) throw new UsageError(`${name}: ${describeMistake(result)}`);
     return result;
   }
   const parsed = parseTranscript(text);
   const script = validate<Script>(isMistake(parsed) ? withSuggestion(text, parsed) : parsed);
-  warn(
+  report(
     script.hints.map((hint) => `${name}: line ${hint.line}, column ${hint.column}: ${describeHint(hint)}`),
   );
   const { triple, hash, hints, instants } = validate(runTranscript(script));
-  warn(hints.map((hint) => `${name}: line ${hint.line}: ${describeHint(hint)}`));
+  report(hints.map((hint) => `${name}: line ${hint.line}: ${describeHint(hint)}`));
   warnIfOther(name, hash, { hash: hashNamedIn(script) });
   const { end: at, ...world } = triple;
   const authored = authoredOf(script, instants);

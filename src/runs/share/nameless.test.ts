@@ -108,6 +108,20 @@ test.each([
   ['AUTH bob 123456', 'AUTH hidden2 hidden3'],
   ['echo AUTH swordfish | redis-cli -c', 'echo AUTH hidden2 | redis-cli -c'],
   ['MIGRATE 10.155.161.12 7002 k 0 50 AUTH pw KEYS k', 'MIGRATE 10.0.0.3 6380 k 0 50 AUTH hidden2 KEYS k'],
+  ['redis-cli AUTH one; redis-cli AUTH two', 'redis-cli AUTH hidden2; redis-cli AUTH hidden3'],
+  ['echo "AUTH swordfish" | redis-cli', 'echo "AUTH hidden2" | redis-cli'],
+  [
+    String.raw`printf 'PING\nAUTH bob pw\n' | redis-cli`,
+    String.raw`printf 'PING\nAUTH hidden2 hidden3\n' | redis-cli`,
+  ],
+  ['REDISCLI_AUTH=swordfish redis-cli ping', 'REDISCLI_AUTH=hidden2 redis-cli ping'],
+  ['redis-server --requirepass swordfish', 'redis-server --requirepass hidden2'],
+  ['port 7000\nmasterauth swordfish\nhz 5', 'port 7000\nmasterauth hidden2\nhz 5'],
+  ['sentinel auth-pass shop swordfish', 'sentinel auth-pass hidden2 hidden3'],
+  ['SENTINEL SET mymaster auth-pass swordfish', 'SENTINEL SET mymaster auth-pass hidden2'],
+  ['user bob on >swordfish ~* +@all', 'user hidden2 on hidden3 ~* +@all'],
+  ['HELLO 3 AUTH bob pw SETNAME web', 'HELLO 3 AUTH hidden2 hidden3 SETNAME web'],
+  ['SET note "auth failed today"', 'SET note "auth failed today"'],
   ["CONFIG SET masterauth 'open sesame' hz 5", "CONFIG SET masterauth 'hidden2' hz 5"],
 ])('%s is shared as %s', (line, hidden) => {
   const typed = { ...run, timeline: [at(0, { type: 'type', id: 't1', line })] };

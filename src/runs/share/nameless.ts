@@ -25,24 +25,38 @@ export function nameless(run: SharedRun, ownIds: OwnIds = new Set()): SharedRun 
   return { ...hide(run), ...(run.beside && { beside: hide(run.beside) }) };
 }
 
-interface NameHider extends TypedHiding {
+/** Counts every node id as the simulation's own. An id is random, and names nothing. */
+export const ALL_IDS: OwnIds = { has: () => true };
+
+/** Replaces the private names of one world, always by the same aliases. */
+export interface NameHider extends TypedHiding {
+  readonly config: Config;
   /** Returns the alias of a process, of another connection to it (cache-0#2), or of a zone. */
   process(name: string): string;
   ip(ip: string): string;
+  action(action: Action): Action;
 }
 
-function hideRun(run: SharedRun, aliases: Aliases, ownIds: OwnIds): SharedRun {
-  const { rules, config, seed, timeline, at, end, view } = run;
+export function createHider(config: Config, ownIds: OwnIds, aliases = aliasesOf(config.servers)): NameHider {
   const names = new Set(config.servers.map(({ name }) => name));
-  const hiding: NameHider = {
+  const hider: NameHider = {
     ...typedHiding(config, aliases, ownIds),
+    config: hideConfig(config, aliases),
     ip: (ip) => aliases.ip(ip),
     process(id) {
       const [name = '', connection] = id.split('#');
       if (names.has(name)) return aliases.name(name) + (connection ? `#${connection}` : '');
       return isZoneName(id) ? `zone-${aliases.zone(id.replace(/^zone-/, ''))}` : id;
     },
+    action: (action) => hideAction(action, hider),
   };
+  return hider;
+}
+
+function hideRun(run: SharedRun, aliases: Aliases, ownIds: OwnIds): SharedRun {
+  const { rules, config, seed, timeline, at, end, view } = run;
+  const names = new Set(config.servers.map(({ name }) => name));
+  const hiding = createHider(config, ownIds, aliases);
   const selection = view.selection ?? '';
   const { as = '', ...shown } = view;
   return {
@@ -51,11 +65,11 @@ function hideRun(run: SharedRun, aliases: Aliases, ownIds: OwnIds): SharedRun {
     at,
     hash: null,
     ...(end !== undefined && { end }), // marks are free text, so they go
-    config: hideConfig(config, aliases),
+    config: hiding.config,
     // What real servers said on the bus has their addresses in its bytes.
     timeline: timeline
       .filter(({ action }) => action.type !== 'bus')
-      .map((timed) => ({ at: timed.at, action: hideAction(timed.action, hiding) })),
+      .map((timed) => ({ at: timed.at, action: hiding.action(timed.action) })),
     view: {
       ...shown,
       selection: names.has(selection) ? aliases.name(selection) : null,

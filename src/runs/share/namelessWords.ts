@@ -5,6 +5,7 @@ import { numbering } from './aliases';
 import type { Aliases } from './aliases';
 import { firstKey, isPlainDirective, sha1 } from '../../engine';
 import type { Config } from '../../engine/config';
+import { isSecret } from './secrets';
 
 /** The node ids that the simulation has made up. */
 export type OwnIds = Pick<ReadonlySet<string>, 'has'>;
@@ -17,6 +18,8 @@ export interface TypedHiding {
   words(words: readonly string[], isOperator?: boolean): readonly string[];
   /** Hides the names in a line of a shell or of redis-cli. */
   line(line: string): string;
+  /** Hides the names in free text, such as a headline, also where they are part of a longer name. */
+  text(text: string): string;
 }
 
 interface KnownNames {
@@ -92,8 +95,8 @@ function hideText(text: string, isData: boolean, known: KnownNames): string {
   return (
     exact ??
     text
-      .replace(
-        /^((?:redis|valkey)s?:\/\/)([^:@/]*:)?([^@/]*)@/,
+      .replaceAll(
+        /\b((?:redis|valkey)s?:\/\/)([^:@/]*:)?([^@/]*)@/g,
         (_, scheme: string, user = '', password: string) =>
           [
             scheme,
@@ -104,30 +107,6 @@ function hideText(text: string, isData: boolean, known: KnownNames): string {
       )
       .replaceAll(NODE_ID, (id) => (isData ? (known.scripts.get(id.toLowerCase()) ?? id) : known.id(id)))
       .replaceAll(piece, hidePiece)
-  );
-}
-
-/** Whether the word at that place is a password, a user or the value of a free-text setting. */
-function isSecret(lower: readonly string[], at: number, word: string): boolean {
-  const before = lower[at - 1] ?? '';
-  if (word === 'default') return false;
-  if (/^(?:-a|--pass|--user|--cluster-from-(?:user|pass)|(?:auth|sentinel)-(?:pass|user))$/.test(before))
-    return true;
-  const auth = lower.findIndex((each) => each === 'auth' || each === 'auth2');
-  const isLogin = auth === 0 || lower.some((each) => /^(?:redis-cli|valkey-cli|hello|migrate)$/.test(each));
-  const isAfter =
-    auth >= 0 &&
-    (at === auth + 1 || (at === auth + 2 && !/^(?:keys|redis-cli|valkey-cli)$/.test(lower[at] ?? '')));
-  if (isLogin && isAfter) return true;
-  const acl = lower.indexOf('setuser');
-  if (lower[acl - 1] === 'acl' && at > acl) return at === acl + 1 || /^[<>#!]/.test(word);
-  const set = lower.findIndex((each, place) => each === 'set' && lower[place - 1] === 'config');
-  return (
-    set >= 0 &&
-    at > set &&
-    (at - set) % 2 === 0 &&
-    !/port$|-ip$/.test(before) &&
-    !isPlainDirective(before, word)
   );
 }
 
@@ -145,7 +124,7 @@ const commandIn = (text: string): readonly string[] =>
 function hideWords(
   words: readonly string[],
   isOperator: boolean,
-  isData: (at: number) => boolean,
+  isData: boolean,
   known: KnownNames,
 ): readonly string[] {
   const { aliases, names, ports } = known;
@@ -158,6 +137,8 @@ function hideWords(
   return words.map((word, at) => {
     const before = lower[at - 1] ?? '';
     if (isSecret(lower, at, word)) return known.secret(word);
+    const [, variable, password = ''] = /^((?:REDIS|VALKEY)CLI_AUTH=)["']?(.*?)["']?$/.exec(word) ?? [];
+    if (variable) return variable + known.secret(password);
     if (isPort(at)) return ports.get(word) ?? word;
     const [, named = ''] = /^<(.+)>$/.exec(word) ?? [];
     if (names.has(named)) return `<${aliases.name(named)}>`;
@@ -172,40 +153,55 @@ function hideWords(
           .map((each) => aliases.name(each))
           .join() + (weight === undefined ? '' : `=${weight}`)
       );
-    const hidden = hideText(word, isData(at), known);
+    const hidden = hideText(word, isData, known);
     if (hidden !== word && /^(?:eval|eval_ro|load)$/.test(before))
       known.scripts.set(sha1(word), sha1(hidden));
     return before === '-h' && hidden === word && !isAddress(word, known) ? known.secret(word) : hidden;
   });
 }
 
-const typedWord = /(?:'[^']*'|"(?:\\.|[^"\\])*"|[^\s|;&])+/g;
-const typedCommand = /(?:'[^']*'|"(?:\\.|[^"\\])*"|[^|;&])+/g;
+const typedWord = /(?:'[^']*'|"(?:\\.|[^"\\])*"|\S)+/g;
+const typedCommand = /(?:'[^']*'|"(?:\\.|[^"\\])*"|[^|;&\n])+/g;
+
+/** Hides the names in one command of a typed line. What it prints in quotes may be commands again. */
+function hideCommand(command: string, known: KnownNames): string {
+  const parts = (command.match(typedWord) ?? []).map((word) => /^(["']?)(.*)\1$/s.exec(word) ?? []);
+  const words = parts.map(([, , text = '']) => text);
+  const hidden = hideWords(words, false, isAboutData(commandIn(command)), known);
+  const prints = words.includes('echo') || words.includes('printf');
+  let at = -1;
+  return command.replaceAll(typedWord, () => {
+    const [, quote = '', text = ''] = parts[++at] ?? [];
+    const isScript = prints && /\s/.test(text) && quote !== '' && !/^hidden\d+$/.test(hidden[at] ?? '');
+    const inner = isScript ? text.split(/(\\r\\n|\\n)/).map((line) => hideLine(line, known)) : [hidden[at]];
+    return quote + inner.join('') + quote;
+  });
+}
+
+const hideLine = (line: string, known: KnownNames): string =>
+  line.replaceAll(typedCommand, (command) => hideCommand(command, known));
+
+const escapeRegExp = (text: string): string => text.replaceAll(/[^\w\s]/g, '\\$&');
+
+function hideFreeText(text: string, known: KnownNames): string {
+  const aliases = new Map(known.telling);
+  for (const name of known.names) if (/\D\d/.test(name)) aliases.set(name, known.aliases.name(name));
+  const names = [...aliases.keys()].toSorted((a, b) => b.length - a.length).map(escapeRegExp);
+  const anyName = new RegExp(`(?<![a-z\\d])(?:${names.join('|') || '(?!)'})(?![a-z\\d])`, 'gi');
+  // Addresses come first, since a name may be part of one.
+  return text.replaceAll(piece, (whole) => {
+    const [, bare = whole, dots = ''] = /^(.*?)(\.*)$/.exec(whole) ?? [];
+    const hidden = hideText(bare, true, known);
+    return (hidden === bare ? bare.replaceAll(anyName, (name) => aliases.get(name) ?? name) : hidden) + dots;
+  });
+}
 
 export function typedHiding(config: Config, aliases: Aliases, ownIds: OwnIds): TypedHiding {
   const known = knownOf(config, aliases, ownIds);
   return {
-    words(words, isOperator = false) {
-      const isData = !isOperator && isAboutData(words);
-      return hideWords(words, isOperator, () => isData, known);
-    },
-    line(line) {
-      const parts = (line.match(typedWord) ?? []).map((word) => /^(["']?)(.*)\1$/s.exec(word) ?? []);
-      const areData = (line.match(typedCommand) ?? []).flatMap((command) => {
-        const isData = isAboutData(commandIn(command));
-        return (command.match(typedWord) ?? []).map(() => isData);
-      });
-      const hidden = hideWords(
-        parts.map(([, , text = '']) => text),
-        false,
-        (place) => areData[place] === true,
-        known,
-      );
-      let at = -1;
-      return line.replaceAll(
-        typedWord,
-        () => `${parts[++at]?.[1] ?? ''}${hidden[at]}${parts[at]?.[1] ?? ''}`,
-      );
-    },
+    words: (words, isOperator = false) =>
+      hideWords(words, isOperator, !isOperator && isAboutData(words), known),
+    line: (line) => hideLine(line, known),
+    text: (text) => hideFreeText(text, known),
   };
 }

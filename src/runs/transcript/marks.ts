@@ -43,7 +43,7 @@ export function parseMark(
   return { name: name.text, headline: headline.replaceAll(/\\(["\\])/g, '$1') };
 }
 
-export const printMark = ({ name, headline }: Mark): string =>
+export const printMark = ({ name, headline }: Omit<Mark, 'at'>): string =>
   headline === null ? `mark ${name}` : `mark ${name} "${headline.replaceAll(/["\\]/g, '\\$&')}"`;
 
 export const isMarkName = (name: string): boolean => problemWith(name, []) === null;

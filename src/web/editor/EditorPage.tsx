@@ -4,10 +4,9 @@ import type { Catalogue } from '../../i18n';
 import { languageCodes, languages } from '../../runs/share/languages';
 import { limits } from '../../runs/share/refusal';
 import { MANUAL_META } from '../../runs/share/siteFiles';
-import { printTranscriptLink } from '../../runs/share/transcriptLink';
 import { readExample } from '../gallery/examples';
 import { metaContent } from '../offline/register';
-import { draftFile } from '../panels/figure/embedCode';
+import { draftFile, editorLinkOf } from '../panels/figure/embedCode';
 import { figureFileName } from '../panels/figure/pictures';
 import { CopyFeedback, useCopyState } from '../ui/copyFeedback';
 import type { CopyState } from '../ui/copyFeedback';
@@ -34,9 +33,7 @@ function EditorHeader({ draft, copying, onExamples }: EditorHeaderProps) {
   const manual = metaContent(MANUAL_META);
   const options = language === 'en' ? draft.options : { lang: language, ...draft.options };
   async function copyLink(): Promise<void> {
-    const address = printTranscriptLink(draft.text).then(
-      (link) => link && new URL(`?${new URLSearchParams(options)}#${link}`, location.href).href,
-    );
+    const address = editorLinkOf(draft.text, options, location.href);
     await copying.copyText(address, texts.linkCopied);
     if ((await address) === null) copying.say(share.why({ why: 'tooLarge', limit: limits.bytes }));
   }

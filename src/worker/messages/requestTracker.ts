@@ -159,7 +159,7 @@ function onRequest(
 ): TrackedRequest | null {
   const { exchange: number, program } = aside;
   if (program !== undefined && isConnectionSetup(sent)) return null;
-  const argv = program === undefined ? sent : redacted(sent);
+  const argv = redacted(sent);
   if (number === 0 && !(sentinels.has(to) && argv[0] === 'SENTINEL')) return null;
   const id = idOf(from, number);
   const client = names[from] ?? '';

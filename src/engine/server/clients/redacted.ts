@@ -36,7 +36,9 @@ const secrets = {
   migrate: (words: readonly string[]) =>
     behind(words, 6, { copy: 0, replace: 0, auth: 1, auth2: 2 }, ['auth', 'auth2']),
   sentinel: (words: readonly string[]) =>
-    words[1] === 'set' ? words.flatMap((word, i) => (word === 'auth-pass' ? i + 1 : [])) : [],
+    words.includes('set')
+      ? words.flatMap((word, i) => (/^(?:auth|sentinel)-pass$/.test(word) ? i + 1 : []))
+      : [],
 } as const;
 
 /** The same table as a map, in which a name from the wire is found faster than among properties. */

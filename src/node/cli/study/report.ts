@@ -1,9 +1,10 @@
 // The report of a study: a picture, its metrics, the transcript, and the command that repeats it, as a page or as Markdown.
-// Boundary: export/ writes both forms. A transcript has no address or password of a live server.
+// Boundary: export/ writes both forms.
 import type { Block, Document } from '../../../export/document';
 import { histogramOf } from '../../../export/histogram';
 import { htmlOf } from '../../../export/html';
 import { markdownOf } from '../../../export/markdown';
+import { namelessFigure } from '../../../runs/share/namelessFigure';
 import { UsageError } from '../options';
 import { save } from '../output';
 import type { FinishedStudyRun, Study } from './plan';
@@ -31,6 +32,26 @@ export function checkReportExtension(file: string): void {
 const heading = (level: 2 | 3, words: string): Block => ({ kind: 'heading', level, text: words, mark: null });
 const text = (label: string, words: string): Block => ({ kind: 'text', label, text: words });
 const capital = (words: string): string => words.charAt(0).toUpperCase() + words.slice(1);
+
+/** Returns a study and its runs without the names of somebody's own servers, or null if it has none. */
+export function withoutNames(study: Study, done: readonly FinishedStudyRun[]) {
+  const figures = study.blocks.map(({ transcript }) => namelessFigure(transcript));
+  const hider = figures.find((figure) => figure !== null);
+  if (!hider) return null;
+  const blocks = study.blocks.map((block, index) => ({
+    ...block,
+    setting: figures[index]?.text(block.setting) ?? block.setting,
+    transcript: figures[index]?.transcript ?? block.transcript,
+  }));
+  const remarks = [...(study.remarks ?? []).map((remark) => hider.text(remark)), WITHOUT_NAMES];
+  return {
+    study: { ...study, blocks, remarks },
+    done: done.map((one) => ({ ...one, elected: one.elected.map((name) => hider.process(name)) })),
+  };
+}
+
+const WITHOUT_NAMES =
+  'Names and addresses are replaced, and passwords are left out, so a new run may differ. --names keeps them.';
 
 export function saveReport(file: string, study: Study, done: readonly FinishedStudyRun[]): void {
   const { by, blocks, firstSeed, runs } = study;

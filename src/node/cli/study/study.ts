@@ -24,7 +24,7 @@ import { releaseLabel, SINGLE_SHARD } from './plan';
 import type { FinishedStudyRun, Study } from './plan';
 import { loadLabel, printCsv, printEnd, printFailure, printTable, versionLabel } from './print';
 import { showProgress } from './progress';
-import { checkReportExtension, saveReport } from './report';
+import { checkReportExtension, saveReport, withoutNames } from './report';
 import { RefusedActionError, runAll } from './threads';
 import { blocksOf } from './vary';
 
@@ -65,6 +65,7 @@ export async function study(args: Arguments): Promise<number> {
   });
   const isComplete = await runRemaining(plan, journal, options.threads);
   if (shard) warn(versionLabel(journal.study));
+  if (shard) warnIgnored(args, ['names'], 'a shard has no report');
   const code = shard ? 0 : conclude(journal.study, journal.done(), options);
   return isComplete ? code : EXIT_INTERRUPTED;
 }
@@ -143,6 +144,9 @@ function conclude(
   if (failure && print === 'csv') process.stderr.write(printFailure(plan, failure));
   else if (failure && print === 'table') process.stdout.write(`\n${printFailure(plan, failure)}`);
   const report = args.values.get('report') ?? null;
-  if (report !== null) saveReport(report, plan, done);
+  const hidden = report === null ? null : withoutNames(plan, done);
+  if (!hidden) warnIgnored(args, ['names'], 'it is for a --report on your own servers');
+  const reported = hidden && !args.flags.has('names') ? hidden : { study: plan, done };
+  if (report !== null) saveReport(report, reported.study, reported.done);
   return failure ? 1 : 0;
 }

@@ -3,15 +3,19 @@
 // Boundary: a controlled component. Its parent holds the options and the instant.
 import { useEffect, useMemo, useState } from 'react';
 import { flushSync } from 'react-dom';
+import { isOn } from '../../../export/codeBlock/info';
 import { movingLimits } from '../../../export/figure';
+import { namelessFigure } from '../../../runs/share/namelessFigure';
 import type { Mark } from '../../../runs/transcript';
 import { useStore } from '../../store';
 import { CopyFeedback, useCopyState } from '../../ui/copyFeedback';
 import { useWords } from '../../ui/words';
 import { ChoiceBar } from './ChoiceBar';
+import type { ChoiceProps } from './ChoiceBar';
 import { CodeButtons, CodePanel } from './CodePanel';
 import { embedCodeOf } from './embedCode';
 import type { CodeForm } from './embedCode';
+import { Checkbox } from './fields';
 import { createDesign } from './options';
 import type { OptionsChange, FigureDesign, Options, FigureInput } from './options';
 import { PictureButtons } from './PictureButtons';
@@ -98,6 +102,20 @@ function OmittedPlacesWarning({ drawn }: Pick<PreviewProps, 'drawn'>) {
   );
 }
 
+/** Asks whether links and code keep the names of somebody's own servers, if the transcript has any. */
+function NamesChoice({ design: { transcript, options }, onChange }: ChoiceProps) {
+  const texts = useFigureTexts().codes;
+  const hasNames = useMemo(() => transcript !== null && namelessFigure(transcript) !== null, [transcript]);
+  if (!hasNames) return null;
+  return (
+    <Checkbox
+      label={texts.keepsNames}
+      isOn={isOn(options['names'] ?? 'no')}
+      onChange={(keeps) => onChange({ names: keeps ? 'yes' : null })}
+    />
+  );
+}
+
 /** Holds the form of embed code whose panel is open. `copy` opens a form and copies its code, or closes it. */
 function useEmbedCode(
   settled: () => Promise<DrawnStill>,
@@ -166,6 +184,7 @@ export function FigureMaker({ source, options, isPending = false, site, onChange
           copying={copying}
         />
         <CodeButtons open={form} onPress={(each) => copying.attempt(() => copy(each))} />
+        <NamesChoice {...choice} />
       </div>
       {form && drawn && (
         <CodePanel key={form} form={form} drawn={drawn} site={site} copying={copying} {...choice} />

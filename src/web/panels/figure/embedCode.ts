@@ -3,6 +3,7 @@
 import { isOn } from '../../../export/codeBlock/info';
 import { withRulesLine, withRulesLineIfNeeded } from '../../../runs/share/blockRules';
 import { printLink } from '../../../runs/share/codec';
+import { namelessFigure } from '../../../runs/share/namelessFigure';
 import { parseQuery } from '../../../runs/share/query';
 import { iframeAddress, iframeCode, playerCode } from '../../../runs/share/snippet';
 import { printTranscriptLink } from '../../../runs/share/transcriptLink';
@@ -106,12 +107,22 @@ function statementsOf(transcript: string): readonly string[] {
 }
 
 /**
+ * Returns a figure's transcript and options as they are passed on: without the names of somebody's own
+ * servers, unless the option `names` asks for them.
+ */
+function toPublish<T extends string | null>(transcript: T, options: Options) {
+  const hider = transcript === null || isOn(options['names'] ?? 'no') ? null : namelessFigure(transcript);
+  const published: string | T = hider ? hider.transcript : transcript;
+  return { transcript: published, options: hider?.options(options) ?? options, hider };
+}
+
+/**
  * Returns a figure's embed code in one form, or null if the run is too large for that form. `site` is the URL
  * of the playground.
  */
 export async function embedCodeOf(form: CodeForm, drawn: DrawnStill, site: string): Promise<string | null> {
-  const { run, transcript } = drawn.design;
-  const options = liveOptions(drawn);
+  const { run } = drawn.design;
+  const { transcript, options, hider } = toPublish(drawn.design.transcript, liveOptions(drawn));
   if (form === 'block') {
     const moves = isAnimated(drawn.design);
     const animate = moves === null ? null : moves ? 'yes' : 'no';
@@ -119,7 +130,7 @@ export async function embedCodeOf(form: CodeForm, drawn: DrawnStill, site: strin
       transcript && codeBlock(withRulesLineIfNeeded(transcript), withOptionsChange(options, { animate }))
     );
   }
-  const { title = drawn.figure.title, ...rest } = options;
+  const { title = hider?.text(drawn.figure.title) ?? drawn.figure.title, names: _, ...rest } = options;
   const snippet = { page: site, title, query: new URLSearchParams(rest) };
   if (form === 'element' && transcript)
     return playerCode({ ...snippet, transcript: statementsOf(transcript) });
@@ -128,4 +139,11 @@ export async function embedCodeOf(form: CodeForm, drawn: DrawnStill, site: strin
     : printLink({ ...run, beside: undefined }));
   if (link === null) return null;
   return { element: playerCode, frame: iframeCode, link: iframeAddress }[form]({ ...snippet, link });
+}
+
+/** Returns the link that opens a draft in the editor at `page`, or null if the draft is too large for one. */
+export async function editorLinkOf(text: string, chosen: Options, page: string): Promise<string | null> {
+  const { transcript, options } = toPublish(text, chosen);
+  const link = await printTranscriptLink(transcript);
+  return link && new URL(`?${new URLSearchParams(options)}#${link}`, page).href;
 }

@@ -199,7 +199,7 @@ function ShareSections({ isNamed, hasVerdict, isFileFirst, link, ...sectionProps
         <LessonOrRunLink {...sectionProps} {...link} />
       )}
       <CopyFeedback copying={copying} />
-      <ShareFigureSection run={run} isRecorded={isFileFirst} attempt={copying.attempt} />
+      <ShareFigureSection run={run} isNamed={isNamed} isRecorded={isFileFirst} attempt={copying.attempt} />
       {!isFileFirst && <FileSection {...sectionProps} />}
       <TextSection {...sectionProps} isNamed={isNamed} />
     </>

@@ -70,6 +70,8 @@ function initialFigureOptions(): Options {
 
 interface Props {
   readonly run: SharedRun;
+  /** Whether the user has asked to share the names of their servers. */
+  readonly isNamed: boolean;
   /**
    * Whether real client programs have connected to the run. The editor is then not linked, because the run's
    * servers also serve the page and may have exited.
@@ -78,9 +80,9 @@ interface Props {
   readonly attempt: RetryControls['attempt'];
 }
 
-export function ShareFigureSection({ run, isRecorded, attempt }: Props) {
+export function ShareFigureSection({ run, isNamed, isRecorded, attempt }: Props) {
   const { share, language } = useWords();
-  const [options] = useState(initialFigureOptions);
+  const [options] = useState(() => ({ ...initialFigureOptions(), ...(isNamed && { names: 'yes' }) }));
   /** The figure's source, and its link for the editor. `link` is null if the editor cannot take the run. */
   const [prepared, setPrepared] = useState<{
     readonly source: FigureInput;

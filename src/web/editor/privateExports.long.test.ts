@@ -1,0 +1,194 @@
+// Names, addresses and passwords are planted in a transcript, which then leaves the product in every way.
+// A figure's link to the playground and handed-in work hold only the run of a figure or lesson that was published before.
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import MarkdownIt from 'markdown-it';
+import { describe, expect, test, vi } from 'vitest';
+import type { Instant } from '../../engine/record';
+import { markdownItHashslot } from '../../export/codeBlock/markdownIt';
+import { composeOf } from '../../export/compose';
+import { figureOf } from '../../export/figure';
+import { english } from '../../i18n';
+import { hashslot, tempFolder } from '../../node/cli/testdata/program';
+import { printLink, unpack } from '../../runs/share/codec';
+import { printFile } from '../../runs/share/file';
+import { isMistake, runTranscript } from '../../runs/transcript';
+import { panicMessageOf } from '../../worker/bugReport';
+import type { Bug } from '../../worker/bugReport';
+import { createJobs } from '../../worker/jobs';
+import { createMainThreadEngine } from '../../worker/page/mainThreadEngine';
+import { codeBlock, codeForms, editorLinkOf, embedCodeOf } from '../panels/figure/embedCode';
+import { createDesign } from '../panels/figure/options';
+import type { Options } from '../panels/figure/options';
+import {
+  printLedgerCsv,
+  printRunNotes,
+  queryDeployment,
+  sharedRunTranscript,
+} from '../panels/share/runAsText';
+import { replayAnonymized } from '../store/replay';
+import { compileTranscript } from './compile';
+
+const TRANSCRIPT = `# shop-prod, as of Monday
+sentinel rate=0 down-after-milliseconds=200 requirepass=Sekr3t1 masterauth=Sekr3t1
+server shop-prod-0 10.7.1.1:6379 epoch=1 host=rack-prod-a zone=seoul
+server shop-prod-1 10.7.1.2:6379 master=shop-prod-0 epoch=1 host=rack-prod-b zone=busan
+server s1 10.7.1.3:26379
+node shop-prod-0 AUTH Sekr3t1
+node shop-prod-0 HELLO 2 AUTH default Sekr3t1
+node shop-prod-0 CONFIG SET masterauth Sekr3t2
+node shop-prod-0 ACL SETUSER deploy on >Sekr3t3 +@all
+node s1 SENTINEL SET mymaster auth-pass Sekr3t4
+node s1 SENTINEL CONFIG SET sentinel-pass Sekr3t5
+node shop-prod-1 MIGRATE 10.7.9.9 6379 cart 0 50 AUTH Sekr3t6
+$ redis-cli -h 10.7.1.1 -a Sekr3t7 ping
+$ echo "AUTH Sekr3t8" | redis-cli -u redis://deploy:Sekr3t9@10.7.1.2:6379
+$ echo "sentinel auth-pass mymaster Sekr3tA"
+run for=1s
+kill shop-prod-0
+run for=100ms
+mark shop-prod-0-down "shop-prod-0 at 10.7.1.1 is gone."
+run for=2s
+`;
+const OPTIONS = {
+  until: 'shop-prod-0-down',
+  only: 'shop-prod-0 shop-prod-1',
+  actions: 'restart shop-prod-0',
+};
+const PASSWORDS = /Sekr3t\w/g;
+const PLANTED = /Sekr3t\w|prod\b|seoul|busan|deploy\b|10\.7\.\d/g;
+const SITE = 'https://your.site/';
+
+/** Returns a text with the content of each link in it. */
+async function decoded(text: string): Promise<string> {
+  const links = await Promise.all(
+    (text.match(/\b[df]1:\w+\.[\w-]+/g) ?? []).map((link) => unpack(link, ['d1', 'f1'])),
+  );
+  return [text, ...links.map((link) => ('text' in link ? link.text : expect.unreachable(link.why)))].join(
+    '\n',
+  );
+}
+
+const cwd = tempFolder();
+const read = (name: string): string => readFileSync(join(cwd, name), 'utf8');
+
+/** Runs a command, and returns what it prints and what it writes into the file `out`. */
+async function call(line: string, out?: string): Promise<string> {
+  const result = await hashslot(line.split(' '), { cwd });
+  expect(result.code, result.err).not.toBe(2);
+  return result.out + (out ? read(out) : '');
+}
+
+const source = await compileTranscript(TRANSCRIPT, {}, async (script) => {
+  const done = runTranscript(script);
+  return isMistake(done) ? { mistake: done } : done;
+});
+if (isMistake(source)) throw new Error(source.message);
+const { run } = source;
+writeFileSync(join(cwd, 'own.txt'), TRANSCRIPT);
+writeFileSync(join(cwd, 'own.json'), printFile(run));
+writeFileSync(join(cwd, 'own.md'), codeBlock(TRANSCRIPT, OPTIONS));
+
+function editorCode(form: (typeof codeForms)[number], options: Options) {
+  const design = createDesign({ run, transcript: TRANSCRIPT }, options, { language: 'en', theme: 'light' });
+  const figure = figureOf(run, { words: english, at: design.choices.until, marks: run.marks });
+  return embedCodeOf(form, { design, at: design.choices.until, figure }, SITE);
+}
+
+function article(options: Options): string {
+  const links = ['go: shop-prod-0-down', 'act: kill shop-prod-1', 'point: shop-prod-1'];
+  const text = links.map((link) => `[it](#f "${link}")`).join(' ');
+  using _ = vi.spyOn(console, 'warn').mockImplementation(() => undefined);
+  const html = new MarkdownIt().use(markdownItHashslot).render(`${codeBlock(TRANSCRIPT, options)}\n${text}`);
+  return html.replaceAll(/(?:%[\dA-F]{2})+/g, decodeURIComponent);
+}
+
+const flag = (isAsked: boolean): string => (isAsked ? ' --names' : '');
+const chosen = (isAsked: boolean): Options => ({ ...OPTIONS, ...(isAsked && { names: 'yes' }) });
+const figure = (words: string) => (isAsked: boolean) =>
+  call(`figure ${words} --out a.svg --site ${SITE}${flag(isAsked)}`, 'a.svg');
+
+const withChoice: Readonly<Record<string, (isAsked: boolean) => string | Promise<string | null>>> = {
+  'figure --site of a transcript': figure('own.txt --only shop-prod-0 --at shop-prod-0-down'),
+  'figure --site of a run file': figure('own.json --animate --headline shop-prod-1'),
+  'figure --site of a code block': figure('own.md --view sequence'),
+  'study --report': (isAsked) =>
+    call(`study own.txt --runs 1 --report a.md${flag(isAsked)}`).then(() => read('a.md')),
+  'a Markdown plugin': (isAsked) => article({ id: 'f', animate: 'yes', ...chosen(isAsked) }),
+  "the editor's own link": (isAsked) => editorLinkOf(TRANSCRIPT, chosen(isAsked), SITE),
+  ...Object.fromEntries(
+    codeForms.map((form) => [
+      `the editor's ${form}`,
+      (isAsked: boolean) => editorCode(form, chosen(isAsked)),
+    ]),
+  ),
+};
+
+describe.each(Object.entries(withChoice))('%s', (_, leave) => {
+  test('has aliases, and still the run', async () => {
+    const text = await decoded((await leave(false)) ?? '');
+    expect(text.match(PLANTED)).toBeNull();
+    expect(text).toContain('kill n1');
+    expect(text).toContain('n1 at 10.0.0.1 is gone.');
+  });
+
+  test('has the names when they are asked for', async () => {
+    expect(await decoded((await leave(true)) ?? '')).toMatch(/Sekr3t1[^]*kill shop-prod-0/);
+  });
+});
+
+test('Share and the address bar have none', async () => {
+  const shared = await replayAnonymized(run, createMainThreadEngine());
+  const texts = [
+    await printLink(shared.run),
+    printFile(shared.run),
+    sharedRunTranscript(shared.run),
+    await printRunNotes(shared, 'json'),
+    await printLedgerCsv(shared),
+    composeOf(await queryDeployment(shared)).compose,
+  ];
+  expect((await decoded(texts.join('\n'))).match(PLANTED)).toBeNull();
+});
+
+describe('a bug report has none', () => {
+  const whole = { ...run, end: run.at as Instant };
+  const error = 'Error: shop-prod-0 broke';
+  const bugs: readonly Bug[] = [
+    { error, run: whole, message: { type: 'act', run: 1, action: { type: 'kill', id: 'shop-prod-1' } } },
+    { error, run: null, message: { type: 'open', run: 1, ...run, beside: undefined, from: 0 } },
+  ];
+
+  test.each(bugs)('after $message.type, and still has the run', (bug) => {
+    let report = '';
+    createJobs((message) => void (message.type === 'panic' && (report = message.report))).reportBug(bug);
+    expect(report.match(PLANTED)).toBeNull();
+    expect(report).toMatch(/n1 broke[^]*kill n1/);
+  });
+
+  test.each(bugs)('after $message.type, if the code that hides them cannot be loaded', (bug) => {
+    const panic = panicMessageOf({ ...bug, error: 'Error' }, JSON.stringify);
+    expect(JSON.stringify(panic).match(PLANTED)).toBeNull();
+  });
+});
+
+describe('what names the servers to their owner has no password', () => {
+  writeFileSync(
+    join(cwd, 'pasted.txt'),
+    `${readFileSync(new URL('../../node/cli/audit/testdata/nodes.txt', import.meta.url), 'utf8')}
+requirepass Sekr3t1\nmasterauth Sekr3t2\nuser deploy on >Sekr3t3 +@all\nsentinel auth-pass mymaster Sekr3t4\n`,
+  );
+
+  test.each([
+    ['figure own.txt --out b.svg', 'b.svg'],
+    ['figure own.txt --out b.svg --view flow --animate', 'b.svg'],
+    ['figure own.txt --out b.svg --view sequence --from 0s', 'b.svg'],
+    ['figure own.txt --out b.mmd --from 0s', 'b.mmd'],
+    ['study own.txt --runs 1', undefined],
+    ['audit pasted.txt --runs 1 --json', undefined],
+    ['audit pasted.txt --runs 1', undefined],
+  ])('%s', async (line, out) => {
+    const text = await call(line, out);
+    expect(text).not.toBe('');
+    expect(text.match(PASSWORDS)).toBeNull();
+  });
+});
