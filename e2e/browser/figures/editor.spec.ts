@@ -1,5 +1,6 @@
 // A writer makes her own figure in the editor, and takes it away in every form.
 import type { Page } from '@playwright/test';
+import { printTranscriptLink } from '../../../src/runs/share/transcriptLink';
 import { button, codeOf, compare, preview, saved, shown } from './figureMaker';
 import { expect, node, seriousViolations, test } from '../fixtures';
 
@@ -261,4 +262,14 @@ test('a file can be opened without dragging it', async ({ page }) => {
   const buffer = Buffer.from('standalone\nmark a "From a file"');
   await (await chooser).setFiles({ name: 'a.txt', mimeType: 'text/plain', buffer });
   await expect(page.locator('.figure-preview img')).toHaveAttribute('alt', /^From a file/);
+});
+
+test("the editor's code has the names of somebody's own servers only when they are asked for", async ({
+  page,
+}) => {
+  const link = await printTranscriptLink('standalone\nserver shop-prod 10.7.1.1:6379 epoch=1\nrun for=1s');
+  await page.goto(`editor/#${link}`);
+  expect(await codeOf(page, 'Element')).not.toMatch(/shop-prod|10\.7/);
+  await page.getByRole('checkbox', { name: /^Keep the names/ }).check();
+  await expect(page.getByRole('textbox', { name: 'Element', exact: true })).toHaveValue(/shop-prod 10\.7/);
 });
