@@ -15,6 +15,7 @@ import type { Mark, Mistake, Triple } from '../../runs/transcript';
 import { toBytes } from '../../runs/transcript/bytes';
 import { figureMistakes } from '../../scene/figureMistakes';
 import { isOn, parseInfo, withStraightQuotes } from './info';
+import type { Option } from './info';
 import type { PictureCache, PluginOptions } from './options';
 import { OVER_BUDGET, movingSourcesOf, stillsOf } from './pictures';
 import type { Attributes, MarkedRun } from './pictures';
@@ -98,6 +99,14 @@ const NAMES_HIDDEN: Mistake = {
   message: 'the names, addresses and passwords of your servers are replaced; the option names keeps them',
 };
 
+/** Returns a block's transcript and the options of its figure, without private names unless `names` is on. */
+function toPublish(source: string, options: ReadonlyMap<string, Option>) {
+  const values = Object.fromEntries([...options].map(([name, { value }]) => [name, value]));
+  const { animate, names = 'no', ...given } = values;
+  const hider = isOn(names) ? null : namelessFigure(source);
+  return { animate, given: hider?.options(given) ?? given, transcript: hider?.transcript ?? source, hider };
+}
+
 function embed(
   { info, transcript: written }: Block,
   site: Attributes,
@@ -108,14 +117,7 @@ function embed(
   const source = asWrittenUnder(rulesNamedIn(written) ?? RULES, written);
   const options = parseInfo(withStraightQuotes(info, source));
   if (isMistake(options)) return options;
-  const {
-    animate,
-    names = 'no',
-    ...chosen
-  } = Object.fromEntries([...options].map(([name, { value }]) => [name, value]));
-  const hider = isOn(names) ? null : namelessFigure(source);
-  const transcript = hider?.transcript ?? source;
-  const given = hider?.options(chosen) ?? chosen;
+  const { animate, given, transcript, hider } = toPublish(source, options);
   const values = new URLSearchParams({ ...site, ...given });
   const finished = carryOut(transcript, values.toString(), runs);
   if (isMistake(finished)) return finished;
