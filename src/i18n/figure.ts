@@ -11,6 +11,7 @@ export interface FigureTexts {
   readonly emptySequence: string;
   /** Warns of the zones and hosts that the picture does not show, given as their titles. */
   readonly omittedPlaces: (titles: readonly string[]) => string;
+  readonly languageMissing: string;
   readonly choices: {
     readonly serversAndKeys: string;
     readonly servers: string;
@@ -44,6 +45,8 @@ export interface FigureTexts {
     readonly end: string;
     readonly spanHint: string;
     readonly sequenceHint: string;
+    /** Says that the time range is empty, or ends before it starts. */
+    readonly emptyRange: string;
     readonly expected: (marks: readonly string[]) => string;
   };
   readonly exports: {

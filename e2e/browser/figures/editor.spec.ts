@@ -273,3 +273,34 @@ test("the editor's code has the names of somebody's own servers only when they a
   await page.getByRole('checkbox', { name: /^Keep the names/ }).check();
   await expect(page.getByRole('textbox', { name: 'Element', exact: true })).toHaveValue(/shop-prod 10\.7/);
 });
+
+test('a hidden headline returns, and the readers’ buttons follow a server that is retyped', async ({
+  page,
+}) => {
+  await open(page, '?example=failover');
+  await write(page, FAILOVER);
+  await button(page, 'Text').click();
+  await page.getByLabel('Headline', { exact: true }).fill('blue is the master');
+  await page.getByLabel('No headline').check();
+  await page.keyboard.press('Escape');
+  await expect(preview(page)).not.toHaveAttribute('alt', /^blue is/);
+  expect(await codeOf(page, 'Element')).not.toContain('is the master');
+  expect((await saved(page, 'Save draft')).bytes.toString()).not.toContain('is the master');
+  await page.reload();
+  await button(page, 'Text').click();
+  await page.getByLabel('No headline').uncheck();
+  await page.keyboard.press('Escape');
+  await expect(preview(page)).toHaveAttribute('alt', /^blue is the master/);
+
+  await button(page, 'Element').click();
+  await page.getByLabel('Buttons for readers').fill('kill blue');
+  await page.locator('.cm-line', { hasText: 'server blue' }).getByText('server').click();
+  await page.keyboard.press('Home');
+  for (const _ of 'server ') await page.keyboard.press('ArrowRight');
+  for (const _ of 'blue') await page.keyboard.press('Shift+ArrowRight');
+  await page.keyboard.insertText('master');
+  await expect(page.getByLabel('Buttons for readers')).toHaveValue('kill master');
+  await page.keyboard.insertText('-3');
+  await expect(page.getByLabel('Buttons for readers')).toHaveValue('kill master-3');
+  await expect(preview(page)).toHaveAttribute('alt', /^master-3 is the master\./);
+});

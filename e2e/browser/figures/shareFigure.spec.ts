@@ -70,3 +70,32 @@ test('a run that is too long for a transcript gets its figure in Share', async (
   expect(await shown(page)).toContain('>61:00.000<');
   expect(await codeOf(page, 'Link')).toContain('#d1:');
 });
+
+test('a time range that ends before it starts is not exported, and stays while Share is folded', async ({
+  page,
+}) => {
+  const MESSAGE = 'The time range must end after it starts';
+  await dropOwnRun(page);
+  await withoutEditor(page);
+  await button(page, 'Share').click();
+  await unfoldFigure(page);
+  await button(page, 'Time range').click();
+  await page.getByLabel('Start', { exact: true }).fill('later');
+  await page.getByLabel('End', { exact: true }).fill('dead');
+  await expect(page.getByLabel('End', { exact: true })).toHaveAccessibleDescription(new RegExp(MESSAGE));
+  await page.keyboard.press('Escape');
+  await unfoldFigure(page);
+  await expect(preview(page)).toBeHidden();
+  await unfoldFigure(page);
+  await button(page, 'GIF').click();
+  await expect(page.locator('.figure-maker').getByRole('alert')).toContainText(MESSAGE);
+  await button(page, 'Link').click();
+  await expect(page.locator('.figure-code')).toContainText(MESSAGE);
+
+  await page.getByRole('radio', { name: 'Sequence' }).check();
+  await button(page, 'Time range').click();
+  await page.getByLabel('Start', { exact: true }).fill('dead');
+  await page.keyboard.press('Escape');
+  await button(page, 'SVG').click();
+  await expect(page.locator('.figure-foot').getByRole('status')).toContainText(MESSAGE);
+});

@@ -13,6 +13,7 @@ export const figure: FigureTexts = {
     'The diagram is empty: it leaves out heartbeats. Add a command or a fault before this instant.',
   omittedPlaces: (titles) =>
     `The picture leaves out ${titles.join(', ')}. It shows zones before hosts, and only those that fit and tell servers apart. Try another view, or fewer servers.`,
+  languageMissing: 'The labels are in English, because their language could not be loaded.',
   choices: {
     serversAndKeys: 'Servers and keys',
     servers: 'Servers to show',
@@ -42,6 +43,7 @@ export const figure: FigureTexts = {
     end: 'End',
     spanHint: 'A GIF, an animated SVG and a live figure play this part.',
     sequenceHint: 'The diagram leaves out what comes before the start.',
+    emptyRange: 'The time range must end after it starts. Choose an earlier start or a later end.',
     expected: (marks) =>
       `Write a time such as 2.5s${marks.length > 0 ? `, or a mark such as ${marks[0]}` : ''}.`,
   },

@@ -13,6 +13,7 @@ export const figure: FigureTexts = {
     '하트비트는 그리지 않으므로 다이어그램이 비어 있습니다. 이 시점 앞에 명령이나 장애를 추가하세요.',
   omittedPlaces: (titles) =>
     `그림에서 빠진 항목: ${titles.join(', ')}. 호스트보다 존을 먼저 그리며, 공간이 있고 서버를 구분할 수 있을 때만 그립니다. 보기를 바꾸거나 서버를 줄여 보세요.`,
+  languageMissing: '선택한 언어를 불러오지 못해 라벨을 영어로 표시합니다.',
   choices: {
     serversAndKeys: '서버와 키',
     servers: '표시할 서버',
@@ -41,6 +42,7 @@ export const figure: FigureTexts = {
     end: '끝',
     spanHint: 'GIF, 움직이는 SVG, 삽입한 그림은 이 구간을 재생합니다.',
     sequenceHint: '시작 이전의 메시지는 다이어그램에서 생략됩니다.',
+    emptyRange: '구간의 끝은 시작보다 뒤여야 합니다. 시작을 앞당기거나 끝을 늦추세요.',
     expected: (marks) =>
       `2.5s 같은 시간${marks.length > 0 ? `이나 ${marks[0]} 같은 마크 이름` : ''}을 입력하세요.`,
   },

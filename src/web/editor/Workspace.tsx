@@ -15,7 +15,7 @@ import { exampleLineRewriter } from './exampleTerms';
 import { LineHelp } from './LineHelp';
 import { explainMistake, slotsWithoutMaster } from './mistakes';
 import { SITE_URL, useEditorTexts } from './editorContext';
-import { followRenames, withoutRemovedNames } from './renaming';
+import { createRenameFollower, withoutRemovedNames } from './renaming';
 import { useCompiled } from './useCompiled';
 import type { ChangeDraft } from './useDraft';
 import { useTextField } from './useTextField';
@@ -99,8 +99,9 @@ function useInitialCursor(
 export function Workspace({ draft, onDraft, onPaste, onTidied }: Props) {
   const texts = useEditorTexts();
   const { attempt, failure } = useRetry();
+  const [followRenames] = useState(createRenameFollower);
   const { text, lastGood, mistake } = useCompiled(draft, attempt, (before, after) =>
-    onDraft((old) => ({ options: followRenames(old.options, before.run, after.run) }), 'followed'),
+    onDraft((old) => ({ options: followRenames(old.options, before, after) }), 'followed'),
   );
   const { at, cursor, onCursor, setInstant } = usePreviewInstant(lastGood, draft.text);
   const problems = useProblems(lastGood, mistake);

@@ -7,6 +7,7 @@ import { asWrittenUnder } from '../../runs/share/oldTranscripts';
 import { RULES } from '../../runs/share/rules';
 import { exampleNames } from '../gallery/examples';
 import type { ExampleName } from '../gallery/examples';
+import { isSameOptions } from '../panels/figure/options';
 import type { Draft } from './draft';
 
 export interface SavedDraft extends Draft {
@@ -45,8 +46,7 @@ export const createSavedDraft = ({ text, options }: Draft, example?: ExampleName
 });
 
 export const isSameDraft = (a: Draft, b: Draft): boolean =>
-  a.text === b.text &&
-  Object.keys({ ...a.options, ...b.options }).every((name) => a.options[name] === b.options[name]);
+  a.text === b.text && isSameOptions(a.options, b.options);
 
 function isDraft(value: unknown): value is StoredDraft {
   const { id, text, options, example } = (value ?? {}) as Readonly<Record<string, unknown>>;

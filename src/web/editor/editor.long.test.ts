@@ -1,4 +1,4 @@
-// The editor without a browser: what it suggests is valid, options follow the text, and every export opens again.
+// The editor without a browser: what it suggests is valid, and every export opens again.
 import fc from 'fast-check';
 import { describe, expect, test, vi } from 'vitest';
 import { figureOf } from '../../export/figure';
@@ -16,7 +16,7 @@ import {
 } from '../../runs/transcript';
 import { readableTranscript } from '../../runs/transcript/readable';
 import { exampleNames } from '../gallery/examples';
-import { codeBlock, embedCodeOf, liveOptions } from '../panels/figure/embedCode';
+import { codeBlock, codeForms, embedCodeOf, liveOptions } from '../panels/figure/embedCode';
 import { createDesign } from '../panels/figure/options';
 import type { Options } from '../panels/figure/options';
 import { compileTranscript, instantOfLine } from './compile';
@@ -24,7 +24,6 @@ import type { CompiledTranscript } from './compile';
 import { helpForLine, suggestCompletions, verbs } from './completion';
 import { importDraft, exampleDraft, isWholeFigure } from './draft';
 import { explainMistake, slotsWithoutMaster } from './mistakes';
-import { followRenames, withoutRemovedNames } from './renaming';
 
 vi.mock(import('../../worker/page/backgroundJobs'), async (importOriginal) => ({
   ...(await importOriginal()),
@@ -179,7 +178,7 @@ describe('a mistake', () => {
       'mark',
       'mark a "b',
       'mark a\nmark a',
-      'mark promoted',
+      'mark outcome',
       'kill',
       'kill x',
       'kill n9',
@@ -202,37 +201,6 @@ describe('a mistake', () => {
   test('slots that no listed master has are counted', async () => {
     const { run } = await compiled('cluster', 'server a slots=0-9', 'server b slots=12-16383');
     expect([slotsWithoutMaster(run), slotsWithoutMaster((await compiled('cluster')).run)]).toEqual([2, 0]);
-  });
-});
-
-describe('options follow the text', () => {
-  const after = async (options: Options, before: string, now: string) =>
-    followRenames(options, (await compiled(before)).run, (await compiled(now)).run);
-  const setting = (...keys: string[]) =>
-    ['cluster', ...keys.map((key) => `client c1 SET ${key} 1`)].join('\n');
-
-  test('a text that is replaced before it has run takes its keys along', () => {
-    const options = { follow: 'name cart key:7' };
-    expect(withoutRemovedNames(options, setting('name', 'cart'), setting('name'))).toEqual({
-      follow: 'name key:7',
-    });
-  });
-
-  test.each([
-    ['a renamed key', 'a', setting('a', 'b'), setting('ax', 'b'), 'ax'],
-    ['one of its two uses', 'a', setting('a', 'a', 'b'), setting('ax', 'a', 'b'), 'a ax'],
-    ['a deleted key', 'a b', setting('a', 'b'), setting('b'), 'b'],
-    ['a new key, if all were followed', 'a b', setting('a', 'b'), setting('a', 'b', 'c'), 'a b c'],
-    ['no new key otherwise', 'a', setting('a', 'b'), setting('a', 'b', 'c'), 'a'],
-    ['a key that no command names', 'key:7', setting('a'), setting('b'), 'key:7'],
-  ])('%s', async (_, follow, before, now, expected) => {
-    expect(await after({ follow }, before, now)).toEqual({ follow: expected });
-  });
-
-  test('a renamed server and a renamed mark', async () => {
-    const text = 'replication\nserver old\nserver B master=old\nmark old';
-    const options = await after({ only: 'old', until: 'old', t: '0s' }, text, text.replaceAll('old', 'new'));
-    expect(options).toEqual({ only: 'new', until: 'new', t: '0s' });
   });
 });
 
@@ -290,6 +258,18 @@ describe('what is exported opens again', () => {
   test('a name that the text no longer has is not exported', async () => {
     const options = liveOptions(await drawn({ only: 'n9', t: 'gone', until: 'gone', speed: '2' }));
     expect(options).toEqual({ view: 'ring', t: '끝', speed: '2', width: '760', lang: 'en' });
+  });
+
+  test.each<Options>([
+    { t: '0.8s', until: '0.5s' },
+    { t: '끝', until: '끝' },
+    { t: '9s' },
+    { until: '0s' },
+    { view: 'sequence', from: '0.8s', until: '0.5s' },
+  ])('the time range %j gives no code', async (options) => {
+    const still = await drawn(options);
+    const codes = await Promise.all(codeForms.map((form) => embedCodeOf(form, still, SITE)));
+    expect(codes).toEqual([null, null, null, null]);
   });
 
   test('a run file becomes a text with the same run and marks', async () => {

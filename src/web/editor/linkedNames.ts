@@ -4,6 +4,7 @@
 // word is not renamed.
 import { ChangeSet, EditorState, StateEffect, StateField } from '@codemirror/state';
 import type { ChangeDesc, Extension, Text, Transaction } from '@codemirror/state';
+import { usesInLine } from './serverUses';
 
 interface Range {
   readonly from: number;
@@ -24,16 +25,6 @@ const NAME = /^[\w.-]+$/;
 const DECLARATION = /^(\s*server\s+)([\w.-]+)/;
 
 /**
- * Returns a pattern for the uses of a server's name. Its first group captures what must be skipped: the first
- * word of a line, and a mark's name. A part of a key and the name of a setting do not match.
- */
-const namePattern = (name: string): RegExp =>
-  new RegExp(
-    `(^\\s*mark\\s+\\S+|^\\s*[^\\s]+)|(?<=[\\s="“<|])${name.replaceAll('.', '\\.')}(?![\\w:={}-]|\\.\\w)`,
-    'g',
-  );
-
-/**
  * Finds the server that the line at `position` declares, with all its uses. Returns null if there is none.
  */
 function findLinkedName(doc: Text, position: number): LinkedName | null {
@@ -46,9 +37,8 @@ function findLinkedName(doc: Text, position: number): LinkedName | null {
     const { from, text } = doc.line(number);
     if (number === line.number) continue;
     if (DECLARATION.exec(text)?.[2] === word) return null; // a copied line gets a name of its own
-    const isCommand = /^\s*(?:at\s+\S+\s+)?client\s/.test(text); // its words are data
-    for (const { index, 1: skipped } of isCommand ? [] : text.matchAll(namePattern(word)))
-      if (skipped === undefined) others.push({ from: from + index, to: from + index + word.length });
+    for (const index of usesInLine(word, text))
+      others.push({ from: from + index, to: from + index + word.length });
   }
   return { name, others, original: word };
 }

@@ -32,6 +32,8 @@ export function useCopyState(): CopyState {
   return { done, refused, copyText, say, ...useRetry() };
 }
 
+const selectOnMount = (field: HTMLTextAreaElement | null): void => field?.select();
+
 /** Shows the result of a copy: a confirmation, an error, or the text to copy by hand. */
 export function CopyFeedback({ copying }: { readonly copying: CopyState }) {
   const texts = useWords().share;
@@ -45,7 +47,7 @@ export function CopyFeedback({ copying }: { readonly copying: CopyState }) {
           {texts.copyThis}
           <textarea
             key={refused}
-            ref={(field) => field?.select()}
+            ref={selectOnMount}
             className="code"
             readOnly
             rows={4}

@@ -6,7 +6,7 @@ import { NO_HEADLINE } from '../../../runs/share/query';
 import { PopoverButton } from '../../ui/menu/PopoverButton';
 import { useWords } from '../../ui/words';
 import { Checkbox, OptionField, Select } from './fields';
-import { serverNamesOf, figureWidths } from './options';
+import { serverNamesOf, figureWidths, headlineVisibilityChange } from './options';
 import type { OptionsChange, FigureDesign } from './options';
 import { useFigureTexts } from './texts';
 
@@ -77,13 +77,13 @@ function TextOptionsMenu({ design: { options, choices }, onChange }: ChoiceProps
       <OptionField
         label={texts.headline}
         hint={texts.headlineHint}
-        value={options['headline'] ?? ''}
-        onChange={(headline) => onChange({ headline: headline || null })}
+        value={options['hiddenHeadline'] ?? options['headline'] ?? ''}
+        onChange={(headline) => onChange({ headline: headline || null, hiddenHeadline: null })}
       />
       <Checkbox
         label={texts.noHeadline}
         isOn={isHidden}
-        onChange={(isOn) => onChange({ headline: isOn ? NO_HEADLINE : null })}
+        onChange={(isOn) => onChange(headlineVisibilityChange(options, isOn))}
       />
       <Checkbox
         label={texts.bare}

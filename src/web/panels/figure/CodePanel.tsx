@@ -88,7 +88,7 @@ interface Props extends ChoiceProps {
 }
 
 export function CodePanel({ form, drawn, site, copying, ...choice }: Props) {
-  const texts = useFigureTexts().codes;
+  const { codes: texts, time } = useFigureTexts();
   const { share } = useWords();
   const [code, setCode] = useState<string | null>('');
   const { attempt } = copying;
@@ -100,7 +100,12 @@ export function CodePanel({ form, drawn, site, copying, ...choice }: Props) {
       }),
     [form, drawn, site, attempt],
   );
-  if (code === null) return <p className="figure-code figure-mistake">{texts.tooLarge}</p>;
+  if (code === null)
+    return (
+      <p className="figure-code figure-mistake" role="alert">
+        {drawn.design.choices.isRangeWrong ? time.emptyRange : texts.tooLarge}
+      </p>
+    );
   return (
     <div className="figure-code">
       <div className="figure-copy">

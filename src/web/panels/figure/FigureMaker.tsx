@@ -62,9 +62,15 @@ interface PreviewProps {
   readonly outdated: Props['outdated'];
 }
 
-function Preview({ drawn, animation: { frame, tooMuch }, isBusy, outdated }: PreviewProps) {
+function Preview({ drawn, animation: { frame, refusal }, isBusy, outdated }: PreviewProps) {
   const texts = useFigureTexts();
   const source = useMemo(() => drawn && svgDataUrl(frame?.svg() ?? drawn.figure.svg), [drawn, frame]);
+  const refusalTexts = {
+    empty: texts.time.emptyRange,
+    nodes: texts.tooManyNodes(movingLimits.nodes),
+    seconds: texts.tooLong,
+    kilobytes: texts.tooLong,
+  };
   return (
     <div className="figure-preview" role="group" aria-label={texts.preview} aria-busy={isBusy}>
       {drawn && source && (
@@ -81,25 +87,28 @@ function Preview({ drawn, animation: { frame, tooMuch }, isBusy, outdated }: Pre
         </p>
       )}
       {isBusy && <p className="figure-busy">{texts.drawing}</p>}
-      {tooMuch && (
+      {refusal && (
         <p className="figure-refusal" role="alert">
-          {tooMuch.exceeds === 'nodes' ? texts.tooManyNodes(movingLimits.nodes) : texts.tooLong}
+          {refusalTexts[refusal]}
         </p>
       )}
     </div>
   );
 }
 
-/** Warns of the zones and hosts that the picture leaves out. It is below the picture, so it covers nothing. */
-function OmittedPlacesWarning({ drawn }: Pick<PreviewProps, 'drawn'>) {
+/** Warns of what the picture lacks: zones and hosts, or its language. It is below the picture, so it covers nothing. */
+function PictureWarnings({ drawn }: Pick<PreviewProps, 'drawn'>) {
   const texts = useFigureTexts();
   const titles = drawn?.figure.omittedPlaces ?? [];
-  if (titles.length === 0) return null;
-  return (
-    <p className="figure-warning" role="alert">
-      {texts.omittedPlaces(titles)}
+  const warnings = [
+    ...(titles.length > 0 ? [texts.omittedPlaces(titles)] : []),
+    ...(drawn?.lacksLanguage ? [texts.languageMissing] : []),
+  ];
+  return warnings.map((warning) => (
+    <p key={warning} className="figure-warning" role="alert">
+      {warning}
     </p>
-  );
+  ));
 }
 
 /** Asks whether links and code keep the names of somebody's own servers, if the transcript has any. */
@@ -167,7 +176,7 @@ export function FigureMaker({ source, options, isPending = false, site, onChange
         animation={animation}
         isBusy={!isCurrent || (animation.isOn && !animation.frame)}
       />
-      <OmittedPlacesWarning drawn={drawn} />
+      <PictureWarnings drawn={drawn} />
       <TimeBar
         {...choice}
         at={animation.frame?.at ?? at}

@@ -81,10 +81,16 @@ function GifButton({ settled, animation, design, copying: { attempt, say } }: Pr
 export function PictureButtons(props: Props) {
   const { design, still, settled, animation, copying } = props;
   const { attempt, say } = copying;
-  const texts = useFigureTexts().exports;
+  const { exports: texts, time } = useFigureTexts();
   const png = ({ figure, design: { choices } }: DrawnStill): Promise<Blob> =>
     renderPng(figure, backgroundColourOf(choices));
 
+  /** Exports the still, unless it is a sequence diagram with a wrong time range. Other stills show one instant. */
+  function exportStill(work: () => Promise<void>): void {
+    const { view, isRangeWrong } = design.choices;
+    if (view === 'sequence' && isRangeWrong) say(time.emptyRange);
+    else attempt(work);
+  }
   function save(name: string, file: Blob): void {
     saveBlob(name, file);
     say(texts.saved(name));
@@ -107,17 +113,17 @@ export function PictureButtons(props: Props) {
 
   return (
     <div className="figure-group" role="group" aria-label={texts.pictures}>
-      <button type="button" className="primary" onClick={() => attempt(copyPicture)}>
+      <button type="button" className="primary" onClick={() => exportStill(copyPicture)}>
         {texts.copyPicture}
       </button>
-      <button type="button" onClick={() => attempt(saveStill('.png'))}>
+      <button type="button" onClick={() => exportStill(saveStill('.png'))}>
         PNG
       </button>
-      <button type="button" onClick={() => attempt(saveStill('.svg'))}>
+      <button type="button" onClick={() => exportStill(saveStill('.svg'))}>
         SVG
       </button>
       {design.choices.view === 'sequence' ? (
-        <button type="button" onClick={() => attempt(copyMermaid)}>
+        <button type="button" onClick={() => exportStill(copyMermaid)}>
           Mermaid
         </button>
       ) : (

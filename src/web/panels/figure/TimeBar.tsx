@@ -14,11 +14,16 @@ const SLIDER_STEPS = 200;
 function SpanMenu({ design: { run, options, choices }, onChange }: ChoiceProps) {
   const texts = useFigureTexts().time;
   const names = (run.marks ?? []).map(({ name }) => name);
-  const { view, from, until } = choices;
+  const { view, from, until, isRangeWrong } = choices;
   const fields = [
     { name: startOption(view), label: texts.start, instant: from },
     { name: 'until', label: texts.end, instant: until },
   ];
+  function mistakeIn(name: string): string | null {
+    if (!(name in options)) return null;
+    if (parseOptionInstant(options[name], run) === null) return texts.expected(names);
+    return isRangeWrong && (name === 'until' || !('until' in options)) ? texts.emptyRange : null;
+  }
   return (
     <PopoverButton label={texts.span} className="has-arrow" isDialog>
       {fields.map(({ name, label, instant }) => (
@@ -27,9 +32,7 @@ function SpanMenu({ design: { run, options, choices }, onChange }: ChoiceProps) 
           label={label}
           value={options[name] ?? ''}
           placeholder={printTime(instant)}
-          mistake={
-            name in options && parseOptionInstant(options[name], run) === null ? texts.expected(names) : null
-          }
+          mistake={mistakeIn(name)}
           onChange={(value) => onChange({ [name]: value.trim() || null })}
         />
       ))}

@@ -1,7 +1,7 @@
 // Draws a figure as a still or as an animation, with the same code as the command line.
-import { carryOutOn, movingView, views } from '../../../export/figure';
+import { carryOutOn, isTooMuch, movingView, views } from '../../../export/figure';
 import type { Figure, FigureOptions, MovingFigure, ExceededLimit } from '../../../export/figure';
-import { loadCatalogue } from '../../../i18n';
+import { english, loadCatalogue } from '../../../i18n';
 import { withProgramsOf } from '../../../i18n/programs';
 import { recordUse } from '../../offline/usage';
 import type { EngineQueue } from './engineQueue';
@@ -9,8 +9,8 @@ import type { FigureDesign } from './options';
 
 async function drawingOptionsOf({ run, choices }: FigureDesign, at: number): Promise<FigureOptions> {
   const { language, terms, only, follow, headline, bare, mesh, width, theme, from } = choices;
-  const words = withProgramsOf(run.config.version, await loadCatalogue(language));
-  recordUse(language);
+  const words = withProgramsOf(run.config.version, await loadCatalogue(language).catch(() => english));
+  recordUse(words.language);
   return {
     words,
     terms,
@@ -28,26 +28,34 @@ async function drawingOptionsOf({ run, choices }: FigureDesign, at: number): Pro
   };
 }
 
+/** Draws a still. If the design's language cannot be loaded, the labels are in English. */
 export async function drawStill(
   design: FigureDesign,
   at: number,
   queue: EngineQueue,
   signal: AbortSignal,
-): Promise<Figure> {
-  const work = views[design.choices.view].still(design.run, await drawingOptionsOf(design, at));
-  return queue.run((engine) => carryOutOn(engine, work, signal), signal);
+): Promise<{ readonly figure: Figure; readonly lacksLanguage: boolean }> {
+  const options = await drawingOptionsOf(design, at);
+  const work = views[design.choices.view].still(design.run, options);
+  const figure = await queue.run((engine) => carryOutOn(engine, work, signal), signal);
+  return { figure, lacksLanguage: options.words.language !== design.choices.language };
 }
+
+/** Why an animation is refused: it exceeds a limit, or its time range has nothing to play. */
+export type AnimationRefusal = ExceededLimit['exceeds'] | 'empty';
 
 export async function drawAnimation(
   design: FigureDesign,
   queue: EngineQueue,
   signal: AbortSignal,
-): Promise<MovingFigure | ExceededLimit> {
+): Promise<MovingFigure | AnimationRefusal> {
   const { run, choices } = design;
+  if (choices.from === choices.until) return 'empty';
   const options = await drawingOptionsOf(design, choices.until);
   const work = movingView(choices.view).moving(
     run,
     choices.until === run.at ? { ...options, at: undefined } : options,
   );
-  return queue.run((engine) => carryOutOn(engine, work, signal), signal);
+  const figure = await queue.run((engine) => carryOutOn(engine, work, signal), signal);
+  return isTooMuch(figure) ? figure.exceeds : figure;
 }

@@ -8,7 +8,7 @@ import { parseQuery } from '../../../runs/share/query';
 import { iframeAddress, iframeCode, playerCode } from '../../../runs/share/snippet';
 import { printTranscriptLink } from '../../../runs/share/transcriptLink';
 import { isMistake, markNamed, parseTranscript, printTime } from '../../../runs/transcript';
-import { parseOptionInstant, withOptionsChange } from './options';
+import { exportedOptions, parseOptionInstant, withOptionsChange } from './options';
 import type { FigureDesign, Options } from './options';
 import type { DrawnStill } from './useStill';
 
@@ -42,7 +42,7 @@ export function liveOptions({ design: { options, choices, run, transcript }, at 
           until: hasEnd ? formatInstant(until, options['until']) : null,
         };
   return withOptionsChange(
-    { view, ...options },
+    { view, ...exportedOptions(options) },
     {
       view,
       only: only?.join(' ') ?? null,
@@ -117,11 +117,12 @@ function toPublish<T extends string | null>(transcript: T, options: Options) {
 }
 
 /**
- * Returns a figure's embed code in one form, or null if the run is too large for that form. `site` is the URL
- * of the playground.
+ * Returns a figure's embed code in one form, or null if the time range is wrong or the run is too large for that
+ * form. `site` is the URL of the playground.
  */
 export async function embedCodeOf(form: CodeForm, drawn: DrawnStill, site: string): Promise<string | null> {
-  const { run } = drawn.design;
+  const { run, choices } = drawn.design;
+  if (choices.isRangeWrong) return null;
   const { transcript, options, hider } = toPublish(drawn.design.transcript, liveOptions(drawn));
   if (form === 'block') {
     const moves = isAnimated(drawn.design);

@@ -24,6 +24,22 @@ export const withOptionsChange = (options: Options, change: OptionsChange): Opti
     Object.entries({ ...options, ...change }).filter((pair): pair is [string, string] => pair[1] !== null),
   );
 
+export const isSameOptions = (a: Options, b: Options): boolean =>
+  Object.keys({ ...a, ...b }).every((name) => a[name] === b[name]);
+
+/**
+ * Returns the change that hides a figure's headline, or shows it again. Meanwhile the author's text waits in
+ * the option `hiddenHeadline`, which only a draft has.
+ */
+export const headlineVisibilityChange = (options: Options, isHidden: boolean): OptionsChange =>
+  isHidden
+    ? { headline: NO_HEADLINE, hiddenHeadline: options['headline'] ?? '' }
+    : { headline: options['hiddenHeadline'] || null, hiddenHeadline: null };
+
+/** Returns the options that may leave the editor. */
+export const exportedOptions = (options: Options): Options =>
+  withOptionsChange(options, { hiddenHeadline: null });
+
 /** The run and the transcript that a figure is made from. */
 export interface FigureInput {
   /** The figure's run. It ends at the instant `run.at`. */
@@ -55,6 +71,11 @@ export interface ResolvedOptions {
   readonly from: number;
   /** The end of that span, in µs. */
   readonly until: number;
+  /**
+   * Whether the author's time range is empty, or ends before it starts. A start at the run's end is no mistake
+   * by itself, since a live figure can go on from there.
+   */
+  readonly isRangeWrong: boolean;
 }
 
 export const figureWidths = [360, 560, 760, 960, 1280] as const;
@@ -116,10 +137,10 @@ function resolveOptions(options: Options, run: SharedRun, defaults: OptionDefaul
   const usual = defaultView({ ...run, follow });
   const view = viewNames.find((name) => name === query.view) ?? usual;
   const only = serverNamesOf(run).filter((name) => query.only?.includes(name));
-  const until = parseOptionInstant(options['until'], run) ?? run.at;
-  const from =
-    parseOptionInstant(options[startOption(view)], run) ??
-    (view === 'sequence' ? 0 : defaultStart(run, until));
+  const start = parseOptionInstant(options[startOption(view)], run);
+  const end = parseOptionInstant(options['until'], run);
+  const until = end ?? run.at;
+  const from = start ?? (view === 'sequence' ? 0 : defaultStart(run, until));
   return {
     view,
     only: only.length > 0 ? only : null,
@@ -133,6 +154,7 @@ function resolveOptions(options: Options, run: SharedRun, defaults: OptionDefaul
     terms: query.terms ?? 'master',
     from: Math.min(from, until),
     until,
+    isRangeWrong: end === null ? start !== null && start > until : from >= until,
   };
 }
 

@@ -1,9 +1,9 @@
 // A hook for a figure's animated preview. The animation is drawn on first use, and played image by image, as
 // its GIF will be.
 import { useEffect, useRef, useState } from 'react';
-import { isTooMuch } from '../../../export/figure';
-import type { AnimationStill, MovingFigure, ExceededLimit } from '../../../export/figure';
+import type { AnimationStill, MovingFigure } from '../../../export/figure';
 import { drawAnimation } from './drawing';
+import type { AnimationRefusal } from './drawing';
 import { useEngine } from './useEngine';
 import type { FigureDesign } from './options';
 
@@ -12,10 +12,10 @@ export interface FigureAnimation {
   readonly isOn: boolean;
   /** The image that is shown now, or null unless the animation is playing. */
   readonly frame: AnimationStill | null;
-  readonly tooMuch: ExceededLimit | null;
+  readonly refusal: AnimationRefusal | null;
   /**
    * Draws the animation if needed, and plays it. Resolves with the animation, or with null if the design
-   * changes first or exceeds the limits.
+   * changes first or is refused.
    */
   play(design: FigureDesign): Promise<MovingFigure | null>;
   stop(): void;
@@ -24,7 +24,7 @@ export interface FigureAnimation {
 interface AnimationJob {
   readonly design: FigureDesign;
   readonly control: AbortController;
-  readonly figure: Promise<MovingFigure | ExceededLimit>;
+  readonly figure: Promise<MovingFigure | AnimationRefusal>;
 }
 
 interface PlaybackState {
@@ -34,7 +34,7 @@ interface PlaybackState {
    * changes.
    */
   readonly at: number;
-  readonly figure: MovingFigure | ExceededLimit | null;
+  readonly figure: MovingFigure | AnimationRefusal | null;
   readonly index: number;
 }
 
@@ -55,7 +55,7 @@ export function useAnimation(design: FigureDesign, at: number): FigureAnimation 
     },
     [design],
   );
-  const frames = state?.figure && !isTooMuch(state.figure) ? state.figure.frames : null;
+  const frames = typeof state?.figure === 'object' ? state.figure?.frames : null;
   const frame = (state && frames?.[state.index]) ?? null;
   useEffect(() => {
     if (!frame || !frames) return undefined;
@@ -80,7 +80,7 @@ export function useAnimation(design: FigureDesign, at: number): FigureAnimation 
     try {
       const figure = await drawing;
       setState((old) => (old?.design === requested ? { ...old, figure } : old));
-      return isTooMuch(figure) ? null : figure;
+      return typeof figure === 'string' ? null : figure;
     } catch (error) {
       if (control.signal.aborted) return null;
       job.current = null;
@@ -89,6 +89,6 @@ export function useAnimation(design: FigureDesign, at: number): FigureAnimation 
     }
   }
 
-  const tooMuch = state?.figure && isTooMuch(state.figure) ? state.figure : null;
-  return { isOn: state !== null && !tooMuch, frame, tooMuch, play, stop: () => setState(null) };
+  const refusal = typeof state?.figure === 'string' ? state.figure : null;
+  return { isOn: state !== null && !refusal, frame, refusal, play, stop: () => setState(null) };
 }

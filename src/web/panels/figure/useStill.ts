@@ -11,6 +11,8 @@ export interface DrawnStill {
   /** The instant that the still shows, in µs. */
   readonly at: number;
   readonly figure: Figure;
+  /** Whether the labels are in English because the design's language could not be loaded. */
+  readonly lacksLanguage?: boolean;
 }
 
 interface StillState {
@@ -37,7 +39,7 @@ export function useStill(
   useEffect(
     () =>
       startAbortable(attempt, async (signal) =>
-        setDrawn({ design, at, figure: await drawStill(design, at, engine, signal) }),
+        setDrawn({ design, at, ...(await drawStill(design, at, engine, signal)) }),
       ),
     [design, at, engine, attempt],
   );

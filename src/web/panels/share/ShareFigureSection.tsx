@@ -88,9 +88,9 @@ export function ShareFigureSection({ run, isNamed, isRecorded, attempt }: Props)
     readonly source: FigureInput;
     readonly link: string | null;
   } | null>(null);
-  const [isOpen, setOpen] = useState(false);
+  const [wasOpened, setOpened] = useState(false); // folding the section keeps the figure's options
   const editorUrl = isRecorded ? undefined : metaContent(EDITOR_META);
-  const needsSource = editorUrl !== undefined || isOpen;
+  const needsSource = editorUrl !== undefined || wasOpened;
   useEffect(() => {
     if (!needsSource) return;
     attempt(async () => {
@@ -100,8 +100,8 @@ export function ShareFigureSection({ run, isNamed, isRecorded, attempt }: Props)
   }, [run, needsSource, attempt]);
   if (!editorUrl || prepared?.link === null)
     return (
-      <ShareSection heading={share.figure.make} onOpen={setOpen}>
-        {isOpen && prepared && <FigureInShare source={prepared.source} first={options} />}
+      <ShareSection heading={share.figure.make} onOpen={(isOpen) => isOpen && setOpened(true)}>
+        {wasOpened && prepared && <FigureInShare source={prepared.source} first={options} />}
       </ShareSection>
     );
   const query = new URLSearchParams({ ...options, lang: language });
