@@ -204,9 +204,9 @@ function PageContent({ fallen, query, stored = null }: StartupResult) {
 }
 
 export function Page(opened: StartupResult) {
-  const { first, refusal } = opened;
+  const { refusal } = opened;
   return (
-    <LanguageProvider first={first}>
+    <LanguageProvider>
       <DialogProvider>
         {refusal ? <RefusedLinkPage refusal={refusal} /> : <PageContent {...opened} />}
       </DialogProvider>

@@ -16,11 +16,12 @@ import { usePopover } from '../ui/menu/Popover';
 import { toggleFullScreen } from '../ui/fullScreen';
 import { OfflineMenu } from './Offline';
 import { SiteMenuLinks } from '../ui/SiteLinks';
+import { chosenLanguage } from '../store/language';
+import { chooseLanguage } from '../ui/languageLoading';
 import { lessonLoader } from '../ui/lessonLoader';
 import { isMotionReduced } from '../panels/scene/Stage';
 import { useWords } from '../ui/words';
 import { parseTypedNumber } from '../ui/parseTypedNumber';
-import { languageFor } from '../../i18n';
 import type { Language } from '../../i18n';
 
 function EditorLink() {
@@ -92,7 +93,8 @@ function CheckboxSetting({ label, on, onChange }: CheckboxSettingProps) {
 
 function DisplaySettings() {
   const { labels } = useWords();
-  const { theme, lang: chosenLanguage, heartbeats, motion, shortcuts } = useStore((state) => state.settings);
+  const { theme, heartbeats, motion, shortcuts } = useStore((state) => state.settings);
+  const language = useStore(chosenLanguage);
   const { settings } = labels;
   const set = (some: Partial<Settings>) => controls.changeSettings(some);
   return (
@@ -105,14 +107,14 @@ function DisplaySettings() {
       />
       <SelectSetting
         label={labels.page.language}
-        value={languageFor(chosenLanguage, navigator.languages)} // so that a failed choice can be taken back
+        value={language} // so that a failed choice can be taken back
         choices={
           Object.fromEntries(languageCodes.map((code) => [code, languages[code].name])) as Record<
             Language,
             string
           >
         }
-        onChoose={(lang) => set({ lang })}
+        onChoose={(lang) => void chooseLanguage(lang)}
       />
       <CheckboxSetting
         label={settings.heartbeats}

@@ -18,7 +18,7 @@ type Address = Pick<Location, 'search' | 'hash'>;
  */
 export async function navigateEmbed(
   { search, hash }: Address,
-  { first, refusal }: StartupResult,
+  { refusal }: StartupResult,
   arrive: LinkDecoder,
 ): Promise<StartupResult> {
   const marks = useStore.getState().opened?.world.marks;
@@ -31,11 +31,11 @@ export async function navigateEmbed(
   if (isSame) applySpeedAndTime(before, query);
   else {
     const arrived = isSharedRunHash(hash) ? await arrive(hash.slice(1), query) : null;
-    if (arrived && 'why' in arrived) return { first, fallen: [], refusal: arrived, query };
+    if (arrived && 'why' in arrived) return { fallen: [], refusal: arrived, query };
     replaceRun(arrived?.start ?? (await firstRunFromUrl(query, 'one')));
     arrived?.follow();
   }
-  return { first, fallen: urlProblemsOf(query, hash), refusal: null, query };
+  return { fallen: urlProblemsOf(query, hash), refusal: null, query };
 }
 
 /**

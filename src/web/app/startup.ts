@@ -1,8 +1,6 @@
 // The startup of index.html and embed.html: parses the URL, chooses language and theme, starts the engine and
 // opens the first run.
 // Boundary: renders nothing.
-import { languageFor } from '../../i18n';
-import type { Catalogue } from '../../i18n';
 import type { KeptRun } from '../../runs/share/kept';
 import type { ShareRefusal } from '../../runs/share/refusal';
 import { parseQuery } from '../../runs/share/query';
@@ -26,7 +24,7 @@ import { startEngine } from '../../worker/page/startEngine';
 import { openFromUrl } from '../panels/share/addressHistory';
 import type { LinkArrival } from '../panels/share/openInput';
 import { importAuditControls } from '../panels/yourCluster/lazyAudit';
-import { loadLanguage } from '../ui/languageLoading';
+import { loadFirstLanguage } from '../ui/languageLoading';
 import {
   applyDisplayParameters,
   isSharedRunHash,
@@ -39,8 +37,6 @@ import { resumeAfterReload } from './resumeAfterReload';
 
 /** What the page needs from startup for its first render. */
 export interface StartupResult {
-  /** The catalogue of texts in the language with which the page starts. */
-  readonly first: Catalogue;
   /** The URL parameters with invalid values, for which the defaults are used. */
   readonly fallen: readonly QueryProblem[];
   /** The reason why the run in the URL was refused, or null. After a refusal, no run is open. */
@@ -86,11 +82,9 @@ export async function startFromUrl(
   const started = arrival ? null : firstRunFromUrl(query, panes).then(beginOrResume);
   applyDisplayParameters(query);
   syncThemeAttribute();
-  const { lang } = useStore.getState().settings;
-  const first = await loadLanguage(languageFor(lang, navigator.languages)).catch(() => loadLanguage('en'));
-  document.documentElement.lang = first.language;
+  await loadFirstLanguage();
   const arrived = await arrival;
-  if (arrived && 'why' in arrived) return { first, fallen: [], refusal: arrived, query };
+  if (arrived && 'why' in arrived) return { fallen: [], refusal: arrived, query };
   if (arrived) {
     const { start, follow } = arrived;
     beginOrResume(panes === 'one' ? { ...start, beside: null } : start);
@@ -101,7 +95,7 @@ export async function startFromUrl(
       .then(() => reopenAuditAfterReload(isResumed))
       .catch(loadFailureReporter('yours'));
   if (query.version && query.lesson !== null) await started?.catch(() => undefined); // a missing lesson is reported elsewhere
-  return { first, fallen: urlProblemsOf(query, hash), refusal: null, query, stored };
+  return { fallen: urlProblemsOf(query, hash), refusal: null, query, stored };
 }
 
 /**

@@ -1,16 +1,18 @@
 // The root component of the figure editor: its header, its notices, and the workspace of the open draft.
 import { useEffect, useState } from 'react';
-import type { Catalogue } from '../../i18n';
 import { languageCodes, languages } from '../../runs/share/languages';
 import { limits } from '../../runs/share/refusal';
 import { MANUAL_META } from '../../runs/share/siteFiles';
 import { readExample } from '../gallery/examples';
 import { metaContent } from '../offline/register';
 import { draftFile, editorLinkOf } from '../panels/figure/embedCode';
+import { exportedOptions } from '../panels/figure/options';
 import { figureFileName } from '../panels/figure/pictures';
+import { useLanguageStore } from '../store/language';
 import { CopyFeedback, useCopyState } from '../ui/copyFeedback';
 import type { CopyState } from '../ui/copyFeedback';
 import { ErrorBoundary } from '../ui/lazyComponent';
+import { LoadErrorNotice } from '../ui/LoadError';
 import { saveBlob } from '../ui/saveFile';
 import { LanguageProvider, useWords } from '../ui/words';
 import type { InitialDraft } from './initialDraft';
@@ -31,7 +33,7 @@ function EditorHeader({ draft, copying, onExamples }: EditorHeaderProps) {
   const texts = useEditorTexts();
   const { language, labels, share } = useWords();
   const manual = metaContent(MANUAL_META);
-  const options = language === 'en' ? draft.options : { lang: language, ...draft.options };
+  const options = exportedOptions(language === 'en' ? draft.options : { lang: language, ...draft.options });
   async function copyLink(): Promise<void> {
     const address = editorLinkOf(draft.text, options, location.href);
     await copying.copyText(address, texts.linkCopied);
@@ -81,6 +83,7 @@ function Editor({ first }: { readonly first: InitialDraft }) {
     <div className="editor">
       <EditorHeader draft={draft} copying={copying} onExamples={() => setShowsExamples(true)} />
       <div className="editor-notices">
+        <LoadErrorNotice role="alert" />
         <CopyFeedback copying={copying} />
         {refusal && <p role="alert">{`${texts.refused(file)} ${share.why(refusal)}`}</p>}
         {!isKept && <p role="alert">{texts.notKept}</p>}
@@ -106,10 +109,11 @@ function Editor({ first }: { readonly first: InitialDraft }) {
   );
 }
 
-export function EditorPage({ words, first }: { readonly words: Catalogue; readonly first: InitialDraft }) {
+export function EditorPage({ first }: { readonly first: InitialDraft }) {
+  const words = useLanguageStore((state) => state.words);
   useEffect(() => void (document.title = `${editorTexts[words.language].title} · Redis · Hashslot`), [words]);
   return (
-    <LanguageProvider first={words}>
+    <LanguageProvider>
       <Editor first={first} />
     </LanguageProvider>
   );

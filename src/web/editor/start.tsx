@@ -1,24 +1,24 @@
 // Starts the editor: chooses the theme, the language and the first draft, renders the page, and enables
 // offline use.
 import { createRoot } from 'react-dom/client';
-import { english, languageFor, loadCatalogue } from '../../i18n';
 import { parseQuery } from '../../runs/share/query';
 import { enableOfflineUse } from '../offline/register';
 import { useStore } from '../store';
+import { chosenLanguage, setChosenLanguage } from '../store/language';
+import { loadFirstLanguage } from '../ui/languageLoading';
 import { loadInitialDraft, consumeUrl } from './initialDraft';
 import { EditorPage } from './EditorPage';
 import { drafts } from './editorContext';
 
 async function mount(root: Element): Promise<void> {
-  const { theme, lang } = useStore.getState().settings;
-  document.documentElement.dataset['theme'] = theme;
-  const language = parseQuery(location.search).lang ?? languageFor(lang, navigator.languages);
-  useStore.setState(({ settings }) => ({ settings: { ...settings, lang: language } }));
-  const [words, first] = await Promise.all([
-    loadCatalogue(language).catch(() => english),
+  document.documentElement.dataset['theme'] = useStore.getState().settings.theme;
+  const language = parseQuery(location.search).lang ?? chosenLanguage();
+  setChosenLanguage(language);
+  const [first] = await Promise.all([
     loadInitialDraft(drafts, consumeUrl(language), language),
+    loadFirstLanguage(),
   ]);
-  createRoot(root).render(<EditorPage words={words} first={first} />);
+  createRoot(root).render(<EditorPage first={first} />);
 }
 
 export const start = (root: Element): Promise<void> => {

@@ -137,12 +137,12 @@ function FigureLayout(props: Props) {
 }
 
 export function EmbedPage(props: Props) {
-  const { first, refusal, query } = props;
+  const { refusal, query } = props;
   const terms = query.terms ?? 'master';
   const RefusalPage = hasTranscript() ? TranscriptMistakePage : RefusedLinkPage;
   // Components and the stage keep texts that they have read, so other terms mount them again. The run goes on.
   return (
-    <LanguageProvider first={first} terms={terms}>
+    <LanguageProvider terms={terms}>
       {refusal ? <RefusalPage refusal={refusal} /> : <FigureLayout key={terms} {...props} />}
     </LanguageProvider>
   );

@@ -2,7 +2,7 @@
 // Boundary: performs no action in the run.
 import { defaultPanelOf, withPanel } from './panel';
 import type { Panel } from './panel';
-import { saveSettings } from './settings';
+import { loadSettings, saveSettings } from './settings';
 import type { Highlight, Settings, State } from './state';
 import { beside, front, useStore } from './stores';
 import type { RunStores } from './stores';
@@ -50,8 +50,9 @@ export function setPresenting(presenting: boolean): void {
   pause();
 }
 
+/** Changes settings, and saves only those. The others may come from the URL, and last only for this page. */
 export function changeSettings(change: Partial<Settings>): void {
   const settings = { ...useStore.getState().settings, ...change };
   useStore.setState({ settings });
-  saveSettings(settings);
+  saveSettings({ ...loadSettings(), ...change });
 }

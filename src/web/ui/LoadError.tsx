@@ -5,10 +5,12 @@ import { useEffect, useState } from 'react';
 import type { ReactNode } from 'react';
 import { lazyImport, reportLoadFailure, useStore } from '../store';
 import type { LazyModuleName } from '../store';
+import { chosenLanguage, setChosenLanguage, useLanguageStore } from '../store/language';
 import { checkSite } from '../store/lazyImport';
 import { useOffline } from '../store/offline';
 import { reloadWithRun } from '../store/reloadState';
 import { useDialogs } from './dialogs';
+import { Notice } from './Notice';
 import { useWords } from './words';
 
 /**
@@ -57,13 +59,25 @@ export function LoadError({ piece, role = 'alert' }: LoadErrorProps) {
   );
 }
 
+/** Says that the chosen language could not be loaded. Closing the notice keeps the language that is shown. */
+function LanguageErrorNotice({ role = 'none' }: Pick<LoadErrorProps, 'role'>) {
+  const { words, failed } = useLanguageStore();
+  const chosen = useStore(chosenLanguage);
+  if (failed !== chosen || chosen === words.language) return null;
+  return (
+    <Notice text="" onClose={() => setChosenLanguage(words.language)}>
+      <LoadError piece="language" role={role} />
+    </Notice>
+  );
+}
+
 /**
  * Shows the store's load error as a notice, for modules that have no area on the page in which to show an
- * error.
+ * error. Without one, it shows the language's.
  */
 export function LoadErrorNotice({ role = 'none' }: Pick<LoadErrorProps, 'role'>) {
   const problem = useStore((state) => state.problem);
-  if (problem?.kind !== 'missing') return null;
+  if (problem?.kind !== 'missing') return <LanguageErrorNotice role={role} />;
   return (
     <p className="notice missing-notice">
       <LoadError piece={problem.piece ?? 'part'} role={role} />

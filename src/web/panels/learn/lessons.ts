@@ -1,6 +1,5 @@
 // Loads built-in and custom lessons, and answers questions about their steps.
 // Boundary: it opens no run.
-import type { Language } from '../../../i18n';
 import { loadLessons, loadedLesson } from '../../../lessons/lazyLessons';
 import { lessonNames } from '../../../lessons/order';
 import { tourIn } from '../../../lessons/tour';
@@ -20,6 +19,7 @@ import { isMistake } from '../../../runs/transcript';
 import type { Mistake } from '../../../runs/transcript';
 import { lazyImport, loadFailureReporter } from '../../store';
 import type { LessonPlace } from '../../store';
+import { loadPanelTexts, pageLanguage } from '../../ui/languageLoading';
 import { loadLessonTools } from './lazyLessonTools';
 import type { StepState } from './stepState';
 
@@ -32,27 +32,26 @@ export const cacheCustomLesson = (link: string, lesson: Lesson): void =>
 const preloadLessonCode = () => Promise.all([loadLessonTools(), import('../../../scene/views')]);
 
 /**
- * Loads a lesson by its name or link, with its servers rotated for `seed`. Returns null for an unknown name,
- * and a refusal for a bad link.
+ * Loads a lesson by its name or link, in the page's language, with its servers rotated for `seed`. Returns null
+ * for an unknown name, and a refusal for a bad link.
  */
 export async function findLesson(
   id: string,
-  language: Language,
   seed: number | null = null,
 ): Promise<Lesson | ShareRefusal | null> {
   const isOtherLesson = id !== TOUR && (lessonNames.includes(id) || isLessonLink(id));
   const [lesson] = await Promise.all([
-    loadUnrotatedLesson(id, language),
+    loadUnrotatedLesson(id),
     isOtherLesson && lazyImport(preloadLessonCode, loadFailureReporter('lessons')),
   ]);
   return lesson && !isRefusal(lesson) ? lessonFor(lesson, seed) : lesson;
 }
 
-async function loadUnrotatedLesson(id: string, language: Language): Promise<Lesson | ShareRefusal | null> {
-  if (id === TOUR) return tourIn(language);
+async function loadUnrotatedLesson(id: string): Promise<Lesson | ShareRefusal | null> {
+  if (id === TOUR) return tourIn(await pageLanguage());
   if (lessonNames.includes(id)) {
-    await lazyImport(() => loadLessons(language), loadFailureReporter('lessons'));
-    return loadedLesson(language, id);
+    await lazyImport(() => loadPanelTexts(loadLessons), loadFailureReporter('lessons'));
+    return loadedLesson(await pageLanguage(), id);
   }
   if (!isLessonLink(id)) return null;
   const cached = customLessonCache.get(id);

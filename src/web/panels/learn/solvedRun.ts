@@ -1,11 +1,10 @@
 // Captures the page's run as a link for handing in. A run that reaches its goal is stored, so that leaving
 // the task does not lose it.
-import { languageFor } from '../../../i18n';
 import { printLink } from '../../../runs/share/codec';
 import { isRefusal } from '../../../runs/share/refusal';
 import { RULES } from '../../../runs/share/rules';
 import { isMistake } from '../../../runs/transcript';
-import { controls, front, useStore } from '../../store';
+import { controls, front } from '../../store';
 import type { LessonPlace } from '../../store';
 import { findLesson, locatedStepsOf } from './lessons';
 import type { LocatedStep } from './lessons';
@@ -56,11 +55,7 @@ export async function captureTaskRun(located: LocatedStep | undefined): Promise<
 }
 
 async function storeSolvedRun(place: LessonPlace): Promise<void> {
-  const lesson = await findLesson(
-    place.id,
-    languageFor(useStore.getState().settings.lang, navigator.languages),
-    place.seed,
-  );
+  const lesson = await findLesson(place.id, place.seed);
   if (!lesson || isRefusal(lesson)) return;
   const located = locatedStepsOf(lesson)[place.step - 1];
   const run = located?.step.challenge && (await captureTaskRun(located));

@@ -1,6 +1,7 @@
 // Hooks that load a lesson in the page's language, compute a step's time range, and start the clock at the
 // student's first action.
 import { useCallback, useEffect, useRef } from 'react';
+import type { Language } from '../../../i18n';
 import type { Lesson } from '../../../lessons/lesson';
 import type { ShareRefusal } from '../../../runs/share/refusal';
 import { useLazyImport } from '../../ui/lazyComponent';
@@ -16,6 +17,7 @@ import type { StepTimeRange } from './timeRanges';
 
 interface LoadedLesson {
   readonly id: string;
+  readonly language: Language;
   readonly lesson: Lesson | ShareRefusal | null;
 }
 
@@ -27,7 +29,7 @@ export function useLesson(place: LessonPlace | null): LoadedLesson | null {
   const { id = '', seed = null } = place ?? {};
   const { language } = useWords();
   const find = useCallback(
-    async () => ({ id, lesson: await findLesson(id, language, seed) }),
+    async () => ({ id, language, lesson: await findLesson(id, seed) }),
     [id, language, seed],
   );
   const found = useLazyImport<LoadedLesson>(find).value;
