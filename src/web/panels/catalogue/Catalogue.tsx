@@ -122,13 +122,12 @@ export function CatalogueDialog() {
   const lessons = useLessonEntries();
   const { lesson: requested } = parseQuery(location.search);
   // Suggest the first unfinished lesson, starting from the one in the URL, or else from the last one that was
-  // begun.
+  // begun. Present stores no progress, so there it starts after the lesson in the URL.
   const startIndex = lessons.findLastIndex(({ name, steps }) =>
     requested ? name === requested : steps.includes(true),
   );
-  const next = [...lessons.slice(Math.max(0, startIndex)), ...lessons].find(({ steps }) =>
-    steps.includes(false),
-  );
+  const firstIndex = isPresenting && requested ? startIndex + 1 : Math.max(0, startIndex);
+  const next = [...lessons.slice(firstIndex), ...lessons].find(({ steps }) => steps.includes(false));
   useLessonClicker(next);
   useEffect(() => {
     addEventListener('popstate', closeCatalogue); // it would hide the page that Back leads to

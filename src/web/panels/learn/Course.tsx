@@ -12,12 +12,14 @@ import { useWords } from '../../ui/words';
 import { hasActed } from '../time/hasActed';
 import { LessonPage } from './LessonPage';
 import { currentLessonPlace } from './navigation';
+import { startFollowingPresentMode } from './presentation';
 import { startStoringSolvedRuns } from './solvedRun';
 import { stepStateAt } from './stepState';
 import { useReplacePrerenderedStep } from './useReplacePrerenderedStep';
 import { useLesson } from './useLesson';
 
 startStoringSolvedRuns(); // also while a task is open in the playground
+startFollowingPresentMode();
 
 /**
  * Whether Space should toggle playback: only while a step plays or after the student has acted, and not when

@@ -15,7 +15,14 @@ import { firstStepPlace, goToStep } from './navigation';
 import { eraseProgress } from './progress';
 import { stepStateAt, useStepState } from './stepState';
 import { useLesson } from './useLesson';
-import { claimWork, eraseWork, firstAnswer, studentNumberOf, studentWorkStore } from './studentWork';
+import {
+  claimWork,
+  eraseWork,
+  firstAnswer,
+  rememberNumber,
+  studentNumberOf,
+  studentWorkStore,
+} from './studentWork';
 import { classTextsOf } from '../../../i18n/lazy/class';
 
 interface Props {
@@ -38,8 +45,15 @@ interface NumberProps extends Props {
   /** Whether the student is handing in. Work without a number then counts as theirs. */
   readonly isOwnWork?: boolean;
   readonly hasFocus?: boolean;
-  /** Called with the field's text whenever it changes. */
-  readonly onTyped?: (text: string) => void;
+  /** Called with the number in the field whenever it changes: null if it is empty, and NaN if it is invalid. */
+  readonly onTyped?: (number: number | null) => void;
+}
+
+/** Parses a typed student number, such as 3, 03 or 3번. Returns null for an empty text, and NaN for an invalid one. */
+function parseStudentNumber(text: string): number | null {
+  if (text.trim() === '') return null;
+  const number = parseTypedNumber(text.replace(/번\s*$/, ''));
+  return Number.isInteger(number) && number >= 0 && number <= MAX_SEED ? number : Number.NaN;
 }
 
 const focus = (field: HTMLElement | null): void => field?.focus();
@@ -55,19 +69,16 @@ export function StudentNumberForm({
   const lesson = useLesson(place)?.lesson;
   const [typed, setTyped] = useState(String(place.seed ?? ''));
   const [isInvalid, setInvalid] = useState(false);
+  const number = parseStudentNumber(typed);
   const submit = (event: FormEvent) => {
     event.preventDefault();
-    if (typed.trim() === '' || parseTypedNumber(typed) === place.seed) return;
-    const number = parseTypedNumber(typed.replace(/번\s*$/, ''));
-    const isSeed = Number.isInteger(number) && number >= 0 && number <= MAX_SEED;
-    setInvalid(!isSeed);
-    if (!isSeed) return;
+    setInvalid(Number.isNaN(number));
+    if (number === null || Number.isNaN(number)) return;
     setTyped(String(number));
-    onTyped?.(String(number));
-    const storedWork = studentWorkStore.getState();
+    if (number === place.seed) return;
     // Claim the work at once, because an answer may be given before the run with this seed has opened.
-    if (isOwnWork ? studentNumberOf(storedWork) === null : Object.keys(storedWork.steps).length === 0)
-      claimWork(number);
+    if (isOwnWork && studentNumberOf(studentWorkStore.getState()) === null) claimWork(number);
+    else rememberNumber(number);
     setNumber(place, number, lesson != null && 'rotation' in lesson);
   };
   return (
@@ -82,12 +93,12 @@ export function StudentNumberForm({
           aria-invalid={isInvalid}
           onChange={({ target: { value } }) => {
             setTyped(value);
-            onTyped?.(value);
+            onTyped?.(parseStudentNumber(value));
           }}
           onBlur={submit}
         />
       </label>
-      <button type="submit" disabled={typed.trim() === '' || parseTypedNumber(typed) === place.seed}>
+      <button type="submit" disabled={number === null || number === place.seed}>
         {texts.set}
       </button>
       {isInvalid && (

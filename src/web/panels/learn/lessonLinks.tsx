@@ -10,6 +10,7 @@ import { useStore } from '../../store';
 import { useWords } from '../../ui/words';
 import { firstStepPlace, goToStep, currentLessonPlace } from './navigation';
 import { useLessonProgress } from './progress';
+import { rememberedNumber } from './studentWork';
 import { learnTextsOf } from '../../../i18n/lazy/learn';
 
 /** A built-in lesson, with the student's progress in it. */
@@ -29,7 +30,7 @@ const startingStep = ({ steps }: LessonWithProgress): number =>
 
 export const openLessonEntry = (entry: LessonWithProgress): void =>
   void goToStep({
-    ...firstStepPlace(entry.name, currentLessonPlace()?.seed ?? null),
+    ...firstStepPlace(entry.name, currentLessonPlace()?.seed ?? rememberedNumber()),
     step: startingStep(entry),
   });
 

@@ -1,7 +1,6 @@
 // Navigation in a lesson: going to a step, playing its event or solution, leaving for the playground, and
 // coming back. Each of these is a jump to an instant of the same run.
 // Boundary: timeRanges.ts computes the instants.
-import { languageFor } from '../../../i18n';
 import { versionsOf } from '../../../lessons/versions';
 import { storedStep } from '../../../lessons/places';
 import { isLessonLink, parseQuery } from '../../../runs/share/query';
@@ -19,7 +18,7 @@ import type { LocatedStep } from './lessons';
 import { lastMoveTimeRange, solutionTimeRange, stepTimeRange } from './timeRanges';
 import type { LessonMoment, LessonTimeRange, StepTimeRange } from './timeRanges';
 import { saveStepsDone } from './progress';
-import { updateStepState, stepStateAt } from './stepState';
+import { isInPresentation, updateStepState, stepStateAt } from './stepState';
 
 /**
  * How long before a step's first action playback starts. A replay (`again`) also shows the quiet run before
@@ -47,8 +46,7 @@ const withStoredStep = (place: LessonPlace): LessonPlace => ({
 });
 
 export async function loadStep({ id, step, seed }: LessonPlace): Promise<LocatedStep | null> {
-  const language = languageFor(useStore.getState().settings.lang, navigator.languages);
-  const lesson = await findLesson(id, language, seed);
+  const lesson = await findLesson(id, seed);
   return lesson && !isRefusal(lesson) ? (locatedStepsOf(lesson)[step - 1] ?? null) : null;
 }
 
@@ -99,9 +97,10 @@ export async function goToStep(place: LessonPlace): Promise<void> {
 
 /** Plays the step's event up to the instant at which the step ends, and then reveals the answer. */
 export async function playStepEvent(place: LessonPlace): Promise<void> {
+  const wasPresented = isInPresentation();
   const located = await loadStep(place);
   const range = located && (await stepTimeRange(located, place));
-  if (!range || isMistake(range)) return;
+  if (!range || isMistake(range) || (wasPresented && !isInPresentation())) return;
   const isAgain = stepStateAt(place).phase === 'answered';
   playRange(withStoredStep(place), range, () => void finishPlayedStep(place, located, range), {
     isAgain,
@@ -125,6 +124,7 @@ async function finishPlayedStep(
     rightFacts.length > 0
       ? await controls.query(front, { kind: 'facts', facts: rightFacts.map(({ fact }) => fact) })
       : null;
+  if (stepStateAt(place).phase === 'asked') return; // the step has begun again meanwhile
   if (rests.end > end.from && isCurrentStep(place)) pauseAt(rests.end);
   updateStepState(place, {
     phase: 'answered',
@@ -187,9 +187,9 @@ export function jumpToRangeEnd(place: LessonPlace): void {
   if (activeRange.end) controls.replaceTimeline({ ...activeRange.end, lesson: place });
 }
 
-/** Records a step as done in the student's progress. Custom lessons have no progress. */
+/** Records a step as done in the student's progress. Custom lessons and presentations have none. */
 export const markStepDone = ({ id, step }: LessonPlace): void => {
-  if (!isLessonLink(id)) saveStepsDone(id, step);
+  if (!isLessonLink(id) && !isInPresentation()) saveStepsDone(id, step);
 };
 
 /** Reveals the answer of a question that has no event to play. */
@@ -204,15 +204,13 @@ export async function showSolution(place: LessonPlace): Promise<void> {
   await goToStep(place);
 }
 
+/** Plays a task's solution. The task is not done until the student has solved it. */
 export async function playSolution(place: LessonPlace): Promise<void> {
   const located = await loadStep(place);
   const range = located && (await solutionTimeRange(located, place));
   if (!range || isMistake(range)) return;
   updateStepState(place, { phase: 'playing' });
-  playRange(place, range, () => {
-    updateStepState(place, { phase: 'answered', isReached: true });
-    markStepDone(place);
-  });
+  playRange(place, range, () => updateStepState(place, { phase: 'answered', isReached: true }));
 }
 
 /** Switches to free play at the current instant. The rest of the step's event does not happen. */

@@ -1,15 +1,14 @@
 // Opens the lesson that a URL names, or that a text contains.
 // Boundary: a refusal is returned as a value, and changes nothing on the page.
+import { NUMBERED } from '../../../lessons/class/handedIn';
 import { nearestStep } from '../../../lessons/places';
 import { wrongLine } from '../../../runs/share/refusal';
 import { printLessonLink } from '../../../runs/share/codec';
-import { isLessonLink } from '../../../runs/share/query';
+import { TOUR, isLessonLink } from '../../../runs/share/query';
 import type { Query } from '../../../runs/share/query';
 import { isRefusal, limits } from '../../../runs/share/refusal';
 import type { ShareRefusal } from '../../../runs/share/refusal';
 import { isMistake } from '../../../runs/transcript';
-import { languageFor } from '../../../i18n';
-import { useStore } from '../../store';
 import type { LessonPlace, Opening } from '../../store';
 import {
   findLesson,
@@ -23,20 +22,29 @@ import type { Lesson } from '../../../lessons/lesson';
 import { openingForStep, firstStepPlace, goToStep, lessonPlaybackError } from './navigation';
 import { stepTimeRange } from './timeRanges';
 import { updateStepState } from './stepState';
+import { rememberNumber, rememberedNumber } from './studentWork';
+
+/**
+ * Returns the student number for a lesson's URL, and remembers one that it names. A link that asks for the
+ * number asks each time, since the next student may have the device. The tour needs none.
+ */
+function numberForUrl(id: string, { seed, present }: Query): number | null {
+  if (id === TOUR) return seed;
+  if (seed !== null && !present) rememberNumber(seed);
+  return seed ?? (new URLSearchParams(location.search).has(NUMBERED) ? null : rememberedNumber());
+}
 
 /**
  * Returns the lesson and step that a URL names. A step that the lesson never had counts as the first. Null if
  * the lesson is unknown.
  */
-async function placeFromUrl(
-  { lesson: name, step, seed, moves }: Query,
-  link: string,
-): Promise<LessonPlace | ShareRefusal | null> {
+async function placeFromUrl(query: Query, link: string): Promise<LessonPlace | ShareRefusal | null> {
+  const { lesson: name, step, moves } = query;
   const id = isLessonLink(link) ? link : (name ?? '');
-  const lesson = await findLesson(id, languageFor(useStore.getState().settings.lang, navigator.languages));
+  const lesson = await findLesson(id);
   if (!lesson || isRefusal(lesson)) return lesson;
   const found = step === null ? null : nearestStep(lessonVersions(id, lesson), step);
-  const place = { ...firstStepPlace(id, seed), step: found ?? 1 };
+  const place = { ...firstStepPlace(id, numberForUrl(id, query)), step: found ?? 1 };
   if (moves) updateStepState(place, { challengeMoves: moves });
   return place;
 }
@@ -84,6 +92,6 @@ export async function open(text: string): Promise<ShareRefusal | null> {
   const link = await printLessonLink(text);
   if (link === null) return { why: 'tooLarge', limit: limits.bytes };
   cacheCustomLesson(link, lesson);
-  await goToStep(firstStepPlace(link, null));
+  await goToStep(firstStepPlace(link, rememberedNumber()));
   return null;
 }

@@ -1,6 +1,7 @@
 // The store of what the student has done in each step during this visit: the chosen answer, the phase, hints
 // and puzzle moves. Chosen answers survive a reload of the tab.
-// Boundary: what is handed in outlives the visit, and is passed on to studentWork.ts.
+// Boundary: what is handed in outlives the visit, and is passed on to studentWork.ts. During a presentation
+// nothing is stored, and the student's states return after it.
 import { createStore, useStore } from 'zustand';
 import { versionsOf } from '../../../lessons/versions';
 import { findAnswer, findStep, storedAnswer, storedStep } from '../../../lessons/places';
@@ -148,9 +149,29 @@ function savePredictions(visited: ReadonlyMap<string, VisitedStep>): void {
 
 const visitedSteps = createStore<ReadonlyMap<string, VisitedStep>>(() => loadPredictions());
 
+/** The student's states while a presentation works on a copy of them, or null outside a presentation. */
+let statesBeforePresentation: ReadonlyMap<string, VisitedStep> | null = null;
+
+export const isInPresentation = (): boolean => statesBeforePresentation !== null;
+
+export function beginPresentation(): void {
+  statesBeforePresentation ??= visitedSteps.getState();
+}
+
+/** Discards the presentation's states, and restores the student's. */
+export function endPresentation(): void {
+  if (statesBeforePresentation) visitedSteps.setState(statesBeforePresentation, true);
+  statesBeforePresentation = null;
+}
+
+/** Returns the student's own state of a step, also during a presentation. */
+export const studentStateAt = (place: LessonPlace): StepState =>
+  (statesBeforePresentation ?? visitedSteps.getState()).get(keyOf(place))?.state ?? initialStepState;
+
 studentWorkStore.subscribe((now, before) => {
   if (now.by === before.by) return;
   visitedSteps.setState(new Map(), true); // a new student has begun, here or in another tab
+  statesBeforePresentation &&= visitedSteps.getState();
   savePredictions(visitedSteps.getState());
 });
 
@@ -160,14 +181,15 @@ export const useStepState = (place: LessonPlace): StepState =>
   useStore(visitedSteps).get(keyOf(place))?.state ?? initialStepState;
 
 /**
- * Merges a change into a step's state. It also records the first answer, and a look at the solution, for
- * handing in.
+ * Merges a change into a step's state. Outside a presentation it also records the first answer, and a look at
+ * the solution, for handing in.
  */
 export function updateStepState(place: LessonPlace, change: Partial<StepState>): void {
   const state = { ...stepStateAt(place), ...change };
+  visitedSteps.setState(new Map(visitedSteps.getState()).set(keyOf(place), { place, state }), true);
+  if (isInPresentation()) return;
   if (change.phase !== undefined && change.phase !== 'asked') recordFirstAnswer(place, state.chosen);
   if (change.isSolutionShown) recordSolutionSeen(place);
-  visitedSteps.setState(new Map(visitedSteps.getState()).set(keyOf(place), { place, state }), true);
   if (change.chosen !== undefined) savePredictions(visitedSteps.getState());
 }
 
@@ -179,6 +201,7 @@ const isSolved = ({ isReached, isGoalUnmet }: StepState): boolean => isReached &
  */
 export function onTaskSolved(listener: (place: LessonPlace) => void): void {
   visitedSteps.subscribe((now, before) => {
+    if (isInPresentation()) return;
     for (const [key, { place, state }] of now)
       if (state.phase === 'asked' && isSolved(state) && !isSolved(before.get(key)?.state ?? initialStepState))
         listener(place);

@@ -52,6 +52,19 @@ test('a result that was watched without an answer leaves the question unanswered
   expect(tab.first()).toBeNull();
 });
 
+test('a presentation stores nothing, and gives the student’s choices back', async () => {
+  const local = storageOf();
+  const session = storageOf();
+  const tab = await openTab(local, session);
+  tab.updateStepState(place, { chosen: 0 });
+  const before = [local.getItem('hashslot.work'), session.getItem('hashslot.predictions')];
+  tab.beginPresentation();
+  tab.updateStepState(place, { chosen: 1, phase: 'answered', isSolutionShown: true });
+  tab.endPresentation();
+  expect([local.getItem('hashslot.work'), session.getItem('hashslot.predictions')]).toEqual(before);
+  expect(tab.stepStateAt(place)).toMatchObject({ chosen: 0, phase: 'asked', isSolutionShown: false });
+});
+
 test('the predictions of an earlier release count', async () => {
   const tab = await openTab(storageOf(), storageOf({ 'hashslot.predictions': `{"${place.id} 1 17":1}` }));
   expect(tab.first()).toBe(1);

@@ -165,6 +165,14 @@ export const recordSolvedRun = (place: LessonPlace, solved: SolvedRun): void =>
 /** Assigns this browser's work to a student number, when the student says that it is theirs. */
 export const claimWork = (number: number | null): void => save({ ...latestWork(), number });
 
+/** Remembers a student number, unless the browser has work already, which may be another student's. */
+export function rememberNumber(number: number): void {
+  if (Object.keys(latestWork().steps).length === 0) claimWork(number);
+}
+
+/** Returns the student number with which a lesson opens if its link has none. */
+export const rememberedNumber = (): number | null => latestWork().number;
+
 /** Erases the work for a new student with this `number`, and remembers which lessons had some. */
 export function eraseWork(number: number | null): void {
   const { steps, erased } = latestWork();

@@ -90,7 +90,7 @@ function HandInForm({ lesson, place }: { readonly lesson: Lesson; readonly place
   const { close } = useDialogs();
   const { phase } = useStepState(place);
   const storedWork = useZustand(studentWorkStore);
-  const [typed, setTyped] = useState('');
+  const [typed, setTyped] = useState<number | null>(null);
   const conflictingNumber = useConflictingNumber(place);
   const captureRun = useCallback(async () => {
     await controls.whenRunLoaded();
@@ -118,7 +118,7 @@ function HandInForm({ lesson, place }: { readonly lesson: Lesson; readonly place
               address={handedInAddress(location.href, submission.task, link)}
               place={place}
               isBlank={hasNoWork(submission)}
-              isStale={typed.trim() !== '' && typed !== String(place.seed)}
+              isStale={typed !== null && typed !== place.seed}
             />
           ) : (
             <p className="refused">{texts.tooLong}</p>
