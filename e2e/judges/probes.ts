@@ -1,7 +1,7 @@
 // The judge of service. Each client of a random run also writes and reads a new key in every range of slots, ten times a second.
 // The gaps between their acknowledgements must agree with the engine's outages. Boundary: uses nothing of engine/availability.
 import { keySlot } from '../../src/engine';
-import type { Note } from '../../src/engine';
+import type { Instant, Note } from '../../src/engine';
 import { nodesOf } from '../../src/engine/checkers/world';
 import type { NoteNumber } from '../../src/engine/kernel/process';
 import type { RunState } from '../../src/engine/kernel/state';
@@ -9,6 +9,7 @@ import { holdInput } from '../../src/engine/kernel/turns';
 import type { Finding } from './checkClaims';
 import { actionOf, randomRun, transcriptOf } from './randomRun';
 import type { RandomRun } from './randomRun';
+import type { Fork } from './screens';
 
 const PERIOD = 100_000;
 /** A longer time without an acknowledgement is a gap: one period, and one retry or retransmission. */
@@ -40,13 +41,20 @@ function slotsIn(state: RunState): ReadonlySet<number> {
   return new Set([0, ...slots]);
 }
 
+/** One slot of each owner in any node's table. A cluster that has just been made may have thousands of ranges. */
+function oneSlotOfEachOwner(state: RunState): ReadonlySet<number> {
+  const slots = nodesOf(state).flatMap(({ cluster: { ownership } }) => [
+    ...new Map(ownership.firsts.map((first, index) => [ownership.owners[index], first])).values(),
+  ]);
+  return new Set([0, ...slots]);
+}
+
 /** Probes are told apart by the cause that they carry. These numbers are above those of all notes. */
 const FIRST_PROBE = 1e9;
 
 /** Puts commands directly into the clients' input, because an action would make the engine check service. Returns their streams. */
-function send(state: RunState, command: 'SET' | 'GET', sent: string[]): string[] {
+function send(state: RunState, command: 'SET' | 'GET', sent: string[], slots = slotsIn(state)): string[] {
   const first = sent.length;
-  const slots = slotsIn(state);
   state.processes.forEach(({ kind, name }, index) => {
     if (kind !== 'client' && (kind !== 'workload' || command === 'GET')) return;
     for (const slot of slots) {
@@ -113,6 +121,28 @@ export function probe(seed: number): {
     };
   };
   return { run, writes: writes.map(tickOf), reads: reads.map(tickOf) };
+}
+
+/** Lets a new client probe a run for so long, and returns the longest time (µs) for which its writes to some slot fail. */
+export function longestWriteOutage({ simulation, notes }: Fork, span: number): number {
+  simulation.act(actionOf('client c9 PING'));
+  const sent: string[] = [];
+  const rounds: { readonly at: number; readonly streams: readonly string[] }[] = [];
+  for (const end = simulation.now + span; simulation.now < end;) {
+    const streams = send(simulation.state, 'SET', sent, oneSlotOfEachOwner(simulation.state)).filter(
+      (stream) => stream.startsWith('c9 '),
+    );
+    rounds.push({ at: simulation.now, streams });
+    simulation.runUntil((simulation.now + PERIOD) as Instant);
+  }
+  const answers = answersIn(notes, sent);
+  let [length, longest] = [0, 0];
+  for (const { at, streams } of rounds) {
+    const isServed = streams.every((one) => answers.get(one)?.some((time) => Math.abs(time - at) <= GAP / 2));
+    length = isServed ? 0 : length + PERIOD;
+    longest = Math.max(longest, length);
+  }
+  return longest;
 }
 
 /** The first tick of each disagreement that is longer than the tolerance. */

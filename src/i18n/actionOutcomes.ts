@@ -38,7 +38,7 @@ export interface SlotTransfer {
 }
 
 /** Why redis-cli --cluster has refused to do its work. `notEmpty` and `unreachable` are about one node. */
-export type JobRefusal = 'notEmpty' | 'unreachable' | 'tooFewNodes' | 'unhealthy';
+export type JobRefusal = 'notEmpty' | 'unreachable' | 'tooFewNodes' | 'unhealthy' | 'needsReplicas';
 
 export interface ActionOutcomeTexts {
   /** The line below the headline of an action about which there is no more to say. */

@@ -7,6 +7,7 @@ export interface GestureRefusal {
     | 'stopped' // `node` is dead or frozen
     | 'openSlot' // at `node`
     | 'migrating' // `node` takes part in an atomic migration
+    | 'needsReplicas' // `node` has fewer than min-replicas-to-write
     | 'unsettled' // any other trouble in the cluster
     | 'noTarget'
     | 'notEmpty' // slots are dropped elsewhere than on a master without any

@@ -123,6 +123,10 @@ export interface OfferTexts {
   readonly costly: (name: string) => string;
   /** Like `costly`, for a warning that holds in only one of two compared worlds, A or B. */
   readonly costlyIn: (name: string, world: string) => string;
+  /** The name of an offer, with the warning that it may stop writes, and perhaps lose data too. */
+  readonly stopping: (name: string, mayLoseData: boolean) => string;
+  /** The name of an offer that restarts the servers, with the warning of that outage. */
+  readonly interrupting: (name: string) => string;
   readonly groups: Readonly<Record<OfferGroup, string>>;
   /** The accessible name of a node's menu. */
   readonly menu: (node: string) => string;

@@ -11,7 +11,8 @@ test('my key is in the cluster that the server has become, also after a reload; 
   await openPage(page, '?scenario=grow');
   await page.getByPlaceholder('Try a key').fill('SET name Ada');
   await page.keyboard.press('Enter');
-  for (const step of ['Add a replica of n1', 'Add three sentinels', 'Make it a cluster']) await press(step);
+  for (const step of ['Add a replica of n1', 'Add three sentinels', 'Make it a cluster (short outage)'])
+    await press(step);
   await expect(headline).toHaveText('The same keys, on three masters', { timeout: 60_000 });
   await expect(nodes).toHaveCount(6);
   await expect(page.locator('#panel')).toContainText('Your key "name" moved to n3');

@@ -6,6 +6,7 @@ import { migratesAtomically, traitsOf, versions } from '../versions';
 import type { Version } from '../versions';
 import { meeting } from './create';
 import { connect, loadCluster, textOf } from './load';
+import { attachReplicas, loadReplicas, objectionToReplicas } from './newReplicas';
 import { coveredSlots, isMaster, nameOf, nodeById, slotCount } from './nodes';
 import type { FoundNode } from './nodes';
 import { ask, expectReply, run, say, sleep } from './program';
@@ -20,19 +21,24 @@ export function* planScaleOut({
   at,
   entry,
   options,
+  replicas: addresses = [],
 }: Programs['planScaleOut']['input']): Program<ScaleOutPlan | null> {
   const found = yield* loadCluster(entry, options);
   if (found === null || !(yield* connect(at, options))) return null;
   const newcomer = yield* run('loadNode', { at, as: 'first' });
   if (newcomer === null) return null;
   const target = newcomer.node;
+  const replicas = yield* loadReplicas(addresses, options);
+  if (replicas === null) return null;
+  const followers = replicas.map(({ node }) => node);
   // A node in handshake may be listed twice.
   const others = found.nodes.filter(
-    (node) => node.id !== target.id && nodeById(found.nodes, node.id) === node,
+    (node) => !nodeById([target, ...followers], node.id) && nodeById(found.nodes, node.id) === node,
   );
   const sources = others.filter((node) => isMaster(node) && slotCount(node) > 0);
   const shares = planShares(sources, target);
   const objection =
+    objectionToReplicas(replicas, target) ??
     objectionToCluster([target, ...sources]) ??
     (yield* objectionToTarget(newcomer, others)) ??
     (shares.length === 0 ? `${nameOf(at)} already has its share of the slots.` : null);
@@ -41,6 +47,11 @@ export function* planScaleOut({
     return null;
   }
   if (!(yield* introduce(newcomer, others))) return null;
+  for (const replica of replicas) if (!(yield* introduce(replica, [...others, target]))) return null;
+  if (!(yield* attachReplicas(followers, target))) return null;
+  // FUNCTION RESTORE is a write, so it needs the replicas.
+  const isNew = others.some(({ id }) => !nodeById(newcomer.friends, id));
+  if ((isNew || replicas.length > 0) && !(yield* copyFunctions(others[0], target))) return null;
   const own = yield* versionOf(target);
   const moves = [];
   for (const share of shares)
@@ -79,20 +90,20 @@ function* objectionToTarget(
   return size?.type === 'integer' && size.value > 0 ? `${nameOf(node)} has keys, but no slots.` : null;
 }
 
-/**
- * Has the new node meet every other one, since gossip would take seconds. Functions are copied as `add-node`
- * copies them.
- */
+/** Has a new node meet every other one, since gossip would take seconds. */
 function* introduce({ node, friends }: LoadedNode, others: readonly FoundNode[]): Program<boolean> {
-  const [first] = others;
   const unknown = others.filter(({ id }) => !nodeById(friends, id));
-  if (first === undefined || unknown.length === 0) return true;
-  yield* say(`Adding ${nameOf(node)} to the cluster.\n`);
+  if (unknown.length > 0) yield* say(`Adding ${nameOf(node)} to the cluster.\n`);
   for (const other of unknown)
     if ((yield* expectReply(node, 'CLUSTER', 'MEET', ...(yield* meeting(other)))) === null) return false;
-  const functions = yield* ask(first, 'FUNCTION', 'DUMP');
+  return true;
+}
+
+/** Copies the cluster's functions to the new master, as `add-node` does. */
+function* copyFunctions(from: FoundNode | undefined, to: FoundNode): Program<boolean> {
+  const functions = from && (yield* ask(from, 'FUNCTION', 'DUMP'));
   if (functions?.type !== 'bulk') return true;
-  return (yield* expectReply(node, 'FUNCTION', 'RESTORE', textOf(functions), 'REPLACE')) !== null;
+  return (yield* expectReply(to, 'FUNCTION', 'RESTORE', textOf(functions), 'REPLACE')) !== null;
 }
 
 export function* versionOf(node: Address): Program<Version | undefined> {

@@ -62,7 +62,12 @@ export interface Programs {
     result: null;
   };
   planScaleOut: {
-    input: { readonly at: Address; readonly entry: Address; readonly options: Options };
+    input: {
+      readonly at: Address;
+      readonly entry: Address;
+      readonly options: Options;
+      readonly replicas?: readonly Address[];
+    };
     result: ScaleOutPlan | null;
   };
   /** Waits until all nodes know a new master. The result is true, or why it cannot take slots. */

@@ -147,3 +147,16 @@ test('[O16] it changes nothing if it cannot work', () => {
   expect(operate(run, 'scale-out n7', false)).toContain('Could not connect');
   expect(run.said('meetStarted')).toEqual([]);
 });
+
+test.each(['redis-8.8', 'valkey-9.1'])(
+  '[O16] a new master of %s gets the replicas that it needs before its slots',
+  (version) => {
+    const run = cluster({ version, replicas: 2, parameters: { 'min-replicas-to-write': '2' } });
+    for (let added = 0; added < 3; added++) run.act({ type: 'add' });
+    expect(operate(run, 'scale-out n10 n11 n4', false)).toContain('127.0.0.1:7003 is in use');
+    expect(operate(run, 'scale-out n10 n11 n13', false)).toContain('no cluster node n13');
+    expect(operate(run, 'scale-out n10 n11', false)).toContain('NOREPLICAS');
+    operate(run, 'scale-out n10 n11 n12', true);
+    expectEven(run, ['n1', 'n2', 'n3', 'n10']);
+  },
+);

@@ -13,11 +13,16 @@ import { sizeOf } from './shares';
 import { ECHO } from './state';
 
 /**
- * Runs `scale-out NEW EXISTING`, with the options of redis-cli. An address is empty if the run has no such
+ * Runs `scale-out NEW EXISTING [REPLICA ...]`, with the options of redis-cli. An address is empty if the run has no such
  * node.
  */
 export function* scaleOut({ argv, version }: CommandLine): Program<boolean> {
-  const options = parseOptions({ argv: ['add-node', ...argv.slice(1)], version });
+  const end = argv.findIndex((word, at) => at > 2 && word.startsWith('-'));
+  const followers = argv.slice(3, end === -1 ? undefined : end);
+  const options = parseOptions({
+    argv: ['add-node', ...argv.toSpliced(3, followers.length).slice(1)],
+    version,
+  });
   if ('said' in options) return yield* fail(options.said.trimEnd());
   const [named = '', known = ''] = options.args;
   const at = readHost([named]);
@@ -25,7 +30,10 @@ export function* scaleOut({ argv, version }: CommandLine): Program<boolean> {
   if (entry === null) return yield* fail('*** No running master of a cluster has slots to give.');
   if (named === '') return yield* fail('*** There is no empty master. Add a node first.');
   if (at === null) return yield* fail(`*** There is no cluster node ${named}.`);
-  const plan = yield* run('planScaleOut', { at, entry, options });
+  const stranger = followers.find((word) => readHost([word]) === null);
+  if (stranger !== undefined) return yield* fail(`*** There is no cluster node ${stranger}.`);
+  const replicas = followers.flatMap((word) => readHost([word]) ?? []);
+  const plan = yield* run('planScaleOut', { at, entry, options, ...(replicas.length > 0 && { replicas }) });
   if (plan === null) return false;
   yield* say(`Waiting until ${nameOf(at)} can take slots.\n`);
   const ready = yield* run('awaitNewMaster', plan);

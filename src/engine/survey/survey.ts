@@ -64,6 +64,7 @@ import { placementOf } from '../world/zones';
 import type { ElectionView, Range, Segment, ServerView, Survey } from './view';
 import { withoutSlots } from './slotless/withoutSlots';
 import type { ServerAlone } from './slotless/withoutSlots';
+import { writeLimitsOf } from './writeLimits';
 import { memoryLimitViewOf } from './load/memoryLimit';
 import type { MemoryLimitView } from './load/memoryLimit';
 import { inEffect } from '../availability/condition';
@@ -176,6 +177,7 @@ type OwnView = Pick<
   | 'unmeasured'
   | 'linkUp'
   | 'refusesWrites'
+  | keyof ReturnType<typeof writeLimitsOf>
   | keyof MemoryLimitView
   | 'condition'
   | 'busyWith'
@@ -227,6 +229,7 @@ function ownView(run: RunState, seen: SeenServer, master: SeenServer | null, lea
     unmeasured: whyUnmeasured(run, seen, leaders),
     linkUp: replicaLink(server).up,
     refusesWrites: status === 'up' && isMaster && lacksReplicas(server),
+    ...writeLimitsOf(server),
     ...memoryLimitViewOf(server, status === 'up'),
     condition: episode?.condition ?? null,
     busyWith: episode?.command ?? null,

@@ -87,6 +87,10 @@ export interface ServerView extends ProcessView {
   readonly linkUp: boolean;
   /** Whether it is a running master that refuses writes because of min-replicas-to-write. */
   readonly refusesWrites: boolean;
+  /** Its min-replicas-to-write. Absent if that is off. */
+  readonly minReplicas?: number;
+  /** Set if it has a maxmemory, and a policy that may find no key to evict. */
+  readonly refusesWhenFull?: true;
   /** Whether it is over maxmemory. Unlike `condition`, this also holds for a node without slots. */
   readonly outOfMemory?: boolean;
   /** Its maxmemory-policy, only while it is out of memory. */

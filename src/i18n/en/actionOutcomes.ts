@@ -90,6 +90,7 @@ export const actionOutcomes: ActionOutcomeTexts = {
       notEmpty: (tool, node) => `${tool} has failed: ${node} is not empty`,
       unreachable: (tool, node) => `${tool} has failed: ${node} cannot be reached`,
       tooFewNodes: (tool) => `${tool} has failed: it needs at least three ${roleNoun.masters}`,
+      needsReplicas: (tool) => `${tool} has failed: a ${roleNoun.master} has too few replicas to take writes`,
       unhealthy: (tool) => `${tool} has failed: the cluster needs a repair first`,
     },
     stopped: 'You stopped the job',

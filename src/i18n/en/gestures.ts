@@ -22,6 +22,8 @@ export const gestures: GestureTexts = {
     stopped: (node) => `${node} is not running.`,
     openSlot: (node) => `A slot is still open for a move on ${node}. Repair that first.`,
     migrating: (node) => `${node} is busy with an atomic migration. Wait for it, or cancel it.`,
+    needsReplicas: (node) =>
+      `${node} refuses writes because of min-replicas-to-write. Add a replica of it first.`,
     unsettled: () => 'Slots can be dragged only while all nodes are well and agree.',
     noTarget: (node) => `Drop ${node} on its new ${roleNoun.master}.`,
     notEmpty: () => `Drop the slots on a ${roleNoun.master} that has none.`,

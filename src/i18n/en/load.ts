@@ -138,7 +138,8 @@ export const loadOffers = {
   faster: ({ who, amount }) => `Scale up: make ${servers(who, amount)} twice as fast`,
   larger: ({ who, amount }) => `Scale up: give ${servers(who, amount)} twice the memory`,
   readReplicas: ({ who, whom }) => (whom ? `Read from a new replica of ${who}` : 'Read from replicas'),
-  scaleOut: () => `Scale out: add a ${roleNoun.master}`,
+  scaleOut: ({ amount }) =>
+    `Scale out: add a ${roleNoun.master}${amount > 0 ? ` with ${count(amount, 'replica', 'replicas')}` : ''}`,
   split: () => `Split it into three ${roleNoun.masters}`,
   moreTraffic: ({ amount }) =>
     amount > 0 ? `Raise the traffic to ${number(amount)} a second` : 'Double the traffic',

@@ -94,8 +94,10 @@ export const offers: OfferTexts = {
     snapshot: () => 'Take a snapshot',
     moveSlots: ({ whom, amount }) =>
       amount > 1 ? `Move ${count(amount, 'slot', 'slots')} to ${whom}` : `Move its slot to ${whom}`,
-    newReplica: ({ who }) => `Add a replica of ${who}`,
-    newMaster: () => `Add a ${roleNoun.master}, with its share of the slots`,
+    newReplica: ({ who, amount }) =>
+      `Add a replica of ${who}${amount > 0 ? ', which it needs to take writes' : ''}`,
+    newMaster: ({ amount }) =>
+      `Add a ${roleNoun.master}, with ${amount > 0 ? `${count(amount, 'replica', 'replicas')} and ` : ''}its share of the slots`,
     newSentinels: () => 'Add three sentinels',
     makeCluster: ({ amount }) => (amount > 0 ? 'Continue making it a cluster' : 'Make it a cluster'),
     scaleIn: ({ who, amount }) =>
@@ -111,6 +113,8 @@ export const offers: OfferTexts = {
   },
   costly: (name) => `${name} (may lose data)`,
   costlyIn: (name, world) => `${name} (may lose data in ${world})`,
+  stopping: (name, mayLoseData) => `${name} (may ${mayLoseData ? 'lose data and ' : ''}stop writes)`,
+  interrupting: (name) => `${name} (short outage)`,
   groups: {
     process: 'Its process and links',
     get role() {

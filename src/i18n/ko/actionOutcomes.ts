@@ -90,6 +90,7 @@ export const actionOutcomes: ActionOutcomeTexts = {
       notEmpty: (tool, node) => `${node} 노드가 비어 있지 않아 ${tool} 작업이 실패했습니다`,
       unreachable: (tool, node) => `${node}에 연결할 수 없어 ${tool} 작업이 실패했습니다`,
       tooFewNodes: (tool) => `${roleNoun.master}가 3대 미만이라 ${tool} 작업이 실패했습니다`,
+      needsReplicas: (tool) => `쓰기에 필요한 레플리카가 부족해 ${tool} 작업이 실패했습니다`,
       unhealthy: (tool) => `클러스터에 문제가 남아 있어 ${tool} 작업이 실패했습니다`,
     },
     stopped: '작업을 중단했습니다',

@@ -22,6 +22,8 @@ export const gestures: GestureTexts = {
     stopped: (node) => `${josa(node, '이/가')} 실행 중이 아닙니다.`,
     openSlot: (node) => `${node}에 이동이 끝나지 않은 슬롯이 있습니다. 먼저 복구하세요.`,
     migrating: (node) => `${node}에서 원자적 마이그레이션이 진행 중입니다. 기다리거나 취소하세요.`,
+    needsReplicas: (node) =>
+      `${josa(node, '은/는')} min-replicas-to-write 때문에 쓰기를 거부합니다. 먼저 레플리카를 추가하세요.`,
     unsettled: () => '모든 노드가 정상이고 슬롯 정보가 일치할 때만 경계를 옮길 수 있습니다.',
     noTarget: (node) => `${josa(node, '을/를')} 새 ${roleNoun.master} 위에 놓으세요.`,
     notEmpty: () => `슬롯이 없는 ${roleNoun.master} 위에 놓으세요.`,

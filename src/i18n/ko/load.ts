@@ -145,7 +145,8 @@ export const loadOffers = {
   faster: ({ who, amount }) => `스케일 업: ${servers(who, amount)} 속도 2배`,
   larger: ({ who, amount }) => `스케일 업: ${servers(who, amount)} 메모리 2배`,
   readReplicas: ({ who, whom }) => (whom ? `${who}에 레플리카를 추가해 읽기 분산` : '레플리카로 읽기 분산'),
-  scaleOut: () => `스케일 아웃: ${roleNoun.master} 추가`,
+  scaleOut: ({ amount }) =>
+    `스케일 아웃: ${roleNoun.master}${amount > 0 ? `와 레플리카 ${amount}대` : ''} 추가`,
   split: () => `${roleNoun.master} 3대로 나누기`,
   moreTraffic: ({ amount }) =>
     amount > 0 ? `트래픽을 초당 ${number(amount)}개로 늘리기` : '트래픽 2배로 늘리기',

@@ -88,8 +88,9 @@ export const offers: OfferTexts = {
     snapshot: () => '스냅샷 저장',
     moveSlots: ({ whom, amount }) =>
       `${amount > 1 ? `슬롯 ${amount}개를` : '이 슬롯을'} ${josa(whom, '으로/로')} 이동`,
-    newReplica: ({ who }) => `${who}의 레플리카 추가`,
-    newMaster: () => `${roleNoun.master}를 추가하고 슬롯 나누기`,
+    newReplica: ({ who, amount }) => `${amount > 0 ? '쓰기에 필요한 ' : ''}${who}의 레플리카 추가`,
+    newMaster: ({ amount }) =>
+      `${roleNoun.master}${amount > 0 ? `와 레플리카 ${amount}대` : ''}를 추가하고 슬롯 나누기`,
     newSentinels: () => '센티널 3대 추가',
     makeCluster: ({ amount }) => (amount > 0 ? '클러스터 전환 계속' : '클러스터로 전환'),
     scaleIn: ({ who, amount }) => `스케일 인: ${who}${amount > 0 ? ' 및 레플리카' : ''} 제거`,
@@ -104,6 +105,8 @@ export const offers: OfferTexts = {
   },
   costly: (name) => `${name}(데이터 유실 가능)`,
   costlyIn: (name, world) => `${name}(${world}에서 데이터 유실 가능)`,
+  stopping: (name, mayLoseData) => `${name}(${mayLoseData ? '데이터 유실, ' : ''}쓰기 중단 가능)`,
+  interrupting: (name) => `${name}(잠시 서비스 중단)`,
   groups: {
     process: '프로세스와 링크',
     get role() {

@@ -9,7 +9,7 @@ import { keySlot } from '../../engine/server/keyspace/slot';
 import { hasSlots } from '../state/servers';
 import { canReshard } from '../offers/clusterOffers';
 import { reshardActionFor, slotMoveRefusal } from '../offers/gestures';
-import { loadRemedyOffers, findOrAddServer } from '../offers/loadOffers';
+import { loadRemedyOffers, newMasterOffer } from '../offers/loadOffers';
 import { healLinkOffer } from '../offers/networkOffers';
 import { rankOffers } from '../offers/ranking';
 import {
@@ -17,7 +17,6 @@ import {
   micros,
   acceptsCommands,
   createOffer,
-  operatorAction,
   replicasOf,
   commandActionFor,
   serverNamed,
@@ -229,7 +228,6 @@ function newServerOffers(context: MenuContext): Offer[] {
     (isCluster && (context.blockers.length > 0 || !canReshard(context)))
   )
     return [];
-  const { name, start } = findOrAddServer(context);
   const countOf = (node: ServerView): number => replicasOf(node, context).filter(isUp).length;
   return [
     ...mastersIn(context)
@@ -237,9 +235,7 @@ function newServerOffers(context: MenuContext): Offer[] {
       .toSorted((a, b) => countOf(a) - countOf(b))
       .slice(0, MAX_ENTRIES_PER_KIND)
       .map((master) => newReplicaOffer(master, context)),
-    ...(isCluster
-      ? [createOffer('newMaster', { whom: name }, ...start, operatorAction('scale-out', name))]
-      : []),
+    ...(isCluster ? [newMasterOffer('newMaster', '', context)] : []),
   ];
 }
 

@@ -1,5 +1,5 @@
 // Repeats the settings that were sent to all servers or sentinels for those that restart or join later. Pure.
-import { ALL_SERVERS, isSentinelName, isZoneName, isForSentinels } from '../../engine/names';
+import { ALL_SERVERS, hasSeat, isSentinelName, isZoneName, isForSentinels } from '../../engine/names';
 import type { Action } from '../../engine/record';
 
 /** Builds the action that sends one command to all servers. */
@@ -42,6 +42,29 @@ export function mayHaveMissedSettings(action: Action, past: readonly Action[]): 
 }
 
 /**
+ * Returns the commands that have changed one of these settings on a single server since it was last sent to
+ * all. Sending it to all again would undo them. A server that has been stopped since has forgotten its own.
+ */
+function overridesOf(names: readonly string[], past: readonly Action[]): Action[] {
+  const sets = (action: Action, name: string): action is Extract<Action, { type: 'command' }> =>
+    action.type === 'command' &&
+    action.argv.slice(0, 2).join(' ').toUpperCase() === 'CONFIG SET' &&
+    action.argv.some((word, at) => at % 2 === 0 && word === name);
+  const kept = names.flatMap((name) => {
+    const since = past.slice(1 + past.findLastIndex((each) => sets(each, name) && each.id === ALL_SERVERS));
+    return since.filter(
+      (each, at) =>
+        sets(each, name) &&
+        hasSeat(each.id) &&
+        !since
+          .slice(at)
+          .some((later) => (later.type === 'kill' || later.type === 'unplug') && later.id === each.id),
+    );
+  });
+  return [...new Set(kept)];
+}
+
+/**
  * Returns the action, followed by the commands that repeat the settings which its process may have missed.
  * `group` is the name by which sentinels know the master.
  */
@@ -54,7 +77,11 @@ export function withBroadcastSettings(action: Action, past: readonly Action[], g
     action,
     ...(sentinels.length > 0 ? [broadcastCommand('SENTINEL', 'SET', group, ...sentinels)] : []),
     ...(servers.length > 0
-      ? [broadcastCommand('CONFIG', 'SET', ...servers), broadcastCommand('CONFIG', 'REWRITE')]
+      ? [
+          broadcastCommand('CONFIG', 'SET', ...servers),
+          broadcastCommand('CONFIG', 'REWRITE'),
+          ...overridesOf([...broadcastSettings(past, false).keys()], past),
+        ]
       : []),
   ];
 }

@@ -40,6 +40,8 @@ export function slotMoveRefusal(names: readonly string[], context: OfferContext)
   if (busy) return refusal('migrating', busy.name);
   const open = findOpenSlot(context);
   if (open) return refusal('openSlot', open.node);
+  const short = context.servers.find((node) => names.includes(node.name) && node.refusesWrites);
+  if (short) return refusal('needsReplicas', short.name);
   return canReshard(context) ? null : refusal('unsettled');
 }
 

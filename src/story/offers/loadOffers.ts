@@ -1,5 +1,6 @@
 // The offers about load: remedies for a server that is overloaded or full, and more traffic or data for a
 // calm world with a connection pool. Pure.
+import type { Action } from '../../engine/record';
 import { MAKE_CLUSTER } from '../../runs/timeline/growth';
 import { hasSlots, isRetired } from '../state/servers';
 import { parseMemorySize, formatMemorySize } from '../state/memorySize';
@@ -82,23 +83,49 @@ export function largerMemoryOffers(nodes: readonly ServerView[], context: OfferC
 }
 
 /**
- * Returns the name of a server for a new role, and the actions that start it. An idle server is reused;
- * otherwise `add` starts one.
+ * Returns the names of `count` servers for new roles, and the actions that start them. Idle servers are
+ * reused first; `add` starts the others.
  */
-export function findOrAddServer({ servers, deployment }: OfferContext): {
-  name: string;
-  start: Offer['actions'];
-} {
-  const idle = servers.findLast(
-    (node) =>
-      isUp(node) &&
-      isMaster(node) &&
-      !hasSlots(node) &&
-      node.keys === 0 &&
-      node.relations.takesCommands &&
-      (deployment === 'cluster' ? knowsNoOtherNode(node) && !node.relations.stillListed : node.spare),
+function findOrAddServers({ servers, deployment }: OfferContext, count: number) {
+  const idle = servers
+    .filter(
+      (node) =>
+        isUp(node) &&
+        isMaster(node) &&
+        !hasSlots(node) &&
+        node.keys === 0 &&
+        node.relations.takesCommands &&
+        (deployment === 'cluster' ? knowsNoOtherNode(node) && !node.relations.stillListed : node.spare),
+    )
+    .slice(-count)
+    .map(({ name }) => name);
+  const added = Array.from({ length: count - idle.length }, (_, at) => `n${servers.length + 1 + at}`);
+  return { names: [...idle, ...added], start: added.map((): Action => ({ type: 'add' })) };
+}
+
+/** Returns the name of one server for a new role, and the actions that start it. */
+export function findOrAddServer(context: OfferContext): { name: string; start: Offer['actions'] } {
+  const { names, start } = findOrAddServers(context, 1);
+  return { name: names[0] ?? '', start };
+}
+
+/**
+ * Returns an offer that adds a master to a cluster. Its `amount` is the number of replicas that the master
+ * gets before its slots, since min-replicas-to-write would make it refuse writes without them.
+ */
+export function newMasterOffer(
+  kind: 'newMaster' | 'scaleOut',
+  who: ServerView | '',
+  context: OfferContext,
+): Offer {
+  const amount = Math.max(0, ...context.servers.map(({ minReplicas = 0 }) => minReplicas));
+  const { names, start } = findOrAddServers(context, 1 + amount);
+  return createOffer(
+    kind,
+    { who, whom: names[0] ?? '', amount },
+    ...start,
+    operatorAction('scale-out', ...names),
   );
-  return idle ? { name: idle.name, start: [] } : { name: `n${servers.length + 1}`, start: [{ type: 'add' }] };
 }
 
 function readReplicaOffers(
@@ -142,8 +169,7 @@ function newShardOffers(
       : [];
   // A server that is full without any keys has none to give away.
   if (!mayAdd || (isFull(who) && who.keys === 0)) return [];
-  const { name, start } = findOrAddServer(context);
-  return [createOffer('scaleOut', { who, whom: name }, ...start, operatorAction('scale-out', name))];
+  return [newMasterOffer('scaleOut', who, context)];
 }
 
 /**

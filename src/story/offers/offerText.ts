@@ -1,12 +1,13 @@
 // The text of an offer's button, which is the same wherever it is shown. It warns of data loss unless the
 // offer is a deliberate fault or is known to be safe. If two worlds are compared, that must hold in both.
-// Pure.
+// It also warns of an outage. Pure.
 import type { OfferTexts } from '../../i18n/offers';
 import { findCounterpartOffer } from './counterpart';
 import { isNoOpInOtherWorld } from './noOp';
 import { offerKinds } from './kinds';
 import { serverNamed } from './offer';
 import type { ComparedWorld, Offer, OfferContext } from './offer';
+import { mayStopWrites, restartsAsCluster } from './outages';
 import { precautionOffers } from './rescues';
 import { isOfferSafe } from './safety';
 
@@ -48,16 +49,30 @@ function warnsInOther(
   return !(isOwnFault && isDeliberateFault(same, other)) && !isOfferSafe(same, other);
 }
 
+/** Whether the offer may stop writes in its own world, or in one that is compared with it. */
+function mayStopWritesInEither(offer: Offer, context: OfferContext): boolean {
+  const { compared } = context;
+  return (
+    mayStopWrites(offer, context) ||
+    (compared !== undefined &&
+      mayStopWrites(findCounterpartOffer(offer, compared) ?? offer, compared.context))
+  );
+}
+
 /**
  * Returns the label of an offer's button. It warns of data loss unless the offer is known to be safe or is a
- * deliberate fault, and names the world if only one of two compared worlds is at risk.
+ * deliberate fault, and names the world if only one of two compared worlds is at risk. It also warns if the
+ * offer interrupts the service, or may stop writes.
  */
 export function offerText(offer: Offer, context: OfferContext, texts: OfferTexts): string {
-  const name = texts.names[offer.kind](offer);
+  const plain = texts.names[offer.kind](offer);
+  const name = restartsAsCluster(offer, context) ? texts.interrupting(plain) : plain;
   const { compared } = context;
   const isOwnFault = isDeliberateFault(offer, context);
   const warns = !isOwnFault && !isOfferSafe(offer, context);
+  const stops = mayStopWritesInEither(offer, context);
   if (compared && warns !== warnsInOther(offer, isOwnFault, context, compared))
-    return texts.costlyIn(name, warns ? compared.own : compared.other);
+    return texts.costlyIn(stops ? texts.stopping(name, false) : name, warns ? compared.own : compared.other);
+  if (stops) return texts.stopping(name, warns);
   return warns ? texts.costly(name) : name;
 }

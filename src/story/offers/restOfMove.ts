@@ -5,11 +5,12 @@ import { SLOTS } from '../../engine/server/keyspace/slot';
 import { SCALE_IN } from '../../runs/timeline/growth';
 import type { SlotMove } from './boundaries';
 import { hasSlots } from '../state/servers';
-import { isUp } from '../state/run';
+import { isUp, namesOf } from '../state/run';
 import type { Range, ServerView } from '../state/run';
 import { slotMoveRefusal } from './gestures';
 import { isMaster, operatorAction, serverNamed } from './offer';
 import type { OfferContext } from './offer';
+import { memberMastersIn } from './outages';
 import { MOVE_SLOTS, SCALE_OUT, isAtomicMove } from './shellLines';
 
 type ReshardState = AnswerTo<{ readonly kind: 'reshard' }>;
@@ -72,7 +73,9 @@ export function restOfRebalance(status: ReshardState, context: OfferContext): Ac
       ? operatorAction(...status.argv)
       : null;
   const [subcommand, , ...options] = status.argv.slice(2);
-  if (subcommand !== 'rebalance' || !isResumableMove(status) || slotMoveRefusal([], context)) return null;
+  const masters = namesOf(memberMastersIn(context));
+  if (subcommand !== 'rebalance' || !isResumableMove(status) || slotMoveRefusal(masters, context))
+    return null;
   // Its weights may name a master that has been replaced.
   if (status.down && options.includes('--cluster-weight')) return null;
   const entry = context.servers.find((node) => isUp(node) && hasSlots(node));

@@ -19,6 +19,8 @@ import {
   serverNamed,
 } from './offer';
 import type { Offer, OfferContext } from './offer';
+import { newReplicaOffer } from './growth';
+import { mayStopWrites, memberMastersIn } from './outages';
 import { followOffers, sentinelMasterName } from './slotlessOffers';
 
 /** The size of the smallest cluster that redis-cli creates. The page suggests no smaller one. */
@@ -109,6 +111,17 @@ function forLeastReplicatedMaster(offers: readonly Offer[], { servers }: OfferCo
   return offers.toSorted((a, b) => (counts.get(a.whom) ?? 0) - (counts.get(b.whom) ?? 0)).slice(0, 1);
 }
 
+/**
+ * Offers a replica for a master without slots that has fewer than min-replicas-to-write. Not in the lab, where
+ * a new server's name is not known in advance.
+ */
+const neededReplicaOffers = (context: OfferContext): readonly Offer[] =>
+  memberMastersIn(context)
+    .filter((node) => !context.config?.lab && !hasSlots(node))
+    .filter((node) => replicasOf(node, context).filter(isUp).length < (node.minReplicas ?? 0))
+    .slice(0, 1)
+    .map((node) => ({ ...newReplicaOffer(node, context), amount: 1 }));
+
 function clusterScalingSteps(node: ServerView, context: OfferContext): readonly Offer[] {
   const { isAdded = false, gaveSlots = false, hasLeft = false } = node.scaling ?? {};
   const isDrained = gaveSlots && !hasSlots(node);
@@ -129,7 +142,7 @@ function clusterScalingSteps(node: ServerView, context: OfferContext): readonly 
   if (isDrained || isReplica(node)) return ofKind('remove');
   // The choice waits until all nodes know it, since only then can it take slots.
   return fillOffers(node, context).flatMap((fill) => [
-    fill,
+    ...(mayStopWrites(fill, context) ? neededReplicaOffers(context) : [fill]),
     ...forLeastReplicatedMaster(ofKind('follow'), context),
   ]);
 }
@@ -141,9 +154,14 @@ function slotlessScalingSteps(node: ServerView, context: OfferContext): readonly
   return followOffers(node, context).filter(({ whom }) => whom === master.name);
 }
 
-/** Returns the offers for the next step of a joining or leaving server, the most common choice first. */
+/**
+ * Returns the offers for the next step of a joining or leaving server, the most common choice first. None of
+ * them stops writes.
+ */
 export const scalingStepsOf = (node: ServerView, context: OfferContext): readonly Offer[] =>
-  (context.deployment === 'cluster' ? clusterScalingSteps : slotlessScalingSteps)(node, context);
+  (context.deployment === 'cluster' ? clusterScalingSteps : slotlessScalingSteps)(node, context).filter(
+    (step) => !mayStopWrites(step, context),
+  );
 
 /**
  * Whether the server is halfway through joining or leaving. Its next step may have to wait for redis-cli or

@@ -49,6 +49,7 @@ const refusals: readonly (readonly [JobRefusal, RegExp])[] = [
   ['notEmpty', /Node (\S+) is not empty/],
   ['unreachable', /Could not connect to \w+ at (\S+):/],
   ['tooFewNodes', /At least \d+ nodes are required/],
+  ['needsReplicas', /NOREPLICAS/],
   ['unhealthy', /Please fix your cluster problems/],
 ];
 
@@ -97,7 +98,9 @@ function failureOf(words: readonly string[], end: JobEnd, facts: RunFacts): JobR
   const line = end.context?.lastLine ?? '';
   const [why = null, pattern] = refusals.find(([, each]) => each.test(line)) ?? [];
   const address = pattern?.exec(line)?.[1] ?? '';
-  const error = /^(?:\*\*\*|\[ERR\]|Could not)/.test(line) ? line : (MOVE_ERROR.exec(line)?.[1] ?? '');
+  const error = /^(?:\*\*\*|\[ERR\]|Could not|>>> Failed|[A-Z]{3,} )/.test(line)
+    ? line
+    : (MOVE_ERROR.exec(line)?.[1] ?? '');
   return {
     result: 'failed',
     tool: toolOf(words),

@@ -162,6 +162,10 @@ test.each([
     `${cluster}; add; operator add-node n7 n1; run for=3s; operator rebalance n1`,
     'such as n7, unless you add --cluster-use-empty',
   ],
+  [
+    'cluster min-replicas-to-write=1; run for=2s; add; operator scale-out n7',
+    'scale-out has failed: a master has too few replicas to take writes / NOREPLICAS',
+  ],
   [`${cluster}; operator create n1 n2 n3`, '--cluster create has failed: n1 is not empty / [ERR]'],
   [`${cluster}; terminal t1 redis-cli --cluster rebalance 127.0.0.1:7000`, 'The rebalance moved no slots /'],
   [`${cluster}; operator fix n1`, '--cluster fix has finished /'],

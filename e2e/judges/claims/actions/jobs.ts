@@ -24,6 +24,7 @@ const printedRefusals = {
   notEmpty: 'is not empty',
   unreachable: 'Could not connect',
   tooFewNodes: 'requires at least 3',
+  needsReplicas: 'NOREPLICAS',
   unhealthy: 'fix your cluster',
 };
 

@@ -61,6 +61,8 @@ const refusals: Readonly<
   circle: (node, other, { masterOf }) => masterOf(other) === node,
   cut: (node, other, { isApart }) => isApart(node, other),
   outside: (node, _, { cluster }) => cluster(node).table.members.ids.length === 1,
+  needsReplicas: (node, _, { server }) =>
+    server(node).goodReplicas < server(node).parameters['min-replicas-to-write'],
   // These four say only what the page does.
   unsettled: () => true,
   unready: () => true,

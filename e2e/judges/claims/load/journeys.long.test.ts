@@ -156,7 +156,10 @@ test('there is no larger machine after two doublings', () => {
     page.press(step);
   }
   page.wait(4);
-  expect(page.suggested()).toEqual(['Split it into three masters', 'Read from a new replica of n1']);
+  expect(page.suggested()).toEqual([
+    'Split it into three masters (short outage)',
+    'Read from a new replica of n1',
+  ]);
 });
 
 test.each([295])('at %i a second, three masters at their limit change the headline seldom', (rate) => {
@@ -182,7 +185,7 @@ test('beside a world like it, a remedy does not warn of lost data', () => {
   const context = { ...own, compared: { own: 'A', other: 'B', context: own } };
   expect(rankOffers(context, 'too-busy').map((offer) => offerText(offer, context, en.offers))).toEqual([
     'Scale up: make n1 twice as fast',
-    'Split it into three masters',
+    'Split it into three masters (short outage)',
     'Read from a new replica of n1',
   ]);
 });

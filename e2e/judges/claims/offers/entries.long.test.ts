@@ -27,7 +27,12 @@ test.each<[what: string, lines: string, name: string, entry: string]>([
     'n1',
     warned('Bring n1 back with an empty disk'),
   ],
-  ['a planned failover', replicas, 'n2', 'Make n2 the master'],
+  [
+    'a planned failover, which the clients do not follow',
+    replicas,
+    'n2',
+    'Make n2 the master (may stop writes)',
+  ],
   ['a manual failover in a cluster', cluster, 'n4', 'Make n4 the master'],
   [
     'the same after a long cut, while closed connections still wait to say so',
@@ -51,9 +56,11 @@ test.each<[what: string, lines: string, warnings: string[]]>([
     'a promotion by hand',
     `${replicas}; kill n1; run for=1s; node n2 REPLICAOF NO ONE; repoint n2; run for=1s`,
     // n3 still follows n1, and would drop its data for a copy that it cannot read.
-    ['Bring n1 back as Redis 8.8', 'Bring n1 back as Valkey 9.1', 'Make n2 a replica of n3'].map((text) =>
-      warned(text),
-    ),
+    [
+      warned('Bring n1 back as Redis 8.8'),
+      warned('Bring n1 back as Valkey 9.1'),
+      'Make n2 a replica of n3 (may lose data and stop writes)',
+    ],
   ],
   ['a failover by sentinels', `${watched}; kill n1; run for=15s`, []],
   ['a failover in a cluster', `${cluster}; kill n1; run for=8s`, []],
@@ -65,7 +72,7 @@ test.each<[what: string, lines: string, warnings: string[]]>([
   const texts = allOffers(context)
     .filter(({ kind }) => !forced.has(kind))
     .map((offer) => offerText(offer, context, words));
-  expect(texts.filter((text) => text.endsWith(warned('')))).toEqual(warnings);
+  expect(texts.filter((text) => text.includes('may lose data'))).toEqual(warnings);
 });
 
 test.each(['act/NodeMenu', 'act/NodeActions', 'act/MoreList', 'story/NextActions'])(

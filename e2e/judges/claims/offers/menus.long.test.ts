@@ -167,7 +167,10 @@ test('a restart as another version works in a cluster, and warns only on a maste
   expect(restarts.filter((offer) => press({ run: { simulation } }, offer)).map(textOf)).toEqual([]);
   const texts = restarts.map((offer) => offerText(offer, context, words));
   expect(texts).toEqual(
-    expect.arrayContaining(['Restart n1 as Redis 8.8 (may lose data)', 'Restart n4 as Redis 8.8']),
+    expect.arrayContaining([
+      'Restart n1 as Redis 8.8 (may lose data and stop writes)',
+      'Restart n4 as Redis 8.8',
+    ]),
   );
 });
 

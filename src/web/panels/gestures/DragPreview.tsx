@@ -19,6 +19,7 @@ import {
 } from '../../../story/offers/gestures';
 import { serverNamed } from '../../../story/offers/offer';
 import type { OfferContext } from '../../../story/offers/offer';
+import { overfillsTarget } from '../../../story/offers/outages';
 import { offerText } from '../../../story/offers/offerText';
 import { pinnedSlot } from '../../../scene/ring/pin';
 import { useStore } from '../../store';
@@ -70,11 +71,12 @@ const hueOf = (shard: number, { detail }: Layout): string =>
   hueClass(detail === 'bands' ? bandHue(shard) : shard);
 
 function SlotMoveCaption({ move, context }: { readonly move: SlotMove; readonly context: OfferContext }) {
-  const texts = useWords().gestures;
+  const { gestures: texts, offers } = useWords();
+  const preview = texts.preview(move.count, move.from, move.to);
   const ranges = move.ranges.map(([first, last]) => (first === last ? first : `${first}-${last}`));
   return (
     <>
-      <strong>{texts.preview(move.count, move.from, move.to)}</strong>
+      <strong>{overfillsTarget(move, context) ? offers.stopping(preview, false) : preview}</strong>
       <span>{slotsText(ranges.join())}</span>
       {takesAllSlots(move, context) && <span>{texts.takesAll(move.from)}</span>}
     </>
