@@ -54,7 +54,7 @@ export function noReplica({
     (down.length > 0 || replaced) && 'upgradeFirst',
     mayTakeBack && 'dropImportMark',
     commands.length > 0 && ['moveSpareServers', replaced !== undefined],
-    needsServers && (replaced ? 'addReplicaIfMissing' : ['addReplica', left, hasZones ? 'zone' : 'host']),
+    needsServers && (replaced ? 'addReplicaIfMissing' : ['addReplica', left, hasZones === true]),
     needsServers && oldIds && ['joinWithNewId', oldIds],
   );
 }

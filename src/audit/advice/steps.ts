@@ -212,7 +212,7 @@ export interface ServerSteps {
   startReplaced: [masters: Names];
   dropImportMark: [];
   moveSpareServers: [isOtherwise: boolean];
-  addReplica: [masters: Names, of: 'host' | 'zone'];
+  addReplica: [masters: Names, hasZones: boolean];
   addReplicaIfMissing: [];
   joinWithNewId: [oldIds: Names];
   joinLoneNode: [];

@@ -61,7 +61,8 @@ export const advice: AdviceTexts = {
     'Before the start, find the line with “myself” in its nodes.conf, and delete each part in square brackets of the form [SLOT-<-NODE_ID] at its end. Such a part marks a slot that the server was importing: with it, Valkey can take the shard back with old data, and wipe its successor.',
   moveSpareServers: (isOtherwise) =>
     `${isOtherwise ? 'If that is not possible, these' : 'These'} commands of the fix move servers here that are not missed elsewhere.`,
-  addReplica: (masters, of) => `Add a replica for ${eachOf(masters)}, ${at[of]} another ${of}.`,
+  addReplica: (masters, hasZones) =>
+    `Add a replica for ${eachOf(masters)}, ${hasZones ? 'in another zone' : 'on another host'}.`,
   addReplicaIfMissing: 'Add a replica only where one is still missing after that.',
   joinWithNewId: (oldIds) =>
     `The server that had the id ${oldIds.length === 1 ? oldIds[0] : `${oldIds[0]} (or another old id)`} no longer answers with that id, as after a reset or the loss of its nodes.conf, so it does not come back by itself. If CLUSTER NODES on it lists only itself, it can be the new replica: stop it, move the files in its data directory to a safe place, and start it empty, with the version of its future master. Then send it CLUSTER MEET with the address of that master and, a few seconds later, CLUSTER REPLICATE with that master’s id.`,

@@ -62,8 +62,8 @@ export const advice: AdviceTexts = {
     '시작하기 전에 그 노드의 nodes.conf에서 “myself”가 있는 줄을 찾아, 줄 끝에 [슬롯 번호-<-노드 ID] 형태의 항목이 있으면 대괄호까지 모두 지우세요. 가져오던 슬롯의 표시이며, 남아 있으면 Valkey가 오래된 데이터로 샤드를 되찾아 새 마스터의 데이터를 지울 수 있습니다.',
   moveSpareServers: (isOtherwise) =>
     `${isOtherwise ? '다시 시작할 수 없다면 ' : ''}아래 명령으로 여유 있는 노드를 이 마스터의 레플리카로 옮기세요.`,
-  addReplica: (masters, of) =>
-    `${list(masters)}의 레플리카를 ${masters.length > 1 ? '각각 ' : ''}마스터와 다른 ${domainWords[of]}에 추가하세요.`,
+  addReplica: (masters, hasZones) =>
+    `${list(masters)}의 레플리카를 ${masters.length > 1 ? '각각 ' : ''}마스터와 다른 ${hasZones ? '존' : '호스트'}에 추가하세요.`,
   addReplicaIfMissing: '그래도 레플리카가 없는 마스터에만 레플리카를 추가하세요.',
   joinWithNewId: (oldIds) =>
     `이전에 ${names(oldIds)} ID를 쓰던 서버는 이제 그 ID로 응답하지 않아 자동으로 복귀하지 않습니다. 초기화됐거나 nodes.conf 파일이 사라졌을 수 있습니다. 그 서버의 CLUSTER NODES에 자신만 나온다면 새 레플리카로 쓸 수 있습니다. 서버를 종료하고 데이터 디렉터리의 파일을 안전한 곳으로 옮긴 뒤, 마스터와 같은 버전의 빈 서버로 시작하세요. 그다음 그 서버에서 마스터의 주소로 CLUSTER MEET 명령을, 몇 초 뒤 마스터의 ID로 CLUSTER REPLICATE 명령을 실행하세요.`,
