@@ -328,3 +328,11 @@ describe('rhythm', () => {
     expect(world.connects.map(({ to }) => to.port)).toEqual([17001]);
   });
 });
+
+test('[G2] a second packet that has waited on a new connection, as during a load, does not close it', () => {
+  const world = rehearse();
+  const connection = 4242 as ConnectionId;
+  for (let packets = 0; packets < 2; packets++)
+    onPacket(world.node('n1'), connection, 0, heartbeatOf(world.node('n2')), world.out);
+  expect(world.closed).not.toContain(connection);
+});

@@ -100,7 +100,8 @@ export function dropLink({ table }: ClusterState, id: number, out: Outbox): void
  */
 export function bindInbound(table: PeerTable, id: number, connection: ConnectionId, out: Outbox): void {
   const before = table.inbound[id] as ConnectionId;
-  if (before !== NO_CONNECTION) out.close(before);
+  // Packets that have waited for a load all still lack the connection's tag.
+  if (before !== NO_CONNECTION && before !== connection) out.close(before);
   table.inbound[id] = connection;
   table.inboundAt[id] = clock(out.now);
   out.tag(connection, -id);
