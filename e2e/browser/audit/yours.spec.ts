@@ -231,3 +231,8 @@ test('the link from under the verdict plays its loss, and shows no empty form', 
   await expect(colleague.locator('.play')).toHaveAttribute('aria-label', 'Pause');
   await expect(colleague.locator('.yours-paste')).toHaveCount(0);
 });
+
+test('a replica without a known master is drawn as a replica', async ({ page }) => {
+  await paste(page, `${nodes}\n${id(7)} 10.0.3.7:6379@16379,cache-6.az-c.shop slave - 0 1 7 connected`);
+  await expect(node(page, 'cache-6')).toHaveAttribute('aria-label', /^cache-6, replica/);
+});
