@@ -55,6 +55,8 @@ export {
 export type { KeyCopy, StoredKeyValue } from './insight/keyCopies';
 export { processStateOf } from './insight/processState';
 export type { ProcessState } from './insight/processState';
+export { syncProgressOf } from './insight/syncProgress';
+export type { SyncProgress } from './insight/syncProgress';
 export { redacted } from './server/clients/redacted';
 export { blockingTimeOf } from './client/blockingTime';
 export { failureIn } from './client/programs';

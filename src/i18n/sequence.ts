@@ -40,6 +40,7 @@ export type SequenceEvent =
   | 'loaded'
   | 'writesRdb'
   | 'loadsRdb'
+  | 'appliesWrites'
   | 'stale'
   | 'tilt'
   | 'forgets'

@@ -37,6 +37,11 @@ const write = 'run for=1s; client c1 SET a 1';
 const exportSlots = 'node n1 CLUSTER MIGRATESLOTS SLOTSRANGE 0 5000 NODE <n2>; run for=2s';
 const importSlots = 'node n2 CLUSTER MIGRATION IMPORT 0 5000; run for=2s';
 
+const slowDisk = 'replication replicas=0 preload=1000 rdb-key-save-delay=1000 key-load-delay=500';
+const attach = (node: string): string => `node ${node} REPLICAOF 127.0.0.1 7000; run for=300ms`;
+const writeDuringSync = `add; run for=1s; ${attach('n2')}; client c1 SET a 1`;
+const makesRdb = 'n1: makes an RDB';
+
 /** Each kind of run has its versions, its transcript, and the rows that it must have in this order. */
 const kinds: Record<string, readonly [versions: readonly string[], lines: string, ...rows: string[]]> = {
   WAIT: [all, `replication replicas=2; ${write}; client c1 WAIT 2 1000`, 'n1 to client: \\(integer\\) 2'],
@@ -88,6 +93,32 @@ const kinds: Record<string, readonly [versions: readonly string[], lines: string
     'full copy',
     'n2: loads the RDB',
   ],
+  'a write while the RDB goes to the disk': [
+    all,
+    `${slowDisk} repl-diskless-sync=no; ${writeDuringSync}; run for=3s`,
+    makesRdb,
+    'FULLRESYNC',
+    'SET a 1',
+    'full copy',
+    'n2: loads the RDB',
+    'n2: applies the buffered writes',
+  ],
+  'a write while the RDB goes to the socket': [
+    all,
+    `${slowDisk} repl-diskless-sync-delay=0; ${writeDuringSync}; run for=3s`,
+    makesRdb,
+    'SET a 1',
+    'full copy',
+    'n2: loads the RDB',
+    '(?:n2: applies the buffered writes|n1 to n2: the writes it has missed)',
+  ],
+  'a write before the RDB is begun': [
+    all,
+    `${slowDisk}; ${writeDuringSync}; run for=9s`,
+    'SET a 1',
+    makesRdb,
+    'n2: loads the RDB',
+  ],
   'a partial resync': [
     all,
     `replication replicas=1; cut n1 | n2; node n1 CLIENT KILL TYPE replica; ${write}; heal; run for=4s`,
@@ -128,6 +159,35 @@ test('WAIT shows one acknowledgement of each replica, and none of their heartbea
   );
   expect(text.match(/REPLCONF ACK/g)).toHaveLength(2);
 });
+
+test('a replica that joins a full sync gets the RDB that was begun for the first', () => {
+  const { text } = drawn(
+    `${slowDisk} repl-diskless-sync=no; add; ${writeDuringSync}; ${attach('n3')}; run for=3s`,
+  );
+  expect(text.match(/makes an RDB|SET a 1|FULLRESYNC/g)).toEqual([
+    'makes an RDB',
+    'FULLRESYNC',
+    'SET a 1',
+    'FULLRESYNC',
+  ]);
+});
+
+test('the RDB is drawn from its beginning, also in Mermaid', () => {
+  const { mermaid } = drawn(`${slowDisk} repl-diskless-sync=no; ${writeDuringSync}`);
+  expect(mermaid).toMatch(/makes an RDB[^]*SET a 1/);
+});
+
+test.each(['PING', 'CLIENT KILL TYPE replica'])(
+  'after %s during the load, buffered writes are drawn as applied only if the replica has them',
+  (command) => {
+    const world = `${slowDisk} repl-diskless-sync=no loading-process-events-interval-bytes=1024`;
+    const { text } = drawn(
+      `${world}; ${writeDuringSync}; run until=2300ms; node n1 ${command}; run until=replicaLinkUp; node n2 GET a`,
+    );
+    expect(text).toMatch(/the writes it has missed[^]*loads the RDB[^]*GET a/);
+    expect(text.includes('applies the buffered writes')).toBe(text.endsWith('"1"'));
+  },
+);
 
 test('Mermaid text has whole commands, with names for the ids of nodes', () => {
   const value = 'v'.repeat(200);

@@ -73,6 +73,7 @@ export const sequence: SequenceTexts = {
     loaded: () => 'has loaded its data',
     writesRdb: () => 'makes an RDB, buffers new writes',
     loadsRdb: () => 'loads the RDB',
+    appliesWrites: () => 'applies the buffered writes',
     stale: () => 'reads an old value',
     tilt: () => 'enters TILT',
     forgets: (node) => `forgets ${node}`,

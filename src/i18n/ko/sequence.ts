@@ -74,6 +74,7 @@ export const sequence: SequenceTexts = {
     loaded: () => '데이터 로딩 완료',
     writesRdb: () => 'RDB 생성, 새 쓰기는 버퍼에 보관',
     loadsRdb: () => 'RDB 로딩',
+    appliesWrites: () => '버퍼에 보관된 쓰기 적용',
     stale: () => '오래된 값 읽음',
     tilt: () => 'TILT 모드 진입',
     forgets: (node) => `목록에서 ${node} 제거`,

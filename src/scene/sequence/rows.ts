@@ -4,7 +4,13 @@ import { hasSeat } from '../../engine/names';
 import type { Catalogue } from '../../i18n';
 import type { SequenceEvent } from '../../i18n/sequence';
 import { OPERATOR, printable } from '../../i18n/wire';
-import type { MessageMeaning, Trace, TracedMessage, TracedNote } from '../../worker/trace/types';
+import type {
+  MessageMeaning,
+  Trace,
+  TracedMessage,
+  TracedNote,
+  TracedSyncStep,
+} from '../../worker/trace/types';
 import type { Note } from '../../story/state/run';
 import type { Chapter } from '../../story/chapters';
 import { chapterText } from '../../story/chapters/text';
@@ -202,23 +208,8 @@ function slotExampleBand({ at, order, from, says }: TracedMessage, { sequence }:
   return slot ? [{ type: 'action', at, order: order - 0.1, text: sequence.eachSlot(slot) }] : [];
 }
 
-/**
- * Returns the events around the RDB message of a full resync: the master writes the file before, and the
- * replica loads it after.
- */
-function resyncSteps(message: TracedMessage, { notes }: Trace, { sequence }: Catalogue): EventRow[] {
-  const { at, order, from, to, says } = message;
-  if (says.type !== 'snapshot') return [];
-  const step = { type: 'event', tone: 'ink', notes: [] } as const;
-  const loaded = notes.find(
-    (each) => each.note.type === 'replicaLinkUp' && each.process === to && each.order > order,
-  );
-  return [
-    { ...step, at, order: order - 0.1, lane: from, text: sequence.events.writesRdb('') },
-    ...(loaded
-      ? [{ ...step, at: loaded.at, order: loaded.order, lane: to, text: sequence.events.loadsRdb('') }]
-      : []),
-  ];
+function rowForSyncStep({ at, order, process, type }: TracedSyncStep, { sequence }: Catalogue): EventRow {
+  return { type: 'event', at, order, lane: process, text: sequence.events[type](''), tone: 'ink', notes: [] };
 }
 
 /**
@@ -241,7 +232,7 @@ export function sequenceRowsOf(trace: Trace, chapters: readonly Chapter[], words
   return [
     ...trace.messages.map((message) => arrowOf(message, trace.until, words)),
     ...trace.messages.flatMap((message) => slotExampleBand(message, words)),
-    ...trace.messages.flatMap((message) => resyncSteps(message, trace, words)),
+    ...trace.syncSteps.map((step) => rowForSyncStep(step, words)),
     ...trace.notes.flatMap((traced) => rowsForNote(traced, titles.get(traced.note.n), words)),
     ...chapters.flatMap((chapter) => rowsForNotelessChapter(chapter, trace, words)),
   ].toSorted((a, b) => a.order - b.order || a.at - b.at);

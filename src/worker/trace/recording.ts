@@ -3,9 +3,11 @@
 // A "turn" is one process handling one input.
 // Boundary: changes nothing in the run. A message is dropped unless a note, a user's command or a write
 // refers to it.
-import { processStateOf } from '../../engine';
+import { processStateOf, syncProgressOf } from '../../engine';
 import type { Flight, Listener, Note, Simulation } from '../../engine';
 import { shouldShowNote } from '../frames/noteFilter';
+import { createFullSyncs, recordLoad, recordSyncMessage, recordSyncSteps } from './fullSyncs';
+import type { FullSyncs } from './fullSyncs';
 import {
   argvOf,
   isAcknowledgement,
@@ -90,8 +92,7 @@ interface Recorder extends Recording {
   cut: number;
   move: TracedSlotMove | null;
   readonly postponed: Map<string, RecordedMessage>;
-  /** The last message of each replica's latest full sync. */
-  readonly snapshots: Map<number, RecordedMessage>;
+  readonly syncs: FullSyncs;
   turn: HandlerTurn;
   order: number;
 }
@@ -138,6 +139,7 @@ function onFlight(recorder: Recorder, { from, to, message, sentAt, arrivesAt }: 
   recorder.onTheWay.set(message, others);
   linkMessage(recorder, sent);
   linkDependencies(recorder, sent);
+  recordSyncMessage(recorder.syncs, sent);
 }
 
 export const isMasterLookup = ({ message }: RecordedMessage): boolean =>
@@ -173,7 +175,6 @@ function linkMessage(recorder: Recorder, sent: RecordedMessage): void {
   const { typed, writes, keys, keyWrites } = recorder;
   const kindOf = (process: number): string => recorder.simulation()?.state.processes[process]?.kind ?? '';
   if (message.kind === 'stream') return keepIfHeld(recorder, linkStreamToWrites(writes, sent, message));
-  if (message.kind === 'snapshot') recorder.snapshots.set(to, sent);
   if (message.kind === 'authAck' && after) after.answer = sent;
   if (message.kind === 'pong' && after?.message.kind === 'meet') [after.answer, sent.request] = [sent, after];
   if (after && isPublished(sent) && isPublishing(after)) (after.relayed ??= []).push(sent);
@@ -234,10 +235,11 @@ function onArrival(recorder: Recorder, sent: RecordedMessage): void {
 }
 
 function requestOf(
-  { simulation, writes, searches, snapshots, turn }: Recorder,
+  { simulation, writes, searches, syncs, turn }: Recorder,
   note: Note,
+  order: number,
 ): RecordedMessage | null {
-  if (note.type === 'replicaLinkUp') return snapshots.get(turn.process ?? -1) ?? null;
+  if (note.type === 'replicaLinkUp') return recordLoad(syncs, turn.process ?? -1, { at: note.at, order });
   if (note.type === 'foundMaster') return searches.get(turn.process ?? -1) ?? null;
   if (note.type !== 'writeLost') return null;
   return findLostWrite(
@@ -253,6 +255,7 @@ function onNote(recorder: Recorder, note: Note): void {
   if (note.type === 'writeAcknowledged') return;
   if (note.type === 'replicasCounted') turn.countedOffset = note.offset;
   if (note.type === 'cut') recorder.cut = note.n;
+  if (note.type === 'partialResync') recorder.syncs.ofReplica.delete(turn.process ?? -1);
   if (note.type === 'tampered') onTampered(recorder);
   const noted: RecordedNote = {
     at: note.at,
@@ -262,7 +265,7 @@ function onNote(recorder: Recorder, note: Note): void {
     via: turn.via,
     causes: note.causes.flatMap((n) => recent.get(n) ?? shown.get(n) ?? []),
     batch: turn.process === null ? NONE : batchOf(recorder),
-    request: requestOf(recorder, note),
+    request: requestOf(recorder, note, recorder.order),
     move: recorder.move && isNoteOfSlotMove(recorder.move, note) ? recorder.move : null,
   };
   if (turn.via) (turn.via.notes ??= []).push(note);
@@ -285,6 +288,14 @@ function recordProcessState(recorder: Recorder, index: number): void {
   const changes = (recorder.changes[index] ??= []);
   const state = processStateOf(process);
   if (changes.at(-1)?.state !== state) changes.push({ ...stamp(recorder), state });
+}
+
+function endTurn(recorder: Recorder, process: number): void {
+  const { turn, syncs } = recorder;
+  keepIfPostponed(recorder, turn.via);
+  const record = recorder.simulation()?.state.processes[process];
+  const progress = record && syncProgressOf(record);
+  if (progress) recordSyncSteps(syncs, { process, batch: turn.batch }, progress, () => stamp(recorder));
 }
 
 export interface RecordingSession {
@@ -315,7 +326,7 @@ export function startRecording(
     cut: 0,
     move: null,
     postponed: new Map(),
-    snapshots: new Map(),
+    syncs: createFullSyncs(),
     changes: [],
     simulation,
     onTheWay: new WeakMap(),
@@ -342,7 +353,7 @@ export function startRecording(
       const isRead = (each: RecordedMessage): boolean => each.to === process && each.arrived !== null;
       const via = input?.type === 'message' ? find(input.message, isRead) : null;
       if (via) recordAcknowledgement(recorder.replicaLinks, via);
-      if (input === null) keepIfPostponed(recorder, recorder.turn.via);
+      if (input === null) endTurn(recorder, process);
       recorder.turn = input === null ? idle : { process, via, batch: null };
       if (input === null) recordProcessState(recorder, process);
     },

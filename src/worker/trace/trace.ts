@@ -223,10 +223,14 @@ export function traceOf(recording: Recording, run: ReadableRun['run'], wanted: T
       dueAt,
     };
   });
+  const steps = new Set([...search.messages.keys()].flatMap((sent) => sent.steps ?? []));
   return {
     until,
     notes: notes.toSorted(byOrder),
     messages: messages.toSorted(byOrder),
+    syncSteps: [...steps].flatMap((step) =>
+      step.at <= until ? { ...step, process: nameOf(step.process) } : [],
+    ),
     processes: processes.map(({ name, kind }, index) => ({
       name,
       kind,

@@ -17,6 +17,12 @@ export interface Arrival extends EventStamp {
   readonly rank: number;
 }
 
+/** A step of a full sync that is neither a message nor a note. */
+export interface RecordedSyncStep extends EventStamp {
+  readonly type: 'writesRdb' | 'loadsRdb' | 'appliesWrites';
+  readonly process: number;
+}
+
 /** A recorded message, linked to the messages and notes that belong to it. */
 export interface RecordedMessage extends EventStamp {
   readonly from: number;
@@ -43,6 +49,8 @@ export interface RecordedMessage extends EventStamp {
   copies?: RecordedMessage[];
   /** The messages that are drawn whenever this one is: those that it depends on, and its direct results. */
   linked?: RecordedMessage[];
+  /** The steps of a full sync that are drawn whenever this message is. */
+  steps?: RecordedSyncStep[];
   /** The meaning of a heartbeat or a part of the stream, if the reason for sending it gives it one. */
   purpose?: 'missedWrites' | 'paused' | 'ownSlots';
 }
@@ -118,6 +126,10 @@ export interface TracedNote extends EventStamp {
   readonly process: string;
 }
 
+export interface TracedSyncStep extends Omit<RecordedSyncStep, 'process'> {
+  readonly process: string;
+}
+
 export interface TracedProcess {
   readonly name: string;
   readonly kind: string;
@@ -130,5 +142,6 @@ export interface Trace {
   readonly until: number;
   readonly notes: readonly TracedNote[];
   readonly messages: readonly TracedMessage[];
+  readonly syncSteps: readonly TracedSyncStep[];
   readonly processes: readonly TracedProcess[];
 }
