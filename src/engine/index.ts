@@ -64,6 +64,8 @@ export { firstKey, isWrite, keysOf } from './client/keys';
 export { sha1 } from './server/scripts/sha1';
 export { readSpec } from './server/specs/parse';
 export { stuckRequest } from './survey/pending';
+export { memoryOfServers } from './survey/serverMemory';
+export type { ServerMemory } from './survey/serverMemory';
 export { waitTotalsOf } from './survey/commandWaits';
 export type { OpeningRequest, SlotSync, SyncStep } from './cluster/migration/link';
 export { strainsIn } from './survey/load/shortage';

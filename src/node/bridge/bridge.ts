@@ -23,6 +23,7 @@ import { createFeed } from './feed';
 import type { Feed } from './feed';
 import { createPorts } from './lines';
 import type { Ports } from './lines';
+import { createMemoryGuard } from './maxmemory';
 import { flush } from './output';
 import { closePort, onNote, openPort, closePorts } from './ports';
 import { createNotes } from './notes';
@@ -130,6 +131,7 @@ export async function startBridge(options: BridgeOptions): Promise<Bridge> {
     ]);
   };
   const ending = endingOf();
+  const guardMemory = createMemoryGuard();
   const inside = new Set<string>();
   ports.isInside = (ip, at) => {
     if (!inside.has(`${ip}:${at}`))
@@ -142,7 +144,10 @@ export async function startBridge(options: BridgeOptions): Promise<Bridge> {
     simulation.runUntil(begin ?? (0 as Instant));
     ports.clock = startClock(simulation, {
       epoch: begin === null ? null : config['start-time'] * 1000,
-      afterTurn: () => flush(ports, 'ready'),
+      afterTurn() {
+        flush(ports, 'ready');
+        if (ports.clock) guardMemory(ports.clock);
+      },
       onSlip: () => emitWarning(SLIPPED),
       onPanic(error) {
         parts.broken = error instanceof Error ? (error.stack ?? error.message) : String(error);

@@ -1,12 +1,14 @@
 // The notes of a bridged run. The latest are kept, within a budget, for clients that connect late or read slowly.
 // Boundary: keeps notes; the reader prints them.
 import type { Note } from '../../engine/record';
+import { processHeap } from './heap';
 
 type Follower = (note: Note) => void;
 
 const MAX_NOTES = 50_000; // few, since Node's garbage collector goes through them again and again
 const ITEM = 64; // bytes of a reply in a list
-const MAX_BYTES = 64 * 1024 * 1024; // of requests and replies of real clients
+/** The most bytes of real clients' requests and replies. Refused writes count, so a small heap has room for fewer. */
+const MAX_BYTES = Math.min(64 * 1024 * 1024, processHeap.limit / 16);
 
 export interface Notes {
   hear(note: Note): void;

@@ -7,8 +7,8 @@ import { get } from 'node:http';
 import { connect } from 'node:net';
 import { networkInterfaces } from 'node:os';
 import { join } from 'node:path';
-import { expect, test } from 'vitest';
-import { freePorts } from '../bridge/testdata/testing';
+import { expect, onTestFinished, test } from 'vitest';
+import { freePorts, programAt, replayed } from '../bridge/testdata/testing';
 import { hasSignals, tempFolder } from './testdata/program';
 
 /** Where there are no signals, the process is ended without an exit code. */
@@ -26,10 +26,12 @@ interface Program {
 /** Only a checkout that is built has a page. e2e/browser/tools/served.spec.ts follows this line. */
 const WATCH = /^hashslot: watch it at .*\n/;
 
-function hashslot(...words: readonly (string | number)[]): Program {
+const hashslot = (...words: readonly (string | number)[]): Program => hashslotUnder([], words);
+
+function hashslotUnder(nodeOptions: readonly string[], words: readonly (string | number)[]): Program {
   const child = spawn(
     process.execPath,
-    ['scripts/run-ts.mjs', 'src/node/cli/main.ts', 'serve', ...words.map(String)],
+    [...nodeOptions, 'scripts/run-ts.mjs', 'src/node/cli/main.ts', 'serve', ...words.map(String)],
     {
       cwd: root,
       stdio: ['ignore', 'pipe', 'pipe'],
@@ -95,6 +97,31 @@ test('the ready line has the lowest and the highest port of listed servers', asy
   expect(await said).toContain(`ready 127.0.0.1:${port}-${port + 2} `);
   child.kill('SIGINT');
   await ended;
+});
+
+test('it refuses writes before its heap is full, keeps its data, and the run replays', async () => {
+  const port = await freePorts();
+  const words = ['--deployment', 'standalone', '--port', port, '--control', port + 15];
+  const { child, said } = hashslotUnder(['--max-old-space-size=128'], words);
+  onTestFinished(() => void child.kill());
+  await said;
+  const client = await programAt({ addresses: () => ({ n1: `127.0.0.1:${port}` }) }, 'n1');
+  const ask = (...argv: string[]): Promise<string> => {
+    client.say(`*${argv.length}\r\n${argv.map((word) => `$${word.length}\r\n${word}\r\n`).join('')}`);
+    return client.until('\r\n');
+  };
+  const value = 'x'.repeat(500_000);
+  let stored = 0;
+  while ((await ask('SET', `${stored}`, value)) === '+OK\r\n') stored += 1;
+
+  expect(await ask('SET', 'more', value)).toMatch(/^-OOM command not allowed/);
+  expect(await ask('DBSIZE')).toBe(`:${stored}\r\n`);
+  expect(await ask('STRLEN', '0')).toBe(`:${value.length}\r\n`);
+  expect(await ask('DEL', '0', '1', '2', '3')).toBe(':4\r\n');
+  expect(await ask('SET', 'more', value)).toBe('+OK\r\n');
+  const timeline = await (await fetch(`http://127.0.0.1:${port + 15}/timeline`)).text();
+  const { said: saved, made } = replayed(timeline);
+  expect(made).toBe(saved);
 });
 
 const hasV6 = Object.values(networkInterfaces()).some((each) =>
