@@ -1,12 +1,13 @@
 // The notes of a bridged run. The latest are kept, within a budget, for clients that connect late or read slowly.
 // Boundary: keeps notes; the reader prints them.
 import type { Note } from '../../engine/record';
+import type { Reply } from './encode';
 import { processHeap } from './heap';
 
 type Follower = (note: Note) => void;
 
 const MAX_NOTES = 50_000; // few, since Node's garbage collector goes through them again and again
-const ITEM = 64; // bytes of a reply in a list
+const ITEM = 64; // bytes of a reply, without its text
 /** The most bytes of real clients' requests and replies. Refused writes count, so a small heap has room for fewer. */
 const MAX_BYTES = Math.min(64 * 1024 * 1024, processHeap.limit / 16);
 
@@ -68,9 +69,18 @@ function bytesOf(note: Note): number {
   if (note.type === 'socketSaid') return note.argv.reduce((sum, { length }) => sum + length, 0);
   if (note.type === 'busHeard') return note.packet.length;
   if (note.type === 'socketCopied') return note.text.length;
-  if (note.type !== 'socketReply') return 0;
-  const { reply } = note;
-  if (reply.type === 'bulk') return reply.value?.length ?? 0;
-  if (reply.type !== 'array' && reply.type !== 'set') return ITEM;
-  return ITEM * (reply.long ?? reply.items ?? []).length;
+  return note.type === 'socketReply' ? bytesOfReply(note.reply) : 0;
+}
+
+function bytesOfReply(reply: Reply): number {
+  if (reply.type === 'bulk') return ITEM + (reply.value?.length ?? 0);
+  if (reply.type === 'map')
+    return reply.pairs.reduce(
+      (sum, [key, value]) => sum + ITEM + bytesOfReply(key) + bytesOfReply(value),
+      ITEM,
+    );
+  // The items of a long list are made only when they are read.
+  if ('long' in reply && reply.long) return ITEM * reply.long.length + reply.long.bytes;
+  if ('items' in reply) return (reply.items ?? []).reduce((sum, item) => sum + bytesOfReply(item), ITEM);
+  return ITEM + ('text' in reply ? reply.text.length : 0);
 }
