@@ -7,13 +7,12 @@ import type { RunState } from '../kernel/state';
 import type { Action } from '../record';
 import type { Context } from './context';
 import type { Refusal } from './refusals';
+import { isValidTerminalName } from '../names';
 import { createTerminal } from '../terminal/state';
 import type { TerminalState } from '../terminal/state';
 
 const IP = '127.0.0.1';
 const PORTS = 50_000; // nothing connects to a terminal
-
-const isTerminalName = (name: string): boolean => /^t[1-9]\d?$/.test(name);
 
 function terminalFor({ run, config }: Context, name: string): number {
   const found = run.processes.findIndex((process) => process.name === name);
@@ -39,7 +38,7 @@ export type TerminalAction = Extract<Action, { type: 'type' | 'save' | 'interrup
 export function toTerminal(context: Context, action: TerminalAction): Refusal {
   const { run, loop } = context;
   const { id } = action;
-  if (!isTerminalName(id)) return { why: 'unknown', about: id };
+  if (!isValidTerminalName(id)) return { why: 'unknown', about: id };
   if (action.type === 'save' && !isEditing(run, id)) return { why: 'noEditor', about: id };
   const index = terminalFor(context, id);
   const order =

@@ -13,6 +13,19 @@ const usual: readonly (readonly [RegExp, string])[] = [
   [/^(\S+) .*; a mark needs another name$/, '마크 이름으로 쓸 수 없는 단어입니다($1).'],
   [/^expected a process such as (\w[\w.-]*).*, not (\S+)$/, '알 수 없는 이름입니다($2). 예: $1'],
   [/^expected a process such as (\w[\w.-]*).*/, '이름이 필요합니다. 예: $1'],
+  [
+    /^expected a name of up to 40 ASCII .*, not (\S+)$/,
+    '클라이언트 이름으로 쓸 수 없습니다($1). 영문자나 밑줄(_)로 시작하고, 영문자, 숫자, 밑줄, 마침표, 하이픈만 써서 40자 이내로 적으세요.',
+  ],
+  [/^expected a client .*, not (\S+); that name is taken$/, '다른 용도로 쓰이는 이름입니다($1). 예: c1, web'],
+  [
+    /^expected a client .*, not (\S+); a word in capitals .*/,
+    '대문자로만 된 단어는 명령으로 읽습니다($1). 명령 앞에 클라이언트 이름을 적으세요. 예: c1, web',
+  ],
+  [
+    /^expected a (?:client|connection|terminal) from (\S+) to (\S+), not (\S+)$/,
+    '쓸 수 없는 이름입니다($3). 허용 값: $1~$2',
+  ],
   [/^there is no (\S+)$/, '존재하지 않는 이름입니다($1).'],
   [
     /^takes servers and sentinels, not clients such as (\S+)$/,

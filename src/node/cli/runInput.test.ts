@@ -46,6 +46,18 @@ test('of two links, none is chosen', async () => {
   );
 });
 
+test.each([
+  [
+    { timeline: Array.from({ length: 10_001 }, () => '1s heal') },
+    'It has 10,001 actions. The limit is 10,000.',
+  ],
+  [{ config: { masters: 600, replicas: 1 } }, 'It has 1,200 nodes. The limit is 1,000.'],
+  [{ padding: ' '.repeat(4 * 1024 * 1024) }, 'It has more than 4,096 kB'],
+])('a saved run beyond a limit is refused with that limit: %#', async (fields, message) => {
+  const run = { format: 'hashslot run', rules: 9, seed: 7, at: 0, config: {}, timeline: [], ...fields };
+  await expect(read(JSON.stringify(run))).rejects.toThrow(message);
+});
+
 test('a run of the lab has no unknown names', async () => {
   const write = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
   const run = { format: 'hashslot run', rules: 4, config: { lab: true }, seed: 1, timeline: [], at: 0 };

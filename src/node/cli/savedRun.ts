@@ -1,6 +1,7 @@
 // A run that the page has saved: reads it, and warns of names that mean nothing and of a hash that it no longer comes to.
 // Boundary: a warning goes to standard error, and the command goes on.
 import { configFields, create } from '../../engine';
+import { english } from '../../i18n';
 import { readFile } from '../../runs/share/file';
 import { isRefusal } from '../../runs/share/refusal';
 import type { ShareRefusal } from '../../runs/share/refusal';
@@ -30,14 +31,15 @@ export function savedRunIn({ name, text }: Input): SharedRun | null {
 const unknownIn = (written: object, known: object): readonly string[] =>
   Object.keys(written).filter((field) => !Object.hasOwn(known, field));
 
-/** Describes briefly why a saved run is refused. The page says more. */
+/** Describes why a saved run is refused. A mistake in the file has the same form as one in a transcript. */
 function describeRefusal(refusal: ShareRefusal): string {
   if (refusal.why === 'wrongJson') return `line ${refusal.line}, column ${refusal.column}: this is no JSON`;
   if (refusal.why === 'wrongAction')
     return `action ${refusal.number}: ${refusal.expected}, not ${refusal.text}`;
   if (refusal.why === 'wrongValue')
     return `${refusal.field}: expected ${refusal.allowed}, not ${refusal.value}`;
-  return 'expected a transcript, or a run that the page has saved';
+  if (refusal.why === 'notARun') return 'expected a transcript, or a run that the page has saved';
+  return english.share.why(refusal);
 }
 
 /**

@@ -1,6 +1,14 @@
 // Names of processes and zones in a line. Source: the transcript format.
 // Boundary: the form of a name; the engine says which processes exist.
-import { BESIDE_WORKLOAD, NAMED_CLIENT, hasSeat, isNamedClient, isPortName } from '../../engine/names';
+import {
+  BESIDE_WORKLOAD,
+  NAMED_CLIENT,
+  hasSeat,
+  isNamedClient,
+  isPortName,
+  isValidClientName,
+  isValidTerminalName,
+} from '../../engine/names';
 import { TranscriptSyntaxError } from './script';
 import type { Token } from './script';
 
@@ -16,13 +24,22 @@ export const isMasterOf = (name: string): boolean => name.startsWith(MASTER_OF);
 /** All real clients, and all real servers on the bus, as a side of a cut or a link. */
 const PARTIES: readonly string[] = ['clients', 'outside'];
 
-/**
- * Returns the process of a client with this name, or null if the name is not free. A word in capitals is no
- * name: it is the command of a line that lacks its client.
- */
+/** A word in capitals is no name: it is the command of a line that lacks its client. */
+const isLikeCommand = (name: string): boolean => /^[A-Z]{3,}$/.test(name);
+
+/** Returns the process of a client with this name, or null if the name is not free. */
 export function namedClient(name: string, servers: readonly string[]): string | null {
-  const isTaken = !hasSeat(name) || servers.includes(name) || /^(?:[ns]\d+|[A-Z]{3,})$/.test(name);
+  const isTaken = !hasSeat(name) || servers.includes(name) || /^[ns]\d+$/.test(name) || isLikeCommand(name);
   return !isTaken && isNamedClient(NAMED_CLIENT + name) ? NAMED_CLIENT + name : null;
+}
+
+/** Says why a client cannot have this name. */
+function clientNameMistake(name: string): string {
+  if (/^c\d+$/.test(name)) return `expected a client from c1 to c9999, not ${name}`;
+  if (!isNamedClient(NAMED_CLIENT + name))
+    return `expected a name of up to 40 ASCII letters, digits, _ . and - that begins with a letter or _, not ${name}`;
+  const why = isLikeCommand(name) ? 'a word in capitals is a command' : 'that name is taken';
+  return `expected a client such as c1 or web, not ${name}; ${why}`;
 }
 
 /**
@@ -55,6 +72,16 @@ export function processName(
   if (client && (kinds === 'c' || listed.includes(client))) return client;
   if (kinds.includes('c') && text === BESIDE_WORKLOAD) return text;
   if (kinds.includes('z') && text.startsWith('zone-')) return text;
+  if (kinds === 'c' && !isValidClientName(text))
+    throw new TranscriptSyntaxError(token.column, clientNameMistake(text));
+  if (kinds === 't' && !isValidTerminalName(text))
+    throw new TranscriptSyntaxError(token.column, `expected a terminal from t1 to t99, not ${text}`);
+  const [, server] = (kinds.includes('#') && /^(.+)#\d+$/.exec(own)) || [];
+  if (server !== undefined && hasSeat(server))
+    throw new TranscriptSyntaxError(
+      token.column,
+      `expected a connection from ${server}#2 to ${server}#9999, not ${text}`,
+    );
   if (!isParty && !new RegExp(`^[${letters}][1-9]\\d*${another}$`).test(text))
     throw new TranscriptSyntaxError(token.column, `expected a process such as ${example}, not ${text}`);
   return text;
