@@ -27,11 +27,11 @@ function heapLimit(): number {
   return Math.min(mebibytes * MIB, getHeapStatistics().heap_size_limit);
 }
 
-/** Returns the bytes of the old generation and of large strings, which Node keeps outside. */
+/** Returns the bytes of all but small young objects, with the large strings that Node keeps outside the heap. */
 function heapInUse(): number {
   const { external, arrayBuffers } = memoryUsage();
-  const old = getHeapSpaceStatistics().filter(({ space_name }) => !space_name.startsWith('new_'));
-  return old.reduce((sum, space) => sum + space.space_used_size, Math.max(0, external - arrayBuffers));
+  const spaces = getHeapSpaceStatistics().filter(({ space_name }) => space_name !== 'new_space');
+  return spaces.reduce((sum, space) => sum + space.space_used_size, Math.max(0, external - arrayBuffers));
 }
 
 /** Node offers `gc` only under a flag, which new contexts read. */

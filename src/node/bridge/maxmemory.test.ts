@@ -69,13 +69,17 @@ test('the room that DEL frees stays free', () => {
   expect(say('SET', 'new', VALUE)).toContain('OK');
 });
 
-test('a cache shrinks if the heap still grows', () => {
-  const { say, fillTo } = served({ parameters: { 'maxmemory-policy': 'allkeys-random' } });
+test('a cache shrinks each time that the heap is overfull', () => {
+  const { pass, say, fillTo } = served({ parameters: { 'maxmemory-policy': 'allkeys-random' } });
   const keys = () => Number(/\d+/.exec(say('DBSIZE'))?.[0]);
   fillTo(0.55);
-  const before = keys();
-  fillTo(0.8);
-  expect(keys()).toBeLessThan(before);
+  for (const share of [0.8, 0.75]) {
+    const before = keys();
+    fillTo(share);
+    expect(keys()).toBeLessThan(before);
+    fillTo(0.6, share - 0.6); // the evicted keys are garbage
+    pass(100);
+  }
 });
 
 test('a promoted replica and a restarted master get a limit, too', () => {

@@ -12,7 +12,7 @@ import type { Heap } from './heap';
 /** The share of the heap from which the data may not grow. The rest is for snapshots, full syncs and replies. */
 const FULL_SHARE = 0.45;
 /** The share from which the data must shrink. Small keys take more of the heap than the large ones that they replace. */
-const OVERFULL_SHARE = 0.6;
+const OVERFULL_SHARE = 0.7;
 /** The share below which the servers get their own limits back. */
 const FREE_SHARE = 0.35;
 /** By how much of the heap its use must grow before the garbage is collected again, which stops the process. */
@@ -20,6 +20,8 @@ const STEP_SHARE = 0.06;
 /** The share that the servers' data may always take, since a test's own data may fill the rest. */
 const MIN_DATA_SHARE = 0.01;
 const CHECK_EVERY_MS = 5;
+/** When an overfull heap is measured again. Evictions have freed room by then, or a large reply has gone. */
+const RECHECK_AFTER_MS = 500;
 /** How long a server has to take a new limit before it is sent again. */
 const RETRY_US = 1_000_000;
 /** The number of the connection for these commands. It is high, so that it is none of the user's. */
@@ -41,6 +43,7 @@ export function createMemoryGuard(heap: Heap = processHeap): (clock: WallClock) 
   /** The share of the heap that was alive when the limits were set. Null while there is room. */
   let fullAt: number | null = null;
   let collectFrom = FULL_SHARE + STEP_SHARE;
+  let recheckAt = Infinity;
   let checkedAt = -Infinity;
   let hasWarned = false;
 
@@ -49,19 +52,21 @@ export function createMemoryGuard(heap: Heap = processHeap): (clock: WallClock) 
     for (const server of guarded.values()) server.limit = null;
   }
 
-  function measure(): void {
+  function measure(nowMs: number): void {
     const used = heap.used() / heap.limit;
-    if (used >= FREE_SHARE && used < collectFrom) return;
-    if (used >= collectFrom) heap.collectGarbage();
+    const isRecheck = nowMs >= recheckAt;
+    if (used >= collectFrom || isRecheck) heap.collectGarbage();
+    else if (used >= FREE_SHARE) return;
     const alive = used < FREE_SHARE ? used : heap.used() / heap.limit;
     collectFrom = Math.max(FULL_SHARE, alive) + STEP_SHARE;
+    recheckAt = alive >= OVERFULL_SHARE && !isRecheck ? nowMs + RECHECK_AFTER_MS : Infinity;
     if (alive < FREE_SHARE) resetLimits(null);
-    else if (alive >= (fullAt === null ? FULL_SHARE : OVERFULL_SHARE)) resetLimits(alive);
+    else if (isRecheck || alive >= (fullAt === null ? FULL_SHARE : OVERFULL_SHARE)) resetLimits(alive);
   }
 
   return (clock) => {
     if (clock.stopped || clock.clocks.steadyMs() < checkedAt + CHECK_EVERY_MS) return;
-    measure();
+    measure(clock.clocks.steadyMs());
     checkedAt = clock.clocks.steadyMs();
     if (!hasWarned && fullAt === null) return;
     if (!hasWarned) emitWarning(warningFor(heap));
@@ -79,7 +84,7 @@ export function createMemoryGuard(heap: Heap = processHeap): (clock: WallClock) 
 
 /** Returns the limit at which a master holds what it has now, or less if the heap is overfull. */
 function limitFor({ used, dataset }: ServerMemory, aliveShare: number, minDataBytes: number): number {
-  const allowed = dataset * Math.min(1, OVERFULL_SHARE / aliveShare);
+  const allowed = aliveShare < OVERFULL_SHARE ? dataset : (dataset * FULL_SHARE) / aliveShare;
   return used - dataset + Math.floor(Math.max(allowed, minDataBytes));
 }
 
