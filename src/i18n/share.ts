@@ -35,6 +35,8 @@ export interface ShareTexts {
     readonly long: string;
     readonly tooLong: string;
     readonly plays: string;
+    /** Says that a link leaves out the other branches. `count` is at least 2. */
+    readonly oneBranch: (count: number) => string;
   };
   /**
    * The labels of the choice to share a link that opens the lesson at its first step, in place of the run.
@@ -55,6 +57,8 @@ export interface ShareTexts {
     readonly open: string;
     /** Says that a file can also be dropped on the page. */
     readonly hint: string;
+    /** Says that the saved file lacks the other branches, because of their size. */
+    readonly oneBranch: string;
     /** The message that is shown while a file is dragged over the page. */
     readonly drop: string;
     /** Says that a file cannot be opened. `name` is empty when the text was pasted. */

@@ -98,6 +98,8 @@ export interface Frame {
   readonly isLive?: true;
   /** Whether the engine is behind schedule, so that the next tick may be sent at once. */
   readonly behind: boolean;
+  /** The instant (µs) that a seek has yet to reach. */
+  readonly seekTarget?: number;
   /** The number of the note for which the director has slowed or stopped playback, or 0. */
   readonly holding: number;
   /** Whether a turning point (an event that the timeline marks) will come without another action. */
@@ -160,12 +162,10 @@ export interface Frame {
   readonly undo?: BranchList['undo'];
 }
 
-/** The branches of a run, parents first, and the actions that Undo and Redo would change. */
+/** The branches of a run, and the actions that Undo and Redo would change. `ends` omits the current branch. */
 export interface BranchList extends PrintedBranches {
   readonly undo: TimedAction | null;
   readonly redo: TimedAction | null;
-  /** The latest instant (µs) that each other branch has reached, by its id. A restored branch has none. */
-  readonly ends?: Readonly<Record<number, number>>;
 }
 
 /** The data of the timeline strip: marks for turning points, and outages (`unserved`). Times are in µs. */

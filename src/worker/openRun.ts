@@ -112,7 +112,7 @@ export function createOpenRun(
   side = {
     player,
     framing,
-    branching: createBranching(branches),
+    branching: createBranching(branches, kept),
     outlasts,
     strips: new Map(),
     served,

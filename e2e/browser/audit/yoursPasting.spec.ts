@@ -83,6 +83,27 @@ test('Back and Forward show each deployment with its own verdict and rows', asyn
   await expect(page.locator('.yours-losses')).toContainText('10.5.0.11');
 });
 
+test('a run of the deployment keeps what the user did, after a reload and after Forward', async ({
+  page,
+}) => {
+  await begin(page);
+  await expect.poll(() => page.url()).toContain('#');
+  await withEntry(page, () => press(page, 'Watch that loss'));
+  await page.locator('[data-node][data-role][data-process="up"]').first().click();
+  await page
+    .getByRole('menuitem', { name: /^Freeze/ })
+    .first()
+    .click();
+  const frozen = page.locator('[data-node][data-process="frozen"]').first();
+  await expect(frozen).toBeVisible();
+  await page.reload();
+  await expect(frozen).toBeVisible();
+  await page.goBack();
+  await expect(headline(page)).toHaveText(STAYS_DOWN);
+  await page.goForward();
+  await expect(frozen).toBeVisible();
+});
+
 test('on a phone the zone is named in full, the way back is in sight, and a new text is read from its top', async ({
   page,
 }) => {

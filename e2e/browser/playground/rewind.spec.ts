@@ -121,13 +121,15 @@ test('the Compare tool offers the other branch', async ({ page }) => {
   await expect(page.locator('.compare-worlds')).toContainText('The first run');
 });
 
-test('two compared branches are still told apart after a reload', async ({ page }) => {
+test('two compared branches are still told apart where their address is opened anew', async ({ page }) => {
   await failedOver(page);
   await otherVersion(page);
   await page.locator('.time-end > button').click();
   await button(page, 'Compare with “The first run”').click();
   await expect(page).toHaveURL(/#/);
-  await page.reload();
+  const address = page.url();
+  await page.goto('about:blank');
+  await page.goto(address);
   await expect(page.locator('.main .world-name')).toContainText([/Kill n2 at 0:0[23]/, 'Without “Kill n2”']);
 });
 

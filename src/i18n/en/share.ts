@@ -82,6 +82,8 @@ export const share: ShareTexts = {
     long: 'Some programs cut links of more than 8,000 characters. A file is safer.',
     tooLong: 'This run has too many actions for a link. Save it as a file.',
     plays: 'Play when opened',
+    oneBranch: (count) =>
+      `A link has only the current branch. Save a file to keep all ${number(count)} branches.`,
   },
   lesson: {
     what: 'Link to',
@@ -98,6 +100,7 @@ export const share: ShareTexts = {
     saving: 'Saving the file',
     open: 'Open a file …',
     hint: 'A saved run or a transcript can also be dropped anywhere on the page, or pasted there as text.',
+    oneBranch: 'The file has only the current branch. All branches together are too large for one file.',
     drop: 'Drop the file to open its run',
     refused: (name) => `${name || 'The pasted text'} cannot be opened. Your run has not changed.`,
   },

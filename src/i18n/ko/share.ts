@@ -77,6 +77,8 @@ export const share: ShareTexts = {
     long: '8,000자가 넘는 링크는 일부 프로그램에서 잘릴 수 있습니다. 파일로 공유하는 편이 안전합니다.',
     tooLong: '조작이 너무 많아 링크에 담을 수 없습니다. 파일로 저장하세요.',
     plays: '열면 바로 재생',
+    oneBranch: (count) =>
+      `링크에는 현재 분기만 담깁니다. 분기 ${number(count)}개를 모두 보관하려면 파일로 저장하세요.`,
   },
   lesson: {
     what: '링크 대상',
@@ -93,6 +95,7 @@ export const share: ShareTexts = {
     saving: '파일 저장 중',
     open: '파일 열기…',
     hint: '저장한 실행이나 실행 기록은 페이지에 끌어다 놓거나 텍스트로 붙여 넣어도 열립니다.',
+    oneBranch: '모든 분기를 한 파일에 담기에는 너무 커서 현재 분기만 저장했습니다.',
     drop: '파일을 놓으면 실행을 엽니다',
     refused: (name) =>
       `${name === '' ? '붙여 넣은 텍스트를' : `${name} 파일을`} 열 수 없습니다. 현재 실행은 그대로입니다.`,

@@ -35,7 +35,13 @@ const run: KeptRun = {
   seed: 7,
   at: 12_345_678,
   hash: '45ab89831a4f36f1',
+  view: { playing: true, speed: 2, director: false, selection: null, panels: ['compare'], setUp: [0] },
   preset: 'three-masters',
+  from: 2_000_000,
+  storedRules: 3,
+  repeated: [0],
+  redoStack: [{ branch: 2, at: 1_700_000, parent: 2, shared: 2, own: [kill(1_600_000, 'n3')] }],
+  ends: { 1: 9_000_000, 3: 20_000_000 },
   current: 3,
   given: 1,
   marks: [{ name: 'dead', at: 1_000_001, headline: 'n1 is dead' }],
@@ -43,8 +49,8 @@ const run: KeptRun = {
   isAuthored: true,
   branches: [
     branch(1, { parent: null, own: [kill(1_000_001, 'n1'), kill(2_000_000, 'n2')] }),
-    branch(2, { shared: 1, forkedAt: 1_500_000, own: [say(1_500_000)], name: '다른 길' }),
-    branch(3, { parent: 2, shared: 2, forkedAt: 1_600_000 }),
+    branch(2, { shared: 1, forkedAt: 1_500_000, own: [say(1_500_000)], name: '다른 길', pressStarts: [0] }),
+    branch(3, { parent: 2, shared: 2, forkedAt: 1_600_000, undone: true }),
   ],
 };
 

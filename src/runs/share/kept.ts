@@ -1,92 +1,66 @@
-// The run as it is saved for the next visit: its triple with all branches, in the format of a shared run, read by the same
-// schema. Boundary: printRun.ts writes it, and the page stores it.
-import type { PrintedBranch } from '../timeline';
+// The run as it is saved for a reload or the next visit: its triple with all branches, in the format of a shared run,
+// read by the same schema. Boundary: printRun.ts writes it, and the page stores it.
+import type { PrintedBranch, PrintedBranches } from '../timeline';
 import { authoredIn } from './authored';
 import type { AuthoredFields } from './authored';
 import { presetNamed } from './presets';
-import { isRefusal, limits } from './refusal';
-import { readRun } from './run';
+import { isCount, readBranches } from './readBranches';
+import { isRefusal } from './refusal';
+import { isObject, readRun } from './run';
 import type { SharedRun } from './run';
 
 export interface KeptRun
-  extends AuthoredFields, Pick<SharedRun, 'rules' | 'config' | 'seed' | 'at' | 'hash'> {
+  extends
+    AuthoredFields,
+    Omit<PrintedBranches, 'all'>,
+    Pick<SharedRun, 'rules' | 'config' | 'seed' | 'at' | 'hash' | 'view'> {
   readonly preset: string | null;
-  readonly current: number;
-  /** How many of the first branch's actions came from the preset or link, and not from the user. */
-  readonly given: number;
   readonly branches: readonly PrintedBranch[];
   /** When a person last acted in the run, in Unix milliseconds. Releases before 1.1 did not record that. */
   readonly actedAt?: number;
-  /** The second run, if the user was comparing two worlds. */
+  /** The instant (µs) that the run showed when it began. Releases before 1.2 did not record that. */
+  readonly from?: number;
+  /** The rules number of the link or file from which the run began. It decides the default view. */
+  readonly storedRules?: number;
+  /** The indexes of the given actions that were copied from what a person did in the compared run. */
+  readonly repeated?: readonly number[];
+  /** The second run of a comparison. */
   readonly beside?: KeptRun;
 }
 
 /** Parses a stored run. Returns null if the text is none, or one that the present engine cannot run. */
 export function readKept(text: string): KeptRun | null {
   try {
-    const given = JSON.parse(text) as Readonly<Record<string, unknown>>;
-    const run = readRun({ ...given, timeline: [] });
-    if (isRefusal(run) || !Array.isArray(given['branches'])) return null;
-    const branches: PrintedBranch[] = [];
-    const lengths = new Map<number, number>();
-    for (const each of given['branches'] as readonly unknown[]) {
-      const branch = readBranch(each, given, lengths);
-      if (!branch) return null;
-      branches.push(branch);
-      lengths.set(branch.id, branch.shared + branch.own.length);
-    }
-    const { preset, current, actedAt } = given;
-    if (typeof current !== 'number' || !lengths.has(current)) return null;
-    if (branches.reduce((sum, { own }) => sum + own.length, 0) > limits.actions) return null;
-    const { rules, config, seed, at, hash } = run;
-    const named = typeof preset === 'string' ? preset : null;
-    const most = branches[0]?.own.length ?? 0;
-    const count = isCount(given['given']) ? given['given'] : (presetNamed(named ?? '')?.timeline.length ?? 0);
-    const beside = typeof given['comparedWith'] === 'string' ? readKept(given['comparedWith']) : null;
-    const own = {
+    const input: unknown = JSON.parse(text);
+    if (!isObject(input)) return null;
+    const run = readRun({ ...input, timeline: [] });
+    if (isRefusal(run)) return null;
+    const { actedAt, from, storedRules, repeated, comparedWith } = input;
+    const preset = typeof input['preset'] === 'string' ? input['preset'] : null;
+    const given = input['given'] ?? presetNamed(preset ?? '')?.timeline.length;
+    const tree = readBranches({ ...input, all: input['branches'], given }, run);
+    if (isRefusal(tree)) return null;
+    const { all: branches, ...rest } = tree;
+    const { rules, config, seed, at, hash, view } = run;
+    const beside = typeof comparedWith === 'string' ? readKept(comparedWith) : null;
+    return {
       rules,
       config,
       seed,
       at,
       hash,
-      preset: named,
-      current,
-      given: Math.min(most, count),
+      view,
+      preset,
       branches,
+      ...rest,
       ...(isCount(actedAt) && { actedAt }),
+      ...(isCount(from) && { from }),
+      ...(isCount(storedRules) && { storedRules }),
+      ...(Array.isArray(repeated) && { repeated: repeated.filter(isCount) }),
       ...authoredIn(run),
+      ...(beside && { beside }),
     };
-    return beside ? { ...own, beside } : own;
   } catch {
     return null;
   }
-}
-
-const isCount = (value: unknown): value is number => Number.isSafeInteger(value) && (value as number) >= 0;
-
-/**
- * Parses a stored branch, or returns null if it is invalid. `lengths` are the numbers of actions of the
- * earlier branches, by id.
- */
-function readBranch(
-  value: unknown,
-  given: Readonly<Record<string, unknown>>,
-  lengths: ReadonlyMap<number, number>,
-): PrintedBranch | null {
-  const { id, parent, name, shared, forkedAt, own } = value as Readonly<Record<string, unknown>>;
-  if (!isCount(id) || !isCount(shared) || !isCount(forkedAt) || typeof name !== 'string') return null;
-  if (lengths.has(id) || forkedAt > limits.instantUs) return null;
-  const isRoot = parent === null && lengths.size === 0 && shared === 0;
-  const isChild = typeof parent === 'number' && shared <= (lengths.get(parent) ?? -1);
-  if (!isRoot && !isChild) return null;
-  const run = readRun({ ...given, timeline: own });
-  if (isRefusal(run)) return null;
-  return {
-    id,
-    parent: isRoot ? null : parent,
-    name: name.slice(0, 60),
-    shared,
-    forkedAt,
-    own: run.timeline,
-  };
 }

@@ -49,6 +49,22 @@ test('names, addresses and zones are replaced, also in commands and in what was 
   expect(nameless(run).view.selection).toBe('n4');
 });
 
+test('every branch loses its names, its secrets and what real servers said', () => {
+  const bus = at(5, { type: 'bus' } as TimedAction['action']);
+  const own = [at(40, { type: 'command', id: 'cache-2', argv: ['AUTH', 'swordfish'] })];
+  const all = [
+    { id: 1, parent: null, name: '', shared: 0, forkedAt: 0, own: [bus, ...run.timeline] },
+    { id: 2, parent: 1, name: 'seoul is down', shared: 2, forkedAt: 0, own },
+  ];
+  const marks = [{ name: 'busan', at: 0, headline: null }];
+  const { branches, timeline } = nameless({ ...run, branches: { current: 1, given: 1, all, marks } });
+  expect(JSON.stringify(branches)).not.toMatch(/cache|155|seoul|busan|swordfish/);
+  expect(branches).toMatchObject({
+    given: 0,
+    all: [{ own: timeline }, { shared: 1, own: [{ action: { id: 'n4' } }] }],
+  });
+});
+
 test('the same servers fall', () => {
   const killed = ({ config: world, seed, timeline }: SharedRun): readonly number[] => {
     const simulation = create(world, seed);

@@ -6,12 +6,13 @@ import { rowOf } from '../../engine/actions/fields';
 import type { Field } from '../../engine/actions/fields';
 import type { Config } from '../../engine/config';
 import { isSentinelName, isZoneName } from '../../engine/names';
-import type { Action } from '../../engine/record';
+import type { Action, TimedAction } from '../../engine/record';
 import type { PlacedServer } from '../../engine/servers';
+import { print, revive } from '../timeline/branches';
 import { typedHiding } from './namelessWords';
 import type { OwnIds, TypedHiding } from './namelessWords';
 import { isOwn } from './privateNames';
-import type { SharedRun } from './run';
+import type { SharedBranches, SharedRun } from './run';
 
 const BUS_OFFSET = 10_000;
 
@@ -54,9 +55,12 @@ export function createHider(config: Config, ownIds: OwnIds, aliases = aliasesOf(
 }
 
 function hideRun(run: SharedRun, aliases: Aliases, ownIds: OwnIds): SharedRun {
-  const { rules, config, seed, timeline, at, end, view } = run;
+  const { rules, config, seed, timeline, at, end, view, branches } = run;
   const names = new Set(config.servers.map(({ name }) => name));
   const hiding = createHider(config, ownIds, aliases);
+  // What real servers said on the bus has their addresses in its bytes.
+  const hideTimed = (timed: TimedAction): TimedAction[] =>
+    timed.action.type === 'bus' ? [] : [{ at: timed.at, action: hiding.action(timed.action) }];
   const selection = view.selection ?? '';
   const { as = '', ...shown } = view;
   return {
@@ -66,16 +70,34 @@ function hideRun(run: SharedRun, aliases: Aliases, ownIds: OwnIds): SharedRun {
     hash: null,
     ...(end !== undefined && { end }), // marks are free text, so they go
     config: hiding.config,
-    // What real servers said on the bus has their addresses in its bytes.
-    timeline: timeline
-      .filter(({ action }) => action.type !== 'bus')
-      .map((timed) => ({ at: timed.at, action: hiding.action(timed.action) })),
+    timeline: timeline.flatMap(hideTimed),
+    ...(branches && { branches: hideBranches(branches, hideTimed) }),
     view: {
       ...shown,
       selection: names.has(selection) ? aliases.name(selection) : null,
       ...(names.has(as) && { as: aliases.name(as) }),
     },
   };
+}
+
+/**
+ * Returns the branches with `hide` applied to each action, which may also remove it. Their names and marks are
+ * free text, so they go.
+ */
+function hideBranches(branches: SharedBranches, hide: (timed: TimedAction) => TimedAction[]): SharedBranches {
+  const { current, given, compared, end } = branches;
+  const { all } = revive(branches);
+  const hidden = new Map(branches.all.flatMap(({ own }) => own).map((timed) => [timed, hide(timed)]));
+  const hideAll = (actions: readonly TimedAction[] = []) =>
+    actions.flatMap((timed) => hidden.get(timed) ?? []);
+  const renamed = all.map((branch) => ({
+    ...branch,
+    name: '',
+    shared: hideAll(branch.actions.slice(0, branch.shared)).length,
+    actions: hideAll(branch.actions),
+  }));
+  const givenCount = hideAll(all[0]?.actions.slice(0, given)).length;
+  return { current, given: givenCount, compared, end, all: print({ all: renamed }) };
 }
 
 function hideConfig(config: Config, aliases: Aliases): Config {

@@ -1,6 +1,8 @@
 // Writes a shared or a saved run as JSON.
 // Boundary: run.ts and kept.ts read it. The page must be able to save at any time, but loads those on demand.
 import { configAtStart } from '../../engine/config';
+import { countActions } from '../timeline/branches';
+import type { PrintedActions } from '../timeline/branches';
 import { printServer } from '../transcript/printSettings';
 import { printTimed } from '../transcript/timed';
 import { printAuthored } from './authored';
@@ -8,7 +10,6 @@ import { base } from './base';
 import type { KeptRun } from './kept';
 import { limits } from './refusal';
 import type { SharedRun } from './run';
-import { readView } from './sharedView';
 
 /**
  * Whether the run's JSON may fit into `bytes`. This is a quick check that does not print the run, since a
@@ -19,6 +20,11 @@ export const mayFit = ({ timeline }: SharedRun, bytes: number): boolean =>
   timeline.reduce((sum, { action }) => sum + ('argv' in action ? action.argv.join('').length : 0), 0) <=
     bytes;
 
+/** Whether a reader accepts this many branches and actions. */
+export const areWithinLimits = (branches: readonly PrintedActions[]): boolean =>
+  branches.length <= limits.branches && countActions(branches) <= limits.actions;
+
+/** Returns the JSON of a run with its current branch only. */
 export function printRun(run: SharedRun): Readonly<Record<string, unknown>> {
   const { rules, config, seed, timeline, at, hash, view, beside } = run;
   const chosen = Object.entries(configAtStart(config)).filter(
@@ -40,16 +46,26 @@ export function printRun(run: SharedRun): Readonly<Record<string, unknown>> {
   };
 }
 
-export function printKept({ preset, current, given, branches, actedAt, beside, ...kept }: KeptRun): string {
-  const run = printRun({ ...kept, timeline: [], view: readView(null) });
-  const printed = branches.map((branch) => ({ ...branch, own: branch.own.map(printTimed) }));
+/** Returns a branch or a redo point with its actions as lines. */
+export const withLines = <T extends PrintedActions>(list: T) => ({ ...list, own: list.own.map(printTimed) });
+
+/** Returns a kept run as JSON text. `extras` are further fields, which `readKept` ignores. */
+export function printKept(kept: KeptRun, extras: object = {}): string {
+  const { branches, redoStack, beside, ...run } = kept;
+  const { actedAt, preset, from, current, given, ends, storedRules, repeated } = kept;
   return JSON.stringify({
     actedAt,
-    ...run,
+    ...extras,
+    ...printRun({ ...run, timeline: [] }),
     preset,
+    from,
     current,
     given,
-    branches: printed,
+    branches: branches.map(withLines),
+    redoStack: redoStack?.map(withLines),
+    ends,
+    storedRules,
+    repeated,
     comparedWith: beside && printKept(beside),
   });
 }

@@ -13,7 +13,9 @@ export const limits = {
   fileBytes: 4 * 1024 * 1024,
   /** The largest size of a transcript that Hashslot has printed, as for a run with real programs. */
   transcriptBytes: 32 * 1024 * 1024,
+  /** The most actions in a run, in all its branches together. */
   actions: 10_000,
+  branches: 1000,
   nodes: 1000,
   marks: 200,
   /** The most characters in a mark's headline. */

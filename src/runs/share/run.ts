@@ -5,6 +5,7 @@ import { wrongInWorld } from '../../engine';
 import { checkSeed, configFields, isConfigError, parseConfig } from '../../engine/config';
 import type { Config, ConfigError } from '../../engine/config';
 import type { TimedAction } from '../../engine/record';
+import type { PrintedBranches } from '../timeline';
 import { isMistake } from '../transcript/script';
 import type { Mistake } from '../transcript/script';
 import { readServer } from '../transcript/servers';
@@ -23,7 +24,7 @@ export interface SharedRun extends AuthoredFields {
   readonly rules: number;
   readonly config: Config;
   readonly seed: number;
-  /** All actions, also those after `at`. */
+  /** All actions of the current branch, also those after `at`. */
   readonly timeline: readonly TimedAction[];
   /** The instant (µs) to show. */
   readonly at: number;
@@ -32,11 +33,19 @@ export interface SharedRun extends AuthoredFields {
   readonly view: SharedView;
   /** The second run, if two worlds are compared. Both share one clock. */
   readonly beside?: SharedRun;
+  /** All branches, if there is more to them than `timeline`. Only a file stores them. */
+  readonly branches?: SharedBranches;
+}
+
+/** The branches of a shared run. The marks and the end are those of the first branch. */
+export interface SharedBranches extends PrintedBranches, Pick<AuthoredFields, 'marks' | 'end'> {
+  /** The id of the branch that `beside` shows. */
+  readonly compared?: number;
 }
 
 type Fields = Readonly<Record<string, unknown>>;
 
-const isObject = (value: unknown): value is Fields =>
+export const isObject = (value: unknown): value is Fields =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 
 /**
@@ -47,18 +56,15 @@ export function readRun(input: unknown): SharedRun | ShareRefusal {
   if (!isObject(input)) return { why: 'damaged' };
   const { rules, seed, at, hash } = input;
   if (!Number.isSafeInteger(rules) || (rules as number) < 1)
-    return wrong({ field: 'rules', value: shown(rules), allowed: 'a whole number from 1' });
+    return wrongValue('rules', rules, 'a whole number from 1');
   const wrongSeed = checkSeed(typeof seed === 'number' ? seed : NaN);
   if (wrongSeed) return wrong({ ...wrongSeed, value: shown(seed) });
   if (!Number.isInteger(at) || (at as number) < 0 || (at as number) > limits.instantUs)
-    return wrong({ field: 'at', value: shown(at), allowed: `0 to ${limits.instantUs} us` });
+    return wrongValue('at', at, `0 to ${limits.instantUs} us`);
   const stored = readConfig(input['config']);
   if (isRefusal(stored)) return stored;
   const config = asConfiguredUnder(rules as number, stored);
-  const timeline = readTimeline(
-    input['timeline'],
-    config.servers.map(({ name }) => name),
-  );
+  const timeline = readTimeline(input['timeline'], { rules: rules as number, config });
   if (isRefusal(timeline)) return timeline;
   const authored = readAuthored(input);
   if ('allowed' in authored) return wrong({ ...authored, value: shown(authored.value) });
@@ -70,10 +76,7 @@ export function readRun(input: unknown): SharedRun | ShareRefusal {
     rules: rules as number,
     config,
     seed: seed as number,
-    timeline: timeline.actions.map((timed) => ({
-      ...timed,
-      action: asTypedUnder(rules as number, timed.action),
-    })),
+    timeline: timeline.actions,
     at: at as number,
     hash: typeof hash === 'string' && /^[0-9a-f]{1,64}$/.test(hash) ? hash : null,
     view: readView(input['view']),
@@ -121,24 +124,27 @@ const nodesOf = ({ masters, replicas, spares, servers }: Fields): number =>
 
 const numberOf = (input: unknown): number => (typeof input === 'object' ? NaN : Number(input)); // Number() may throw
 
-function readTimeline(
+/** Parses a list of lines as actions, of which none may be before the instant `from` (µs). */
+export function readTimeline(
   input: unknown,
-  listed: readonly string[],
+  { rules, config }: Pick<SharedRun, 'rules' | 'config'>,
+  from = 0,
 ): { readonly actions: readonly TimedAction[] } | ShareRefusal {
   if (!Array.isArray(input)) return { why: 'damaged' };
   if (input.length > limits.actions)
     return { why: 'tooManyActions', count: input.length, limit: limits.actions };
+  const listed = config.servers.map(({ name }) => name);
   const actions: TimedAction[] = [];
   for (const [index, text] of (input as readonly unknown[]).entries()) {
     const number = index + 1;
     if (typeof text !== 'string') return { why: 'damaged' };
     const timed = parseTimed(text, listed);
     if (isMistake(timed)) return { why: 'wrongAction', number, text: brief(text), expected: timed.message };
-    if (timed.at < (actions.at(-1)?.at ?? 0))
+    if (timed.at < (actions.at(-1)?.at ?? from))
       return { why: 'wrongAction', number, text: brief(text), expected: 'not before the one ahead of it' };
     if (timed.at > limits.instantUs)
       return { why: 'wrongAction', number, text: brief(text), expected: `at most ${limits.instantUs}us` };
-    actions.push(timed);
+    actions.push({ ...timed, action: asTypedUnder(rules, timed.action) });
   }
   return { actions };
 }
@@ -149,6 +155,9 @@ const wrong = ({ field, value, allowed }: ConfigError): ShareRefusal => ({
   value: brief(value),
   allowed,
 });
+
+export const wrongValue = (field: string, value: unknown, allowed: string): ShareRefusal =>
+  wrong({ field, value: shown(value), allowed });
 
 const MAX_SHOWN_LENGTH = 80;
 

@@ -1,7 +1,7 @@
 // The tree of what people did. A branch is a list of actions that begins like its parent's. Acting in the past starts one,
 // undoing goes to one that ends before the action, restarting to one that ends where the world was opened.
 // Boundary: values only; nothing here runs anything.
-import type { TimedAction } from '../../engine/record';
+import type { Action, TimedAction } from '../../engine/record';
 
 export interface Branch {
   /** The branch's number, from 1 in order of creation. */
@@ -51,30 +51,78 @@ export const currentOf = (branches: Branches): Branch =>
 const changed = (branches: Branches, change: Partial<Branch>): readonly Branch[] =>
   branches.all.map((branch) => (branch.id === branches.current ? { ...branch, ...change } : branch));
 
-/** A branch as it is sent and saved: only with the actions that its parent does not have. */
-export type PrintedBranch = Omit<Branch, 'actions' | 'undone'> & { readonly own: readonly TimedAction[] };
+/** A list of actions as it is sent and saved: the first `shared` actions of the branch `parent`, then `own`. */
+export interface PrintedActions extends Pick<Branch, 'parent' | 'shared'> {
+  readonly own: readonly TimedAction[];
+}
 
-export const print = ({ all }: Branches): readonly PrintedBranch[] =>
-  all.map(({ actions, undone: _, ...branch }) => ({ ...branch, own: actions.slice(branch.shared) }));
+export interface PrintedBranch extends PrintedActions, Pick<Branch, 'id' | 'name' | 'forkedAt'> {
+  readonly undone?: true;
+  /** The indexes in `own` of the actions that begin another press in the instant of the action before. */
+  readonly pressStarts?: readonly number[];
+}
 
-/** A tree as it is sent and saved. */
+export type PrintedRedoPoint = PrintedActions & Omit<RedoPoint, 'actions'>;
+
+/** A tree as it is sent and saved. Parents come first. */
 export interface PrintedBranches extends Pick<Branches, 'current' | 'given'> {
   readonly all: readonly PrintedBranch[];
+  readonly redoStack?: readonly PrintedRedoPoint[];
+  /** The latest instant (µs) that a branch has reached, by its id. */
+  readonly ends?: Readonly<Record<number, number>>;
 }
 
+/** Returns the branches in their saved form. `starts` has the actions with which the user began a press. */
+export const print = ({ all }: Pick<Branches, 'all'>, starts?: WeakSet<Action>): readonly PrintedBranch[] =>
+  all.map(({ actions, undone, ...branch }) => {
+    const own = actions.slice(branch.shared);
+    const pressStarts = own.flatMap(({ at, action }, index) =>
+      starts?.has(action) && at === actions[branch.shared + index - 1]?.at ? index : [],
+    );
+    return { ...branch, own, ...(undone && { undone }), ...(pressStarts.length > 0 && { pressStarts }) };
+  });
+
+/** Returns the redo stack in its saved form. Each point refers to the branch with which it shares most. */
+export const printRedoStack = ({ all, redo: points }: Branches): readonly PrintedRedoPoint[] =>
+  points.map(({ actions, ...point }) => {
+    const counts = all.map((branch) => common(branch.actions, actions));
+    const shared = Math.max(...counts);
+    return { ...point, parent: all[counts.indexOf(shared)]?.id ?? null, shared, own: actions.slice(shared) };
+  });
+
 /**
- * Restores a tree of branches from its saved form, in which parents come first. Branches share their common
- * action objects, so `common` can compare them by identity.
+ * Restores a tree of branches from its saved form. Branches share their common action objects, so `common`
+ * can compare them by identity.
  */
-export function revive({ all: printed, current, given }: PrintedBranches): Branches {
+export function revive({ all: printed, current, given, redoStack = [] }: PrintedBranches): Branches {
   const all: Branch[] = [];
-  for (const { own, ...branch } of printed) {
-    const parent = all.find(({ id }) => id === branch.parent);
-    const actions = [...(parent?.actions.slice(0, branch.shared) ?? []), ...own];
-    all.push({ ...branch, actions, undone: false });
+  const actionsOf = ({ parent, shared, own }: PrintedActions): readonly TimedAction[] => [
+    ...(all.find(({ id }) => id === parent)?.actions.slice(0, shared) ?? []),
+    ...own,
+  ];
+  for (const branch of printed) {
+    const { id, parent, name, shared, forkedAt, undone = false } = branch;
+    all.push({ id, parent, name, shared, forkedAt, undone, actions: actionsOf(branch) });
   }
-  return { all, current, given, redo: [] };
+  const points = redoStack.map((point) => ({
+    branch: point.branch,
+    at: point.at,
+    actions: actionsOf(point),
+  }));
+  return { all, current, given, redo: points };
 }
+
+/** Returns the actions that the run was opened with: those of its scenario, link or file. */
+export const givenActionsOf = ({ all, given }: PrintedBranches): readonly TimedAction[] =>
+  all[0]?.own.slice(0, given) ?? [];
+
+/** Whether the user has added an action or a branch to what the run was opened with. */
+export const hasUserActions = ({ all, given }: Pick<PrintedBranches, 'all' | 'given'>): boolean =>
+  all.length > 1 || (all[0]?.own.length ?? 0) > given;
+
+/** Counts the actions of all branches. One that several branches share counts once. */
+export const countActions = (all: readonly PrintedActions[]): number =>
+  all.reduce((sum, { own }) => sum + own.length, 0);
 
 /** How many of the first actions two lists have in common. */
 export function common(a: readonly TimedAction[], b: readonly TimedAction[]): number {
@@ -203,7 +251,7 @@ export function switchTo(branches: Branches, id: number): Branches {
   return { ...branches, all, current: id, redo: [] };
 }
 
-const MAX_BRANCH_NAME_LENGTH = 60;
+export const MAX_BRANCH_NAME_LENGTH = 60;
 
 /**
  * Returns the tree with a branch renamed. A branch that an undo created is no longer dropped once it has a

@@ -294,6 +294,6 @@ test('branches are printed without what they share, and come back as they were',
   const printed = print(branches);
   expect(printed.map(({ own }) => own.length)).toEqual([2, 1]);
   const revived = revive({ ...branches, all: printed });
-  expect(revived).toEqual({ ...branches, redo: [] });
+  expect(revived).toEqual(branches);
   expect(revived.all[1]?.actions[0]).toBe(revived.all[0]?.actions[0]);
 });

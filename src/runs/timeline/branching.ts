@@ -3,7 +3,7 @@
 import type { Refusal } from '../../engine/actions/refusals';
 import type { Action, TimedAction } from '../../engine/record';
 import { currentOf, fork, grow, isOwnFrom, redo, rename, restart, rootOf, switchTo, undo } from './branches';
-import type { Branches } from './branches';
+import type { Branches, PrintedBranches } from './branches';
 import { continuesDrag } from './drags';
 import { logUpTo } from './notes';
 import type { NoteLog } from './notes';
@@ -19,9 +19,11 @@ export interface BranchingState {
   readonly left: Map<number, { readonly log: NoteLog; readonly end: number }>;
   /**
    * The actions with which the user began a press or a typed line. One press may take several actions in one
-   * instant, and in a paused run so may several presses. A stored run does not tell them apart.
+   * instant, and in a paused run so may several presses. A link or a file does not tell them apart.
    */
   readonly pressStarts: WeakSet<Action>;
+  /** The instant (µs) that a branch had reached when the run was saved, by its id, until it is played again. */
+  readonly savedEnds: Map<number, number>;
 }
 
 /**
@@ -30,10 +32,14 @@ export interface BranchingState {
  */
 const LEFT_BYTES = 16 * 1024 * 1024;
 
-export const createBranching = (branches: Branches): BranchingState => ({
+/** Creates the state for a tree. If the tree was revived, `saved` is its saved form. */
+export const createBranching = (branches: Branches, saved?: PrintedBranches): BranchingState => ({
   branches,
   left: new Map(),
-  pressStarts: new WeakSet(),
+  pressStarts: new WeakSet(
+    saved?.all.flatMap(({ own, pressStarts = [] }) => pressStarts.flatMap((i) => own[i]?.action ?? [])),
+  ),
+  savedEnds: new Map(Object.entries(saved?.ends ?? {}).map(([id, end]) => [Number(id), end])),
 });
 
 /** Whether an action that is still to come stays when `action` is done or undone before it. */
@@ -131,6 +137,7 @@ export function replaceTimelineOn(
   const parting = timeline.findIndex((action, i) => !isSame(action, i));
   const shared = parting < 0 ? timeline.length : parting;
   branching.left.clear();
+  branching.savedEnds.clear();
   settle(player, branching, rootOf([...player.actions.slice(0, shared), ...timeline.slice(shared)]), at);
   return at;
 }

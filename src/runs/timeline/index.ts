@@ -4,7 +4,7 @@ export type { Audience, CreateSimulation, PlayedSimulation, Player } from './pla
 export { createPlayer, isInPast, jumpBefore, nextAt, runUntil, seek, stepUntil, timelineOf } from './player';
 export { notesSoFar } from './notes';
 export type { Branch, Branches, PrintedBranch, PrintedBranches } from './branches';
-export { currentOf, print, redoneOf, revive, rootOf } from './branches';
+export { currentOf, print, printRedoStack, redoneOf, revive, rootOf } from './branches';
 export type { BranchingState, OutlastTest } from './branching';
 export {
   actOn,

@@ -1,7 +1,6 @@
 // The startup of index.html and embed.html: parses the URL, chooses language and theme, starts the engine and
 // opens the first run.
 // Boundary: renders nothing.
-import type { KeptRun } from '../../runs/share/kept';
 import type { ShareRefusal } from '../../runs/share/refusal';
 import { parseQuery } from '../../runs/share/query';
 import type { Query, QueryProblem } from '../../runs/share/query';
@@ -15,25 +14,22 @@ import {
   loadFailureReporter,
 } from '../store';
 import { checkSite } from '../store/lazyImport';
-import { hasReloadState } from '../store/reloadState';
-import { savedRunTexts } from '../store/runStorage';
+import { runIdOf } from '../store/reloadState';
+import type { SavedRun } from '../store/reloadState';
+import { returnToRun } from '../store/reopenRun';
+import { savedRunTexts, tabRunTexts } from '../store/runStorage';
+import type { FoundRuns } from '../store/savedRuns';
+import { setEntryRun } from '../store/tabRuns';
 import { restartWorkerWhenLost } from '../store/workerRecovery';
-import { currentAuditEntry, wasShowingAudit } from '../store/auditHistory';
+import { wasShowingAudit } from '../store/auditHistory';
 import { bufferedConnection } from '../../worker/page/engineConnection';
 import { startEngine } from '../../worker/page/startEngine';
-import { openFromUrl } from '../panels/share/addressHistory';
+import { followHistory } from '../panels/share/addressHistory';
 import type { LinkArrival } from '../panels/share/openInput';
 import { importAuditControls } from '../panels/yourCluster/lazyAudit';
 import { loadFirstLanguage } from '../ui/languageLoading';
-import {
-  applyDisplayParameters,
-  isSharedRunHash,
-  hasUrlChanged,
-  urlProblemsOf,
-  firstRunFromUrl,
-} from '../ui/pageUrl';
+import { applyDisplayParameters, isSharedRunHash, urlProblemsOf, firstRunFromUrl } from '../ui/pageUrl';
 import type { FirstRun } from '../ui/pageUrl';
-import { resumeAfterReload } from './resumeAfterReload';
 
 /** What the page needs from startup for its first render. */
 export interface StartupResult {
@@ -43,7 +39,7 @@ export interface StartupResult {
   readonly refusal: ShareRefusal | null;
   readonly query: Query;
   /** The run that an earlier visit has saved, which the playground offers to reopen. */
-  readonly stored?: KeptRun | null;
+  readonly stored?: SavedRun | null;
 }
 
 /** A function that decodes the run in a URL's hash, given without its #, or says why it is refused. */
@@ -66,17 +62,21 @@ export async function startFromUrl(
   arriveAt: LinkDecoder,
 ): Promise<StartupResult> {
   const query = parseQuery(search);
-  hasUrlChanged(); // remembers the current URL
-  addEventListener('popstate', () => {
-    // The URL omits real server names, so two pasted clusters may have the same one.
-    if (hasUrlChanged() || currentAuditEntry()) void openFromUrl(panes);
-  });
-  const hasSavedRun = hasReloadState() || (panes === 'two' && savedRunTexts().length > 0);
-  const { savedRuns = null, stored = null } = hasSavedRun ? await readSavedRuns(panes) : {};
+  followHistory(panes);
+  const { href } = location;
+  const hasSavedRun =
+    history.state?.handedOver || (panes === 'two' && [...savedRunTexts(), ...tabRunTexts()].length > 0);
+  const { resumed = null, stored = null } = hasSavedRun ? await readSavedRuns(panes) : {};
   let isResumed = false;
   const beginOrResume = (fromUrl: FirstRun): void => {
-    isResumed = savedRuns !== null && resumeAfterReload(savedRuns, fromUrl, startFirstRun);
+    isResumed =
+      resumed !== null &&
+      returnToRun(resumed, fromUrl.opening, (playback, opening, beside) =>
+        startFirstRun({ ...playback, opening, beside }),
+      );
     if (!isResumed) startFirstRun(fromUrl);
+    const { opened } = useStore.getState();
+    if (opened && panes === 'two' && location.href === href) setEntryRun(runIdOf(opened.world));
   };
   const arrival = isSharedRunHash(hash) ? arriveAt(hash.slice(1), query) : null;
   const started = arrival ? null : firstRunFromUrl(query, panes).then(beginOrResume);
@@ -98,14 +98,10 @@ export async function startFromUrl(
   return { fallen: urlProblemsOf(query, hash), refusal: null, query, stored };
 }
 
-/**
- * Returns the runs to resume after a reload (`savedRuns`), and the run of an earlier visit that the page
- * offers to reopen (`stored`). `stored` is always null in a figure, which has no run in storage.
- */
-async function readSavedRuns(panes: 'one' | 'two') {
-  const { findKept, runToReturnTo, takeReloadState } = await import('../store/savedRuns');
-  if (panes === 'one') return { savedRuns: takeReloadState(), stored: null };
-  return { savedRuns: takeReloadState() ?? runToReturnTo(), stored: findKept() };
+/** Returns the saved runs with which the page starts. A figure has none in storage. */
+async function readSavedRuns(panes: 'one' | 'two'): Promise<FoundRuns> {
+  const { loadSavedRuns, takeHandedOver } = await import('../store/savedRuns');
+  return panes === 'two' ? loadSavedRuns() : { resumed: takeHandedOver(), stored: null };
 }
 
 /**

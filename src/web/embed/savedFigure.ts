@@ -3,9 +3,10 @@
 // Boundary: the next iframe must already have opened the same URL.
 import { printKept } from '../../runs/share/printRun';
 import { readKept } from '../../runs/share/kept';
-import { controls, frames, useStore } from '../store';
+import { controls, useStore } from '../store';
 import type { State } from '../store';
-import { toSavedRun } from '../store/reloadState';
+import { captureRun } from '../store/reloadState';
+import { branchesOf } from '../store/reopenRun';
 import { saveEnd, restoreEnd } from './figureEnd';
 import type { SavedEnd } from './figureEnd';
 import { currentGlide } from './glide';
@@ -24,7 +25,7 @@ interface SavedFigure extends Pick<State, 'playing' | 'speed' | 'director' | 'se
 export function saveFigure(): string {
   const state = useStore.getState();
   const glide = currentGlide();
-  const currentRun = toSavedRun(state, frames);
+  const currentRun = captureRun();
   if (!currentRun || (!glide && (state.isJumping || controls.isSeeking())))
     throw new Error('the figure is busy');
   const at = glide?.until ?? currentRun.at;
@@ -51,11 +52,10 @@ export function restoreFigure(text: string): string | null {
   const saved = readKept(run);
   const opening = controls.currentOpening();
   if (!saved || !opening) throw new Error('the run was not kept');
-  const { current, given, branches: all, at } = saved;
   cancelAutoplay();
   restoreEnd(end);
-  controls.openWithPlayback({ playing, speed, director }, { ...opening, branches: { current, given, all } });
-  controls.seek(at);
+  controls.openWithPlayback({ playing, speed, director }, { ...opening, branches: branchesOf(saved) });
+  controls.seek(saved.at);
   if (isWaiting) playWhenVisible();
   return selection;
 }

@@ -50,7 +50,8 @@ export function boot(
   const theme = /^(?:light|dark|projector)$/.exec(chosen('theme'))?.[0] ?? 'auto';
   Object.assign(document.documentElement, { lang }).dataset['theme'] = theme;
   const hasRunInHash = /:|%|.{40}/.test(location.hash);
-  const isPlain = !hasRunInHash && !history.state?.handedOver;
+  const hasSavedRun = attempt(() => sessionStorage[`hashslot.run.${history.state.run}`]);
+  const isPlain = !hasRunInHash && !hasSavedRun && !history.state?.handedOver;
   const found = screens.find(
     ({ allows, needsOneOf }) =>
       isPlain &&

@@ -107,12 +107,8 @@ function routeMessage(message: FromWorker): void {
  */
 const runLoading = { run: 0, waiting: [] as (() => void)[] };
 
-/**
- * Whether a run (by default the open one) has been computed up to the instant at which it was opened. Also
- * true if no run is open.
- */
-export const hasRunLoaded = (run = session.front?.run): boolean =>
-  run === undefined || run === runLoading.run;
+/** Whether the open run has been computed up to the instant at which it was opened. Also true if none is open. */
+export const hasRunLoaded = (): boolean => !session.front || session.front.run === runLoading.run;
 
 /** Resolves when the open run has been computed up to its starting instant, or its engine has thrown. */
 export const whenRunLoaded = (): Promise<void> =>
@@ -127,6 +123,14 @@ export function openNewRun(opening: Opening): ConfigError | null {
   return openAndCloseTools(opening, isSameScenario ? ['compare'] : tools);
 }
 
+const closeListeners = new Set<() => void>();
+
+/** Calls `listener` each time that another run is about to replace the open one. Returns a function that stops that. */
+export function beforeRunCloses(listener: () => void): () => void {
+  closeListeners.add(listener);
+  return () => void closeListeners.delete(listener);
+}
+
 const isReload = (): boolean =>
   performance.getEntriesByType('navigation').some((entry) => 'type' in entry && entry.type === 'reload');
 
@@ -137,6 +141,7 @@ const isReload = (): boolean =>
 function openAndCloseTools(opening: Opening, toolsToClose: readonly Tool[]): ConfigError | null {
   const config = validateOpening(opening);
   if (isConfigError(config)) return config;
+  for (const listener of closeListeners) listener();
   session.beside = null;
   session.front = { run: ++session.runs, opening };
   cancelQueriesExcept([session.front.run]);
@@ -154,7 +159,7 @@ function openAndCloseTools(opening: Opening, toolsToClose: readonly Tool[]): Con
     compared: null,
     shared: null,
   });
-  const { seed, timeline, from, branches, isScheduled, served } = opening;
+  const { seed, timeline, from, resumeAt = from, branches, isScheduled, served } = opening;
   seekThrottle.reset();
   sendToRun({
     type: 'open',
@@ -162,7 +167,7 @@ function openAndCloseTools(opening: Opening, toolsToClose: readonly Tool[]): Con
     config,
     seed,
     timeline,
-    from,
+    from: resumeAt,
     ...(branches && { branches }),
     ...(isScheduled && { isScheduled }),
     ...(served && { servedUntil: 0 }),
@@ -256,6 +261,7 @@ export const restartRun = (): void => restartAs((opening) => opening);
 const freshOpening = ({
   branches: _,
   actedAt: _actedAt,
+  resumeAt: _resumeAt,
   served: _served,
   isStandIn: _standIn,
   repeated,
@@ -314,7 +320,11 @@ export function openBeside(opening: Opening): void {
   if (isConfigError(config) || !session.front) return;
   session.beside = { run: ++session.runs, opening };
   beside.state.setState({ ...emptyRun, run: null, problem: null });
-  useStore.setState({ comparing: true, opened: { world: session.front.opening, other: opening } });
+  useStore.setState({
+    comparing: true,
+    compared: null,
+    opened: { world: session.front.opening, other: opening },
+  });
   const { seed, timeline, from, branches } = opening;
   sendToRun(
     { type: 'open', config, seed, timeline, from, ...(branches && { branches }), beside: session.front.run },

@@ -73,6 +73,7 @@ function receiveFrame(stores: RunStores, frame: Frame, run: number): void {
     totals,
     clients,
     hash: frame.hash,
+    seekTarget: frame.seekTarget,
     reset: frame.reset,
     fresh: frame.notes,
     exchanges: formatExchanges(frame.exchanges, state.run?.setUp),

@@ -5,6 +5,7 @@ import type { Answer, Question } from '../../engine';
 import type { Catalogue } from '../../i18n';
 import { hasNames } from '../../runs/share/privateNames';
 import type { SharedRun } from '../../runs/share/run';
+import { revive } from '../../runs/timeline/branches';
 import type { StageInput } from '../../scene/diagram/input';
 import type { FromWorker, ToWorker } from '../../worker/protocol';
 import type { EngineConnection } from '../../worker/page/engineConnection';
@@ -78,7 +79,7 @@ async function findOwnNodeIds(
 ): Promise<readonly string[]> {
   const { nameless } = await importAnonymizer();
   const idsInCommands: string[] = [];
-  nameless({ ...run, beside: undefined }, { has: (id) => idsInCommands.push(id) > 0 });
+  nameless({ ...run, beside: undefined, branches: undefined }, { has: (id) => idsInCommands.push(id) > 0 });
   if (idsInCommands.length === 0) return [];
   const { stores, seek, leave } = await openReplay(await engine(), run, 0);
   const ids = new Set<string>();
@@ -101,10 +102,10 @@ export async function anonymizeRun(
 ): Promise<SharedRun> {
   if (!hasNames(run)) return run;
   const { nameless } = await importAnonymizer();
-  const ids = [
-    ...(await findOwnNodeIds(run, engine)),
-    ...(run.beside ? await findOwnNodeIds(run.beside, engine) : []),
-  ];
+  const ids: string[] = [];
+  for (const one of run.beside ? [run, run.beside] : [run])
+    for (const { actions: timeline } of one.branches ? revive(one.branches).all : [{ actions: one.timeline }])
+      ids.push(...(await findOwnNodeIds({ ...one, timeline }, engine)));
   return nameless(run, new Set(ids));
 }
 

@@ -1,6 +1,14 @@
 // The browser's storage as several tabs see it: each finds its own run again, and a new one finds the latest.
 import { afterEach, expect, test, vi } from 'vitest';
-import { discardLatestRun, discardTabRun, saveRunText, savedRunTexts } from './runStorage';
+import {
+  MAX_TAB_RUNS,
+  discardLatestRun,
+  discardTabRun,
+  saveRunText,
+  saveTabRunText,
+  savedRunTexts,
+  tabRunTexts,
+} from './runStorage';
 
 interface Tab {
   /** Does something in this tab. */
@@ -14,7 +22,9 @@ type Holding = Map<string, string>;
 const storageOver = (held: Holding, quota: number | null) => ({
   getItem: (key: string) => held.get(key) ?? null,
   setItem(key: string, text: string) {
-    if (text.length > (quota ?? 0)) throw new DOMException('full', 'QuotaExceededError');
+    const others = [...held].filter(([other]) => other !== key).map(([, value]) => value);
+    if ([...others, text].join('').length > (quota ?? 0))
+      throw new DOMException('full', 'QuotaExceededError');
     held.set(key, text);
   },
   removeItem: (key: string) => held.delete(key),
@@ -113,4 +123,34 @@ test.each<[string, Quota, string | undefined]>([
   const isKept = keep(tab, 'n1 killed, n2 killed');
   expect(offered(tab)).toBe(found);
   expect(isKept).toBe(quota.ofAll === undefined);
+});
+
+/** Saves runs in one tab, each with the time of its last action and a size, and returns those that it keeps. */
+const keptOf = (quota: number, runs: readonly (readonly [name: string, actedAt: number, size?: number])[]) =>
+  openBrowser({ ofTab: quota })
+    .openTab()
+    .in(() => {
+      for (const [name, actedAt, size = 0] of runs)
+        saveTabRunText(name, JSON.stringify({ actedAt, name }).padEnd(size));
+      return tabRunTexts().map((text) => runIn(text).name);
+    });
+
+test('a tab keeps its latest runs, and those that were only watched go first', () => {
+  const watched = Array.from({ length: 50 }, (_, i) => [`watched${i}`, 0] as const);
+  const kept = keptOf(10_000, [['acted', 1], ...watched]);
+  expect(kept).toEqual(['acted', ...watched.slice(-MAX_TAB_RUNS).map(([name]) => name)]);
+});
+
+test.each([
+  ['makes room for a run with a later action', 3, 400, ['b', 'c']],
+  ['drops nothing for a run that was only watched', 0, 400, ['a', 'b']],
+  ['drops nothing for a run that can never fit', 3, 2000, ['a', 'b']],
+])('full storage %s', (_, actedAt, size, kept) => {
+  expect(
+    keptOf(1000, [
+      ['a', 1, 400],
+      ['b', 2, 400],
+      ['c', actedAt, size],
+    ]),
+  ).toEqual(kept);
 });

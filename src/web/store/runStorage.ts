@@ -1,6 +1,6 @@
-// Autosaves runs in browser storage. Each tab's run is in sessionStorage: a reload finds it, a duplicated tab
-// starts with a copy, and closing the tab removes it. The latest run (the one in which a person acted last)
-// is also in localStorage, for new tabs.
+// Stores runs in the browser. A tab's runs are in sessionStorage: a reload finds them, a duplicated tab starts
+// with copies, and closing the tab removes them. The run in which a person acted last is stored once more for
+// the tab, and in localStorage for new tabs.
 // Boundary: takes and returns strings. If storage is full or forbidden, nothing is saved and nothing throws.
 
 const KEY = 'hashslot.run';
@@ -83,20 +83,72 @@ export function discardTabRun(): void {
   if (!write('sessionStorage', DISCARDED)) write('sessionStorage', null);
 }
 
-const ADDRESS_KEY = 'hashslot.shownAt';
+/** How many runs a tab keeps besides the one that it shows. Those with the latest actions stay. */
+export const MAX_TAB_RUNS = 20;
+
+/** The key of the ids of this tab's runs, in the order in which they were saved. */
+const IDS_KEY = 'hashslot.runs';
+
+const tabRunIds = (): readonly string[] => read('sessionStorage', IDS_KEY)?.match(/\S+/g) ?? [];
+const readTabRun = (id: string): string | null => read('sessionStorage', `${KEY}.${id}`);
+const writeTabRun = (id: string, text: string | null): boolean =>
+  write('sessionStorage', text, `${KEY}.${id}`);
+
+export const tabRunTexts = (): readonly string[] => tabRunIds().flatMap((id) => readTabRun(id) ?? []);
 
 /**
- * Saves the URL at which this tab shows its saved run. Pass null while it shows another run. Returns false if
- * the browser refused.
+ * Saves one of this tab's runs. If storage is full, runs whose last action is older make room, but only if
+ * that is enough.
  */
-export const saveRunAddress = (address: string | null): boolean =>
-  write('sessionStorage', address, ADDRESS_KEY);
+export function saveTabRunText(id: string, text: string): void {
+  const ids = tabRunIds();
+  if (ids.at(-1) === id && writeTabRun(id, text)) return;
+  const others = ids
+    .filter((other) => other !== id)
+    .map((other) => ({ id: other, text: readTabRun(other) }))
+    .toSorted((a, b) => actionTimeOf(a.text) - actionTimeOf(b.text));
+  for (const other of others.splice(0, others.length - MAX_TAB_RUNS)) writeTabRun(other.id, null);
+  const saveIds = (): boolean =>
+    write(
+      'sessionStorage',
+      [...ids.filter((other) => other !== id && readTabRun(other)), id].join(' '),
+      IDS_KEY,
+    );
+  const attempt = (): boolean => writeTabRun(id, text) && saveIds();
+  if (attempt()) return;
+  const older = others.filter((other) => actionTimeOf(other.text) <= actionTimeOf(text));
+  if (older.some((other) => writeTabRun(other.id, null) && attempt())) return;
+  writeTabRun(id, null); // it is out of date
+  for (const other of older) writeTabRun(other.id, other.text);
+}
 
-/** Returns this tab's saved run if the tab last showed it at that URL, or else null. */
-export const savedRunTextAt = (address: string): string | null =>
-  read('sessionStorage', ADDRESS_KEY) === address ? read('sessionStorage') : null;
+export const discardTabRunText = (id: string): void => void writeTabRun(id, null);
 
-const PLAYBACK_KEY = 'hashslot.playback';
+/** The key of the tab's latest URLs: a line for each, with the id of the run that was shown there. */
+const ADDRESSES_KEY = 'hashslot.addresses';
+const MAX_ADDRESSES = 10;
 
-export const savePlaybackText = (text: string): boolean => write('sessionStorage', text, PLAYBACK_KEY);
-export const loadPlaybackText = (): string => read('sessionStorage', PLAYBACK_KEY) ?? '';
+/** The present URL, shortened. A link begins with its length and its checksum, so its start identifies it. */
+const shortAddress = (): string => location.href.slice(0, 500);
+const addressLines = (): readonly string[] => read('sessionStorage', ADDRESSES_KEY)?.split('\n') ?? [];
+
+export function saveRunAddress(id: string): void {
+  const lines = [...addressLines(), `${id} ${shortAddress()}`].slice(-MAX_ADDRESSES);
+  write('sessionStorage', lines.join('\n'), ADDRESSES_KEY);
+}
+
+/**
+ * Returns the id of the run that was last shown at the present URL, or ''. A browser drops `history.state` if
+ * the page changes its URL while a reload is under way.
+ */
+export const runIdAtAddress = (): string =>
+  addressLines()
+    .findLast((line) => line.endsWith(` ${shortAddress()}`))
+    ?.split(' ')[0] ?? '';
+
+/** Whether release 1.1 showed the tab's run at the present URL. Only the first call can return true. */
+export function wasShownByOlderPage(): boolean {
+  const address = read('sessionStorage', 'hashslot.shownAt');
+  write('sessionStorage', null, 'hashslot.shownAt');
+  return address === location.href;
+}

@@ -36,6 +36,8 @@ export interface Opening extends AuthoredFields {
   readonly postponed?: RunMessage[];
   /** All branches of a resumed run. They replace `timeline`. */
   readonly branches?: SavedBranches;
+  /** The instant (µs) that a resumed run shows first. `from` stays the one at which its world began. */
+  readonly resumeAt?: number;
   /** When a person last acted in the resumed run, in Unix milliseconds. */
   readonly actedAt?: number;
   /** The step of a lesson that the run shows. */

@@ -194,6 +194,8 @@ export interface LatestFrame extends LiveValues {
   readonly run: number;
   /** The hash of the run at this instant, or null while some events of that instant have yet to happen. */
   readonly hash: string | null;
+  /** The instant (µs) that a seek has yet to reach. */
+  readonly seekTarget?: number;
   /** True for the first frame of a run and after every jump in time: moving messages must be dropped. */
   readonly reset: boolean;
   readonly playing: boolean;

@@ -314,13 +314,12 @@ function reopenMessageFor({ state, frames }: RunStores, { run, opening }: OpenRu
   if (runInfo?.number === run && latest?.run === run && branches.all.length > 0) {
     const { seed } = runInfo;
     const config = configAtStart(runInfo.config);
-    const { current, given, all } = branches;
-    const tree = { current, given, all };
-    return { type: 'open', run, config, seed, timeline: [], from: latest.at, branches: tree, ...scheduled };
+    return { type: 'open', run, config, seed, timeline: [], from: latest.at, branches, ...scheduled };
   }
   // The worker ended before it showed anything of this run.
   const config = validateOpening(opening);
   if (isConfigError(config)) return null;
-  const { seed, timeline, from, branches: kept } = opening;
+  const { seed, timeline, branches: kept } = opening;
+  const from = opening.resumeAt ?? opening.from;
   return { type: 'open', run, config, seed, timeline, from, ...(kept && { branches: kept }), ...scheduled };
 }

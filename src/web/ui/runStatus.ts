@@ -41,7 +41,7 @@ export function useReplayProgress(): string | null {
   const { line, reading } = useWords().served.catchingUp;
   const percent = useStore(({ shared }) => shared?.percent);
   const isCatchingUp = useCatchingUp();
-  const goal = useStore(({ opened }) => opened?.world.from ?? 0);
+  const goal = useStore(({ opened }) => opened?.world.resumeAt ?? opened?.world.from ?? 0);
   const progressText = useRunLive(({ at }) =>
     isCatchingUp && at < goal ? line(formatMinutes(at), formatMinutes(goal)) : null,
   );

@@ -6,7 +6,7 @@ import type { Config } from '../../engine/config';
 import type { Note } from '../../engine/record';
 import type { DataWanted, Survey, Totals } from '../../engine/survey/view';
 import { followedKeys, lastUsedKey } from '../../runs/share/followedKeys';
-import { redoneOf, nextAt, notesSoFar, print } from '../../runs/timeline';
+import { redoneOf, nextAt, notesSoFar, print, printRedoStack } from '../../runs/timeline';
 import type { Branches, BranchingState, Player } from '../../runs/timeline';
 import { diffSurvey, createSentSurvey } from './surveyDiff';
 import type { SentSurvey } from './surveyDiff';
@@ -349,7 +349,7 @@ function changedStrip(framing: FramingState, actions: Player['actions']): Frame[
 function changedBranches(
   framing: FramingState,
   player: Player | null,
-  { branches, left }: BranchingState,
+  { branches, left, pressStarts, savedEnds }: BranchingState,
 ): Pick<Frame, 'branches' | 'undo'> {
   const before = framing.sentBranches;
   const undo = player?.actions[player.applied - 1] ?? null;
@@ -362,10 +362,11 @@ function changedBranches(
   framing.sentBranches = {
     current: branches.current,
     given: branches.given,
-    all: print(branches),
+    all: print(branches, pressStarts),
+    redoStack: printRedoStack(branches),
     undo,
     redo: redoneOf(branches),
-    ends: Object.fromEntries([...left].map(([id, { end }]) => [id, end])),
+    ends: Object.fromEntries([...savedEnds, ...[...left].map(([id, { end }]) => [id, end] as const)]),
   };
   return { branches: framing.sentBranches };
 }

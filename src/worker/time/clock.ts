@@ -31,6 +31,7 @@ import { LIVE_JUMP_LAG_US, MAX_LIVE_LAG_US } from '../servedRun';
 import type { ServedRun } from '../servedRun';
 import { createOpenRun, prepareSeek, currentSituationOf } from '../openRun';
 import type { RunListener, OpenMessage, OpenRun } from '../openRun';
+import { seekViaSavedEnd } from './savedEnd';
 import type { PlaybackClock, PlaybackState, WallTimeBudget } from './clockState';
 import { isTurningPointComing, mostUrgentSituation } from '../director/situation';
 import { noteWeightOf } from '../director/weights';
@@ -76,10 +77,11 @@ export function createClock(opening: OpenMessage, { create, wall }: ClockOptions
     stepWeight: -1,
     holder: null,
     running: null,
-    fastForward: { until: opening.from, to: 'instant' },
+    fastForward: null,
   };
   const pendingReplies: PendingReplies = new Map();
   const side = createOpenRun(opening, create, runListenerOf({ director, playback, pendingReplies }));
+  playback.fastForward = seekViaSavedEnd(side, opening.from);
   return { sides: [side], director, playback, pendingReplies, wall };
 }
 
@@ -178,6 +180,7 @@ export function tickClock(clock: PlaybackClock, elapsedMs: number): readonly Fra
       },
       movement,
     ),
+    ...(fastForward?.to === 'instant' && { seekTarget: fastForward.rewindTo ?? fastForward.until }),
     isWaiting:
       playback.beat !== null ||
       willWaitEnd(director, currentSituationOf(side), nowOf(clock)) ||
@@ -348,6 +351,11 @@ function continueFastForward(clock: PlaybackClock, elapsedMs: number): boolean {
   if (!arrived && !playback.shouldStop) return false;
   if (arrived && fastForward.goesOn?.(fastForward.until)) {
     playback.fastForward = { ...fastForward, until: fastForward.until + TURNING_POINT_CHECK_US };
+    return false;
+  }
+  if (fastForward.rewindTo !== undefined && fastForward.rewindTo < fastForward.until) {
+    for (const side of clock.sides) prepareSeek(side, fastForward.rewindTo);
+    playback.fastForward = { until: fastForward.rewindTo, to: 'instant' };
     return false;
   }
   playback.fastForward = null;

@@ -24,8 +24,10 @@ export interface WallTimeBudget {
  * A fast-forward in progress. Its goal is an instant, a terminal's reply, or the next turning point, note,
  * message or cron tick.
  */
-interface FastForward {
+export interface FastForward {
   readonly until: number;
+  /** The instant to show after reaching `until`. A saved run is first computed up to the end that it had. */
+  readonly rewindTo?: number;
   /** Called on reaching `until`. Returns whether to extend it and continue. */
   readonly goesOn?: (at: number) => boolean;
   readonly to: 'instant' | 'answer' | StepUnit;

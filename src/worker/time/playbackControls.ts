@@ -11,6 +11,7 @@ import {
 import type { StepTarget } from './stepTargets';
 import { createBeat, onBeatNote, hurryBeat } from './beats';
 import { redirectStopOf } from './redirectStop';
+import { seekViaSavedEnd } from './savedEnd';
 import { awaitsPreviousResult, revertsSamePress } from './undoing';
 import { TURNING_POINT_CHECK_US, expectsTurningPoint, nowOf, finishSeek } from './clock';
 import type { PlaybackClock } from './clockState';
@@ -87,7 +88,7 @@ export function handlePlaybackMessage(clock: PlaybackClock, message: PlaybackMes
       if (playback.beat) hurryBeat(playback.beat);
       return;
     case 'seek':
-      return goTo(clock, message.at);
+      return seek(clock, message.at);
     case 'watchAgain': {
       const [{ served, player }] = clock.sides;
       const last = (served?.acted ?? player.actions).at(-1);
@@ -96,6 +97,13 @@ export function handlePlaybackMessage(clock: PlaybackClock, message: PlaybackMes
       return goTo(clock, Math.max(0, last.at - LEAD_US));
     }
   }
+}
+
+/** Seeks to an instant. A reopened run that is on its way to its saved end gets there first. */
+function seek(clock: PlaybackClock, at: number): void {
+  const { fastForward } = clock.playback;
+  if (fastForward?.rewindTo === undefined || at >= fastForward.until) goTo(clock, at);
+  else clock.playback.fastForward = { ...fastForward, rewindTo: at };
 }
 
 function goLive(clock: PlaybackClock): void {
@@ -219,8 +227,10 @@ export function switchBranchAndSeek(clock: PlaybackClock, side: OpenRun, message
   const isBrief = message.type === 'replaceTimeline' && message.isBrief;
   clock.director.tourBudget = isBrief ? tourBudgetFor(message.timeline, at) : null;
   goTo(clock, at);
-  if (message.type === 'undo')
-    clock.playback.fastForward = { until: at, to: 'instant', goesOn: () => awaitsPreviousResult(side) };
+  clock.playback.fastForward =
+    message.type === 'undo'
+      ? { until: at, to: 'instant', goesOn: () => awaitsPreviousResult(side) }
+      : seekViaSavedEnd(side, at);
 }
 
 /** Seeks to a step's target and shows its note, or seeks to the start if there is no target. */

@@ -20,6 +20,7 @@ import { ComposeOmissions } from './ComposeOmissions';
 import { ShareFigureSection } from './ShareFigureSection';
 import { ServedCopyWarning } from './ServedCopyWarning';
 import { saveCompose, saveLedger, saveNotes, saveRun } from './exportRun';
+import type { SavedAs } from './exportRun';
 import { sharedRunTranscript } from './runAsText';
 import { useRunToShare } from './useRunToShare';
 import { VerdictLink } from './VerdictLink';
@@ -61,11 +62,12 @@ function FileSection({
   isFirst = false,
 }: SectionProps & { readonly isFirst?: boolean }) {
   const { tooLarge } = useWords().served.share;
-  const [canReopen, setCanReopen] = useState(true);
+  const [savedAs, setSavedAs] = useState<SavedAs>('whole');
+  const notice = { whole: null, oneBranch: file.oneBranch, tooLarge }[savedAs];
   const [progress, setProgress] = useState<number | null>(null);
   const save = () =>
     saveRun(run, setProgress)
-      .then(setCanReopen)
+      .then(setSavedAs)
       .finally(() => setProgress(null));
   const content = (
     <>
@@ -80,7 +82,7 @@ function FileSection({
         <OpenFileButton label={file.open} />
         {progress !== null && <progress value={progress} aria-label={file.saving} />}
       </div>
-      {canReopen ? <p className="muted">{file.hint}</p> : <p className="notice">{tooLarge}</p>}
+      <p className={notice ? 'notice' : 'muted'}>{notice ?? file.hint}</p>
     </>
   );
   return isFirst ? (

@@ -44,6 +44,7 @@ export function ShareLinkSection({ run, texts: { link, computing, local }, copyi
   const address = useShareUrl(run, plays, copying.attempt);
   const isServed = useIsServed();
   const { served } = useWords();
+  const branchCount = run.branches?.all.length ?? 1;
   const length = address?.length ?? 0;
   return (
     <section className="share-part" aria-label={link.heading}>
@@ -75,6 +76,7 @@ export function ShareLinkSection({ run, texts: { link, computing, local }, copyi
             </label>
             <span className="muted">{length > 0 && link.length(length)}</span>
           </div>
+          {branchCount > 1 && <p className="muted">{link.oneBranch(branchCount)}</p>}
           {isLocal(location.href) && <p className="share-warning">{isServed ? served.share.link : local}</p>}
           {length > limits.comfortable && <p className="notice">{link.long}</p>}
         </>

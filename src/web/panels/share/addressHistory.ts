@@ -1,7 +1,6 @@
 // Keeps the browser's URL and history in sync with the run on the page. Opening another world pushes a
-// history entry; another seed, a comparison and the like replace the current one. Back and Forward open what
-// the URL names.
-import { returnToRun } from '../time/autosave';
+// history entry; another seed, a comparison and the like replace the current one. Back and Forward open the
+// entry's saved run, or else what its URL names.
 import type { Config } from '../../../engine/config';
 import { isSameWorld, namingFields, queryOf, runOf, setKeyNamesParameter } from '../../../runs/share/address';
 import { authoredUpTo } from '../../../runs/share/authored';
@@ -9,6 +8,7 @@ import type { RunStart } from '../../../runs/share/compared';
 import { presetNamed } from '../../../runs/share/presets';
 import { TOUR, isLessonLink, parseQuery, printKey, printQuery } from '../../../runs/share/query';
 import type { SharedRun } from '../../../runs/share/run';
+import { givenActionsOf } from '../../../runs/timeline/branches';
 import { LIVE } from '../../../runs/timeline/feed';
 import type { EngineConnection } from '../../../worker/page/engineConnection';
 import { startEngine } from '../../../worker/page/startEngine';
@@ -21,6 +21,10 @@ import { loadOpenInput } from './lazyOpenInput';
 import { anonymizeRun } from '../../store/replay';
 import { currentAuditEntry, auditHistoryEntries } from '../../store/auditHistory';
 import type { AuditHistoryEntry } from '../../store/auditHistory';
+import { captureRun, runIdOf } from '../../store/reloadState';
+import type { SavedRun } from '../../store/reloadState';
+import { returnToRun } from '../../store/reopenRun';
+import { entryRunId, setEntryRun, tabRuns } from '../../store/tabRuns';
 import { filterUserActions } from '../time/actionText';
 import { importAuditControls } from '../yourCluster/lazyAudit';
 
@@ -29,15 +33,26 @@ type OpenedRuns = State['opened'];
 /** The run that was last opened from the URL. The URL already names it, so it is not rewritten. */
 const openedFromUrl: { opened: OpenedRuns } = { opened: null };
 
-/**
- * Opens the run, lesson or audit that the current URL names. `panes` is how many runs the page has room for.
- */
-export async function openFromUrl(panes: 'one' | 'two'): Promise<void> {
+/** Follows the browser's Back and Forward from now on. `panes` is how many runs the page has room for. */
+export function followHistory(panes: 'one' | 'two'): void {
+  hasUrlChanged(); // remembers the current URL
+  addEventListener('popstate', () => {
+    const world = useStore.getState().opened?.world;
+    const isOtherRun = world && entryRunId() !== runIdOf(world) && tabRuns.has(entryRunId());
+    // The URL omits real server names, so two pasted clusters may have the same one.
+    if (hasUrlChanged() || currentAuditEntry() || isOtherRun) void openFromUrl(panes);
+    else if (world && !entryRunId()) setEntryRun(runIdOf(world)); // a link to an anchor has made a new entry
+  });
+}
+
+/** Opens the run, lesson or audit of the current history entry. */
+async function openFromUrl(panes: 'one' | 'two'): Promise<void> {
   const { href, search, hash } = location;
   const query = parseQuery(search);
   const link = hash.slice(1);
-  if (await restoreAuditEntry()) return;
-  if (lessonLoader.load && (query.lesson !== null || isLessonLink(link)))
+  const id = entryRunId();
+  if (await restoreAuditEntry(id)) return;
+  if (!tabRuns.has(id) && lessonLoader.load && (query.lesson !== null || isLessonLink(link)))
     if (await (await lazyImport(lessonLoader.load, loadFailureReporter('lessons'))).follow(query, link))
       return;
   const arrival = isSharedRunHash(hash)
@@ -49,24 +64,33 @@ export async function openFromUrl(panes: 'one' | 'two'): Promise<void> {
   if (location.href !== href) return; // the user has navigated meanwhile
   applyDisplayParameters(query);
   const { playing = true, speed = 1, director = true } = pace;
-  const hasResumed = panes === 'two' && !opening.served && returnToRun(opening);
-  if (!hasResumed)
+  const saved = savedRunOf(id);
+  const isResumed = saved !== undefined && returnToRun(saved, opening);
+  if (!isResumed)
     controls.openWithPlayback({ playing, speed, director }, opening, panes === 'two' ? beside : null);
   openedFromUrl.opened = useStore.getState().opened;
   if (useStore.getState().settings.panels['yours']) controls.showDefaultPanel(); // the audit is about another world
-  if (!hasResumed) arrival?.follow();
+  if (!isResumed) arrival?.follow();
+}
+
+/** Returns the run with this id. Two history entries may name the open run, which is newer than its saved copy. */
+function savedRunOf(id: string): SavedRun | undefined {
+  const open = captureRun();
+  return open?.id === id ? open : tabRuns.get(id);
 }
 
 /**
  * Restores the audit of a pasted deployment that belongs to the current history entry. Its names and verdict
  * are kept in the tab, never in the URL. Returns whether the navigation needs no further handling.
  */
-async function restoreAuditEntry(): Promise<boolean> {
+async function restoreAuditEntry(runId: string): Promise<boolean> {
   const entry = currentAuditEntry();
   if (!entry) return false;
   const { returnToAudit } = await lazyImport(importAuditControls, loadFailureReporter('yours'));
   if (currentAuditEntry()?.yours !== entry.yours) return true; // the user has navigated meanwhile
   if (!returnToAudit(entry.yours)) return false;
+  const saved = tabRuns.get(runId);
+  if (saved) returnToRun(saved);
   controls.showPanel('yours');
   return true;
 }
@@ -85,8 +109,7 @@ const needsNewAuditEntry = (current: AuditHistoryEntry | null, next: AuditHistor
 function runStartOf({ branches, ...opening }: Opening): RunStart {
   const world = opening as RunStart;
   if (!branches) return world;
-  const timeline = (branches.all[0]?.own ?? []).slice(0, branches.given);
-  return { ...world, timeline, from: presetNamed(world.preset ?? '')?.from ?? 0 };
+  return { ...world, timeline: givenActionsOf(branches), from: presetNamed(world.preset ?? '')?.from ?? 0 };
 }
 
 /** Returns the query string and the fragment of a lesson step's URL. */
@@ -190,10 +213,13 @@ async function updateUrl(before: State): Promise<void> {
   const nextEntry =
     isNewRun && before.opened ? (auditHistoryEntries.get(opened.world.timeline) ?? null) : currentEntry;
   const isOtherEntry = needsNewAuditEntry(currentEntry, nextEntry);
-  if (!isOtherEntry && address === location.pathname + location.search + location.hash) return;
+  const run = opened && opened !== before.opened ? runIdOf(opened.world) : entryRunId();
+  if (!isOtherEntry && address === location.pathname + location.search + location.hash)
+    return setEntryRun(run);
   const isPush =
     isOtherEntry || (!nextEntry && isNewRun && before.opened && needsNewHistoryEntry(before.opened, opened));
   history[isPush ? 'pushState' : 'replaceState'](isOtherEntry ? nextEntry : currentEntry, '', address);
+  setEntryRun(run);
   hasUrlChanged(); // records the new URL
 }
 

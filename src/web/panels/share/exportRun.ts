@@ -6,11 +6,11 @@ import { printLink } from '../../../runs/share/codec';
 import { FILE_ENDING, printFile } from '../../../runs/share/file';
 import { limits } from '../../../runs/share/refusal';
 import { RULES } from '../../../runs/share/rules';
-import { mayFit } from '../../../runs/share/printRun';
-import type { SharedRun } from '../../../runs/share/run';
+import { areWithinLimits, mayFit } from '../../../runs/share/printRun';
+import type { SharedBranches, SharedRun } from '../../../runs/share/run';
 import { setUpIn } from '../../../runs/share/sharedView';
 import { beside, controls, front, lazyImport, loadFailureReporter, useStore } from '../../store';
-import type { RunRecord } from '../../store';
+import type { RunRecord, State } from '../../store';
 import { authoredNow } from '../../store/marks';
 import { shownView } from '../../store/views';
 import { auditHistoryEntries } from '../../store/auditHistory';
@@ -54,6 +54,7 @@ export async function snapshotCurrentRun(): Promise<SharedRun | null> {
     at,
     hash,
     view: { ...view, ...setUpIn(state.getState().run?.setUp) },
+    ...sharedBranchesOf(state.getState()),
   });
   return {
     ...toSharedRun(record, front),
@@ -61,6 +62,14 @@ export async function snapshotCurrentRun(): Promise<SharedRun | null> {
     ...(received && { timeline: received }),
     ...(other && { beside: toSharedRun(other, beside) }),
   };
+}
+
+/** Returns `{ branches }`, or nothing for a run with a single branch that has no name. */
+function sharedBranchesOf({ branches, compared, opened }: State): { branches?: SharedBranches } {
+  const { current, given, all } = branches;
+  if (all.length <= 1 && !all[0]?.name) return {};
+  const { marks, end } = opened?.world ?? {};
+  return { branches: { current, given, all, marks, end, ...(compared !== null && { compared }) } };
 }
 
 /**
@@ -87,24 +96,39 @@ export async function shareUrlOf(run: SharedRun): Promise<string | null> {
 const downloadFileName = ({ seed, at }: SharedRun, ending: string): string =>
   `hashslot-seed-${seed}-at-${Math.floor(at / 1000)}ms${ending}`;
 
+/** Returns the run as a JSON file, or null if the page would refuse that for its size. */
+function jsonFileOf(run: SharedRun): Blob | null {
+  const trees = [run, run.beside].map((one) => one?.branches?.all ?? []);
+  if (!mayFit(run, limits.fileBytes) || !trees.every(areWithinLimits)) return null;
+  const file = new Blob([printFile(run)], { type: 'application/json' });
+  return file.size <= limits.fileBytes ? file : null;
+}
+
+const withoutBranches = ({ branches: _, beside: other, ...run }: SharedRun): SharedRun => ({
+  ...run,
+  ...(other && { beside: withoutBranches(other) }),
+});
+
+/** What a saved file holds: the whole run, only its current branch, or more than the page can open again. */
+export type SavedAs = 'whole' | 'oneBranch' | 'tooLarge';
+
 /**
- * Downloads the run as a JSON file, or as a transcript if the JSON would be too large. Returns false if the
- * file is too large for the page to open again.
+ * Downloads the run as a JSON file. If that would be too large, the other branches are left out, and then a
+ * transcript is saved instead.
  */
-export async function saveRun(run: SharedRun, onProgress: (share: number) => void): Promise<boolean> {
+export async function saveRun(run: SharedRun, onProgress: (share: number) => void): Promise<SavedAs> {
   function reportAndYield(share: number): Promise<void> | null {
     onProgress(share);
     return document.hidden ? null : new Promise((resume) => setTimeout(resume)); // a hidden tab slows its timers down
   }
   const { followed } = useStore.getState();
   const view = { ...run.view, ...(followed !== null && { follow: printKey(followed) }) };
-  const json = mayFit(run, limits.fileBytes)
-    ? new Blob([printFile({ ...run, view })], { type: 'application/json' })
-    : null;
-  const fits = json !== null && json.size <= limits.fileBytes;
-  const file = fits ? json : new Blob(await transcriptInChunks(run, reportAndYield), { type: 'text/plain' });
-  saveBlob(downloadFileName(run, fits ? FILE_ENDING : '.txt'), file);
-  return file.size <= limits.transcriptBytes;
+  const whole = jsonFileOf({ ...run, view });
+  const json = whole ?? (run.branches && jsonFileOf(withoutBranches({ ...run, view })));
+  const file = json ?? new Blob(await transcriptInChunks(run, reportAndYield), { type: 'text/plain' });
+  saveBlob(downloadFileName(run, json ? FILE_ENDING : '.txt'), file);
+  if (file.size > limits.transcriptBytes) return 'tooLarge';
+  return !whole && run.branches ? 'oneBranch' : 'whole';
 }
 
 /**

@@ -11,9 +11,10 @@ import type { Query } from '../../../runs/share/query';
 import { isRefusal, limits, wrongLine } from '../../../runs/share/refusal';
 import type { ShareRefusal } from '../../../runs/share/refusal';
 import { RULES, isSameRun } from '../../../runs/share/rules';
-import type { SharedRun } from '../../../runs/share/run';
+import type { SharedBranches, SharedRun } from '../../../runs/share/run';
 import { setUpIn } from '../../../runs/share/sharedView';
 import { hashNamedIn } from '../../../runs/share/storedHash';
+import { givenActionsOf } from '../../../runs/timeline/branches';
 import {
   beside,
   controls,
@@ -133,6 +134,7 @@ async function openBytes(name: string, bytes: Uint8Array): Promise<void> {
   const run = withQueryOverrides(detected.run, parseQuery(detected.search ?? '', detected.run.marks));
   const { opening, beside: other, ...pace } = startOfSharedRun(run);
   controls.openWithPlayback(pace, opening, other);
+  if (other) useStore.setState({ compared: run.branches?.compared ?? null });
   const key = parseKey(run.view.follow ?? null);
   if (key !== null) controls.followKey(key);
   applyFigureOptions(detected.search);
@@ -267,7 +269,14 @@ const openingOfSharedRun = ({ config, seed, timeline, at, view, ...run }: Shared
   from: at,
   preset: findMatchingPreset(config, timeline),
   storedRules: run.rules,
+  ...(run.branches && { ...authoredIn(run.branches), ...openingOfBranches(config, run.branches) }),
 });
+
+function openingOfBranches(config: SharedRun['config'], { all, current, given }: SharedBranches) {
+  const branches = { all, current, given };
+  const timeline = givenActionsOf(branches);
+  return { branches, timeline, preset: findMatchingPreset(config, timeline) };
+}
 
 /**
  * Restores a shared run's panels, waits until the run has reached its saved instant, and then checks its

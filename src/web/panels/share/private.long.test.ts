@@ -22,7 +22,7 @@ import { queryDeployment, printLedgerCsv, printRunNotes, sharedRunTranscript } f
 const SECRET = 'swordfish';
 const REAL_ID = '9414449cb5f4bcfb9342fe6c1c47686f6be17ff4';
 
-/** A person talks to the first server by its address and by an id, and kills the last one, or its zone. */
+/** A person talks to the first server by its address and by an id, and kills the last one, or its zone. A second branch does the same. */
 function played({ model }: Sample): SharedRun {
   const config = {
     ...model.config,
@@ -40,7 +40,17 @@ function played({ model }: Sample): SharedRun {
   ];
   const timeline = actions.map((action, at) => ({ at: ((at + 1) * 20_000) as Instant, action }));
   const view = { ...readView(null), selection: name };
-  return { rules: RULES, config, seed: 1, timeline, at: 200_000, hash: null, view };
+  const first = { id: 1, parent: null, name: '', shared: 0, forkedAt: 0, own: timeline };
+  const other = {
+    ...first,
+    id: 2,
+    parent: 1,
+    name: `without ${name}`,
+    shared: 1,
+    own: timeline.slice(1).map((timed) => ({ ...timed })),
+  };
+  const branches = { current: 1, given: 0, all: [first, other] };
+  return { rules: RULES, config, seed: 1, timeline, branches, at: 200_000, hash: null, view };
 }
 
 describe.each(samples)('$file', (sample) => {
@@ -67,6 +77,7 @@ describe.each(samples)('$file', (sample) => {
     for (const [form, text] of Object.entries(exports))
       expect(secretsIn(text, sample, [SECRET, REAL_ID]), form).toEqual([]);
     expect(runTranscript(parseTranscript(exports.transcript) as Script)).toMatchObject({ hash: link.hash });
+    expect(run.branches?.all[1]?.own).toEqual(run.timeline.slice(1));
     // The commands still reach their server, and still mean the same node.
     expect(exports.notes).toContain('connected_slaves');
     expect(link.timeline[1]?.action).toEqual({ ...named.timeline[1]?.action, id: 'n1' });

@@ -5,13 +5,14 @@ import { versionedIn } from '../../../engine/config';
 import { versionNames } from '../../../engine/versions';
 import type { KeptRun as Kept } from '../../../runs/share/kept';
 import { presetNamed } from '../../../runs/share/presets';
+import { countActions } from '../../../runs/timeline/branches';
 import { Notice } from '../../ui/Notice';
 import { useWords } from '../../ui/words';
 import { useStore } from 'zustand';
 import { clockText } from '../../ui/clock';
 import {
   discardOfferedRun,
-  reopenKeptRun,
+  reopenOfferedRun,
   reopenServedRun,
   offeredRun,
   servedOffer,
@@ -81,10 +82,10 @@ export function KeptRunBanner() {
     );
   if (!kept) return null;
   const preset = presetNamed(kept.preset ?? '');
-  const count = kept.branches.reduce((sum, { own }) => sum + own.length, 0) - kept.given;
+  const count = countActions(kept.branches) - kept.given;
   const run = texts.kept(preset ? scenarios[preset.name].title : labels.own, count, clockText(kept.at));
   return (
-    <Banner onOpen={() => reopenKeptRun(kept)} onDiscard={() => void discardOfferedRun()}>
+    <Banner onOpen={() => reopenOfferedRun(kept)} onDiscard={() => void discardOfferedRun()}>
       <span>{serverVersionsText(kept)}</span>
       <span className="kept-run" title={run}>{` · ${run}`}</span>
     </Banner>

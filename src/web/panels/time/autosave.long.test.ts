@@ -6,9 +6,10 @@ import { readKept } from '../../../runs/share/kept';
 import { controls, frames, useStore } from '../../store';
 import { createHost } from '../../../worker/host';
 import type { FromWorker } from '../../../worker/protocol';
-import { findKept } from '../../store/savedRuns';
-import { discardOfferedRun, reopenKeptRun, startAutosave, offeredRun } from './autosave';
+import { loadSavedRuns } from '../../store/savedRuns';
+import { discardOfferedRun, reopenOfferedRun, startAutosave, offeredRun } from './autosave';
 import { savedRunTexts } from '../../store/runStorage';
+import { tabRuns } from '../../store/tabRuns';
 
 const page = { frames: [] as (() => void)[], stop: () => undefined as void, leave: () => undefined as void };
 /** On a slow machine, time passes whenever the engine looks at the clock. */
@@ -33,6 +34,8 @@ beforeEach(() => {
   const nothing = () => undefined;
   wall.isSlow = false;
   vi.stubGlobal('location', { href: '/' });
+  vi.stubGlobal('history', { state: null });
+  tabRuns.clear();
   vi.stubGlobal('addEventListener', (type: string, listener: () => void) => {
     if (type === 'pagehide') page.leave = listener;
   });
@@ -52,7 +55,7 @@ beforeEach(() => {
     playing: false,
   });
   settle();
-  page.stop = startAutosave(findKept());
+  page.stop = startAutosave(loadSavedRuns().stored);
 });
 afterEach(() => {
   page.stop();
@@ -76,7 +79,7 @@ test.each([
   expect(useStore.getState().branches.all[0]?.own).toEqual([]);
   const kept = offeredRun.getState();
   if (!kept) throw new Error('nothing was kept');
-  reopenKeptRun(kept);
+  reopenOfferedRun(kept);
   settle();
   const { run, branches } = useStore.getState();
   expect(run).toMatchObject({ preset: 'three-masters', seed: before.run?.seed, config: before.run?.config });
@@ -94,7 +97,7 @@ test.each([
   const kept = offeredRun.getState();
   if (!kept) throw new Error('nothing was kept');
   expect(kept.hash).toMatch(/^[0-9a-f]{16}$/);
-  reopenKeptRun({ ...kept, rules: 3, ...change });
+  reopenOfferedRun({ ...kept, rules: 3, ...change });
   settle();
   expect(useStore.getState().shared).toEqual(shared && { ...shared, from: 'file' });
 });
@@ -115,7 +118,7 @@ test('the first action in the next run ends the offer, also in a run that was op
   const first = offeredRun.getState() ?? expect.fail();
   act('n1');
   expect(offeredRun.getState()).toBeNull();
-  reopenKeptRun(first);
+  reopenOfferedRun(first);
   settle();
   expect(offeredRun.getState()).toMatchObject({ preset: 'smallest' });
   act('n3');
@@ -131,7 +134,7 @@ test('what was kept in the last visit is offered, and gone when it is discarded'
   page.stop();
   controls.openPreset('three-masters'); // like a new visit
   settle();
-  page.stop = startAutosave(findKept());
+  page.stop = startAutosave(loadSavedRuns().stored);
   expect(offeredRun.getState()).toMatchObject({ preset: 'three-masters', at: frames.current()?.at });
   await discardOfferedRun();
   expect(savedRunTexts()).toEqual([]);
@@ -149,7 +152,7 @@ test.each([
   const kept = offeredRun.getState();
   if (!kept) throw new Error('nothing was kept');
   const at = kept.at + 3_000_000;
-  const reopen = (): void => reopenKeptRun({ ...kept, at, hash: null });
+  const reopen = (): void => reopenOfferedRun({ ...kept, at, hash: null });
   reopen();
   settle();
   vi.advanceTimersByTime(1000);
@@ -166,11 +169,12 @@ test('a damaged run is passed over, and nothing is offered in its place that is 
   act('n1');
   vi.advanceTimersByTime(1000);
   page.stop();
+  controls.openPreset('three-masters'); // like a new visit
   sessionStorage.setItem('hashslot.run', '{"rules":2,"conf');
-  page.stop = startAutosave(findKept());
+  page.stop = startAutosave(loadSavedRuns().stored);
   expect(offeredRun.getState()).toMatchObject({ preset: 'three-masters' }); // the latest run of all tabs
   page.stop();
   localStorage.setItem('hashslot.run', '[]');
-  page.stop = startAutosave(findKept());
+  page.stop = startAutosave(loadSavedRuns().stored);
   expect(offeredRun.getState()).toBeNull();
 });

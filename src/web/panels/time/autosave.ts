@@ -1,33 +1,23 @@
-// Autosaves this tab's run, once a second and when the page is left, in the format of a shared run. Reload
-// and Back restore it. When another run replaces it, the page offers to reopen it until the user's next
-// action. A new tab is offered the run in which the user acted last.
-// Boundary: a run is saved only after the user's first action; store/runStorage.ts does the storing.
-import { isConfigError } from '../../../engine/config';
-import { authoredIn } from '../../../runs/share/authored';
-import { printKept } from '../../../runs/share/printRun';
-import type { KeptRun } from '../../../runs/share/kept';
-import { presetNamed } from '../../../runs/share/presets';
-import { RULES, isSameRun } from '../../../runs/share/rules';
-import { beside, controls, frames, defaultPanelOf, lazyImport, useStore } from '../../store';
-import type { Opening, State } from '../../store';
-import { toSavedRun } from '../../store/reloadState';
-import { hasRunLoaded } from '../../store/opening';
-import { loadServedRun } from '../../ui/pageUrl';
-import { hasActed } from './hasActed';
+// Autosaves this tab's run: when the page or the run is left, and once a second after the user's first action.
+// When another run replaces one with actions, the page offers to reopen it until the user's next action. A new
+// tab is offered the run in which the user acted last.
+// Boundary: store/tabRuns.ts holds the runs.
 import { createStore } from 'zustand';
-import {
-  saveRunAddress,
-  discardLatestRun,
-  discardTabRun,
-  saveRunText,
-  savePlaybackText,
-} from '../../store/runStorage';
+import { countActions } from '../../../runs/timeline/branches';
+import { controls, lazyImport, useStore } from '../../store';
+import type { Opening, State } from '../../store';
+import { auditHistoryEntries } from '../../store/auditHistory';
+import { captureRun, hasActedIn, runIdOf } from '../../store/reloadState';
+import type { SavedRun } from '../../store/reloadState';
+import { reopenRun } from '../../store/reopenRun';
+import { discardLatestRun, discardTabRun } from '../../store/runStorage';
+import { discardRun, keepRun, tabRuns } from '../../store/tabRuns';
+import { loadServedRun } from '../../ui/pageUrl';
 
 const SAVE_INTERVAL_MS = 1000;
-const MAX_LEFT_RUNS = 8;
 
 /** The saved run that the page currently offers to reopen, if any. */
-export const offeredRun = createStore<KeptRun | null>(() => null);
+export const offeredRun = createStore<SavedRun | null>(() => null);
 
 /** The state of the notice that the browser refuses to store runs. It appears once in a visit. */
 export const storageNotice = createStore<'none' | 'shown' | 'closed'>(() => 'none');
@@ -37,7 +27,7 @@ export const storageNotice = createStore<'none' | 'shown' | 'closed'>(() => 'non
  * is the value of `offeredRun` when the user left the served run. A served run is not saved: store/served.ts
  * holds it.
  */
-export const servedOffer = createStore<{ readonly before: KeptRun | null } | null>(() => null);
+export const servedOffer = createStore<{ readonly before: SavedRun | null } | null>(() => null);
 
 function offerServed({ opened }: State, before: State): void {
   if (opened?.world.served) servedOffer.setState(null, true);
@@ -49,190 +39,106 @@ export async function reopenServedRun(): Promise<void> {
   if (opening) controls.openNewRun(opening);
 }
 
-/** The runs that the user left during this visit, latest first, one for each config and seed. */
-const leftRuns = { runs: [] as readonly KeptRun[] };
-
-type World = Pick<KeptRun, 'config' | 'seed'>;
-
-const isSameWorld = (a: World, b: World): boolean =>
-  a.seed === b.seed && JSON.stringify(a.config) === JSON.stringify(b.config);
-
-function remember(run: KeptRun): void {
-  leftRuns.runs = [run, ...leftRuns.runs.filter((other) => !isSameWorld(other, run))].slice(0, MAX_LEFT_RUNS);
-  offeredRun.setState(run, true);
-}
-
-function forget(run: KeptRun | null): void {
-  leftRuns.runs = leftRuns.runs.filter((other) => other !== run);
-  offeredRun.setState(null, true);
-}
-
 /**
- * When a world is opened afresh, sets `offeredRun` to the run that the user left in that world, if any,
- * rather than the run that was left last.
+ * Updates the offer for a run that has just been opened. A world that is opened afresh is offered the run
+ * that the user left in that world, and no run is offered itself.
  */
-function offerOwnRun({ run, opened }: State): void {
-  const own = run && !opened?.world.branches && leftRuns.runs.find((other) => isSameWorld(other, run));
-  if (own) offeredRun.setState(own, true);
+function offerRunFor(opening: Opening): void {
+  const id = runIdOf(opening);
+  const others = [...tabRuns.values()].filter((run) => run.id !== id && hasActedIn(run));
+  const config = JSON.stringify(controls.validateOpening(opening));
+  const own = others.findLast((run) => run.seed === opening.seed && JSON.stringify(run.config) === config);
+  if (own && !opening.branches) offeredRun.setState(own, true);
+  else if (offeredRun.getState()?.id === id) offeredRun.setState(others.at(-1) ?? null, true);
+}
+
+export function reopenOfferedRun(run: SavedRun): void {
+  const { speed, director } = useStore.getState();
+  reopenRun({ ...run, view: { ...run.view, playing: false, speed, director } });
 }
 
 export async function discardOfferedRun(): Promise<void> {
   const run = offeredRun.getState();
-  forget(run);
-  if (!hasActed(useStore.getState())) discardTabRun(); // else the present run is saved there
-  const { readKept } = await lazyImport(() => import('../../../runs/share/kept'));
+  if (!run) return;
+  discardRun(run);
+  offeredRun.setState(null, true);
+  const present = captureRun();
+  if (!present || !hasActedIn(present)) discardTabRun(); // else the present run is saved there
+  const { readSavedRun } = await lazyImport(() => import('../../store/savedRuns'));
   discardLatestRun((text) => {
-    const latest = readKept(text);
-    return run !== null && latest !== null && latest.actedAt === run.actedAt && isSameWorld(latest, run);
+    const latest = readSavedRun(text);
+    return latest?.id === run.id && latest.actedAt === run.actedAt;
   });
 }
-
-/**
- * Returns the open run in its saved form. Returns null if the user has not acted, during a lesson, or if the
- * engine threw, since the saved run would throw again.
- */
-function toKeptRun(state: State): KeptRun | null {
-  if (defaultPanelOf(state.opened?.world) === 'lesson') return null; // its address begins the task again
-  const run = hasActed(state) ? toSavedRun(state, frames) : null;
-  const isPair = state.comparing && state.compared === null;
-  const other = run && isPair ? toSavedRun(beside.state.getState(), beside.frames) : null;
-  return run && other ? { ...run, beside: other } : run;
-}
-
-/**
- * Returns the saved form of a run that is being replaced. If it was still replaying towards its saved
- * instant, it keeps that instant.
- */
-function toLeftRun(state: State): KeptRun | null {
-  const run = state.run && toKeptRun(state);
-  const at = state.opened?.world.from ?? 0;
-  if (!run || run.at >= at || hasRunLoaded(state.run?.number)) return run;
-  const due = { at, hash: null };
-  return { ...run, ...due, ...(run.beside && { beside: { ...run.beside, ...due } }) };
-}
-
-/**
- * Reopens the run that the user left in the world of `opening`, after Back or Forward. Returns false if there
- * is none.
- */
-export function returnToRun(opening: Opening): boolean {
-  const config = controls.validateOpening(opening);
-  const run =
-    !isConfigError(config) &&
-    leftRuns.runs.find(
-      (each) =>
-        isSameWorld(each, { config, seed: opening.seed }) &&
-        JSON.stringify(keptRunToOpening(each).timeline) === JSON.stringify(opening.timeline),
-    );
-  if (run) reopenKeptRun(run);
-  return Boolean(run);
-}
-
-const countActions = ({ all }: Pick<State['branches'], 'all'>): number =>
-  all.reduce((sum, { own }) => sum + own.length, 0);
 
 /**
  * Whether the user added an action between two states of the store. The actions with which the run was opened
  * also appear as a change of the store, and do not count.
  */
 function hasNewUserAction({ branches, opened }: State, before: State): boolean {
-  const atFirst = opened?.world.branches ? countActions(opened.world.branches) : branches.given;
-  return countActions(branches) > Math.max(atFirst, countActions(before.branches));
-}
-
-function saveRun(run: KeptRun | null): void {
-  const isRefused = run !== null && !saveRunText(printKept(run));
-  if (isRefused && run.actedAt && storageNotice.getState() === 'none') storageNotice.setState('shown', true);
+  const atFirst = opened?.world.branches ? countActions(opened.world.branches.all) : branches.given;
+  return countActions(branches.all) > Math.max(atFirst, countActions(before.branches.all));
 }
 
 /**
- * Starts autosaving the run, and offers to reopen `stored`, the run of an earlier visit. Returns a function
- * that stops saving.
+ * Whether a run in which the user has not acted is saved for its instant. That is needless if its URL shows the
+ * same: for a lesson, an audit, a link that has not been played, or a world that plays without any action.
  */
-export function startAutosave(stored: KeptRun | null): () => void {
-  // A run that is still replaying towards its saved instant must not be saved with an earlier one.
-  function present(): KeptRun | null {
-    const state = useStore.getState();
-    const run = toKeptRun(state);
-    return run && !hasRunLoaded() && run.at < (state.opened?.world.from ?? 0) ? null : run;
-  }
+function hasInstantToKeep({ id, at, given, beside, view }: SavedRun): boolean {
+  const { opened, shared } = useStore.getState();
+  if (!opened || opened.world.lesson || auditHistoryEntries.has(opened.world.timeline)) return false;
+  if (tabRuns.has(id)) return true;
+  if (shared?.from === 'link' && at === opened.world.from) return false;
+  return given > 0 || beside !== undefined || !view.playing;
+}
 
-  // A page that has restored its saved run does not offer it as well.
-  const branches = useStore.getState().opened?.world.branches;
-  const found = branches && hasActed({ branches }) ? null : stored;
-  leftRuns.runs = found ? [found] : [];
-  offeredRun.setState(found, true);
-  function save(): void {
-    const run = present();
-    saveRun(run);
-    const { playing, director, speed } = useStore.getState();
-    if (run) savePlaybackText(`${playing} ${director} ${speed}`);
-    // The address already holds two compared branches in full.
-    if (hasRunLoaded()) saveRunAddress(run && useStore.getState().compared === null ? location.href : null);
-  }
-  const timer = setInterval(save, SAVE_INTERVAL_MS);
-  addEventListener('pagehide', save);
-  const unsubscribe = useStore.subscribe((state, before) => {
-    if (state.opened !== before.opened) offerServed(state, before);
-    if (state.run?.number === before.run?.number) {
-      const isNews = state.branches !== before.branches && hasNewUserAction(state, before);
-      if (isNews) offeredRun.setState(null, true);
-      return;
-    }
-    const run = toLeftRun(before);
-    saveRun(run);
-    if (run) remember(run);
-    offerOwnRun(state);
+/** Saves the open run if it is worth it. Returns it if the user has acted in it. */
+function save({ isLeaving }: { readonly isLeaving: boolean }): SavedRun | null {
+  const run = captureRun();
+  if (!run || run.isLessonStep) return null; // a step's address begins its task again
+  const isUsers = hasActedIn(run);
+  if (!isUsers && !(isLeaving && hasInstantToKeep(run))) return null;
+  if (!keepRun(run) && run.actedAt && storageNotice.getState() === 'none')
+    storageNotice.setState('shown', true);
+  return isUsers ? run : null;
+}
+
+/** Removes the pending presses from a run's saved copy. One of them may have made the engine throw. */
+function dropPending(opening: Opening): void {
+  const run = tabRuns.get(runIdOf(opening));
+  if (run?.pending?.length) keepRun({ ...run, pending: [] });
+}
+
+function onStoreChange(state: State, before: State): void {
+  const { opened, branches, problem, run } = state;
+  if (opened !== before.opened) offerServed(state, before);
+  if (!opened) return;
+  if (opened.world !== before.opened?.world && !run) offerRunFor(opened.world);
+  if (branches !== before.branches && hasNewUserAction(state, before)) offeredRun.setState(null, true);
+  if (problem !== before.problem && problem?.kind === 'panic') dropPending(opened.world);
+}
+
+/**
+ * Starts autosaving the run, and offers to reopen `stored`, the run of an earlier page, unless that is the open
+ * one. Returns a function that stops saving.
+ */
+export function startAutosave(stored: SavedRun | null): () => void {
+  const world = useStore.getState().opened?.world;
+  offeredRun.setState(world && runIdOf(world) === stored?.id ? null : stored, true);
+  const timer = setInterval(() => save({ isLeaving: false }), SAVE_INTERVAL_MS);
+  const onLeave = () => void save({ isLeaving: true });
+  // A browser may discard a hidden tab without another event.
+  const leavingEvents = ['visibilitychange', 'pagehide'];
+  for (const type of leavingEvents) addEventListener(type, onLeave);
+  const stopOffering = controls.beforeRunCloses(() => {
+    const left = save({ isLeaving: true });
+    if (left) offeredRun.setState(left, true);
   });
+  const unsubscribe = useStore.subscribe(onStoreChange);
   return () => {
     clearInterval(timer);
-    removeEventListener('pagehide', save);
+    for (const type of leavingEvents) removeEventListener(type, onLeave);
+    stopOffering();
     unsubscribe();
   };
-}
-
-export const keptRunToOpening = ({
-  config,
-  seed,
-  at,
-  preset,
-  current,
-  given,
-  branches,
-  actedAt = 0,
-  ...kept
-}: KeptRun): Opening => ({
-  ...authoredIn(kept),
-  config,
-  seed,
-  timeline: branches[0]?.own.slice(0, given) ?? [],
-  from: at,
-  preset: presetNamed(preset ?? '')?.name ?? null,
-  branches: { current, given, all: branches },
-  actedAt,
-});
-
-export function reopenKeptRun(kept: KeptRun): void {
-  forget(kept);
-  offeredRun.setState(leftRuns.runs[0] ?? null, true); // the present run is offered instead, if it has actions
-  const { speed, director } = useStore.getState();
-  const other = kept.beside && keptRunToOpening({ ...kept.beside, at: kept.at });
-  controls.openWithPlayback({ playing: false, speed, director }, keptRunToOpening(kept), other);
-  warnIfHashDiffers(kept);
-}
-
-/**
- * Checks a run that was saved under another version of the simulation's rules (`RULES`). Once its replay
- * reaches the saved instant, a different hash makes the page say that the run has changed.
- */
-export function warnIfHashDiffers({ rules, at, hash }: KeptRun): void {
-  if (rules === RULES || hash === null) return;
-  const { opened } = useStore.getState();
-  const stop = frames.subscribe((frame) => {
-    const { opened: now, run } = useStore.getState();
-    if (now === opened && (frame.run !== run?.number || frame.at < at || frame.hash === null)) return;
-    queueMicrotask(() => stop());
-    if (now === opened && frame.at === at && !isSameRun(frame.hash ?? hash, hash))
-      useStore.setState({ shared: { from: 'file', rules, verdict: 'other' } });
-  });
 }

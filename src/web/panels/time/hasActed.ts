@@ -1,9 +1,5 @@
-// Tells whether the user has acted in the open run; only then is it worth saving. Actions that came with a
-// scenario or a link do not count.
-import type { BranchList } from '../../store';
+// Tells whether the user has acted in the open run. Actions that came with a scenario or a link do not count.
+import { hasUserActions } from '../../../runs/timeline/branches';
+import type { State } from '../../store';
 
-export const hasActed = ({
-  branches: { all, given },
-}: {
-  readonly branches: Pick<BranchList, 'all' | 'given'>;
-}): boolean => all.length > 1 || (all[0]?.own.length ?? 0) > given;
+export const hasActed = ({ branches }: Pick<State, 'branches'>): boolean => hasUserActions(branches);

@@ -1,12 +1,15 @@
 // The kept run is the one in which a person acted last: two tabs act, play, close and reload, and a model says what a new tab is offered.
+// A tab that reloads all the time shows the same as one that never does.
 // Each tab has its own copy of the page's modules, with the real engine.
 import fc from 'fast-check';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { create } from '../../../engine';
 import { readKept } from '../../../runs/share/kept';
 import type { KeptRun } from '../../../runs/share/kept';
+import { currentOf, revive } from '../../../runs/timeline/branches';
 import { createHost } from '../../../worker/host';
 import type { FromWorker } from '../../../worker/protocol';
+import type { StartOptions } from '../../store';
 
 function createStorage() {
   const items = new Map<string, string>();
@@ -21,9 +24,11 @@ async function importPage() {
   vi.resetModules();
   const store = await import('../../store');
   const keeping = await import('./autosave');
-  const { resumeAfterReload } = await import('../../app/resumeAfterReload');
+  const { returnToRun } = await import('../../store/reopenRun');
+  const { runIdOf } = await import('../../store/reloadState');
+  const history = await import('../../store/tabRuns');
   const reading = await import('../../store/savedRuns');
-  return { ...store, ...keeping, ...reading, resumeAfterReload };
+  return { ...store, ...keeping, ...reading, ...history, returnToRun, runIdOf };
 }
 
 const nothing = () => undefined;
@@ -32,6 +37,7 @@ const modules = { left: await importPage(), right: await importPage() };
 /** A browser tab. Globals belong to one tab at a time, so `focus` comes before each use. */
 class Tab {
   private storage = createStorage();
+  private entry: object | null = null;
   private frames: (() => void)[] = [];
   private wallMs = 0;
   private stopSaving: () => void = nothing;
@@ -46,26 +52,35 @@ class Tab {
 
   focus(): this {
     vi.stubGlobal('sessionStorage', this.storage);
+    const history = {
+      state: this.entry,
+      replaceState: (state: object) => (history.state = this.entry = state),
+    };
+    vi.stubGlobal('history', history);
     vi.stubGlobal('setInterval', (listener: () => void) => void (this.onSecond = listener));
     vi.stubGlobal('addEventListener', (_: string, listener: () => void) => (this.onLeave = listener));
     return this;
   }
 
   settle(): void {
-    for (let i = 0; i < 10; i++) {
+    for (let i = 0; i < 10 || this.page.useStore.getState().isJumping; i++) {
       this.wallMs += 20;
       for (const frame of this.frames.splice(0)) frame();
     }
   }
 
-  load(navigation: 'navigate' | 'reload'): void {
-    const { controls, startAutosave, resumeAfterReload, runToReturnTo, findKept } = this.page;
-    vi.spyOn(performance, 'getEntriesByType').mockReturnValue([{ type: navigation } as never]);
+  load(): void {
+    this.start();
+    this.settle();
+  }
+
+  private start(): void {
+    const { controls, startAutosave, returnToRun, loadSavedRuns, tabRuns } = this.page;
     let say: (message: FromWorker) => void = nothing;
     const wall = { now: () => 0, sliceMs: 1, share: 0 };
     const host = createHost({ post: (message) => say(message), create, wall });
     const soon = (frame: () => void): void => void this.frames.push(frame);
-    const begin = (first: Pick<Parameters<typeof controls.startPage>[0], 'opening'>): void =>
+    const begin = (first: Omit<StartOptions, 'remote'>): void =>
       controls.startPage({
         remote: { place: 'page', send: host.receive, listen: (next) => (say = next), close: nothing },
         clock: { now: () => this.wallMs, requestFrame: soon, soon, isHidden: () => false },
@@ -73,23 +88,36 @@ class Tab {
         ...first,
       });
     const opening = { config: { deployment: 'standalone' }, seed: 1, timeline: [], from: 0, preset: null };
-    const handed = runToReturnTo();
+    tabRuns.clear();
+    const { resumed, stored } = loadSavedRuns();
     this.frames = [];
-    if (!handed || !resumeAfterReload(handed, { opening }, begin)) begin({ opening });
-    this.settle();
-    this.stopSaving = startAutosave(findKept());
+    if (resumed)
+      returnToRun(resumed, opening, (playback, first, beside) =>
+        begin({ ...playback, opening: first, beside }),
+      );
+    else begin({ opening });
+    this.stopSaving = startAutosave(stored);
   }
 
   leave(): void {
+    const { opened } = this.page.useStore.getState();
+    if (opened) this.page.setEntryRun(this.page.runIdOf(opened.world));
     this.onLeave();
     this.stopSaving();
+  }
+
+  /** Reloads the page, and returns before its engine has sent a frame. */
+  reload(): void {
+    this.leave();
+    this.start();
   }
 
   /** Closes the tab, and opens a new one in its place. */
   close(): void {
     this.leave();
     this.storage = createStorage();
-    this.focus().load('navigate');
+    this.entry = null;
+    this.focus().load();
   }
 
   set(key: string, source = 'button'): void {
@@ -113,7 +141,7 @@ class Tab {
 function openBrowser(): { left: Tab; right: Tab } {
   vi.stubGlobal('localStorage', createStorage());
   const tabs = { left: new Tab(modules.left), right: new Tab(modules.right) };
-  for (const tab of Object.values(tabs)) tab.focus().load('navigate');
+  for (const tab of Object.values(tabs)) tab.focus().load();
   return tabs;
 }
 
@@ -122,7 +150,6 @@ const latestText = (): string => localStorage.getItem('hashslot.run') ?? '';
 beforeEach(() => {
   vi.useFakeTimers({ toFake: ['Date'] });
   vi.stubGlobal('location', { href: '/' });
-  vi.stubGlobal('history', { state: null });
   vi.stubGlobal('removeEventListener', nothing);
 });
 afterEach(() => {
@@ -143,11 +170,11 @@ const passiveSteps: Readonly<Record<string, (tab: Tab) => void>> = {
   close: (tab) => tab.close(),
   reload(tab) {
     tab.leave();
-    tab.load('reload');
+    tab.load();
   },
   goBack({ page }) {
     const kept = page.offeredRun.getState();
-    if (kept) page.reopenKeptRun(kept);
+    if (kept) page.reopenOfferedRun(kept);
   },
   world: ({ page }) => page.controls.openNewRun(otherWorld),
   link: ({ page }) => page.controls.openNewRun(link),
@@ -189,7 +216,7 @@ async function inTwoTabs(check: (older: Tab, newer: Tab) => void | Promise<void>
 test('the kept run follows the instant of its own tab, also after a reload', () =>
   inTwoTabs((older, newer) => {
     newer.focus().leave();
-    newer.load('reload');
+    newer.load();
     newer.play();
     older.focus().play();
     expect(readKept(latestText())?.at).toBe(newer.page.frames.current()?.at);
@@ -229,4 +256,67 @@ test('where storage is forbidden, the page says so after the first action, and o
   left.set('second');
   left.leave();
   expect(storageNotice.getState()).toBe('closed');
+});
+
+type Page = Tab['page'];
+
+const branchAt = ({ useStore }: Page, number: number) => {
+  const { all } = revive(useStore.getState().branches);
+  return all[number % all.length] ?? expect.fail();
+};
+
+/** The presses of a person in a paused run. `number` chooses among their targets. */
+const presses: Readonly<Record<string, (page: Page, number: number) => void>> = {
+  set: ({ controls }, number) => controls.command('c1', ['SET', `key${number}`, '1']),
+  kill: ({ controls }) => controls.kill('n1'),
+  seek: ({ controls }, number) => controls.seek(number * 300_000),
+  undo: ({ controls }) => controls.undo(),
+  redo: ({ controls }) => controls.redo(),
+  switch: (page, number) => page.controls.switchToBranch(branchAt(page, number).id),
+  name: (page, number) => page.controls.nameBranch(branchAt(page, number).id, `name ${number}`),
+  startOver: ({ controls }) => controls.startOver(),
+  compareWorld: ({ controls }) => controls.compareWith(otherWorld),
+  compareBranch(page, number) {
+    const { id, actions } = branchAt(page, number);
+    page.controls.compareBranch(id, actions, number * 300_000);
+  },
+  stopComparing: ({ controls }) => controls.stopComparing(),
+};
+
+function screenOf({ front, beside, useStore }: Page) {
+  const { comparing, compared, branches } = useStore.getState();
+  const { all, current, undo, redo } = branches;
+  const panes = (comparing ? [front, beside] : [front]).map(({ state, frames }) => {
+    const { at, end, hash } = frames.current() ?? expect.fail();
+    const { actions } = currentOf(revive(state.getState().branches));
+    return { actions, at, hash, end: state === useStore && end };
+  });
+  return { all, current, undo, redo, compared, panes };
+}
+
+test('a tab that reloads after a press, even before the engine has answered, shows what one without reloads does', async () => {
+  const press = fc.record({
+    name: fc.constantFrom('set', 'set', 'undo', 'seek', ...Object.keys(presses)),
+    number: fc.nat(9),
+    reloads: fc.nat(2),
+    isAnswered: fc.boolean(),
+  });
+  await fc.assert(
+    fc.asyncProperty(fc.array(press, { maxLength: 16, size: 'max' }), async (walk) => {
+      const { left, right } = openBrowser();
+      for (const { name, number, reloads, isAnswered } of walk) {
+        for (const tab of [left, right]) {
+          presses[name]?.(tab.focus().page, number);
+          tab.page.controls.pause();
+          if (tab === left || isAnswered) tab.settle();
+        }
+        await Promise.resolve(); // each press is an event of its own
+        for (let i = 0; i < reloads; i++) right.reload();
+        right.settle();
+        expect(screenOf(right.page)).toEqual(screenOf(left.page));
+      }
+      for (const tab of [left, right]) tab.focus().leave();
+    }),
+    { seed: 7, numRuns: 100 },
+  );
 });
