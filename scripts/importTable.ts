@@ -257,6 +257,7 @@ const corePaths = [
   ),
   ...['limits', 'scripting', 'sha1', 'shapes'].map((name) => `server/scripts/${name}.ts`),
   ...['hooks', 'limits', 'task'].map((name) => `cluster/migration/${name}.ts`),
+  'insight/command.ts',
   'insight/keyCopies.ts',
   'survey/tiles/resyncs.ts',
   ...['focus', 'keyCounts', 'sample', 'trails'].map((name) => `survey/placement/${name}.ts`),

@@ -8,6 +8,7 @@ import type { Page } from '@playwright/test';
 import { root } from '../../scripts/install.mjs';
 import { scenarios } from '../../src/i18n/en/scenarios';
 import { serveFiles } from '../../src/node/cli/fileServer';
+import { spaceOutClicks } from './patientClicks';
 
 interface Origins {
   /** Address of the built site, under a sub-path as on a project page: ends with a slash. */
@@ -26,6 +27,8 @@ interface Watch {
   hasServiceWorkers: boolean;
   /** How many times as fast as real time the page's clock runs, and with it the director. */
   clockRate: number;
+  /** Whether clicks keep their real times, so that two quick ones are a double tap. */
+  isImpatient: boolean;
 }
 
 /** Runs in the page. Timers keep real time. */
@@ -59,7 +62,9 @@ export const test = base.extend<Watch, Origins>({
   ],
   hasServiceWorkers: [false, { option: true }],
   clockRate: [1, { option: true }],
-  context: async ({ context, hasServiceWorkers, clockRate }, use) => {
+  isImpatient: [false, { option: true }],
+  context: async ({ context, hasServiceWorkers, clockRate, isImpatient }, use) => {
+    if (!isImpatient) await context.addInitScript(spaceOutClicks);
     if (clockRate !== 1) await context.addInitScript(speedUpClock, clockRate);
     // With Playwright's `serviceWorkers: 'block'`, the page would still ask its host for the script.
     if (!hasServiceWorkers) await context.addInitScript('delete Navigator.prototype.serviceWorker');

@@ -1,5 +1,6 @@
 // A browser window, driven through W3C WebDriver. Playwright drives only its own builds of Firefox and WebKit.
 import { vi } from 'vitest';
+import { spaceOutClicks } from '../browser/patientClicks';
 
 const ELEMENT = 'element-6066-11e4-a52e-4f735466cecf';
 type ElementId = Readonly<Record<typeof ELEMENT, string>>;
@@ -48,6 +49,7 @@ export class Session {
   async goto(url: string): Promise<void> {
     await this.send('/url', { url: 'about:blank' }); // a new hash alone would load nothing
     await this.send('/url', { url });
+    await this.evaluate(spaceOutClicks);
   }
 
   async has(selector: string, name = ''): Promise<boolean> {

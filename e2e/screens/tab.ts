@@ -2,6 +2,7 @@
 // Boundary: selectors are plain CSS, and match only what is rendered. Playwright's own actions would race with the clock.
 import type { Browser, Page } from '@playwright/test';
 import type { Language } from '../../src/runs/share/languages';
+import { spaceOutClicks } from '../browser/patientClicks';
 import type { Device } from './devices';
 import type { Geometry } from './geometry';
 import type { Condition } from './inPage/main';
@@ -21,6 +22,7 @@ export async function newPage(browser: Browser, site: Site, device: Device, isDa
   });
   page.setDefaultTimeout(0); // run.ts limits a whole walk
   await page.addInitScript(site.script);
+  await page.addInitScript(spaceOutClicks);
   return page;
 }
 

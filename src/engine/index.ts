@@ -53,6 +53,7 @@ export {
   storedAt,
 } from './insight/keyCopies';
 export type { KeyCopy, StoredKeyValue } from './insight/keyCopies';
+export { readCommand } from './insight/command';
 export { processStateOf } from './insight/processState';
 export type { ProcessState } from './insight/processState';
 export { syncProgressOf } from './insight/syncProgress';

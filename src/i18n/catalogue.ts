@@ -181,13 +181,19 @@ export interface TroubleTexts {
     readonly goesOn: (at: string) => string;
     readonly stopped: string;
     readonly failed: string;
-    readonly loading: string;
     readonly partMissing: string;
     readonly silent: string;
     readonly tryAgain: string;
   };
+  /** Says that the run waits for a download. */
+  readonly loading: string;
+  /** Says the same before a list of the actions that wait with it. */
+  readonly loadingFor: string;
+  readonly checkConnection: string;
   /** Why an action was refused: "n1 is dead". */
   readonly actionRefused: (refusal: ActionRefusal) => string;
+  /** Why a press was refused before the engine saw it. */
+  readonly pressRefused: Readonly<Record<'partMissing' | 'stillAdding', string>>;
   readonly configRefused: (error: ConfigError) => string;
   /** The message for a URL that names a release that is not simulated. */
   readonly nearestVersion: (given: string, version: string) => string;

@@ -1,11 +1,12 @@
 // The host in a Web Worker. It begins with the engine's core, and loads an optional part when a message needs
 // it. That message and all later ones wait meanwhile, so actions keep their order and their virtual time.
-// Boundary: the downloads are passed in. If one fails, the page decides what happens: see web/store/workerRecovery.ts.
+// Boundary: the downloads are passed in, and may take any time. If one fails, the page decides what happens: see web/store/workerRecovery.ts.
 import { MissingPart, partNames, partsOfAction, partsOfWorld, withUsedParts } from '../engine';
 import type { PartName, TimedAction } from '../engine';
 import { revive } from '../runs/timeline';
 import { panicMessageOf } from './bugReport';
 import type { FromWorker, MissingPartCause, RunNumber, ToWorker } from './protocol';
+import { refusalOf } from './press';
 import { createRunHost, isJob } from './runHost';
 import type { Host, HostOptions, Jobs } from './runHost';
 
@@ -30,8 +31,10 @@ const partsOfTimeline = (timeline: readonly TimedAction[]): PartName[] =>
 /** Returns the code that must be there before a message is handled. */
 function codeNeededBy(message: ToWorker): readonly LazyCode[] {
   if (isJob(message)) return ['jobs'];
-  if (message.type === 'act') return partsOfAction(message.action);
-  if (message.type === 'look') return message.question.kind === 'totals' ? [] : ['queries'];
+  if (message.type === 'act')
+    return [message.action, ...(message.followedBy ?? []), ...(message.later ?? [])].flatMap(partsOfAction);
+  if (message.type === 'look')
+    return ['totals', 'command'].includes(message.question.kind) ? [] : ['queries'];
   if (message.type === 'want') return message.wanted?.tiles || message.wanted?.placement ? ['queries'] : [];
   if (message.type === 'grow') return partsOfTimeline(message.actions);
   if (message.type === 'replaceTimeline') return partsOfTimeline(message.timeline);
@@ -51,22 +54,6 @@ const isRepeatable = (message: ToWorker): boolean => isJob(message) || message.t
 
 /** Whether a run can go on without this message. */
 const isSkippable = ({ type }: ToWorker): boolean => type === 'act' || type === 'look' || type === 'want';
-
-/** How long a message waits for its code. A download that takes longer counts as failed. */
-const DOWNLOAD_TIMEOUT_MS = 20_000;
-
-/** Resolves to null when the download has succeeded, or to the reason why it has failed or timed out. */
-function failureOf(download: Promise<unknown>): Promise<{ readonly reason: unknown } | null> {
-  return new Promise((resolve) => {
-    const timer = setTimeout(() => resolve({ reason: 'the download has timed out' }), DOWNLOAD_TIMEOUT_MS);
-    void download
-      .then(
-        () => resolve(null),
-        (reason: unknown) => resolve({ reason }),
-      )
-      .finally(() => clearTimeout(timer));
-  });
-}
 
 /** Creates a loader that downloads `LazyCode` and remembers what has arrived. */
 function createLoader(downloads: Downloads, post: HostOptions['post']) {
@@ -99,12 +86,51 @@ function createLoader(downloads: Downloads, post: HostOptions['post']) {
   return { jobs, missingOf, load, preload };
 }
 
+/** The messages that wait for a download, and what can end their wait. `handle` gets them when it has ended. */
+function createQueue(post: HostOptions['post'], handle: (message: ToWorker) => void) {
+  /** The message that needs the download, and all later messages. It is empty while nothing waits. */
+  let waiting: ToWorker[] = [];
+  /** Whether the download has failed. */
+  let isStalled = false;
+
+  function resume(messages = waiting): void {
+    post({ type: 'loading', run: waiting[0]?.run ?? 0, isLoading: false });
+    waiting = [];
+    isStalled = false;
+    for (const message of messages) handle(message);
+  }
+
+  return {
+    resume,
+    first: (): ToWorker | undefined => waiting[0],
+    add(message: ToWorker): void {
+      if (waiting.push(message) === 1) post({ type: 'loading', run: message.run, isLoading: true });
+    },
+    stall(message: ToWorker): void {
+      isStalled = true;
+      post({ type: 'stalled', run: message.run, message });
+    },
+    skipStalled(): void {
+      const [stalled, ...later] = waiting;
+      if (!isStalled) return;
+      if (stalled?.type === 'look') post({ type: 'seen', run: stalled.run, answer: null });
+      if (stalled?.type === 'act') post(refusalOf(stalled, 'partMissing'));
+      resume(later);
+    },
+    cancelPresses(): void {
+      const others = waiting.filter(({ type }) => type !== 'act');
+      for (const message of waiting) if (message.type === 'act') post(refusalOf(message, 'cancelled'));
+      if (others[0] === waiting[0]) waiting = others;
+      else resume(others);
+    },
+  };
+}
+
 export function createLazyHost(options: HostOptions, downloads: Downloads): Host {
   const { post } = options;
   const loader = createLoader(downloads, post);
   const host = createRunHost(options, loader.jobs);
-  /** The message that waits for code to download, and all later messages. It is empty while nothing waits. */
-  let waiting: ToWorker[] = [];
+  const queue = createQueue(post, receive);
   let failure: Failure | null = null;
 
   function stop(message: ToWorker, missingPart: MissingPartCause, reason: unknown): void {
@@ -112,32 +138,19 @@ export function createLazyHost(options: HostOptions, downloads: Downloads): Host
     receive(message);
   }
 
-  function resume(messages: readonly ToWorker[]): void {
-    waiting = [];
-    for (const message of messages) receive(message);
-  }
-
   async function waitFor(code: readonly LazyCode[], message: ToWorker): Promise<void> {
-    const { run } = message;
-    waiting = [message];
-    post({ type: 'loading', run, isLoading: true });
-    const failed = await failureOf(loader.load(code));
-    post({ type: 'loading', run, isLoading: false });
-    if (!failed) resume(waiting);
-    else if (isSkippable(message)) post({ type: 'stalled', run, message });
-    else stop(message, 'downloadFailed', failed.reason);
-  }
-
-  function skipStalled(): void {
-    const [stalled, ...later] = waiting;
-    if (stalled?.type === 'look') post({ type: 'seen', run: stalled.run, answer: null });
-    resume(later);
+    queue.add(message);
+    const [download] = await Promise.allSettled([loader.load(code)]);
+    if (queue.first() !== message) return; // it has been cancelled
+    if (download.status === 'fulfilled') queue.resume();
+    else if (isSkippable(message)) queue.stall(message);
+    else stop(message, 'downloadFailed', download.reason);
   }
 
   function receive(message: ToWorker): void {
     if (failure) return post({ type: 'panic', run: message.run, ...failure });
-    if (message.type === 'skipStalled') return skipStalled();
-    if (waiting.length > 0) return void waiting.push(message);
+    if (message.type === 'skipStalled' || message.type === 'cancelPresses') return queue[message.type]();
+    if (queue.first()) return queue.add(message);
     const missing = loader.missingOf(codeNeededBy(message));
     if (missing.length > 0) return void waitFor(missing, message);
     if (message.type === 'loadParts' && !message.isAwaited) return void loader.preload(message.run);

@@ -2,7 +2,7 @@
 // or as one of two runs that are compared.
 // Boundary: knows only virtual time. The clock decides how fast that passes.
 import { configAtStart } from '../engine/config';
-import { optionalQueries, overLiveConnection } from '../engine';
+import { optionalQueries, overLiveConnection, readCommand } from '../engine';
 import type { Answer, Question } from '../engine';
 import type { Refusal } from '../engine/actions/refusals';
 import type { Config } from '../engine/config';
@@ -228,7 +228,9 @@ export const openedMessageFields = ({
 });
 
 export const queryRun = ({ player: { simulation, log } }: OpenRun, question: Question): Answer | null =>
-  simulation.read((seen) => optionalQueries.get().answer(question, { ...seen, notes: notesSoFar(log) }));
+  question.kind === 'command'
+    ? readCommand(question)
+    : simulation.read((seen) => optionalQueries.get().answer(question, { ...seen, notes: notesSoFar(log) }));
 
 export const currentTotalsOf = ({ player, framing }: OpenRun): ClientTotals =>
   totalsOf(player.simulation, lastSurvey(framing, player));
@@ -238,6 +240,17 @@ export function tripleOf({ player, served }: OpenRun): RunSoFar {
   const { config, seed, actions } = timelineOf(player);
   const timeline = served ? actions.filter(({ at }) => at <= player.end) : actions; // no more than was shown
   return { config, seed, timeline, end: player.simulation.now };
+}
+
+/** Returns a copy of the simulation in which the current instant's events have all happened. It has no listener. */
+export function copyOfSimulation(
+  { player: { simulation } }: OpenRun,
+  create: CreateSimulation,
+): Player['simulation'] {
+  const copy = create(configAtStart(simulation.config), simulation.seed, { listener: {} });
+  copy.restore(simulation.checkpoint());
+  copy.runUntil(simulation.now);
+  return copy;
 }
 
 /**
@@ -250,14 +263,11 @@ export function hashAndTripleOf(
   create: CreateSimulation,
 ): { readonly hash: string; readonly triple: RunSoFar } {
   const { player } = side;
-  const { simulation } = player;
-  const twin = create(configAtStart(simulation.config), simulation.seed, { listener: {} });
-  twin.restore(simulation.checkpoint());
-  twin.runUntil(simulation.now);
+  const copy = copyOfSimulation(side, create);
   for (const { at, action } of player.actions.slice(player.applied)) {
-    if (at > simulation.now) break;
-    twin.act(action);
-    twin.runUntil(simulation.now);
+    if (at > copy.now) break;
+    copy.act(action);
+    copy.runUntil(copy.now);
   }
-  return { hash: twin.hash(), triple: tripleOf(side) };
+  return { hash: copy.hash(), triple: tripleOf(side) };
 }

@@ -19,6 +19,35 @@ export * from './frameTypes';
 
 export type RunNumber = number;
 
+/** What one press of a button, or one typed line, does to a run. One undo takes it back. */
+export interface Press {
+  readonly action: Action;
+  /** The other actions, if the press has several. */
+  readonly followedBy?: readonly Action[];
+  /** The actions that the same button will send once this one has its reply. What they need is loaded now. */
+  readonly later?: readonly Action[];
+  /** A number by which the page knows the press. With it, the answer is `acted` or `refused`; without it, only a refusal is answered. */
+  readonly press?: number;
+  /** Set for a client's command whose reply the user waits for. */
+  readonly isTyped?: true;
+  /** Set if a paused run plays on for a moment after that reply. */
+  readonly lingers?: true;
+  /** Set if the action is a GET that stands for whichever command reads that type of key. */
+  readonly readsAnyType?: true;
+}
+
+/**
+ * Why a press was not applied: the engine's reason, or the page's. `partMissing`: a part of the engine could
+ * not be downloaded. `noRun`: its run is not open. `stillAdding`: an earlier press has yet to add its server.
+ */
+export type PressRefusal = ActionRefusal | 'partMissing' | 'cancelled' | 'noRun' | 'stillAdding';
+
+/** A press that has been applied: its last action as it was recorded, and the number of that action's note. */
+export interface AppliedPress {
+  readonly action: Action;
+  readonly note: number;
+}
+
 export type ToWorker =
   /**
    * Starts a run. The page has already validated its configuration and seed. `timeline` has its actions so
@@ -54,19 +83,10 @@ export type ToWorker =
   | { readonly type: 'goLive'; readonly run: RunNumber }
   /** Closes a run that was opened beside another. */
   | { readonly type: 'close'; readonly run: RunNumber }
-  /**
-   * Applies an action. `isTyped` marks a client command that was typed in the terminal, where the user waits
-   * for the reply. With `lingers`, a paused run plays on for a moment after the reply.
-   */
-  | {
-      readonly type: 'act';
-      readonly run: RunNumber;
-      readonly action: Action;
-      readonly isTyped?: true;
-      readonly lingers?: true;
-      /** Set if the same press or typed line has sent the previous action. */
-      readonly continuesPress?: true;
-    }
+  /** Applies the actions of one press: all of them, or none. */
+  | ({ readonly type: 'act'; readonly run: RunNumber } & Press)
+  /** Refuses the presses that wait for a download. */
+  | { readonly type: 'cancelPresses'; readonly run: RunNumber }
   /**
    * Sets the key that frames report on: a byte string, which may name several keys. Changes nothing in the
    * run.
@@ -127,7 +147,7 @@ export type ToWorker =
   | { readonly type: 'hash'; readonly run: RunNumber }
   /** Loads all optional parts of the engine. With `isAwaited`, later messages wait for them. It needs no open run. */
   | { readonly type: 'loadParts'; readonly run: RunNumber; readonly isAwaited: boolean }
-  /** Answers `stalled`: drops the message that waits for the missing part, and goes on with the later ones. */
+  /** Answers `stalled`: refuses the message that waits for the missing part, and goes on with the later ones. */
   | { readonly type: 'skipStalled'; readonly run: RunNumber }
   /** Runs a transcript. It needs no open run. */
   | { readonly type: 'script'; readonly run: RunNumber; readonly script: Script }
@@ -173,8 +193,14 @@ export type FromWorker =
       readonly seed: number;
       readonly processes: readonly string[];
     }
-  /** An action was refused, with the reason. */
-  | { readonly type: 'refused'; readonly run: RunNumber; readonly error: ActionRefusal }
+  | ({ readonly type: 'acted'; readonly run: RunNumber; readonly press: number } & AppliedPress)
+  /** None of a press's actions has been applied, and none will be. */
+  | {
+      readonly type: 'refused';
+      readonly run: RunNumber;
+      readonly press?: number;
+      readonly error: PressRefusal;
+    }
   /**
    * Hands an action on a served run back to the page, which sends it to the servers. If `isLive` is false,
    * the user acted while viewing the past.
@@ -185,7 +211,7 @@ export type FromWorker =
       readonly action: Action;
       readonly isLive: boolean;
     }
-  /** A download of parts has begun or ended. Meanwhile, all messages wait. */
+  /** The messages have begun or ceased to wait for a download of parts. */
   | { readonly type: 'loading'; readonly run: RunNumber; readonly isLoading: boolean }
   /** The part that this message needs could not be downloaded. All messages wait for `skipStalled`. */
   | { readonly type: 'stalled'; readonly run: RunNumber; readonly message: ToWorker }

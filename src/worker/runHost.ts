@@ -4,15 +4,14 @@
 // on a page and in tests.
 import { MissingPart } from '../engine';
 import type { CreateSimulation } from '../runs/timeline';
-import { createClock, addComparedRun, finishSeek, tickClock } from './time/clock';
+import { createClock, addComparedRun, tickClock } from './time/clock';
 import type { PlaybackClock, WallTimeBudget } from './time/clockState';
 import type { Bug } from './bugReport';
 import { followKey, wantData } from './frames/frames';
 import type { FromWorker, Job, RunNumber, ToWorker } from './protocol';
+import { handlePress, refusalOf } from './press';
 import { extendServedRun } from './servedRun';
 import {
-  applyUserAction,
-  actionToRecord,
   queryRun,
   nameBranch,
   openedMessageFields,
@@ -21,7 +20,7 @@ import {
   tripleOf,
 } from './openRun';
 import type { OpenRun } from './openRun';
-import { handlePlaybackMessage, switchBranchAndSeek, playUntilReply } from './time/playbackControls';
+import { handlePlaybackMessage, switchBranchAndSeek } from './time/playbackControls';
 
 export interface HostOptions {
   readonly post: (message: FromWorker, transfer?: Transferable[]) => void;
@@ -43,6 +42,12 @@ export interface Jobs {
 export const isJob = (message: ToWorker): message is Job =>
   ['script', 'print', 'study', 'chart', 'trace'].includes(message.type);
 
+/** A message for lazyHost.ts. A host that has all its code ignores it. */
+type DownloadMessage = Extract<ToWorker, { type: 'loadParts' | 'skipStalled' | 'cancelPresses' }>;
+
+const isAboutDownloads = (message: ToWorker): message is DownloadMessage =>
+  ['loadParts', 'skipStalled', 'cancelPresses'].includes(message.type);
+
 interface HostedRun {
   readonly clock: PlaybackClock;
   readonly side: OpenRun;
@@ -61,10 +66,11 @@ export function createRunHost(options: HostOptions, jobs: Jobs): Host {
       try {
         if (message.type === 'open') openRun(host, message);
         else if (isJob(message)) options.post(jobs.run(message));
-        else if (message.type === 'loadParts' || message.type === 'skipStalled') return;
+        else if (isAboutDownloads(message)) return;
         else if (hosted) handleRunMessage(host, hosted, message);
         // The page matches answers to queries by their order, so every query must get an answer.
         else if (message.type === 'look') options.post({ type: 'seen', run: message.run, answer: null });
+        else if (message.type === 'act') options.post(refusalOf(message, 'noRun'));
       } catch (error) {
         if (error instanceof MissingPart) throw error;
         host.runs.delete(message.run);
@@ -98,7 +104,7 @@ const answerQuery = (side: OpenRun, { question }: Extract<ToWorker, { type: 'loo
 function handleRunMessage(
   host: HostState,
   hosted: HostedRun,
-  message: Exclude<ToWorker, Job | { type: 'open' | 'loadParts' | 'skipStalled' }>,
+  message: Exclude<ToWorker, Job | DownloadMessage | { type: 'open' }>,
 ): void {
   const { clock, side } = hosted;
   const { run } = message;
@@ -108,23 +114,8 @@ function handleRunMessage(
       side.served.isOver = message.isOver;
       if (extendServedRun(side.served, message.actions, message.until)) side.framing.strip.changed = true;
       return;
-    case 'act': {
-      if (side.served) {
-        const action = actionToRecord(side, message.action);
-        return host.post({ type: 'forServers', run, action, isLive: clock.playback.isLive });
-      }
-      finishSeek(clock);
-      const refusal = applyUserAction(side, message.action, message.continuesPress);
-      if (refusal) host.post({ type: 'refused', run, error: refusal });
-      else {
-        clock.playback.steppedTo = 0;
-        if (message.isTyped && message.action.type === 'command')
-          clock.pendingReplies.set(message.action.id, 0);
-        if (message.isTyped) playUntilReply(clock, 1, message.lingers);
-        if (message.action.type === 'type' || message.action.type === 'interrupt') playUntilReply(clock);
-      }
-      return;
-    }
+    case 'act':
+      return handlePress(host, clock, side, message);
     case 'follow':
       return followKey(side.framing, message.key);
     case 'want':

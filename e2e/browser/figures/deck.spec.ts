@@ -17,7 +17,7 @@ const test = base.extend<{ showSlide: (content: string) => Promise<void> }>({
       const keys = '<script>document.onkeydown = ({ key }) => { document.title += key }</script>';
       const body = `<!doctype html>${head}${deck}${keys}`;
       await page.route(`${host}deck/`, (route) => route.fulfill({ body, contentType: 'text/html' }));
-      await page.goto(`${host}deck/`);
+      await page.goto(`${host}deck/`, { waitUntil: 'domcontentloaded' });
     }),
 });
 
@@ -97,4 +97,16 @@ test('the scroll view has no page for each step, so the figure takes the keys', 
   await expect(fragments(page)).toHaveCount(0);
   await page.keyboard.press('PageDown');
   await expect.poll(() => timesOf(page)).toEqual([3]);
+});
+
+test('a figure whose scripts do not arrive holds the deck for two presses at most', async ({
+  page,
+  showSlide,
+}) => {
+  await page.route(/embed\.html/, () => undefined);
+  await showSlide(WITH_MARKS);
+  await showFragments(page, 1);
+  await expect(fragments(page)).not.toHaveCount(0);
+  await showFragments(page, 2);
+  await expect(fragments(page)).toHaveCount(0);
 });

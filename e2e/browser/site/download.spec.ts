@@ -37,7 +37,7 @@ const onPage = [
   'worker/*',
   'worker/{director,frames,messages,page,time}',
   'runs/timeline',
-  'runs/rediscli/{echo,head,printable,scriptError}',
+  'runs/rediscli/{echo,head,openingLine,printable,scriptError}',
   'runs/share/{address,authored,base,compared,defaultView,followedKeys,languages,presets,printRun,privateNames}',
   'runs/share/{query,refusal,rules,scenarios,sharedView,siteFiles,sitePaths,stageViewNames,topics,traffic}',
   'runs/transcript/{actions,bytes,fileKinds,marks,masterOf,notes,outputLimits,packed,printSettings}',
@@ -48,6 +48,7 @@ const onPage = [
   'scene/*',
   'scene/{diagram,clients,signs,draw,stage,ring}',
   'web/{app,firstScreen,offline,store,ui,view}',
+  'web/player/doubleTap',
   'web/panels/{act,gestures,key,present,scene,sequence,story,time}',
   'web/panels/share/{AddressSync,DropOverlay,DropTarget,RefusedLinkPage,ShareNotices,addressHistory,lazyOpenInput}',
   'web/panels/yourCluster/{lazyAudit,translations}',
@@ -189,7 +190,7 @@ function recordScreens(): void {
 }
 
 test.describe('in motion', () => {
-  test.use(moving);
+  test.use({ ...moving, isImpatient: true });
   for (const [address, kill, dead, held] of [
     ['?speed=10', 'Kill n1', 'n1 is dead', /assets\/.*\.js$/],
     ['?speed=10&lang=ko', 'n1 강제 종료', 'n1이 강제 종료됐습니다', /assets\/worker-/],

@@ -74,31 +74,53 @@ test('a command waits for its part, and a later action waits behind it', async (
   await node(page, 'n2').click();
   await page.getByRole('menuitem', { name: 'Kill n2' }).first().click();
   await expect(node(page, 'n2')).toHaveAttribute('data-process', 'up');
-  await expect(page.locator('.trouble')).toContainText('waiting for a part of the simulation');
+  await expect(page.locator('.trouble code')).toHaveText([SCRIPT, 'kill n2']);
   arrive();
   await expect(node(page, 'n2')).toHaveAttribute('data-process', 'dead');
   await expect(page.locator('.panel')).toContainText(/EVAL[^]*n2/);
   await expect(page.locator('.trouble')).toHaveText('');
 });
 
-test('if a part does not arrive, the page says so, plays on, and tries again', async ({
-  page,
-  complaints,
-}) => {
-  await page.route(LUA, (route) => route.abort());
+test('a press that waits for its part can be cancelled', async ({ page }) => {
+  await holdScripts(page, LUA);
   await openPage(page, '?speed=10');
   await typeInKeyField(page, SCRIPT);
-  const notice = page.locator('.trouble');
-  await expect(notice).toContainText('A part of the simulation could not be loaded. Your run is kept.');
-  await page.keyboard.press('Escape');
-  await node(page, 'n1').click();
-  await page.getByRole('menuitem', { name: 'Kill n1' }).first().click();
-  await expect(node(page, 'n4')).toHaveAttribute('data-role', 'master');
+  const cancel = page.locator('.trouble').getByRole('button', { name: 'Cancel' });
+  await expect(cancel).toBeVisible();
   expect(await seriousViolations(page)).toEqual([]);
-  await page.unroute(LUA);
+  await cancel.click();
+  await failOver(page);
+  await expect(page.locator('.trouble')).toHaveText('');
+  await expect(page.locator('.panel')).not.toContainText('EVAL');
+});
+
+for (const address of ['', 'embed.html?field=yes'])
+  test(`if a part is gone from the site, /${address} refuses the press, and offers a reload that keeps the run`, async ({
+    page,
+    complaints,
+  }) => {
+    await page.route(LUA, (route) => route.fulfill({ status: 404 }));
+    await openPage(page, address);
+    await page.getByRole('button', { name: 'Kill n1' }).click();
+    await typeInKeyField(page, SCRIPT);
+    const notice = page.locator('.trouble');
+    await expect(notice).toContainText('Not done: a part of the simulation could not be loaded.');
+    expect(await seriousViolations(page)).toEqual([]);
+    await page.unroute(LUA);
+    await Promise.all([page.waitForEvent('load'), notice.getByRole('button', { name: /^Reload/ }).click()]);
+    await expect(node(page, 'n1')).toHaveAttribute('data-process', 'dead');
+    complaints.splice(0); // the browser itself reports the scripts that did not load
+  });
+
+test('a scenario whose part does not arrive opens at the next try', async ({ page, complaints }) => {
+  const SENTINEL = /assets\/engine-sentinel-/;
+  await page.route(SENTINEL, (route) => route.abort());
+  await page.goto('?scenario=sentinel');
+  const notice = page.locator('.trouble');
+  await expect(notice).toContainText('A part of the simulation could not be loaded.');
+  await expect(notice.getByRole('button', { name: /^Reload/ })).toBeVisible();
+  await page.unroute(SENTINEL);
   await notice.getByRole('button', { name: 'Try again' }).click();
-  await expect(notice).toHaveText('');
-  await expect(page.locator('.panel')).toContainText('EVAL');
-  await expect(node(page, 'n4')).toHaveAttribute('data-role', 'master');
-  complaints.splice(0); // the browser itself reports the scripts that did not load
+  await expect(node(page, 's1')).toBeVisible();
+  complaints.splice(0);
 });

@@ -15,12 +15,8 @@ function open(options: Partial<Config> = {}) {
   const config = parseConfig({ rate: 10, 'cluster-node-timeout': 1000, ...options }) as Config;
   const page = openPage({ config, seed: 7, timeline: [] }, 2_000_000);
   const wait = (us: number) => page.press({ type: 'seek', at: page.picture().at + us });
-  const act = (...actions: readonly Action[]) =>
-    page.press(
-      ...actions.map(
-        (action, i) => ({ type: 'act', action, ...(i > 0 && { continuesPress: true as const }) }) as const,
-      ),
-    );
+  const act = (action: Action, ...followedBy: readonly Action[]) =>
+    page.press({ type: 'act', action, followedBy });
   function entries() {
     const { notes, keyView } = page.picture();
     return storyEntriesOf(chaptersOf(notes, { preset: null }), keyView, notes);

@@ -14,27 +14,17 @@ import { ring } from '.';
 import { labelLineBoxes } from '../diagram/textBounds';
 import { stageKeyOf } from '../diagram/stageKey';
 import { keyText, valueText } from '../../story/key/text';
-import {
-  draftKeysOf,
-  draftCommandInfoQuery,
-  commandInfoQuery,
-  parseFieldInput,
-} from '../../story/key/fieldInput';
+import { draftKeysOf, draftCommandInfoQuery, parseFieldInput } from '../../story/key/fieldInput';
 
 const simulation = create({ deployment: 'standalone' }, 1);
 
-function read(line: string) {
-  const known = simulation.read((seen) => answer(commandInfoQuery(line), { ...seen, notes: [] }));
-  return known?.kind === 'command' && parseFieldInput(line, known);
-}
-
 test.each([
-  ['set name "Ada L"', { type: 'command', argv: ['set', 'name', 'Ada L'], key: 'name' }],
-  ['MSET a 1 b 2', { type: 'command', key: 'a' }],
-  ['ping', { type: 'command', key: null }],
-  ['sentinel masters', { type: 'command', key: null }],
+  ['set name "Ada L"', { type: 'command', argv: ['set', 'name', 'Ada L'] }],
+  ['MSET a 1 b 2', { type: 'command' }],
+  ['ping', { type: 'command' }],
+  ['sentinel masters', { type: 'command' }],
   ['sentinel', { type: 'key' }],
-  ['SETT a b', { type: 'command', key: null }],
+  ['SETT a b', { type: 'command' }],
   ['"ping"', { type: 'key', key: 'ping' }],
   [" Ada O'Brien ", { type: 'key', key: "Ada O'Brien" }],
   ['{홍} 길동 😀', { type: 'key', key: toBytes('{홍} 길동 😀') }],
@@ -50,7 +40,7 @@ test.each([
   ['redis-cli:config', { type: 'key' }],
   [' ', { type: 'nothing' }],
 ])('the line %s is read', (line, typed) => {
-  expect(read(line)).toMatchObject(typed);
+  expect(parseFieldInput(line)).toMatchObject(typed);
 });
 
 test.each([
@@ -88,7 +78,7 @@ test('any line is read, and any key is shown on one line and comes back from an 
   const draw = (below: number): number => Math.floor(seededShare(7, drawn++) * below);
   for (let round = 0; round < 500; round++) {
     const key = Array.from({ length: draw(7) }, () => pieces[draw(pieces.length)]).join('');
-    expect(read(key)).toHaveProperty('type');
+    expect(parseFieldInput(key)).toHaveProperty('type');
     expect(keyText(key)).toMatch(/^[^\p{Cc}]{1,22}$/u);
     expect(parseQuery(printQuery({ follow: key })).follow).toBe(key);
   }

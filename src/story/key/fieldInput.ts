@@ -3,7 +3,7 @@
 import type { AnswerTo, Question } from '../../engine';
 import { toBytes } from '../../runs/transcript/bytes';
 import { splitText } from '../../runs/transcript/words';
-import type { ShortValue } from '../../worker/key/values';
+import { isBlockingCommand, isCommandName } from './commandNames';
 
 /**
  * A parsed line of the command field. `quotes` and `curlyQuotes` are quoting mistakes, and `needsTerminal` is
@@ -12,8 +12,7 @@ import type { ShortValue } from '../../worker/key/values';
 export type FieldInput =
   | { readonly type: 'nothing' | 'quotes' | 'curlyQuotes' }
   | { readonly type: 'key'; readonly key: string }
-  /** A command to send. `key` is its first key. */
-  | { readonly type: 'command'; readonly argv: readonly string[]; readonly key: string | null }
+  | { readonly type: 'command'; readonly argv: readonly string[] }
   | { readonly type: 'needsTerminal'; readonly command: string };
 
 /** Matches commands that would keep the client's connection busy, or change it for later commands. */
@@ -37,17 +36,8 @@ export const isReportLine = (line: string): boolean =>
 
 type CommandInfoQuery = Extract<Question, { readonly kind: 'command' }>;
 
-/** Builds the query that looks a line up in the engine's command table, which the page does not load. */
-export const commandInfoQuery = (line: string): CommandInfoQuery => ({
-  kind: 'command',
-  argv: splitText(line.trim()) ?? line.trim().split(/\s+/),
-});
-
-/** Parses a line of the command field, given what the engine's command table says about it. */
-export function parseFieldInput(
-  line: string,
-  { isKnown, isBlocking, keys }: AnswerTo<CommandInfoQuery>,
-): FieldInput {
+/** Parses a line of the command field. */
+export function parseFieldInput(line: string): FieldInput {
   const text = line.trim();
   if (text === '') return { type: 'nothing' };
   const [first = '', second] = text.split(/\s+/);
@@ -55,21 +45,22 @@ export function parseFieldInput(
   const argv = splitText(text);
   const isQuoted = /^["']/.test(text) && argv?.length === 1;
   if (curlyQuote.test(first)) return { type: 'curlyQuotes' };
+  const name = argv?.[0] ?? first;
   // An unknown word in capitals with arguments is sent as a command, so that a typo gets the server's error.
   // So is SENTINEL, which a server's command table lacks.
   const looksLikeCommand = second !== undefined && (/^[A-Z]{3,}$/.test(first) || /^sentinel$/i.test(first));
-  if (isQuoted || (!isKnown && !looksLikeCommand)) {
+  if (isQuoted || (!isCommandName(name) && !looksLikeCommand)) {
     return { type: 'key', key: isQuoted ? (argv[0] ?? '') : toBytes(text) };
   }
   if (curlyQuote.test(text.replace(straightQuoted, '_'))) return { type: 'curlyQuotes' };
   if (!argv) return { type: 'quotes' };
   const isName = /^client\s+setname\s/i.test(text);
-  if (isBlocking || (CONNECTION_COMMANDS.test(first) && !isName))
+  if (isBlockingCommand(name) || (CONNECTION_COMMANDS.test(first) && !isName))
     return { type: 'needsTerminal', command: first.toUpperCase() };
-  return { type: 'command', argv, key: keys[0] ?? null };
+  return { type: 'command', argv };
 }
 
-/** Builds the command-table query for a line that is still being typed. An open quote is closed first. */
+/** Builds the query for the keys of a line that is still being typed. An open quote is closed first. */
 export const draftCommandInfoQuery = (line: string): CommandInfoQuery => ({
   kind: 'command',
   argv: splitText(line) ?? splitText(`${line}"`) ?? splitText(`${line}'`) ?? toBytes(line).trim().split(/ +/),
@@ -77,17 +68,6 @@ export const draftCommandInfoQuery = (line: string): CommandInfoQuery => ({
 
 /** Returns the keys that an unfinished line names so far. */
 export function draftKeysOf(line: string, info: AnswerTo<CommandInfoQuery>): readonly string[] {
-  const typed = parseFieldInput(line, info);
+  const typed = parseFieldInput(line);
   return typed.type === 'key' ? [typed.key] : info.keys;
 }
-
-/** Returns the command that reads the whole value of a key of this type. */
-export const commandToReadKey = (key: string, type: ShortValue['type'] = 'string'): readonly string[] =>
-  ({
-    string: ['GET', key],
-    list: ['LRANGE', key, '0', '-1'],
-    hash: ['HGETALL', key],
-    set: ['SMEMBERS', key],
-    zset: ['ZRANGE', key, '0', '-1', 'WITHSCORES'],
-    stream: ['XRANGE', key, '-', '+'],
-  })[type];

@@ -1,4 +1,4 @@
-// Chooses the process that sends what is typed into the stage's command field. Pure.
+// Chooses the process that sends what is typed into the stage's command field, and the server that gets it. Pure.
 import { BESIDE_WORKLOAD, isWorkloadName } from '../../engine/names';
 import type { ClientView } from '../../engine/survey/view';
 import { createCutTest } from '../state/cuts';
@@ -72,4 +72,17 @@ export function chooseServerFor(
   const running = nodes.filter(isUp);
   const selected = running.find(({ name }) => name === selection);
   return (selected ?? running.find(hasSlots))?.name ?? null;
+}
+
+/**
+ * Returns the process to which a terminal connects by default: the selected one if it is running, else a running master,
+ * else any running process.
+ */
+export function defaultTerminalTarget(nodes: RunView['nodes'], selected: string | null): string {
+  const running = nodes.filter(({ process }) => process === 'up');
+  const found =
+    running.find(({ name }) => name === selected) ??
+    running.find(({ role }) => role === 'master') ??
+    running[0];
+  return (found ?? nodes[0])?.name ?? FIELD_CLIENT;
 }

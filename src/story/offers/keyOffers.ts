@@ -12,7 +12,7 @@ import { nextScalingSteps } from './scaling';
 import { isAllServed } from '../state/run';
 import type { Note } from '../state/run';
 import { masterCopyOf } from '../headline/keyNews';
-import { commandToReadKey } from '../key/fieldInput';
+import { commandToReadKey } from '../../worker/readCommand';
 
 /** The value that the page offers for a key that does not exist. */
 export const SUGGESTED_VALUE = 'hello';

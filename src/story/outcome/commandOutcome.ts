@@ -8,7 +8,7 @@ import { printable, replyText } from '../../i18n/wire';
 import type { KeyView } from '../../worker/key/keyView';
 import { describeRedirect } from '../headline/cluster/operations';
 import { keyNewsOf, masterCopyOf } from '../headline/keyNews';
-import { commandToReadKey } from '../key/fieldInput';
+import { commandToReadKey } from '../../worker/readCommand';
 import { commandName, keyText, truncateWithEllipsis, valueText } from '../key/text';
 import type { RunFacts } from '../state/facts';
 import type { Note } from '../state/run';

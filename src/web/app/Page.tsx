@@ -35,6 +35,7 @@ import { RefusedLinkPage } from '../panels/share/RefusedLinkPage';
 import { ShareNotices } from '../panels/share/ShareNotices';
 import { startAutosave } from '../panels/time/autosave';
 import { LessonsLoadError } from '../ui/LessonsLoadError';
+import { DownloadNotice } from '../ui/DownloadNotice';
 import { UrlProblemNotices, ErrorBanner } from '../ui/ErrorBanner';
 import { useCatalogueForUnknownLesson } from './useCatalogueForUnknownLesson';
 import { CommonMenu } from './headerMenus';
@@ -174,6 +175,7 @@ function CoursePage({ fallen }: Pick<StartupResult, 'fallen'>) {
       <div className="trouble" role="status">
         <UrlProblemNotices fallen={fallen} />
         <ErrorBanner />
+        <DownloadNotice />
         <ShareNotices />
       </div>
       <Announcer />

@@ -2,6 +2,7 @@
 // page.
 import { createRoot } from 'react-dom/client';
 import './styles.css';
+import { ignoreSecondTaps } from '../player/doubleTap';
 import { syncMarkHeadlines } from '../store/marks';
 import { startOffline } from '../store/offline';
 import { lessonLoader } from '../ui/lessonLoader';
@@ -13,6 +14,7 @@ import { Page } from './Page';
 lessonLoader.load = () => import('../panels/learn');
 startOffline(engine.then(preloadEngineParts, () => undefined)); // startup.ts reports a failed start
 syncMarkHeadlines();
+ignoreSecondTaps(window);
 const root = document.getElementById('root');
 const decodeLink: LinkDecoder = async (hash, query) =>
   (await import('../panels/share/openInput')).prepareLink(hash, query);

@@ -3,6 +3,7 @@
 import { createRoot } from 'react-dom/client';
 import { parseQuery } from '../../runs/share/query';
 import { enableOfflineUse } from '../offline/register';
+import { ignoreSecondTaps } from '../player/doubleTap';
 import { useStore } from '../store';
 import { chosenLanguage, setChosenLanguage } from '../store/language';
 import { loadFirstLanguage } from '../ui/languageLoading';
@@ -22,6 +23,7 @@ async function mount(root: Element): Promise<void> {
 }
 
 export const start = (root: Element): Promise<void> => {
+  ignoreSecondTaps(window);
   const mounted = mount(root);
   enableOfflineUse(mounted, () => undefined, '..').catch(() => null); // a browser may forbid all storage
   return mounted;

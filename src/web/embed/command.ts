@@ -10,21 +10,26 @@ import { isMistake } from '../../runs/transcript/script';
 import { parseActionLine } from '../../runs/transcript/timed';
 import { splitText } from '../../runs/transcript/words';
 import { chooseFieldSender } from '../../story/key/sender';
+import type { AppliedPress, PressRefusal } from '../../worker/protocol';
 import type { CommandReply, ReplyValue } from '../player/types';
-import { controls, frames, front, useLive, useStore } from '../store';
+import { controls, frames, useLive, useStore } from '../store';
+import type { PressResult } from '../store/presses';
 
-/**
- * Calls `send` and waits until the engine has handled it. Returns the latest commands and replies, or throws
- * the reason if the engine refused the action.
- */
-async function sendToEngine(send: () => void) {
-  const { problem: before } = useStore.getState();
-  send();
-  const history = await controls.query(front, { kind: 'said', count: 2 }); // the engine answers in order
-  const { problem } = useStore.getState();
-  if (problem === before || problem?.kind !== 'action') return history?.lines ?? [];
+const pageRefusals: Readonly<Record<Extract<PressRefusal, string>, string>> = {
+  partMissing: 'a part of the simulation could not be loaded',
+  cancelled: 'the reader has cancelled it',
+  noRun: 'the scene was closed',
+  stillAdding: 'the previous server is still being added',
+};
+
+/** Resolves when a press of the host page has been applied, or throws the reason why it was refused. */
+async function applied(press: Promise<PressResult>): Promise<AppliedPress> {
+  const result = await press;
+  if (result.refusal === null) return result;
+  const { refusal } = result;
+  if (typeof refusal === 'string') throw new Error(pageRefusals[refusal]); // the reader may be able to help
   controls.dismissProblem(); // the host page gets the error, not the reader
-  throw new Error(refusalText(problem.error));
+  throw new Error(refusalText(refusal));
 }
 
 /** Replaces each reference to a master in an action with the name of that server. Throws if there is none. */
@@ -36,30 +41,34 @@ function resolveServerNames(written: Action): Action {
 }
 
 /** Parses one line of a transcript into an action for the current run. Throws if the line is invalid. */
-export function parseFigureAction(line: string): Action {
+function parseLine(line: string): Action {
   const serverNames = useStore.getState().run?.config.servers.map(({ name }) => name);
   const parsed = parseActionLine(line, serverNames);
   if (isMistake(parsed)) throw new Error(parsed.message);
-  return resolveServerNames(parsed);
+  return parsed;
 }
 
 export async function performLine(line: string): Promise<void> {
-  const action = parseFigureAction(line);
-  await sendToEngine(() => controls.perform(action));
+  await applied(controls.press([resolveServerNames(parseLine(line))]));
 }
 
+const isAwaited = (action: Action): boolean => action.type === 'command' && action.wait !== false;
+
 /**
- * Performs the action of a <hashslot-link>. If it is a command, this waits for the reply, as a transcript
- * does. A refusal is not thrown, because the figure shows it to the reader.
+ * Performs the lines of a <hashslot-link>, and plays. As in a transcript, a line waits for the reply to the
+ * command before it. The lines up to each such command are one press, and a refusal ends them all. It is not
+ * thrown, because the figure shows it to the reader.
  */
-export async function performLinkAction(action: Action): Promise<void> {
-  const { problem } = useStore.getState();
-  controls.perform(action);
-  const history = await controls.query(front, { kind: 'said', count: 2 });
-  const sent = history?.lines.findLast(({ type }) => type === 'sent');
-  const isAwaited = action.type === 'command' && action.wait !== false;
-  if (sent && isAwaited && useStore.getState().problem === problem)
-    await waitForReply(sent.n).catch(() => null);
+export async function performLinkLines(lines: readonly string[]): Promise<void> {
+  const actions = lines.map(parseLine);
+  while (actions.length > 0) {
+    const pressed = actions.splice(0, actions.findIndex(isAwaited) + 1 || actions.length);
+    const pending = controls.press(pressed.map(resolveServerNames), actions);
+    controls.play();
+    const result = await pending;
+    if (result.refusal !== null) return;
+    if (pressed.some(isAwaited)) await waitForReply(result.note).catch(() => null);
+  }
 }
 
 /**
@@ -75,13 +84,9 @@ export async function sendCommand(line: string, to: string): Promise<CommandRepl
     Action,
     { type: 'command' }
   >;
-  const lines = await sendToEngine(() => controls.typeCommand(id, argv));
-  const sent = lines.findLast(({ type }) => type === 'sent');
-  if (!sent) throw new Error('the scene was closed');
-  const { from, reply } = await waitForReply(sent.n);
-  // The texts of COMMAND DOCS and HELP are lazy loaded: they are 14 kB, and no figure needs them at its
-  // start.
-  const fullReply = (await import('../../runs/commandDocs')).withDocuments(reply);
+  const { note } = await applied(controls.typeCommand(id, argv));
+  const { from, reply } = await waitForReply(note);
+  const fullReply = await withDocuments(reply);
   const text = formatReply(fullReply, argv).replace(/\n$/, '');
   return {
     from,
@@ -91,8 +96,17 @@ export async function sendCommand(line: string, to: string): Promise<CommandRepl
   };
 }
 
+const hasDocuments = (reply: Reply): boolean =>
+  reply.type === 'documents' ||
+  reply.type === 'help' ||
+  ('items' in reply && (reply.items ?? []).some(hasDocuments));
+
+/** Fills in the texts of COMMAND DOCS and HELP. They are 14 kB, so only a reply that has them waits for that download. */
+const withDocuments = async (reply: Reply): Promise<Reply> =>
+  hasDocuments(reply) ? (await import('../../runs/commandDocs')).withDocuments(reply) : reply;
+
 /**
- * Resolves with the reply to the command whose `sent` note has this number. Rejects if the client gives up,
+ * Resolves with the reply to the command whose note has this number. Rejects if the client gives up,
  * or if the run is replaced or rewound.
  */
 function waitForReply(command: number): Promise<{ readonly from: string; readonly reply: Reply }> {

@@ -7,7 +7,7 @@ import { filterUserActions } from '../panels/time/actionText';
 import type { Cue } from '../player/messages';
 import { controls, frames, useStore } from '../store';
 import { clickerHandlers } from '../store/clickerHandlers';
-import { performLinkAction, parseFigureAction } from './command';
+import { performLinkLines } from './command';
 import { showDeckStep } from './deckSteps';
 import { endGlide, startGlide } from './glide';
 import { keepAwakeDuring, cancelAutoplay } from './visibility';
@@ -67,11 +67,7 @@ async function playToMoment(moment: string, playsBackwards: boolean): Promise<vo
 async function performLines(lines: string): Promise<void> {
   cancelAutoplay();
   endGlide();
-  for (const line of lines.split(';').filter((each) => each.trim() !== '')) {
-    const done = performLinkAction(parseFigureAction(line));
-    controls.play();
-    await keepAwakeDuring(done);
-  }
+  await keepAwakeDuring(performLinkLines(lines.split(';').filter((each) => each.trim() !== '')));
 }
 
 /** Selects the process with this name. An empty name restores the selection that the author has set. */

@@ -73,7 +73,7 @@ export function serveHostPage(port: MessagePort, { first, show }: FigureLoader):
       loadSavedFigure().catch(() => undefined); // while the engine starts; `handleRestore` reports a failure
       opening = opening.then((isOpen) => isOpen && handleRestore(message, post));
     } else if (message?.type === 'unusedKey') onUnusedKey(message.key);
-    else if (message) void opening.then((isOpen) => isOpen && handleRequest(message, post));
+    else if (message) void opening.then((isOpen) => isOpen && handleWhenOpen(message, post));
   };
   reportTime(post);
   reportState(post);
@@ -81,14 +81,21 @@ export function serveHostPage(port: MessagePort, { first, show }: FigureLoader):
   reportProblems(post);
 }
 
+/** Returns why the figure has no run to show, if the page has given up on that for now. */
+function failureOf({ problem, run }: State): string | null {
+  const isMissing = problem?.kind === 'missing' || (problem?.kind === 'lost' && problem.now !== 'silent');
+  if (isMissing && !run) return 'the engine could not be loaded';
+  return problem?.kind === 'panic' ? problem.report : problem?.kind === 'engine' ? problem.text : null;
+}
+
 /**
- * Resolves with true when the engine has the figure's run. If the run was refused, it reports that to the
- * host page and resolves with false.
+ * Resolves with true when the engine has the figure's run, or could not be loaded. If the run was refused, it
+ * reports that to the host page and resolves with false.
  */
 async function waitUntilOpen(result: Promise<OpenResult>, post: PostToHost): Promise<boolean> {
   const { refusal } = await result;
   if (refusal) post({ type: 'refused', reason: describeRefusal(refusal), isExplained: hasTranscript() });
-  else await waitForState(({ run }) => run !== null);
+  else await waitForState((state) => state.run !== null || failureOf(state) !== null);
   return !refusal;
 }
 
@@ -133,10 +140,18 @@ const waitForState = (predicate: (state: State) => boolean): Promise<void> =>
     });
   });
 
-function handleRequest(
-  message: Exclude<MessageToIframe, { type: 'show' | 'restore' | 'unusedKey' }>,
-  post: PostToHost,
-): void {
+type HostRequest = Exclude<MessageToIframe, { type: 'show' | 'restore' | 'unusedKey' }>;
+
+/** Handles a request. Without a run, one that has a promise is refused, so that it does not run after a retry. */
+function handleWhenOpen(message: HostRequest, post: PostToHost): void {
+  const state = useStore.getState();
+  if (state.run) handleRequest(message, post);
+  else if ('id' in message)
+    post({ type: 'answer', id: message.id, text: '', refusal: failureOf(state) ?? 'the scene was closed' });
+  else void waitForState(({ run }) => run !== null).then(() => handleRequest(message, post));
+}
+
+function handleRequest(message: HostRequest, post: PostToHost): void {
   if (['play', 'pause', 'replay'].includes(message.type)) cancelAutoplay();
   if (['play', 'pause', 'seek', 'speed'].includes(message.type)) endGlide();
   switch (message.type) {
@@ -301,11 +316,9 @@ function reportNotes(post: PostToHost): void {
 }
 
 function reportProblems(post: PostToHost): void {
-  const postProblem = ({ problem, run }: State): void => {
-    if (problem?.kind === 'missing' && !run)
-      post({ type: 'error', reason: 'the engine could not be loaded' });
-    if (problem?.kind === 'panic') post({ type: 'error', reason: problem.report });
-    if (problem?.kind === 'engine') post({ type: 'error', reason: problem.text });
+  const postProblem = (state: State): void => {
+    const reason = failureOf(state);
+    if (reason !== null) post({ type: 'error', reason });
   };
   useStore.subscribe((state, before) => state.problem !== before.problem && postProblem(state));
   postProblem(useStore.getState());

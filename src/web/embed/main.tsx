@@ -5,6 +5,7 @@ import { setTerminology } from '../../i18n/terminology';
 import { EmbedPage } from './EmbedPage';
 import { startFromUrl } from '../app/startup';
 import type { StartupResult } from '../app/startup';
+import { ignoreSecondTaps } from '../player/doubleTap';
 import { controls } from '../store';
 import { watchHashMismatch } from './authorWarnings';
 import { listenForHostPort } from './hostHandshake';
@@ -24,6 +25,7 @@ function mount(opened: StartupResult): StartupResult {
 
 watchVisibility();
 watchHashMismatch();
+ignoreSecondTaps(window);
 
 const firstFigure = startFromUrl(location, 'one', loadFigureFromHash).then(mount);
 let latestFigure = firstFigure;

@@ -18,7 +18,7 @@ interface IframeListener {
 
 /**
  * Creates an iframe that shows `source` in the page at `embedUrl`, and connects `channel` to it once it has
- * loaded.
+ * answered.
  */
 export function createIframe(
   embedUrl: URL,
@@ -29,18 +29,24 @@ export function createIframe(
   const iframe = document.createElement('iframe');
   iframe.allow = 'fullscreen';
   iframe.src = `${embedUrl.href}${source.query}${source.run && `#${source.run}`}`;
+  let latestPort: MessagePort | null = null;
   // Each document in the iframe gets its own port. There is a second document when a reader reloads the
   // iframe.
   iframe.onload = () => {
     const { port1, port2 } = new MessageChannel();
-    const timer = setTimeout(() => channel.uses(port1) && listener.onTimeout(), GREETING_TIMEOUT_MS);
+    latestPort = port1;
+    const isCurrent = (): boolean => latestPort === port1 && iframe.isConnected;
+    const timer = setTimeout(() => isCurrent() && listener.onTimeout(), GREETING_TIMEOUT_MS);
     port1.onmessage = ({ data }) => {
       clearTimeout(timer);
+      // Requests wait for this answer, so those that the timeout has rejected never reach the iframe.
+      if (!isCurrent()) return;
+      if (!channel.uses(port1)) channel.connect(port1);
       const message = parseMessageToHost(data);
       if (message) listener.onMessage(message);
     };
     iframe.contentWindow?.postMessage(GREETING, embedUrl.origin, [port2]);
-    channel.connect(port1);
+    channel.connect(null);
   };
   return iframe;
 }

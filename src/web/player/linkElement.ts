@@ -1,6 +1,7 @@
 // The custom element <hashslot-link>: words in a page's text that control a figure or show one of its totals.
 // Without this script, and in print, they are plain text.
 // Boundary: it reaches the figure only through figureHandle.ts.
+import { ignoreSecondTaps } from './doubleTap';
 import { findLinkedFigure, NO_ANSWER_REASON } from './figureHandle';
 import type { Cue } from './messages';
 import { revealFigure } from './revealFigure';
@@ -47,8 +48,9 @@ function createInlineButton({ slot }: LinkContext, press: () => void): HTMLEleme
   span.onkeydown = (event) => {
     if (event.key !== 'Enter' && event.key !== ' ') return;
     event.preventDefault();
-    press();
+    span.click();
   };
+  ignoreSecondTaps(span);
   return span;
 }
 

@@ -18,6 +18,10 @@ const HOLDER_CLASS = 'hashslot-fragments';
 /** The step that each figure was last asked to show, or 'outcome'. */
 const requests = new WeakMap<Element, number | 'outcome'>();
 const failedFigures = new WeakSet<Element>();
+/** How many steps each figure has been asked for before it had loaded. */
+const earlyRequests = new WeakMap<Element, number>();
+/** With this many, the deck stops waiting for the figure. Opening a slide in its middle counts as one. */
+const MAX_EARLY_REQUESTS = 2;
 let isWatching = false;
 
 /** Whether the deck's fragments direct this figure. A figure from a site of release 1.0 cannot follow them. */
@@ -33,6 +37,7 @@ export const followsFragments = (figure: Element): boolean =>
 function fragmentCountOf(figure: Element): number {
   const state = figureHandles.get(figure)?.state();
   if (failedFigures.has(figure) || !figureHandles.has(figure)) return 0;
+  if (!state && (earlyRequests.get(figure) ?? 0) >= MAX_EARLY_REQUESTS) return 0;
   return !state || state.stepCount === null ? MAX_DECK_STEPS : (state.stepCount ?? 0);
 }
 
@@ -59,6 +64,7 @@ function setFragmentCount(holder: Element, count: number): void {
 function request(figure: Element, step: number | 'outcome'): void {
   if (step === (requests.get(figure) ?? 0)) return;
   requests.set(figure, step);
+  if (!figureHandles.get(figure)?.state()) earlyRequests.set(figure, (earlyRequests.get(figure) ?? 0) + 1);
   figure.setAttribute('loading', 'eager'); // an unloaded figure would forget its steps, and print nothing
   figureHandles
     .get(figure)
@@ -81,9 +87,9 @@ function syncFigures(): void {
   for (const figure of presented) {
     const group = presented.filter((other) => ownerOf(other) === ownerOf(figure));
     const holder = holderBeside(group[0] ?? figure);
-    setFragmentCount(holder, Math.max(...group.map(fragmentCountOf)));
     if (figure.closest('section')?.matches('.reveal:not(.overview) .present'))
       request(figure, holder.querySelectorAll('.visible').length);
+    setFragmentCount(holder, Math.max(...group.map(fragmentCountOf)));
   }
 }
 
@@ -92,6 +98,7 @@ function onFigureEvent({ type, target }: Event): void {
   if (type === 'error') failedFigures.add(target);
   if (type === 'ready') {
     failedFigures.delete(target);
+    earlyRequests.delete(target);
     requests.delete(target); // a new run is at its start
   }
   syncFigures();

@@ -9,9 +9,9 @@ import { translateAction } from '../../story/offers/translation';
 import type { ComparedCluster } from '../../story/offers/translation';
 import { awaitAnswer } from './pendingQueries';
 import type { RunRecord } from './pendingQueries';
-import { nextActionTime } from './runStorage';
+import { sendPress, unconfirmedActions } from './presses';
+import type { PressResult } from './presses';
 import { session, sendToRun } from './session';
-import type { OpenRunHandle, RunMessage } from './session';
 import { beside, front } from './stores';
 import type { RunStores } from './stores';
 
@@ -23,88 +23,90 @@ export function clusterIn(stores: RunStores): ComparedCluster | null {
   return { version: versionOfWorld(opened.opening), servers: nodes.filter(isServer), notes };
 }
 
-/** The runs that have got an action from the event handler that is running now. */
-const runsInPress = new Set<OpenRunHandle>();
-
 /**
- * Sends a person's action to a run, and records when they acted. All actions that one event handler sends
- * count as one press, which one undo takes back.
+ * Returns the actions of a run up to the instant that it shows, and those that are on their way to it.
  */
-export function sendAction(message: Extract<RunMessage, { type: 'act' }>, to = session.front): void {
-  if (to) front.state.setState({ actedAt: nextActionTime() });
-  sendToRun(to && runsInPress.has(to) ? { ...message, continuesPress: true } : message, to);
-  if (to) runsInPress.add(to);
-  queueMicrotask(() => runsInPress.clear());
+export function pastActions(stores: RunStores): Action[] {
+  const now = stores.frames.current()?.at ?? 0;
+  const shown = stores.state.getState().strip.actions.flatMap(({ at, action }) => (at <= now ? action : []));
+  return [...shown, ...unconfirmedActions(stores)];
 }
 
-/**
- * Sends an action to the open run. Two compared runs both get it, each translated to the commands of its own
- * Redis version.
- */
-function actOnOpenRuns(action: Action): void {
-  const [first, second] = session.beside ? [clusterIn(front), clusterIn(beside)] : [];
-  const isPair = first && second;
-  actOn(front, isPair ? translateAction(action, second, first) : action);
-  actOn(beside, isPair ? translateAction(action, first, second) : action);
-}
-
-/** Returns the actions of a run up to the instant that it shows. */
-export function pastActions({ state, frames }: RunStores): Action[] {
-  const now = frames.current()?.at ?? 0;
-  return state.getState().strip.actions.flatMap(({ at, action }) => (at <= now ? action : []));
-}
-
-function actOn(stores: RunStores, requested: Action): void {
+function actOn(
+  stores: RunStores,
+  requested: readonly Action[],
+  later?: readonly Action[],
+): Promise<PressResult> {
   const group = stores.state.getState().run?.config.masterName ?? 'mymaster';
-  for (const action of withBroadcastSettings(requested, pastActions(stores), group))
-    sendAction({ type: 'act', action }, stores === front ? session.front : session.beside);
+  const past = pastActions(stores);
+  const [action, ...followedBy] = requested.flatMap((each, i) =>
+    withBroadcastSettings(each, [...past, ...requested.slice(0, i)], group),
+  );
+  if (!action) throw new Error('a press needs an action');
+  return sendPress(stores, { action, followedBy, later });
 }
 
-/** Sends any action to the open run, and to the one that is compared with it. */
-export const perform = (action: Action): void => actOnOpenRuns(action);
+/**
+ * Sends the actions of one press to the open run, and resolves with what came of them there. A compared run
+ * gets them too, each translated to the commands of its own Redis version. For `later`, see `Press`.
+ */
+export function press(actions: readonly Action[], later?: readonly Action[]): Promise<PressResult> {
+  const [first, second] = session.beside ? [clusterIn(front), clusterIn(beside)] : [];
+  const translated = (from?: ComparedCluster | null, to?: ComparedCluster | null) =>
+    from && to ? actions.map((action) => translateAction(action, from, to)) : actions;
+  const result = actOn(front, translated(second, first), later);
+  void actOn(beside, translated(first, second));
+  return result;
+}
 
-export const kill = (id: string): void => actOnOpenRuns({ type: 'kill', id });
+/** Sends the actions of one press, if there are any. They are applied in one instant, or refused together. */
+export function perform(...actions: readonly Action[]): void {
+  if (actions.length > 0) void press(actions);
+}
+
+export const kill = (id: string): void => perform({ type: 'kill', id });
 export const cut = (from: readonly string[], to: readonly string[]): void =>
-  actOnOpenRuns({ type: 'cut', from, to, oneWay: false });
+  perform({ type: 'cut', from, to, oneWay: false });
 
 /**
  * Sends a Redis command to a client (c1) or a node (n1). The arguments are byte strings, as `splitText` in
  * transcript/words.ts returns them.
  */
-export const command = (id: string, argv: readonly string[]): void =>
-  actOnOpenRuns({ type: 'command', id, argv });
+export const command = (id: string, argv: readonly string[]): void => perform({ type: 'command', id, argv });
 
 /**
  * Sends a Redis command that was typed in the terminal. If the run is paused, time advances until the reply
  * has arrived.
  */
-export function typeCommand(id: string, argv: readonly string[]): void {
-  const message = { type: 'act', action: { type: 'command', id, argv }, isTyped: true } as const;
-  sendAction(message);
-  sendAction(message, session.beside);
+export function typeCommand(id: string, argv: readonly string[]): Promise<PressResult> {
+  const typed = { action: { type: 'command', id, argv }, isTyped: true } as const;
+  const result = sendPress(front, typed);
+  void sendPress(beside, typed);
+  return result;
 }
 
 /**
  * Drops, delays or duplicates a cluster bus packet that is in flight. `by` is the length of a delay in µs.
  */
 export const tamperWithPacket = (message: number, how: 'drop' | 'delay' | 'duplicate', by: number): void =>
-  actOnOpenRuns({ type: 'tamper', message, how, ...(how === 'delay' && { by: by as Duration }) });
+  perform({ type: 'tamper', message, how, ...(how === 'delay' && { by: by as Duration }) });
 
-/** Types a line, given as bytes, in a simulated terminal (t1 …). */
-export const typeLine = (id: string, line: string): void => actOnOpenRuns({ type: 'type', id, line });
+/** Types lines, given as bytes, in a simulated terminal (t1 …). */
+export const typeLines = (id: string, ...lines: readonly string[]): void =>
+  perform(...lines.map((line) => ({ type: 'type', id, line }) as const));
 /** Saves the text in a terminal's editor. */
-export const saveEditorText = (id: string, text: string): void => actOnOpenRuns({ type: 'save', id, text });
+export const saveEditorText = (id: string, text: string): void => perform({ type: 'save', id, text });
 /** Presses Ctrl-C in a terminal. */
-export const interrupt = (id: string): void => actOnOpenRuns({ type: 'interrupt', id });
+export const interrupt = (id: string): void => perform({ type: 'interrupt', id });
 /** Closes a terminal's window. */
-export const hangup = (id: string): void => actOnOpenRuns({ type: 'hangup', id });
+export const hangup = (id: string): void => perform({ type: 'hangup', id });
 
 /** Runs `redis-cli --cluster` with these arguments, which may name nodes (n1). Its questions are answered with yes. */
 export const runClusterCli = (argv: readonly string[]): void =>
-  actOnOpenRuns({ type: 'operate', argv, answers: ['yes'] });
+  perform({ type: 'operate', argv, answers: ['yes'] });
 
 export const adjustWorkload = (change: { rate?: number; keys?: number; reads?: number }): void =>
-  actOnOpenRuns({ type: 'workload', ...change });
+  perform({ type: 'workload', ...change });
 
 /**
  * Sends a query to a run (see engine/insight) and resolves with the answer. Resolves with null if there is no

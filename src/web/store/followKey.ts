@@ -1,24 +1,37 @@
 // Follows one key through the run, and sends commands from the key field on the stage.
 // Boundary: following a key changes nothing in a run.
 import { chooseFieldSender, chooseSentinelFor, chooseServerFor } from '../../story/key/sender';
-import { commandToReadKey } from '../../story/key/fieldInput';
-import { sendAction } from './acting';
+import type { Press } from '../../worker/protocol';
+import { query } from './acting';
+import { sendPress } from './presses';
+import type { PressResult } from './presses';
 import { sendToRun, session } from './session';
 import type { OpenRunHandle } from './session';
 import { beside, front, useStore } from './stores';
+import type { RunStores } from './stores';
 
-/**
- * A function that sends the read for which `readKey` still awaits the key's type, so that the next command
- * does not overtake it. Null if no read is waiting.
- */
-let flushPendingRead: (() => void) | null = null;
+/** The longest key that can be followed, since it has to fit into the page's URL. */
+const MAX_FOLLOWED_KEY_BYTES = 3000;
+
+/** How often a key to follow has been asked for. A late answer of the worker must not override a later choice. */
+let choiceCount = 0;
 
 /** Starts following a key, given as bytes, in this run and in runs opened later. Null stops following. */
 export function followKey(key: string | null): void {
-  flushPendingRead?.();
+  choiceCount++;
+  if (key !== null && key.length > MAX_FOLLOWED_KEY_BYTES) return followKey(null);
   if (key === useStore.getState().followed) return;
   useStore.setState({ followed: key, isLessonKey: false });
   for (const opened of [session.front, session.beside]) sendToRun({ type: 'follow', key }, opened);
+}
+
+/** Follows the first key of a command, if it has one. Only the worker knows which argument that is. */
+export async function followKeyOfCommand(argv: readonly string[]): Promise<void> {
+  const before = choiceCount;
+  const [key] = (await query(front, { kind: 'command', argv }))?.keys ?? [];
+  if (key === undefined || choiceCount !== before) return;
+  followKey(key);
+  choiceCount = before; // the answer for a later command is still to come
 }
 
 /** Sends the followed key to a run that has just been opened. */
@@ -39,48 +52,49 @@ export function followForLesson(key: string | null): void {
 }
 
 /**
- * Sends a command from the key field to `server`, or else through the client that `chooseFieldSender` picks.
- * A SENTINEL command goes to a sentinel, and one such as CONFIG to a fixed node. If the run is paused, time
- * advances until the reply has arrived and a replica has had time to catch up.
+ * Returns the process that sends a command of the key field: a sentinel for SENTINEL, a fixed node for a
+ * command such as CONFIG, or else the client that `chooseFieldSender` picks.
  */
-export function sendKeyFieldCommand(argv: readonly string[], server?: string): void {
-  flushPendingRead?.();
-  for (const [opened, { state, live }] of [
-    [session.front, front],
-    [session.beside, beside],
-  ] as const) {
-    const id =
-      server ??
-      chooseSentinelFor(argv, state.getState()) ??
-      chooseServerFor(argv, state.getState(), state.getState().run?.config.deployment === 'cluster') ??
-      chooseFieldSender(state.getState(), live.getState().clients);
-    sendAction({ type: 'act', action: { type: 'command', id, argv }, isTyped: true, lingers: true }, opened);
-  }
+function senderOf(argv: readonly string[], { state, live }: RunStores): string {
+  const run = state.getState();
+  return (
+    chooseSentinelFor(argv, run) ??
+    chooseServerFor(argv, run, run.run?.config.deployment === 'cluster') ??
+    chooseFieldSender(run, live.getState().clients)
+  );
 }
 
+type Argv = readonly string[];
+
 /**
- * Follows a key and reads its value. The read command depends on the key's type, so it may wait for the next
- * frame. `onSent` gets the command that was sent.
+ * Sends commands as the key field does, in one press, to `server` if it is given. If the run is paused, time
+ * advances until the reply has arrived and a replica has had time to catch up.
  */
-export function readKey(key: string, onSent: (argv: readonly string[]) => void): void {
+export function sendKeyFieldCommands(
+  [first = [], ...others]: readonly Argv[],
+  { server, ...options }: { readonly server?: string } & Pick<Press, 'readsAnyType'> = {},
+): Promise<PressResult> {
+  function sendTo(stores: RunStores): Promise<PressResult> {
+    const actionOf = (argv: Argv) =>
+      ({ type: 'command', id: server ?? senderOf(argv, stores), argv }) as const;
+    const followedBy = others.map(actionOf);
+    return sendPress(stores, {
+      action: actionOf(first),
+      followedBy,
+      isTyped: true,
+      lingers: true,
+      ...options,
+    });
+  }
+  const result = sendTo(front);
+  void sendTo(beside);
+  return result;
+}
+
+/** Follows a key and reads its value, with the command for its type. */
+export function readKey(key: string): Promise<PressResult> {
   followKey(key);
-  const stop = useStore.subscribe(readIfKnown);
-  function read(): void {
-    flushPendingRead = null;
-    stop();
-    const { followed, keyView } = useStore.getState();
-    if (followed !== key) return;
-    const copies = keyView?.key === key ? keyView.copies : [];
-    const argv = commandToReadKey(key, copies.find(({ value }) => value)?.value?.type);
-    sendKeyFieldCommand(argv);
-    onSent(argv);
-  }
-  function readIfKnown(): void {
-    const { followed, keyView } = useStore.getState();
-    if (followed !== key || (keyView?.among?.text ?? keyView?.key) === key) read();
-  }
-  flushPendingRead = read;
-  readIfKnown();
+  return sendKeyFieldCommands([['GET', key]], { readsAnyType: true });
 }
 
 /** Highlights the keys of a command that is still being typed, in both compared runs. */

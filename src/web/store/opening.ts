@@ -13,6 +13,7 @@ import { clusterIn } from './acting';
 import { defaultPanelOf, openPanelOf, tools, withPanel } from './panel';
 import type { Tool } from './panel';
 import { resolveNextQuery, cancelQueriesExcept } from './pendingQueries';
+import { refusePendingPresses, settlePress } from './presses';
 import { receiveMessage } from './receive';
 import { session, sendToRun, seekThrottle, sleeper } from './session';
 import type { Opening } from './session';
@@ -88,6 +89,9 @@ function routeMessage(message: FromWorker): void {
   if (message.type === 'ready') return;
   if (message.type === 'panic' && message.missingPart) return; // workerRecovery.ts replaces the worker
   if (message.type === 'seen' || message.type === 'hash') return resolveNextQuery(message);
+  if (message.type === 'acted') return settlePress(message.press, { ...message, refusal: null });
+  if (message.type === 'refused') settlePress(message.press, { refusal: message.error });
+  if (message.type === 'panic') refusePendingPresses('noRun');
   const { front: first, beside: second } = session;
   if (message.type === 'forServers')
     return message.run === first?.run ? first.opening.served?.act(message.action, message.isLive) : undefined;

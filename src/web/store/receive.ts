@@ -34,12 +34,14 @@ export function receiveMessage(
     case 'frame':
       return receiveFrame(stores, message.frame, message.run);
     case 'refused':
+      if (message.error === 'cancelled' || message.error === 'noRun') return; // the user knows why
       store.setState({ problem: { kind: 'action', error: message.error } });
       return;
     case 'panic':
       store.setState({ problem: { kind: 'panic', report: message.report }, playing: false });
       return;
     case 'ready':
+    case 'acted':
     case 'loading':
     case 'stalled':
     case 'preloaded':

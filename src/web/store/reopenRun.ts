@@ -9,12 +9,13 @@ import { auditHistoryEntries, currentAuditEntry } from './auditHistory';
 import { useLastMitigationReplay } from './mitigationReplay';
 import { openWithPlayback } from './opening';
 import { withoutDetails } from './panel';
+import { sendPress } from './presses';
 import { hasActedIn, runIds } from './reloadState';
 import type { SavedRun } from './reloadState';
 import { sendToRun, session } from './session';
 import type { LessonPlace, Opening } from './session';
 import type { State } from './state';
-import { frames, useStore } from './stores';
+import { beside, frames, front, useStore } from './stores';
 import { pauseAt } from './time';
 
 export const branchesOf = ({ branches: all, current, given, redoStack, ends }: KeptRun): PrintedBranches => ({
@@ -66,7 +67,8 @@ export function reopenRun(saved: SavedRun, lesson?: LessonPlace, open: OpenRuns 
     if (isShown && (at < mitigation.until || pending.length > 0)) pauseAt(mitigation.until);
   }
   for (const { message, isForBeside } of pending)
-    sendToRun(message, isForBeside ? session.beside : session.front);
+    if (message.type === 'act') void sendPress(isForBeside ? beside : front, message);
+    else sendToRun(message, isForBeside ? session.beside : session.front);
   warnIfHashDiffers(saved);
 }
 

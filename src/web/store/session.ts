@@ -120,6 +120,7 @@ const passiveMessageTypes: ReadonlySet<RunMessage['type']> = new Set([
   'look',
   'follow',
   'want',
+  'cancelPresses',
 ] as const);
 
 /**

@@ -3,14 +3,13 @@
 // `LiveValues`, not in `State`.
 import type { FormattedClient } from '../../worker/messages/formatRequest';
 import type { Labels } from '../../i18n/labels';
-import type { ActionRefusal } from '../../engine/actions/refusals';
 import type { ConfigError } from '../../engine/config';
 import type { Note } from '../../engine/record';
 import type { ClientView, DataView, NodeView, Outlook, Segment, Totals } from '../../engine/survey/view';
 import type { IdleLine } from '../../runs/share/idle';
 import type { ShareRefusal } from '../../runs/share/refusal';
 import type { LineHint } from '../../runs/transcript';
-import type { BranchList } from '../../worker/protocol';
+import type { BranchList, PressRefusal } from '../../worker/protocol';
 import type { Exchange } from '../../worker/messages/formatRequest';
 import type { Opening } from './session';
 import type { Language } from '../../runs/share/languages';
@@ -28,8 +27,8 @@ export type LazyModuleName = keyof Labels['pieces'];
 /** An error that the page reports to the person. */
 export type Problem =
   | { readonly kind: 'config'; readonly error: ConfigError }
-  /** The engine refused an action. */
-  | { readonly kind: 'action'; readonly error: ActionRefusal }
+  /** A press was refused. */
+  | { readonly kind: 'action'; readonly error: Exclude<PressRefusal, 'cancelled' | 'noRun'> }
   /** The engine threw; `report` is text to copy. The page stays usable: another run can be opened. */
   | { readonly kind: 'panic'; readonly report: string }
   /** The file with this name could not be opened. */
@@ -41,11 +40,12 @@ export type Problem =
   /**
    * The engine's worker died or does not answer. `now` is what happened next: `goesOn`, the run continues
    * from `at` (µs) in a new worker; `stopped`, the page has given up restarting; `failed`, no new worker
-   * could be started; `loading`, the run waits for a part of the engine; `partMissing`, a part of the engine could not be downloaded; `silent`, the worker may be busy or gone.
+   * could be started; `partMissing`, a part of the engine could not be downloaded; `silent`,
+   * the worker may be busy or gone.
    */
   | {
       readonly kind: 'lost';
-      readonly now: 'goesOn' | 'stopped' | 'failed' | 'loading' | 'partMissing' | 'silent';
+      readonly now: 'goesOn' | 'stopped' | 'failed' | 'partMissing' | 'silent';
       readonly at: number;
     };
 

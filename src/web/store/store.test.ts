@@ -122,37 +122,38 @@ describe('the store', () => {
     expect(seen).toEqual([null, null, 'n2']);
   });
 
-  test('sends the read of a key before a command that is typed within the same frame', () => {
-    controls.readKey('name', () => {});
-    controls.sendKeyFieldCommand(['PING']);
-    const commands = sent.flatMap((each) =>
-      each.type === 'act' && 'argv' in each.action ? [each.action.argv] : [],
-    );
-    expect(commands).toEqual([['GET', 'name'], ['PING']]);
+  test('sends the read of a key at once, so that no later press overtakes it', () => {
+    sent.length = 0;
+    void controls.readKey('name');
+    controls.kill('n1');
+    expect(sent.filter(({ type }) => type === 'act')).toMatchObject([
+      { action: { argv: ['GET', 'name'] }, readsAnyType: true },
+      { action: { type: 'kill' } },
+    ]);
     controls.followKey(null);
   });
 
-  test('sends actions to the run that is open, those of one event handler as one press', async () => {
+  test('sends the actions of one press together to the run that is open', () => {
     sent.length = 0;
     const opened = useStore.getState().run?.number;
-    controls.kill('n1');
-    controls.perform({ type: 'cut', from: ['n2'], to: ['*'], oneWay: false });
-    await Promise.resolve();
+    const cut = { type: 'cut', from: ['n2'], to: ['*'], oneWay: false } as const;
+    controls.perform({ type: 'kill', id: 'n1' }, cut);
     controls.command('w1', splitText('SET 이름 "a b"') ?? []);
-    expect(sent).toEqual([
-      { type: 'act', run: opened, action: { type: 'kill', id: 'n1' } },
+    expect(sent).toMatchObject([
+      { type: 'act', run: opened, action: { type: 'kill', id: 'n1' }, followedBy: [cut] },
       {
         type: 'act',
         run: opened,
-        action: { type: 'cut', from: ['n2'], to: ['*'], oneWay: false },
-        continuesPress: true,
-      },
-      {
-        type: 'act',
-        run: opened,
-        action: { type: 'command', id: 'w1', argv: ['SET', 'ì\x9D´ë¦\x84', 'a b'] },
+        action: { id: 'w1', argv: ['SET', 'ì\x9D´ë¦\x84', 'a b'] },
+        followedBy: [],
       },
     ]);
+  });
+
+  test('refuses to add a server for a press that does not know of the previous one yet', async () => {
+    const addReplica = [{ type: 'add' }, { type: 'command', id: 'n7', argv: ['REPLICAOF', 'n1'] }] as const;
+    void controls.press(addReplica);
+    expect(await controls.press(addReplica)).toEqual({ refusal: 'stillAdding' });
   });
 
   test('ignores what a run says that is no longer open', () => {

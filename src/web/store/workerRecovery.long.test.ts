@@ -10,7 +10,7 @@ import type { Network } from '../../worker/testdata/coldWorker';
 import type { EngineStart } from '../../worker/page/startEngine';
 import { beside, controls, frames, front, useStore } from '.';
 import type { State } from '.';
-import { sendToRun } from './session';
+import { cancelPresses } from './presses';
 import { restartWorker, restartWorkerWhenLost, retryMissingPart } from './workerRecovery';
 
 /** Frames that the page has asked the browser for, the workers that live with what waits for their locks, and what starts the next. */
@@ -221,25 +221,38 @@ describe('a worker that lacks a part of the engine', async () => {
 
   test('after one failed download, a new worker does all actions in order, and nothing is said', async () => {
     await openCold(unreliable({ failures: 1 }));
-    sendToRun({ type: 'act', action: PUSH });
+    controls.perform(PUSH);
     controls.kill('n2');
     await until(() => done().length === 3);
     expect([starts, actions(), now()]).toEqual([['whole'], ALL_THREE, undefined]);
   });
 
-  test('without a network, the run goes on without the action, and trying again does it', async () => {
+  test('without a network, a press is refused whole and for good, and the next press tries again', async () => {
     const network = { failures: Infinity };
     await openCold(unreliable(network));
-    sendToRun({ type: 'act', action: PUSH });
+    const refused = controls.press([{ type: 'kill', id: 'n3' }, PUSH]);
     controls.kill('n2');
     await until(() => done().length === 2);
-    expect([done(), now()]).toEqual([['kill', 'kill'], 'partMissing']);
-    controls.seek(2 * START);
-    await until(isAt(2 * START));
+    expect(await refused).toEqual({ refusal: 'partMissing' });
+    expect(useStore.getState().problem).toEqual({ kind: 'action', error: 'partMissing' });
     network.failures = 0;
-    retryMissingPart();
-    await until(() => done().length === 3);
-    expect([actions().at(-1), now()]).toEqual([[2 * START, 'command'], undefined]);
+    const second = controls.press([PUSH]);
+    await until(() => done().length === 3 && useStore.getState().problem === null);
+    expect(await second).toMatchObject({ refusal: null });
+    expect(done()).toEqual(['kill', 'kill', 'command']);
+  });
+
+  test('a press that waits for a download can be cancelled, and does not run when the part arrives', async () => {
+    let arrive = (): void => undefined;
+    const arrival = new Promise<void>((resolve) => (arrive = resolve));
+    await openCold(() => arrival);
+    const waiting = [controls.press([PUSH]), controls.press([{ type: 'kill', id: 'n2' }])];
+    cancelPresses();
+    expect(await Promise.all(waiting)).toEqual([{ refusal: 'cancelled' }, { refusal: 'cancelled' }]);
+    arrive();
+    controls.perform(PUSH);
+    await until(() => done().length > 1);
+    expect(done()).toEqual(['kill', 'command']);
   });
 
   test('a query without its part gets no answer, and the picture holds still while a new worker catches up', async () => {
@@ -287,7 +300,7 @@ describe('a worker that lacks a part of the engine', async () => {
           ),
       }),
     );
-    sendToRun({ type: 'act', action: PUSH });
+    controls.perform(PUSH);
     controls.kill('n2');
     controls.seek(START + 1_000_000);
     await until(isAt(START + 1_000_000));

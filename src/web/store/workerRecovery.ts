@@ -10,6 +10,7 @@ import { whenAnswering } from '../../worker/page/engineConnection';
 import type { EngineConnection } from '../../worker/page/engineConnection';
 import { resendDataRequest } from './dataRequests';
 import { cancelQueriesExcept } from './pendingQueries';
+import { refusePendingPresses, usePendingPresses } from './presses';
 import { validateOpening, connectEngine } from './opening';
 import { seekThrottle, session } from './session';
 import type { OpenRunHandle } from './session';
@@ -23,8 +24,6 @@ import type { RunStores } from './stores';
  */
 const MAX_RESTARTS_IN_A_ROW = 3;
 const EARLY_CRASH_MS = 5 * 60_000;
-
-const LOADING_NOTICE_AFTER_MS = 1000;
 
 type OpenMessage = Extract<ToWorker, { type: 'open' }>;
 type WorkerLostStatus = Extract<Problem, { kind: 'lost' }>['now'];
@@ -98,14 +97,10 @@ function watchWorker(engine: WorkerRecovery, remote: EngineConnection): void {
   if (remote.place === 'page') return;
   const stop = watchWorkerLiveness(remote, { onEnd: () => void onWorkerEnd(engine), onSilence });
   let isStopped = false;
-  const onLoading = createLoadingNotice();
   remote.listen((message) => {
     if (isStopped) return;
-    if (message.type === 'loading') onLoading(message.isLoading);
-    if (message.type === 'stalled') {
-      onLoading(true);
-      void onStalled(engine, remote, message.message).then(() => onLoading(false));
-    }
+    if (message.type === 'loading') usePendingPresses.setState({ isDownloading: message.isLoading });
+    if (message.type === 'stalled') void onStalled(engine, remote, message.message);
     if (message.type === 'panic' && message.missingPart)
       onMissingPart(engine, message.missingPart, remote === engine.first);
   });
@@ -113,7 +108,7 @@ function watchWorker(engine: WorkerRecovery, remote: EngineConnection): void {
   engine.stopWorker = () => {
     isStopped = true;
     engine.isWorkerSound = false;
-    onLoading(false);
+    usePendingPresses.setState({ isDownloading: false });
     stop();
     remote.close();
   };
@@ -122,20 +117,6 @@ function watchWorker(engine: WorkerRecovery, remote: EngineConnection): void {
 function isShowing(now: WorkerLostStatus): boolean {
   const { problem } = useStore.getState();
   return problem?.kind === 'lost' && problem.now === now;
-}
-
-/**
- * Returns a function to call when the run begins or ends waiting for a download. It shows a notice if the
- * wait is long.
- */
-function createLoadingNotice(): (isLoading: boolean) => void {
-  let timer: ReturnType<typeof setTimeout> | undefined;
-  const show = () => useStore.getState().problem === null && reportWorkerLost('loading');
-  return (isLoading) => {
-    clearTimeout(timer);
-    if (isLoading) timer = setTimeout(show, LOADING_NOTICE_AFTER_MS);
-    else if (isShowing('loading')) useStore.setState({ problem: null });
-  };
 }
 
 /** Keeps the messages that the current worker has not handled, for the next one. */
@@ -166,18 +147,21 @@ async function moveToWholeWorker(engine: WorkerRecovery): Promise<boolean> {
 }
 
 /**
- * Handles an action or a query that needs a part of the engine which could not be downloaded. If a new worker
- * cannot get the part either, the run goes on without that message, and an action is kept for the next try.
+ * Handles a press or a query that needs a part of the engine which could not be downloaded. If a new worker
+ * cannot get the part either, the run goes on, and that message is refused for good.
  */
 async function onStalled(engine: WorkerRecovery, remote: EngineConnection, stalled: ToWorker): Promise<void> {
-  if (!isShowing('partMissing')) {
-    engine.unhandled = []; // closing the notice has given up the earlier actions
-    if (await moveToWholeWorker(engine)) return;
-  }
-  if (stalled.type === 'act') engine.unhandled = [...engine.unhandled, stalled];
+  const isPress = stalled.type === 'act';
+  // Open panels query the run all the time, so only the first of their queries starts a worker.
+  if ((isPress || !isPartReportedMissing()) && (await moveToWholeWorker(engine))) return;
   remote.send({ type: 'skipStalled', run: stalled.run });
-  reportWorkerLost('partMissing');
+  if (!isPress && !isPartReportedMissing()) reportWorkerLost('partMissing');
   addEventListener('online', retryMissingPart);
+}
+
+function isPartReportedMissing(): boolean {
+  const { problem } = useStore.getState();
+  return isShowing('partMissing') || (problem?.kind === 'action' && problem.error === 'partMissing');
 }
 
 /**
@@ -196,7 +180,7 @@ function onMissingPart(engine: WorkerRecovery, cause: MissingPartCause, isFirstW
 /** Tries again to load the part of the engine that the page reports as missing. */
 export function retryMissingPart(): void {
   const { engine } = watched;
-  if (!engine || !isShowing('partMissing')) return;
+  if (!engine || !isPartReportedMissing()) return;
   if (engine.isWorkerSound) void moveToWholeWorker(engine);
   else restartWorker();
 }
@@ -223,10 +207,18 @@ async function onWorkerEnd(engine: WorkerRecovery): Promise<void> {
 function giveUpRestarting(engine: WorkerRecovery, why: WorkerLostStatus): void {
   engine.pendingOpens = reopenMessages(engine);
   engine.stopWorker();
+  engine.unhandled = engine.unhandled.filter(({ type }) => type !== 'act');
+  session.unconfirmed = () => [];
   cancelQueriesExcept([]);
+  const refusal = why === 'partMissing' ? why : 'noRun';
+  refusePendingPresses(refusal);
   session.pump = {
     send(message) {
       const { type } = message;
+      if (type === 'act') {
+        refusePendingPresses(refusal);
+        reportWorkerLost(why); // the user may have closed the notice
+      }
       if (type === 'open') engine.start = 'core'; // the new run may need no part
       if (type === 'open' || type === 'play') restartWorker();
       else cancelQueriesExcept([]); // there is no worker to answer queries
@@ -274,7 +266,12 @@ async function replaceWorker(engine: WorkerRecovery, ready?: EngineConnection): 
     queued.push({ type: 'grow', run, actions: [], until: 0, isOver: true });
   const unhandled = engine.unhandled.filter((message) => openings.some((one) => one.run === message.run));
   engine.unhandled = [];
-  for (const message of [...openings, ...playback, ...unhandled, ...queued]) session.pump.send(message);
+  const resent = [...unhandled, ...queued];
+  refusePendingPresses(
+    'noRun',
+    resent.map((message) => (message.type === 'act' ? message.press : undefined)),
+  );
+  for (const message of [...openings, ...playback, ...resent]) session.pump.send(message);
   for (const stores of [front, beside]) resendDataRequest(stores);
   watchWorker(engine, remote);
   return first?.from ?? null;

@@ -3,7 +3,9 @@ import { useState } from 'react';
 import { versionName } from '../../engine/versions';
 import type { QueryProblem } from '../../runs/share/query';
 import { controls } from '../store';
+import type { Problem } from '../store';
 import { copyToClipboard } from './clipboard';
+import { ReloadButton } from './LoadError';
 import { WorkerLostNotice } from './WorkerLostNotice';
 import { Notice } from './Notice';
 import { useRunState } from './runStores';
@@ -37,6 +39,16 @@ function CrashReport({ report }: { readonly report: string }) {
   );
 }
 
+function RefusalNotice({ error }: Extract<Problem, { kind: 'action' }>) {
+  const { trouble } = useWords();
+  const reason = typeof error === 'string' ? trouble.pressRefused[error] : trouble.actionRefused(error);
+  return (
+    <Notice text={`${trouble.refusedAction} ${reason}`} onClose={controls.dismissProblem}>
+      {error === 'partMissing' && <ReloadButton otherwise={trouble.checkConnection} />}
+    </Notice>
+  );
+}
+
 /** Shows the run's current problem, if any: a refusal, a crash, or a worker that is lost or cannot start. */
 export function ErrorBanner() {
   const { trouble } = useWords();
@@ -51,12 +63,7 @@ export function ErrorBanner() {
     case 'config':
       return <Notice text={trouble.configRefused(problem.error)} onClose={controls.dismissProblem} />;
     case 'action':
-      return (
-        <Notice
-          text={`${trouble.refusedAction} ${trouble.actionRefused(problem.error)}`}
-          onClose={controls.dismissProblem}
-        />
-      );
+      return <RefusalNotice {...problem} />;
     case 'panic':
       return <CrashReport report={problem.report} />;
     case 'lost':

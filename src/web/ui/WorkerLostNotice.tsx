@@ -5,6 +5,7 @@ import type { Problem } from '../store';
 import { restartWorker, retryMissingPart } from '../store/workerRecovery';
 import { clockText } from './clock';
 import { focusPlayButton } from './focus';
+import { ReloadButton } from './LoadError';
 import { Notice } from './Notice';
 import { useWords } from './words';
 
@@ -21,7 +22,8 @@ export function WorkerLostNotice({ now, at }: Extract<Problem, { kind: 'lost' }>
       text={now === 'goesOn' ? goesOn(clockText(at)) : trouble.lost[now]}
       onClose={controls.dismissProblem}
     >
-      {now !== 'goesOn' && now !== 'loading' && (
+      {now === 'partMissing' && <ReloadButton otherwise={trouble.checkConnection} />}{' '}
+      {now !== 'goesOn' && (
         <button type="button" onClick={restart}>
           {now === 'partMissing' ? labels.page.tryAgain : tryAgain}
         </button>

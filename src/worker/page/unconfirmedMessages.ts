@@ -6,8 +6,8 @@ import type { EngineConnection } from './engineConnection';
 export interface TrackedConnection {
   readonly connection: EngineConnection;
   /**
-   * Returns the messages whose effect no frame has shown yet, oldest first. Ticks, queries and a served run's
-   * `grow` messages are left out.
+   * Returns the messages whose effect no frame has shown yet, oldest first. Ticks, queries, refused presses
+   * and a served run's `grow` messages are left out.
    */
   unconfirmed(this: void): readonly ToWorker[];
 }
@@ -19,7 +19,8 @@ export function trackUnconfirmed(remote: EngineConnection): TrackedConnection {
       return remote.place;
     },
     send(message) {
-      if (!['look', 'hash', 'grow', 'skipStalled'].includes(message.type)) sent.push(message);
+      if (!['look', 'hash', 'grow', 'skipStalled', 'cancelPresses'].includes(message.type))
+        sent.push(message);
       remote.send(message);
     },
     listen: (listener) =>
@@ -27,6 +28,8 @@ export function trackUnconfirmed(remote: EngineConnection): TrackedConnection {
         const tick = sent.findIndex(({ type }) => type === 'tick');
         if (message.type === 'frame' && message.run === sent[tick]?.run) sent = sent.slice(tick + 1);
         else if (message.type === 'panic' && !message.missingPart) sent = [];
+        else if (message.type === 'refused')
+          sent = sent.filter((each) => each.type !== 'act' || each.press !== message.press);
         listener(message);
       }),
     close: () => remote.close(),

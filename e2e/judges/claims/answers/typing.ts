@@ -3,10 +3,11 @@ import type { Action } from '../../../../src/engine';
 import { readCommand } from '../../../../src/engine/insight/command';
 import type { Chance } from '../../../../src/node/cli/swarm/faults';
 import { openingLine } from '../../../../src/runs/rediscli';
-import { commandInfoQuery, parseFieldInput } from '../../../../src/story/key/fieldInput';
+import { splitText } from '../../../../src/runs/transcript/words';
+import { parseFieldInput } from '../../../../src/story/key/fieldInput';
+import { defaultTerminalTarget } from '../../../../src/story/key/sender';
 import type { MenuContext } from '../../../../src/story/menus/entries';
 import type { NodeView } from '../../../../src/story/state/run';
-import { defaultTerminalTarget } from '../../../../src/web/panels/terminal/windows';
 import type { Press } from '../../menuWalk';
 import { oneOf } from '../../randomWorld';
 
@@ -97,11 +98,10 @@ export const drawPlace = ({ nodes, deployment }: MenuContext, chance: Chance): P
 export function typistAt(place: Place): (line: string, context: MenuContext) => PagePress {
   let window: { readonly id: string; readonly server: string } | null = null;
   return (line, { nodes, deployment, processes }) => {
-    const query = commandInfoQuery(line);
-    const info = readCommand(query);
-    const { argv } = query;
+    const argv = splitText(line.trim()) ?? line.trim().split(/\s+/);
+    const info = readCommand({ kind: 'command', argv });
     const press = { text: line, isAnnounced: true };
-    if (place === 'field' && !window && parseFieldInput(line, info).type === 'command') {
+    if (place === 'field' && !window && parseFieldInput(line).type === 'command') {
       const actions = [{ type: 'command', id: 'c1', argv } as const];
       return { ...press, actions, typed: { argv, keys: info.keys, server: null } };
     }

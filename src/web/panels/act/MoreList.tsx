@@ -1,7 +1,7 @@
 // The second level of a menu, behind "More": all other actions on a node or on the whole world, as one list with
 // a filter. It is loaded on demand.
 import { useLayoutEffect, useRef, useState } from 'react';
-import type { KeyboardEvent, MouseEvent } from 'react';
+import type { KeyboardEvent } from 'react';
 import { offerGroups } from '../../../i18n';
 import { allOffersFor, moreEntries, offerId } from '../../../story/menus/moreEntries';
 import { isDestructiveOffer, isInOfferGroup } from '../../../story/offers/offer';
@@ -46,11 +46,6 @@ function useListRefs() {
       filterRef.current?.focus({ preventScroll: true });
   }, []);
   return { listRef, filterRef };
-}
-
-/** Ignores the second click of a double click on "More", which would choose the entry that has taken its place. */
-function ignoreSecondClick(event: MouseEvent): void {
-  if (event.detail > 1) event.stopPropagation();
 }
 
 interface EntryProps {
@@ -121,7 +116,7 @@ export function MoreList(props: Props) {
     else entries?.[0]?.focus();
   }
   return (
-    <div className="more-list" ref={listRef} onClickCapture={ignoreSecondClick}>
+    <div className="more-list" ref={listRef}>
       <div className="more-head">
         <button type="button" className="quiet" aria-label={texts.list.back} onClick={onBack} />
         <input

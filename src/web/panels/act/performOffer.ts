@@ -24,7 +24,7 @@ export function performOffer(offer: Offer | Pick<Offer, 'actions'>): void {
     return performOfferAndPlay(offer, focusNextSteps);
   if ('kind' in offer && (isInOfferGroup('members', offer) || offer.kind === 'follow'))
     return performAndFocus(offer.actions, () => focusNextSteps() || focusNode(offer.who));
-  for (const action of offer.actions) controls.perform(action);
+  controls.perform(...offer.actions);
   if (useStore.getState().presenting && !useStore.getState().playing) controls.skip();
   focusStage('who' in offer ? offer.who : undefined);
 }
@@ -45,7 +45,7 @@ export function performOfferAndPlay({ actions }: Offer, focusNext?: () => void):
  */
 export function performAndFocus(actions: readonly Action[], focusNext?: () => void): void {
   const byKeyboard = isKeyboardFocus();
-  for (const action of actions) controls.perform(action);
+  controls.perform(...actions);
   if (byKeyboard) focusNext?.();
   else focusStage();
 }

@@ -7,7 +7,6 @@ import { keyText } from '../../../story/key/text';
 import {
   draftKeysOf,
   draftCommandInfoQuery,
-  commandInfoQuery,
   isReportLine,
   parseFieldInput,
 } from '../../../story/key/fieldInput';
@@ -15,9 +14,6 @@ import type { FieldInput } from '../../../story/key/fieldInput';
 import { controls, front, useStore } from '../../store';
 import { reportUnsentLine } from '../../store/unsentLine';
 import { useWords } from '../../ui/words';
-
-/** The largest number of characters in the key field, since the followed key has to fit into a URL. */
-const MAX_LINE_LENGTH = 1000;
 
 /**
  * The × button that stops following the key. It disappears when pressed, so it moves the focus to the field,
@@ -57,7 +53,8 @@ const noTypingAids = { autoCapitalize: 'off', autoComplete: 'off', autoCorrect: 
 /** The last line that the user sent, as text and parsed. */
 interface SubmittedLine {
   readonly line: string;
-  readonly typed: FieldInput;
+  /** Null until the worker has taken the line. */
+  readonly typed: FieldInput | null;
 }
 
 export function KeyField({ hasTerminal = false }: { readonly hasTerminal?: boolean }) {
@@ -68,40 +65,37 @@ export function KeyField({ hasTerminal = false }: { readonly hasTerminal?: boole
   const followed = useStore((state) => state.followed);
   const notes = useStore((state) => state.notes);
   const playing = useStore((state) => state.playing);
-  const reply = submitted && fieldFeedback(submitted.typed, notes, words, !playing);
+  const reply =
+    submitted &&
+    (submitted.typed
+      ? fieldFeedback(submitted.typed, notes, words, !playing)
+      : { text: texts.waiting, isError: false, isValue: false });
   useDraftPins(line);
 
-  async function submit(event: FormEvent): Promise<void> {
+  function submit(event: FormEvent): void {
     event.preventDefault();
-    const answer = await controls.query(front, commandInfoQuery(line));
-    if (!answer) return;
-    const typed = redirectIfInTransaction(parseFieldInput(line, answer));
+    const typed = redirectIfInTransaction(parseFieldInput(line));
+    if (typed.type === 'nothing') return;
+    const isForTerminal = typed.type === 'needsTerminal' || (typed.type === 'command' && isReportLine(line));
     setSubmitted({ line, typed });
     if (typed.type === 'quotes' || typed.type === 'curlyQuotes') return reportUnsentLine(typed.type);
-    const isReport = typed.type === 'command' && isReportLine(line);
-    if (hasTerminal && (isReport || typed.type === 'needsTerminal')) {
-      setSubmitted(null);
-      continueInTerminal({ line });
-    } else if (typed.type === 'key')
-      controls.readKey(typed.key, (argv) =>
-        setSubmitted((now) =>
-          now?.typed === typed ? { line, typed: { ...typed, type: 'command', argv } } : now,
-        ),
-      );
-    else if (typed.type === 'command') followAndSend(typed);
-    else return;
-    setLine((now) => (now.startsWith(line) ? now.slice(line.length) : now)); // keep what was typed meanwhile
+    if (hasTerminal && isForTerminal && continueInTerminal(line)) setSubmitted(null);
+    else if (typed.type === 'key' || typed.type === 'command') {
+      const sending = { line, typed: null };
+      setSubmitted(sending);
+      void send(typed).then((sent) => setSubmitted((now) => (now === sending ? { line, typed: sent } : now)));
+    } else return;
+    setLine('');
   }
 
   const keyName = followed === null ? null : keyText(followed);
   return (
-    <form className="key-field" onSubmit={(event) => void submit(event)}>
+    <form className="key-field" onSubmit={submit}>
       <div className="key-input">
         <input
           aria-label={texts.name}
           placeholder={keyName === null ? texts.hint : texts.following(keyName)}
           value={line}
-          maxLength={MAX_LINE_LENGTH}
           {...noTypingAids}
           enterKeyHint="send"
           onChange={(event) => setLine(event.target.value)}
@@ -118,9 +112,15 @@ export function KeyField({ hasTerminal = false }: { readonly hasTerminal?: boole
   );
 }
 
-function followAndSend({ key, argv }: Extract<FieldInput, { readonly type: 'command' }>): void {
-  if (key !== null) controls.followKey(key);
-  controls.sendKeyFieldCommand(argv);
+/** Sends a command or the read of a key, and follows that key. Resolves with the command that has run, if any. */
+async function send(typed: Extract<FieldInput, { readonly type: 'key' | 'command' }>): Promise<FieldInput> {
+  if (typed.type === 'command') void controls.followKeyOfCommand(typed.argv);
+  const result = await (typed.type === 'key'
+    ? controls.readKey(typed.key)
+    : controls.sendKeyFieldCommands([typed.argv]));
+  return result.refusal === null && result.action.type === 'command'
+    ? { type: 'command', argv: result.action.argv }
+    : { type: 'nothing' };
 }
 
 /**
@@ -128,7 +128,7 @@ function followAndSend({ key, argv }: Extract<FieldInput, { readonly type: 'comm
  * be queued on that connection.
  */
 function redirectIfInTransaction(typed: FieldInput): FieldInput {
-  return typed.type === 'command' && fieldTransaction(controls.pastActions(front)) === 'multi'
+  return typed.type === 'command' && fieldTransaction() === 'multi'
     ? { type: 'needsTerminal', command: 'MULTI' }
     : typed;
 }

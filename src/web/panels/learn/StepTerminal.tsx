@@ -6,13 +6,14 @@ import { isClientName } from '../../../engine/names';
 import { withIds } from '../../../lessons/play/solution';
 import { openingLine } from '../../../runs/rediscli';
 import { toBytes } from '../../../runs/transcript/bytes';
+import { defaultTerminalTarget } from '../../../story/key/sender';
 import { controls, frames, useStore } from '../../store';
 import { useRunState, useRunStores } from '../../ui/runStores';
 import { useWords } from '../../ui/words';
 import { startsWithRedisCommand, useTerminalScreens } from '../terminal/screens';
 import { TerminalScreen } from '../terminal/TerminalScreen';
 import type { TerminalInputHandle } from '../terminal/TerminalScreen';
-import { pendingWindowScreen, defaultTerminalTarget } from '../terminal/windows';
+import { pendingWindowScreen } from '../terminal/windows';
 import { hasActed } from '../time/hasActed';
 import { CommandChips } from './CommandChips';
 import { learnTextsOf } from '../../../i18n/lazy/learn';
@@ -140,7 +141,7 @@ export function StepTerminal(props: Props) {
     target.choose(chosen);
     onSend?.(chosen);
     const line = to ? `${openingLine(to, chosen === ANY_SERVER)} ${text.trim()}` : text;
-    controls.typeLine(screen.name, toBytes(isShell ? withIds(line, nodes) : line));
+    controls.typeLines(screen.name, toBytes(isShell ? withIds(line, nodes) : line));
   };
   return (
     <div

@@ -23,7 +23,7 @@ export function TaskActionButtons({ buttons }: { readonly buttons: readonly Task
           key={JSON.stringify(button.actions)}
           type="button"
           aria-disabled={!isPossible(button)}
-          onClick={() => isPossible(button) && button.actions.forEach(controls.perform)}
+          onClick={() => isPossible(button) && controls.perform(...button.actions)}
         >
           {taskButtonLabel(words, button, context.nodes)}
         </button>

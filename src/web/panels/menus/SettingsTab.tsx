@@ -102,7 +102,7 @@ function WorldSettingRow({ name, settings, context }: WorldSettingRowProps) {
   const options = new Map([...choices, current, chosen ?? current].map((values) => [textOf(values), values]));
   const pending = chosen && textOf(chosen) !== textOf(current) ? chosen : null;
   function apply(values: SettingValues): void {
-    for (const action of settingActions(name, values, context)) controls.perform(action);
+    controls.perform(...settingActions(name, values, context));
     controls.play();
     choose(null);
     document.getElementById(id)?.focus();

@@ -15,7 +15,7 @@ import type { MenuTarget } from '../../../story/state/targets';
 import { controls, frames, openPanelOf, useStore } from '../../store';
 import { closeMenu, useMenu } from '../../store/menu';
 import type { OpenMenu } from '../../store/menu';
-import { continueInTerminal } from '../../store/terminalRequest';
+import { showInTerminal } from '../../store/terminalRequest';
 import { focusStage } from '../../ui/focus';
 import { Menu, MenuItem } from '../../ui/menu/Menu';
 import { Popover } from '../../ui/menu/Popover';
@@ -112,11 +112,11 @@ function KeyItems({ name }: { readonly name: string }) {
   const texts = useWords().menus.key;
   function send(...argv: string[]): void {
     controls.followKey(name);
-    controls.sendKeyFieldCommand(argv);
+    void controls.sendKeyFieldCommands([argv]);
   }
   return (
     <>
-      <StageMenuItem text={texts.read} onPress={() => controls.readKey(name, () => undefined)} />
+      <StageMenuItem text={texts.read} onPress={() => void controls.readKey(name)} />
       <StageMenuItem text={texts.expire} onPress={() => send('EXPIRE', name, '5')} />
       <StageMenuItem text={texts.delete} onPress={() => send('DEL', name)} />
     </>
@@ -151,7 +151,7 @@ function PanelItems({ target }: { readonly target: MenuTarget }) {
   return (
     <>
       {target.kind === 'client' && isClientName(target.name) && (
-        <StageMenuItem text={menus.typeAs} onPress={() => continueInTerminal({ client: target.name })} />
+        <StageMenuItem text={menus.typeAs} onPress={() => showInTerminal({ client: target.name })} />
       )}
       {target.kind === 'add' && <WorldItem />}
       {['client', 'link', 'slots', 'disk'].includes(target.kind) && (

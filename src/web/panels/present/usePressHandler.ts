@@ -24,7 +24,7 @@ export function usePressHandler(isServed = false): (next: Offer | 'continue') =>
     const actions = isDue ? next.actions : [];
     // A figure must not take the focus from its deck, or from the speaker view that previews it.
     if (document.hasFocus()) performAndFocus(actions);
-    else for (const action of actions) controls.perform(action);
+    else controls.perform(...actions);
     if (isServed && isDue) controls.play();
     else controls.skip();
   };

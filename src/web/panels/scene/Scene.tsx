@@ -12,6 +12,7 @@ import { StageEditControls } from '../gestures/StageEditControls';
 import { FigureJob } from '../story/job/lazyJob';
 import { ShareNotices } from '../share/ShareNotices';
 import { NodeActions, SuggestedActionButton } from '../act/NodeActions';
+import { DownloadNotice } from '../../ui/DownloadNotice';
 import { UrlProblemNotices, ErrorBanner } from '../../ui/ErrorBanner';
 import { useIsKillPending } from '../../ui/earlyKill';
 import { PrerenderedPicture } from './PrerenderedPicture';
@@ -160,6 +161,7 @@ function SceneNotices({ fallen, notices }: Props) {
       <UrlProblemNotices fallen={fallen} />
       {notices ?? pageNotices}
       <ErrorBanner />
+      <DownloadNotice />
       <UnsimulatedNotice />
     </div>
   );

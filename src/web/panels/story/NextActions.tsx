@@ -90,7 +90,7 @@ function suggestionOf(button: StoryButton, { context }: NextActionState, words: 
         id,
         text: words.key.offerRead(keyText(button.key), button.read.node, button.read.isLocal),
         press() {
-          for (const argv of button.read.commands) controls.sendKeyFieldCommand(argv, button.read.node);
+          void controls.sendKeyFieldCommands(button.read.commands, { server: button.read.node });
           focusStage();
         },
       };
@@ -100,7 +100,7 @@ function suggestionOf(button: StoryButton, { context }: NextActionState, words: 
         emphasis: button.isPrimary ? 'primary' : undefined,
         text: words.key.offerSet(keyText(button.key), `"${SUGGESTED_VALUE}"`),
         press() {
-          controls.sendKeyFieldCommand(['SET', button.key, SUGGESTED_VALUE]);
+          void controls.sendKeyFieldCommands([['SET', button.key, SUGGESTED_VALUE]]);
           focusStage();
         },
       };

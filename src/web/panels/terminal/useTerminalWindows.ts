@@ -6,6 +6,7 @@ import { useRef, useState } from 'react';
 import { openingLine } from '../../../runs/rediscli';
 import { toBytes } from '../../../runs/transcript/bytes';
 import { splitText } from '../../../runs/transcript/words';
+import { defaultTerminalTarget } from '../../../story/key/sender';
 import { controls } from '../../store';
 import { reportUnsentLine } from '../../store/unsentLine';
 import { useRunState, useRunStores } from '../../ui/runStores';
@@ -16,7 +17,6 @@ import {
   pendingWindowScreen,
   sessionsWithWindow,
   terminalTargets,
-  defaultTerminalTarget,
 } from './windows';
 
 /** How the next window will connect. */
@@ -77,14 +77,13 @@ export function useTerminalWindows(showsClients: boolean) {
     if (!current) return;
     const { name } = current;
     setChosen(name);
-    if (!showsClients) void followKeyOf(text);
+    if (!showsClients) followKeyOf(text);
     if (isClientName(name)) {
       chooseClient(name);
       return typeAsClient(name, text);
     }
-    if (!isLab && current === pendingWindow && connect(name))
-      controls.typeLine(name, openingLine(target, connection.follows));
-    controls.typeLine(name, toBytes(text));
+    const isNew = !isLab && current === pendingWindow && connect(name);
+    controls.typeLines(name, ...(isNew ? [openingLine(target, connection.follows)] : []), toBytes(text));
   };
   return {
     windows,
@@ -117,7 +116,7 @@ export function useTerminalWindows(showsClients: boolean) {
 function typeAsClient(name: string, text: string): void {
   const argv = splitText(text);
   if (!argv) reportUnsentLine('quotes');
-  else if (argv.length > 0) controls.typeCommand(name, argv);
+  else if (argv.length > 0) void controls.typeCommand(name, argv);
 }
 
 /**

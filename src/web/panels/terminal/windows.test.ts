@@ -2,14 +2,8 @@
 import { describe, expect, test } from 'vitest';
 import type { NodeView } from '../../store';
 import { openingLine } from '../../../runs/rediscli';
-import {
-  awaitsAnswer,
-  windowTitles,
-  nextWindowName,
-  terminalTargets,
-  unconnectedScreen,
-  defaultTerminalTarget,
-} from './windows';
+import { defaultTerminalTarget } from '../../../story/key/sender';
+import { awaitsAnswer, windowTitles, nextWindowName, terminalTargets, unconnectedScreen } from './windows';
 
 const node = (name: string, role: string, process = 'up') =>
   ({ name, role, process, address: `127.0.0.1:${6999 + Number(name.slice(1))}` }) as unknown as NodeView;

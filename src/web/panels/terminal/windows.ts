@@ -21,19 +21,6 @@ export const terminalTargets = (nodes: readonly NodeView[]): readonly TerminalTa
   { name: CLIENT, address: '' },
 ];
 
-/**
- * Returns the process to connect to by default: the selected one if it is running, else a running master,
- * else any running process.
- */
-export function defaultTerminalTarget(nodes: readonly NodeView[], selected: string | null): string {
-  const running = nodes.filter(({ process }) => process === 'up');
-  const found =
-    running.find(({ name }) => name === selected) ??
-    running.find(({ role }) => role === 'master') ??
-    running[0];
-  return (found ?? nodes[0])?.name ?? CLIENT;
-}
-
 /** Returns a placeholder screen that looks as the real one will once its connection is open. */
 export function unconnectedScreen(name: string, target: TerminalTarget, follows: boolean): Screen {
   const lines = isClientName(name) ? [] : [{ key: 0, prompt: '$ ', text: openingLine(target, follows) }];

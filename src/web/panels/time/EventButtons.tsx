@@ -15,11 +15,17 @@ export function EventButtons() {
   const isOver = useLive(({ at }) => at >= last) && !coming;
   return (
     <div className="events" data-of-use={last >= 0 || coming}>
-      <button type="button" aria-label={transport.previous} onClick={() => jumpToEvent(true)}>
+      <button
+        type="button"
+        data-repeats="always"
+        aria-label={transport.previous}
+        onClick={() => jumpToEvent(true)}
+      >
         ‹
       </button>
       <button
         type="button"
+        data-repeats="always"
         aria-label={transport.next}
         aria-disabled={isOver}
         onClick={() => isOver || jumpToEvent(false)}

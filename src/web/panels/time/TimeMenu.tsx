@@ -74,7 +74,7 @@ interface IconButtonProps {
 }
 
 const IconButton = ({ sign, label, onClick }: IconButtonProps) => (
-  <button type="button" aria-label={label} onClick={onClick}>
+  <button type="button" data-repeats="always" aria-label={label} onClick={onClick}>
     {sign}
   </button>
 );

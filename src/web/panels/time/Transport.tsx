@@ -33,6 +33,7 @@ export function PlayButton({ onReplay }: { readonly onReplay?: (() => void) | un
     <button
       type="button"
       className="play"
+      data-repeats="keys"
       data-does={does}
       aria-label={does === 'replay' ? embed.replay : labels.transport[does]}
       onClick={onReplay ?? controls.togglePlay}

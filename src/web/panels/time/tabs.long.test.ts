@@ -122,10 +122,11 @@ class Tab {
 
   set(key: string, source = 'button'): void {
     vi.advanceTimersByTime(1);
-    const { command, typeCommand, sendKeyFieldCommand } = this.page.controls;
+    const { command, typeCommand, sendKeyFieldCommands } = this.page.controls;
     const argv = ['SET', key, '1'];
-    if (source === 'keyField') sendKeyFieldCommand(argv);
-    else (source === 'terminal' ? typeCommand : command)('c1', argv);
+    if (source === 'keyField') void sendKeyFieldCommands([argv]);
+    else if (source === 'terminal') void typeCommand('c1', argv);
+    else command('c1', argv);
     this.settle();
   }
 

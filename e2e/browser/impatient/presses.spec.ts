@@ -1,0 +1,161 @@
+// Each press counts once: on a phone, in the tour, in the field, and through a figure's methods and links.
+import type { Page } from '@playwright/test';
+import { expect, mainButton, node, openPage, test, typeInKeyField } from '../fixtures';
+import { holdScripts } from '../holdScripts';
+import { doublePress } from './doublePress';
+import { observeRun, observedRun, timelineOf } from './observedRun';
+import { unreliableParts } from './unreliableParts';
+
+type Player = HTMLElementTagNameMap['hashslot-player'];
+
+test.use({ isImpatient: true });
+
+test.describe('on a phone', () => {
+  test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
+
+  test('a double tap on Kill does not undo the kill, but a later tap does', async ({ page }) => {
+    await observeRun(page);
+    await openPage(page);
+    await doublePress(page.getByRole('button', { name: 'Kill n1' }), { isTouch: true });
+    await typeInKeyField(page, 'PING');
+    await expect.poll(() => timelineOf(page)).toEqual(['kill n1', 'PING']);
+    await openPage(page, '?seed=8');
+    await doublePress(page.getByRole('button', { name: 'Kill n1' }), { isTouch: true, gapMs: 700 });
+    await expect.poll(async () => (await observedRun(page)).branches).toHaveLength(2);
+  });
+
+  test("a double tap on the tour's Next goes one step", async ({ page }) => {
+    await openPage(page, '?tour&step=gone');
+    await expect(mainButton(page)).toHaveText(/^Next/);
+    await doublePress(mainButton(page), { isTouch: true, gapMs: 350 });
+    await expect(mainButton(page)).toHaveText('Store another key');
+    await expect(page).toHaveURL(/step=4$/);
+  });
+});
+
+test('the buttons for stepping repeat', async ({ page }) => {
+  await observeRun(page);
+  await openPage(page, '?autoplay=no&t=5s');
+  await page.locator('.time-end > button').click();
+  await page.locator('.time-menu fieldset select').first().selectOption('cron');
+  const next = page.locator('.time-menu button', { hasText: '›' }).first();
+  await next.evaluate((button) => button.addEventListener('click', () => (document.title += '+')));
+  await doublePress(next);
+  await expect(page).toHaveTitle(/\+\+$/);
+});
+
+test('a line that is typed before the engine has arrived leaves the field, shows, and runs once', async ({
+  page,
+}) => {
+  const arrive = await holdScripts(page, /assets\/engine-core-/);
+  await observeRun(page);
+  await page.goto('', { waitUntil: 'commit' });
+  await typeInKeyField(page, 'INCR visits');
+  await page.keyboard.press('Enter');
+  await expect(page.locator('.trouble code')).toHaveText(['INCR visits']);
+  arrive();
+  await expect(page.locator('.key-reply')).toContainText('(integer) 1');
+  expect(await timelineOf(page)).toEqual(['INCR visits']);
+});
+
+test('the field takes a long value whole', async ({ page }) => {
+  await openPage(page);
+  await page.locator('.key-field input').focus();
+  await page.keyboard.insertText(`SET long ${'x'.repeat(1503)}`);
+  await page.keyboard.press('Enter');
+  await typeInKeyField(page, 'STRLEN long');
+  await expect(page.locator('.key-reply')).toContainText('(integer) 1503');
+});
+
+test.describe('a figure', () => {
+  // The page is made by the test, so the browser does not know that it comes from this machine, like the site.
+  test.use({ permissions: ['local-network-access'] });
+
+  async function showArticle(page: Page, site: string, host: string, content: string): Promise<void> {
+    const body = `<!doctype html><meta charset="utf-8"><link rel="icon" href="data:,"><script src="${site}hashslot.js"></script>${content}`;
+    await page.route(`${host}article/`, (route) => route.fulfill({ body, contentType: 'text/html' }));
+    await page.goto(`${host}article/`);
+  }
+
+  /** Calls a method of the figure, and returns `ok` or the reason why its promise was rejected. */
+  const call = (page: Page, method: 'act' | 'command', line: string): Promise<string> =>
+    page.locator('hashslot-player').evaluate(
+      (figure: Player, given) =>
+        figure[given.method](given.line).then(
+          () => 'ok',
+          ({ message }: Error) => message,
+        ),
+      { method, line },
+    );
+
+  const figureTimeline = (page: Page) => timelineOf(page.frames()[1] ?? page);
+  const MISSING = 'a part of the simulation could not be loaded';
+
+  test('resolves for what has run, and rejects for what never will', async ({
+    page,
+    site,
+    host,
+    complaints,
+  }) => {
+    const parts = await unreliableParts(page);
+    await observeRun(page);
+    await parts.become('reset');
+    await showArticle(page, site, host, '<hashslot-player></hashslot-player>');
+    expect(await call(page, 'act', 'client c1 HSET h a 1')).toBe(MISSING);
+    expect(await call(page, 'act', 'operator scale-in n3')).toBe(MISSING);
+    expect(await call(page, 'act', 'kill n4')).toBe('ok');
+    expect(await call(page, 'act', 'kill n4')).toBe('n4 is dead');
+    expect(await call(page, 'command', 'SET a 1')).toBe('ok');
+    await parts.become('good');
+    expect(await call(page, 'command', 'HSET h b 2')).toBe('ok');
+    expect(await figureTimeline(page)).toEqual(['kill n4', 'SET a 1', 'HSET h b 2']);
+    complaints.splice(0);
+  });
+
+  test('that cannot open rejects a request, and does not run it after a retry', async ({
+    page,
+    site,
+    host,
+    complaints,
+  }) => {
+    const parts = await unreliableParts(page);
+    await observeRun(page);
+    await parts.become('reset');
+    await showArticle(page, site, host, '<hashslot-player scenario="sentinel"></hashslot-player>');
+    expect(await call(page, 'act', 'kill n2')).toBe('the engine could not be loaded');
+    await parts.become('good');
+    const scene = page.frameLocator('hashslot-player iframe');
+    await scene.getByRole('button', { name: 'Try again' }).click();
+    await expect(node(scene, 's1')).toBeVisible();
+    expect(await call(page, 'act', 'kill n3')).toBe('ok');
+    await expect.poll(() => figureTimeline(page)).toEqual(['kill n3']);
+    complaints.splice(0);
+  });
+
+  test("runs a link's lines once for a double click, and none of them if one cannot run", async ({
+    page,
+    site,
+    host,
+    complaints,
+  }) => {
+    const parts = await unreliableParts(page);
+    await observeRun(page);
+    const link = (lines: string, text: string) =>
+      `<p><hashslot-link figure="f" act="${lines}">${text}</hashslot-link>`;
+    const links = [
+      link('client c1 SET a 1; client c1 HSET h a 1', 'missing'),
+      link('kill n5; thaw n1', 'refused'),
+      link('client c1 SET b 1; kill n6', 'fine'),
+    ];
+    await parts.become('reset');
+    await showArticle(page, site, host, `${links.join('')}<hashslot-player id="f"></hashslot-player>`);
+    for (const name of ['missing', 'refused', 'fine']) await doublePress(page.getByRole('button', { name }));
+    await expect(node(page.frameLocator('hashslot-player iframe'), 'n6')).toHaveAttribute(
+      'data-process',
+      'dead',
+    );
+    expect(await call(page, 'command', 'PING')).toBe('ok');
+    expect(await figureTimeline(page)).toEqual(['SET b 1', 'kill n6', 'PING']);
+    complaints.splice(0);
+  });
+});

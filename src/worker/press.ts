@@ -1,0 +1,83 @@
+// Applies the actions of one press to an open run, all of them or none, and answers the page.
+import { keyCopies } from '../engine';
+import type { Action, Refusal } from '../engine';
+import type { CreateSimulation } from '../runs/timeline';
+import { shortValue } from './key/values';
+import { actionToRecord, applyUserAction, copyOfSimulation } from './openRun';
+import type { OpenRun } from './openRun';
+import type { FromWorker, Press, PressRefusal, ToWorker } from './protocol';
+import { commandToReadKey } from './readCommand';
+import { finishSeek } from './time/clock';
+import type { PlaybackClock } from './time/clockState';
+import { playUntilReply } from './time/playbackControls';
+
+type PressMessage = Extract<ToWorker, { type: 'act' }>;
+
+/** Builds the answer to a press that is not applied. */
+export const refusalOf = ({ run, press }: PressMessage, error: PressRefusal): FromWorker => ({
+  type: 'refused',
+  run,
+  error,
+  ...(press !== undefined && { press }),
+});
+
+/** Returns a press's first action. A read of any type becomes the command for the key's type, on its master if that has it. */
+function firstActionOf({ player }: OpenRun, { action, readsAnyType }: Press): Action {
+  if (!readsAnyType || action.type !== 'command') return action;
+  const [, key = ''] = action.argv;
+  const copies = player.simulation.read(({ run }) => keyCopies(run, key)).filter(({ stored }) => stored);
+  const copy = copies.find(({ claims }) => claims) ?? copies[0];
+  return {
+    ...action,
+    argv: commandToReadKey(key, copy?.stored ? shortValue(copy.stored.value).type : undefined),
+  };
+}
+
+/** Tries actions on a copy of the run, and returns the first refusal. */
+function rehearse(side: OpenRun, actions: readonly Action[], create: CreateSimulation): Refusal {
+  const copy = copyOfSimulation(side, create);
+  for (const action of actions) {
+    copy.runUntil(copy.now);
+    const refusal = copy.act(action);
+    if (refusal) return refusal;
+  }
+  return null;
+}
+
+/** Lets a paused run play until the replies that the user waits for have arrived. */
+function awaitReplies(clock: PlaybackClock, actions: readonly Action[], { isTyped, lingers }: Press): void {
+  clock.playback.steppedTo = 0;
+  for (const action of actions) {
+    if (isTyped && action.type === 'command') clock.pendingReplies.set(action.id, 0);
+    if (isTyped) playUntilReply(clock, 1, lingers);
+    if (action.type === 'type' || action.type === 'interrupt') playUntilReply(clock);
+  }
+}
+
+export function handlePress(
+  { post, create }: { readonly post: (message: FromWorker) => void; readonly create: CreateSimulation },
+  clock: PlaybackClock,
+  side: OpenRun,
+  message: PressMessage,
+): void {
+  const { run, press, followedBy = [] } = message;
+  const { simulation, log } = side.player;
+  if (!side.served) finishSeek(clock);
+  const actions = [firstActionOf(side, message), ...followedBy];
+  const foreseen = followedBy.length > 0 ? rehearse(side, actions, create) : null;
+  if (foreseen) return post(refusalOf(message, foreseen));
+  let note = 0;
+  for (const [i, action] of actions.entries()) {
+    if (side.served) {
+      post({ type: 'forServers', run, action: actionToRecord(side, action), isLive: clock.playback.isLive });
+      continue;
+    }
+    simulation.runUntil(simulation.now); // so that the next note is the action's
+    note = log.now + 1;
+    const refusal = applyUserAction(side, action, i > 0);
+    if (refusal) return post(refusalOf(message, refusal));
+  }
+  if (!side.served) awaitReplies(clock, actions, message);
+  if (press !== undefined)
+    post({ type: 'acted', run, press, action: actions.at(-1) ?? message.action, note });
+}
