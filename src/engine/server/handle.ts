@@ -110,6 +110,9 @@ function handleWhileLoading<P extends ServerProcess>(
     return readOn(server, out);
   }
   const isLink = 'connection' in input && isMasterLink(server, input.connection);
+  // `finishCopy` then finds the link closed, and connects again.
+  if (input.type === 'closed' && server.master?.connection === input.connection)
+    server.master.connection = null;
   if (!holdBack(loading, input, isLink)) handleInput(process, input, out, deployment);
 }
 
