@@ -5,11 +5,11 @@ import type { Config } from '../engine';
 import { createHost } from './host';
 import type { FromWorker, Press } from './protocol';
 
-function openRun() {
+function openRun(world: object = { deployment: 'replication' }) {
   const heard: FromWorker[] = [];
   const wall = { now: () => 0, sliceMs: Infinity, share: 0 };
   const host = createHost({ create, post: (message) => void heard.push(message), wall });
-  const config = parseConfig({ deployment: 'replication', rate: 0 }) as Config;
+  const config = parseConfig({ ...world, rate: 0 }) as Config;
   host.receive({ type: 'open', run: 1, config, seed: 7, timeline: [], from: 0 });
   host.receive({ type: 'pause', run: 1 });
   return {
@@ -59,4 +59,16 @@ test("a key is read with the command for its type, and the answer names that com
   const note = run.notes().findLast(({ type }) => type === 'command');
   expect(note).toMatchObject({ argv: ['HGETALL', 'user'] });
   expect(answer).toMatchObject({ action: { argv: ['HGETALL', 'user'] }, note: note?.n });
+});
+
+test('commands that are typed ahead run in their order, although the first one is redirected', () => {
+  const run = openRun({ 'slot-table': 'empty' });
+  const lines = ['SET name 5', 'INCR name', 'INCRBY name 10', 'DEL name', 'EXISTS name'];
+  run.wait(2_000_000);
+  for (const line of lines)
+    run.press({ action: { type: 'command', id: 'c1', argv: line.split(' ') }, isTyped: true });
+  run.wait(3_000_000);
+  expect(run.notes().some(({ type }) => type === 'redirected')).toBe(true);
+  const replies = run.notes().flatMap((note) => (note.type === 'reply' ? [note.reply] : []));
+  expect(replies).toMatchObject([{ text: 'OK' }, ...[6, 16, 1, 0].map((value) => ({ value }))]);
 });

@@ -7,11 +7,15 @@ import { actionToRecord, applyUserAction, copyOfSimulation } from './openRun';
 import type { OpenRun } from './openRun';
 import type { FromWorker, Press, PressRefusal, ToWorker } from './protocol';
 import { commandToReadKey } from './readCommand';
-import { finishSeek } from './time/clock';
+import { finishSeek, nowOf, runAtOnce } from './time/clock';
 import type { PlaybackClock } from './time/clockState';
+import { isFinalReply } from './time/pendingReplies';
 import { playUntilReply } from './time/playbackControls';
 
 type PressMessage = Extract<ToWorker, { type: 'act' }>;
+
+/** How long a typed command waits for the reply to the one before it. It is a client's usual timeout. */
+const MAX_TYPED_AHEAD_US = 1_000_000;
 
 /** Builds the answer to a press that is not applied. */
 export const refusalOf = ({ run, press }: PressMessage, error: PressRefusal): FromWorker => ({
@@ -44,6 +48,20 @@ function rehearse(side: OpenRun, actions: readonly Action[], create: CreateSimul
   return null;
 }
 
+/** Whether the run's latest command was sent a moment ago, and has no reply yet. */
+function isAwaitingReply({ player }: OpenRun): boolean {
+  if (player.simulation.now < player.end) return false; // a rewound run branches at the instant shown
+  const since = player.simulation.now - MAX_TYPED_AHEAD_US;
+  const { notes } = player.log;
+  const latest = notes.findLast((note) => note.at < since || note.type === 'command' || isFinalReply(note));
+  return latest?.type === 'command' && latest.at >= since;
+}
+
+/** Runs until the previous command has its reply. A redirect would otherwise let the next one overtake it. */
+function finishPreviousCommand(clock: PlaybackClock, side: OpenRun): void {
+  for (let stepUs = 1000; isAwaitingReply(side); stepUs *= 2) runAtOnce(clock, nowOf(clock) + stepUs);
+}
+
 /** Lets a paused run play until the replies that the user waits for have arrived. */
 function awaitReplies(clock: PlaybackClock, actions: readonly Action[], { isTyped, lingers }: Press): void {
   clock.playback.steppedTo = 0;
@@ -63,6 +81,7 @@ export function handlePress(
   const { run, press, followedBy = [] } = message;
   const { simulation, log } = side.player;
   if (!side.served) finishSeek(clock);
+  if (!side.served && message.isTyped) finishPreviousCommand(clock, side);
   const actions = [firstActionOf(side, message), ...followedBy];
   const foreseen = followedBy.length > 0 ? rehearse(side, actions, create) : null;
   if (foreseen) return post(refusalOf(message, foreseen));

@@ -380,3 +380,8 @@ export const expectsTurningPoint = ({ sides }: PlaybackClock): boolean =>
 export function finishSeek(clock: PlaybackClock): void {
   while (clock.playback.fastForward?.to === 'instant') continueFastForward(clock, 0);
 }
+
+/** Runs up to an instant synchronously, without stopping at notes. */
+export function runAtOnce(clock: PlaybackClock, until: number): void {
+  while (!seekTo(clock, until, 0));
+}
