@@ -58,6 +58,32 @@ test('a line that is typed before the engine has arrived leaves the field, shows
   expect(await timelineOf(page)).toEqual(['INCR visits']);
 });
 
+test('a Kill on the first screen comes before the lines that are typed while the engine loads', async ({
+  page,
+}) => {
+  const arrive = await holdScripts(page, /assets\/engine-core-/);
+  await observeRun(page);
+  await page.goto('', { waitUntil: 'commit' });
+  await page.getByRole('button', { name: 'Kill n1' }).click();
+  await typeInKeyField(page, 'SET b 10');
+  await typeInKeyField(page, 'INCR b');
+  arrive();
+  await expect.poll(() => timelineOf(page)).toEqual(['kill n1', 'SET b 10', 'INCR b']);
+});
+
+test('a Kill on the first screen can be undone while the engine loads', async ({ page }) => {
+  const arrive = await holdScripts(page, /assets\/engine-core-/);
+  await observeRun(page);
+  await page.goto('', { waitUntil: 'commit' });
+  await page.getByRole('button', { name: 'Kill n1' }).click();
+  await expect(page.locator('.download-notice code')).toHaveText(['kill n1']);
+  await page.keyboard.press('Control+z');
+  arrive();
+  await expect(page.locator('.first-stage')).toHaveCount(0);
+  await expect(node(page, 'n1')).toHaveAttribute('data-process', 'up');
+  expect(await timelineOf(page)).toEqual([]);
+});
+
 test('the field takes a long value whole', async ({ page }) => {
   await openPage(page);
   await page.locator('.key-field input').focus();

@@ -3,11 +3,26 @@
 import { useSyncExternalStore } from 'react';
 import { prerenderedScene, isPressedEarly, onEarlyPress } from '../firstScreen/handover';
 import { useIsFirstRun } from '../store/firstRun';
-import { useStore } from '../store';
+import { controls, frames, useStore } from '../store';
+
+/** Whether a frame has come since the engine answered the kill. It may have been undone by then. */
+let isAnswered = false;
 
 export function useIsKillPending(): boolean {
   const isPressed = useSyncExternalStore(onEarlyPress, isPressedEarly);
   const isFirstRun = useIsFirstRun();
-  const isDead = useStore(({ nodes }) => nodes.some(({ process }) => process === 'dead'));
-  return isPressed && isFirstRun && !isDead && prerenderedScene() !== null;
+  const isOver = useStore(({ nodes }) => isAnswered || nodes.some(({ process }) => process === 'dead'));
+  return isPressed && isFirstRun && !isOver && prerenderedScene() !== null;
+}
+
+/** Sends the kill. It does not wait for the engine, so that later presses keep their place behind it. */
+export async function sendEarlyKill(): Promise<void> {
+  await controls.press([{ type: 'kill', id: prerenderedScene()?.button.value ?? '' }]);
+  const before = frames.current();
+  const stop = frames.subscribe((frame) => {
+    if (frame === before) return;
+    isAnswered = true;
+    queueMicrotask(stop);
+    useStore.setState({}); // runs the hook's selector again
+  });
 }

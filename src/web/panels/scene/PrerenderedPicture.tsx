@@ -2,10 +2,10 @@
 // If its Kill button was pressed before the engine loaded, that kill is carried out here.
 import { useEffect } from 'react';
 import { prerenderedScene } from '../../firstScreen/handover';
-import { controls, useStore } from '../../store';
+import { useStore } from '../../store';
 import { useIsFirstRun } from '../../store/firstRun';
 import { focusStage } from '../../ui/focus';
-import { useIsKillPending } from '../../ui/earlyKill';
+import { sendEarlyKill, useIsKillPending } from '../../ui/earlyKill';
 
 function appendPrerenderedStage(place: HTMLElement | null): void {
   const stage = prerenderedScene()?.stage;
@@ -40,10 +40,10 @@ function fadeOut({ stage, button }: NonNullable<ReturnType<typeof prerenderedSce
 export function PrerenderedPicture({ isLive }: { readonly isLive: boolean }) {
   const isFirstRun = useIsFirstRun();
   const isPending = useIsKillPending();
-  const hasNodes = useStore(({ nodes }) => nodes.length > 0);
+  const isOpen = useStore(({ opened }) => opened !== null);
   useEffect(() => {
-    if (isPending && hasNodes) controls.kill(prerenderedScene()?.button.value ?? '');
-  }, [isPending, hasNodes]);
+    if (isPending && isOpen) void sendEarlyKill();
+  }, [isPending, isOpen]);
   useEffect(() => {
     const first = prerenderedScene();
     if (first && isFirstRun && isLive && !isPending) fadeOut(first);
