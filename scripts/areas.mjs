@@ -23,7 +23,7 @@ export const areas = [
   },
   {
     name: 'story',
-    tests: /^(?:src\/(?:lessons|i18n|story|scene|export|web\/(?:articles|gallery))|e2e\/judges)\//,
+    tests: /^(?:src\/(?:lessons|i18n|story|offers|scene|export|web\/(?:articles|gallery))|e2e\/judges)\//,
     steps: [],
     dependsOn: ['export', 'audit/logs'],
     needsBuild: false,

@@ -50,9 +50,18 @@ const story = [
   'headline',
   'outcome',
   'sentence',
-  'offers',
-  'menus',
 ].map((name) => `story/${name}`);
+/** What can be done, in import order. */
+const offers = [
+  'actions',
+  'risks',
+  'available',
+  'warnings',
+  'gestures',
+  'mitigation',
+  'suggestions',
+  'menus',
+].map((name) => `offers/${name}`);
 /** The drawing code that all views share, in import order. */
 const sharedScene = ['diagram', 'clients', 'signs', 'draw', 'stage'].map((name) => `scene/${name}`);
 /** The views. They do not import each other, so that each can load on its own. */
@@ -65,10 +74,10 @@ const sceneInputs = [
   'story/state',
   'story/key',
   'story/headline/subjects/subject',
-  'type:story/offers',
+  'type:offers/actions',
 ];
 /** Outside the engine, a folder imports only those before it in this list. */
-const portable = [...beforeStory, ...story, 'story', ...scene, 'export'];
+const portable = [...beforeStory, ...story, 'story', ...offers, 'offers', ...scene, 'export'];
 /** The audit stands on the playground. Of the page, only the panels may import it. */
 const audit = ['read', 'verdict', 'fix', 'findings', 'advice', 'trials', 'texts', 'report', 'logs'].map(
   (name) => `audit/${name}`,
@@ -279,8 +288,8 @@ function folderOf(path: string): string {
   const alone = path.slice('src/'.length, -'.ts'.length);
   if (alone in folders) return alone;
   const [, top = '', second = '', ...rest] = path.split('/');
-  // A test in story or scene may use all of that folder, so a change anywhere in it has to reach the test.
-  const hasSubfolders = ['story', 'scene'].includes(top)
+  // A test in story, offers or scene may use all of that folder, so a change anywhere in it has to reach the test.
+  const hasSubfolders = ['story', 'offers', 'scene'].includes(top)
     ? !path.endsWith('.test.ts')
     : ['engine', 'audit', 'web', 'node'].includes(top);
   return hasSubfolders && rest.length > 0 && second !== 'testdata' ? `${top}/${second}` : top;

@@ -46,9 +46,12 @@ describe('the house', () => {
   test('no two panels import each other', () => {
     expect(tidy.mutualImports(sources, 'src/web/panels/', 1)).toEqual([]);
   });
-  test.each(['src/story/', 'src/scene/'])('no two folders in %s import each other', (parent) => {
-    expect(tidy.mutualImports(sources, parent)).toEqual([]);
-  });
+  test.each(['src/story/', 'src/offers/', 'src/scene/'])(
+    'no two folders in %s import each other',
+    (parent) => {
+      expect(tidy.mutualImports(sources, parent)).toEqual([]);
+    },
+  );
   test('engine and timeline use no clock, randomness, timer, DOM or async', () => {
     expect(pure.flatMap(tidy.impurities)).toEqual([]);
   });
@@ -194,11 +197,13 @@ describe('the checks', () => {
   });
 
   test.each([
-    ['story/menus', 'scene/diagram'],
+    ['offers/menus', 'scene/diagram'],
+    ['story/sentence', 'offers/actions'],
+    ['offers/actions', 'offers/available'],
     ['story/key', 'story/headline'],
     ['scene/diagram', 'story/headline'],
     ['scene/ring', 'story/headline'],
-    ['scene/shards', 'story/menus'],
+    ['scene/shards', 'offers/menus'],
     ['scene/diagram', 'scene/signs'],
     ['scene/draw', 'scene/ring'],
     ['scene/flow', 'scene/ring'],

@@ -5,20 +5,20 @@ import { totals } from '../../src/engine/survey/observers';
 import { offers as words } from '../../src/i18n/en/offers';
 import { chanceFrom } from '../../src/node/cli/swarm/faults';
 import type { Chance } from '../../src/node/cli/swarm/faults';
-import { menuOffers } from '../../src/story/menus/entries';
-import type { MenuContext } from '../../src/story/menus/entries';
-import { allOffersFor } from '../../src/story/menus/moreEntries';
+import { menuOffers } from '../../src/offers/menus/entries';
+import type { MenuContext } from '../../src/offers/menus/entries';
+import { allOffersFor } from '../../src/offers/menus/moreEntries';
 import {
   settingChoices,
   maySettingLoseData,
   settingActions,
   settingsIn,
-} from '../../src/story/menus/settings';
-import { offerKinds } from '../../src/story/offers/kinds';
-import { nodeMenuOffers } from '../../src/story/offers/nodeMenu';
-import type { Offer } from '../../src/story/offers/offer';
-import { offerText } from '../../src/story/offers/offerText';
-import { withBroadcastSettings } from '../../src/story/offers/broadcastSettings';
+} from '../../src/offers/menus/settings';
+import { offerKinds } from '../../src/offers/actions/kinds';
+import { nodeMenuOffers } from '../../src/offers/menus/nodeMenu';
+import type { Offer } from '../../src/offers/actions/offer';
+import { offerText } from '../../src/offers/warnings/offerText';
+import { withBroadcastSettings } from '../../src/offers/actions/broadcastSettings';
 import type { MenuTarget } from '../../src/story/state/targets';
 import { contextOf, textOf } from './claims/offers/press';
 import { oneOf } from './randomWorld';

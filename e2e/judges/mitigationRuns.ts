@@ -3,8 +3,8 @@ import { create } from '../../src/engine';
 import type { Action, Config, Instant, Note, TimedAction } from '../../src/engine';
 import { presetFor } from '../../src/runs/share/presets';
 import type { PresetName } from '../../src/runs/share/presets';
-import { offerContextOf } from '../../src/story/offers/context';
-import { chooseMitigation } from '../../src/story/offers/mitigation';
+import { offerContextOf } from '../../src/offers/actions/context';
+import { chooseMitigation } from '../../src/offers/mitigation/mitigation';
 import { shouldShowNote } from '../../src/worker/frames/noteFilter';
 
 /** A user's actions. A number lets time pass until that second. */

@@ -10,7 +10,7 @@ import { root } from '../install.mjs';
 import { topLevelVar } from '../run-ts.mjs';
 
 const folders = [
-  ...['engine', 'runs', 'worker', 'lessons', 'i18n', 'story', 'scene', 'export', 'audit'].map(
+  ...['engine', 'runs', 'worker', 'lessons', 'i18n', 'story', 'offers', 'scene', 'export', 'audit'].map(
     (name) => `src/${name}`,
   ),
   'e2e/judges',

@@ -1,5 +1,5 @@
 // The shape of a language's texts for growing and shrinking on the stage: drags, their refusals, and their progress.
-// Boundary: types only. story/offers/gestures.ts chooses among them.
+// Boundary: types only. offers/gestures/gestures.ts chooses among them.
 
 export interface GestureRefusal {
   readonly why:

@@ -1,5 +1,5 @@
 // The shape of a language's texts for offers: the actions that make sense now, each named by a verb.
-// Boundary: types only. story/offers/offers.ts says which offers there are, and when.
+// Boundary: types only. offers/available/offers.ts says which offers there are, and when.
 import type { Version } from '../engine/versions';
 
 /** The offers that only menus have. They are never suggested. */

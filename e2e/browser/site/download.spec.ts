@@ -44,7 +44,9 @@ const onPage = [
   'runs/transcript/{listDirectives,processes,quantities,script,settings,timed,values,words}',
   'i18n', // but not `lazyTexts`
   'lessons/{lazyLessons,order}',
-  'story/{state,key,chapters,headline,outcome,sentence,offers}',
+  'story/{state,key,chapters,headline,outcome,sentence}',
+  'offers/{actions,risks,available,warnings,gestures,mitigation,suggestions}',
+  'offers/menus/nodeMenu',
   'scene/*',
   'scene/{diagram,clients,signs,draw,stage,ring}',
   'web/{app,firstScreen,offline,store,ui,view}',

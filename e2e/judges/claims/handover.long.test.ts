@@ -2,8 +2,8 @@
 import { describe, expect, test } from 'vitest';
 import { catalogue as en } from '../../../src/i18n/en';
 import { catalogue as ko } from '../../../src/i18n/ko';
-import { rankOffers } from '../../../src/story/offers/ranking';
-import { offerText } from '../../../src/story/offers/offerText';
+import { rankOffers } from '../../../src/offers/suggestions/ranking';
+import { offerText } from '../../../src/offers/warnings/offerText';
 import type { Screen } from '../screens';
 import { clusterJudge } from './cluster';
 import { judged } from './judged';

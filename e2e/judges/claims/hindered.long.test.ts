@@ -1,11 +1,11 @@
 // Short runs in which something keeps the usual course from happening, so the page must not promise it.
 import { expect, test } from 'vitest';
-import { createOffer } from '../../../src/story/offers/offer';
-import { isOfferSafe } from '../../../src/story/offers/safety';
+import { createOffer } from '../../../src/offers/actions/offer';
+import { isOfferSafe } from '../../../src/offers/warnings/safety';
 import { cluster, screenAfter, watched } from './labels/screenAfter';
 import { allOffers, contextOf } from './offers/press';
-import { rankOffers } from '../../../src/story/offers/ranking';
-import { fasterServerOffers } from '../../../src/story/offers/loadOffers';
+import { rankOffers } from '../../../src/offers/suggestions/ranking';
+import { fasterServerOffers } from '../../../src/offers/available/loadOffers';
 
 const contextAfter = (lines: string) => contextOf(screenAfter(lines).run.simulation);
 

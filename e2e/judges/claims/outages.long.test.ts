@@ -1,7 +1,7 @@
 // During an outage the page suggests what ends it, and the story tells how long it lasts.
 import { expect, test } from 'vitest';
 import { catalogue as en } from '../../../src/i18n/en';
-import { rankOffers } from '../../../src/story/offers/ranking';
+import { rankOffers } from '../../../src/offers/suggestions/ranking';
 import { judged } from './judged';
 import { screenAfter } from './labels/screenAfter';
 import { contextOf, followNextActs, textOf } from './offers/press';

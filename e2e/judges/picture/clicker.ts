@@ -4,9 +4,9 @@ import type { Config } from '../../../src/engine';
 import { catalogue as en } from '../../../src/i18n/en';
 import type { Preset } from '../../../src/runs/share/presets';
 import { isSentinel, isServer } from '../../../src/story/state/servers';
-import { isRunGoingOn } from '../../../src/story/offers/guideProgress';
-import { nextActions } from '../../../src/story/offers/nextActions';
-import { offerContextOf } from '../../../src/story/offers/context';
+import { isRunGoingOn } from '../../../src/offers/suggestions/guideProgress';
+import { nextActions } from '../../../src/offers/suggestions/nextActions';
+import { offerContextOf } from '../../../src/offers/actions/context';
 import {
   failoverRedirectAt,
   runMetricsOf,

@@ -13,7 +13,7 @@ import { presentDeployment } from '../../export/compose/present';
 import { create } from '../../engine';
 import type { Action, Config, Instant } from '../../engine';
 import { readDeployment } from '../../engine/insight/deployment';
-import { broadcastCommand } from '../../story/offers/broadcastSettings';
+import { broadcastCommand } from '../../offers/actions/broadcastSettings';
 import { auditTexts } from '../texts';
 import { composeGuessesOf } from './guesses';
 

@@ -7,7 +7,7 @@ import type { Action } from '../../engine/record';
 import type { NodeView, SentinelView, ServerView } from '../../engine/survey/view';
 import { toText } from '../../runs/transcript/bytes';
 import { hasSlots, isRetired } from '../../story/state/servers';
-import { mayHaveMissedSettings, broadcastSettings } from '../../story/offers/broadcastSettings';
+import { mayHaveMissedSettings, broadcastSettings } from '../../offers/actions/broadcastSettings';
 import { GROUP, isDecided, withoutDecided } from './deployment';
 import type {
   Directives,

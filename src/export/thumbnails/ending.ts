@@ -1,15 +1,15 @@
 // Plays a scenario to its end, as the presses of a presentation clicker do. Pure.
-// Boundary: story/offers chooses each press, and the worker decides where it pauses.
+// Boundary: offers/suggestions chooses each press, and the worker decides where it pauses.
 import { parseConfig } from '../../engine';
 import type { Config, Instant, TimedAction } from '../../engine';
 import { defaultView } from '../../runs/share/defaultView';
 import { presetFor } from '../../runs/share/presets';
 import type { PresetName } from '../../runs/share/presets';
 import type { StageViewName } from '../../runs/share/query';
-import { offerContextOf } from '../../story/offers/context';
-import { isRunGoingOn } from '../../story/offers/guideProgress';
-import { nextActions } from '../../story/offers/nextActions';
-import type { ClickerPress } from '../../story/offers/nextActions';
+import { offerContextOf } from '../../offers/actions/context';
+import { isRunGoingOn } from '../../offers/suggestions/guideProgress';
+import { nextActions } from '../../offers/suggestions/nextActions';
+import type { ClickerPress } from '../../offers/suggestions/nextActions';
 import { watch } from '../figure/watch';
 import type { Moment, Watcher } from '../figure/watch';
 import type { Work } from '../figure/work';

@@ -1,7 +1,7 @@
 // What can be grabbed on the ring and on the bar.
 import { expect, test } from 'vitest';
 import type { Segment } from '../../story/state/run';
-import { slotBoundariesOf, clampBoundaryShift, moveOfBoundaryShift } from '../../story/offers/boundaries';
+import { slotBoundariesOf, clampBoundaryShift, moveOfBoundaryShift } from '../../offers/actions/boundaries';
 import type { RingGeometry } from './geometry';
 import { boundaryNear, slotBandOf, slotNear } from './slotBand';
 import type { SlotBand } from './slotBand';

@@ -1,6 +1,6 @@
 // Hit testing for the slot band, the ring or straight bar on which a view draws the slots. Converts points to
 // slots and back, for pointer gestures. Pure.
-import type { SlotBoundary } from '../../story/offers/boundaries';
+import type { SlotBoundary } from '../../offers/actions/boundaries';
 import { SLOTS, TURN, distance, pinPath, polarPoint, ringSlice, slotAngle, turnTo } from './geometry';
 import type { Box, RingGeometry, Point } from './geometry';
 import type { Layout } from './layout';

@@ -1,12 +1,12 @@
 // Sends a person's actions (kill, cut, commands …) and the page's queries to the run in the worker.
-import { withBroadcastSettings } from '../../story/offers/broadcastSettings';
+import { withBroadcastSettings } from '../../offers/actions/broadcastSettings';
 import type { AnswerTo, Question } from '../../engine';
 import type { Action, Duration } from '../../engine/record';
 import type { ClientTotals } from '../../engine/survey/view';
 import { versionOfWorld } from '../../runs/share/compared';
 import { isServer } from '../../story/state/servers';
-import { translateAction } from '../../story/offers/translation';
-import type { ComparedCluster } from '../../story/offers/translation';
+import { translateAction } from '../../offers/actions/translation';
+import type { ComparedCluster } from '../../offers/actions/translation';
 import { awaitAnswer } from './pendingQueries';
 import type { RunRecord } from './pendingQueries';
 import { sendPress, unconfirmedActions } from './presses';

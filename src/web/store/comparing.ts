@@ -3,7 +3,7 @@
 import { configAtStart, isConfigError } from '../../engine/config';
 import type { ConfigError } from '../../engine/config';
 import type { TimedAction } from '../../engine/record';
-import type { Mitigation } from '../../story/offers/mitigation';
+import type { Mitigation } from '../../offers/mitigation/mitigation';
 import { lazyImport, reportLoadFailure } from './lazyImport';
 import { useLastMitigationReplay } from './mitigationReplay';
 import { cancelQueriesExcept } from './pendingQueries';
@@ -54,7 +54,7 @@ export function compareBranch(id: number, timeline: readonly TimedAction[], from
 export async function compareWithMitigation(mitigation: Mitigation): Promise<void> {
   const { front } = session;
   const { mitigatedRun } = await lazyImport(
-    () => import('../../story/offers/mitigationReplay'),
+    () => import('../../offers/mitigation/mitigationReplay'),
     () => !reportLoadFailure(), // the button is still there, and a later click elsewhere must not start it
   );
   const { run, strip, playing, actedAt, comparing } = useStore.getState();

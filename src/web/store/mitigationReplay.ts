@@ -1,6 +1,6 @@
 // The store for the mitigation that the user has tried last, and whether its replay is on the page.
 import { create } from 'zustand';
-import type { Mitigation } from '../../story/offers/mitigation';
+import type { Mitigation } from '../../offers/mitigation/mitigation';
 import type { Opening } from './session';
 import { useStore } from './stores';
 

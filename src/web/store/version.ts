@@ -6,8 +6,8 @@ import { versionsAmong } from '../../engine/versions';
 import type { Version } from '../../engine/versions';
 import { onVersion, versionsOfPreset } from '../../runs/share/compared';
 import { presetNamed } from '../../runs/share/presets';
-import { translateAction } from '../../story/offers/translation';
-import type { ComparedCluster } from '../../story/offers/translation';
+import { translateAction } from '../../offers/actions/translation';
+import type { ComparedCluster } from '../../offers/actions/translation';
 import type { Opening } from './session';
 import type { State } from './state';
 

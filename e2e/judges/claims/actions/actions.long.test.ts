@@ -8,7 +8,7 @@ import { chaptersOf } from '../../../../src/story/chapters';
 import { chapterText } from '../../../../src/story/chapters/text';
 import { chooseSentence } from '../../../../src/story/sentence/sentence';
 import { withPausedHint } from '../../../../src/story/sentence/pausedHint';
-import { missingStepOffer } from '../../../../src/story/offers/missingStep';
+import { missingStepOffer } from '../../../../src/offers/suggestions/missingStep';
 import { createStateReader } from '../../../../src/story/headline/headlessState';
 import { createStrip } from '../../../../src/worker/frames/strip';
 import { checkClaims } from '../../checkClaims';

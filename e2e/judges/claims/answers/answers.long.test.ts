@@ -1,8 +1,8 @@
 // The headline answers the latest action: in random walks over the menus with typed commands and drags.
 import { expect, test } from 'vitest';
 import { sweep } from '../../../../scripts/seeds';
-import { menuOffers } from '../../../../src/story/menus/entries';
-import type { MenuContext } from '../../../../src/story/menus/entries';
+import { menuOffers } from '../../../../src/offers/menus/entries';
+import type { MenuContext } from '../../../../src/offers/menus/entries';
 import type { MenuTarget } from '../../../../src/story/state/targets';
 import { checkClaims } from '../../checkClaims';
 import { followable } from '../../keyRun';

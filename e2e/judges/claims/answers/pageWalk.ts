@@ -1,18 +1,18 @@
 // The walk over the menus, mixed with typed commands and drags.
 import type { Simulation } from '../../../../src/engine';
 import type { Chance } from '../../../../src/node/cli/swarm/faults';
-import type { MenuContext } from '../../../../src/story/menus/entries';
+import type { MenuContext } from '../../../../src/offers/menus/entries';
 import {
   clampBoundaryShift,
   moveOfBoundaryShift,
   slotBoundariesOf,
-} from '../../../../src/story/offers/boundaries';
+} from '../../../../src/offers/actions/boundaries';
 import {
   atomicMoveAction,
   newMasterOffers,
   reshardActionFor,
   slotMoveRefusal,
-} from '../../../../src/story/offers/gestures';
+} from '../../../../src/offers/gestures/gestures';
 import { drawPress, menuWorldOf, wait, walk } from '../../menuWalk';
 import type { Walk } from '../../menuWalk';
 import { oneOf } from '../../randomWorld';

@@ -6,7 +6,7 @@ import { openingLine } from '../../../../src/runs/rediscli';
 import { splitText } from '../../../../src/runs/transcript/words';
 import { parseFieldInput } from '../../../../src/story/key/fieldInput';
 import { defaultTerminalTarget } from '../../../../src/story/key/sender';
-import type { MenuContext } from '../../../../src/story/menus/entries';
+import type { MenuContext } from '../../../../src/offers/menus/entries';
 import type { NodeView } from '../../../../src/story/state/run';
 import type { Press } from '../../menuWalk';
 import { oneOf } from '../../randomWorld';

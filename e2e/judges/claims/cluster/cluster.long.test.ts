@@ -6,7 +6,7 @@ import { english, loadCatalogue } from '../../../../src/i18n';
 import type { Situation } from '../../../../src/i18n';
 import { wrongIn } from '../../../../src/i18n/testdata/wrong';
 import { deploymentOf, presets } from '../../../../src/runs/share/presets';
-import { rankOffers } from '../../../../src/story/offers/ranking';
+import { rankOffers } from '../../../../src/offers/suggestions/ranking';
 import { checkClaims } from '../../checkClaims';
 import { planOf, replay } from '../../replay';
 import type { Plan } from '../../replay';

@@ -9,9 +9,9 @@ import {
   halfSlotRunAt,
   moveOfBoundaryShift,
   moveOfHalf,
-} from '../../../../src/story/offers/boundaries';
-import type { SlotBoundary, SlotMove } from '../../../../src/story/offers/boundaries';
-import { offerContextOf } from '../../../../src/story/offers/context';
+} from '../../../../src/offers/actions/boundaries';
+import type { SlotBoundary, SlotMove } from '../../../../src/offers/actions/boundaries';
+import { offerContextOf } from '../../../../src/offers/actions/context';
 import {
   emptyMastersIn,
   hasLostLastReplica,
@@ -24,11 +24,11 @@ import {
   replicaDropRefusal,
   slotDropRefusal,
   slotMoveRefusal,
-} from '../../../../src/story/offers/gestures';
-import { hostAndPortOf } from '../../../../src/story/offers/offer';
-import type { Offer, OfferContext } from '../../../../src/story/offers/offer';
-import { offerText } from '../../../../src/story/offers/offerText';
-import { replicaMoveText } from '../../../../src/story/offers/progress';
+} from '../../../../src/offers/gestures/gestures';
+import { hostAndPortOf } from '../../../../src/offers/actions/offer';
+import type { Offer, OfferContext } from '../../../../src/offers/actions/offer';
+import { offerText } from '../../../../src/offers/warnings/offerText';
+import { replicaMoveText } from '../../../../src/offers/gestures/progress';
 import type { NodeView, ServerView } from '../../../../src/story/state/run';
 import { oneOf } from '../../randomWorld';
 import { fork } from '../../screens';

@@ -2,8 +2,8 @@
 import { expect, test } from 'vitest';
 import { catalogue as en } from '../../../../src/i18n/en';
 import { slotlessAngles } from '../../../../src/scene/ring/nodePositions';
-import { serverNamed } from '../../../../src/story/offers/offer';
-import { replicaMoveText } from '../../../../src/story/offers/progress';
+import { serverNamed } from '../../../../src/offers/actions/offer';
+import { replicaMoveText } from '../../../../src/offers/gestures/progress';
 import { situationOf } from '../../../../src/worker/director/situation';
 import { cluster, judged } from '../judged';
 import { labels } from '../labels';

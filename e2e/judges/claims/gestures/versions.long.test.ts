@@ -3,15 +3,15 @@ import { expect, test } from 'vitest';
 import type { Instant, Simulation } from '../../../../src/engine';
 import { answer } from '../../../../src/engine/insight';
 import { catalogue as en } from '../../../../src/i18n/en';
-import { rankOffers } from '../../../../src/story/offers/ranking';
-import { operatorAction } from '../../../../src/story/offers/offer';
+import { rankOffers } from '../../../../src/offers/suggestions/ranking';
+import { operatorAction } from '../../../../src/offers/actions/offer';
 import {
   reshardPausedText,
   reshardCommands,
   reshardRemarks,
   reshardText,
-} from '../../../../src/story/offers/progress';
-import { restOfRebalance } from '../../../../src/story/offers/restOfMove';
+} from '../../../../src/offers/gestures/progress';
+import { restOfRebalance } from '../../../../src/offers/gestures/restOfMove';
 import type { Screen } from '../../screens';
 import { screenAfter } from '../labels/screenAfter';
 import { contextOf, textOf } from '../offers/press';

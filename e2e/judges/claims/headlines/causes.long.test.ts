@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { catalogue as en } from '../../../../src/i18n/en';
 import { catalogue as ko } from '../../../../src/i18n/ko';
-import { rankOffers } from '../../../../src/story/offers/ranking';
+import { rankOffers } from '../../../../src/offers/suggestions/ranking';
 import { screensOf } from '../../screens';
 import { clusterJudge } from '../cluster';
 import { runOf } from '../judged';

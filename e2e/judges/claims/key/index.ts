@@ -10,11 +10,11 @@ import {
   suggestKeyMove,
   shouldSuggestSet,
   suggestReplicaRead,
-} from '../../../../src/story/offers/keyOffers';
+} from '../../../../src/offers/suggestions/keyOffers';
 import { stageKeyOf } from '../../../../src/scene/diagram/stageKey';
 import { valueFormatterFor, valueText } from '../../../../src/story/key/text';
-import { offerContextOf } from '../../../../src/story/offers/context';
-import type { OfferContext } from '../../../../src/story/offers/offer';
+import { offerContextOf } from '../../../../src/offers/actions/context';
+import type { OfferContext } from '../../../../src/offers/actions/offer';
 import type { KeyView } from '../../../../src/worker/key/keyView';
 import type { ShortValue } from '../../../../src/worker/key/values';
 import type { KeyRun } from '../../keyRun';

@@ -7,7 +7,7 @@ import { presetNamed } from '../../../../src/runs/share/presets';
 import { keyEventText, setChapterText } from '../../../../src/story/chapters/keyChapters';
 import { commandFeedback } from '../../../../src/story/key/reply';
 import { chooseFieldSender, chooseSentinelFor, chooseServerFor } from '../../../../src/story/key/sender';
-import { micros } from '../../../../src/story/offers/offer';
+import { micros } from '../../../../src/offers/actions/offer';
 import { chaptersOf } from '../../../../src/story/chapters';
 import { chapterText } from '../../../../src/story/chapters/text';
 import { storyEntriesOf } from '../../../../src/story/chapters/entries';

@@ -1,6 +1,6 @@
 // A failover by hand is suggested step by step, however the master went away.
 import { expect, test } from 'vitest';
-import { rankOffers } from '../../../../src/story/offers/ranking';
+import { rankOffers } from '../../../../src/offers/suggestions/ranking';
 import { replicas, screenAfter } from '../labels/screenAfter';
 import { whyDestructive } from './lastCopy';
 import { contextOf, press, textOf } from './press';

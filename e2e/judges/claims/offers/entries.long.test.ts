@@ -2,8 +2,8 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { offers as words } from '../../../../src/i18n/en/offers';
-import { offersForNode } from '../../../../src/story/offers/offers';
-import { offerText } from '../../../../src/story/offers/offerText';
+import { offersForNode } from '../../../../src/offers/available/offers';
+import { offerText } from '../../../../src/offers/warnings/offerText';
 import { cluster, replicas, screenAfter, watched } from '../labels/screenAfter';
 import { allOffers, contextOf } from './press';
 

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { versions } from '../../../../src/engine/versions';
 import { offers as words } from '../../../../src/i18n/en/offers';
-import { offerText } from '../../../../src/story/offers/offerText';
+import { offerText } from '../../../../src/offers/warnings/offerText';
 import { screenAfter } from '../labels/screenAfter';
 import { allOffers, contextOf } from './press';
 

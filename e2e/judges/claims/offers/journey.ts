@@ -2,9 +2,9 @@
 import { expect } from 'vitest';
 import type { Instant } from '../../../../src/engine';
 import { offers as words } from '../../../../src/i18n/en/offers';
-import { rankOffers } from '../../../../src/story/offers/ranking';
-import { offerText } from '../../../../src/story/offers/offerText';
-import { topOffersForNode } from '../../../../src/story/offers/offers';
+import { rankOffers } from '../../../../src/offers/suggestions/ranking';
+import { offerText } from '../../../../src/offers/warnings/offerText';
+import { topOffersForNode } from '../../../../src/offers/available/offers';
 import { screenAfter } from '../labels/screenAfter';
 import { truthOf } from '../labels/truth';
 import { contextOf, textOf } from './press';

@@ -1,7 +1,7 @@
 // The next acts keep the last copy of acknowledged writes, and end with one master whose replicas copy it.
 import { expect, test } from 'vitest';
-import { rankOffers } from '../../../../src/story/offers/ranking';
-import { createOffer as made } from '../../../../src/story/offers/offer';
+import { rankOffers } from '../../../../src/offers/suggestions/ranking';
+import { createOffer as made } from '../../../../src/offers/actions/offer';
 import { actionOf } from '../../randomRun';
 import { cluster, replicas, screenAfter, watched } from '../labels/screenAfter';
 import { whyDestructive } from './lastCopy';

@@ -4,9 +4,9 @@
 import type { Instant, Simulation } from '../../../../src/engine';
 import { serversOf } from '../../../../src/engine/checkers/world';
 import { wholeLedger } from '../../../../src/engine/survey/observers';
-import { isOfferSafe } from '../../../../src/story/offers/safety';
-import { isInOfferGroup } from '../../../../src/story/offers/offer';
-import type { Offer, OfferContext } from '../../../../src/story/offers/offer';
+import { isOfferSafe } from '../../../../src/offers/warnings/safety';
+import { isInOfferGroup } from '../../../../src/offers/actions/offer';
+import type { Offer, OfferContext } from '../../../../src/offers/actions/offer';
 import { fork } from '../../screens';
 import type { Screen } from '../../screens';
 import { allOffers, contextOf, textOf } from './press';

@@ -1,6 +1,6 @@
 // The master has died while no sentinel ran. They return too late to choose a replica, so a person must.
 import { expect, test } from 'vitest';
-import { rankOffers } from '../../../../src/story/offers/ranking';
+import { rankOffers } from '../../../../src/offers/suggestions/ranking';
 import { screenAfter, watched } from '../labels/screenAfter';
 import { contextOf, followNextActs, press, textOf } from './press';
 

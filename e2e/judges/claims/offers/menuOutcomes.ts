@@ -3,7 +3,7 @@ import { workloadIn } from '../../../../src/engine/client/observe';
 import { pathBetween } from '../../../../src/engine/kernel/paths';
 import { versionName } from '../../../../src/engine/versions';
 import type { MenuOfferKind } from '../../../../src/i18n/offers';
-import type { Offer } from '../../../../src/story/offers/offer';
+import type { Offer } from '../../../../src/offers/actions/offer';
 import type { TruthAfterOffer, Outcome } from './outcomes';
 
 const pathOf = ({ who, whom }: Offer, { simulation: { state, processes } }: TruthAfterOffer) =>

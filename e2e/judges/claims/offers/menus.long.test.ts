@@ -7,21 +7,21 @@ import { configAtStart } from '../../../../src/engine/config';
 import { offers as words } from '../../../../src/i18n/en/offers';
 import { chanceFrom } from '../../../../src/node/cli/swarm/faults';
 import { after } from '../../../../src/scene/flow/testdata/drawn';
-import { menuOffers } from '../../../../src/story/menus/entries';
-import { allOffersFor } from '../../../../src/story/menus/moreEntries';
+import { menuOffers } from '../../../../src/offers/menus/entries';
+import { allOffersFor } from '../../../../src/offers/menus/moreEntries';
 import {
   settingChoices,
   settingActions,
   settingsIn,
   withSetting,
-} from '../../../../src/story/menus/settings';
-import { rankOffers } from '../../../../src/story/offers/ranking';
-import { nodeMenuOffers } from '../../../../src/story/offers/nodeMenu';
-import type { Offer } from '../../../../src/story/offers/offer';
-import { offersForNode } from '../../../../src/story/offers/offers';
-import { offerText } from '../../../../src/story/offers/offerText';
-import { isOfferSafe } from '../../../../src/story/offers/safety';
-import { broadcastCommand, withBroadcastSettings } from '../../../../src/story/offers/broadcastSettings';
+} from '../../../../src/offers/menus/settings';
+import { rankOffers } from '../../../../src/offers/suggestions/ranking';
+import { nodeMenuOffers } from '../../../../src/offers/menus/nodeMenu';
+import type { Offer } from '../../../../src/offers/actions/offer';
+import { offersForNode } from '../../../../src/offers/available/offers';
+import { offerText } from '../../../../src/offers/warnings/offerText';
+import { isOfferSafe } from '../../../../src/offers/warnings/safety';
+import { broadcastCommand, withBroadcastSettings } from '../../../../src/offers/actions/broadcastSettings';
 import { checkClaims } from '../../checkClaims';
 import { menuContextOf, menuWalk, menuWorlds, targetsIn, wait } from '../../menuWalk';
 import { oneOf } from '../../randomWorld';

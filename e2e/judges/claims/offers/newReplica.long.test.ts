@@ -1,8 +1,8 @@
 // The steps of a new replica, in each deployment.
 import { expect, test } from 'vitest';
 import { catalogue as en } from '../../../../src/i18n/en';
-import { rankOffers } from '../../../../src/story/offers/ranking';
-import { offerText } from '../../../../src/story/offers/offerText';
+import { rankOffers } from '../../../../src/offers/suggestions/ranking';
+import { offerText } from '../../../../src/offers/warnings/offerText';
 import { cluster, replicas, screenAfter, watched } from '../labels/screenAfter';
 import { journey } from './journey';
 import { contextOf, textOf } from './press';

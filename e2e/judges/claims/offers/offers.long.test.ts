@@ -1,18 +1,21 @@
 // Every offer does what it says, and the next acts bring service back.
 import { describe, expect, test } from 'vitest';
 import { hasSlots } from '../../../../src/story/state/servers';
-import { applicableAllowedActions, parseAllowedActions } from '../../../../src/story/offers/allowedActions';
-import { missingStepOffer } from '../../../../src/story/offers/missingStep';
-import { rankOffers } from '../../../../src/story/offers/ranking';
+import {
+  applicableAllowedActions,
+  parseAllowedActions,
+} from '../../../../src/offers/available/allowedActions';
+import { missingStepOffer } from '../../../../src/offers/suggestions/missingStep';
+import { rankOffers } from '../../../../src/offers/suggestions/ranking';
 import {
   isInOfferGroup,
   createOffer as made,
   replicasOf,
   serverNamed,
-} from '../../../../src/story/offers/offer';
-import type { Offer, OfferContext } from '../../../../src/story/offers/offer';
-import { topOffersForNode } from '../../../../src/story/offers/offers';
-import { urgentRescueOffers } from '../../../../src/story/offers/rescues';
+} from '../../../../src/offers/actions/offer';
+import type { Offer, OfferContext } from '../../../../src/offers/actions/offer';
+import { topOffersForNode } from '../../../../src/offers/available/offers';
+import { urgentRescueOffers } from '../../../../src/offers/available/rescues';
 import { actionOf } from '../../randomRun';
 import {
   allMoved,

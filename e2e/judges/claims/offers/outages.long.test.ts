@@ -2,8 +2,8 @@
 import { describe, expect, test } from 'vitest';
 import { sweep } from '../../../../scripts/seeds';
 import type { Config } from '../../../../src/engine';
-import { settingActions } from '../../../../src/story/menus/settings';
-import { slotDropRefusal } from '../../../../src/story/offers/gestures';
+import { settingActions } from '../../../../src/offers/menus/settings';
+import { slotDropRefusal } from '../../../../src/offers/gestures/gestures';
 import { wait } from '../../menuWalk';
 import { Session, findSilentOutages, warnsOfOutage } from './outages';
 import type { Button } from './outages';

@@ -2,10 +2,10 @@
 import { overLiveConnection, refusalText } from '../../../../src/engine';
 import type { Instant, Simulation } from '../../../../src/engine';
 import { offers as words } from '../../../../src/i18n/en/offers';
-import { offerContextOf } from '../../../../src/story/offers/context';
-import { rankOffers } from '../../../../src/story/offers/ranking';
-import type { Offer, OfferContext } from '../../../../src/story/offers/offer';
-import { offersForNode, offersForWorld } from '../../../../src/story/offers/offers';
+import { offerContextOf } from '../../../../src/offers/actions/context';
+import { rankOffers } from '../../../../src/offers/suggestions/ranking';
+import type { Offer, OfferContext } from '../../../../src/offers/actions/offer';
+import { offersForNode, offersForWorld } from '../../../../src/offers/available/offers';
 import { workloadSettingsOf } from '../../../../src/story/state/facts';
 import { fork } from '../../screens';
 import type { Screen } from '../../screens';

@@ -1,8 +1,8 @@
 // The suggested repair ends the outage, and keeps the data.
 import { describe, expect, test } from 'vitest';
 import type { Instant } from '../../../../src/engine';
-import { clusterPromotionOffers } from '../../../../src/story/offers/clusterOffers';
-import { rankOffers } from '../../../../src/story/offers/ranking';
+import { clusterPromotionOffers } from '../../../../src/offers/available/clusterOffers';
+import { rankOffers } from '../../../../src/offers/suggestions/ranking';
 import { cluster, replicas, screenAfter, watched } from '../labels/screenAfter';
 import { contextOf, followNextActs, textOf } from './press';
 

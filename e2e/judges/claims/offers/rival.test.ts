@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { createOffer as made } from '../../../../src/story/offers/offer';
-import { isOfferSafe } from '../../../../src/story/offers/safety';
+import { createOffer as made } from '../../../../src/offers/actions/offer';
+import { isOfferSafe } from '../../../../src/offers/warnings/safety';
 import { actionOf } from '../../randomRun';
 import { screenAfter } from '../labels/screenAfter';
 import { contextOf } from './press';

@@ -1,10 +1,10 @@
 // Suggestions are safe or warn, wherever the acknowledged writes are.
 import { expect, test } from 'vitest';
 import { offers as words } from '../../../../src/i18n/en/offers';
-import { rankOffers } from '../../../../src/story/offers/ranking';
-import { createOffer as made } from '../../../../src/story/offers/offer';
-import { offerText } from '../../../../src/story/offers/offerText';
-import { isOfferSafe } from '../../../../src/story/offers/safety';
+import { rankOffers } from '../../../../src/offers/suggestions/ranking';
+import { createOffer as made } from '../../../../src/offers/actions/offer';
+import { offerText } from '../../../../src/offers/warnings/offerText';
+import { isOfferSafe } from '../../../../src/offers/warnings/safety';
 import { actionOf } from '../../randomRun';
 import { comingOn } from '../ahead';
 import { screenAfter } from '../labels/screenAfter';

@@ -2,10 +2,10 @@
 // Boundary: only presses offers in forks of the run, and reads the writes that are lost or at risk.
 import type { Instant, Simulation } from '../../../../src/engine';
 import { ledgerRows, totals } from '../../../../src/engine/survey/observers';
-import { rankOffers } from '../../../../src/story/offers/ranking';
-import { isInOfferGroup } from '../../../../src/story/offers/offer';
-import type { Offer } from '../../../../src/story/offers/offer';
-import { isOfferSafe } from '../../../../src/story/offers/safety';
+import { rankOffers } from '../../../../src/offers/suggestions/ranking';
+import { isInOfferGroup } from '../../../../src/offers/actions/offer';
+import type { Offer } from '../../../../src/offers/actions/offer';
+import { isOfferSafe } from '../../../../src/offers/warnings/safety';
 import { fork } from '../../screens';
 import type { Screen } from '../../screens';
 import { allOffers, contextOf, textOf } from './press';

@@ -1,8 +1,8 @@
 // In the scenario `upgrade`, the master dies whose old replica cannot read its copy. That copy is on the replica's disk.
 import { describe, expect, test } from 'vitest';
 import { offers as words } from '../../../../src/i18n/en/offers';
-import { rankOffers } from '../../../../src/story/offers/ranking';
-import { offerText } from '../../../../src/story/offers/offerText';
+import { rankOffers } from '../../../../src/offers/suggestions/ranking';
+import { offerText } from '../../../../src/offers/warnings/offerText';
 import { checkClaims } from '../../checkClaims';
 import { claimJudges } from '..';
 import { runOf } from '../judged';

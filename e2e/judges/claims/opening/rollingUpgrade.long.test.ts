@@ -4,8 +4,8 @@ import { create } from '../../../../src/engine';
 import type { Instant, Simulation } from '../../../../src/engine';
 import type { Version } from '../../../../src/engine/versions';
 import { presetNamed, versioned } from '../../../../src/runs/share/presets';
-import { rankOffers } from '../../../../src/story/offers/ranking';
-import { openingKill } from '../../../../src/story/offers/guideProgress';
+import { rankOffers } from '../../../../src/offers/suggestions/ranking';
+import { openingKill } from '../../../../src/offers/suggestions/guideProgress';
 import { contextOf } from '../offers/press';
 
 const wait = (run: Simulation, seconds: number): void => run.runUntil((run.now + seconds * 1e6) as Instant);

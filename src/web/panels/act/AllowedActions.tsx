@@ -5,7 +5,7 @@ import type { Layout } from '../../../scene/diagram/layout';
 import { useRunState } from '../../ui/runStores';
 import { useWords } from '../../ui/words';
 import { actionText } from '../time/actionText';
-import { applicableAllowedActions, parseAllowedActions } from '../../../story/offers/allowedActions';
+import { applicableAllowedActions, parseAllowedActions } from '../../../offers/available/allowedActions';
 import { BesideNode } from './BesideNode';
 import { performOffer } from './performOffer';
 import { useOfferContext } from './useOfferContext';

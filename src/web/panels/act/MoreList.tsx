@@ -3,11 +3,11 @@
 import { useLayoutEffect, useRef, useState } from 'react';
 import type { KeyboardEvent } from 'react';
 import { offerGroups } from '../../../i18n';
-import { allOffersFor, moreEntries, offerId } from '../../../story/menus/moreEntries';
-import { isDestructiveOffer, isInOfferGroup } from '../../../story/offers/offer';
-import type { Offer } from '../../../story/offers/offer';
-import { offerText } from '../../../story/offers/offerText';
-import { cliProgramName } from '../../../story/offers/shellLines';
+import { allOffersFor, moreEntries, offerId } from '../../../offers/menus/moreEntries';
+import { isDestructiveOffer, isInOfferGroup } from '../../../offers/actions/offer';
+import type { Offer } from '../../../offers/actions/offer';
+import { offerText } from '../../../offers/warnings/offerText';
+import { cliProgramName } from '../../../offers/actions/shellLines';
 import type { NodeView } from '../../store';
 import { isLastInputKey } from '../../ui/menu/lastInput';
 import { Menu, MenuItem } from '../../ui/menu/Menu';

@@ -15,11 +15,11 @@ import { useWords } from '../../ui/words';
 import { BesideNode } from './BesideNode';
 import { performOffer } from './performOffer';
 import { NodeMenu } from './NodeMenu';
-import { nextActions } from '../../../story/offers/nextActions';
-import type { NextActionState, StageButton } from '../../../story/offers/nextActions';
+import { nextActions } from '../../../offers/suggestions/nextActions';
+import type { NextActionState, StageButton } from '../../../offers/suggestions/nextActions';
 import { useIsPhoneLayout } from '../../ui/phoneLayout';
-import { isLoadOffer } from '../../../story/offers/offer';
-import { offerText } from '../../../story/offers/offerText';
+import { isLoadOffer } from '../../../offers/actions/offer';
+import { offerText } from '../../../offers/warnings/offerText';
 import { useNextActionState } from './useNextActionState';
 
 interface SuggestionBoxProps {

@@ -1,6 +1,6 @@
 // The context menu of a server or sentinel: its name, its state, and its most useful actions. "More" leads to
 // all others.
-import { USUAL_NODE_MENU_ENTRIES, nodeMenuOffers } from '../../../story/offers/nodeMenu';
+import { USUAL_NODE_MENU_ENTRIES, nodeMenuOffers } from '../../../offers/menus/nodeMenu';
 import { useState } from 'react';
 import type { StageTexts } from '../../../i18n';
 import { controls, openPanelOf, useStore } from '../../store';
@@ -23,13 +23,13 @@ import { useWords } from '../../ui/words';
 import { performOffer } from './performOffer';
 import { MoreItem, MoreList, showDetails, useMoreLevel } from './moreLevel';
 import { attachmentToNode } from './StagePopover';
-import { isDestructiveOffer } from '../../../story/offers/offer';
-import type { Offer } from '../../../story/offers/offer';
-import { newMasterOffers } from '../../../story/offers/gestures';
+import { isDestructiveOffer } from '../../../offers/actions/offer';
+import type { Offer } from '../../../offers/actions/offer';
+import { newMasterOffers } from '../../../offers/gestures/gestures';
 import { moveReplica } from './performGesture';
 import { useFrozenOnHover } from './useFrozenOnHover';
-import { topOffersForNode, offersForNode } from '../../../story/offers/offers';
-import { offerText } from '../../../story/offers/offerText';
+import { topOffersForNode, offersForNode } from '../../../offers/available/offers';
+import { offerText } from '../../../offers/warnings/offerText';
 import { useOfferContext } from './useOfferContext';
 
 /** The stage width below which a node's menu has fewer entries. "More" has the others. */

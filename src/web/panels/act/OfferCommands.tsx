@@ -1,7 +1,7 @@
 // Shows the Redis commands that an offer would send, as lines of code. A long list is cut short and counted.
 import { commandLineOfAction } from './performOffer';
-import type { Offer } from '../../../story/offers/offer';
-import { cliProgramName } from '../../../story/offers/shellLines';
+import type { Offer } from '../../../offers/actions/offer';
+import { cliProgramName } from '../../../offers/actions/shellLines';
 import { useRunState } from '../../ui/runStores';
 
 const MAX_COMMAND_LINES = 3;

@@ -6,7 +6,7 @@ import { performOffer } from './performOffer';
 import { OfferCommands } from './OfferCommands';
 import { useOfferContext } from './useOfferContext';
 import { FoldableSection } from '../../ui/FoldableSection';
-import { durabilityOffers, writeAndWaitActions } from '../../../story/offers/durabilityOffers';
+import { durabilityOffers, writeAndWaitActions } from '../../../offers/available/durabilityOffers';
 import { parseTypedNumber } from '../../ui/parseTypedNumber';
 
 const ranges = { replicas: [0, 99], timeout: [0, 60_000] } as const;

@@ -7,18 +7,18 @@ import {
   isSameBoundary,
   moveOfBoundaryShift,
   moveOfHalf,
-} from '../../../story/offers/boundaries';
-import type { SlotBoundary, HalfSlotRun, SlotMove } from '../../../story/offers/boundaries';
+} from '../../../offers/actions/boundaries';
+import type { SlotBoundary, HalfSlotRun, SlotMove } from '../../../offers/actions/boundaries';
 import {
   atomicMoveAction,
   reshardActionFor,
   sentinelUndoRisk,
   slotDropRefusal,
   slotMoveRefusal,
-} from '../../../story/offers/gestures';
-import { serverNamed } from '../../../story/offers/offer';
-import type { Offer, OfferContext } from '../../../story/offers/offer';
-import { actionShellLine } from '../../../story/offers/shellLines';
+} from '../../../offers/gestures/gestures';
+import { serverNamed } from '../../../offers/actions/offer';
+import type { Offer, OfferContext } from '../../../offers/actions/offer';
+import { actionShellLine } from '../../../offers/actions/shellLines';
 import { frames } from '../../store';
 import { useAtomicMoves } from '../../store/atomicMoves';
 import { performOffer, performAndFocus } from './performOffer';

@@ -4,8 +4,8 @@ import { quoteArgument } from '../../../runs/rediscli';
 import { isOwnProgram, makesCluster } from '../../../runs/timeline/growth';
 import { controls, useStore } from '../../store';
 import { focusNextSteps, focusNode, focusStage, isKeyboardFocus } from '../../ui/focus';
-import { isLoadOffer, isInOfferGroup } from '../../../story/offers/offer';
-import type { Offer } from '../../../story/offers/offer';
+import { isLoadOffer, isInOfferGroup } from '../../../offers/actions/offer';
+import type { Offer } from '../../../offers/actions/offer';
 
 /** The kinds of offer that take several steps in virtual time, and so start playback. */
 const multiStepOfferKinds: readonly Offer['kind'][] = [

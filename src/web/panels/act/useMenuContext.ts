@@ -1,5 +1,5 @@
 // Gives a menu the state from which its entries are computed.
-import type { MenuContext } from '../../../story/menus/entries';
+import type { MenuContext } from '../../../offers/menus/entries';
 import { controls, front, useStore } from '../../store';
 import { useOfferContext } from './useOfferContext';
 

@@ -1,5 +1,5 @@
 // Reads from the store the state of the run that `nextActions` needs.
-import type { NextActionState } from '../../../story/offers/nextActions';
+import type { NextActionState } from '../../../offers/suggestions/nextActions';
 import { useRunState } from '../../ui/runStores';
 import { useIsServedRunOver, useIsServed } from '../../ui/runStatus';
 import { useOfferContext } from './useOfferContext';

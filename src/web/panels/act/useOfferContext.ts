@@ -6,8 +6,8 @@ import { workloadSettingsOf } from '../../../story/state/facts';
 import { beside, controls, front, useLiveOf, useStateOf, useStore } from '../../store';
 import type { RunStores } from '../../store';
 import { useRunStores } from '../../ui/runStores';
-import type { OfferContext } from '../../../story/offers/offer';
-import { offerContextOf } from '../../../story/offers/context';
+import type { OfferContext } from '../../../offers/actions/offer';
+import { offerContextOf } from '../../../offers/actions/context';
 
 function useContextOf(stores: RunStores): OfferContext {
   const nodes = useStateOf(stores, (state) => state.nodes);

@@ -1,9 +1,9 @@
 // The row below two compared worlds while a mitigation is replayed: first its question, then the verdict.
 import { mitigation as en } from '../../../i18n/en/mitigation';
 import { mitigation as ko } from '../../../i18n/ko/mitigation';
-import type { Mitigation } from '../../../story/offers/mitigation';
-import { mitigationVerdict } from '../../../story/offers/mitigationVerdict';
-import type { RunResult } from '../../../story/offers/mitigationVerdict';
+import type { Mitigation } from '../../../offers/mitigation/mitigation';
+import { mitigationVerdict } from '../../../offers/mitigation/mitigationVerdict';
+import type { RunResult } from '../../../offers/mitigation/mitigationVerdict';
 import { beside, front, useLiveOf, useStateOf, useStore } from '../../store';
 import type { RunStores } from '../../store';
 import { useWords } from '../../ui/words';

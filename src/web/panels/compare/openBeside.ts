@@ -1,7 +1,7 @@
 // Opens a second world with the same actions as the first.
 import type { Action } from '../../../engine/record';
 import { versionOfWorld } from '../../../runs/share/compared';
-import { translateAction } from '../../../story/offers/translation';
+import { translateAction } from '../../../offers/actions/translation';
 import { controls, front, useStore } from '../../store';
 import type { Opening } from '../../store';
 import { filterUserActions } from '../time/actionText';

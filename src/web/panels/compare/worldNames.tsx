@@ -5,7 +5,7 @@ import { configAtStart } from '../../../engine/config';
 import { versionName } from '../../../engine/versions';
 import { upgradeOf, versionOfWorld } from '../../../runs/share/compared';
 import { variantBetween } from '../../../runs/share/variants';
-import { parameterValue } from '../../../story/offers/parameterChanges';
+import { parameterValue } from '../../../offers/actions/parameterChanges';
 import { beside, front, useStateOf } from '../../store';
 import type { RunStores } from '../../store';
 import { useReplayedMitigation } from '../../store/mitigationReplay';

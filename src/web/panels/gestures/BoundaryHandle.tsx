@@ -1,8 +1,8 @@
 // The keyboard handle of the boundary between two masters' slots. It is an ARIA slider whose value is the
 // number of slots by which the boundary has moved towards higher slots.
 import type { KeyboardEvent } from 'react';
-import { clampBoundaryShift, moveOfBoundaryShift } from '../../../story/offers/boundaries';
-import type { SlotBoundary } from '../../../story/offers/boundaries';
+import { clampBoundaryShift, moveOfBoundaryShift } from '../../../offers/actions/boundaries';
+import type { SlotBoundary } from '../../../offers/actions/boundaries';
 import { SLOTS } from '../../../scene/diagram/geometry';
 import type { SlotBand } from '../../../scene/diagram/slotBand';
 import { useWords } from '../../ui/words';

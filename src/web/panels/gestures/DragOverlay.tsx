@@ -2,8 +2,8 @@
 // replicas. It takes no pointer events, since view/dragging.ts listens on the stage itself.
 import { useEffect, useId, useMemo, useRef } from 'react';
 import { useStore as useZustand } from 'zustand';
-import { slotBoundariesOf, isSameBoundary } from '../../../story/offers/boundaries';
-import type { SlotBoundary } from '../../../story/offers/boundaries';
+import { slotBoundariesOf, isSameBoundary } from '../../../offers/actions/boundaries';
+import type { SlotBoundary } from '../../../offers/actions/boundaries';
 import { SLOTS } from '../../../scene/diagram/geometry';
 import type { Layout } from '../../../scene/diagram/layout';
 import { parseSlotSelection } from '../../../story/state/selectionNames';

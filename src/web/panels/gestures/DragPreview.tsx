@@ -3,8 +3,8 @@
 import { useMemo } from 'react';
 import type { ReactNode } from 'react';
 import { slotsText } from '../../../i18n';
-import { moveOfBoundaryShift, moveOfHalf } from '../../../story/offers/boundaries';
-import type { SlotMove } from '../../../story/offers/boundaries';
+import { moveOfBoundaryShift, moveOfHalf } from '../../../offers/actions/boundaries';
+import type { SlotMove } from '../../../offers/actions/boundaries';
 import type { SlotBand } from '../../../scene/diagram/slotBand';
 import { bandHue, hueClass } from '../../../scene/diagram/hues';
 import type { Layout } from '../../../scene/diagram/layout';
@@ -16,11 +16,11 @@ import {
   sentinelUndoRisk,
   replicaDropRefusal,
   slotDropRefusal,
-} from '../../../story/offers/gestures';
-import { serverNamed } from '../../../story/offers/offer';
-import type { OfferContext } from '../../../story/offers/offer';
-import { overfillsTarget } from '../../../story/offers/outages';
-import { offerText } from '../../../story/offers/offerText';
+} from '../../../offers/gestures/gestures';
+import { serverNamed } from '../../../offers/actions/offer';
+import type { OfferContext } from '../../../offers/actions/offer';
+import { overfillsTarget } from '../../../offers/risks/outages';
+import { offerText } from '../../../offers/warnings/offerText';
 import { pinnedSlot } from '../../../scene/ring/pin';
 import { useStore } from '../../store';
 import { useWords } from '../../ui/words';

@@ -2,8 +2,8 @@
 // of a slot range, or a replica.
 import { useEffect, useLayoutEffect, useRef, useState } from 'react';
 import type { RefObject } from 'react';
-import { clampBoundaryShift, halfSlotRunAt, isSameBoundary } from '../../../story/offers/boundaries';
-import type { SlotBoundary, HalfSlotRun } from '../../../story/offers/boundaries';
+import { clampBoundaryShift, halfSlotRunAt, isSameBoundary } from '../../../offers/actions/boundaries';
+import type { SlotBoundary, HalfSlotRun } from '../../../offers/actions/boundaries';
 import { distance, touchesCircle } from '../../../scene/diagram/geometry';
 import type { Point } from '../../../scene/diagram/geometry';
 import type { Layout } from '../../../scene/diagram/layout';
@@ -14,9 +14,9 @@ import {
   isMovable,
   newMasterOffers,
   replicaDropRefusal,
-} from '../../../story/offers/gestures';
-import { serverNamed } from '../../../story/offers/offer';
-import type { OfferContext } from '../../../story/offers/offer';
+} from '../../../offers/gestures/gestures';
+import { serverNamed } from '../../../offers/actions/offer';
+import type { OfferContext } from '../../../offers/actions/offer';
 import { listenToDrags } from '../../view/dragging';
 import type { DragListener, DragHandlers } from '../../view/dragging';
 import { moveBoundary, moveHalfRange, moveReplica, setGestureResult } from '../act/performGesture';

@@ -1,7 +1,7 @@
 // The buttons for a task's actions that are not typed. A button that is not possible now stays in place with
 // aria-disabled, so that it keeps the focus.
 import type { TaskButton } from '../../../lessons/play/solution';
-import { applicableAllowedActions } from '../../../story/offers/allowedActions';
+import { applicableAllowedActions } from '../../../offers/available/allowedActions';
 import { controls } from '../../store';
 import { useWords } from '../../ui/words';
 import { useOfferContext } from '../act/useOfferContext';

@@ -1,8 +1,8 @@
 // Maps a puzzle's moves to the servers in its picture, and says whether each can be made now. Pure.
 import { withoutConnection } from '../../../engine/names';
 import type { Action } from '../../../engine/record';
-import { applicableAllowedActions } from '../../../story/offers/allowedActions';
-import type { OfferContext } from '../../../story/offers/offer';
+import { applicableAllowedActions } from '../../../offers/available/allowedActions';
+import type { OfferContext } from '../../../offers/actions/offer';
 
 export interface BoardMove {
   /** The move's index among the puzzle's moves. */

@@ -1,8 +1,8 @@
 // The lines below a setting that name the servers for which it is not the whole truth, and the buttons that
 // apply it to all servers and delete old files.
 import type { ServerSettings } from '../../../engine';
-import { eraseFiles, maySettingLoseData } from '../../../story/menus/settings';
-import type { OfferContext } from '../../../story/offers/offer';
+import { eraseFiles, maySettingLoseData } from '../../../offers/menus/settings';
+import type { OfferContext } from '../../../offers/actions/offer';
 import { controls } from '../../store';
 import { useWords } from '../../ui/words';
 import { findSettingCaveats } from './settingCaveats';

@@ -11,9 +11,9 @@ import {
   settingActions,
   settingsIn,
   withSetting,
-} from '../../../story/menus/settings';
-import { isMaster } from '../../../story/offers/offer';
-import type { OfferContext } from '../../../story/offers/offer';
+} from '../../../offers/menus/settings';
+import { isMaster } from '../../../offers/actions/offer';
+import type { OfferContext } from '../../../offers/actions/offer';
 import { isUp } from '../../../story/state/run';
 import { controls, useStore } from '../../store';
 import { setDrawerOpen } from '../../store/drawer';

@@ -1,7 +1,7 @@
 // Finds what the one value that the Settings tab shows would hide about the single servers. Pure.
 import type { ServerSettings } from '../../../engine';
 import type { SettingValues } from '../../../i18n/menus';
-import { isNothingOnDisk } from '../../../story/menus/settings';
+import { isNothingOnDisk } from '../../../offers/menus/settings';
 
 /**
  * The names of the servers for which the one value that the Settings tab shows for a setting is wrong or

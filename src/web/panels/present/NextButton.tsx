@@ -1,8 +1,8 @@
 // The large Next button of Present mode, and the Page Down and Page Up keys of a presentation clicker.
 import { useLayoutEffect } from 'react';
-import { nextTopic } from '../../../story/offers/nextTopic';
-import { isDestructiveOffer } from '../../../story/offers/offer';
-import { offerText } from '../../../story/offers/offerText';
+import { nextTopic } from '../../../offers/suggestions/nextTopic';
+import { isDestructiveOffer } from '../../../offers/actions/offer';
+import { offerText } from '../../../offers/warnings/offerText';
 import { useStore } from '../../store';
 import { useIsServed } from '../../ui/runStatus';
 import { useWords } from '../../ui/words';

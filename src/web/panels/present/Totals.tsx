@@ -1,7 +1,7 @@
 // The totals of Present mode, with the text link that restarts the dead server or heals the network once a
 // scenario has ended.
-import { repairAfterEnd } from '../../../story/offers/nextActions';
-import { offerText } from '../../../story/offers/offerText';
+import { repairAfterEnd } from '../../../offers/suggestions/nextActions';
+import { offerText } from '../../../offers/warnings/offerText';
 import { beside, useStore } from '../../store';
 import { useLessonStepDisplay } from '../../store/lessonStepDisplay';
 import { useIsServed } from '../../ui/runStatus';

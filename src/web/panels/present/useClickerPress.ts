@@ -1,8 +1,8 @@
 // Asks `nextActions` what the next press of a presentation clicker does: play on, take an action, or end the scenario.
 import { useStore as useZustand } from 'zustand';
-import { isRunGoingOn } from '../../../story/offers/guideProgress';
-import { nextActions } from '../../../story/offers/nextActions';
-import type { ClickerPlace, ClickerPress } from '../../../story/offers/nextActions';
+import { isRunGoingOn } from '../../../offers/suggestions/guideProgress';
+import { nextActions } from '../../../offers/suggestions/nextActions';
+import type { ClickerPlace, ClickerPress } from '../../../offers/suggestions/nextActions';
 import { beside, useLive, useStore } from '../../store';
 import { useNextActionState } from '../act/useNextActionState';
 

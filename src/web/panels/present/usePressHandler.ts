@@ -1,6 +1,6 @@
 // Handles a press of the large button in Present mode.
 import { useRef } from 'react';
-import type { Offer } from '../../../story/offers/offer';
+import type { Offer } from '../../../offers/actions/offer';
 import { controls, frames, useStore } from '../../store';
 import type { State } from '../../store';
 import { performAndFocus } from '../act/performOffer';

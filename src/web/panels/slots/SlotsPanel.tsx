@@ -12,8 +12,8 @@ import { summarizeOwnership, moveArgv, listOpenSlotMoves, rangesToMove } from '.
 import type { SlotOwnership, SlotMoveRequest } from './owners';
 import { ReshardForm } from './ReshardForm';
 import type { Order } from '../../../engine/versions/migrationOrder';
-import { atomicMoveAction } from '../../../story/offers/gestures';
-import { cliProgramName } from '../../../story/offers/shellLines';
+import { atomicMoveAction } from '../../../offers/gestures/gestures';
+import { cliProgramName } from '../../../offers/actions/shellLines';
 import type { ServerView } from '../../../story/state/run';
 import { useAtomicMoves } from '../../store/atomicMoves';
 import { AtomicMigrationCheckbox, CancelMigrationButtons } from './AtomicMigration';

@@ -5,19 +5,19 @@ import { useStore as useZustand } from 'zustand';
 import type { GestureTexts } from '../../../../i18n/gestures';
 import { OPERATOR } from '../../../../i18n/wire';
 import { formatReply } from '../../../../runs/rediscli';
-import { hasLostLastReplica, reshardActionFor } from '../../../../story/offers/gestures';
-import { latestMigrationResult, migrationLines } from '../../../../story/offers/migrationResult';
-import type { AtomicMigrationResult } from '../../../../story/offers/migrationResult';
-import { serverNamed } from '../../../../story/offers/offer';
-import type { OfferContext } from '../../../../story/offers/offer';
+import { hasLostLastReplica, reshardActionFor } from '../../../../offers/gestures/gestures';
+import { latestMigrationResult, migrationLines } from '../../../../offers/gestures/migrationResult';
+import type { AtomicMigrationResult } from '../../../../offers/gestures/migrationResult';
+import { serverNamed } from '../../../../offers/actions/offer';
+import type { OfferContext } from '../../../../offers/actions/offer';
 import {
   reshardPausedText,
   replicaMoveText,
   reshardCommands,
   reshardRemarks,
   reshardText,
-} from '../../../../story/offers/progress';
-import { restOfMove, restOfRebalance } from '../../../../story/offers/restOfMove';
+} from '../../../../offers/gestures/progress';
+import { restOfMove, restOfRebalance } from '../../../../offers/gestures/restOfMove';
 import { controls, front, useStore } from '../../../store';
 import type { AnswerTo } from '../../../store';
 import { focusStage } from '../../../ui/focus';

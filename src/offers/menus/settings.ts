@@ -1,0 +1,133 @@
+// The settings that apply to the whole world: which ones a deployment has, their choices, and the actions
+// that apply a choice. Pure.
+import { configFields } from '../../engine/config';
+import type { Config } from '../../engine/config';
+import { ALL_SERVERS } from '../../engine/names';
+import type { Action } from '../../engine/record';
+import type { SettingName, SettingValues } from '../../i18n/menus';
+import { formatMemorySize } from '../../story/state/memorySize';
+import { micros } from '../actions/offer';
+import type { OfferContext } from '../actions/offer';
+import { sentinelMasterName } from '../available/slotlessOffers';
+import { broadcastCommand } from '../actions/broadcastSettings';
+import { DEFAULT_SAVE_POINTS } from '../../story/state/settingText';
+import { isUp } from '../../story/state/run';
+
+const MB = 1 << 20;
+const REAL_COMMAND_TIME = '10';
+const POOL_CONNECTIONS = 4;
+
+const settingsByDeployment: Readonly<Record<Config['deployment'], readonly SettingName[]>> = {
+  standalone: ['disk', 'fsync', 'memory', 'speed'],
+  replication: ['minReplicas', 'backlog', 'disk', 'fsync', 'memory', 'speed'],
+  sentinel: ['downAfter', 'quorum', 'minReplicas', 'disk', 'memory', 'speed'],
+  cluster: ['nodeTimeout', 'coverage', 'minReplicas', 'disk', 'memory', 'speed'],
+};
+
+/** Returns the names of the world-wide settings that this kind of deployment has. */
+export const settingsIn = ({ deployment }: OfferContext): readonly SettingName[] =>
+  settingsByDeployment[deployment];
+
+const choicesForParameter = (parameter: string, ...values: readonly (string | number)[]): SettingValues[] =>
+  values.map((value) => ({ [parameter]: `${value}` }));
+
+/**
+ * Returns the choices for `maxmemory`: no limit, or a limit with or without eviction. The limit is the
+ * highest that any server has now. If no server has one, it is what the fullest server uses now, plus room
+ * for the backlog and for more keys.
+ */
+function memoryChoices({ servers }: OfferContext): SettingValues[] {
+  const used = Math.max(0, ...servers.map(({ memory }) => memory));
+  const limit = Math.max(0, ...servers.map((server) => server.maxmemory));
+  const maxmemory = formatMemorySize(limit || Math.ceil(used / MB + (servers.length > 1 ? 1.5 : 0.5)) * MB);
+  return [
+    { maxmemory: '0', 'maxmemory-policy': 'noeviction' },
+    { maxmemory, 'maxmemory-policy': 'allkeys-lru' },
+    { maxmemory, 'maxmemory-policy': 'noeviction' },
+  ];
+}
+
+const choices: Readonly<Record<SettingName, (context: OfferContext) => SettingValues[]>> = {
+  nodeTimeout: () => choicesForParameter('cluster-node-timeout', 1000, 2000, 5000, 15_000),
+  coverage: () => choicesForParameter('cluster-require-full-coverage', 'yes', 'no'),
+  downAfter: () => choicesForParameter('down-after-milliseconds', 2000, 5000, 30_000),
+  quorum: ({ sentinels }) => choicesForParameter('quorum', ...sentinels.map((_, at) => at + 1)),
+  minReplicas: () => choicesForParameter('min-replicas-to-write', 0, 1, 2),
+  backlog: () => choicesForParameter('repl-backlog-size', '16kb', '1mb', '16mb'),
+  disk: () => [
+    { save: '', appendonly: 'no' },
+    { save: DEFAULT_SAVE_POINTS, appendonly: 'no' },
+    { save: '5 1', appendonly: 'no' },
+    { save: '', appendonly: 'yes' },
+  ],
+  fsync: () => choicesForParameter('appendfsync', 'always', 'everysec', 'no'),
+  memory: memoryChoices,
+  speed: () => choicesForParameter('command-time', REAL_COMMAND_TIME, 5000, 10_000),
+};
+
+/** Returns the values among which the user can choose for a world-wide setting. */
+export const settingChoices = (name: SettingName, context: OfferContext): SettingValues[] =>
+  choices[name](context);
+
+/**
+ * Returns the size of the workload's connection pool for a speed setting; 0 means no pool. Without a pool, a
+ * queue would form in a slowed server and keep it from answering its peers.
+ */
+const poolSizeFor = (values: SettingValues): number =>
+  values['command-time'] === REAL_COMMAND_TIME ? 0 : POOL_CONNECTIONS;
+
+export const isNothingOnDisk = ({ save, appendonly }: SettingValues): boolean =>
+  save === '' && appendonly === 'no';
+
+/**
+ * The action that deletes all servers' data files. A restart would load them even with persistence turned
+ * off.
+ */
+export const eraseFiles: Action = { type: 'erase', id: ALL_SERVERS };
+
+/** Returns the actions that apply a setting to a running world. */
+export function settingActions(name: SettingName, values: SettingValues, context: OfferContext): Action[] {
+  const pairs = Object.entries(values).flat();
+  if (name === 'downAfter' || name === 'quorum')
+    return [broadcastCommand('SENTINEL', 'SET', sentinelMasterName(context), ...pairs)];
+  const isAnyRunning = context.servers.some(isUp); // otherwise the setting is refused, so the files must stay
+  if (name !== 'speed')
+    return [
+      ...(isNothingOnDisk(values) && isAnyRunning ? [eraseFiles] : []),
+      broadcastCommand('CONFIG', 'SET', ...pairs),
+      broadcastCommand('CONFIG', 'REWRITE'),
+    ];
+  const connections = poolSizeFor(values);
+  return [
+    ...(connections === context.config?.connections ? [] : [{ type: 'workload', connections } as const]),
+    { type: 'cpu', id: ALL_SERVERS, commandTime: micros(Number(values['command-time'])) },
+  ];
+}
+
+/**
+ * Whether changing a setting now might lose data. During a cut, a freeze or a slow link, any setting may
+ * start a failover, or let a master that is about to be replaced take writes. A dead server's file may
+ * be the last copy of its keys.
+ */
+export const maySettingLoseData = (
+  { cuts, nodes, servers }: OfferContext,
+  values: SettingValues = {},
+): boolean =>
+  (isNothingOnDisk(values) && servers.some(({ process }) => process === 'dead')) ||
+  cuts.length > 0 ||
+  nodes.some((node) => node.process === 'frozen' || (isUp(node) && node.relations.slowTo.length > 0));
+
+/** Returns the configuration of the same world with the setting applied from time 0. */
+export function withSetting(config: Config, name: SettingName, values: SettingValues): Config {
+  const entries = Object.entries(values);
+  const fields = entries
+    .filter(([parameter]) => parameter in configFields)
+    .map(([field, value]) => [field, /^\d+$/.test(value) ? Number(value) : value === 'yes'] as const);
+  const parameters = Object.fromEntries(entries.filter(([parameter]) => !(parameter in configFields)));
+  return {
+    ...config,
+    ...Object.fromEntries(fields),
+    ...(name === 'speed' && { connections: poolSizeFor(values) }),
+    parameters: { ...config.parameters, ...parameters },
+  };
+}

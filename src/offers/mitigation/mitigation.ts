@@ -1,0 +1,183 @@
+// Chooses the mitigation: the one setting that might have limited the latest loss or outage. Pure.
+// Boundary: mitigationReplay.ts builds the run that tries it, and mitigationVerdict.ts says whether it helped.
+import { isProcessEnd, isProcessOrLinkLoss } from '../../engine/actions/notes';
+import type { Action, Note } from '../../engine/record';
+import type { SettingValues } from '../../i18n/menus';
+import type { MitigationKind } from '../../i18n/mitigation';
+import { isPromotion, latestNoteOfType } from '../../story/state/facts';
+import type { Totals } from '../../story/state/run';
+import type { OfferContext } from '../actions/offer';
+import { parameterValue } from '../actions/parameterChanges';
+
+/**
+ * A setting that might have limited a loss or an outage, and the span of time to replay with that setting.
+ */
+export interface Mitigation {
+  readonly kind: MitigationKind;
+  /** The parameters to try, with their values. */
+  readonly values: SettingValues;
+  /** The values that these parameters have in the user's run. */
+  readonly current: SettingValues;
+  /** Whether the setting is meant to prevent data loss. Otherwise it is meant to shorten an outage. */
+  readonly isForLoss: boolean;
+  /** The instant (µs) of the incident's last fault, which identifies the incident. */
+  readonly faultAt: number;
+  /** The instants (µs) at which the replay begins and ends. */
+  readonly from: number;
+  readonly until: number;
+}
+
+/** What `chooseMitigation` needs besides the `OfferContext` and the notes. */
+export interface IncidentFacts extends Pick<
+  Totals,
+  'lostInIncident' | 'unservedInIncident' | 'outageFrom' | 'writesAtRisk'
+> {
+  /** The actions of the run so far. */
+  readonly past: readonly Action[];
+}
+
+/** The faults of the latest incident, and the notes since the last of them. */
+interface Incident {
+  readonly faults: readonly Note[];
+  readonly lastFault: Note;
+  readonly aftermath: readonly Note[];
+}
+
+type Choice = Pick<Mitigation, 'kind' | 'values'>;
+type ParameterReader = (name: string) => string;
+
+const SHORT_TIMEOUT_MS = 2000;
+/** The shortest min-replicas-max-lag that a healthy replica meets: it reports once a second. */
+const SHORT_LAG_S = 1;
+/** How long a replica must be silent before its lag, in whole seconds, exceeds `SHORT_LAG_S`. */
+const MIN_SILENCE_US = (SHORT_LAG_S + 1) * 1_000_000;
+/** How long before the first fault a replay begins. */
+const LEAD_US = 1_000_000;
+/** A replay skips what happened more than this long before the last fault. */
+const MAX_LEAD_US = 8_000_000;
+/**
+ * How long a replay goes on after the loss or the recovery, so that the run with the mitigation reaches its
+ * own result too.
+ */
+const SETTLE_US = 2_000_000;
+
+const isRecovery = (note: Note): boolean =>
+  isPromotion(note) || ['restarted', 'healed', 'thawed'].includes(note.type);
+
+/**
+ * Returns the latest fault at or before `at` (µs) as an `Incident`, with the earlier faults since the
+ * previous promotion, restart, heal or thaw. Null if there is no fault.
+ */
+function incidentAt(notes: readonly Note[], at: number): Incident | null {
+  const last = notes.findLastIndex((note) => note.at <= at && isProcessOrLinkLoss(note));
+  const lastFault = notes[last];
+  if (!lastFault) return null;
+  const before = notes.slice(0, last + 1);
+  const faults = before
+    .slice(before.findLastIndex(isRecovery) + 1)
+    .filter((note) => isProcessOrLinkLoss(note) || note.type === 'linkChanged');
+  return { faults, lastFault, aftermath: notes.slice(last + 1) };
+}
+
+function chooseForDisk({ faults, aftermath }: Incident, valueOf: ParameterReader): Choice | null {
+  const restarts = aftermath.filter((note) => note.type === 'restarted');
+  if (restarts.length === 0 || restarts.some(({ disk }) => disk === 'empty')) return null;
+  if (valueOf('appendonly') !== 'yes') return { kind: 'appendOnly', values: { appendonly: 'yes' } };
+  // A killed process leaves its unsynced writes with the kernel, so only a power cut loses them.
+  const needsSync = faults.some(({ type }) => type === 'unplugged') && valueOf('appendfsync') !== 'always';
+  return needsSync ? { kind: 'fsyncAlways', values: { appendfsync: 'always' } } : null;
+}
+
+function chooseForReplication(valueOf: ParameterReader): Choice | null {
+  const maxLag = { 'min-replicas-max-lag': `${SHORT_LAG_S}` };
+  if (valueOf('min-replicas-to-write') === '0')
+    return { kind: 'minReplicas', values: { 'min-replicas-to-write': '1', ...maxLag } };
+  return Number(valueOf('min-replicas-max-lag')) > SHORT_LAG_S ? { kind: 'maxLag', values: maxLag } : null;
+}
+
+/**
+ * Whether the master kept running for long enough after a fault in the incident to notice that its replicas
+ * were silent. A slow link does not count as a fault here: for min-replicas-to-write, a replica that is
+ * behind but still answers is good.
+ */
+function couldNoticeSilence({ faults }: Incident, master: string): boolean {
+  const endedAt = faults.find((fault) => isProcessEnd(fault) && fault.process === master)?.at ?? Infinity;
+  return faults.some((fault) => isProcessOrLinkLoss(fault) && fault.at + MIN_SILENCE_US <= endedAt);
+}
+
+/**
+ * Chooses a setting that might have prevented a loss of data, or returns null. `loss` is the note of the last
+ * lost write, or undefined if only initial keys were lost.
+ */
+function chooseForLoss(
+  incident: Incident,
+  loss: Extract<Note, { type: 'writeLost' }> | undefined,
+  valueOf: ParameterReader,
+): Choice | null {
+  const hasFailedOver = incident.aftermath.some(isPromotion);
+  if (!loss) return hasFailedOver ? null : chooseForDisk(incident, valueOf);
+  if (['memoryOnly', 'unsynced', 'emptyMaster'].includes(loss.why)) return chooseForDisk(incident, valueOf);
+  if (!['unreplicated', 'minority', 'copiedOver'].includes(loss.why)) return null;
+  if (!hasFailedOver) return chooseForDisk(incident, valueOf);
+  // No setting saves the writes on their way to a replica that answers.
+  return loss.why === 'minority' || couldNoticeSilence(incident, loss.by)
+    ? chooseForReplication(valueOf)
+    : null;
+}
+
+/**
+ * Chooses a shorter failure-detection timeout for an outage that an automatic failover ended, or returns
+ * null. A manual failover does not count, since it waits for no timeout. Nor does a failover that came only
+ * after a repair, since it may have waited for the repair.
+ */
+function chooseForOutage({ aftermath }: Incident, valueOf: ParameterReader): Choice | null {
+  const detection = latestNoteOfType(aftermath, 'fail', '+odown');
+  const recovery = aftermath.find(isRecovery);
+  if (!detection || !recovery || !isPromotion(recovery)) return null;
+  const name = detection.type === 'fail' ? 'cluster-node-timeout' : 'down-after-milliseconds';
+  return Number(valueOf(name)) > SHORT_TIMEOUT_MS
+    ? { kind: 'shorterTimeout', values: { [name]: `${SHORT_TIMEOUT_MS}` } }
+    : null;
+}
+
+/** Returns the instant (µs) at which initial keys were last lost, unless a fault has come since. */
+function recentKeyLossAt({ servers }: OfferContext, notes: readonly Note[]): number | undefined {
+  const at = Math.max(...servers.flatMap(({ keyLosses = [] }) => keyLosses.map((loss) => loss.at)));
+  return at >= (notes.findLast(isProcessOrLinkLoss)?.at ?? Infinity) ? at : undefined;
+}
+
+/**
+ * Returns the setting that fits the cause of the latest loss or outage. Returns null while the incident goes
+ * on, if no setting fits, or if the run already has the setting.
+ */
+export function chooseMitigation(
+  context: OfferContext,
+  notes: readonly Note[],
+  facts: IncidentFacts,
+): Mitigation | null {
+  const { config } = context;
+  if (!config || config.lab || context.blockers.length > 0 || facts.writesAtRisk > 0) return null;
+  const loss = facts.lostInIncident > 0 ? latestNoteOfType(notes, 'writeLost') : undefined;
+  const lossAt = loss?.at ?? recentKeyLossAt(context, notes);
+  const isForLoss = lossAt !== undefined;
+  if (!isForLoss && facts.unservedInIncident === 0) return null;
+  const incident = incidentAt(notes, lossAt ?? Infinity);
+  if (!incident) return null;
+  const valueOf = (name: string): string => parameterValue(name, config, facts.past) ?? '';
+  const choice = isForLoss ? chooseForLoss(incident, loss, valueOf) : chooseForOutage(incident, valueOf);
+  if (!choice) return null;
+  const faultAt = incident.lastFault.at;
+  const resultAt = Math.max(
+    lossAt ?? 0,
+    incident.aftermath.find(isRecovery)?.at ?? 0,
+    (facts.outageFrom ?? 0) + facts.unservedInIncident,
+  );
+  return {
+    ...choice,
+    current: Object.fromEntries(Object.keys(choice.values).map((name) => [name, valueOf(name)])),
+    isForLoss,
+    faultAt,
+    from: Math.max(0, (incident.faults[0]?.at ?? faultAt) - LEAD_US, faultAt - MAX_LEAD_US),
+    until: resultAt + SETTLE_US,
+  };
+}

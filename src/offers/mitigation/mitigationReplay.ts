@@ -1,0 +1,60 @@
+// Builds the run that repeats the user's actions with a mitigation in force. Pure.
+import type { Config } from '../../engine/config';
+import type { Action, Instant, TimedAction } from '../../engine/record';
+import type { SettingValues } from '../../i18n/menus';
+import { broadcastCommand } from '../actions/broadcastSettings';
+import type { Mitigation } from './mitigation';
+import { canonicalParameter, parameterChangeOf } from '../actions/parameterChanges';
+
+interface RunInputs {
+  /** The configuration at time 0. */
+  readonly config: Config;
+  readonly timeline: readonly TimedAction[];
+}
+
+const otherParameters = <Value>(pairs: readonly (readonly [string, Value])[], values: SettingValues) =>
+  pairs.filter(([name]) => !Object.hasOwn(values, canonicalParameter(name)));
+
+/** Returns the action without its changes of these parameters, or null if it does nothing else. */
+function withoutOverrides(action: Action, values: SettingValues): Action | null {
+  // Deleting files is a part of "On disk: nothing", and would take a dead server's append-only file.
+  if (action.type === 'erase' && Object.hasOwn(values, 'appendonly')) return null;
+  const change = parameterChangeOf(action);
+  const kept = otherParameters(change?.pairs ?? [], values);
+  if (!change || kept.length === change.pairs.length) return action;
+  if (kept.length === 0) return null;
+  const words = [...change.head, ...kept.flat()];
+  if (action.type === 'type') return { ...action, line: words.join(' ') };
+  return action.type === 'command' ? { ...action, argv: words } : action;
+}
+
+function configWith(config: Config, { kind, values }: Mitigation): Config {
+  const servers = config.servers.map((server) => ({
+    ...server,
+    parameters: Object.fromEntries(otherParameters(Object.entries(server.parameters), values)),
+  }));
+  if (kind !== 'shorterTimeout')
+    return { ...config, servers, parameters: { ...config.parameters, ...values } };
+  const fields = Object.entries(values).map(([name, ms]) => [name, Number(ms)] as const);
+  return { ...config, servers, ...Object.fromEntries(fields) };
+}
+
+/**
+ * Returns the configuration and timeline of the user's run with the mitigation in force from time 0, and
+ * without the commands that would override it. A world that began without replicas would refuse every write,
+ * so it gets min-replicas-to-write only when the replay begins.
+ */
+export function mitigatedRun({ config, timeline }: RunInputs, mitigation: Mitigation): RunInputs {
+  const { kind, values, from } = mitigation;
+  const repeated = timeline.flatMap((timed) => {
+    const action = withoutOverrides(timed.action, values);
+    return action ? { ...timed, action } : [];
+  });
+  if (kind !== 'minReplicas' || config.replicas > 0)
+    return { config: configWith(config, mitigation), timeline: repeated };
+  const commands = [
+    broadcastCommand('CONFIG', 'SET', ...Object.entries(values).flat()),
+    broadcastCommand('CONFIG', 'REWRITE'),
+  ].map((action) => ({ at: from as Instant, action }));
+  return { config, timeline: [...repeated, ...commands].toSorted((a, b) => a.at - b.at) };
+}

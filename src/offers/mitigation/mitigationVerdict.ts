@@ -1,0 +1,53 @@
+// Compares a run with its replay under a mitigation, and says what the setting saved and what it cost. Pure.
+import type { CostMetric, MetricChange, MitigationVerdict } from '../../i18n/mitigation';
+import { doOutagesDiffer, writesStillLost } from '../../story/state/facts';
+import type { Segment, Totals } from '../../story/state/run';
+import type { Mitigation } from './mitigation';
+
+/** The state of the user's run, or of the run with the mitigation. Both must be taken at the same instant. */
+export interface RunResult {
+  readonly totals: Totals;
+  readonly ring: readonly Segment[];
+}
+
+/** Outages are compared as they are shown, in tenths of a second. */
+const TENTH_US = 100_000;
+
+const metricsOf = ({ totals }: RunResult): Readonly<Record<CostMetric, number>> => ({
+  lost: writesStillLost(totals),
+  keysLost: totals.keysLost,
+  atRisk: totals.writesAtRisk,
+  unserved: Math.round(totals.unserved / TENTH_US) * TENTH_US,
+  errors: totals.errors,
+});
+
+/**
+ * Returns what differs between the user's run and the run with the mitigation, and whether the mitigation
+ * helped.
+ */
+export function mitigationVerdict(
+  { kind, isForLoss }: Mitigation,
+  original: RunResult,
+  mitigated: RunResult,
+): MitigationVerdict {
+  const before = metricsOf(original);
+  const after = metricsOf(mitigated);
+  const isWritesOnly = doOutagesDiffer(original.totals) || doOutagesDiffer(mitigated.totals);
+  const changes = (Object.keys(before) as CostMetric[]).map((metric): MetricChange => ({
+    metric: metric === 'unserved' && isWritesOnly ? 'unwritable' : metric,
+    before: before[metric],
+    after: after[metric],
+  }));
+  // Writes at risk count as lost, since the other run may only be later in losing them.
+  const harmIn = (run: typeof before): number =>
+    isForLoss ? run.lost + run.keysLost + run.atRisk : run.unserved;
+  const hasHelped = harmIn(after) < harmIn(before);
+  const refusal = mitigated.ring.find(({ blocker }) => blocker?.cause === 'noReplicas');
+  return {
+    kind,
+    hasHelped,
+    saved: hasHelped ? changes.filter((change) => change.after < change.before) : [],
+    costs: changes.filter((change) => change.after > change.before),
+    refusingMaster: refusal?.blocker?.node ?? null,
+  };
+}

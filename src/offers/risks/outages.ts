@@ -1,0 +1,105 @@
+// Decides whether an offer may stop writes that succeed now. offerText.ts warns of such an offer. Pure.
+// Boundary: a fault needs no warning, and safety.ts is about lost data.
+import type { OfferKind } from '../../i18n/offers';
+import { SLOTS } from '../../engine/server/keyspace/slot';
+import { isUp } from '../../story/state/run';
+import type { ServerView } from '../../story/state/run';
+import { hasSlots } from '../../story/state/servers';
+import type { SlotMove } from '../actions/boundaries';
+import { isMaster, isUpAndReachable, knowsNoOtherNode, replicasOf, serverNamed } from '../actions/offer';
+import type { Offer, OfferContext } from '../actions/offer';
+import { hasAutomaticFailover } from './overwrites';
+
+type OutageCheck = (node: ServerView, context: OfferContext, offer: Offer) => boolean;
+
+/** Whether the node is a working master. It may be about to take writes, as just after its start. */
+const takesWrites = (node: ServerView | undefined, context: OfferContext): node is ServerView =>
+  node !== undefined && isMaster(node) && hasSlots(node) && isUpAndReachable(node, context) && !node.failed;
+
+const countLinkedReplicas = (node: ServerView, context: OfferContext): number =>
+  replicasOf(node, context).filter((one) => isUp(one) && one.linkUp).length;
+
+/** Whether the node's master would have fewer replicas than min-replicas-to-write without it. */
+const isNeededReplica: OutageCheck = (node, context) => {
+  const master = serverNamed(context, node.master);
+  if (!takesWrites(master, context) || !isUp(node)) return false;
+  const left = countLinkedReplicas(master, context) - Number(node.linkUp);
+  // A replica migrates to a master that has none left, however many its own master needs.
+  const mayDrainOthers = left === 0 && context.servers.some(({ minReplicas = 0 }) => minReplicas > 1);
+  return left < (master.minReplicas ?? 0) || mayDrainOthers;
+};
+
+/** Whether clients write to the node, or its master needs it. */
+const isNeeded: OutageCheck = (node, context, offer) =>
+  takesWrites(node, context) || isNeededReplica(node, context, offer);
+
+/**
+ * Whether the shard works, and a new master may lack replicas for min-replicas-to-write. They may need a full
+ * sync first, and a replica that migrates to it meanwhile is missed elsewhere.
+ */
+const awaitsReplicas: OutageCheck = (node, context) => {
+  const shard = context.servers.filter((one) => one.shard === node.shard);
+  return shard.some((one) => takesWrites(one, context)) && shard.some(({ minReplicas }) => minReplicas);
+};
+
+/** Returns the members of a cluster that are running masters, with or without slots. */
+export const memberMastersIn = ({ servers }: OfferContext): readonly ServerView[] =>
+  servers.filter((node) => isUp(node) && isMaster(node) && !knowsNoOtherNode(node));
+
+const countSlots = ({ slots }: ServerView): number =>
+  slots.reduce((sum, [first, last]) => sum + last - first + 1, 0);
+
+/** Whether the keys of `count` slots of `from` may take `to` to a memory limit at which it refuses writes. */
+const mayOverfill = (from: ServerView, to: ServerView, count: number): boolean =>
+  to.refusesWhenFull === true &&
+  to.memory + (from.memory * count) / Math.max(1, countSlots(from)) > to.maxmemory;
+
+/** Whether a move of slots may fill its target so that it refuses writes. */
+export function overfillsTarget(move: Omit<SlotMove, 'ranges'>, context: OfferContext): boolean {
+  const [from, to] = [move.from, move.to].map((name) => serverNamed(context, name));
+  return from !== undefined && to !== undefined && mayOverfill(from, to, move.count);
+}
+
+/** Whether the other masters may be unable to hold the node's keys. Those with the fewest slots get the most. */
+const overfillsOthers: OutageCheck = (node, context) => {
+  const others = memberMastersIn(context).filter((one) => one !== node && hasSlots(one));
+  return others.some((one) => mayOverfill(node, one, Math.max(0, SLOTS / others.length - countSlots(one))));
+};
+
+const CHECKS: Readonly<Partial<Record<OfferKind, OutageCheck>>> = {
+  follow: isNeeded,
+  detach: isNeeded,
+  remove: isNeeded,
+  shutDown: isNeeded,
+  upgrade: isNeeded,
+  changeVersion: isNeeded,
+  reboot: isNeeded,
+  moveBack: isNeeded,
+  // Without sentinels or a cluster, nothing tells the clients of the new master.
+  promote: (node, context, offer) =>
+    hasAutomaticFailover(context)
+      ? awaitsReplicas(node, context, offer)
+      : takesWrites(serverNamed(context, node.master), context),
+  promoteUnasked: awaitsReplicas,
+  promoteUnvoted: awaitsReplicas,
+  replace: awaitsReplicas,
+  repoint: (node, { blockers }) => node.refusesWrites && blockers.length === 0,
+  guard: (node, context, { amount }) =>
+    takesWrites(node, context) && amount > countLinkedReplicas(node, context),
+  moveSlots: (_, context, { who, whom, amount }) =>
+    overfillsTarget({ from: who, to: whom, count: amount }, context),
+  empty: overfillsOthers,
+  scaleIn: overfillsOthers,
+};
+
+/** Whether the offer may stop writes that succeed now, for seconds or until the user steps in. */
+export function mayStopWrites(offer: Offer, context: OfferContext): boolean {
+  if (offer.kind === 'rebalance' || offer.kind === 'fill')
+    return memberMastersIn(context).some((node) => node.refusesWrites && !hasSlots(node));
+  const node = serverNamed(context, offer.who);
+  return node !== undefined && (CHECKS[offer.kind]?.(node, context, offer) ?? false);
+}
+
+/** Whether the offer restarts all servers in cluster mode, which interrupts the service. */
+export const restartsAsCluster = ({ kind }: Offer, { deployment }: OfferContext): boolean =>
+  (kind === 'makeCluster' || kind === 'split') && deployment !== 'cluster';

@@ -1,0 +1,144 @@
+// Each scenario shows what it is about, whether a person presses the suggested buttons or a clicker.
+import { describe, expect, test } from 'vitest';
+import { clickThrough } from '../../../e2e/judges/picture/clicker';
+import type { SummaryType } from '../../i18n/chapters';
+import type { BlockedStep } from '../../i18n/upcomingSteps';
+import { presetFor, presets } from '../../runs/share/presets';
+import { scenarios } from '../../runs/share/scenarios';
+import type { PresetName } from '../../runs/share/scenarios';
+import { storyOf } from '../../story/chapters';
+import { forecastSteps, hasStoryBegun, isAtRest } from '../../story/chapters/forecast';
+import { startPreset } from '../../story/testdata/playPreset';
+import { offerContextOf } from '../actions/context';
+import { isScriptAhead } from './guideProgress';
+import { nextActions } from './nextActions';
+
+interface Outcome {
+  /** The chapter to which the suggestions lead, or the reason why something does not happen. */
+  readonly chapter: SummaryType | BlockedStep['why'];
+  /** The headlines at which a clicker rests, in order. */
+  readonly headlines: readonly RegExp[];
+}
+
+const failover = [/does not answer/, /agree/, /is the new master.* without service/];
+
+const outcomes: Readonly<Record<PresetName, Outcome>> = {
+  alone: { chapter: 'lost', headlines: [/n1 is dead/, /came back empty/] },
+  'alone-rdb': { chapter: 'loaded', headlines: [/RDB file.* writes were lost/] },
+  'alone-aof': { chapter: 'loaded', headlines: [/append-only file. No acknowledged/] },
+  replicas: {
+    chapter: 'master',
+    headlines: [/No replica takes over/, /still use the address/, /n2 is the new master/],
+  },
+  'stale-reads': { chapter: 'stale', headlines: [/n3: [1-9]\d* behind/] },
+  chain: { chapter: 'follows', headlines: [/n3 and n4 get no new writes/] },
+  'min-replicas': { chapter: 'refused', headlines: [/n1 refuses writes/, /back/] },
+  'catching-up': {
+    chapter: 'copied',
+    headlines: [
+      /cut.*n2: 3 behind/,
+      /Partial resync.*n2: 0 behind/,
+      /cut.*n2: 8 behind/,
+      /Full resync.*n2: 0 behind/,
+    ],
+  },
+  sentinel: { chapter: 'told', headlines: failover },
+  'two-masters': { chapter: 'told', headlines: [/cut off/, /masters at once/] },
+  'split-brain': { chapter: 'lost', headlines: [/masters at once/, /writes are lost/] },
+  'split-brain-limited': { chapter: 'refused', headlines: [/n1 refuses writes/, /writes are lost/] },
+  'too-few-sentinels': { chapter: 'told', headlines: [/cannot replace n1/, /new master/] },
+  'sentinel-zones': { chapter: 'told', headlines: [/Zone 1 is down/, ...failover] },
+  'three-masters': {
+    chapter: 'promoted',
+    headlines: [
+      /does not answer/,
+      /agree/,
+      /asks for votes/,
+      /vote has arrived/,
+      /new master.* without service/,
+    ],
+  },
+  'six-masters-two-replicas': { chapter: 'promoted', headlines: failover },
+  smallest: { chapter: 'noReplica', headlines: [/No replica can replace n1/, /served again/] },
+  'lagging-replica': { chapter: 'lost', headlines: [/new master.* writes were lost/] },
+  partition: { chapter: 'promoted', headlines: [/cut off/, /new master.*at risk/] },
+  zones: { chapter: 'followed', headlines: [/Zone 1 is down/, ...failover] },
+  'spare-replica': { chapter: 'promoted', headlines: [/n7 is a replica of n2/, /n7 is the new master/] },
+  upgrade: {
+    chapter: 'copied',
+    headlines: [/told to take over/, /cannot read the full copy/, /n1 now runs Valkey 9\.1/],
+  },
+  'hash-tags': { chapter: 'asked', headlines: [/CROSSSLOT/, /MGET works/] },
+  reshard: { chapter: 'moved', headlines: [/with ASK/, /TRYAGAIN/, /Wrong server/] },
+  'atomic-migration': { chapter: 'migration', headlines: [/no ASK/, /Wrong server/] },
+  'too-busy': { chapter: 'remedy', headlines: [/cannot keep up/, /drained/] },
+  'too-big': { chapter: 'remedy', headlines: [/evicts/, /room for new keys/] },
+  'scale-out': { chapter: 'remedy', headlines: [/cannot keep up/, /Four masters share/] },
+  'hot-key': { chapter: 'remedy', headlines: [/One hot key/, /replicas share the load.*drained/] },
+  grow: {
+    chapter: 'loaded',
+    headlines: [/keeps a copy/, /sentinels now watch/, /cannot keep up/, /on three masters/],
+  },
+  lab: { chapter: 'added', headlines: [] },
+};
+
+const MAX_VIRTUAL_SECONDS = 90;
+
+const plainRun = { keyView: null, isServed: false, isOver: false };
+
+describe.each(presets)('$name', (preset) => {
+  const { name } = preset;
+  const { chapter, headlines } = outcomes[name];
+
+  test(`the first button leads through the guide's steps to the chapter ${chapter}`, () => {
+    const { steps } = scenarios[name].guide;
+    const played = startPreset(name);
+    const opened = preset.from / 1_000_000;
+    let taken = 0;
+    for (let second = opened; second < MAX_VIRTUAL_SECONDS; second++) {
+      played.run(second);
+      const now = played.look();
+      const chapters = storyOf(now, 0);
+      const coming = forecastSteps(chapters, now);
+      if (chapters.some(({ summary }) => summary.type === chapter) || coming.never?.why === chapter) return;
+      // There is no worker here to say so: the visitor waits until the script has had an effect on the story.
+      const isWaiting = preset.timeline.length > 0 && !hasStoryBegun(chapters);
+      const state = { ...plainRun, context: offerContextOf(now), preset: name, notes: now.notes, isWaiting };
+      const onStage = nextActions(state, { place: 'stage', hasStory: true, hasOtherGuide: false });
+      const belowStory = nextActions(state, {
+        place: 'story',
+        hasBegun: hasStoryBegun(chapters),
+        isAtRest: isAtRest(coming),
+        hasPersonActed: taken > 0,
+        isScriptAhead: isScriptAhead(second * 1e6, preset.timeline, name),
+        isPlaying: true,
+      });
+      const offer = (onStage ?? belowStory?.find((button) => button.type === 'offer'))?.offer;
+      if (!offer || second < opened + 2) continue;
+      expect(offer).toMatchObject(steps[taken] ?? {});
+      for (const action of offer.actions) played.act(action);
+      taken++;
+    }
+    throw new Error(`the chapter has not come after ${MAX_VIRTUAL_SECONDS} s and ${taken} presses`);
+  });
+
+  test('a clicker rests at its headlines and comes to an end, and Page Up takes each press back', () => {
+    const { forwards, backwards, hasEnded } = clickThrough(preset);
+    expect(forwards.join('\n')).toMatch(new RegExp(headlines.map(({ source }) => source).join('.*\n[^]*')));
+    expect(hasEnded).toBe(true);
+    expect(backwards.toReversed()).toEqual(forwards.slice(0, -1));
+  });
+});
+
+test.each(['three-masters', 'partition'] as const)(
+  'a clicker rests at the vote of %s on Valkey, which holds it at once',
+  (name) => {
+    const preset = presetFor(name);
+    const { forwards, backwards } = clickThrough({
+      ...preset,
+      config: { ...preset.config, version: 'valkey-9.1' },
+    });
+    expect(forwards.join('\n')).toMatch(/asks for votes.*\n.*vote has arrived.*\n.*is the new master/);
+    expect(backwards.toReversed()).toEqual(forwards.slice(0, -1));
+  },
+);

@@ -1,0 +1,40 @@
+// Finds the offer with the same actions in the other of two compared worlds. Pure.
+import { newcomerMeetOffers } from '../available/clusterOffers';
+import { moreLoadOffers, loadRemedyOffers } from '../available/loadOffers';
+import type { ComparedWorld, Offer, OfferContext } from '../actions/offer';
+import { menuOnlyOffersForNode, offersForNode, offersForWorld } from '../available/offers';
+import { allRepairOffers, outageRepairOffers, restartAllOffers } from '../available/repairs';
+import { precautionOffers, urgentRescueOffers } from '../available/rescues';
+import { withCompatibleVersion } from '../actions/translation';
+
+/**
+ * Yields the offers of `context` that might equal the given offer, the cheapest to compute first. Most
+ * matches are in the menu of a node that the given offer names.
+ */
+function* counterpartCandidates({ who, whom }: Offer, context: OfferContext): Generator<Offer> {
+  for (const node of context.nodes)
+    if (node.name === who || node.name === whom)
+      yield* [...offersForNode(node, context), ...menuOnlyOffersForNode(node, context)];
+  for (const offers of [
+    offersForWorld,
+    restartAllOffers,
+    allRepairOffers,
+    outageRepairOffers,
+    urgentRescueOffers,
+    precautionOffers,
+    newcomerMeetOffers,
+    loadRemedyOffers,
+    moreLoadOffers,
+  ])
+    yield* offers(context);
+}
+
+/** Returns the other world's offer of the same kind and with the same actions, or null if it has none. */
+export function findCounterpartOffer(offer: Offer, { context, version }: ComparedWorld): Offer | null {
+  const actions = JSON.stringify(
+    offer.actions.map((action) => (version ? withCompatibleVersion(action, version) : action)),
+  );
+  for (const each of counterpartCandidates(offer, context))
+    if (each.kind === offer.kind && JSON.stringify(each.actions) === actions) return each;
+  return null;
+}

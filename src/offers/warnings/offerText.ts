@@ -1,0 +1,78 @@
+// The text of an offer's button, which is the same wherever it is shown. It warns of data loss unless the
+// offer is a deliberate fault or is known to be safe. If two worlds are compared, that must hold in both.
+// It also warns of an outage. Pure.
+import type { OfferTexts } from '../../i18n/offers';
+import { findCounterpartOffer } from './counterpart';
+import { isNoOpInOtherWorld } from './noOp';
+import { offerKinds } from '../actions/kinds';
+import { serverNamed } from '../actions/offer';
+import type { ComparedWorld, Offer, OfferContext } from '../actions/offer';
+import { mayStopWrites, restartsAsCluster } from '../risks/outages';
+import { precautionOffers } from '../available/rescues';
+import { isOfferSafe } from './safety';
+
+/**
+ * Whether the offer is meant to cause a fault, such as a kill, so that its button needs no warning of data
+ * loss. Slowing a server down and lowering its `maxmemory` count as faults too.
+ */
+function isDeliberateFault({ kind, who, amount }: Offer, context: OfferContext): boolean {
+  const node = serverNamed(context, who);
+  if (node && kind === 'processor') return amount > node.commandTime;
+  if (node && kind === 'memory') return amount > 0 && amount < (node.maxmemory || Infinity);
+  // A freeze that is meant to save writes needs a warning if it may fail to.
+  if (kind === 'freeze')
+    return !precautionOffers(context).some((one) => one.kind === kind && one.who === who);
+  return offerKinds[kind].isFault === true;
+}
+
+/**
+ * Whether the offer needs a warning of data loss in the second of two compared worlds. The same actions may
+ * be harmful there, or not be offered at all. A deliberate fault goes without a warning only if it is a
+ * deliberate fault in both worlds.
+ */
+function warnsInOther(
+  offer: Offer,
+  isOwnFault: boolean,
+  own: OfferContext,
+  compared: ComparedWorld,
+): boolean {
+  if (offerKinds[offer.kind].isFault || isNoOpInOtherWorld(offer, own, compared.context)) return false;
+  const same = findCounterpartOffer(offer, compared);
+  const other = compared.context;
+  // These actions mean the same in every world.
+  if (
+    !same &&
+    ['faster', 'moreTraffic', 'moreData', 'split', 'makeCluster', 'newSentinels'].includes(offer.kind)
+  )
+    return !isOfferSafe(offer, other);
+  if (!same) return !isOwnFault;
+  return !(isOwnFault && isDeliberateFault(same, other)) && !isOfferSafe(same, other);
+}
+
+/** Whether the offer may stop writes in its own world, or in one that is compared with it. */
+function mayStopWritesInEither(offer: Offer, context: OfferContext): boolean {
+  const { compared } = context;
+  return (
+    mayStopWrites(offer, context) ||
+    (compared !== undefined &&
+      mayStopWrites(findCounterpartOffer(offer, compared) ?? offer, compared.context))
+  );
+}
+
+/**
+ * Returns the label of an offer's button. It warns of data loss unless the offer is known to be safe or is a
+ * deliberate fault, and names the world if only one of two compared worlds is at risk. It also warns if the
+ * offer interrupts the service, or may stop writes.
+ */
+export function offerText(offer: Offer, context: OfferContext, texts: OfferTexts): string {
+  const plain = texts.names[offer.kind](offer);
+  const name = restartsAsCluster(offer, context) ? texts.interrupting(plain) : plain;
+  const { compared } = context;
+  const isOwnFault = isDeliberateFault(offer, context);
+  const warns = !isOwnFault && !isOfferSafe(offer, context);
+  const stops = mayStopWritesInEither(offer, context);
+  if (compared && warns !== warnsInOther(offer, isOwnFault, context, compared))
+    return texts.costlyIn(stops ? texts.stopping(name, false) : name, warns ? compared.own : compared.other);
+  if (stops) return texts.stopping(name, warns);
+  return warns ? texts.costly(name) : name;
+}
