@@ -44,7 +44,7 @@ const publicFiles = [
 /** What is said, in import order. */
 const story = [
   'state',
-  'key',
+  'commands',
   'chapters',
   'headline/subjects/subject',
   'headline',
@@ -72,7 +72,7 @@ const beforeStory = ['runs', 'worker', 'lessons', 'i18n'];
 const sceneInputs = [
   ...beforeStory,
   'story/state',
-  'story/key',
+  'story/commands',
   'story/headline/subjects/subject',
   'type:offers/actions',
 ];

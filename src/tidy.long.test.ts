@@ -200,7 +200,7 @@ describe('the checks', () => {
     ['offers/menus', 'scene/diagram'],
     ['story/sentence', 'offers/actions'],
     ['offers/actions', 'offers/available'],
-    ['story/key', 'story/headline'],
+    ['story/commands', 'story/headline'],
     ['scene/diagram', 'story/headline'],
     ['scene/ring', 'story/headline'],
     ['scene/shards', 'offers/menus'],

@@ -12,21 +12,21 @@ import {
 import { checkRoundTrip } from './audit/roundTrip';
 import { checkScenarios } from './audit/scenarios';
 import { checkVersions } from './audit/versions';
-import { checkClaims } from './checkClaims';
-import type { Finding } from './checkClaims';
+import { checkClaims } from './claims/checkClaims';
+import type { Finding } from './claims/checkClaims';
 import { claimJudges } from './claims';
 import { keyJudge } from './claims/key';
-import { keyRun } from './keyRun';
-import { judgeMigrations } from './migrations';
-import { checkService } from './probes';
-import { profileNames } from './profiles';
-import type { ProfileName } from './profiles';
-import { runForClaims } from './randomRun';
+import { keyRun } from './runs/keyRun';
+import { judgeMigrations } from './data/migrations';
+import { checkService } from './availability/probes';
+import { profileNames } from './runs/profiles';
+import type { ProfileName } from './runs/profiles';
+import { runForClaims } from './runs/randomRun';
 import { checkSequence } from './sequence/checkSequence';
-import { checkLoad } from './load';
+import { checkLoad } from './availability/load';
 import { checkShards } from './shards/checkShards';
-import { checkBacklog } from './backlog';
-import { checkTiles } from './tiles';
+import { checkBacklog } from './flow/backlog';
+import { checkTiles } from './flow/tiles';
 
 export interface Trial {
   readonly seed: number;

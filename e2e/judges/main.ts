@@ -9,7 +9,7 @@ import { UsageError, parseCount } from '../../src/node/cli/options';
 import type { Arguments } from '../../src/node/cli/options';
 import { commandFor, judges } from './judges';
 import type { Judge, JudgeName, Outcome, Trial } from './judges';
-import { profileNames } from './profiles';
+import { profileNames } from './runs/profiles';
 import { randomScreen } from './read';
 
 const command: Command = {

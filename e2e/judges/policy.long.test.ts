@@ -3,8 +3,8 @@ import { expect, test } from 'vitest';
 import { fromVitest, inStep, sum, summary, verdict } from '../../scripts/tally.mjs';
 import { judges } from './judges';
 import { sortFindings } from './policy';
-import { profileNames } from './profiles';
-import type { ProfileName } from './profiles';
+import { profileNames } from './runs/profiles';
+import type { ProfileName } from './runs/profiles';
 
 type Run = readonly [profile: ProfileName, ...kinds: string[]];
 

@@ -4,8 +4,8 @@ import { catalogue as ko } from '../../src/i18n/ko';
 import { chanceFrom } from '../../src/node/cli/swarm/faults';
 import { claimJudges } from './claims';
 import type { Trial } from './judges';
-import { runForClaims, transcriptOf } from './randomRun';
-import { screensOf } from './screens';
+import { runForClaims, transcriptOf } from './runs/randomRun';
+import { screensOf } from './runs/screens';
 
 export function randomScreen({ seed, profile, only }: Trial): string {
   const chance = chanceFrom(~seed);

@@ -1,6 +1,6 @@
 // The host in a Web Worker. It begins with the engine's core, and loads an optional part when a message needs
 // it. That message and all later ones wait meanwhile, so actions keep their order and their virtual time.
-// Boundary: the downloads are passed in, and may take any time. If one fails, the page decides what happens: see web/store/workerRecovery.ts.
+// Boundary: the downloads are passed in, and may take any time. If one fails, the page decides what happens: see web/store/connection/workerRecovery.ts.
 import { MissingPart, partNames, partsOfAction, partsOfWorld, withUsedParts } from '../engine';
 import type { PartName, TimedAction } from '../engine';
 import { revive } from '../runs/timeline';

@@ -44,14 +44,14 @@ const onPage = [
   'runs/transcript/{listDirectives,processes,quantities,script,settings,timed,values,words}',
   'i18n', // but not `lazyTexts`
   'lessons/{lazyLessons,order}',
-  'story/{state,key,chapters,headline,outcome,sentence}',
+  'story/{state,commands,chapters,headline,outcome,sentence}',
   'offers/{actions,risks,available,warnings,gestures,mitigation,suggestions}',
   'offers/menus/nodeMenu',
   'scene/*',
   'scene/{diagram,clients,signs,draw,stage,ring}',
   'web/{app,firstScreen,offline,store,ui,view}',
   'web/player/doubleTap',
-  'web/panels/{act,gestures,key,present,scene,sequence,story,time}',
+  'web/panels/{act,gestures,key,present,sequence,stage,story,time}',
   'web/panels/share/{AddressSync,DropOverlay,DropTarget,RefusedLinkPage,ShareNotices,addressHistory,lazyOpenInput}',
   'web/panels/yourCluster/{lazyAudit,translations}',
 ];

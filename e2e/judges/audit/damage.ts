@@ -5,9 +5,9 @@ import type { Checkpoint, Instant, ServerView, Simulation, Survey } from '../../
 import { chanceFrom } from '../../../src/node/cli/swarm/faults';
 import type { Chance } from '../../../src/node/cli/swarm/faults';
 import { printWorld } from '../../../src/runs/transcript/world';
-import { actionOf } from '../randomRun';
-import type { ProfileName } from '../profiles';
-import { oneOf } from '../randomWorld';
+import { actionOf } from '../runs/randomRun';
+import type { ProfileName } from '../runs/profiles';
+import { oneOf } from '../runs/randomWorld';
 import { drawWorld } from './drawWorld';
 
 interface Draft {

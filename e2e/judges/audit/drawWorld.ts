@@ -5,8 +5,8 @@ import type { Config } from '../../../src/engine';
 import type { GivenServer } from '../../../src/engine/servers';
 import { chanceFrom } from '../../../src/node/cli/swarm/faults';
 import type { Chance } from '../../../src/node/cli/swarm/faults';
-import type { ProfileName } from '../profiles';
-import { oneOf } from '../randomWorld';
+import type { ProfileName } from '../runs/profiles';
+import { oneOf } from '../runs/randomWorld';
 
 const SLOTS = 16_384;
 const deployments = [

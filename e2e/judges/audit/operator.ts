@@ -4,7 +4,7 @@ import { DEFAULT_VERSION } from '../../../src/engine';
 import type { Instant, ServerView, Simulation } from '../../../src/engine';
 import { serversOf as serversIn } from '../../../src/engine/checkers/world';
 import { formatReply } from '../../../src/runs/rediscli';
-import { actionOf } from '../randomRun';
+import { actionOf } from '../runs/randomRun';
 
 export interface Scene {
   readonly simulation: Simulation;

@@ -12,9 +12,9 @@ import {
 } from '../../../src/audit/verdict';
 import type { Model, Ruling, TrialScenario } from '../../../src/audit/verdict';
 import { printScenario } from '../../../src/audit/trials/printScenario';
-import type { Finding } from '../checkClaims';
-import type { ProfileName } from '../profiles';
-import { oneOf } from '../randomWorld';
+import type { Finding } from '../claims/checkClaims';
+import type { ProfileName } from '../runs/profiles';
+import { oneOf } from '../runs/randomWorld';
 import { trueWorld } from './damage';
 import type { TrueWorld } from './damage';
 import { askAll, textsOf } from './print';

@@ -22,7 +22,7 @@ import { printScenario } from '../../../src/audit/trials/printScenario';
 import { chaptersOf } from '../../../src/story/chapters';
 import { claimJudges } from '../claims';
 import { runOf } from '../claims/judged';
-import { screensOf } from '../screens';
+import { screensOf } from '../runs/screens';
 
 const nodes = (second = 'master'): string =>
   [

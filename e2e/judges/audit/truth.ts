@@ -5,7 +5,7 @@ import type { Config } from '../../../src/engine';
 import { nodesOf } from '../../../src/engine/checkers/world';
 import type { PlacedServer } from '../../../src/engine/servers';
 import type { TrueWorld } from './damage';
-import { countOpen } from '../openMarks';
+import { countOpen } from '../availability/openMarks';
 
 /** The true process behind each name of a model. An id that no node has any more is left out. */
 export type Twins = ReadonlyMap<string, PlacedServer>;

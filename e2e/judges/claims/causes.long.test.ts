@@ -1,7 +1,7 @@
 // Runs in which the story once gave the wrong time, left out a cause, or repeated itself.
 import { describe, expect, test } from 'vitest';
 import { catalogue as en } from '../../../src/i18n/en';
-import type { Screen } from '../screens';
+import type { Screen } from '../runs/screens';
 import { chaptersOn } from './chapters';
 import { clusterJudge } from './cluster';
 import { cluster, judged, sentinel } from './judged';

@@ -8,7 +8,7 @@ import { headlineOf } from '../../../src/story/headline/headline';
 import { chooseSentence } from '../../../src/story/sentence/sentence';
 import type { CommandOutcome } from '../../../src/story/outcome/commandOutcome';
 import type { KeyView } from '../../../src/worker/key/keyView';
-import type { Screen } from '../screens';
+import type { Screen } from '../runs/screens';
 import type { ClaimJudge, Statement } from './claim';
 import { nodeOf, ownsSlot, running } from './cluster/nodes';
 import { firstFalse } from './headlines/truth';

@@ -3,7 +3,7 @@ import { requestsIn } from '../../../src/engine';
 import type { ClientState } from '../../../src/engine/client/state';
 import { failingRequestsAt } from '../../../src/scene/diagram/requests';
 import { packRequests } from '../../../src/worker/frames/packedRequests';
-import type { RandomRun } from '../randomRun';
+import type { RandomRun } from '../runs/randomRun';
 import type { ClaimJudge } from './claim';
 
 const SECOND = 1_000_000;

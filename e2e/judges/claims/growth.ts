@@ -5,7 +5,7 @@ import type { ClientState } from '../../../src/engine/client/state';
 import type { GrowthSummary } from '../../../src/i18n/growth';
 import { growthSituationOf, keyPlacesAfterGrowth } from '../../../src/story/headline/growth';
 import type { KeyView } from '../../../src/worker/key/keyView';
-import type { Screen } from '../screens';
+import type { Screen } from '../runs/screens';
 import type { ClaimJudge, Statement } from './claim';
 import { firstFalse, isAllServed, processOf } from './headlines/truth';
 import type { Clauses } from './headlines/truth';

@@ -4,7 +4,7 @@ import { catalogue as en } from '../../../src/i18n/en';
 import { catalogue as ko } from '../../../src/i18n/ko';
 import { rankOffers } from '../../../src/offers/suggestions/ranking';
 import { offerText } from '../../../src/offers/warnings/offerText';
-import type { Screen } from '../screens';
+import type { Screen } from '../runs/screens';
 import { clusterJudge } from './cluster';
 import { judged } from './judged';
 import { cluster, replicas, screenAfter, watched } from './labels/screenAfter';

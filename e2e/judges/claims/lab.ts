@@ -7,7 +7,7 @@ import type { ServerProcess } from '../../../src/engine/server';
 import type { HeadlineText } from '../../../src/i18n';
 import type { LabSituation } from '../../../src/i18n/lab';
 import { labSituationOf } from '../../../src/story/headline/lab';
-import type { Screen } from '../screens';
+import type { Screen } from '../runs/screens';
 import type { ClaimJudge } from './claim';
 import { firstFalse, isAllServed, processOf } from './headlines/truth';
 import type { Clauses } from './headlines/truth';

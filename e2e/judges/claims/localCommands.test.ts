@@ -1,8 +1,8 @@
 // A command to a node comes from redis-cli on that node's machine, so it gets its answer behind a cut.
 import { expect, test } from 'vitest';
 import { catalogue as en } from '../../../src/i18n/en';
-import { checkClaims } from '../checkClaims';
-import { following } from '../keyRun';
+import { checkClaims } from './checkClaims';
+import { following } from '../runs/keyRun';
 import { judged, runOf, sentinel } from './judged';
 import { keyJudge } from './key';
 

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { service } from '../../../src/engine/survey/service';
 import { catalogue as en } from '../../../src/i18n/en';
-import { checkClaims } from '../checkClaims';
+import { checkClaims } from './checkClaims';
 import { claimJudges } from '.';
 import { chaptersOn } from './chapters';
 import { cluster, judged, runOf, sentinel } from './judged';

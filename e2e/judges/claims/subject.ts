@@ -4,7 +4,7 @@ import { catalogue as ko } from '../../../src/i18n/ko';
 import { ALWAYS_LABELLED_COUNT } from '../../../src/scene/diagram/bystanders';
 import { chooseSentence } from '../../../src/story/sentence/sentence';
 import type { KeyView } from '../../../src/worker/key/keyView';
-import type { Screen } from '../screens';
+import type { Screen } from '../runs/screens';
 import type { ClaimJudge, Statement } from './claim';
 import { processOf } from './headlines/truth';
 

@@ -1,6 +1,6 @@
 // The terminal's hints in chosen runs.
 import { expect, test } from 'vitest';
-import { checkClaims } from '../checkClaims';
+import { checkClaims } from './checkClaims';
 import { runOf } from './judged';
 import { terminalJudge } from './terminal';
 

@@ -1,6 +1,6 @@
 // Runs in which processes have different settings, or know different nodes.
 import { expect, test } from 'vitest';
-import { checkClaims } from '../checkClaims';
+import { checkClaims } from './checkClaims';
 import { claimJudges } from '.';
 import { cluster, judged, runOf } from './judged';
 import { screenAfter } from './labels/screenAfter';

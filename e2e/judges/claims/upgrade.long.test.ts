@@ -1,6 +1,6 @@
 // Half way through an upgrade the page says why an old replica cannot copy, and offers the way out.
 import { expect, test } from 'vitest';
-import { checkClaims } from '../checkClaims';
+import { checkClaims } from './checkClaims';
 import { claimJudges } from '.';
 import { cluster, judged, runOf } from './judged';
 import { screenAfter } from './labels/screenAfter';

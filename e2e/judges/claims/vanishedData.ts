@@ -14,7 +14,7 @@ import { chapterText } from '../../../src/story/chapters/text';
 import { writesStillLost } from '../../../src/story/state/facts';
 import { headlineOf } from '../../../src/story/headline/headline';
 import { findUnmentionedLoss, appendLoss } from '../../../src/story/headline/unmentionedLoss';
-import type { Screen } from '../screens';
+import type { Screen } from '../runs/screens';
 import { chaptersOn } from './chapters';
 import type { ClaimJudge, Statement } from './claim';
 import { firstFalse, isAllServed, serverOf } from './headlines/truth';

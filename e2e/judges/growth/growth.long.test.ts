@@ -8,10 +8,10 @@ import { RULES } from '../../../src/runs/share/rules';
 import { printRun } from '../../../src/runs/share/printRun';
 import { readRun } from '../../../src/runs/share/run';
 import { readView } from '../../../src/runs/share/sharedView';
-import { checkClaims } from '../checkClaims';
+import { checkClaims } from '../claims/checkClaims';
 import { claimJudges } from '../claims';
-import { wait } from '../menuWalk';
-import { replay } from '../replay';
+import { wait } from '../runs/menuWalk';
+import { replay } from '../runs/replay';
 import { act, disturb, failureOf, grownWorld } from './randomGrowth';
 import type { GrowthRun } from './randomGrowth';
 

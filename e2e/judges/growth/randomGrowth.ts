@@ -3,8 +3,8 @@ import { create, promises, versions } from '../../../src/engine';
 import type { Action, Config, Duration, Instant, Note, Simulation, TimedAction } from '../../../src/engine';
 import { chanceFrom } from '../../../src/node/cli/swarm/faults';
 import type { Chance } from '../../../src/node/cli/swarm/faults';
-import { wait } from '../menuWalk';
-import { oneOf } from '../randomWorld';
+import { wait } from '../runs/menuWalk';
+import { oneOf } from '../runs/randomWorld';
 
 export interface GrowthRun {
   readonly config: Partial<Config>;

@@ -22,8 +22,8 @@ import type { LazyCode } from '../../../src/worker/lazyHost';
 import type { EngineConnection } from '../../../src/worker/page/engineConnection';
 import type { FromWorker, ToWorker } from '../../../src/worker/protocol';
 import { prepareColdWorkers } from '../../../src/worker/testdata/coldWorker';
-import { profileNames } from '../profiles';
-import { actionOf, randomRun } from '../randomRun';
+import { profileNames } from '../runs/profiles';
+import { actionOf, randomRun } from '../runs/randomRun';
 
 type Run = Pick<SharedRun, 'config' | 'seed' | 'timeline' | 'at'>;
 

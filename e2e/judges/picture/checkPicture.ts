@@ -5,8 +5,8 @@ import { create } from '../../../src/engine';
 import type { Instant } from '../../../src/engine';
 import { messagesUnderWay } from '../../../src/engine/kernel/tamper';
 import { chanceFrom } from '../../../src/node/cli/swarm/faults';
-import { randomRun } from '../randomRun';
-import { oneOf } from '../randomWorld';
+import { randomRun } from '../runs/randomRun';
+import { oneOf } from '../runs/randomWorld';
 import { openPage } from './page';
 import type { Picture, Triple } from './page';
 

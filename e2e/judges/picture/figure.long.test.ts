@@ -6,7 +6,7 @@ import type { FigureRun } from '../../../src/export/figure';
 import { inputFrom } from '../../../src/export/figure/moment';
 import { watch } from '../../../src/export/figure/watch';
 import { carryOut } from '../../../src/export/figure/work';
-import { stageInputOf } from '../../../src/web/store/stageInput';
+import { stageInputOf } from '../../../src/web/store/stage/stageInput';
 import { clock } from '../../../src/i18n';
 import type { Catalogue } from '../../../src/i18n';
 import { catalogue as en } from '../../../src/i18n/en';
@@ -24,8 +24,8 @@ import {
 import { chooseSentence } from '../../../src/story/sentence/sentence';
 import type { RunFacts } from '../../../src/story/state/facts';
 import { findUnmentionedLoss, appendLoss } from '../../../src/story/headline/unmentionedLoss';
-import { randomRun } from '../randomRun';
-import { oneOf } from '../randomWorld';
+import { randomRun } from '../runs/randomRun';
+import { oneOf } from '../runs/randomWorld';
 import { openPage } from './page';
 import type { Page } from './page';
 

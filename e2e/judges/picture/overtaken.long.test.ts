@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { parseConfig } from '../../../src/engine';
 import type { Config } from '../../../src/engine';
 import { presetNamed } from '../../../src/runs/share/presets';
-import { actionOf } from '../randomRun';
+import { actionOf } from '../runs/randomRun';
 import { openPage } from './page';
 import type { Picture } from './page';
 

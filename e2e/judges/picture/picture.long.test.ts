@@ -5,7 +5,7 @@ import { parseConfig } from '../../../src/engine';
 import type { Config } from '../../../src/engine';
 import { figureOf } from '../../../src/export/figure';
 import { catalogue as words } from '../../../src/i18n/en';
-import { actionOf } from '../randomRun';
+import { actionOf } from '../runs/randomRun';
 import { checkInstant, checkSeed, untrueIn } from './checkPicture';
 import { openPage } from './page';
 

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { parseConfig } from '../../../src/engine';
 import type { Config } from '../../../src/engine';
-import { actionOf } from '../randomRun';
+import { actionOf } from '../runs/randomRun';
 import { openPage } from './page';
 
 test.for([1, 10])('the label of writes at risk keeps up with the counter at %i×', (speed) => {

@@ -6,7 +6,7 @@ import { gossipFlags, gossipId } from '../../../src/engine/cluster/messages';
 import { FAILING, MASTER } from '../../../src/engine/cluster/table';
 import { nameOfId } from '../../../src/engine/survey/survey';
 import type { MessageMeaning, TracedMessage } from '../../../src/worker/trace/types';
-import type { RandomRun } from '../randomRun';
+import type { RandomRun } from '../runs/randomRun';
 
 type Message = BusMessage | ServerMessage;
 

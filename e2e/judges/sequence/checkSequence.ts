@@ -9,9 +9,9 @@ import { buildSequence, traceRequestFor } from '../../../src/scene/sequence/sequ
 import { storyOf } from '../../../src/story/chapters';
 import { shouldShowNote } from '../../../src/worker/frames/noteFilter';
 import { createTracer } from '../../../src/worker/trace/tracer';
-import type { Finding } from '../checkClaims';
-import { transcriptOf } from '../randomRun';
-import type { RandomRun } from '../randomRun';
+import type { Finding } from '../claims/checkClaims';
+import { transcriptOf } from '../runs/randomRun';
+import type { RandomRun } from '../runs/randomRun';
 import { messageOf } from './arrows';
 
 interface Evidence {

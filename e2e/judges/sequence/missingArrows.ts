@@ -3,7 +3,7 @@
 import type { BusMessage, Flight, Note, ServerMessage } from '../../../src/engine';
 import type { SequenceRow } from '../../../src/scene/sequence/rows';
 import type { TracedMessage } from '../../../src/worker/trace/types';
-import type { RandomRun } from '../randomRun';
+import type { RandomRun } from '../runs/randomRun';
 import { messageOf } from './arrows';
 
 export interface WatchedRun {

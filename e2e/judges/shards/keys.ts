@@ -4,7 +4,7 @@ import { keyAt, keysIn } from '../../../src/engine/server/keyspace/dataset';
 import { keySlot } from '../../../src/engine/server/keyspace/slot';
 import type { ShardsScene } from '../../../src/scene/shards/shapes';
 import { truthOf } from '../claims/labels/truth';
-import { openMarks } from '../openMarks';
+import { openMarks } from '../availability/openMarks';
 import { FOLLOWED } from './moves';
 
 interface Memory {

@@ -4,7 +4,7 @@ import type { ServerView, Survey } from '../../../src/engine';
 import { migratesAtomically } from '../../../src/engine/versions';
 import { drawMigration } from '../../../src/node/cli/swarm/drawMigration';
 import type { Chance } from '../../../src/node/cli/swarm/faults';
-import { oneOf } from '../randomWorld';
+import { oneOf } from '../runs/randomWorld';
 
 export const FOLLOWED = '{a}0';
 

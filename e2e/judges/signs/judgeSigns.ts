@@ -17,7 +17,7 @@ import {
   readOptionalData,
   setOptionalData,
 } from '../../../src/worker/frames/optionalData';
-import type { RandomRun } from '../randomRun';
+import type { RandomRun } from '../runs/randomRun';
 
 export type JudgedRun = Pick<RandomRun, 'simulation' | 'notes'>;
 

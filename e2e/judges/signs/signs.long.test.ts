@@ -8,7 +8,7 @@ import { lossesByServer } from '../../../src/scene/diagram/lossSign';
 import { inputOf } from '../../../src/scene/testdata/afterTranscript';
 import type { Scene, TextShape } from '../../../src/scene/diagram/shapes';
 import { stageViews } from '../../../src/scene/views';
-import { randomRun } from '../randomRun';
+import { randomRun } from '../runs/randomRun';
 import { lossFindings, sceneOf, seatFindings } from './judgeSigns';
 import type { JudgedRun } from './judgeSigns';
 

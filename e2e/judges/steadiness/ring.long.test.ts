@@ -9,7 +9,7 @@ import { boxAround } from '../../../src/scene/diagram/geometry';
 import type { Box, Point } from '../../../src/scene/diagram/geometry';
 import { ring } from '../../../src/scene/ring';
 import type { RingScene } from '../../../src/scene/ring/shapes';
-import { actionOf, randomRun } from '../randomRun';
+import { actionOf, randomRun } from '../runs/randomRun';
 import { unexplainedChanges } from './compareFrames';
 import type { FrameGeometry } from './compareFrames';
 import { playFrames } from './playFrames';

@@ -3,7 +3,7 @@ import { parseConfig } from '../../../src/engine';
 import type { Config } from '../../../src/engine';
 import { presetFor } from '../../../src/runs/share/presets';
 import type { PresetName } from '../../../src/runs/share/presets';
-import { actionOf, randomRun } from '../randomRun';
+import { actionOf, randomRun } from '../runs/randomRun';
 import { unexplainedChanges } from './compareFrames';
 import type { RunToPlay, StageRecording } from './playFrames';
 

@@ -1,4 +1,4 @@
-// The fix for each kind of trouble. e2e/judges/fix.long.test.ts runs random plans, and compares them with brute force.
+// The fix for each kind of trouble. e2e/judges/audit/fix.long.test.ts runs random plans, and compares them with brute force.
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { planFix } from '.';

@@ -3,7 +3,7 @@
 import { isFault } from '../../engine/actions/notes';
 import type { Action } from '../../engine/record';
 import type { KeyView } from '../../worker/key/keyView';
-import { findCommandEnd, latestCommandOnKey } from '../../story/key/commands';
+import { findCommandEnd, latestCommandOnKey } from '../../story/commands/commands';
 import { isCutFromClients } from '../../story/state/cuts';
 import { reshardActionFor, takesAllSlots, slotMoveRefusal } from '../gestures/gestures';
 import type { Offer, OfferContext } from '../actions/offer';

@@ -4,7 +4,7 @@ import { checkVolume } from '../../engine/actions/ranges';
 import { ALL_SERVERS } from '../../engine/names';
 import type { Action } from '../../engine/record';
 import { isScenarioAction, scriptedInstants } from '../../story/chapters/scripted';
-import { withTerminalCommands } from '../../story/key/terminalCommands';
+import { withTerminalCommands } from '../../story/commands/terminalCommands';
 import { settingCommandsOf, settingPairsOf } from '../../story/outcome/settingOutcome';
 import { demandOnMasters, fullestMaster, slotShareOf } from '../../story/state/demand';
 import { hasConnectionPool, isUp } from '../../story/state/run';

@@ -7,7 +7,7 @@ import { displayName } from '../diagram/abbreviations';
 import type { ClientLine, ClientShape, SlotTableCell, Tone } from '../diagram/shapes';
 import type { StageInput } from '../diagram/input';
 import type { Typography } from '../diagram/fontSizes';
-import { valueText } from '../../story/key/text';
+import { valueText } from '../../story/commands/text';
 import type { ClientContent } from './chooseClients';
 import { commandWordings, masterNamedInReply } from './commandWordings';
 

@@ -5,7 +5,7 @@ import type { FormattedClient } from '../../worker/messages/formatRequest';
 import { senderNameOf, isRequestMuted, isSuccessfulPublish } from '../diagram/requestRays';
 import type { SlotTableCell } from '../diagram/shapes';
 import type { Exchange, Hop, StageInput } from '../diagram/input';
-import { truncateInMiddle, truncateWithEllipsis } from '../../story/key/text';
+import { truncateInMiddle, truncateWithEllipsis } from '../../story/commands/text';
 import { slotTableCells } from './slotTable';
 
 export interface ClientContent {

@@ -4,7 +4,7 @@ import type { Catalogue } from '../../i18n';
 import type { KeyView } from '../../worker/key/keyView';
 import type { ShortValue } from '../../worker/key/values';
 import type { FollowedKeyChip, StageKey } from './input';
-import { truncateWithEllipsis, keyText, valueFormatterFor, valueText } from '../../story/key/text';
+import { truncateWithEllipsis, keyText, valueFormatterFor, valueText } from '../../story/commands/text';
 
 /** The length up to which a value is never truncated in a chip, in characters. */
 const MAX_SMALL_VALUE_CHARS = 10;

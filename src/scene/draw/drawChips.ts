@@ -2,7 +2,7 @@
 // replica; flying there from the master's chip, it would cover labels. A changed value does not fade, or the
 // chip of a busy key would never be seen.
 import type { ChipShape, Scene } from '../diagram/shapes';
-import { wholeKeyText } from '../../story/key/text';
+import { wholeKeyText } from '../../story/commands/text';
 import { redrawChanged, setTextContent } from './drawHelpers';
 import type { DrawOptions, Layer } from './drawHelpers';
 import { stopTween, tween } from './tween';

@@ -6,7 +6,7 @@ import { SCISSORS_PATH } from './drawCuts';
 import { fileIconPath, pathThrough } from '../diagram/geometry';
 import { hueClass } from '../diagram/hues';
 import type { KeyName, LabelLine, LinkShape, NodeShape, Scene } from '../diagram/shapes';
-import { wholeKeyText } from '../../story/key/text';
+import { wholeKeyText } from '../../story/commands/text';
 
 export function drawLabels(layer: Layer, { nodes }: Scene, { type }: DrawOptions): void {
   const groups = layer

@@ -4,7 +4,7 @@ import { fileIconPath } from '../diagram/geometry';
 import { hueClass } from '../diagram/hues';
 import { rectAttributes, setAttributes, setAttribute, setTextContent } from '../draw/drawHelpers';
 import type { DrawOptions, Layer } from '../draw/drawHelpers';
-import { wholeKeyText } from '../../story/key/text';
+import { wholeKeyText } from '../../story/commands/text';
 import type { FlowScene, StorageBox } from './shapes';
 
 export function drawStorage(layer: Layer, { storage, nodes }: FlowScene, { type }: DrawOptions): void {

@@ -1,7 +1,7 @@
 // Computes and caches Flow's layout: the positions of islands (sides of a partition), rows, nodes, labels and
 // strips. Pure.
 import { isClientName, isNamedClient, isTrafficName, shownName } from '../../engine/names';
-import { keyText, truncateInMiddle } from '../../story/key/text';
+import { keyText, truncateInMiddle } from '../../story/commands/text';
 import type { Box } from '../diagram/geometry';
 import type { LabelPosition } from '../diagram/labels';
 import { addButtonOn, hasAddButton, reuseEqualLayout, arrowAndDotSizes } from '../diagram/layout';

@@ -6,7 +6,7 @@ import type { StorageView } from '../../engine/survey/view';
 import { writePilesIn, storageSummariesIn } from '../diagram/dataTexts';
 import { roundToTenth } from '../diagram/geometry';
 import type { Box } from '../diagram/geometry';
-import { keyTextWithin } from '../../story/key/text';
+import { keyTextWithin } from '../../story/commands/text';
 import type { FlowSceneRequest } from './clients';
 import type { FlowLayout } from './layoutTypes';
 import type { StrokeShape } from './shapes';

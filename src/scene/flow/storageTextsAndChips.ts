@@ -5,7 +5,7 @@ import { quotable } from '../../runs/rediscli/printable';
 import type { Box } from '../diagram/geometry';
 import type { TextShape, Tone } from '../diagram/shapes';
 import type { TextFace, Typography } from '../diagram/fontSizes';
-import { truncateWithEllipsis, keyTextWithin } from '../../story/key/text';
+import { truncateWithEllipsis, keyTextWithin } from '../../story/commands/text';
 import type { FlowSceneRequest } from './clients';
 import type { StorageBox } from './shapes';
 

@@ -1,6 +1,6 @@
 // Builds Flow's strips: each server's writes from the ledger as a row of tiles, with an outline around those
 // in the replication backlog. Pure.
-import { keyText } from '../../story/key/text';
+import { keyText } from '../../story/commands/text';
 import { isServer } from '../../story/state/servers';
 import { truncateToWidth } from '../diagram/fontSizes';
 import type { Box } from '../diagram/geometry';

@@ -2,7 +2,7 @@
 // A full strip folds its oldest writes into its first tile. The scale grows only when the lost writes no
 // longer fit. Their number does not fall, so neither does the scale. Pure.
 import { isTrafficName } from '../../engine/names';
-import { keyText } from '../../story/key/text';
+import { keyText } from '../../story/commands/text';
 import { isServer } from '../../story/state/servers';
 import type { TileRow, TilesView } from '../../story/state/run';
 import type { Typography } from '../diagram/fontSizes';

@@ -1,6 +1,6 @@
 // On a narrow stage, shows the followed key's value in the tile of the write that set it, instead of in a
 // chip. Pure.
-import { keyText } from '../../story/key/text';
+import { keyText } from '../../story/commands/text';
 import type { Tile } from '../../story/state/run';
 import type { FlowSceneRequest } from './clients';
 

@@ -13,8 +13,8 @@ import { estimateTextWidth, fontSizesFor } from '../diagram/fontSizes';
 import { ring } from '.';
 import { labelLineBoxes } from '../diagram/textBounds';
 import { stageKeyOf } from '../diagram/stageKey';
-import { keyText, valueText } from '../../story/key/text';
-import { draftKeysOf, draftCommandInfoQuery, parseFieldInput } from '../../story/key/fieldInput';
+import { keyText, valueText } from '../../story/commands/text';
+import { draftKeysOf, draftCommandInfoQuery, parseFieldInput } from '../../story/commands/fieldInput';
 
 const simulation = create({ deployment: 'standalone' }, 1);
 

@@ -1,7 +1,7 @@
 // Builds the line of a master's label that lists the keys that the person wrote, such as "a, b, +3". Pure.
 import type { KeyName, LabelLine } from '../diagram/shapes';
 import type { StageKey, StageTexts } from '../diagram/input';
-import { keyTextWithin } from '../../story/key/text';
+import { keyTextWithin } from '../../story/commands/text';
 
 const MAX_KEY_NAMES = 3;
 const MAX_KEY_CHARS = 10;

@@ -4,7 +4,7 @@
 import { isNamedClient, shownName } from '../../engine/names';
 import type { Catalogue } from '../../i18n';
 import type { ProcessStateChange, Trace, TracedProcess } from '../../worker/trace/types';
-import { truncateInMiddle } from '../../story/key/text';
+import { truncateInMiddle } from '../../story/commands/text';
 import type { Note } from '../../story/state/run';
 import type { SequenceRow } from './rows';
 

@@ -11,7 +11,7 @@ import {
   setTextContent,
 } from '../draw/drawHelpers';
 import type { DrawOptions, Layer } from '../draw/drawHelpers';
-import { wholeKeyText } from '../../story/key/text';
+import { wholeKeyText } from '../../story/commands/text';
 import { arrowAlong } from './routes';
 import type { KeyShape, PinShape, ShardsScene } from './shapes';
 

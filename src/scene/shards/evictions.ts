@@ -1,5 +1,5 @@
 // Computes the animation of evicted keys, which is driven by the run's virtual time. Pure.
-import { keyText } from '../../story/key/text';
+import { keyText } from '../../story/commands/text';
 import { KEY_HEIGHT_EM, KEY_LINE_EM } from './heights';
 import { keyChipWidth } from './keys';
 import { cardOf } from './cards';

@@ -7,7 +7,7 @@ import type { ChipShape, NodeShape, TextShape } from '../diagram/shapes';
 import type { StageInput } from '../diagram/input';
 import { truncateToWidth } from '../diagram/fontSizes';
 import type { Typography } from '../diagram/fontSizes';
-import { keyTextWithin } from '../../story/key/text';
+import { keyTextWithin } from '../../story/commands/text';
 import type { PlacedKey } from '../../story/state/run';
 import { isServer } from '../../story/state/servers';
 import { cardOf } from './cards';

@@ -7,7 +7,7 @@ import type { Box } from '../diagram/geometry';
 import { isRequestMuted } from '../diagram/requestRays';
 import { displayName } from '../diagram/abbreviations';
 import type { TextShape } from '../diagram/shapes';
-import { truncateWithEllipsis, keyText } from '../../story/key/text';
+import { truncateWithEllipsis, keyText } from '../../story/commands/text';
 import { keyChipWidth } from './keys';
 import { quietText } from './notes';
 import type { PinShape, ShardsScene, ShardsSceneRequest } from './shapes';

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { catalogue as english } from '../../i18n/en';
 import { catalogue as korean } from '../../i18n/ko';
 import { presetNames } from '../../runs/share/presets';
-import { latestCommandOnKey, lastRedirectTarget } from '../key/commands';
+import { latestCommandOnKey, lastRedirectTarget } from '../commands/commands';
 import type { Note } from '../state/run';
 import { heal, kill, operate, playPreset, restart, say } from '../testdata/playPreset';
 import type { PresetSnapshot } from '../testdata/playPreset';

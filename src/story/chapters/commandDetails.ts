@@ -5,7 +5,7 @@ import { isClientName, shownName } from '../../engine/names';
 import type { NoteOf } from '../../i18n/catalogue';
 import type { Course, LateAnswer } from '../../i18n/course';
 import { commandText } from '../../i18n/wire';
-import { guessFirstKey } from '../key/firstKey';
+import { guessFirstKey } from '../commands/firstKey';
 import type { Note } from '../state/run';
 import type { Chapter } from './chapter';
 

@@ -6,13 +6,13 @@ import type { SetChapter } from '../../i18n/key';
 import type { KeyView } from '../../worker/key/keyView';
 import type { FailedScriptEvent } from '../../worker/key/keyEvents';
 import type { KeyEvent } from '../../worker/key/keyRecord';
-import { isCommandOnKey, isSetCommand } from '../key/commands';
+import { isCommandOnKey, isSetCommand } from '../commands/commands';
 import type { Note } from '../state/run';
 import type { Chapter } from '.';
 import { distinctNames } from './chapter';
 import type { ChapterText } from './text';
-import { withTerminalCommands } from '../key/terminalCommands';
-import { keyText, valueFormatterFor, valueText } from '../key/text';
+import { withTerminalCommands } from '../commands/terminalCommands';
+import { keyText, valueFormatterFor, valueText } from '../commands/text';
 
 /** Whether the chapter is about a user's command on the followed key. */
 export const isKeyChapter = ({ summary, notes }: Chapter, { key }: KeyView): boolean =>

@@ -2,7 +2,7 @@
 // one action has affected. Pure.
 import type { Catalogue } from '../../i18n';
 import type { OwnKeyChange } from '../../worker/key/ownKeys';
-import { keyText } from '../key/text';
+import { keyText } from '../commands/text';
 import { keyEventText } from './keyChapters';
 import type { ChapterText } from './text';
 

@@ -1,5 +1,5 @@
 // Finds out whether writes were lost because the AOF was turned on without a CONFIG REWRITE. Pure.
-import { withTerminalCommands } from '../key/terminalCommands';
+import { withTerminalCommands } from '../commands/terminalCommands';
 import type { Note } from '../state/run';
 import type { Chapter } from './chapter';
 

@@ -6,7 +6,7 @@ import { inOrder } from '../../engine/names';
 import type { GrowthSummary, KeyPlaces } from '../../i18n/growth';
 import type { KeyView } from '../../worker/key/keyView';
 import { growthEvents } from '../chapters/growth';
-import { keyText } from '../key/text';
+import { keyText } from '../commands/text';
 import { isAllServed } from '../state/run';
 import type { RunFacts } from '../state/facts';
 import { isStrained } from './situations/load';

@@ -13,7 +13,7 @@ import {
   isSetCommand,
   latestActionOrPromotion,
   latestCommandOnKey,
-} from '../key/commands';
+} from '../commands/commands';
 import { isAllServed } from '../state/run';
 import type { Note } from '../state/run';
 import { isPromotion } from '../state/facts';
@@ -22,9 +22,9 @@ import { headlineTraitsOf } from './headline';
 import { keySubjects } from './subjects/key';
 import { lookUpSubject } from './subjects/shared';
 import type { SentenceWithSubject } from './subjects/shared';
-import { withTerminalCommands } from '../key/terminalCommands';
-import { keyText } from '../key/text';
-import type { ValueFormatter } from '../key/text';
+import { withTerminalCommands } from '../commands/terminalCommands';
+import { keyText } from '../commands/text';
+import type { ValueFormatter } from '../commands/text';
 
 /** Returns the copy of the key on its current master. */
 export const masterCopyOf = ({ copies, master }: KeyView): CopyView | undefined =>

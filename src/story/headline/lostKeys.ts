@@ -6,7 +6,7 @@ import type { KeyView } from '../../worker/key/keyView';
 import type { RunFacts } from '../state/facts';
 import { hasUrgentHeadline } from './headline';
 import type { SentenceWithSubject } from './subjects/shared';
-import { keyText } from '../key/text';
+import { keyText } from '../commands/text';
 
 /**
  * Returns the lowest note number at which the loss of a key is recent enough for a headline. It is that of

@@ -9,7 +9,7 @@ import type { KeyView } from '../../worker/key/keyView';
 import { describeRedirect } from '../headline/cluster/operations';
 import { keyNewsOf, masterCopyOf } from '../headline/keyNews';
 import { commandToReadKey } from '../../worker/readCommand';
-import { commandName, keyText, truncateWithEllipsis, valueText } from '../key/text';
+import { commandName, keyText, truncateWithEllipsis, valueText } from '../commands/text';
 import type { RunFacts } from '../state/facts';
 import type { Note } from '../state/run';
 import { placementOf, reasonOfPlacement } from './commandPlacement';

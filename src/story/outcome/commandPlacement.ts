@@ -3,7 +3,7 @@ import { isClientName } from '../../engine/names';
 import { hashedRange, keySlot } from '../../engine/server/keyspace/slot';
 import type { KeyPlacement, PlacementReason } from '../../i18n/commands';
 import { findServerByName, serverOwnsSlot } from '../headline/situations/nodes';
-import { keyText } from '../key/text';
+import { keyText } from '../commands/text';
 import type { RunFacts } from '../state/facts';
 import type { UserCommand } from './userCommand';
 

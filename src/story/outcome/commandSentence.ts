@@ -9,7 +9,7 @@ import type { Tone } from '../headline/situations/tone';
 import { nodesSubject, requestSubject } from '../headline/subjects/shared';
 import type { SentenceWithSubject } from '../headline/subjects/shared';
 import type { Subject } from '../headline/subjects/subject';
-import { valueFormatterFor } from '../key/text';
+import { valueFormatterFor } from '../commands/text';
 import type { RunFacts } from '../state/facts';
 import { isAllServed } from '../state/run';
 import type { CommandOutcome } from './commandOutcome';

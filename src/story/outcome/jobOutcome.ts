@@ -7,7 +7,7 @@ import { OPERATOR } from '../../i18n/wire';
 import { MAKE_CLUSTER, SCALE_IN } from '../../runs/timeline/growth';
 import type { KeyView } from '../../worker/key/keyView';
 import { headlineTraitsOf } from '../headline/headline';
-import { keyText } from '../key/text';
+import { keyText } from '../commands/text';
 import { isPromotion } from '../state/facts';
 import type { RunFacts } from '../state/facts';
 import { isUp, namesOf } from '../state/run';

@@ -3,7 +3,7 @@ import type { Catalogue, HeadlineText } from '../../i18n';
 import { sentences } from '../../i18n/sentences';
 import type { Headline } from '../headline/headline';
 import { nodesSubject } from '../headline/subjects/shared';
-import { truncateWithEllipsis } from '../key/text';
+import { truncateWithEllipsis } from '../commands/text';
 import type { RunFacts } from '../state/facts';
 import { actionText } from './generalOutcome';
 import type { JobOutcome } from './jobOutcome';

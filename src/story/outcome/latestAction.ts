@@ -4,7 +4,7 @@ import { ALL_SERVERS } from '../../engine/names';
 import { OPERATOR } from '../../i18n/wire';
 import { presetNamed } from '../../runs/share/presets';
 import { scriptedInstants } from '../chapters/scripted';
-import { withTerminalCommands } from '../key/terminalCommands';
+import { withTerminalCommands } from '../commands/terminalCommands';
 import type { RunFacts } from '../state/facts';
 import type { Note } from '../state/run';
 

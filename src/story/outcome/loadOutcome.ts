@@ -10,7 +10,7 @@ import type { Headline } from '../headline/headline';
 import { isMereValue, keyHeadlineOf } from '../headline/keyNews';
 import { isStrained } from '../headline/situations/load';
 import { nodesSubject } from '../headline/subjects/shared';
-import { keyText, valueText } from '../key/text';
+import { keyText, valueText } from '../commands/text';
 import { demandOnMasters, memoryUseOf } from '../state/demand';
 import { latestNoteOfType } from '../state/facts';
 import type { RunFacts } from '../state/facts';

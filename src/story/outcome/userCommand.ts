@@ -2,8 +2,8 @@
 // client gave up. Pure.
 import { isProcessOrLinkLoss } from '../../engine/actions/notes';
 import { splitText } from '../../runs/transcript/words';
-import { guessFirstKey } from '../key/firstKey';
-import { withTerminalCommands } from '../key/terminalCommands';
+import { guessFirstKey } from '../commands/firstKey';
+import { withTerminalCommands } from '../commands/terminalCommands';
 import type { RunFacts } from '../state/facts';
 import type { Note } from '../state/run';
 

@@ -8,7 +8,7 @@ import { headlineTraitsOf, headlineOf } from '../../story/headline/headline';
 import { useChapters, useUpcomingSteps } from '../panels/story/useChapters';
 import { useHeadlineInput } from '../panels/story/useHeadlineInput';
 import { useStore } from '../store';
-import { useLessonStepDisplay } from '../store/lessonStepDisplay';
+import { useLessonStepDisplay } from '../store/stage/lessonStepDisplay';
 import { useCatchingUp } from '../ui/useCatchingUp';
 import { useWords } from '../ui/words';
 

@@ -1,7 +1,7 @@
 // Renders the dialog that is currently open. Each dialog is lazy loaded.
 import type { ComponentType } from 'react';
 import { loadLessons } from '../../lessons/lazyLessons';
-import { useIsPanelWide } from '../store/drawer';
+import { useIsPanelWide } from '../store/page/drawer';
 import { useDialogs } from '../ui/dialogs';
 import type { DialogName } from '../ui/dialogs';
 import { ErrorFallbackDialog } from '../ui/ErrorFallback';

@@ -1,6 +1,6 @@
 // The drag handle of the side panel on a phone, where the panel is a bottom drawer.
 import { useRef } from 'react';
-import { setDrawerTall, useIsDrawerTall } from '../store/drawer';
+import { setDrawerTall, useIsDrawerTall } from '../store/page/drawer';
 import { useWords } from '../ui/words';
 
 /** The shortest movement of the handle that counts as a drag. A shorter one is a tap. */

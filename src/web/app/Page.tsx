@@ -7,12 +7,12 @@ import { beside, controls, defaultPanelOf, openPanelOf, useStateOf, useStore } f
 import type { State } from '../store';
 import { DialogProvider, useDialogs } from '../ui/dialogs';
 import { toggleFullScreen } from '../ui/fullScreen';
-import { useIsPanelWide } from '../store/drawer';
+import { useIsPanelWide } from '../store/page/drawer';
 import { openDrawer, useDrawerPosition, useHasGuide, useShownPanel } from './drawerState';
 import { PhoneBar } from './PhoneBar';
 import { useHeightAboveKeyboard } from './useKeyboardViewport';
-import { StageControls, useHasViews } from '../panels/scene/StageControls';
-import { TourLink } from '../panels/scene/TourLink';
+import { StageControls, useHasViews } from '../panels/stage/StageControls';
+import { TourLink } from '../panels/stage/TourLink';
 import { ViewSelect } from '../panels/sequence';
 import { usePanelWidth } from './PanelSplitter';
 import { PrerenderedTourStep } from './PrerenderedTourStep';
@@ -23,8 +23,8 @@ import { lazyComponent } from '../ui/lazyComponent';
 import { PageNotices } from './Offline';
 import type { StartupResult } from './startup';
 import { SidePanel } from './SidePanel';
-import { Scene } from '../panels/scene/Scene';
-import { TrafficRow, useHasTraffic } from '../panels/scene/TrafficRow';
+import { Scene } from '../panels/stage/Scene';
+import { TrafficRow, useHasTraffic } from '../panels/stage/TrafficRow';
 import { Transport } from '../panels/time/Transport';
 import { AddressSync } from '../panels/share/AddressSync';
 import { Announcer } from './Announcer';
@@ -41,7 +41,7 @@ import { useCatalogueForUnknownLesson } from './useCatalogueForUnknownLesson';
 import { CommonMenu } from './headerMenus';
 import { LanguageProvider, useWords } from '../ui/words';
 import { scenarioNamed } from '../../runs/share/scenarios';
-import { shownView } from '../store/views';
+import { shownView } from '../store/stage/views';
 
 const ServedNotices = lazyComponent(
   () => import('../panels/served').then((module) => module.ServedNotices),

@@ -2,15 +2,15 @@
 // drawer, and a row with "+", the world's menu, Type and the main button. Type replaces that row with the key field.
 import { flushSync } from 'react-dom';
 import { KeyField } from '../panels/key/KeyField';
-import { AddButton, WorldIconButton, useHasKeyField } from '../panels/scene/StageControls';
-import { useHasTourLink } from '../panels/scene/TourLink';
+import { AddButton, WorldIconButton, useHasKeyField } from '../panels/stage/StageControls';
+import { useHasTourLink } from '../panels/stage/TourLink';
 import { Counters, useHasCounted } from '../panels/story/Counters';
 import { LatestStep, MainAction } from '../panels/story/Guide';
 import { JobLine } from '../panels/story/job/lazyJob';
 import { useAwaitsPlay, useChapters } from '../panels/story/useChapters';
 import { KeptRunBanner, useHasKeptRun } from '../panels/time/KeptRunBanner';
 import { useStore } from '../store';
-import { useChosenRun } from '../store/chosenRun';
+import { useChosenRun } from '../store/runs/chosenRun';
 import { ErrorBoundary, lazyComponent } from '../ui/lazyComponent';
 import { RunStoresContext } from '../ui/runStores';
 import { useWords } from '../ui/words';

@@ -1,5 +1,5 @@
 // Shows the tour's first step as it was prerendered into the HTML, until the live step replaces it. See
-// panels/learn/useReplacePrerenderedStep.ts.
+// panels/learn/tour/useReplacePrerenderedStep.ts.
 import { prerenderedTourStep } from '../firstScreen/handover';
 
 function appendPrerenderedStep(place: HTMLElement | null): void {

@@ -1,6 +1,6 @@
 // The side panel beside the scene. It shows the story, the settings, the details of the selection, or a tool.
 // On a phone it is a drawer, which has the terminal among its tabs.
-import { useMenu } from '../store/menu';
+import { useMenu } from '../store/page/menu';
 import { useEffect, useLayoutEffect, useRef } from 'react';
 import type { KeyboardEvent } from 'react';
 import { controls, front, useStore } from '../store';
@@ -9,9 +9,9 @@ import { parseLinkOrMessage } from '../../story/state/selectionNames';
 import { Counters } from '../panels/story/Counters';
 import { DrawerHandle } from './DrawerHandle';
 import { closeDrawer, useDrawerPosition, useHasGuide, useHasSettings, useShownPanel } from './drawerState';
-import { setDrawerOpen } from '../store/drawer';
-import { useLessonStepDisplay } from '../store/lessonStepDisplay';
-import { useChosenRun } from '../store/chosenRun';
+import { setDrawerOpen } from '../store/page/drawer';
+import { useLessonStepDisplay } from '../store/stage/lessonStepDisplay';
+import { useChosenRun } from '../store/runs/chosenRun';
 import { ErrorBoundary, lazyComponent } from '../ui/lazyComponent';
 import { RunStoresContext } from '../ui/runStores';
 import { PanelSplitter } from './PanelSplitter';

@@ -2,7 +2,7 @@
 import { flushSync } from 'react-dom';
 import { controls, defaultPanelOf, openPanelOf, useStore } from '../store';
 import type { Panel } from '../store';
-import { setDrawerOpen, setDrawerTall, useIsDrawerOpen, useIsDrawerTall } from '../store/drawer';
+import { setDrawerOpen, setDrawerTall, useIsDrawerOpen, useIsDrawerTall } from '../store/page/drawer';
 import { useIsPhoneLayout } from '../ui/phoneLayout';
 
 /**

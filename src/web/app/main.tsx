@@ -3,8 +3,8 @@
 import { createRoot } from 'react-dom/client';
 import './styles.css';
 import { ignoreSecondTaps } from '../player/doubleTap';
-import { syncMarkHeadlines } from '../store/marks';
-import { startOffline } from '../store/offline';
+import { syncMarkHeadlines } from '../store/playback/marks';
+import { startOffline } from '../store/page/offline';
 import { lessonLoader } from '../ui/lessonLoader';
 import { preloadEngineParts } from './preloadEngine';
 import { engine, startFromUrl } from './startup';

@@ -13,15 +13,15 @@ import {
   useStore,
   loadFailureReporter,
 } from '../store';
-import { checkSite } from '../store/lazyImport';
-import { runIdOf } from '../store/reloadState';
-import type { SavedRun } from '../store/reloadState';
-import { returnToRun } from '../store/reopenRun';
-import { savedRunTexts, tabRunTexts } from '../store/runStorage';
-import type { FoundRuns } from '../store/savedRuns';
-import { setEntryRun } from '../store/tabRuns';
-import { restartWorkerWhenLost } from '../store/workerRecovery';
-import { wasShowingAudit } from '../store/auditHistory';
+import { checkSite } from '../store/page/lazyImport';
+import { runIdOf } from '../store/saving/reloadState';
+import type { SavedRun } from '../store/saving/reloadState';
+import { returnToRun } from '../store/saving/reopenRun';
+import { savedRunTexts, tabRunTexts } from '../store/saving/runStorage';
+import type { FoundRuns } from '../store/saving/savedRuns';
+import { setEntryRun } from '../store/saving/tabRuns';
+import { restartWorkerWhenLost } from '../store/connection/workerRecovery';
+import { wasShowingAudit } from '../store/saving/auditHistory';
 import { bufferedConnection } from '../../worker/page/engineConnection';
 import { startEngine } from '../../worker/page/startEngine';
 import { followHistory } from '../panels/share/addressHistory';
@@ -100,7 +100,7 @@ export async function startFromUrl(
 
 /** Returns the saved runs with which the page starts. A figure has none in storage. */
 async function readSavedRuns(panes: 'one' | 'two'): Promise<FoundRuns> {
-  const { loadSavedRuns, takeHandedOver } = await import('../store/savedRuns');
+  const { loadSavedRuns, takeHandedOver } = await import('../store/saving/savedRuns');
   return panes === 'two' ? loadSavedRuns() : { resumed: takeHandedOver(), stored: null };
 }
 

@@ -6,7 +6,7 @@ import type { Catalogue } from '../../i18n';
 import type { Lesson } from '../../lessons/lesson';
 import { builtInLessons } from '../../lessons/known';
 import type { Move } from '../../lessons/play/solution';
-import { solutionMoveText } from '../panels/learn/moveText';
+import { solutionMoveText } from '../panels/learn/task/moveText';
 import { languageCodes } from '../../runs/share/languages';
 import { printLink } from '../../runs/share/codec';
 import { RULES } from '../../runs/share/rules';

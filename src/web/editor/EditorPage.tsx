@@ -8,7 +8,7 @@ import { metaContent } from '../offline/register';
 import { draftFile, editorLinkOf } from '../panels/figure/embedCode';
 import { exportedOptions } from '../panels/figure/options';
 import { figureFileName } from '../panels/figure/pictures';
-import { useLanguageStore } from '../store/language';
+import { useLanguageStore } from '../store/page/language';
 import { CopyFeedback, useCopyState } from '../ui/copyFeedback';
 import type { CopyState } from '../ui/copyFeedback';
 import { ErrorBoundary } from '../ui/lazyComponent';

@@ -26,7 +26,7 @@ import {
   queryDeployment,
   sharedRunTranscript,
 } from '../panels/share/runAsText';
-import { replayAnonymized } from '../store/replay';
+import { replayAnonymized } from '../store/connection/replay';
 import { compileTranscript } from './compile';
 
 const TRANSCRIPT = `# shop-prod, as of Monday

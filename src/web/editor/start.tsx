@@ -5,7 +5,7 @@ import { parseQuery } from '../../runs/share/query';
 import { enableOfflineUse } from '../offline/register';
 import { ignoreSecondTaps } from '../player/doubleTap';
 import { useStore } from '../store';
-import { chosenLanguage, setChosenLanguage } from '../store/language';
+import { chosenLanguage, setChosenLanguage } from '../store/page/language';
 import { loadFirstLanguage } from '../ui/languageLoading';
 import { loadInitialDraft, consumeUrl } from './initialDraft';
 import { EditorPage } from './EditorPage';

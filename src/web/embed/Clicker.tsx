@@ -5,8 +5,8 @@ import { NEWS_US, restAfter } from '../../runs/timeline/results';
 import { usePressHandler } from '../panels/present/usePressHandler';
 import { useClickerPress } from '../panels/present/useClickerPress';
 import { controls, frames, useLive, useStore } from '../store';
-import { clickerHandlers, noClickerHandlers } from '../store/clickerHandlers';
-import type { ClickerHandlers } from '../store/clickerHandlers';
+import { clickerHandlers, noClickerHandlers } from '../store/figure/clickerHandlers';
+import type { ClickerHandlers } from '../store/figure/clickerHandlers';
 import { isScripted } from './figureEnd';
 import { glideOrJump, jumpAndPause } from './glide';
 

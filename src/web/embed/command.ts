@@ -9,11 +9,11 @@ import { withMasters } from '../../runs/transcript/masterOf';
 import { isMistake } from '../../runs/transcript/script';
 import { parseActionLine } from '../../runs/transcript/timed';
 import { splitText } from '../../runs/transcript/words';
-import { chooseFieldSender } from '../../story/key/sender';
+import { chooseFieldSender } from '../../story/commands/sender';
 import type { AppliedPress, PressRefusal } from '../../worker/protocol';
 import type { CommandReply, ReplyValue } from '../player/types';
 import { controls, frames, useLive, useStore } from '../store';
-import type { PressResult } from '../store/presses';
+import type { PressResult } from '../store/actions/presses';
 
 const pageRefusals: Readonly<Record<Extract<PressRefusal, string>, string>> = {
   partMissing: 'a part of the simulation could not be loaded',

@@ -2,11 +2,11 @@
 // Boundary: a handler throws if the author's value is wrong.
 import { parseQuery } from '../../runs/share/query';
 import { parseSelectedName } from '../../scene/figureMistakes';
-import { isMotionReduced } from '../panels/scene/Stage';
+import { isMotionReduced } from '../panels/stage/Stage';
 import { filterUserActions } from '../panels/time/actionText';
 import type { Cue } from '../player/messages';
 import { controls, frames, useStore } from '../store';
-import { clickerHandlers } from '../store/clickerHandlers';
+import { clickerHandlers } from '../store/figure/clickerHandlers';
 import { performLinkLines } from './command';
 import { showDeckStep } from './deckSteps';
 import { endGlide, startGlide } from './glide';

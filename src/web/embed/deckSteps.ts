@@ -5,7 +5,7 @@ import { NEWS_US } from '../../runs/timeline/results';
 import { parseQuery } from '../../runs/share/query';
 import { MAX_DECK_STEPS } from '../player/messages';
 import { controls, frames, useStore } from '../store';
-import { clickerHandlers } from '../store/clickerHandlers';
+import { clickerHandlers } from '../store/figure/clickerHandlers';
 import { isScripted } from './figureEnd';
 import { currentGlide, glideOrJump, jumpAndPause } from './glide';
 import { cancelAutoplay, keepAwakeDuring } from './visibility';

@@ -1,14 +1,14 @@
 // Pauses a figure at its end, which is `until` or the end of its transcript. Replay or `loop` starts it
 // again.
 // If the event that `until` names never happens, it does not stop the figure.
-import { figureEndStore } from '../store/figureEndStore';
+import { figureEndStore } from '../store/figure/figureEndStore';
 import type { TimedAction } from '../../engine/record';
 import { leadIn } from '../../runs/share/leadIn';
 import { OUTCOME } from '../../runs/share/query';
 import type { Query } from '../../runs/share/query';
 import { keepsScheduledActions } from '../../worker/time/scheduledActions';
 import { noteWeightOf } from '../../worker/director/weights';
-import { isMotionReduced } from '../panels/scene/Stage';
+import { isMotionReduced } from '../panels/stage/Stage';
 import { filterUserActions } from '../panels/time/actionText';
 import { controls, frames, useStore } from '../store';
 import type { LatestFrame } from '../store';

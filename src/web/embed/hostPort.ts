@@ -9,10 +9,10 @@ import { MAX_MESSAGE_TEXT_LENGTH, parseMessageToIframe } from '../player/message
 import type { MessageToIframe, MessageToHost } from '../player/messages';
 import { controls, frames, useLive, useStore } from '../store';
 import type { State } from '../store';
-import { useAuthorOptions } from '../store/authorOptions';
-import { figureEndStore } from '../store/figureEndStore';
-import { currentMarks } from '../store/marks';
-import { clickerHandlers } from '../store/clickerHandlers';
+import { useAuthorOptions } from '../store/figure/authorOptions';
+import { figureEndStore } from '../store/figure/figureEndStore';
+import { currentMarks } from '../store/playback/marks';
+import { clickerHandlers } from '../store/figure/clickerHandlers';
 import { performLine, sendCommand } from './command';
 import { cueHandlers } from './cues';
 import { stepCount } from './deckSteps';

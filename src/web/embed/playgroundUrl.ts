@@ -2,7 +2,7 @@
 import { printLink } from '../../runs/share/codec';
 import { RULES } from '../../runs/share/rules';
 import { controls, useStore } from '../store';
-import { authoredNow } from '../store/marks';
+import { authoredNow } from '../store/playback/marks';
 
 /**
  * The playground's URL, relative to the iframe. A site uses embed.htm if its server breaks URLs with .html.

@@ -1,4 +1,4 @@
-// Prerenders the tour's first step as HTML, with the layout of panels/learn/LessonPage.tsx.
+// Prerenders the tour's first step as HTML, with the layout of panels/learn/step/LessonPage.tsx.
 // Boundary: runs in the build.
 import { inputFrom } from '../../export/figure/moment';
 import type { Catalogue } from '../../i18n';

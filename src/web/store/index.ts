@@ -53,12 +53,12 @@ export type {
   SlotMap,
   StreamTail,
 } from '../../engine';
-export { onNextRetry, lazyImport, reportLoadFailure, loadFailureReporter } from './lazyImport';
-export type { StartOptions } from './opening';
-export type { LessonPlace, Opening } from './session';
-export type { RunRecord } from './pendingQueries';
-export { defaultPanelOf, openPanelOf, tools } from './panel';
-export type { Panel, Tool } from './panel';
+export { onNextRetry, lazyImport, reportLoadFailure, loadFailureReporter } from './page/lazyImport';
+export type { StartOptions } from './runs/opening';
+export type { LessonPlace, Opening } from './connection/session';
+export type { RunRecord } from './connection/pendingQueries';
+export { defaultPanelOf, openPanelOf, tools } from './page/panel';
+export type { Panel, Tool } from './page/panel';
 export { MAX_NOTES } from './state';
 export { beside, front, frames, useLive, useLiveOf, useStateOf, useStore } from './stores';
 export * as controls from './controls';

@@ -11,7 +11,7 @@ import type { ShareRefusal } from '../../runs/share/refusal';
 import type { LineHint } from '../../runs/transcript';
 import type { BranchList, PressRefusal } from '../../worker/protocol';
 import type { Exchange } from '../../worker/messages/formatRequest';
-import type { Opening } from './session';
+import type { Opening } from './connection/session';
 import type { Language } from '../../runs/share/languages';
 import type { StageViewName, Theme } from '../../runs/share/query';
 import type { Catalogue } from '../../i18n';

@@ -5,8 +5,8 @@ import { createFrameChannel } from './frames';
 import type { FrameChannel } from './frames';
 import type { LiveValues, Settings, State } from './state';
 import { defaultSettings, noTotals } from './state';
-import { withoutDetails } from './panel';
-import { loadSettings } from './settings';
+import { withoutDetails } from './page/panel';
+import { loadSettings } from './page/settings';
 
 export const emptyRun = {
   nodes: [],

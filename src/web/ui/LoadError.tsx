@@ -1,14 +1,14 @@
-// Error messages for code or texts that could not be lazy loaded. Any click retries (store/lazyImport.ts), so the
+// Error messages for code or texts that could not be lazy loaded. Any click retries (store/page/lazyImport.ts), so the
 // retry button needs no handler. If the site is reachable, a reload is offered instead: the site's files have
 // been replaced, or this browser never requests a failed module again.
 import { useEffect, useState } from 'react';
 import type { ReactNode } from 'react';
 import { lazyImport, reportLoadFailure, useStore } from '../store';
 import type { LazyModuleName } from '../store';
-import { chosenLanguage, setChosenLanguage, useLanguageStore } from '../store/language';
-import { checkSite } from '../store/lazyImport';
-import { useOffline } from '../store/offline';
-import { reloadWithRun } from '../store/reloadState';
+import { chosenLanguage, setChosenLanguage, useLanguageStore } from '../store/page/language';
+import { checkSite } from '../store/page/lazyImport';
+import { useOffline } from '../store/page/offline';
+import { reloadWithRun } from '../store/saving/reloadState';
 import { useDialogs } from './dialogs';
 import { Notice } from './Notice';
 import { useWords } from './words';

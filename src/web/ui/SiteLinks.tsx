@@ -4,7 +4,7 @@
 import { EDITOR_META, MANUAL_META } from '../../runs/share/siteFiles';
 import { sectionsIn } from '../../runs/share/sitePaths';
 import { metaContent } from '../offline/register';
-import { useOffline } from '../store/offline';
+import { useOffline } from '../store/page/offline';
 import { useIsOnline } from './online';
 import { MenuLink } from './menu/Menu';
 import { useWords } from './words';

@@ -2,7 +2,7 @@
 // restart.
 import { controls } from '../store';
 import type { Problem } from '../store';
-import { restartWorker, retryMissingPart } from '../store/workerRecovery';
+import { restartWorker, retryMissingPart } from '../store/connection/workerRecovery';
 import { clockText } from './clock';
 import { focusPlayButton } from './focus';
 import { ReloadButton } from './LoadError';

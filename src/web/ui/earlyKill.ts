@@ -2,7 +2,7 @@
 // Meanwhile the page shows the prerendered picture of that kill.
 import { useSyncExternalStore } from 'react';
 import { prerenderedScene, isPressedEarly, onEarlyPress } from '../firstScreen/handover';
-import { useIsFirstRun } from '../store/firstRun';
+import { useIsFirstRun } from '../store/runs/firstRun';
 import { controls, frames, useStore } from '../store';
 
 /** Whether a frame has come since the engine answered the kill. It may have been undone by then. */

@@ -5,7 +5,7 @@
 import { loadCatalogue } from '../../i18n';
 import type { Language } from '../../i18n';
 import { controls, lazyImport } from '../store';
-import { chosenLanguage, setChosenLanguage, useLanguageStore } from '../store/language';
+import { chosenLanguage, setChosenLanguage, useLanguageStore } from '../store/page/language';
 
 type TextLoader = (language: Language) => Promise<unknown>;
 

@@ -1,6 +1,6 @@
 // Lazy loading of React components, such as tools, dialogs and lessons. If one cannot be loaded or throws, an
 // error message takes its place.
-// Boundary: store/lazyImport.ts decides when to retry.
+// Boundary: store/page/lazyImport.ts decides when to retry.
 import { Component, createElement, useEffect, useState } from 'react';
 import type { ComponentType, FunctionComponent, ReactNode } from 'react';
 import { lazyImport } from '../store';

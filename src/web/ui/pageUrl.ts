@@ -59,7 +59,10 @@ export function urlProblemsOf({ problems: all, version }: Query, hash: string): 
 
 /** Connects to `hashslot serve`, and returns its run, or null if there is none. */
 export async function loadServedRun(): Promise<Opening | null> {
-  const { servedOpening } = await lazyImport(() => import('../store/served'), loadFailureReporter('part'));
+  const { servedOpening } = await lazyImport(
+    () => import('../store/runs/served'),
+    loadFailureReporter('part'),
+  );
   return servedOpening();
 }
 

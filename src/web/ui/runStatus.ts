@@ -2,8 +2,8 @@
 // Boundary: panels/served renders the notices about them.
 import { CLIENTS } from '../../engine/names';
 import { useStore } from '../store';
-import { useServedConnection } from '../store/servedState';
-import { MAX_PICTURE_LAG_US } from '../store/session';
+import { useServedConnection } from '../store/runs/servedState';
+import { MAX_PICTURE_LAG_US } from '../store/connection/session';
 import { useRunLive, useRunState } from './runStores';
 import { useCatchingUp } from './useCatchingUp';
 import { useWords } from './words';

@@ -7,7 +7,7 @@ import { withProgramsOf } from '../../i18n/programs';
 import type { Terminology } from '../../i18n/terminology';
 import { recordPageLanguage } from '../offline/usage';
 import { useStore } from '../store';
-import { chosenLanguage, useLanguageStore } from '../store/language';
+import { chosenLanguage, useLanguageStore } from '../store/page/language';
 import { showLanguageWhenLoaded } from './languageLoading';
 
 const CatalogueContext = createContext<Catalogue | null>(null);

@@ -7,7 +7,7 @@ import { chooseSentence } from '../../../../src/story/sentence/sentence';
 import type { MemberOutcome } from '../../../../src/story/outcome/memberOutcome';
 import type { Outcome } from '../../../../src/story/outcome/outcome';
 import type { KeyView } from '../../../../src/worker/key/keyView';
-import type { Screen } from '../../screens';
+import type { Screen } from '../../runs/screens';
 import type { ClaimJudge, Statement } from '../claim';
 import { firstFalse, isAllServed, processOf, serverOf } from '../headlines/truth';
 import type { Clauses } from '../headlines/truth';

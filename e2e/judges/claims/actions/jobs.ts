@@ -2,7 +2,7 @@
 import { isOperating } from '../../../../src/engine/actions/operator';
 import type { Note } from '../../../../src/engine/record';
 import type { JobOutcome } from '../../../../src/story/outcome/jobOutcome';
-import type { Screen } from '../../screens';
+import type { Screen } from '../../runs/screens';
 import { hasSlots, nodeOf } from '../cluster/nodes';
 import { processOf } from '../headlines/truth';
 import type { Clauses } from '../headlines/truth';

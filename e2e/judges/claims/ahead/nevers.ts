@@ -2,7 +2,7 @@
 import { pathBetween } from '../../../../src/engine/kernel/paths';
 import type { Master } from '../../../../src/engine/sentinel/state';
 import type { BlockedStep } from '../../../../src/i18n/upcomingSteps';
-import type { Screen } from '../../screens';
+import type { Screen } from '../../runs/screens';
 import { clusterOf, nameAt, nameOfId, namesOfKind, notesOf, sentinelOf, stateOf } from '../chapters/evidence';
 import { hasReplica } from '../cluster/nodes';
 import { indexOf, isBlocked, processOf, serverOf } from '../headlines/truth';

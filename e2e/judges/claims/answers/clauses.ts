@@ -3,7 +3,7 @@ import type { Note, Simulation } from '../../../../src/engine';
 import { chaptersOf } from '../../../../src/story/chapters';
 import { toneOfSummary } from '../../../../src/story/headline/situations/tone';
 import type { ChosenSentence } from '../../../../src/story/sentence/sentence';
-import type { Screen } from '../../screens';
+import type { Screen } from '../../runs/screens';
 import type { Clauses } from '../headlines/truth';
 import { mentions, namesPress, namesTyped, noReplyWords, outageWords, refusalWords } from './topics';
 import { isEvent, mastersOf } from './truth';

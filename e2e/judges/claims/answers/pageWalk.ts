@@ -13,9 +13,9 @@ import {
   reshardActionFor,
   slotMoveRefusal,
 } from '../../../../src/offers/gestures/gestures';
-import { drawPress, menuWorldOf, wait, walk } from '../../menuWalk';
-import type { Walk } from '../../menuWalk';
-import { oneOf } from '../../randomWorld';
+import { drawPress, menuWorldOf, wait, walk } from '../../runs/menuWalk';
+import type { Walk } from '../../runs/menuWalk';
+import { oneOf } from '../../runs/randomWorld';
 import { textOf } from '../offers/press';
 import { drawLines, drawPlace, typistAt } from './typing';
 import type { PagePress } from './typing';

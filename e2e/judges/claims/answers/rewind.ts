@@ -11,7 +11,7 @@ import {
 } from '../../../../src/story/state/facts';
 import type { RunFacts } from '../../../../src/story/state/facts';
 import { isSentinel, isServer } from '../../../../src/story/state/servers';
-import type { Walk } from '../../menuWalk';
+import type { Walk } from '../../runs/menuWalk';
 import { openPage } from '../../picture/page';
 import type { Page } from '../../picture/page';
 import { followedAfter } from '.';

@@ -4,12 +4,12 @@ import { readCommand } from '../../../../src/engine/insight/command';
 import type { Chance } from '../../../../src/node/cli/swarm/faults';
 import { openingLine } from '../../../../src/runs/rediscli';
 import { splitText } from '../../../../src/runs/transcript/words';
-import { parseFieldInput } from '../../../../src/story/key/fieldInput';
-import { defaultTerminalTarget } from '../../../../src/story/key/sender';
+import { parseFieldInput } from '../../../../src/story/commands/fieldInput';
+import { defaultTerminalTarget } from '../../../../src/story/commands/sender';
 import type { MenuContext } from '../../../../src/offers/menus/entries';
 import type { NodeView } from '../../../../src/story/state/run';
-import type { Press } from '../../menuWalk';
-import { oneOf } from '../../randomWorld';
+import type { Press } from '../../runs/menuWalk';
+import { oneOf } from '../../runs/randomWorld';
 
 export interface TypedCommand {
   readonly argv: readonly string[];

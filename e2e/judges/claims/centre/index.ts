@@ -8,7 +8,7 @@ import { splitText } from '../../../../src/runs/transcript/words';
 import { answeredHop, senderNameOf, requestDetailOf } from '../../../../src/scene/diagram/requestRays';
 import type { RequestDetailKind } from '../../../../src/scene/diagram/requestRays';
 import type { Exchange, Hop } from '../../../../src/story/state/run';
-import type { Screen } from '../../screens';
+import type { Screen } from '../../runs/screens';
 import type { ClaimJudge, Statement } from '../claim';
 import { firstFalse, processOf } from '../headlines/truth';
 

@@ -6,7 +6,7 @@ import { SLOTS, ownerOf } from '../../../../src/engine/cluster/slots';
 import { FAIL, FAILING, MASTER, hasFlag } from '../../../../src/engine/cluster/table';
 import { MAX_LISTED_NAMES } from '../../../../src/i18n/chapters';
 import { chaptersOf } from '../../../../src/story/chapters';
-import type { Screen } from '../../screens';
+import type { Screen } from '../../runs/screens';
 import { allNodes, claims } from '../cluster/nodes';
 import { processOf, serverOf } from '../headlines/truth';
 import { harmlessClauses, unevenClauses } from './emptied';

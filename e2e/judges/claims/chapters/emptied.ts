@@ -5,7 +5,7 @@ import { processOf, serverOf } from '../headlines/truth';
 import type { Clauses } from '../headlines/truth';
 import { clusterOf, justNow, namesOfKind, since } from './evidence';
 import type { Evidence } from './evidence';
-import { countOpen } from '../../openMarks';
+import { countOpen } from '../../availability/openMarks';
 
 /** Without `node`, any master that was demoted meanwhile will do. The nodes are read only at the instant of the end. */
 export function harmlessClauses(at: Evidence, node?: string): Clauses {

@@ -5,7 +5,7 @@ import type { RunState } from '../../../../src/engine/kernel/state';
 import type { SentinelProcess } from '../../../../src/engine/sentinel';
 import type { SummaryOf, SummaryType } from '../../../../src/i18n/chapters';
 import type { Chapter } from '../../../../src/story/chapters';
-import type { Screen } from '../../screens';
+import type { Screen } from '../../runs/screens';
 import { processOf } from '../headlines/truth';
 import type { Clauses } from '../headlines/truth';
 

@@ -10,8 +10,8 @@ import {
 } from '../../../../src/story/chapters';
 import type { Chapter } from '../../../../src/story/chapters';
 import { chapterText } from '../../../../src/story/chapters/text';
-import type { RandomRun } from '../../randomRun';
-import type { Screen } from '../../screens';
+import type { RandomRun } from '../../runs/randomRun';
+import type { Screen } from '../../runs/screens';
 import type { ClaimJudge } from '../claim';
 import { growthClauses } from '../growth';
 import { firstFalse, processOf, serverOf } from '../headlines/truth';

@@ -2,7 +2,7 @@
 import { create } from '../../../../src/engine';
 import { configAtStart } from '../../../../src/engine/config';
 import type { Instant } from '../../../../src/engine';
-import type { Screen } from '../../screens';
+import type { Screen } from '../../runs/screens';
 
 /** Conditions make no notes, so there is no screen at their instants. The run is repeated up to there. */
 export function replayed<S extends Screen>(at: S, until: number): S {

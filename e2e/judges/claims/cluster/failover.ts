@@ -2,7 +2,7 @@
 import { clock, quorum } from '../../../../src/engine/cluster/cluster';
 import { FAIL, FAILING, knows } from '../../../../src/engine/cluster/table';
 import { replicaLink } from '../../../../src/engine/server';
-import type { Screen } from '../../screens';
+import type { Screen } from '../../runs/screens';
 import { riskClauses } from '../headlines/cost';
 import { endedAs, isAllServed, serviceOf } from '../headlines/truth';
 import type { Clauses } from '../headlines/truth';

@@ -4,9 +4,9 @@ import { isAction } from '../../../../src/engine/actions/notes';
 import { isOperating } from '../../../../src/engine/actions/operator';
 import type { ClientState } from '../../../../src/engine/client/state';
 import { nodesOf } from '../../../../src/engine/checkers/world';
-import type { RandomRun } from '../../randomRun';
-import { fork } from '../../screens';
-import type { Fork, Screen } from '../../screens';
+import type { RandomRun } from '../../runs/randomRun';
+import { fork } from '../../runs/screens';
+import type { Fork, Screen } from '../../runs/screens';
 
 const forks = new WeakMap<RandomRun, { readonly action: Note | undefined; readonly copy: Fork }>();
 

@@ -3,7 +3,7 @@ import { growthSituationOf } from '../../../../src/story/headline/growth';
 import { labSituationOf } from '../../../../src/story/headline/lab';
 import type { HeadlineText, Situation } from '../../../../src/i18n';
 import { clusterSituationOf } from '../../../../src/story/headline/situation';
-import type { Screen } from '../../screens';
+import type { Screen } from '../../runs/screens';
 import type { ClaimJudge, Statement } from '../claim';
 import { rememberService } from '../headlines/otherOutages';
 import { outageKind, outageKinds } from '../headlines/outage';

@@ -5,7 +5,7 @@ import { myMaster, myShard } from '../../../../src/engine/cluster/cluster';
 import { peerAddress } from '../../../../src/engine/cluster/links';
 import { ownerOf } from '../../../../src/engine/cluster/slots';
 import { hasFlag, isVoter, knows } from '../../../../src/engine/cluster/table';
-import type { Screen } from '../../screens';
+import type { Screen } from '../../runs/screens';
 import { isBlocked, processOf, serviceOf } from '../headlines/truth';
 import { coming, horizon } from './future';
 

@@ -1,7 +1,7 @@
 // The judge of the engine's outlook: what it announces happens in a fork of the run, and what it rules out does not.
 import { FAIL, FAILING } from '../../../../src/engine/cluster/table';
 import type { Outlook } from '../../../../src/engine/survey/view';
-import type { Screen } from '../../screens';
+import type { Screen } from '../../runs/screens';
 import type { ClaimJudge } from '../claim';
 import { firstFalse } from '../headlines/truth';
 import type { Clauses } from '../headlines/truth';

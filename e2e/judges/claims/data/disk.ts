@@ -4,8 +4,8 @@ import { eachEntry } from '../../../../src/engine/server/keyspace/dataset';
 import type { Value } from '../../../../src/engine/server/keyspace/value';
 import type { ServerState } from '../../../../src/engine/server/state';
 import type { DiskView } from '../../../../src/engine/survey/view';
-import { fork } from '../../screens';
-import type { Screen } from '../../screens';
+import { fork } from '../../runs/screens';
+import type { Screen } from '../../runs/screens';
 import { processOf, serverOf } from '../headlines/truth';
 import type { Clauses } from '../headlines/truth';
 

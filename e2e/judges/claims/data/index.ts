@@ -16,8 +16,8 @@ import {
   storageSummaryText,
   storageSummariesIn,
 } from '../../../../src/scene/diagram/dataTexts';
-import { fork } from '../../screens';
-import type { Screen } from '../../screens';
+import { fork } from '../../runs/screens';
+import type { Screen } from '../../runs/screens';
 import type { ClaimJudge, Statement } from '../claim';
 import { firstFalse, serverOf } from '../headlines/truth';
 import type { Clauses } from '../headlines/truth';

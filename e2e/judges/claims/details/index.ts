@@ -14,7 +14,7 @@ import {
   detailsTargetOf,
 } from '../../../../src/story/headline/details';
 import type { SlotRangeInfo } from '../../../../src/story/headline/details';
-import type { Screen } from '../../screens';
+import type { Screen } from '../../runs/screens';
 import type { ClaimJudge, Statement } from '../claim';
 import { endingOf } from '../headlines/ending';
 import { causes } from '../headlines/outage';

@@ -4,7 +4,7 @@ import type { SeenConnection, SeenEnd, SeenLink } from '../../../../src/engine/i
 import { eachCut } from '../../../../src/engine/kernel/paths';
 import { linkCutOf } from '../../../../src/story/headline/details';
 import type { LinkCut } from '../../../../src/story/headline/details';
-import type { Screen } from '../../screens';
+import type { Screen } from '../../runs/screens';
 import type { Statement } from '../claim';
 import { firstFalse, indexOf } from '../headlines/truth';
 import type { Clauses } from '../headlines/truth';

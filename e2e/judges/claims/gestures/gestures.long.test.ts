@@ -8,7 +8,7 @@ import { isMovable, reshardActionFor, slotMoveRefusal } from '../../../../src/of
 import { operatorAction } from '../../../../src/offers/actions/offer';
 import { reshardText } from '../../../../src/offers/gestures/progress';
 import { moveShellLines } from '../../../../src/offers/actions/shellLines';
-import type { Screen } from '../../screens';
+import type { Screen } from '../../runs/screens';
 import type { Statement } from '../claim';
 import { cluster, screenAfter, watched } from '../labels/screenAfter';
 import { contextOf } from '../offers/press';

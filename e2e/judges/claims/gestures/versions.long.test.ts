@@ -12,7 +12,7 @@ import {
   reshardText,
 } from '../../../../src/offers/gestures/progress';
 import { restOfRebalance } from '../../../../src/offers/gestures/restOfMove';
-import type { Screen } from '../../screens';
+import type { Screen } from '../../runs/screens';
 import { screenAfter } from '../labels/screenAfter';
 import { contextOf, textOf } from '../offers/press';
 import { migrated, progress } from './progress';

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { catalogue as en } from '../../../../src/i18n/en';
 import { catalogue as ko } from '../../../../src/i18n/ko';
 import { rankOffers } from '../../../../src/offers/suggestions/ranking';
-import { screensOf } from '../../screens';
+import { screensOf } from '../../runs/screens';
 import { clusterJudge } from '../cluster';
 import { runOf } from '../judged';
 import { labels } from '../labels';

@@ -1,7 +1,7 @@
 // The claims of "7.8 s without service. No acknowledged write was lost."
 import { ledgerOf, totals } from '../../../../src/engine/survey/observers';
 import type { Cost } from '../../../../src/i18n';
-import type { Screen } from '../../screens';
+import type { Screen } from '../../runs/screens';
 import { otherTimeIn } from './otherOutages';
 import type { Clauses } from './truth';
 

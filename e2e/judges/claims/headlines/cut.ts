@@ -1,6 +1,6 @@
 // The claims of "The link between n1 and n2 is cut".
 import type { CutLine } from '../../../../src/i18n';
-import type { Screen } from '../../screens';
+import type { Screen } from '../../runs/screens';
 import { riskClauses } from './cost';
 import { isAllServed, isBlocked, processOf, serverOf } from './truth';
 import type { Clauses } from './truth';

@@ -1,6 +1,6 @@
 // What a server does between its `exited` note and the end of its process.
 import type { ExitActivity } from '../../../../src/engine/survey/view';
-import type { Screen } from '../../screens';
+import type { Screen } from '../../runs/screens';
 import { processOf, serverOf } from './truth';
 
 export function endingOf(screen: Screen, node: string): ExitActivity | undefined {

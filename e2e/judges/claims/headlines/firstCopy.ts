@@ -1,6 +1,6 @@
 // What claims read of a replica that has not had its first copy.
 import { pathBetween } from '../../../../src/engine/kernel/paths';
-import type { Screen } from '../../screens';
+import type { Screen } from '../../runs/screens';
 import { indexOf, isBlocked, processOf, serverOf } from './truth';
 import type { Clauses } from './truth';
 

@@ -1,7 +1,7 @@
 // The time without service that a failover does not explain, from what clients met on the screens before.
 import type { Simulation } from '../../../../src/engine';
 import type { Segment } from '../../../../src/engine/survey/view';
-import type { Screen } from '../../screens';
+import type { Screen } from '../../runs/screens';
 import { serviceOf } from './truth';
 
 interface Sample {

@@ -7,7 +7,7 @@ import { memoryUse } from '../../../../src/engine/server';
 import { pausedNow } from '../../../../src/engine/server/clients/pause';
 import type { Blocker, OutageCause, Segment } from '../../../../src/engine/survey/view';
 import type { Outage } from '../../../../src/i18n';
-import type { Screen } from '../../screens';
+import type { Screen } from '../../runs/screens';
 import { waitingKeys } from '../load/truth';
 import { endingOf } from './ending';
 import { endedAs, isBlocked, processOf, serverOf, serviceOf } from './truth';

@@ -1,8 +1,8 @@
 // What the headline says after each of several outages, and after a failover by hand in a world without clients.
 import { expect, test } from 'vitest';
 import { catalogue as en } from '../../../../src/i18n/en';
-import { checkClaims } from '../../checkClaims';
-import type { Screen } from '../../screens';
+import { checkClaims } from '../checkClaims';
+import type { Screen } from '../../runs/screens';
 import { clusterJudge } from '../cluster';
 import { runOf } from '../judged';
 import { slotlessJudge } from '../slotless';

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { catalogue as en } from '../../../../src/i18n/en';
 import { headlineOf } from '../../../../src/story/headline/headline';
-import { checkClaims } from '../../checkClaims';
+import { checkClaims } from '../checkClaims';
 import type { ClaimJudge } from '../claim';
 import { clusterJudge } from '../cluster';
 import { cluster, judged, runOf, sentinel } from '../judged';

@@ -5,7 +5,7 @@ import { headlineOf } from '../../../../src/story/headline/headline';
 import { chooseSentence } from '../../../../src/story/sentence/sentence';
 import { subjectOfAuthorText } from '../../../../src/story/headline/subjects/authored';
 import { WHOLE_WORLD_SUBJECT } from '../../../../src/story/headline/subjects/subject';
-import { checkClaims } from '../../checkClaims';
+import { checkClaims } from '../checkClaims';
 import { chapterJudge } from '../chapters';
 import { clusterJudge } from '../cluster';
 import { runOf } from '../judged';

@@ -5,7 +5,7 @@ import type { ProcessRecord } from '../../../../src/engine/kernel/state';
 import type { ServerProcess, ServerState } from '../../../../src/engine/server/state';
 import type { Segment } from '../../../../src/engine/survey/view';
 import type { AbsenceReason } from '../../../../src/i18n';
-import type { Screen } from '../../screens';
+import type { Screen } from '../../runs/screens';
 
 /** What a sentence says, clause by clause, and whether each holds. */
 export type Clauses = Readonly<Record<string, boolean>>;

@@ -6,7 +6,7 @@ import { catalogue as en } from '../../../../src/i18n/en';
 import { pileText, writePilesIn } from '../../../../src/scene/diagram/dataTexts';
 import { chapterText } from '../../../../src/story/chapters/text';
 import { headlineOf } from '../../../../src/story/headline/headline';
-import type { Screen } from '../../screens';
+import type { Screen } from '../../runs/screens';
 import { chaptersOn } from '../chapters';
 import type { ClaimJudge, Statement } from '../claim';
 import { firstFalse } from '../headlines/truth';

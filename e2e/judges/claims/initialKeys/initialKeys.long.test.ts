@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import type { Instant } from '../../../../src/engine';
 import { catalogue as en } from '../../../../src/i18n/en';
 import { offerText } from '../../../../src/offers/warnings/offerText';
-import { fork } from '../../screens';
+import { fork } from '../../runs/screens';
 import { screenAfter } from '../labels/screenAfter';
 import { allOffers, contextOf } from '../offers/press';
 import { initialKeysJudge } from '.';

@@ -11,9 +11,9 @@ import { databaseAt, eachEntry, findEntry } from '../../../../src/engine/server/
 import type { Dataset } from '../../../../src/engine/server/keyspace/dataset';
 import { keySlot } from '../../../../src/engine/server/keyspace/slot';
 import { countKeys } from '../../../../src/engine/server/persistence/rdbFile';
-import type { Screen } from '../../screens';
+import type { Screen } from '../../runs/screens';
 import { isAllServed } from '../headlines/truth';
-import { openMarks } from '../../openMarks';
+import { openMarks } from '../../availability/openMarks';
 
 const initial = new WeakMap<Simulation, readonly string[]>();
 

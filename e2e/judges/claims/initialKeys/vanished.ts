@@ -5,7 +5,7 @@ import { arrivals, unreadCopies } from '../../../../src/engine/checkers/underWay
 import { serversOf } from '../../../../src/engine/checkers/world';
 import type { ClientState } from '../../../../src/engine/client/state';
 import type { ServerMessage } from '../../../../src/engine/server/messages';
-import type { Screen } from '../../screens';
+import type { Screen } from '../../runs/screens';
 import { copiesFor, initialKeysOf, mayHaveDeleted, valueIn } from './truth';
 
 interface Watch {

@@ -1,8 +1,8 @@
 // The chapters of a followed key, read at the end of a run in which much has happened since.
 import { expect, test } from 'vitest';
 import { catalogue as en } from '../../../../src/i18n/en';
-import { checkClaims } from '../../checkClaims';
-import { following } from '../../keyRun';
+import { checkClaims } from '../checkClaims';
+import { following } from '../../runs/keyRun';
 import { chapterJudge } from '../chapters';
 import type { ClaimJudge } from '../claim';
 import { cluster, judged, runOf, sentinel } from '../judged';

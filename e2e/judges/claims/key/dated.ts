@@ -9,13 +9,13 @@ import {
   setChapterOf,
   setChapterText,
 } from '../../../../src/story/chapters/keyChapters';
-import { valueText } from '../../../../src/story/key/text';
+import { valueText } from '../../../../src/story/commands/text';
 import { chaptersOf } from '../../../../src/story/chapters';
 import type { KeyView } from '../../../../src/worker/key/keyView';
 import type { KeyExpiry, KeyMove, FailedScriptEvent } from '../../../../src/worker/key/keyEvents';
 import type { WriteFate, KeyEvent } from '../../../../src/worker/key/keyRecord';
-import type { KeyRun } from '../../keyRun';
-import type { Screen } from '../../screens';
+import type { KeyRun } from '../../runs/keyRun';
+import type { Screen } from '../../runs/screens';
 import { courseClauses } from '../chapters/course';
 import type { Statement } from '../claim';
 import {

@@ -1,7 +1,7 @@
 // What the claims about a followed key share: what the person sent, and what the servers answered.
 import type { Note } from '../../../../src/engine';
 import { keySlot } from '../../../../src/engine/server/keyspace/slot';
-import type { KeyRun } from '../../keyRun';
+import type { KeyRun } from '../../runs/keyRun';
 import { acknowledged } from './lastWrite';
 import type { TrueKeyCopy } from './truth';
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { checkClaims } from '../../checkClaims';
-import { following } from '../../keyRun';
+import { checkClaims } from '../checkClaims';
+import { following } from '../../runs/keyRun';
 import { runOf } from '../judged';
 import { keyJudge } from '.';
 

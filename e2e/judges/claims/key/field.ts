@@ -1,7 +1,7 @@
 // The claims of the sentence under the field on the stage, checked against all notes of the run.
 import { catalogue as en } from '../../../../src/i18n/en';
-import { commandFeedback } from '../../../../src/story/key/reply';
-import type { Screen } from '../../screens';
+import { commandFeedback } from '../../../../src/story/commands/reply';
+import type { Screen } from '../../runs/screens';
 import type { Statement } from '../claim';
 import { firstFalse } from '../headlines/truth';
 import type { Clauses } from '../headlines/truth';

@@ -12,14 +12,14 @@ import {
   suggestReplicaRead,
 } from '../../../../src/offers/suggestions/keyOffers';
 import { stageKeyOf } from '../../../../src/scene/diagram/stageKey';
-import { valueFormatterFor, valueText } from '../../../../src/story/key/text';
+import { valueFormatterFor, valueText } from '../../../../src/story/commands/text';
 import { offerContextOf } from '../../../../src/offers/actions/context';
 import type { OfferContext } from '../../../../src/offers/actions/offer';
 import type { KeyView } from '../../../../src/worker/key/keyView';
 import type { ShortValue } from '../../../../src/worker/key/values';
-import type { KeyRun } from '../../keyRun';
-import { fork } from '../../screens';
-import type { Screen } from '../../screens';
+import type { KeyRun } from '../../runs/keyRun';
+import { fork } from '../../runs/screens';
+import type { Screen } from '../../runs/screens';
 import type { ClaimJudge, Statement } from '../claim';
 import { isCutFromAClient } from '../cutClients';
 import { truthOf } from '../labels/truth';

@@ -2,8 +2,8 @@
 import { expect, test } from 'vitest';
 import { catalogue as en } from '../../../../src/i18n/en';
 import { chooseSentence } from '../../../../src/story/sentence/sentence';
-import { checkClaims } from '../../checkClaims';
-import { following } from '../../keyRun';
+import { checkClaims } from '../checkClaims';
+import { following } from '../../runs/keyRun';
 import { openPage } from '../../picture/page';
 import { cluster, runOf, sentinel } from '../judged';
 import { keyJudge } from '.';

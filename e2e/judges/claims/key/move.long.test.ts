@@ -1,8 +1,8 @@
 // A master without slots has no boundary to drag, so the followed key's slot is offered to it.
 import { expect, test } from 'vitest';
 import { catalogue as en } from '../../../../src/i18n/en';
-import { checkClaims } from '../../checkClaims';
-import { following } from '../../keyRun';
+import { checkClaims } from '../checkClaims';
+import { following } from '../../runs/keyRun';
 import { cluster, runOf } from '../judged';
 import type { Statement } from '../claim';
 import { keyJudge } from '.';

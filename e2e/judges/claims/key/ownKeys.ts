@@ -5,7 +5,7 @@ import { chaptersOf } from '../../../../src/story/chapters';
 import { storyEntriesOf } from '../../../../src/story/chapters/entries';
 import { ownKeyGroupText } from '../../../../src/story/chapters/ownKeyEvents';
 import type { KeyView } from '../../../../src/worker/key/keyView';
-import type { Screen } from '../../screens';
+import type { Screen } from '../../runs/screens';
 import type { Statement } from '../claim';
 import { firstFalse } from '../headlines/truth';
 

@@ -2,9 +2,9 @@
 import { expect, test } from 'vitest';
 import { catalogue as en } from '../../../../src/i18n/en';
 import { keyNewsOf } from '../../../../src/story/headline/keyNews';
-import { valueFormatterFor } from '../../../../src/story/key/text';
-import { checkClaims } from '../../checkClaims';
-import { following } from '../../keyRun';
+import { valueFormatterFor } from '../../../../src/story/commands/text';
+import { checkClaims } from '../checkClaims';
+import { following } from '../../runs/keyRun';
 import { cluster, judged, runOf } from '../judged';
 import { keyJudge } from '.';
 

@@ -1,7 +1,7 @@
 // A node that has not heard of a slot's new owner sends clients to the old one.
 import { expect, test } from 'vitest';
-import { checkClaims } from '../../checkClaims';
-import { following } from '../../keyRun';
+import { checkClaims } from '../checkClaims';
+import { following } from '../../runs/keyRun';
 import { clusterJudge } from '../cluster';
 import { judged, runOf } from '../judged';
 import { keyJudge } from '.';

@@ -2,8 +2,8 @@
 import type { Note } from '../../../../src/engine';
 import type { Countdown, ServerView } from '../../../../src/engine/survey/view';
 import { noMetrics, statusContextOf, serverStatusOf } from '../../../../src/scene/diagram/status';
-import { fork } from '../../screens';
-import type { Screen } from '../../screens';
+import { fork } from '../../runs/screens';
+import type { Screen } from '../../runs/screens';
 import type { ClaimJudge } from '../claim';
 import { firstFalse } from '../headlines/truth';
 import type { Clauses } from '../headlines/truth';

@@ -13,7 +13,7 @@ import {
   sentinelStatusOf,
 } from '../../../../src/scene/diagram/status';
 import type { StatusContext } from '../../../../src/scene/diagram/status';
-import type { Screen } from '../../screens';
+import type { Screen } from '../../runs/screens';
 import type { ClaimJudge, Statement } from '../claim';
 import { firstFalse } from '../headlines/truth';
 import type { Clauses } from '../headlines/truth';

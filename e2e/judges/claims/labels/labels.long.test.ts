@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { catalogue as en } from '../../../../src/i18n/en';
 import { catalogue as ko } from '../../../../src/i18n/ko';
 import { statusContextOf, serverStatusOf } from '../../../../src/scene/diagram/status';
-import type { Screen } from '../../screens';
+import type { Screen } from '../../runs/screens';
 import { labels } from '.';
 import { allMoved, cluster, full, named, noReplicas, replicas, screenAfter, watched } from './screenAfter';
 

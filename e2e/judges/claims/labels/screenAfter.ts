@@ -4,7 +4,7 @@ import type { Note, Simulation } from '../../../../src/engine';
 import { describeMistake, isMistake, parseTranscript, runTranscript } from '../../../../src/runs/transcript';
 import { createStateReader } from '../../../../src/story/headline/headlessState';
 import { createStrip } from '../../../../src/worker/frames/strip';
-import type { Screen } from '../../screens';
+import type { Screen } from '../../runs/screens';
 
 /** `; ` separates lines. */
 export function screenAfter(lines: string): Screen {

@@ -2,7 +2,7 @@
 import { MASTER, hasFlag } from '../../../../src/engine/cluster/table';
 import type { NodeView, ServerView } from '../../../../src/engine/survey/view';
 import type { SharedKind, ServerRoleLabel, Status } from '../../../../src/i18n/stage';
-import type { Screen } from '../../screens';
+import type { Screen } from '../../runs/screens';
 import type { Clauses } from '../headlines/truth';
 import type { Truth } from './truth';
 

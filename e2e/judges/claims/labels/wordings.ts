@@ -1,7 +1,7 @@
 // The claims of each wording of a label. A phone or a crowded picture shows a short one, which must be true by itself.
 // A short wording that only leaves out words of the longest has the claim of its kind. Any other needs a row here.
 import { keyCount } from '../../../../src/engine/server/keyspace/slots';
-import type { Screen } from '../../screens';
+import type { Screen } from '../../runs/screens';
 import type { Clauses } from '../headlines/truth';
 import { accusers } from './servers';
 import { segmentsOf } from './shared';

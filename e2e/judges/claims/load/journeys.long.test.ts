@@ -17,8 +17,8 @@ import { createClock, nowOf, tickClock } from '../../../../src/worker/time/clock
 import { applyUserAction } from '../../../../src/worker/openRun';
 import { handlePlaybackMessage } from '../../../../src/worker/time/playbackControls';
 import { createStrip } from '../../../../src/worker/frames/strip';
-import { checkClaims } from '../../checkClaims';
-import { actionOf } from '../../randomRun';
+import { checkClaims } from '../checkClaims';
+import { actionOf } from '../../runs/randomRun';
 import { claimJudges } from '..';
 import { runOf } from '../judged';
 

@@ -3,8 +3,8 @@ import { isServer } from '../../../../src/engine/checkers/world';
 import { queuedFor, workloadIn } from '../../../../src/engine/client/observe';
 import { memoryUse } from '../../../../src/engine/server';
 import type { Request } from '../../../../src/engine/server/messages';
-import type { RandomRun } from '../../randomRun';
-import type { Screen } from '../../screens';
+import type { RandomRun } from '../../runs/randomRun';
+import type { Screen } from '../../runs/screens';
 import { processOf, serverOf } from '../headlines/truth';
 
 /** The keys of the requests that wait for a server: in its input, and in the workload's pool. */

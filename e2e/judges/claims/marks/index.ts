@@ -2,7 +2,7 @@
 import type { Note, NoteType } from '../../../../src/engine';
 import type { PastCondition } from '../../../../src/engine/survey/view';
 import type { MarkLabel } from '../../../../src/worker/frames/marks';
-import type { Screen } from '../../screens';
+import type { Screen } from '../../runs/screens';
 import { replayed } from '../chapters/replayed';
 import { hasCondition } from '../chapters/servers';
 import type { ClaimJudge } from '../claim';

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { rankOffers } from '../../../../src/offers/suggestions/ranking';
 import { createOffer as made } from '../../../../src/offers/actions/offer';
-import { actionOf } from '../../randomRun';
+import { actionOf } from '../../runs/randomRun';
 import { cluster, replicas, screenAfter, watched } from '../labels/screenAfter';
 import { whyDestructive } from './lastCopy';
 import { contextOf, textOf } from './press';

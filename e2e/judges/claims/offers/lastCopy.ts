@@ -7,8 +7,8 @@ import { wholeLedger } from '../../../../src/engine/survey/observers';
 import { isOfferSafe } from '../../../../src/offers/warnings/safety';
 import { isInOfferGroup } from '../../../../src/offers/actions/offer';
 import type { Offer, OfferContext } from '../../../../src/offers/actions/offer';
-import { fork } from '../../screens';
-import type { Screen } from '../../screens';
+import { fork } from '../../runs/screens';
+import type { Screen } from '../../runs/screens';
 import { allOffers, contextOf, textOf } from './press';
 import { whyUnsafe } from './safety';
 

@@ -16,7 +16,7 @@ import {
 import type { Offer, OfferContext } from '../../../../src/offers/actions/offer';
 import { topOffersForNode } from '../../../../src/offers/available/offers';
 import { urgentRescueOffers } from '../../../../src/offers/available/rescues';
-import { actionOf } from '../../randomRun';
+import { actionOf } from '../../runs/randomRun';
 import {
   allMoved,
   cluster,

@@ -4,7 +4,7 @@ import { sweep } from '../../../../scripts/seeds';
 import type { Config } from '../../../../src/engine';
 import { settingActions } from '../../../../src/offers/menus/settings';
 import { slotDropRefusal } from '../../../../src/offers/gestures/gestures';
-import { wait } from '../../menuWalk';
+import { wait } from '../../runs/menuWalk';
 import { Session, findSilentOutages, warnsOfOutage } from './outages';
 import type { Button } from './outages';
 

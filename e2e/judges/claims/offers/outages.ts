@@ -18,10 +18,10 @@ import type { Offer } from '../../../../src/offers/actions/offer';
 import { offerText } from '../../../../src/offers/warnings/offerText';
 import { rankOffers } from '../../../../src/offers/suggestions/ranking';
 import { restOfMove, restOfRebalance } from '../../../../src/offers/gestures/restOfMove';
-import { menuContextOf, targetsIn, wait } from '../../menuWalk';
-import { TOLERANCE, longestWriteOutage } from '../../probes';
-import { oneOf } from '../../randomWorld';
-import { fork } from '../../screens';
+import { menuContextOf, targetsIn, wait } from '../../runs/menuWalk';
+import { TOLERANCE, longestWriteOutage } from '../../availability/probes';
+import { oneOf } from '../../runs/randomWorld';
+import { fork } from '../../runs/screens';
 
 const SECOND = 1_000_000;
 /** How long a press is watched. A new master has its first slots by then. */

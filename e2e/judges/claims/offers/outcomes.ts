@@ -10,7 +10,7 @@ import type { MenuOfferKind, OfferKind } from '../../../../src/i18n/offers';
 import type { Offer } from '../../../../src/offers/actions/offer';
 import type { Truth } from '../labels/truth';
 import { isVersionOf } from '../labels/version';
-import { openMarks } from '../../openMarks';
+import { openMarks } from '../../availability/openMarks';
 
 export interface TruthAfterOffer extends Truth {
   readonly before: Truth;

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import type { Instant } from '../../../../src/engine';
 import { totals } from '../../../../src/engine/survey/observers';
 import { isOfferSafe } from '../../../../src/offers/warnings/safety';
-import { actionOf } from '../../randomRun';
+import { actionOf } from '../../runs/randomRun';
 import { screenAfter } from '../labels/screenAfter';
 import { allOffers, contextOf } from './press';
 

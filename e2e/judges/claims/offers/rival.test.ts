@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { createOffer as made } from '../../../../src/offers/actions/offer';
 import { isOfferSafe } from '../../../../src/offers/warnings/safety';
-import { actionOf } from '../../randomRun';
+import { actionOf } from '../../runs/randomRun';
 import { screenAfter } from '../labels/screenAfter';
 import { contextOf } from './press';
 

@@ -5,7 +5,7 @@ import { rankOffers } from '../../../../src/offers/suggestions/ranking';
 import { createOffer as made } from '../../../../src/offers/actions/offer';
 import { offerText } from '../../../../src/offers/warnings/offerText';
 import { isOfferSafe } from '../../../../src/offers/warnings/safety';
-import { actionOf } from '../../randomRun';
+import { actionOf } from '../../runs/randomRun';
 import { comingOn } from '../ahead';
 import { screenAfter } from '../labels/screenAfter';
 import { whyDestructive } from './lastCopy';

@@ -6,8 +6,8 @@ import { rankOffers } from '../../../../src/offers/suggestions/ranking';
 import { isInOfferGroup } from '../../../../src/offers/actions/offer';
 import type { Offer } from '../../../../src/offers/actions/offer';
 import { isOfferSafe } from '../../../../src/offers/warnings/safety';
-import { fork } from '../../screens';
-import type { Screen } from '../../screens';
+import { fork } from '../../runs/screens';
+import type { Screen } from '../../runs/screens';
 import { allOffers, contextOf, textOf } from './press';
 
 /** The time between two presses, and the time in which things come to rest; µs. */

@@ -1,7 +1,7 @@
 // The whole way of a new server, and all that the page says on it.
 import { expect, test } from 'vitest';
 import { claimJudges } from '..';
-import { checkClaims } from '../../checkClaims';
+import { checkClaims } from '../checkClaims';
 import { runOf } from '../judged';
 import { cluster } from '../labels/screenAfter';
 import { journey } from './journey';

@@ -7,7 +7,7 @@ import { offerText } from '../../../../src/offers/warnings/offerText';
 import { rankOffers } from '../../../../src/offers/suggestions/ranking';
 import { createOffer as made } from '../../../../src/offers/actions/offer';
 import { diffSurvey, createSentSurvey } from '../../../../src/worker/frames/surveyDiff';
-import { actionOf } from '../../randomRun';
+import { actionOf } from '../../runs/randomRun';
 import { cluster, replicas, screenAfter, watched } from '../labels/screenAfter';
 import { whyDestructive } from './lastCopy';
 import { contextOf, press } from './press';

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { offers as words } from '../../../../src/i18n/en/offers';
 import { rankOffers } from '../../../../src/offers/suggestions/ranking';
 import { offerText } from '../../../../src/offers/warnings/offerText';
-import { checkClaims } from '../../checkClaims';
+import { checkClaims } from '../checkClaims';
 import { claimJudges } from '..';
 import { runOf } from '../judged';
 import { screenAfter } from '../labels/screenAfter';

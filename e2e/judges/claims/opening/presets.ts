@@ -4,8 +4,8 @@ import type { Instant, Note } from '../../../../src/engine';
 import { configAtStart } from '../../../../src/engine/config';
 import { presetNamed } from '../../../../src/runs/share/presets';
 import type { PresetName } from '../../../../src/runs/share/presets';
-import { actionOf } from '../../randomRun';
-import type { Fork, Screen } from '../../screens';
+import { actionOf } from '../../runs/randomRun';
+import type { Fork, Screen } from '../../runs/screens';
 import { truthOf } from '../labels/truth';
 
 type Claim = (copy: Fork, screen: Screen) => boolean;

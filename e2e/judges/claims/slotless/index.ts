@@ -4,7 +4,7 @@ import { labSituationOf } from '../../../../src/story/headline/lab';
 import { catalogue as en } from '../../../../src/i18n/en';
 import type { Catalogue, HeadlineText, SlotlessSituation } from '../../../../src/i18n';
 import { slotlessSituationOf } from '../../../../src/story/headline/slotlessSituation';
-import type { Screen } from '../../screens';
+import type { Screen } from '../../runs/screens';
 import type { ClaimJudge, Statement } from '../claim';
 import { rememberService } from '../headlines/otherOutages';
 import { firstFalse, isAllServed, serviceOf } from '../headlines/truth';

@@ -2,7 +2,7 @@
 import { ledgerOf } from '../../../../src/engine/survey/observers';
 import type { Simulation } from '../../../../src/engine';
 import type { Cost } from '../../../../src/i18n';
-import type { Screen } from '../../screens';
+import type { Screen } from '../../runs/screens';
 import { serverOf } from '../headlines/truth';
 import type { Clauses } from '../headlines/truth';
 import { isMaster, lastNote, replicasIn, runs, sourceOf } from './truth';

@@ -2,7 +2,7 @@
 import type { UnsuitableReplicaReason } from '../../../../src/engine/survey/view';
 import type { SentinelProcess } from '../../../../src/engine/sentinel';
 import type { SentinelSituation } from '../../../../src/i18n/slotlessSituation';
-import type { Fork, Screen } from '../../screens';
+import type { Fork, Screen } from '../../runs/screens';
 import { riskClauses } from '../headlines/cost';
 import { endedAs, isBlocked, processOf, serverOf, serviceOf, wasAway } from '../headlines/truth';
 import type { Clauses } from '../headlines/truth';

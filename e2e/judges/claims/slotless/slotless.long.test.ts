@@ -7,12 +7,12 @@ import { deploymentOf, presets } from '../../../../src/runs/share/presets';
 import { isMistake, parseTranscript } from '../../../../src/runs/transcript';
 import type { SeededWorld } from '../../../../src/runs/transcript';
 import { scenarios } from '../../../../src/runs/share/scenarios';
-import { checkClaims } from '../../checkClaims';
-import { actionOf } from '../../randomRun';
-import type { RandomRun } from '../../randomRun';
-import { screensOf } from '../../screens';
-import { replay } from '../../replay';
-import type { Screen } from '../../screens';
+import { checkClaims } from '../checkClaims';
+import { actionOf } from '../../runs/randomRun';
+import type { RandomRun } from '../../runs/randomRun';
+import { screensOf } from '../../runs/screens';
+import { replay } from '../../runs/replay';
+import type { Screen } from '../../runs/screens';
 import { slotlessJudge, statementOf } from '.';
 import { SECOND } from './truth';
 

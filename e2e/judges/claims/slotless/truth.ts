@@ -8,8 +8,8 @@ import type { Address } from '../../../../src/engine/kernel/process';
 import { listenerAt } from '../../../../src/engine/kernel/state';
 import type { Master, SentinelProcess } from '../../../../src/engine/sentinel/state';
 import type { SlotlessSituation } from '../../../../src/i18n';
-import { fork } from '../../screens';
-import type { Fork, Screen } from '../../screens';
+import { fork } from '../../runs/screens';
+import type { Fork, Screen } from '../../runs/screens';
 import { indexOf, isBlocked, processOf, serverOf, serviceOf } from '../headlines/truth';
 import type { Clauses } from '../headlines/truth';
 

@@ -3,7 +3,7 @@
 // situation does not hold. Pure.
 import type { Situation } from '../../../i18n';
 import type { SituationOf } from '../../../i18n/situation';
-import { keyText } from '../../key/text';
+import { keyText } from '../../commands/text';
 import { isUp } from '../../state/run';
 import type { Note, ServerView } from '../../state/run';
 import { latestNoteOfType } from '../../state/facts';

@@ -1,5 +1,5 @@
 // The manual's light or dark theme, which shares its setting with the playground.
-import { loadSettings, saveSettings } from '../../store/settings';
+import { loadSettings, saveSettings } from '../../store/page/settings';
 import { requireElement } from '../../site/browser/dom';
 
 const { dataset } = document.documentElement;

@@ -3,14 +3,14 @@
 import { useEffect } from 'react';
 import type { ReactNode } from 'react';
 import { defaultPanelOf, nodeByName, useStore } from '../../store';
-import { useReplayedMitigation } from '../../store/mitigationReplay';
+import { useReplayedMitigation } from '../../store/runs/mitigationReplay';
 import type { Layout } from '../../../scene/diagram/layout';
 import { nudgeOffLabels, placePrompt } from '../../../scene/diagram/promptPlacement';
 import { boxAt } from '../../../scene/diagram/boxPlacement';
 import type { PlacementLayout } from '../../../scene/diagram/boxPlacement';
-import { setPromptBox } from '../../store/promptBox';
+import { setPromptBox } from '../../store/stage/promptBox';
 import { prerenderedButtonPosition } from '../../firstScreen/handover';
-import { useIsFirstRun } from '../../store/firstRun';
+import { useIsFirstRun } from '../../store/runs/firstRun';
 import { useWords } from '../../ui/words';
 import { BesideNode } from './BesideNode';
 import { performOffer } from './performOffer';

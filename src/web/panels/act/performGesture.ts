@@ -20,7 +20,7 @@ import { serverNamed } from '../../../offers/actions/offer';
 import type { Offer, OfferContext } from '../../../offers/actions/offer';
 import { actionShellLine } from '../../../offers/actions/shellLines';
 import { frames } from '../../store';
-import { useAtomicMoves } from '../../store/atomicMoves';
+import { useAtomicMoves } from '../../store/actions/atomicMoves';
 import { performOffer, performAndFocus } from './performOffer';
 
 /** A replica that the user has just given another master. */

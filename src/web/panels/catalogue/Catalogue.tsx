@@ -10,8 +10,13 @@ import { SiteLinks } from '../../ui/SiteLinks';
 import { useDialogs } from '../../ui/dialogs';
 import type { DialogName } from '../../ui/dialogs';
 import { useWords } from '../../ui/words';
-import { LessonEntryLink, LessonItem, openLessonEntry, useLessonEntries } from '../learn/lessonLinks';
-import type { LessonWithProgress } from '../learn/lessonLinks';
+import {
+  LessonEntryLink,
+  LessonItem,
+  openLessonEntry,
+  useLessonEntries,
+} from '../learn/navigation/lessonLinks';
+import type { LessonWithProgress } from '../learn/navigation/lessonLinks';
 import { VersionChoice } from '../worlds/VersionChoice';
 import { ScenarioButton, TopicCards } from './TopicCards';
 import { learnTextsOf } from '../../../i18n/lazy/learn';

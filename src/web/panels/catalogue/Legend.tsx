@@ -2,7 +2,7 @@
 // catalogue's thumbnails.
 import type { Sign } from '../../../i18n/topics';
 import { useStore } from '../../store';
-import { shownView } from '../../store/views';
+import { shownView } from '../../store/stage/views';
 import { ModalDialog } from '../../ui/ModalDialog';
 import { useWords } from '../../ui/words';
 import { signs, size, useThumbnailUrl } from './useThumbnailUrl';

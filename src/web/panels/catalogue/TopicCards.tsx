@@ -9,8 +9,8 @@ import type { Topic } from '../../../runs/share/topics';
 import { useStore } from '../../store';
 import { useHasArticles } from '../../ui/SiteLinks';
 import { useWords } from '../../ui/words';
-import { LessonItem } from '../learn/lessonLinks';
-import type { LessonWithProgress } from '../learn/lessonLinks';
+import { LessonItem } from '../learn/navigation/lessonLinks';
+import type { LessonWithProgress } from '../learn/navigation/lessonLinks';
 import { openScenario } from '../act/openScenario';
 import { size, useThumbnailUrl } from './useThumbnailUrl';
 

@@ -12,7 +12,7 @@ import { english } from '../../../i18n';
 import { presetFor } from '../../../runs/share/presets';
 import { topics } from '../../../runs/share/topics';
 import type { TopicName } from '../../../runs/share/topics';
-import { shownView } from '../../store/views';
+import { shownView } from '../../store/stage/views';
 
 const factsOf = ({ known: { nodes, cuts }, writesLost }: Moment) => ({
   /** For each server: `master`, `dead`, or the name of its master. */

@@ -20,8 +20,8 @@ import { useWords } from '../../ui/words';
 import { branchName, toBranchTree } from '../time/actionText';
 import { compareWithCurrent } from '../time/branchComparison';
 import { ComparisonMetrics } from './ComparisonMetrics';
-import { openBeside } from './openBeside';
-import { checkWorld } from '../../store/worldCheck';
+import { openBeside } from '../worlds/openBeside';
+import { checkWorld } from '../../store/runs/worldCheck';
 
 const pairNames = Object.keys(pairs) as PairName[];
 

@@ -2,11 +2,11 @@
 // of metrics, and the switch between their stories.
 import { beside, controls, front } from '../../store';
 import type { RunStores } from '../../store';
-import { chooseRun, useChosenRun } from '../../store/chosenRun';
-import { useReplayedMitigation } from '../../store/mitigationReplay';
+import { chooseRun, useChosenRun } from '../../store/runs/chosenRun';
+import { useReplayedMitigation } from '../../store/runs/mitigationReplay';
 import { RunStoresContext } from '../../ui/runStores';
 import { Counters, useHasCounted } from '../story/Counters';
-import { Scene } from '../scene/Scene';
+import { Scene } from '../stage/Scene';
 import { useWords } from '../../ui/words';
 import { ComparedMetricCell, useAreInStep, useCostMetrics, useMetricLabels } from './ComparisonMetrics';
 import { MitigationResult } from './MitigationResult';

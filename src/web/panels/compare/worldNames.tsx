@@ -8,7 +8,7 @@ import { variantBetween } from '../../../runs/share/variants';
 import { parameterValue } from '../../../offers/actions/parameterChanges';
 import { beside, front, useStateOf } from '../../store';
 import type { RunStores } from '../../store';
-import { useReplayedMitigation } from '../../store/mitigationReplay';
+import { useReplayedMitigation } from '../../store/runs/mitigationReplay';
 import { versionsOfRun } from '../../ui/RunVersion';
 import { clockText } from '../../ui/clock';
 import { useWords } from '../../ui/words';

@@ -6,7 +6,7 @@ import { distance, pathThrough } from '../../../scene/diagram/geometry';
 import type { Point } from '../../../scene/diagram/geometry';
 import type { Layout } from '../../../scene/diagram/layout';
 import { useStore } from '../../store';
-import { closeMenu, openMenu, useMenu } from '../../store/menu';
+import { closeMenu, openMenu, useMenu } from '../../store/page/menu';
 import { listenToDrags } from '../../view/dragging';
 import type { DragHandlers } from '../../view/dragging';
 import { processesCutOffBy, processPositionsOn } from '../../view/cutLine';

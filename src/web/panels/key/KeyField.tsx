@@ -1,18 +1,18 @@
 // The text field below the stage. It takes a command or a bare key, follows that key, and shows the reply.
-import { continueInTerminal, fieldTransaction } from '../../store/terminalRequest';
+import { continueInTerminal, fieldTransaction } from '../../store/actions/terminalRequest';
 import { useEffect, useState } from 'react';
 import type { FormEvent, MouseEvent } from 'react';
-import { fieldFeedback } from '../../../story/key/reply';
-import { keyText } from '../../../story/key/text';
+import { fieldFeedback } from '../../../story/commands/reply';
+import { keyText } from '../../../story/commands/text';
 import {
   draftKeysOf,
   draftCommandInfoQuery,
   isReportLine,
   parseFieldInput,
-} from '../../../story/key/fieldInput';
-import type { FieldInput } from '../../../story/key/fieldInput';
+} from '../../../story/commands/fieldInput';
+import type { FieldInput } from '../../../story/commands/fieldInput';
 import { controls, front, useStore } from '../../store';
-import { reportUnsentLine } from '../../store/unsentLine';
+import { reportUnsentLine } from '../../store/actions/unsentLine';
 import { useWords } from '../../ui/words';
 
 /**

@@ -10,13 +10,13 @@ import { toggleFullScreen } from '../../ui/fullScreen';
 import { isShortcutAllowed } from '../../ui/shortcuts';
 import { useWords } from '../../ui/words';
 import { hasActed } from '../time/hasActed';
-import { LessonPage } from './LessonPage';
-import { currentLessonPlace } from './navigation';
-import { startFollowingPresentMode } from './presentation';
-import { startStoringSolvedRuns } from './solvedRun';
-import { stepStateAt } from './stepState';
-import { useReplacePrerenderedStep } from './useReplacePrerenderedStep';
-import { useLesson } from './useLesson';
+import { LessonPage } from './step/LessonPage';
+import { currentLessonPlace } from './navigation/navigation';
+import { startFollowingPresentMode } from './student/presentation';
+import { startStoringSolvedRuns } from './student/solvedRun';
+import { stepStateAt } from './navigation/stepState';
+import { useReplacePrerenderedStep } from './tour/useReplacePrerenderedStep';
+import { useLesson } from './navigation/useLesson';
 
 startStoringSolvedRuns(); // also while a task is open in the playground
 startFollowingPresentMode();

@@ -2,4 +2,4 @@
 // Boundary: lazyLessonTools.tsx loads this file.
 export { glossaries } from '../../../i18n/glossaries';
 export { startsWithRedisCommand } from '../terminal/screens';
-export { StepTerminal } from './StepTerminal';
+export { StepTerminal } from './task/StepTerminal';

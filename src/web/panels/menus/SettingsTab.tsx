@@ -16,12 +16,12 @@ import { isMaster } from '../../../offers/actions/offer';
 import type { OfferContext } from '../../../offers/actions/offer';
 import { isUp } from '../../../story/state/run';
 import { controls, useStore } from '../../store';
-import { setDrawerOpen } from '../../store/drawer';
+import { setDrawerOpen } from '../../store/page/drawer';
 import { useQuery } from '../../ui/useQuery';
 import { useRunState } from '../../ui/runStores';
 import { useWords } from '../../ui/words';
 import { useOfferContext } from '../act/useOfferContext';
-import { openBeside } from '../compare/openBeside';
+import { openBeside } from '../worlds/openBeside';
 import { SettingCaveatLines } from './SettingCaveatLines';
 import { settingText } from '../../../story/state/settingText';
 

@@ -2,7 +2,7 @@
 // Sequence. It opens at the clicked point. The "+" button's menu is here, too.
 import { hasSeat, isClientName, shownName } from '../../../engine/names';
 import type { Catalogue } from '../../../i18n';
-import { keyText } from '../../../story/key/text';
+import { keyText } from '../../../story/commands/text';
 import { menuOffers } from '../../../offers/menus/entries';
 import type { MenuContext } from '../../../offers/menus/entries';
 import { offerId } from '../../../offers/menus/moreEntries';
@@ -13,9 +13,9 @@ import type { Offer } from '../../../offers/actions/offer';
 import { offerText } from '../../../offers/warnings/offerText';
 import type { MenuTarget } from '../../../story/state/targets';
 import { controls, frames, openPanelOf, useStore } from '../../store';
-import { closeMenu, useMenu } from '../../store/menu';
-import type { OpenMenu } from '../../store/menu';
-import { showInTerminal } from '../../store/terminalRequest';
+import { closeMenu, useMenu } from '../../store/page/menu';
+import type { OpenMenu } from '../../store/page/menu';
+import { showInTerminal } from '../../store/actions/terminalRequest';
 import { focusStage } from '../../ui/focus';
 import { Menu, MenuItem } from '../../ui/menu/Menu';
 import { Popover } from '../../ui/menu/Popover';

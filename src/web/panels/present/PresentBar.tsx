@@ -7,7 +7,7 @@ import { lazyComponent } from '../../ui/lazyComponent';
 import { RunVersion } from '../../ui/RunVersion';
 import { useIsServedRunOver } from '../../ui/runStatus';
 import { useWords } from '../../ui/words';
-import { toggleAddMenu } from '../../store/menu';
+import { toggleAddMenu } from '../../store/page/menu';
 import { CatalogueButton } from '../../ui/CatalogueButton';
 import { KeyField } from '../key/KeyField';
 import { ViewSelect } from '../sequence';

@@ -3,7 +3,7 @@
 import { repairAfterEnd } from '../../../offers/suggestions/nextActions';
 import { offerText } from '../../../offers/warnings/offerText';
 import { beside, useStore } from '../../store';
-import { useLessonStepDisplay } from '../../store/lessonStepDisplay';
+import { useLessonStepDisplay } from '../../store/stage/lessonStepDisplay';
 import { useIsServed } from '../../ui/runStatus';
 import { RunStoresContext } from '../../ui/runStores';
 import { useWords } from '../../ui/words';

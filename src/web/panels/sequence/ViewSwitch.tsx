@@ -1,7 +1,7 @@
 // The control that chooses the view of a run: a segmented switch where there is room, and a select elsewhere.
 import { useRef } from 'react';
 import { controls, useStore } from '../../store';
-import { shownView, usualView } from '../../store/views';
+import { shownView, usualView } from '../../store/stage/views';
 import { useWords } from '../../ui/words';
 import { stageViewNames } from '../../../runs/share/query';
 

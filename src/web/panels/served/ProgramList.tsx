@@ -1,7 +1,7 @@
 // Lists the real programs that are connected to a served run, grouped by the names of their connections.
 import type { ProgramView } from '../../../engine/survey/view';
 import { useStore } from '../../store';
-import { useServedConnection } from '../../store/servedState';
+import { useServedConnection } from '../../store/runs/servedState';
 import { useRunLive } from '../../ui/runStores';
 import { useIsServed } from '../../ui/runStatus';
 import { useWords } from '../../ui/words';

@@ -1,7 +1,7 @@
 // The "Live" button and the notices that the page shows for a run of `hashslot serve`.
 import { useEffect, useState } from 'react';
 import { controls, useStore } from '../../store';
-import { useServedConnection } from '../../store/servedState';
+import { useServedConnection } from '../../store/runs/servedState';
 import { Notice } from '../../ui/Notice';
 import { useWords } from '../../ui/words';
 

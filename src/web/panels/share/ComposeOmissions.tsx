@@ -2,7 +2,7 @@
 import { useEffect, useState } from 'react';
 import { composeTexts, describeOmission } from '../../../export/compose';
 import type { Omission } from '../../../export/compose/deployment';
-import type { Replay } from '../../store/replay';
+import type { Replay } from '../../store/connection/replay';
 import { useWords } from '../../ui/words';
 import { queryDeployment } from './runAsText';
 

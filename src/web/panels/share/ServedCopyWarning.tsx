@@ -3,8 +3,8 @@
 import { isAnonymous } from '../../../runs/share/privateNames';
 import type { SharedRun } from '../../../runs/share/run';
 import { useStore } from '../../store';
-import { MAX_PICTURE_LAG_US } from '../../store/session';
-import { useServedConnection } from '../../store/servedState';
+import { MAX_PICTURE_LAG_US } from '../../store/connection/session';
+import { useServedConnection } from '../../store/runs/servedState';
 import { useRunLive } from '../../ui/runStores';
 import { formatMinutes } from '../../ui/runStatus';
 import { useWords } from '../../ui/words';

@@ -14,7 +14,7 @@ import type { CopyState } from '../../ui/copyFeedback';
 import { LessonLink } from './LessonLink';
 import { ShareLinkSection } from './ShareLinkSection';
 import { openFile } from './openInput';
-import type { Replay } from '../../store/replay';
+import type { Replay } from '../../store/connection/replay';
 import { ShareRadioGroup, ShareSection } from './dialogControls';
 import { ComposeOmissions } from './ComposeOmissions';
 import { ShareFigureSection } from './ShareFigureSection';

@@ -11,7 +11,7 @@ import { toBytes } from '../../../runs/transcript/bytes';
 import { editableTranscriptOf } from '../../../worker/page/backgroundJobs';
 import { metaContent } from '../../offline/register';
 import { useStore } from '../../store';
-import { shownView } from '../../store/views';
+import { shownView } from '../../store/stage/views';
 import type { RetryControls } from '../../ui/ErrorFallback';
 import { lazyComponent } from '../../ui/lazyComponent';
 import { useWords } from '../../ui/words';

@@ -4,7 +4,7 @@ import { useEffect, useState } from 'react';
 import type { SharedRun } from '../../../runs/share/run';
 import { setUpIn } from '../../../runs/share/sharedView';
 import { startEngine } from '../../../worker/page/startEngine';
-import { replayAnonymized } from '../../store/replay';
+import { replayAnonymized } from '../../store/connection/replay';
 import { lazyImport, loadFailureReporter } from '../../store';
 import { useWords } from '../../ui/words';
 import type { CopyState } from '../../ui/copyFeedback';

@@ -16,7 +16,7 @@ import { parseTranscript, runTranscript } from '../../../runs/transcript';
 import type { Script } from '../../../runs/transcript';
 import { createRingStillRenderer } from '../../../scene/ring/still';
 import { createMainThreadEngine } from '../../../worker/page/mainThreadEngine';
-import { replayAnonymized, stageInputOfReplay } from '../../store/replay';
+import { replayAnonymized, stageInputOfReplay } from '../../store/connection/replay';
 import { queryDeployment, printLedgerCsv, printRunNotes, sharedRunTranscript } from './runAsText';
 
 const SECRET = 'swordfish';

@@ -7,7 +7,7 @@ import type { SharedRun } from '../../../runs/share/run';
 import { linesOfRun } from '../../../runs/transcript/copy';
 import { noteToJson, printNote } from '../../../runs/transcript/notes';
 import { printTime } from '../../../runs/transcript/quantities';
-import type { Replay } from '../../store/replay';
+import type { Replay } from '../../store/connection/replay';
 
 type QueryableRun = Pick<Replay, 'run' | 'look'>;
 

@@ -1,7 +1,7 @@
 // Seeks the paused page to the present of a served run, so that a shared copy contains everything that has
 // happened.
 import { controls, front } from '../../store';
-import type { ServedRun } from '../../store/session';
+import type { ServedRun } from '../../store/connection/session';
 
 const SEEK_POLL_MS = 50;
 

@@ -3,7 +3,7 @@
 import { cancelOrder, migratesAtomically } from '../../../engine/versions';
 import type { SlotTexts } from '../../../i18n';
 import type { ServerView } from '../../../story/state/run';
-import { useAtomicMoves } from '../../store/atomicMoves';
+import { useAtomicMoves } from '../../store/actions/atomicMoves';
 import { performAndFocus } from '../act/performOffer';
 
 interface Props {

@@ -7,7 +7,7 @@ import type { SlotTexts } from '../../../i18n';
 import { countSlotsToMove } from './owners';
 import type { SlotMoveRequest, SlotOwnership, SlotOwner } from './owners';
 import { parseTypedNumber } from '../../ui/parseTypedNumber';
-import { useAtomicMoves } from '../../store/atomicMoves';
+import { useAtomicMoves } from '../../store/actions/atomicMoves';
 
 interface Props {
   readonly texts: SlotTexts;

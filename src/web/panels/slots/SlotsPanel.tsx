@@ -15,7 +15,7 @@ import type { Order } from '../../../engine/versions/migrationOrder';
 import { atomicMoveAction } from '../../../offers/gestures/gestures';
 import { cliProgramName } from '../../../offers/actions/shellLines';
 import type { ServerView } from '../../../story/state/run';
-import { useAtomicMoves } from '../../store/atomicMoves';
+import { useAtomicMoves } from '../../store/actions/atomicMoves';
 import { AtomicMigrationCheckbox, CancelMigrationButtons } from './AtomicMigration';
 import { performAndFocus } from '../act/performOffer';
 

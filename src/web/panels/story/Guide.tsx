@@ -2,7 +2,7 @@
 // first button alone.
 import { chapterText } from '../../../story/chapters/text';
 import { controls, useStore } from '../../store';
-import { useReplayedMitigation } from '../../store/mitigationReplay';
+import { useReplayedMitigation } from '../../store/runs/mitigationReplay';
 import { useIsKillPending } from '../../ui/earlyKill';
 import { focusStage } from '../../ui/focus';
 import { useIsServed } from '../../ui/runStatus';

@@ -3,7 +3,7 @@ import { useState } from 'react';
 import { keyEventText } from '../../../story/chapters/keyChapters';
 import { ownKeyGroupText } from '../../../story/chapters/ownKeyEvents';
 import type { OwnKeyGroup } from '../../../story/chapters/ownKeyEvents';
-import { keyText } from '../../../story/key/text';
+import { keyText } from '../../../story/commands/text';
 import type { KeyView } from '../../../worker/key/keyView';
 import type { KeyEvent } from '../../../worker/key/keyRecord';
 import { useWords } from '../../ui/words';

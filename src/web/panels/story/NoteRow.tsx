@@ -3,7 +3,7 @@
 import { memo, useId, useState } from 'react';
 import { noteText, plain, stamp } from '../../../i18n';
 import { noteByNumber } from '../../store';
-import { setDrawerTall } from '../../store/drawer';
+import { setDrawerTall } from '../../store/page/drawer';
 import { lazyComponent } from '../../ui/lazyComponent';
 import { useRunStores } from '../../ui/runStores';
 import { TextWithTerms } from '../../ui/Term';

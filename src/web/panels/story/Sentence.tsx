@@ -1,11 +1,11 @@
 // The headline above the picture, which describes the current situation, and the smaller line below it.
 import { useEffect } from 'react';
 import { prerenderedSentence } from '../../firstScreen/handover';
-import { useAuthorOptions } from '../../store/authorOptions';
+import { useAuthorOptions } from '../../store/figure/authorOptions';
 import { useIsKillPending } from '../../ui/earlyKill';
-import { useIsFirstRun } from '../../store/firstRun';
-import { useLessonStepDisplay } from '../../store/lessonStepDisplay';
-import { useUnsentLine } from '../../store/unsentLine';
+import { useIsFirstRun } from '../../store/runs/firstRun';
+import { useLessonStepDisplay } from '../../store/stage/lessonStepDisplay';
+import { useUnsentLine } from '../../store/actions/unsentLine';
 import { subjectAttributes, usePublishSubject } from './subjects';
 import { useRunState, useRunLive, useRunStores } from '../../ui/runStores';
 import { useLagText, useReplayProgress } from '../../ui/runStatus';

@@ -6,9 +6,9 @@ import { useRef, useState } from 'react';
 import { openingLine } from '../../../runs/rediscli';
 import { toBytes } from '../../../runs/transcript/bytes';
 import { splitText } from '../../../runs/transcript/words';
-import { defaultTerminalTarget } from '../../../story/key/sender';
+import { defaultTerminalTarget } from '../../../story/commands/sender';
 import { controls } from '../../store';
-import { reportUnsentLine } from '../../store/unsentLine';
+import { reportUnsentLine } from '../../store/actions/unsentLine';
 import { useRunState, useRunStores } from '../../ui/runStores';
 import { useTerminalScreens } from './screens';
 import {

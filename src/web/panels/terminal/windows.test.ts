@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import type { NodeView } from '../../store';
 import { openingLine } from '../../../runs/rediscli';
-import { defaultTerminalTarget } from '../../../story/key/sender';
+import { defaultTerminalTarget } from '../../../story/commands/sender';
 import { awaitsAnswer, windowTitles, nextWindowName, terminalTargets, unconnectedScreen } from './windows';
 
 const node = (name: string, role: string, process = 'up') =>

@@ -6,10 +6,10 @@ import { readKept } from '../../../runs/share/kept';
 import { controls, frames, useStore } from '../../store';
 import { createHost } from '../../../worker/host';
 import type { FromWorker } from '../../../worker/protocol';
-import { loadSavedRuns } from '../../store/savedRuns';
+import { loadSavedRuns } from '../../store/saving/savedRuns';
 import { discardOfferedRun, reopenOfferedRun, startAutosave, offeredRun } from './autosave';
-import { savedRunTexts } from '../../store/runStorage';
-import { tabRuns } from '../../store/tabRuns';
+import { savedRunTexts } from '../../store/saving/runStorage';
+import { tabRuns } from '../../store/saving/tabRuns';
 
 const page = { frames: [] as (() => void)[], stop: () => undefined as void, leave: () => undefined as void };
 /** On a slow machine, time passes whenever the engine looks at the clock. */

@@ -1,17 +1,17 @@
 // Autosaves this tab's run: when the page or the run is left, and once a second after the user's first action.
 // When another run replaces one with actions, the page offers to reopen it until the user's next action. A new
 // tab is offered the run in which the user acted last.
-// Boundary: store/tabRuns.ts holds the runs.
+// Boundary: store/saving/tabRuns.ts holds the runs.
 import { createStore } from 'zustand';
 import { countActions } from '../../../runs/timeline/branches';
 import { controls, lazyImport, useStore } from '../../store';
 import type { Opening, State } from '../../store';
-import { auditHistoryEntries } from '../../store/auditHistory';
-import { captureRun, hasActedIn, runIdOf } from '../../store/reloadState';
-import type { SavedRun } from '../../store/reloadState';
-import { reopenRun } from '../../store/reopenRun';
-import { discardLatestRun, discardTabRun } from '../../store/runStorage';
-import { discardRun, keepRun, tabRuns } from '../../store/tabRuns';
+import { auditHistoryEntries } from '../../store/saving/auditHistory';
+import { captureRun, hasActedIn, runIdOf } from '../../store/saving/reloadState';
+import type { SavedRun } from '../../store/saving/reloadState';
+import { reopenRun } from '../../store/saving/reopenRun';
+import { discardLatestRun, discardTabRun } from '../../store/saving/runStorage';
+import { discardRun, keepRun, tabRuns } from '../../store/saving/tabRuns';
 import { loadServedRun } from '../../ui/pageUrl';
 
 const SAVE_INTERVAL_MS = 1000;
@@ -24,7 +24,7 @@ export const storageNotice = createStore<'none' | 'shown' | 'closed'>(() => 'non
 
 /**
  * The store for the banner that leads back to the run of `hashslot serve`; null while there is none. `before`
- * is the value of `offeredRun` when the user left the served run. A served run is not saved: store/served.ts
+ * is the value of `offeredRun` when the user left the served run. A served run is not saved: store/runs/served.ts
  * holds it.
  */
 export const servedOffer = createStore<{ readonly before: SavedRun | null } | null>(() => null);
@@ -64,7 +64,7 @@ export async function discardOfferedRun(): Promise<void> {
   offeredRun.setState(null, true);
   const present = captureRun();
   if (!present || !hasActedIn(present)) discardTabRun(); // else the present run is saved there
-  const { readSavedRun } = await lazyImport(() => import('../../store/savedRuns'));
+  const { readSavedRun } = await lazyImport(() => import('../../store/saving/savedRuns'));
   discardLatestRun((text) => {
     const latest = readSavedRun(text);
     return latest?.id === run.id && latest.actedAt === run.actedAt;

@@ -24,10 +24,10 @@ async function importPage() {
   vi.resetModules();
   const store = await import('../../store');
   const keeping = await import('./autosave');
-  const { returnToRun } = await import('../../store/reopenRun');
-  const { runIdOf } = await import('../../store/reloadState');
-  const history = await import('../../store/tabRuns');
-  const reading = await import('../../store/savedRuns');
+  const { returnToRun } = await import('../../store/saving/reopenRun');
+  const { runIdOf } = await import('../../store/saving/reloadState');
+  const history = await import('../../store/saving/tabRuns');
+  const reading = await import('../../store/saving/savedRuns');
   return { ...store, ...keeping, ...reading, ...history, returnToRun, runIdOf };
 }
 

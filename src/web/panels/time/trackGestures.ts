@@ -3,7 +3,7 @@
 import { useEffect, useRef } from 'react';
 import type { PointerEvent, RefObject } from 'react';
 import { controls, frames, useStore } from '../../store';
-import { currentMarks } from '../../store/marks';
+import { currentMarks } from '../../store/playback/marks';
 import { findMarkNear } from './snapToMarks';
 import { instantAt } from './viewport';
 import { freezeViewport, panTrack, getTrackViewport, zoomTrack } from './viewportStore';

@@ -1,7 +1,7 @@
 // Describes the events near an instant on the track, for its tooltip and for screen readers.
-import { chosenRun } from '../../store/chosenRun';
-import { currentMarks } from '../../store/marks';
-import { useLessonStepDisplay } from '../../store/lessonStepDisplay';
+import { chosenRun } from '../../store/runs/chosenRun';
+import { currentMarks } from '../../store/playback/marks';
+import { useLessonStepDisplay } from '../../store/stage/lessonStepDisplay';
 import { actionText, isScriptedAction } from './actionText';
 import type { TimeCatalogues } from './actionText';
 import { findMarkNear } from './snapToMarks';

@@ -1,6 +1,6 @@
 // The store for the track's viewport, with commands to zoom and pan it. It is not saved with the run.
 import { frames, useStore } from '../../store';
-import { currentMarks } from '../../store/marks';
+import { currentMarks } from '../../store/playback/marks';
 import { createStore, useStore as useZustand } from 'zustand';
 import { viewportAround, panViewport, wholeRunViewport, zoomViewport } from './viewport';
 import type { TrackViewport } from './viewport';

@@ -1,6 +1,6 @@
 // The Traffic slider. It sets the workload's request rate in the running world, and shows the capacity of
 // slowed servers.
-// Boundary: scene/TrafficRow.tsx decides whether a world has the slider, loads it, and reserves its space.
+// Boundary: stage/TrafficRow.tsx decides whether a world has the slider, loads it, and reserves its space.
 import { useId } from 'react';
 import type { CSSProperties } from 'react';
 import { ratesIn } from '../../../runs/share/traffic';

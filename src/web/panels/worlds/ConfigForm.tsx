@@ -12,7 +12,7 @@ import { controls, useStore } from '../../store';
 import { ModalDialog } from '../../ui/ModalDialog';
 import { useWords } from '../../ui/words';
 import { parseTypedNumber } from '../../ui/parseTypedNumber';
-import { checkWorld } from '../../store/worldCheck';
+import { checkWorld } from '../../store/runs/worldCheck';
 
 type PersistenceChoice = 'nothing' | 'rdb' | 'aof';
 const persistenceChoices: readonly PersistenceChoice[] = ['nothing', 'rdb', 'aof'];

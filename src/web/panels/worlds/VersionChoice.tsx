@@ -6,9 +6,9 @@ import { versionName, versions } from '../../../engine/versions';
 import type { Version } from '../../../engine/versions';
 import { presetNamed, runsOn } from '../../../runs/share/presets';
 import { controls, defaultPanelOf, useStore } from '../../store';
-import { countChangedActions, chosenVersion } from '../../store/version';
+import { countChangedActions, chosenVersion } from '../../store/runs/version';
 import { useWords } from '../../ui/words';
-import { checkWorld } from '../../store/worldCheck';
+import { checkWorld } from '../../store/runs/worldCheck';
 
 export function VersionChoice() {
   const { labels, slotless, trouble } = useWords();

@@ -16,8 +16,8 @@ import {
 import type { LogTexts, QuotedLine, LogDiagramRow, LogStory } from '../../../audit/logs';
 import { lastIncidentLength } from '../../../audit/logs/lastIncident';
 import { useStore } from '../../store';
-import { useIsPanelWide } from '../../store/drawer';
-import { pause } from '../../store/time';
+import { useIsPanelWide } from '../../store/page/drawer';
+import { pause } from '../../store/playback/time';
 import { useDialogs } from '../../ui/dialogs';
 import { useWords } from '../../ui/words';
 import { setPasteMode } from './controls';

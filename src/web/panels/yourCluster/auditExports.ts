@@ -21,7 +21,7 @@ import { withWhatIf } from '../../../scene/diagram/withWhatIf';
 import { createRingStillRenderer } from '../../../scene/ring/still';
 import { startEngine } from '../../../worker/page/startEngine';
 import { controls, front, useStore } from '../../store';
-import { replayAnonymized, stageInputOfReplay } from '../../store/replay';
+import { replayAnonymized, stageInputOfReplay } from '../../store/connection/replay';
 import { useYourCluster } from './state';
 import { saveBlob } from '../../ui/saveFile';
 import { withAuditTexts } from './words';

@@ -1,7 +1,7 @@
 // Stores the deployments that this tab has audited, so that a reload finds them: the pasted texts without
 // passwords, and the user's answers.
 import type { Answers } from '../../../audit/verdict';
-import { readSessionJson, writeSessionItem } from '../../store/auditHistory';
+import { readSessionJson, writeSessionItem } from '../../store/saving/auditHistory';
 
 const STORAGE_KEY = 'hashslot.yours';
 const MAX_SAVED_DEPLOYMENTS = 10;

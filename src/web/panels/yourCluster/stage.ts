@@ -15,11 +15,11 @@ import { describeMistake, isMistake, parseTranscript } from '../../../runs/trans
 import { printScenario } from '../../../audit/trials/printScenario';
 import { runTranscriptInBackground } from '../../../worker/page/backgroundJobs';
 import * as controls from '../../store/controls';
-import { sendToRun, session } from '../../store/session';
-import type { RunMessage, Opening } from '../../store/session';
+import { sendToRun, session } from '../../store/connection/session';
+import type { RunMessage, Opening } from '../../store/connection/session';
 import type { StageVerdict } from '../../store/state';
 import { frames, useStore } from '../../store/stores';
-import { saveAuditAddress, auditHistoryEntries } from '../../store/auditHistory';
+import { saveAuditAddress, auditHistoryEntries } from '../../store/saving/auditHistory';
 import { reportRunFailure, useYourCluster } from './state';
 import type { YourClusterState } from './state';
 import { auditTextsIn } from './words';

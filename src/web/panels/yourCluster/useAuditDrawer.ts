@@ -4,7 +4,7 @@
 import { useEffect } from 'react';
 import type { RefObject } from 'react';
 import { useYourCluster } from './state';
-import { setDrawerTall } from '../../store/drawer';
+import { setDrawerTall } from '../../store/page/drawer';
 
 export function useAuditDrawer(column: RefObject<HTMLElement | null>): void {
   const needsDrawer = useYourCluster(

@@ -1,6 +1,6 @@
 // The search dialog of the static pages: a combobox with a list of results. The search index is lazy loaded
 // when it first opens.
-import { loadSettings } from '../../store/settings';
+import { loadSettings } from '../../store/page/settings';
 import { MANUAL_LINK } from '../../../runs/share/siteFiles';
 import { MANUAL_INDEX, searchIndex } from '../../../runs/share/sitePaths';
 import { createSearch } from '../search';

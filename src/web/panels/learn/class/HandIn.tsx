@@ -13,17 +13,17 @@ import { ModalDialog } from '../../../ui/ModalDialog';
 import { useDialogs } from '../../../ui/dialogs';
 import { useLazyImport } from '../../../ui/lazyComponent';
 import { useWords } from '../../../ui/words';
-import { locatedStepsOf } from '../lessons';
-import { captureTaskRun } from '../solvedRun';
-import { useStepState } from '../stepState';
+import { locatedStepsOf } from '../navigation/lessons';
+import { captureTaskRun } from '../student/solvedRun';
+import { useStepState } from '../navigation/stepState';
 import {
   NewStudentButton,
   StudentNumberForm,
   WorkOwnerPrompt,
   useConflictingNumber,
-} from '../StudentIdentity';
-import { useLesson } from '../useLesson';
-import { lessonKey, studentWorkStore } from '../studentWork';
+} from '../student/StudentIdentity';
+import { useLesson } from '../navigation/useLesson';
+import { lessonKey, studentWorkStore } from '../student/studentWork';
 import { storeHandedInLink } from './handedInLinks';
 import { buildSubmission } from './submission';
 import type { Submission } from './submission';

@@ -5,10 +5,10 @@ import type { Task } from '../../../../lessons/class/handedIn';
 import type { Lesson } from '../../../../lessons/lesson';
 import { isLessonLink } from '../../../../runs/share/query';
 import type { LessonPlace } from '../../../store';
-import { locatedStepsOf } from '../lessons';
-import type { RunSnapshot } from '../solvedRun';
-import { firstAnswer, wasErased, workInStep } from '../studentWork';
-import type { StudentWork } from '../studentWork';
+import { locatedStepsOf } from '../navigation/lessons';
+import type { RunSnapshot } from '../student/solvedRun';
+import { firstAnswer, wasErased, workInStep } from '../student/studentWork';
+import type { StudentWork } from '../student/studentWork';
 
 export interface Submission {
   readonly task: Task;

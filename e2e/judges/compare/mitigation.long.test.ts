@@ -1,0 +1,144 @@
+// The setting that is offered after an incident, and its verdict against the ledgers of both runs.
+import { describe, expect, test } from 'vitest';
+import type { Action, Duration } from '../../../src/engine';
+import { mitigation as english } from '../../../src/i18n/en/mitigation';
+import { mitigation as korean } from '../../../src/i18n/ko/mitigation';
+import type { MitigationKind } from '../../../src/i18n/mitigation';
+import type { PresetName } from '../../../src/runs/share/presets';
+import { eraseFiles } from '../../../src/offers/menus/settings';
+import { mitigatedRun } from '../../../src/offers/mitigation/mitigationReplay';
+import { mitigationVerdict } from '../../../src/offers/mitigation/mitigationVerdict';
+import { nextActions } from '../../../src/offers/suggestions/nextActions';
+import type { NextActionState, StoryPlace } from '../../../src/offers/suggestions/nextActions';
+import { nextTopic } from '../../../src/offers/suggestions/nextTopic';
+import { heal, kill, restart, say } from '../../../src/story/testdata/playPreset';
+import { play, playIncident } from './mitigationRuns';
+import type { Steps } from './mitigationRuns';
+
+const cut = (from: string, ...to: string[]): Action => ({ type: 'cut', from: [from], to, oneWay: false });
+const unplug = (id: string): Action => ({ type: 'unplug', id });
+const set = (pairs: string): Action => say('*', `CONFIG SET ${pairs}`);
+const slowLink: Action = { type: 'link', from: 'n1', to: 'n4', latency: 4_000_000 as Duration };
+const emptyRestart: Action = { type: 'restart', id: 'n1', disk: false };
+const nothingOnDisk = [eraseFiles, set('save  appendonly no'), say('*', 'CONFIG REWRITE')];
+const cutOffReplica = [2, cut('n1', 'n4'), 7, kill('n1'), 20];
+const failover = [2, kill('n1'), 14];
+
+type Incident = readonly [title: string, PresetName, Steps, MitigationKind | null];
+
+// prettier-ignore
+const incidents: readonly Incident[] = [
+  ['a cut-off replica', 'three-masters', cutOffReplica, 'minReplicas'],
+  ['a master in the minority', 'partition', [15, heal, 25], 'minReplicas'],
+  ['a split brain', 'two-masters', [12, heal, 40], 'minReplicas'],
+  ['a setting that the user turned off', 'sentinel', [1, set('min-replicas-to-write 0'), 2, cut('n1', 'n2', 'n3'), 7, kill('n1'), 20], 'minReplicas'],
+  ['a long maximum lag', 'split-brain-limited', [15, heal, 40], 'maxLag'],
+  ['a restart without a file', 'alone', [3, kill('n1'), 4, restart('n1'), 6], 'appendOnly'],
+  ['a file that the user turned off', 'alone-aof', [2, set('appendonly no'), 2, say('*', 'CONFIG REWRITE'), 4, kill('n1'), 5, restart('n1'), 7], 'appendOnly'],
+  ['the setting "nothing on disk"', 'alone-rdb', [7, ...nothingOnDisk, 9, kill('n1'), 10, restart('n1'), 12], 'appendOnly'],
+  ['files that were deleted while the master was dead', 'sentinel', [2, kill('n1'), 2.2, ...nothingOnDisk, 2.5, restart('n1'), 14], 'appendOnly'],
+  ['a master that restarts before its failover', 'sentinel', [2, kill('n1'), 2.5, restart('n1'), 14], 'appendOnly'],
+  ['a power cut with a file', 'alone-aof', [3.5, unplug('n1'), 4, restart('n1'), 6], 'fsyncAlways'],
+  ['a failover in a cluster', 'three-masters', failover, 'shorterTimeout'],
+  ['a failover by sentinels', 'sentinel', failover, 'shorterTimeout'],
+  ['a failover that outlasts a slow link', 'three-masters', [2, slowLink, 8, kill('n1'), 22], 'shorterTimeout'],
+  ['a lagging replica, which still counts as good', 'lagging-replica', [6, kill('n1'), 19], null],
+  ['a cut just before the kill', 'three-masters', [2, cut('n1', 'n4'), 2.9, kill('n1'), 16], null],
+  ['a failover that waited for a sentinel', 'too-few-sentinels', [4.3, kill('n1'), 11.3, restart('s2'), 20], null],
+  ['an outage that goes on', 'alone', [3, kill('n1'), 4], null],
+  ['writes that are only at risk', 'partition', [15], null],
+  ['a wiped disk', 'alone', [3, kill('n1'), 4, emptyRestart, 6], null],
+  ['a restart without a loss', 'alone-aof', [3, kill('n1'), 4, restart('n1'), 6], null],
+  ['a timeout that is short already', 'three-masters', [1, set('cluster-node-timeout 1000'), ...failover], null],
+  ['a file that was turned on since', 'alone', [3, kill('n1'), 4, restart('n1'), 5, set('appendonly yes'), 6], null],
+];
+
+test.each(incidents)('the choice after %s', (_, preset, steps, kind) => {
+  expect(playIncident(preset, steps).mitigation?.kind ?? null).toBe(kind);
+});
+
+/** Counts a run's lost writes and initial keys from its notes and servers, without the totals. */
+const lossesIn = ({ notes, nodes }: ReturnType<typeof play>): number =>
+  notes.filter(({ type }) => type === 'writeLost').length +
+  nodes.flatMap(({ keyLosses = [] }) => keyLosses).reduce((sum, { keys }) => sum + keys, 0);
+
+const AFTERMATH_US = 15_000_000;
+
+describe.each([1, 2, 7])('with seed %i, the verdict holds', (seed) => {
+  test.each(incidents.filter((incident) => incident[3]))('after %s', (_, preset, steps) => {
+    const { inputs, mitigation } = playIncident(preset, steps, seed);
+    if (!mitigation) return expect(seed).not.toBe(7); // another seed may lose nothing, or take longer
+    const replay = { ...inputs, ...mitigatedRun(inputs, mitigation) };
+    const a = play(inputs, mitigation.until);
+    const b = play(replay, mitigation.until);
+    const verdict = mitigationVerdict(mitigation, a, b);
+    const sentences = `${english.answer(verdict)} ${english.details(verdict)}`;
+    const figures = (what: string) =>
+      new RegExp(`([\\d,.]+) ${what} instead of ([\\d,]+(?:\\.\\d)?)`)
+        .exec(sentences)
+        ?.slice(1)
+        .map((figure) => Number(figure.replaceAll(',', '')));
+    const expectSaid = (what: string, count: (run: typeof a) => number): void => {
+      const isSaid = count(b) > count(a) || (count(b) < count(a) && verdict.hasHelped);
+      expect(figures(what), sentences).toEqual(isSaid ? [count(b), count(a)] : undefined);
+    };
+    expectSaid('writes? lost', ({ notes }) => notes.filter(({ type }) => type === 'writeLost').length);
+    expectSaid('errors?', ({ totals }) => totals.errors);
+    const isWritesOnly = [a, b].some(
+      ({ totals }) => Math.abs(totals.unserved - totals.unreadable) >= 500_000,
+    );
+    expectSaid(
+      `s without ${isWritesOnly ? 'writes' : 'service'}`,
+      ({ totals }) => Math.round(totals.unserved / 100_000) / 10,
+    );
+    if (verdict.refusingMaster) {
+      b.simulation.act(say(verdict.refusingMaster, 'SET b 1')); // n1's first slots have this key
+      b.simulation.runUntil((mitigation.until + 100_000) as typeof b.simulation.now);
+      expect(JSON.stringify(b.notes.findLast(({ type }) => type === 'reply'))).toContain('NOREPLICAS');
+    }
+    // The answer must not depend on where the replay stops.
+    const laterA = play(inputs, mitigation.until + AFTERMATH_US);
+    const laterB = play(replay, mitigation.until + AFTERMATH_US);
+    expect(verdict.hasHelped, sentences).toBe(
+      mitigation.isForLoss
+        ? lossesIn(laterB) < lossesIn(laterA)
+        : laterB.totals.unserved < laterA.totals.unserved,
+    );
+    if (seed === 7) expect(verdict.hasHelped, sentences).toBe(true);
+    expect(`${korean.answer(verdict)} ${korean.details(verdict)}`).not.toMatch(/undefined|null|false|NaN/);
+  });
+});
+
+describe('the page', () => {
+  function offered(steps: Steps, change: Partial<StoryPlace & NextActionState> = {}) {
+    const { context, run, incident, mitigation } = playIncident('three-masters', steps);
+    const flags = { keyView: null, isWaiting: false, isServed: false, isOver: false };
+    const state = { context, preset: 'three-masters', notes: run.shown, ...flags, ...change };
+    const story = { hasBegun: true, isAtRest: true, hasPersonActed: true, isScriptAhead: false };
+    const buttons = nextActions(state, { place: 'story', ...story, isPlaying: true, incident, ...change });
+    return {
+      mitigation,
+      types: buttons?.map(({ type }) => type),
+      main: buttons?.filter((button) => 'isPrimary' in button && button.isPrimary).map(({ type }) => type),
+    };
+  }
+  test('makes it the only main button after a loss, and not after an outage', () => {
+    expect(offered(cutOffReplica).main).toEqual(['mitigation']);
+    expect(offered(failover)).toMatchObject({
+      main: ['offer'],
+      types: expect.arrayContaining(['mitigation']),
+    });
+  });
+  test('offers none outside the playground, in a served run, or once it was tried', () => {
+    const tried = offered(cutOffReplica).mitigation;
+    for (const change of [{ incident: undefined }, { isServed: true }, { tried }])
+      expect(offered(cutOffReplica, change).types).not.toContain('mitigation');
+  });
+  test('does not ask next what the run has just answered', () => {
+    const topicAfter = (preset: PresetName, steps: Steps) =>
+      nextTopic(preset, playIncident(preset, steps).run.shown).name;
+    expect(topicAfter('three-masters', failover)).toBe('loss');
+    expect(topicAfter('three-masters', cutOffReplica)).toBe('slots');
+    expect(topicAfter('spare-replica', failover)).toBe('loss');
+  });
+});

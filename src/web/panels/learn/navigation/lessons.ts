@@ -1,0 +1,134 @@
+// Loads built-in and custom lessons, and answers questions about their steps.
+// Boundary: it opens no run.
+import { loadLessons, loadedLesson } from '../../../../lessons/lazyLessons';
+import { lessonNames } from '../../../../lessons/order';
+import { tourIn } from '../../../../lessons/tour';
+import { versionsOf } from '../../../../lessons/versions';
+import type { Lesson, Part, Step } from '../../../../lessons/lesson';
+import { parseLesson } from '../../../../lessons/format/parse';
+import { lessonFor } from '../../../../lessons/play/rotate';
+import { rubricOf } from '../../../../lessons/rubric';
+import type { Rubric } from '../../../../lessons/rubric';
+import { actionsOf } from '../../../../lessons/play/solution';
+import { readLessonLink } from '../../../../runs/share/codec';
+import { TOUR, isLessonLink } from '../../../../runs/share/query';
+import { wrongLine } from '../../../../runs/share/refusal';
+import { isRefusal } from '../../../../runs/share/refusal';
+import type { ShareRefusal } from '../../../../runs/share/refusal';
+import { isMistake } from '../../../../runs/transcript';
+import type { Mistake } from '../../../../runs/transcript';
+import { lazyImport, loadFailureReporter } from '../../../store';
+import type { LessonPlace } from '../../../store';
+import { loadPanelTexts, pageLanguage } from '../../../ui/languageLoading';
+import { loadLessonTools } from '../lazyLessonTools';
+import type { StepState } from './stepState';
+
+/** The cache of parsed custom lessons, by their link. */
+const customLessonCache = new Map<string, Lesson>();
+export const cacheCustomLesson = (link: string, lesson: Lesson): void =>
+  void customLessonCache.set(link, lesson);
+
+/** Loads the code that a lesson may show in its first step, and the tour does not. */
+const preloadLessonCode = () => Promise.all([loadLessonTools(), import('../../../../scene/views')]);
+
+/**
+ * Loads a lesson by its name or link, in the page's language, with its servers rotated for `seed`. Returns null
+ * for an unknown name, and a refusal for a bad link.
+ */
+export async function findLesson(
+  id: string,
+  seed: number | null = null,
+): Promise<Lesson | ShareRefusal | null> {
+  const isOtherLesson = id !== TOUR && (lessonNames.includes(id) || isLessonLink(id));
+  const [lesson] = await Promise.all([
+    loadUnrotatedLesson(id),
+    isOtherLesson && lazyImport(preloadLessonCode, loadFailureReporter('lessons')),
+  ]);
+  return lesson && !isRefusal(lesson) ? lessonFor(lesson, seed) : lesson;
+}
+
+async function loadUnrotatedLesson(id: string): Promise<Lesson | ShareRefusal | null> {
+  if (id === TOUR) return tourIn(await pageLanguage());
+  if (lessonNames.includes(id)) {
+    await lazyImport(() => loadPanelTexts(loadLessons), loadFailureReporter('lessons'));
+    return loadedLesson(await pageLanguage(), id);
+  }
+  if (!isLessonLink(id)) return null;
+  const cached = customLessonCache.get(id);
+  if (cached) return cached;
+  const text = await readLessonLink(id);
+  if (isRefusal(text)) return text;
+  const lesson = parseCustomLesson(text.text);
+  if (!isRefusal(lesson)) cacheCustomLesson(id, lesson);
+  return lesson;
+}
+
+/** Returns the recorded versions of a lesson. A custom lesson has only its current one. */
+export const lessonVersions = (id: string, lesson: Lesson): readonly Rubric[] =>
+  isLessonLink(id) ? [rubricOf(lesson)] : versionsOf(id);
+
+/** Parses the text of a custom lesson. A mistake is returned as a refusal that quotes its line. */
+export function parseCustomLesson(text: string): Lesson | ShareRefusal {
+  const lesson = parseLesson(text);
+  return isMistake(lesson) ? refusalForMistake(text, lesson) : lesson;
+}
+
+export const refusalForMistake = (text: string, mistake: Mistake): ShareRefusal =>
+  wrongLine(text.split(/\r?\n/)[mistake.line - 1] ?? '', mistake);
+
+/** A step together with its part, and its index in that part. */
+export interface LocatedStep {
+  readonly part: Part;
+  readonly index: number;
+  readonly step: Step;
+  /** The title of the step's part, or else of the lesson. */
+  readonly title: string;
+  readonly isLast: boolean;
+  readonly isTour?: true;
+}
+
+/** The props that the components of a step's screen share. */
+export interface StepProps {
+  readonly located: LocatedStep;
+  readonly place: LessonPlace;
+  readonly state: StepState;
+}
+
+const stepsUpTo = ({ part, index }: LocatedStep): readonly Step[] => part.steps.slice(0, index + 1);
+
+export const keyFollowedInStep = (located: LocatedStep): string | undefined =>
+  stepsUpTo(located).findLast(({ follows }) => follows)?.follows;
+
+/** Whether this step, or an earlier one of its part, hides the story so that it does not give away a case. */
+export const hidesStory = (located: LocatedStep): boolean =>
+  stepsUpTo(located).some((step) => step.hidesStory);
+
+/** Whether this is the step of a case in which the student looks for the cause. */
+export const isInvestigation = (located: LocatedStep): boolean =>
+  !located.step.challenge && !located.step.does && hidesStory(located);
+
+/**
+ * Whether the run keeps playing during this step, which has only text and the Traffic slider. In a tour, the
+ * step may also have an event, and plays until its button is pressed.
+ */
+export const keepsRunning = ({
+  step: { hasSlider, question, does, challenge },
+  isTour,
+}: LocatedStep): boolean => hasSlider === true && !question && (!does || isTour === true) && !challenge;
+
+/** Whether the step's own event is typed in a terminal. */
+export const usesTerminal = ({ part, step: { does } }: LocatedStep): boolean =>
+  does !== null && actionsOf(part, does).some(({ type }) => type === 'type');
+
+/** Returns all steps of a lesson as one flat list. */
+export const locatedStepsOf = ({ parts, title, isTour }: Lesson): readonly LocatedStep[] =>
+  parts.flatMap((part) =>
+    part.steps.map((step, index) => ({
+      part,
+      index,
+      step,
+      title: part.title ?? title,
+      isLast: step === parts.at(-1)?.steps.at(-1),
+      ...(isTour && { isTour }),
+    })),
+  );

@@ -1,0 +1,97 @@
+// Opens the lesson that a URL names, or that a text contains.
+// Boundary: a refusal is returned as a value, and changes nothing on the page.
+import { NUMBERED } from '../../../../lessons/class/handedIn';
+import { nearestStep } from '../../../../lessons/places';
+import { wrongLine } from '../../../../runs/share/refusal';
+import { printLessonLink } from '../../../../runs/share/codec';
+import { TOUR, isLessonLink } from '../../../../runs/share/query';
+import type { Query } from '../../../../runs/share/query';
+import { isRefusal, limits } from '../../../../runs/share/refusal';
+import type { ShareRefusal } from '../../../../runs/share/refusal';
+import { isMistake } from '../../../../runs/transcript';
+import type { LessonPlace, Opening } from '../../../store';
+import {
+  findLesson,
+  parseCustomLesson,
+  cacheCustomLesson,
+  locatedStepsOf,
+  lessonVersions,
+  refusalForMistake,
+} from './lessons';
+import type { Lesson } from '../../../../lessons/lesson';
+import { openingForStep, firstStepPlace, goToStep, lessonPlaybackError } from './navigation';
+import { stepTimeRange } from './timeRanges';
+import { updateStepState } from './stepState';
+import { rememberNumber, rememberedNumber } from '../student/studentWork';
+
+/**
+ * Returns the student number for a lesson's URL, and remembers one that it names. A link that asks for the
+ * number asks each time, since the next student may have the device. The tour needs none.
+ */
+function numberForUrl(id: string, { seed, present }: Query): number | null {
+  if (id === TOUR) return seed;
+  if (seed !== null && !present) rememberNumber(seed);
+  return seed ?? (new URLSearchParams(location.search).has(NUMBERED) ? null : rememberedNumber());
+}
+
+/**
+ * Returns the lesson and step that a URL names. A step that the lesson never had counts as the first. Null if
+ * the lesson is unknown.
+ */
+async function placeFromUrl(query: Query, link: string): Promise<LessonPlace | ShareRefusal | null> {
+  const { lesson: name, step, moves } = query;
+  const id = isLessonLink(link) ? link : (name ?? '');
+  const lesson = await findLesson(id);
+  if (!lesson || isRefusal(lesson)) return lesson;
+  const found = step === null ? null : nearestStep(lessonVersions(id, lesson), step);
+  const place = { ...firstStepPlace(id, numberForUrl(id, query)), step: found ?? 1 };
+  if (moves) updateStepState(place, { challengeMoves: moves });
+  return place;
+}
+
+/**
+ * Returns the run to open for the lesson step that a URL names, without opening it. Null if the lesson is
+ * unknown.
+ */
+export async function begin(query: Query, link: string): Promise<Opening | ShareRefusal | null> {
+  const place = await placeFromUrl(query, link);
+  if (!place || isRefusal(place)) return place;
+  const opening = await openingForStep(place);
+  const error = lessonPlaybackError.getState();
+  return opening ?? (error && wrongLine('', error));
+}
+
+/** Goes to the lesson step that a URL names. Returns false if it names no valid lesson. */
+export async function follow(query: Query, link: string): Promise<boolean> {
+  const place = await placeFromUrl(query, link);
+  if (!place || isRefusal(place)) return false;
+  await goToStep(place);
+  return true;
+}
+
+/**
+ * Runs every part of a lesson once, and returns a refusal for the first line that the engine rejects. That
+ * way the mistake is found before the current run is left.
+ */
+async function validateLesson(lesson: Lesson, text: string): Promise<ShareRefusal | null> {
+  for (const located of locatedStepsOf(lesson).filter(({ index }) => index === 0)) {
+    const range = await stepTimeRange(located, { seed: null });
+    if (isMistake(range)) return refusalForMistake(text, range);
+  }
+  return null;
+}
+
+/**
+ * Opens a dropped or pasted lesson, or returns why it cannot. The page's URL then contains the whole text.
+ */
+export async function open(text: string): Promise<ShareRefusal | null> {
+  const lesson = parseCustomLesson(text);
+  if (isRefusal(lesson)) return lesson;
+  const refusal = await validateLesson(lesson, text);
+  if (refusal) return refusal;
+  const link = await printLessonLink(text);
+  if (link === null) return { why: 'tooLarge', limit: limits.bytes };
+  cacheCustomLesson(link, lesson);
+  await goToStep(firstStepPlace(link, rememberedNumber()));
+  return null;
+}

@@ -1,0 +1,121 @@
+// The header of a lesson step: Back, the progress, a button that opens the run in the playground, a menu, and
+// Close.
+import type { ReactNode } from 'react';
+import type { Lesson } from '../../../../lessons/lesson';
+import { plainText } from '../../../../lessons/format/markdown';
+import { useStore } from '../../../store';
+import { useDialogs } from '../../../ui/dialogs';
+import { Menu, MenuItem } from '../../../ui/menu/Menu';
+import { PopoverButton } from '../../../ui/menu/PopoverButton';
+import { useWords } from '../../../ui/words';
+import { previousLessonPlaces, goBackInLesson } from '../navigation/goBack';
+import { locatedStepsOf } from '../navigation/lessons';
+import type { StepProps } from '../navigation/lessons';
+import { leaveLessons, openInPlayground } from '../navigation/navigation';
+import { StudentNumberForm, useCanStartStep } from '../student/StudentIdentity';
+import { classTextsOf } from '../../../../i18n/lazy/class';
+import { learnTextsOf } from '../../../../i18n/lazy/learn';
+
+interface Props extends StepProps {
+  readonly lesson: Lesson;
+  readonly menu: ReactNode;
+}
+
+/**
+ * The progress bar, with a segment for each step. A tour has many steps, so its bar has a segment for each
+ * part. A puzzle shows its number of moves instead.
+ */
+function LessonProgressBar({ lesson, located, place, state }: Props) {
+  const learn = learnTextsOf(useWords());
+  const puzzle = located.step.challenge?.puzzle;
+  if (puzzle)
+    return <p className="lesson-score">{learn.puzzle.score(state.moves.length, puzzle.best.length)}</p>;
+  const [current, total, currentFraction] = lesson.isTour
+    ? [
+        lesson.parts.indexOf(located.part),
+        lesson.parts.length,
+        (located.index + 1) / located.part.steps.length,
+      ]
+    : [place.step - 1, locatedStepsOf(lesson).length, 1];
+  return (
+    <div className="lesson-bars" role="img" aria-label={learn.step(current + 1, total)}>
+      {Array.from({ length: total }, (_, i) => (
+        <i
+          key={i}
+          style={{ backgroundSize: `${100 * (i < current ? 1 : i > current ? 0 : currentFraction)}%` }}
+        />
+      ))}
+    </div>
+  );
+}
+
+function LessonMenu({ lesson, place, menu }: Props) {
+  const { labels } = useWords();
+  const classTexts = classTextsOf(useWords());
+  const dialogs = useDialogs();
+  const offersHandIn = useCanStartStep(place) && place.seed === null && !lesson.isTour;
+  return (
+    <PopoverButton name={labels.page.menu} label="•••" isDialog className="quiet">
+      <h2>{plainText(lesson.title)}</h2>
+      <Menu>
+        <MenuItem onChoose={() => dialogs.open('share')}>{labels.page.share}</MenuItem>
+        <MenuItem onChoose={() => dialogs.open('worlds')}>{labels.page.topics}</MenuItem>
+        {offersHandIn && (
+          <MenuItem onChoose={() => dialogs.open('handIn')}>{classTexts.handIn.open}</MenuItem>
+        )}
+      </Menu>
+      {offersHandIn && <StudentNumberForm place={place} label={classTexts.student.offer} />}
+      {menu}
+    </PopoverButton>
+  );
+}
+
+export function LessonHeader(props: Props) {
+  const { lesson, located, place, state } = props;
+  const { tour } = useWords();
+  const learn = learnTextsOf(useWords());
+  const classTexts = classTextsOf(useWords());
+  const dialogs = useDialogs();
+  const isPresenting = useStore(({ presenting }) => presenting);
+  const isAdmitted = useCanStartStep(place) || lesson.isTour === true;
+  const closeLabel = lesson.isTour ? tour.skip : learn.allLessons;
+  return (
+    <header className="lesson-head">
+      <button
+        type="button"
+        className="quiet lesson-back"
+        aria-label={learn.back}
+        title={learn.back}
+        aria-disabled={
+          place.step === 1 &&
+          !previousLessonPlaces.has(place.id) &&
+          state.phase === 'asked' &&
+          state.moves.length === 0 &&
+          !state.isDiagnosing
+        }
+        onClick={() => void goBackInLesson(props)}
+      />
+      <LessonProgressBar {...props} />
+      {isAdmitted && place.seed !== null && !isPresenting && !lesson.isTour && (
+        <button type="button" className="quiet" onClick={() => dialogs.open('handIn')}>
+          {classTexts.handIn.open}
+        </button>
+      )}
+      {isAdmitted && (
+        <button type="button" className="quiet" onClick={() => openInPlayground(located, place)}>
+          {learn.playground}
+        </button>
+      )}
+      <LessonMenu {...props} />
+      <button
+        type="button"
+        className="quiet"
+        aria-label={closeLabel}
+        title={closeLabel}
+        onClick={() => void leaveLessons().then(() => lesson.isTour || dialogs.open('worlds'))}
+      >
+        ✕
+      </button>
+    </header>
+  );
+}

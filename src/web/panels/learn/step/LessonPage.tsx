@@ -1,0 +1,130 @@
+// The layout that tours, lessons, cases and puzzles share: progress, a title, a picture that keeps its place,
+// a few sentences, and one thing to do.
+import { useEffect, useMemo } from 'react';
+import type { ReactNode } from 'react';
+import { useStore as useZustand } from 'zustand';
+import type { Lesson as Read } from '../../../../lessons/lesson';
+import { plainText } from '../../../../lessons/format/markdown';
+import { findStep, nearestStep } from '../../../../lessons/places';
+import { hasTerminal } from '../../../../lessons/play/solution';
+import { parseQuery } from '../../../../runs/share/query';
+import type { LessonPlace } from '../../../store';
+import { useWords } from '../../../ui/words';
+import { StepButtonRow } from './StepButtonRow';
+import { TourCard } from '../tour/TourCard';
+import { TaskStep } from '../task/TaskStep';
+import { LessonHeader } from './LessonHeader';
+import { hidesStory, locatedStepsOf, usesTerminal, lessonVersions } from '../navigation/lessons';
+import type { LocatedStep, StepProps } from '../navigation/lessons';
+import { markStepDone, lessonPlaybackError } from '../navigation/navigation';
+import { LessonStepPicture } from './LessonStepPicture';
+import { stepTimeRange } from '../navigation/timeRanges';
+import { LinkDefinitionsContext } from './Prose';
+import { PuzzleStep } from '../puzzle/PuzzleStep';
+import { QuestionStep } from './QuestionStep';
+import { useStepState } from '../navigation/stepState';
+import { StudentPrompt, useCanStartStep } from '../student/StudentIdentity';
+import { StepTitle } from './StepTitle';
+import { useSceneSetup } from './useSceneSetup';
+import { learnTextsOf } from '../../../../i18n/lazy/learn';
+
+interface Props {
+  readonly lesson: Read;
+  readonly place: LessonPlace;
+}
+
+/** Returns the step's `data-kind`, from which the CSS divides a phone's height between picture and text. */
+function layoutKindOf(located: LocatedStep): string {
+  const { challenge, isCard } = located.step;
+  if (located.isTour) return isCard ? 'card' : 'tour';
+  if (challenge?.puzzle) return 'puzzle';
+  if (challenge && !hasTerminal(located.part, located.step)) return 'buttons';
+  return challenge || hidesStory(located) || usesTerminal(located) ? 'terminal' : 'question';
+}
+
+/**
+ * Sets the document title, so that the browser's history names the lesson, and precomputes the lesson's next
+ * part.
+ */
+function useTitleAndPrefetch({ lesson, place: { seed } }: Props, located: LocatedStep | undefined): void {
+  const { labels } = useWords();
+  useEffect(() => {
+    document.title = `${plainText(lesson.title)} · Hashslot`;
+    return () => {
+      document.title = labels.page.title;
+    };
+  }, [lesson, labels]);
+  const nextPart = located && lesson.parts[lesson.parts.indexOf(located.part) + 1];
+  useEffect(() => {
+    if (nextPart) void stepTimeRange({ part: nextPart, index: 0 }, { seed });
+  }, [nextPart, seed]);
+}
+
+/** Shows an error if a line of the lesson cannot be run, or if the URL names a step that does not exist. */
+function LessonErrors({ lesson, place }: Props) {
+  const texts = learnTextsOf(useWords());
+  const error = useZustand(lessonPlaybackError);
+  if (error) return <p className="refused">{texts.cannotPlay(error.line, error.column, error.message)}</p>;
+  const requestedStep = parseQuery(location.search).step;
+  const versions = lessonVersions(place.id, lesson);
+  if (requestedStep === null || findStep(versions, requestedStep) !== null) return null;
+  const nearest = nearestStep(versions, requestedStep);
+  if (place.step !== (nearest ?? 1)) return null;
+  return (
+    <p className="refused">
+      {nearest ? texts.stepGone : texts.noStep(requestedStep, locatedStepsOf(lesson).length)}
+    </p>
+  );
+}
+
+function StepBody(props: StepProps) {
+  const { challenge, isCard } = props.located.step;
+  if (challenge?.puzzle) return <PuzzleStep {...props} puzzle={challenge.puzzle} />;
+  return challenge ? <TaskStep {...props} challenge={challenge} /> : !isCard && <QuestionStep {...props} />;
+}
+
+export function LessonPage({ lesson, place, menu }: Props & { readonly menu: ReactNode }) {
+  const steps = useMemo(() => locatedStepsOf(lesson), [lesson]);
+  const located = steps[place.step - 1];
+  const state = useStepState(place);
+  const isAdmitted = useCanStartStep(place) || lesson.isTour === true;
+  useSceneSetup(located, place);
+  useTitleAndPrefetch({ lesson, place }, located);
+  useEffect(() => {
+    if (located?.isLast && located.isTour) markStepDone(place);
+  }, [located, place]);
+  if (!located) return null;
+  const stepProps = { located, place, state };
+  const { text, because, isCard } = located.step;
+  return (
+    <main
+      className="lesson"
+      data-kind={layoutKindOf(located)}
+      data-slider={located.part.steps.some(({ hasSlider }) => hasSlider)}
+      data-step={place.step}
+      data-phase={state.phase}
+    >
+      <LinkDefinitionsContext value={lesson.definitions}>
+        <StepTitle {...stepProps} />
+        {isCard ? (
+          <TourCard
+            text={state.phase === 'answered' && because.length > 0 ? because : text}
+            lesson={lesson}
+          />
+        ) : (
+          <LessonStepPicture {...stepProps} isAdmitted={isAdmitted} />
+        )}
+        <div className="lesson-side">
+          <div className="lesson-body" aria-live={lesson.isTour && 'polite'}>
+            <LessonErrors lesson={lesson} place={place} />
+            {!lesson.isTour && <StudentPrompt place={place} isTask={located.step.challenge !== null} />}
+            {isAdmitted && <StepBody key={`${place.id} ${place.step}`} {...stepProps} />}
+          </div>
+          {isAdmitted && <StepButtonRow {...stepProps} />}
+        </div>
+        {/* Last, so that the keyboard reaches the step first. */}
+        <LessonHeader {...stepProps} lesson={lesson} menu={menu} />
+      </LinkDefinitionsContext>
+    </main>
+  );
+}

@@ -1,0 +1,149 @@
+// The picture of a lesson step. It is laid out for a small stage and scaled as a whole, so that its labels
+// grow with the page's text.
+import { useCallback, useLayoutEffect, useRef, useState } from 'react';
+import { useStore as useZustand } from 'zustand';
+import type { Config } from '../../../../engine/config';
+import type { Layout } from '../../../../scene/diagram/layout';
+import { PLAIN_SIZE } from '../../../../scene/plain/layout';
+import { controls, front, nodeByName, useStore } from '../../../store';
+import { useLessonStepDisplay } from '../../../store/stage/lessonStepDisplay';
+import { useAuthorOptions } from '../../../store/figure/authorOptions';
+import { defaultView } from '../../../../runs/share/defaultView';
+import { subjectAttributes, getHeadlineSubject, subjects } from '../../story/subjects';
+import { ErrorBoundary } from '../../../ui/lazyComponent';
+import { NodeMenu } from '../../act/NodeMenu';
+import { Stage } from '../../stage/Stage';
+import { SequenceView } from '../../sequence';
+import type { StepProps } from '../navigation/lessons';
+import { MoveMenu, useServerTap } from '../puzzle/MoveMenu';
+import { TourStage } from '../tour/TourStage';
+import { useStepTimeRange } from '../navigation/useLesson';
+import type { StageViewName } from '../../../../runs/share/query';
+
+/** The smallest stage, in px, on which all labels of a tour's ring fit. */
+const MIN_RING_STAGE_SIZE = { width: 380, height: 400 };
+/** The smallest stage, in px, on which all labels of any lesson's picture fit. */
+const MIN_LESSON_STAGE_SIZE = { width: 760, height: 540 };
+/** The font size of an unscaled stage. */
+const STAGE_FONT_PX = 12;
+
+/**
+ * Returns a ref for the picture's container, and sets its `--zoom` so that a stage of `size` fills it. Only
+ * the tour's Flow view, whose layout is fixed, may shrink. In Present mode, labels are at least as large as
+ * the text beside them.
+ */
+function useZoom(size: typeof MIN_LESSON_STAGE_SIZE) {
+  const container = useRef<HTMLDivElement>(null);
+  const isPresenting = useStore(({ presenting }) => presenting);
+  useLayoutEffect(() => {
+    const box = container.current;
+    if (!box) return;
+    const scale = (): void => {
+      const fitZoom = Math.min(box.clientWidth / size.width, box.clientHeight / size.height) || 1;
+      const textSize = parseFloat(getComputedStyle(box).fontSize);
+      const minZoom = isPresenting && textSize > 17 ? textSize / STAGE_FONT_PX : size === PLAIN_SIZE ? 0 : 1;
+      box.style.setProperty('--zoom', `${Math.max(minZoom, fitZoom)}`);
+    };
+    const observer = new ResizeObserver(scale);
+    observer.observe(box);
+    scale();
+    return () => observer.disconnect();
+  }, [size, isPresenting]);
+  return container;
+}
+
+interface Props extends StepProps {
+  /** Whether the student may work on the step. False while the lesson waits for a student number. */
+  readonly isAdmitted: boolean;
+}
+
+/**
+ * The interactive stage of a lesson. In a task, a click on a server opens the same menu as in the playground.
+ * In a puzzle, the click makes or lists the moves for that server.
+ */
+function LessonStage({ view, isAdmitted, ...props }: Props & { readonly view: StageViewName }) {
+  const { challenge } = props.located.step;
+  const [layout, setLayout] = useState<Layout | null>(null);
+  const [pressed, setPressed] = useState<string | null>(null);
+  const isStoryHidden = useLessonStepDisplay((step) => step.isStoryHidden);
+  const isTask = challenge !== null && !challenge.puzzle && props.state.phase === 'asked';
+  const node = useStore((state) => (state.selection === pressed ? nodeByName(state, pressed) : null));
+  const tap = useServerTap(props);
+  const close = useCallback(() => setPressed(null), []);
+  // The stage is rebuilt when `onPress` changes, so it gets a stable callback that reads this ref.
+  const latestOnPress = useRef((_name: string | null): void => undefined);
+  useLayoutEffect(() => {
+    latestOnPress.current = (name) => {
+      const isNew = name !== null && name !== node?.name && isAdmitted;
+      const opensMenu = isNew && (isTask ? !isStoryHidden : tap(name) === 'menu');
+      setPressed(opensMenu ? name : null);
+      if (challenge?.puzzle && !opensMenu) controls.select(null);
+    };
+  });
+  const onPress = useCallback((name: string | null) => latestOnPress.current(name), []);
+  return (
+    <>
+      <Stage looks={false} hasField={false} name={view} onLayout={setLayout} onPress={onPress} />
+      {layout && node && isTask && <NodeMenu key={node.name} {...{ layout, node, close }} />}
+      {layout && node && challenge?.puzzle && (
+        <MoveMenu key={node.name} {...props} layout={layout} server={node.name} />
+      )}
+    </>
+  );
+}
+
+/**
+ * Returns the deployment of the open run. It is read from the run's `Opening`, because a run that is still
+ * opening has sent no frame yet.
+ */
+const useDeployment = (): Config['deployment'] | '' =>
+  useStore(({ opened }) => (opened?.world.config as Partial<Config> | undefined)?.deployment ?? '');
+
+/**
+ * Turns on the overlays that the step asks for. `hasMesh` draws lines between the nodes that know each other.
+ * `showsModulo` marks the keys that sharding by hash modulo server count would move; if the step has a
+ * question, only after the answer.
+ */
+function useStepOverlays({ located: { step }, state }: Props): void {
+  const hasMesh = step.hasMesh === true;
+  const showsModulo = step.showsModulo === true && (step.question === null || state.phase === 'answered');
+  useLayoutEffect(() => {
+    useAuthorOptions.setState({ hasMesh, showsModulo });
+    return () => useAuthorOptions.setState({ hasMesh: false, showsModulo: false });
+  }, [hasMesh, showsModulo]);
+}
+
+export function LessonStepPicture(props: Props) {
+  const { located, state } = props;
+  const { isTour = false, step } = located;
+  const deployment = useDeployment();
+  const chosenView = useStore(({ view }) => view);
+  const isStoryHidden = useLessonStepDisplay((scene) => scene.isStoryHidden);
+  const stepView = step.view ?? defaultView({ config: { deployment: deployment || 'standalone' } });
+  useStepOverlays(props);
+  // No sequence diagram while a question or task needs the servers, or while it would give away a case.
+  const isSequence =
+    (step.isSequence || chosenView === 'sequence') && state.phase !== 'asked' && !isStoryHidden;
+  // The second of two sequence diagrams in a row starts where the first one ended.
+  const continuesSequence = step.isSequence && located.part.steps[located.index - 1]?.isSequence;
+  const range = useStepTimeRange(continuesSequence ? located : undefined, props.place);
+  const container = useZoom(
+    isTour ? (stepView === 'flow' ? PLAIN_SIZE : MIN_RING_STAGE_SIZE) : MIN_LESSON_STAGE_SIZE,
+  );
+  const subject = useZustand(subjects, () => getHeadlineSubject(front));
+  return (
+    <div ref={container} className="lesson-picture" inert={isTour} {...subjectAttributes(subject)}>
+      <div className="stage-frame" tabIndex={-1}>
+        <ErrorBoundary>
+          {isTour ? (
+            <TourStage deployment={deployment} view={stepView} />
+          ) : isSequence ? (
+            <SequenceView looks={false} from={continuesSequence ? range?.begin.from : null} />
+          ) : (
+            <LessonStage {...props} view={chosenView === 'sequence' ? stepView : (chosenView ?? stepView)} />
+          )}
+        </ErrorBoundary>
+      </div>
+    </div>
+  );
+}

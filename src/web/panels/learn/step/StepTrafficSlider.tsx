@@ -1,0 +1,17 @@
+// The Traffic slider of a lesson step. It appears once the step's own event is over. In a step without an
+// event, it also keeps the run playing.
+import { useEffect } from 'react';
+import { controls, useStore } from '../../../store';
+import { TrafficRow } from '../../stage/TrafficRow';
+import { keepsRunning } from '../navigation/lessons';
+import type { StepProps } from '../navigation/lessons';
+
+export function StepTrafficSlider({ located, state: { phase } }: StepProps) {
+  const keepsPlaying = keepsRunning(located) && (phase === 'asked' || !located.step.does);
+  const opened = useStore((state) => state.opened);
+  useEffect(() => {
+    if (keepsPlaying) controls.play();
+  }, [keepsPlaying, opened]);
+  const { hasSlider = false, challenge } = located.step;
+  return <TrafficRow isShown={hasSlider && (keepsPlaying || phase === (challenge ? 'asked' : 'answered'))} />;
+}

@@ -1,0 +1,79 @@
+// Configures the scene for a lesson step: its headline, the followed key, and whether the story is hidden.
+import { useEffect, useLayoutEffect } from 'react';
+import { plainText } from '../../../../lessons/format/markdown';
+import { toBytes } from '../../../../runs/transcript/bytes';
+import { controls, useLive, useStore } from '../../../store';
+import type { LessonPlace } from '../../../store';
+import { noLessonStep, useLessonStepDisplay } from '../../../store/stage/lessonStepDisplay';
+import type { LessonStepDisplay } from '../../../store/stage/lessonStepDisplay';
+import { hasActed } from '../../time/hasActed';
+import { keyFollowedInStep, hidesStory } from '../navigation/lessons';
+import type { LocatedStep } from '../navigation/lessons';
+import { useStepState } from '../navigation/stepState';
+import type { StepState } from '../navigation/stepState';
+import { useStepTimeRange } from '../navigation/useLesson';
+
+/**
+ * Whether the untouched run is where the step begins, or where it ends once it is answered. Only then are the
+ * step's own headlines sure to be true.
+ */
+function useIsAtStepInstant(
+  located: LocatedStep | undefined,
+  place: LessonPlace,
+  isAnswered: boolean,
+): boolean {
+  const range = useStepTimeRange(located, place);
+  const instant = range?.rests[isAnswered || located?.step.challenge ? 'end' : 'begin'];
+  const acted = useStore(hasActed);
+  return (
+    useLive(({ at }) => instant === undefined || (isAnswered ? at === instant : at <= instant)) && !acted
+  );
+}
+
+const withFixedHeadline = (headline: string | null): LessonStepDisplay => ({
+  ...noLessonStep,
+  headline,
+  isFixed: headline !== null,
+});
+
+/** Chooses the step's headline, and whether it overrides the story's or hides the story. */
+function stepSceneOf(
+  located: LocatedStep,
+  { phase, isReached, hasOtherOutcome: isOther, moves }: StepState,
+  isAtStepInstant: boolean,
+): LessonStepDisplay {
+  const { headline, outcome = null, question, does, challenge } = located.step;
+  const title = plainText(located.title);
+  if (located.isTour) return withFixedHeadline((phase === 'answered' ? outcome : null) ?? headline ?? title);
+  if (challenge?.puzzle) return withFixedHeadline(moves.length === 0 ? headline : null);
+  if (isReached) return hidesStory(located) ? noLessonStep : withFixedHeadline(title);
+  if (hidesStory(located)) return { ...withFixedHeadline(headline ?? title), isStoryHidden: true };
+  if (phase === 'asked' || !does || challenge) {
+    const stepHeadline = headline ?? (located.index === 0 ? title : null);
+    const isAsking = phase === 'asked' && question !== null && isAtStepInstant;
+    return isAtStepInstant
+      ? { ...withFixedHeadline(stepHeadline), isAsking }
+      : { ...noLessonStep, headline: stepHeadline };
+  }
+  return withFixedHeadline(phase === 'answered' && !isOther && isAtStepInstant ? outcome : null);
+}
+
+/**
+ * Applies a step's headline and followed key to the scene. In free play, only the followed key is applied.
+ */
+export function useSceneSetup(located: LocatedStep | undefined, place: LessonPlace): void {
+  const stepState = useStepState(place);
+  const { phase } = stepState;
+  const activeStep = place.isFree ? undefined : located;
+  const isAtStepInstant = useIsAtStepInstant(activeStep, place, phase === 'answered');
+  useLayoutEffect(() => {
+    if (!activeStep) return;
+    useLessonStepDisplay.setState({
+      ...stepSceneOf(activeStep, stepState, isAtStepInstant),
+      question: activeStep.step.question?.text ?? '',
+    });
+    return () => useLessonStepDisplay.setState(noLessonStep);
+  }, [activeStep, stepState, isAtStepInstant]);
+  const key = located && keyFollowedInStep(located);
+  useEffect(() => controls.followForLesson(key === undefined ? null : toBytes(key)), [key, located]);
+}

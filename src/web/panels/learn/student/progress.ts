@@ -1,0 +1,59 @@
+// Stores how far the student got in each lesson, in localStorage. If storage is full or blocked, nothing is
+// stored and nothing is thrown.
+import { createStore, useStore } from 'zustand';
+import { versionsOf } from '../../../../lessons/versions';
+import { doneUpTo } from '../../../../lessons/places';
+import type { DoneSteps } from '../../../../lessons/places';
+
+const STORAGE_KEY = 'hashslot.lessons';
+
+/** The finished steps of each lesson, by the lesson's name. */
+export type LessonProgress = Readonly<Record<string, DoneSteps>>;
+
+const isDone = (value: unknown): boolean =>
+  Array.isArray(value) ? value.every((name) => typeof name === 'string') : Number.isSafeInteger(value);
+
+export function readProgress(text: string | null): LessonProgress {
+  try {
+    const stored: unknown = JSON.parse(text ?? '{}');
+    if (typeof stored !== 'object' || stored === null) return {};
+    return Object.fromEntries(Object.entries(stored).filter(([, steps]) => isDone(steps)));
+  } catch {
+    return {};
+  }
+}
+
+function load(): LessonProgress {
+  try {
+    return readProgress(localStorage.getItem(STORAGE_KEY));
+  } catch {
+    return {};
+  }
+}
+
+const progress = createStore<LessonProgress>(() => load());
+export const useLessonProgress = (): LessonProgress => useStore(progress);
+
+export function eraseProgress(): void {
+  progress.setState({}, true);
+  try {
+    localStorage.removeItem(STORAGE_KEY);
+  } catch {
+    // Storage is blocked, so there is nothing to erase.
+  }
+}
+
+/**
+ * Records that a lesson's first `steps` steps are done. It merges with the stored progress, because another
+ * tab may have got further in other lessons.
+ */
+export function saveStepsDone(lesson: string, steps: number): void {
+  const merged = { ...progress.getState(), ...load() };
+  const updated = { ...merged, [lesson]: doneUpTo(versionsOf(lesson), merged[lesson] ?? 0, steps) };
+  progress.setState(updated, true);
+  try {
+    localStorage.setItem(STORAGE_KEY, JSON.stringify(updated));
+  } catch {
+    // The progress then lasts only until the page is closed.
+  }
+}

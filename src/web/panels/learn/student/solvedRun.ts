@@ -1,0 +1,79 @@
+// Captures the page's run as a link for handing in. A run that reaches its goal is stored, so that leaving
+// the task does not lose it.
+import { printLink } from '../../../../runs/share/codec';
+import { isRefusal } from '../../../../runs/share/refusal';
+import { RULES } from '../../../../runs/share/rules';
+import { isMistake } from '../../../../runs/transcript';
+import { controls, front } from '../../../store';
+import type { LessonPlace } from '../../../store';
+import { findLesson, locatedStepsOf } from '../navigation/lessons';
+import type { LocatedStep } from '../navigation/lessons';
+import { firstStepPlace, goToStep, currentLessonPlace } from '../navigation/navigation';
+import { containsActionsOf, stepTimeRange } from '../navigation/timeRanges';
+import { onTaskSolved } from '../navigation/stepState';
+import { recordSolvedRun, studentWorkStore } from './studentWork';
+
+/** A snapshot of the page's run, for handing in. */
+export interface RunSnapshot {
+  /** The run as a link. Null if it is too large for one. */
+  readonly link: string | null;
+  readonly seed: number;
+  /** Whether the run has gone through the task's set-up, and its goal holds now. */
+  readonly holds: boolean;
+}
+
+/**
+ * Captures the page's run, and whether it meets the step's goal. Both queries are sent at once, so that they
+ * are answered for the same instant.
+ */
+export async function captureTaskRun(located: LocatedStep | undefined): Promise<RunSnapshot | null> {
+  const facts = (located?.step.challenge?.goal ?? []).map(({ fact }) => fact);
+  const [record, result] = await Promise.all([
+    controls.fetchRunRecord(),
+    controls.query(front, { kind: 'facts', facts }),
+  ]);
+  if (!record) return null;
+  const { config, seed, timeline, end: at } = record.triple;
+  const view = { playing: false, speed: 1, director: true, selection: null, panels: [] };
+  const pastActions = timeline.filter((action) => action.at <= at);
+  const link = await printLink({
+    rules: RULES,
+    config,
+    seed,
+    timeline: pastActions,
+    at,
+    hash: record.hash,
+    view,
+  });
+  const range = located && (await stepTimeRange(located, { seed }));
+  const isInTask =
+    range !== undefined &&
+    !isMistake(range) &&
+    at >= range.end.from &&
+    containsActionsOf(range.end, pastActions);
+  return { link, seed, holds: isInTask && (result?.facts.every(({ holds }) => holds) ?? false) };
+}
+
+async function storeSolvedRun(place: LessonPlace): Promise<void> {
+  const lesson = await findLesson(place.id, place.seed);
+  if (!lesson || isRefusal(lesson)) return;
+  const located = locatedStepsOf(lesson)[place.step - 1];
+  const run = located?.step.challenge && (await captureTaskRun(located));
+  if (run?.link && run.holds)
+    recordSolvedRun(place, { link: run.link, seed: run.seed, version: lesson.version });
+}
+
+/**
+ * Starts storing each run that solves a task. When a new student begins, in any tab, the page's run is still
+ * the previous student's: the lesson restarts, and that run is not stored.
+ */
+export function startStoringSolvedRuns(): void {
+  let isLeaving = false;
+  studentWorkStore.subscribe(({ by, number, erased }, before) => {
+    const place = currentLessonPlace();
+    if (by === before.by || erased.length === 0 || !place) return;
+    isLeaving = true;
+    void goToStep(firstStepPlace(place.id, number)).finally(() => (isLeaving = false));
+  });
+  onTaskSolved((place) => isLeaving || void storeSolvedRun(place));
+}

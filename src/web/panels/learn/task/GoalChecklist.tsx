@@ -1,0 +1,92 @@
+// A task's goal as a checklist of facts about the run, and the message about how an attempt has ended.
+import { useStore as useZustand } from 'zustand';
+import type { Fact } from '../../../../engine';
+import { useStore } from '../../../store';
+import { useWords } from '../../../ui/words';
+import { SuccessBadge } from '../step/SuccessBadge';
+import type { StepProps } from '../navigation/lessons';
+import { Prose } from '../step/Prose';
+import type { GoalStatus } from './useGoalStatus';
+import { studentWorkStore, workInStep } from '../student/studentWork';
+import { classTextsOf } from '../../../../i18n/lazy/class';
+import { learnTextsOf } from '../../../../i18n/lazy/learn';
+
+interface Props extends StepProps {
+  readonly status: GoalStatus;
+}
+
+const isCountOf = (fact: Fact, ...names: readonly string[]): boolean =>
+  fact.kind === 'count' && names.includes(fact.count);
+
+/**
+ * Whether a fact only rules out wrong repairs, such as "no key was deleted". The checklist shows such a fact
+ * only when it fails and the rest of the goal holds. Deleted keys are shown at once.
+ */
+const isGuardFact = (fact: Fact): boolean =>
+  fact.kind === 'count' &&
+  fact.than?.number === 0 &&
+  isCountOf(fact, 'at-risk', 'deleted', 'cut-off', 'protected', 'manualFailoverStarted', 'restarted');
+
+/**
+ * The message that an attempt has failed or reached the goal. Renders nothing while the attempt is undecided.
+ */
+export function AttemptResult({
+  located,
+  status: { failure },
+  state: { isReached, isGoalUnmet, phase },
+}: Props) {
+  const texts = learnTextsOf(useWords());
+  const isPresenting = useStore(({ presenting }) => presenting);
+  if (failure) {
+    const { missed, deadEnd, isAstray } = failure;
+    return (
+      <div className="failure" role="alert">
+        {isAstray && <p>{texts.astray}</p>}
+        {missed && <p>{texts.failed(deadEnd ? null : texts.fact(missed))}</p>}
+        {deadEnd && <Prose text={[deadEnd.text]} />}
+      </div>
+    );
+  }
+  if (!isReached) return null;
+  const isWon = phase === 'asked' && !isGoalUnmet;
+  const solutionPlayedText = `${texts.played} ${isPresenting ? (located.isLast ? texts.over : '') : texts.repeat}`;
+  return (
+    <p className={isWon ? 'over won' : 'over'} role="status">
+      {isWon && <SuccessBadge />}
+      {isWon ? texts.reached : phase === 'asked' ? texts.reachedEarlier : solutionPlayedText}
+    </p>
+  );
+}
+
+/** The checklist of a task's goal. Each fact is ticked while it holds. */
+export function GoalChecklist({ place, status: { facts, isSeen, hasBegun, isInterrupted } }: Props) {
+  const texts = learnTextsOf(useWords());
+  const classTexts = classTextsOf(useWords());
+  const wasSolved = useZustand(
+    studentWorkStore,
+    (all) => place.seed !== null && workInStep(all, place).solved !== undefined,
+  );
+  const onlyGuardsRemain = isSeen && facts.every(({ fact, holds }) => holds || isGuardFact(fact));
+  const isAllGuards = facts.every(({ fact }) => isGuardFact(fact));
+  const listed = facts.filter(
+    ({ fact, holds }) =>
+      isAllGuards ||
+      !isGuardFact(fact) ||
+      (!holds && (onlyGuardsRemain || (isSeen && isCountOf(fact, 'deleted')))),
+  );
+  const remark = wasSolved ? classTexts.student.solvedBefore : isInterrupted && texts.reloaded;
+  return (
+    <section className="goal" aria-label={texts.goal} aria-live="off" aria-busy={!isSeen}>
+      <ul>
+        {listed.map(({ fact, holds, number }, i) => (
+          <li key={i} data-holds={holds}>
+            {texts.fact(fact)}
+            {isSeen && !holds && isCountOf(fact, 'lost', 'at-risk') && ` ${texts.now(number ?? 0)}`}{' '}
+            {isSeen && <span className="unseen">{holds ? texts.holds : texts.notYet}</span>}
+          </li>
+        ))}
+      </ul>
+      {!hasBegun && remark && <p className="muted">{remark}</p>}
+    </section>
+  );
+}

@@ -1,0 +1,67 @@
+// What the playground shows while a lesson's run is open in it: a button back to the lesson, and the goal of
+// the current task.
+import { useMemo } from 'react';
+import type { Challenge } from '../../../../lessons/lesson';
+import { isRefusal } from '../../../../runs/share/refusal';
+import { useStore } from '../../../store';
+import { useWords } from '../../../ui/words';
+import { GoalChecklist, AttemptResult } from './GoalChecklist';
+import { locatedStepsOf } from '../navigation/lessons';
+import type { StepProps } from '../navigation/lessons';
+import { backToLesson } from '../navigation/navigation';
+import { useStepState } from '../navigation/stepState';
+import { useGoalStatus } from './useGoalStatus';
+import { useLesson } from '../navigation/useLesson';
+import { useSceneSetup } from '../step/useSceneSetup';
+import { learnTextsOf } from '../../../../i18n/lazy/learn';
+
+function TaskStatus({ challenge, ...props }: StepProps & { readonly challenge: Challenge }) {
+  const status = useGoalStatus(props, challenge);
+  return (
+    <aside className="task">
+      <GoalChecklist {...props} status={status} />
+      <AttemptResult {...props} status={status} />
+    </aside>
+  );
+}
+
+function useCurrentStep() {
+  const place = useStore(({ opened }) => opened?.world.lesson ?? null);
+  const lesson = useLesson(place)?.lesson;
+  const steps = useMemo(() => (lesson && !isRefusal(lesson) ? locatedStepsOf(lesson) : []), [lesson]);
+  const located = place && steps[place.step - 1];
+  return place && located ? { place, located } : null;
+}
+
+function StepInPlayground({ place, located }: Omit<StepProps, 'state'>) {
+  const state = useStepState(place);
+  useSceneSetup(located, place);
+  const { challenge } = located.step;
+  return (
+    !place.isFree &&
+    challenge &&
+    !challenge.puzzle && <TaskStatus {...{ located, place, state, challenge }} />
+  );
+}
+
+/**
+ * Shows the goal and result of the task that the student continues in the playground. Renders nothing for
+ * other steps.
+ */
+export function PlaygroundTask() {
+  const step = useCurrentStep();
+  return step && <StepInPlayground {...step} />;
+}
+
+export function BackToLesson() {
+  const texts = learnTextsOf(useWords());
+  const step = useCurrentStep();
+  if (!step) return null;
+  const { place, located } = step;
+  return (
+    <button type="button" onClick={() => void backToLesson(place)}>
+      <span aria-hidden="true">‹ </span>
+      {texts.backTo[located.isTour ? 'tour' : located.step.challenge?.puzzle ? 'puzzle' : 'lesson']}
+    </button>
+  );
+}

@@ -1,0 +1,49 @@
+// Lists the steps of one solution to a task: what to type and what to press.
+import { useCallback } from 'react';
+import { movesOf } from '../../../../lessons/play/solution';
+import { isMistake } from '../../../../runs/transcript';
+import { useStore } from '../../../store';
+import type { LessonPlace } from '../../../store';
+import { useLazyImport } from '../../../ui/lazyComponent';
+import { useWords } from '../../../ui/words';
+import { solutionMoveText } from './moveText';
+import type { LocatedStep } from '../navigation/lessons';
+import { solutionTimeRange } from '../navigation/timeRanges';
+import { withUnbrokenOptions } from '../step/unbrokenOptions';
+import type { WrapCode } from '../step/Prose';
+import { learnTextsOf } from '../../../../i18n/lazy/learn';
+
+interface Props {
+  readonly located: LocatedStep;
+  readonly place: LessonPlace;
+  readonly wrap: WrapCode | undefined;
+}
+
+export function TaskSolution({ located, place: { seed }, wrap = (_, code) => code }: Props) {
+  const words = useWords();
+  const nodes = useStore((state) => state.nodes);
+  const solved = useLazyImport(
+    useCallback(() => solutionTimeRange(located, { seed }), [located, seed]),
+  ).value;
+  if (!solved || isMistake(solved)) return null;
+  return (
+    <section className="solution" aria-label={learnTextsOf(words).tabs.solution}>
+      <ol>
+        {movesOf(located.part, located.step, solved.lengths, nodes).map((move, i) => (
+          <li key={i}>
+            {solutionMoveText(words, move, nodes)}
+            {move.type === 'type' && (
+              <pre>
+                {move.lines.map((line, at) => (
+                  <span key={at} className="command">
+                    {wrap(line, withUnbrokenOptions(line))}
+                  </span>
+                ))}
+              </pre>
+            )}
+          </li>
+        ))}
+      </ol>
+    </section>
+  );
+}

@@ -1,0 +1,113 @@
+// The body of a step that is a task: its text and goal, and the buttons and terminal with which the student
+// solves it.
+import { useMemo, useRef } from 'react';
+import { isClientName } from '../../../../engine/names';
+import type { Challenge as Wanted } from '../../../../lessons/lesson';
+import { actionsOf, buttonsOf, hasTerminal } from '../../../../lessons/play/solution';
+import { useWords } from '../../../ui/words';
+import type { TerminalInputHandle } from '../../terminal/TerminalScreen';
+import { TaskTabs } from './TaskTabs';
+import { TaskActionButtons } from './TaskActionButtons';
+import { GoalChecklist, AttemptResult } from './GoalChecklist';
+import type { StepProps } from '../navigation/lessons';
+import { ScrollPane } from '../step/ScrollPane';
+import type { WrapCode } from '../step/Prose';
+import { TaskSolution } from './TaskSolution';
+import { stepStateAt } from '../navigation/stepState';
+import { LazyStepTerminal, useLessonTools } from '../lazyLessonTools';
+import { StepTrafficSlider } from '../step/StepTrafficSlider';
+import { useGoalStatus } from './useGoalStatus';
+import { learnTextsOf } from '../../../../i18n/lazy/learn';
+
+/** Whether a code span is one command line with arguments. A bare command name does not count. */
+const isInsertableCommand = (code: string, startsWithRedisCommand: (line: string) => boolean): boolean =>
+  /^\S+ .+$/.test(code) && (startsWithRedisCommand(code) || /^(?:redis|valkey)-(?:cli|server) /.test(code));
+
+/**
+ * Returns `wrap`, which turns a command in a hint or the solution into a button that fills the terminal's
+ * `input`.
+ */
+function useCommandInsertion() {
+  const texts = learnTextsOf(useWords());
+  const input = useRef<TerminalInputHandle>(null);
+  const tools = useLessonTools();
+  const wrap: WrapCode = (line, code) =>
+    tools && isInsertableCommand(line, tools.startsWithRedisCommand) ? (
+      <button
+        type="button"
+        className="insert"
+        title={texts.insert}
+        aria-label={`${texts.insert}: ${line}`}
+        onClick={() => input.current?.fill(line)}
+      >
+        {code}
+      </button>
+    ) : (
+      code
+    );
+  return { input, wrap };
+}
+
+/**
+ * Returns the server that the task's terminal addresses at first: the server that the student examined in the
+ * previous step, or else the server that the whole goal is about.
+ */
+function initialTerminalTarget({ goal }: Wanted, place: StepProps['place']): string | undefined {
+  const [subject, secondSubject] = new Set(
+    goal.map(({ text }) => text.split(' ')[0]).filter((word) => word !== 'acknowledged'),
+  );
+  return stepStateAt({ ...place, step: place.step - 1 }).server ?? (secondSubject ? undefined : subject);
+}
+
+export function TaskStep({ challenge, ...props }: StepProps & { readonly challenge: Wanted }) {
+  const { located, place, state } = props;
+  const subject = initialTerminalTarget(challenge, place);
+  const { part, step } = located;
+  const { buttons, isTyped, follows } = useMemo(
+    () => ({
+      buttons: buttonsOf(part, step),
+      isTyped: hasTerminal(part, step),
+      follows: actionsOf(part, challenge.solution).some(
+        (one) => one.type === 'command' && isClientName(one.id),
+      ),
+    }),
+    [part, step, challenge],
+  );
+  const { input, wrap } = useCommandInsertion();
+  const status = useGoalStatus(props, challenge);
+  const goal = <GoalChecklist {...props} status={status} />;
+  const result = <AttemptResult {...props} status={status} />;
+  const solution = state.isSolutionShown && (
+    <TaskSolution {...{ located, place }} wrap={state.phase === 'asked' ? wrap : undefined} />
+  );
+  if (state.phase !== 'asked')
+    return (
+      <>
+        {result}
+        {goal}
+        <ScrollPane>{solution}</ScrollPane>
+      </>
+    );
+  return (
+    <>
+      {state.isReached || status.failure ? (
+        <ScrollPane>
+          {result}
+          {!status.failure && goal}
+        </ScrollPane>
+      ) : (
+        <TaskTabs {...props} text={[...step.text, ...step.because]} {...{ goal, solution, wrap }} />
+      )}
+      <StepTrafficSlider {...props} />
+      <TaskActionButtons buttons={buttons} />
+      {isTyped && (
+        <LazyStepTerminal
+          chips={state.tab === 'solution' ? undefined : step.chips}
+          follows={follows}
+          subject={subject}
+          input={input}
+        />
+      )}
+    </>
+  );
+}

@@ -1,0 +1,56 @@
+// The tabs with a task's text, its hints and its solution. They share one area, so that asking for help
+// pushes no control off the screen.
+import type { ReactNode } from 'react';
+import { useStore } from '../../../store';
+import { useWords } from '../../../ui/words';
+import { hasActed } from '../../time/hasActed';
+import type { StepProps } from '../navigation/lessons';
+import { ScrollPane } from '../step/ScrollPane';
+import { Prose } from '../step/Prose';
+import type { WrapCode } from '../step/Prose';
+import { updateStepState } from '../navigation/stepState';
+import type { StepState } from '../navigation/stepState';
+import { learnTextsOf } from '../../../../i18n/lazy/learn';
+
+interface Props extends StepProps {
+  readonly text: readonly string[];
+  /** The goal's checklist. It is shown below the text, and below a hint if there is room. */
+  readonly goal?: ReactNode;
+  readonly solution?: ReactNode;
+  /** Wraps each code span in a hint, for example in a button. */
+  readonly wrap?: WrapCode;
+}
+
+export function TaskTabs({ located, place, state: { hints, tab }, text, goal, solution, wrap }: Props) {
+  const { tabs: names } = learnTextsOf(useWords());
+  const hasBegun = useStore(hasActed);
+  const revealedHints = located.step.challenge?.hints.slice(0, hints) ?? [];
+  const tabs: StepState['tab'][] = [
+    'task',
+    ...revealedHints.keys(),
+    ...(solution ? ['solution' as const] : []),
+  ];
+  return (
+    <div className="brief" data-tab={tab} data-begun={hasBegun} aria-live="polite">
+      {tabs.length > 1 && (
+        <div className="segmented brief-tabs">
+          {tabs.map((each) => (
+            <button
+              key={each}
+              type="button"
+              aria-pressed={each === tab}
+              onClick={() => updateStepState(place, { tab: each })}
+            >
+              {typeof each === 'number' ? names.hint(each + 1) : names[each]}
+            </button>
+          ))}
+        </div>
+      )}
+      <ScrollPane key={tab}>
+        {tab === 'task' && <Prose text={text} />}
+        {typeof tab === 'number' && <Prose text={revealedHints.slice(tab, tab + 1)} wrap={wrap} />}
+        {tab === 'solution' ? solution : goal}
+      </ScrollPane>
+    </div>
+  );
+}

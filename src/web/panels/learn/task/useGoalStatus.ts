@@ -1,0 +1,55 @@
+// Watches a task's goal in the open run.
+import { useEffect, useLayoutEffect } from 'react';
+import type { Challenge } from '../../../../lessons/lesson';
+import { isMissedForGood } from '../../../../lessons/play/missed';
+import { useStore } from '../../../store';
+import { useQuery } from '../../../ui/useQuery';
+import { useWasInterrupted } from './useWasInterrupted';
+import type { StepProps } from '../navigation/lessons';
+import { markStepDone } from '../navigation/navigation';
+import { containsActionsOf } from '../navigation/timeRanges';
+import { updateStepState } from '../navigation/stepState';
+import { usePlayOnFirstAction, useStepTimeRange } from '../navigation/useLesson';
+
+export type GoalStatus = ReturnType<typeof useGoalStatus>;
+
+/**
+ * Returns the facts of a task's goal and, if the attempt has failed, why. It also records in the step's state
+ * whether the goal is reached or can no longer be reached.
+ */
+export function useGoalStatus({ located, place, state }: StepProps, { goal, deadEnds = [] }: Challenge) {
+  const { isReached, phase, isGoalUnmet, hasFailed } = state;
+  const acted = usePlayOnFirstAction();
+  const queriedFacts = [goal, ...deadEnds.map(({ facts }) => facts)].flat();
+  const result = useQuery({ kind: 'facts', facts: queriedFacts.map(({ fact }) => fact) });
+  const facts = goal.map(({ fact }, i) => ({ fact, holds: false, number: null, ...result?.facts[i] }));
+  const isSeen = result !== null;
+  // A repair's goal also holds before the fault, so it counts only from the end of the task's set-up.
+  const start = useStepTimeRange(located, place)?.end;
+  const actions = useStore(({ strip }) => strip.actions);
+  const isAstray = start !== undefined && !containsActionsOf(start, actions);
+  const isGoalMet =
+    isSeen && result.at >= (start?.from ?? Infinity) && !isAstray && facts.every(({ holds }) => holds);
+  const isStudentsTurn = phase === 'asked'; // else the page plays the solution
+  const isTrying = acted && !isReached && isStudentsTurn;
+  const missed = facts.find(({ fact, number }) => isMissedForGood(fact, number))?.fact;
+  const deadEnd = deadEnds.find((each) =>
+    each.facts.every((one) => result?.facts[queriedFacts.indexOf(one)]?.holds),
+  );
+  const fails = isTrying && Boolean(missed ?? deadEnd ?? isAstray);
+  // This runs before the browser paints, so that a success message is never shown beside an unmet goal.
+  useLayoutEffect(() => {
+    if (isSeen && isGoalUnmet === isGoalMet) updateStepState(place, { isGoalUnmet: !isGoalMet });
+    if (fails !== hasFailed) updateStepState(place, { hasFailed: fails });
+  }, [isSeen, isGoalMet, isGoalUnmet, fails, hasFailed, place]);
+  useEffect(() => {
+    if (isTrying && isGoalMet) {
+      updateStepState(place, { isReached: true });
+      markStepDone(place);
+    }
+    if (isStudentsTurn && !acted && isReached) updateStepState(place, { isReached: false }); // the task has begun again
+  }, [acted, isGoalMet, isReached, isStudentsTurn, isTrying, place]);
+  const isInterrupted = useWasInterrupted(place, isTrying);
+  const failure = fails ? { missed, deadEnd, isAstray } : null;
+  return { facts, isSeen, failure, isInterrupted, hasBegun: acted || !isStudentsTurn };
+}

@@ -1,0 +1,58 @@
+// A tour step without a picture: Markdown text and tables, in which ✓ and – get labels for screen readers.
+import type { Lesson } from '../../../../lessons/lesson';
+import { parseBlocks, parseLines } from '../../../../lessons/format/markdown';
+import { tableIn } from '../../../../lessons/format/table';
+import { useWords } from '../../../ui/words';
+import { renderLessonMarkup } from '../step/Prose';
+
+const marks: Readonly<Record<string, 'yes' | 'no'>> = { '✓': 'yes', '–': 'no' };
+
+function Cell({ text, lesson }: { readonly text: string; readonly lesson: Lesson }) {
+  const { tour } = useWords();
+  const mark = Object.hasOwn(marks, text) ? marks[text] : undefined;
+  if (!mark) return renderLessonMarkup(parseLines([text], lesson).flat());
+  return (
+    <span role="img" aria-label={tour[mark]} data-mark={mark}>
+      {text}
+    </span>
+  );
+}
+
+function Paragraph({ text, lesson }: { readonly text: string; readonly lesson: Lesson }) {
+  const table = tableIn(text);
+  if (!table) return renderLessonMarkup(parseBlocks([text], lesson));
+  const cell = (each: string) => <Cell text={each} lesson={lesson} />;
+  return (
+    <table>
+      <thead>
+        <tr>
+          {table.head.map((each, at) => (
+            <th key={at} scope="col">
+              {cell(each)}
+            </th>
+          ))}
+        </tr>
+      </thead>
+      <tbody>
+        {table.rows.map(([name = '', ...rest], row) => (
+          <tr key={row}>
+            <th scope="row">{cell(name)}</th>
+            {rest.map((each, at) => (
+              <td key={at}>{cell(each)}</td>
+            ))}
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  );
+}
+
+export const TourCard = ({ text, lesson }: { readonly text: readonly string[]; readonly lesson: Lesson }) => (
+  <div className="lesson-card">
+    {text
+      .flatMap((passage) => passage.split('\n\n'))
+      .map((each, at) => (
+        <Paragraph key={at} text={each} lesson={lesson} />
+      ))}
+  </div>
+);

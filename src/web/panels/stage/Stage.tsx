@@ -1,0 +1,243 @@
+// The React component that mounts the live diagram of a run. It passes each frame from the store straight to
+// the diagram, without a React render.
+// Boundary: the view (Ring, Shards or Flow) decides what is drawn.
+import { stageMenus, withoutRemovedServers } from './stageMenus';
+import { closeMenu } from '../../store/page/menu';
+import { useEffect, useMemo, useRef, useState } from 'react';
+import type { Catalogue, StageTexts } from '../../../i18n';
+import { controls, front, reportLoadFailure } from '../../store';
+import type { LatestFrame, RunStores, State } from '../../store';
+import { useAuthorOptions } from '../../store/figure/authorOptions';
+import { promptBox } from '../../store/stage/promptBox';
+import { otherRingRadius, ringSizes, setRingSize } from '../../store/stage/ringSizes';
+import { stageInputOf } from '../../store/stage/stageInput';
+import { getHeadlineSubject, subjects } from '../story/subjects';
+import { requestViewData } from '../../store/connection/dataRequests';
+import { useLazyImport } from '../../ui/lazyComponent';
+import type { StageView } from '../../../scene/stage/view';
+import { createDiagram } from '../../view/diagram';
+import { isKeylessRun } from '../../../scene/diagram/keyCounts';
+import { withWhatIf } from '../../../scene/diagram/withWhatIf';
+import type { Layout } from '../../../scene/diagram/layout';
+import type { StageInput } from '../../../scene/diagram/input';
+import { useRunState, useRunStores } from '../../ui/runStores';
+import { isSlideMode, onSlideModeChange } from '../../ui/slideMode';
+import { useWords } from '../../ui/words';
+import { pauseAtMessage } from '../../store/playback/pauseAtMessage';
+import { withoutDiagnosis } from '../../../scene/diagram/withoutDiagnosis';
+import { useLessonStepDisplay } from '../../store/stage/lessonStepDisplay';
+import { stageKeyOf } from '../../../scene/diagram/stageKey';
+import { isRingLayout, ring } from '../../../scene/ring';
+import type { StageViewName } from '../../../runs/share/query';
+
+const reducedMotionQuery = matchMedia('(prefers-reduced-motion: reduce)');
+
+/**
+ * Whether animations are reduced: by the user's setting or, if that is `auto`, by the system's preference.
+ */
+export const isMotionReduced = (motion: State['settings']['motion']): boolean =>
+  motion === 'reduced' || (motion === 'auto' && reducedMotionQuery.matches);
+
+function buildStageInput(
+  stores: RunStores,
+  latest: LatestFrame,
+  words: Catalogue,
+  texts: StageTexts,
+  generation: number,
+): StageInput {
+  const now = stores.state.getState();
+  const usual = stageInputOf(now, latest, {
+    texts,
+    generation,
+    reducedMotion: isMotionReduced(now.settings.motion),
+  });
+  const input: StageInput = isSlideMode()
+    ? { ...usual, settings: { ...usual.settings, theme: 'slide' } }
+    : usual;
+  if (now.verdict) return withWhatIf(input, now.verdict(words).whatIf);
+  const key = stageKeyOf(now.as === null ? now.keyView : null, words);
+  const largestRing = otherRingRadius(stores, input.deployment);
+  const { only, isBare, hasMesh, showsModulo } = useAuthorOptions.getState();
+  const covered = stores === front ? promptBox.getState() : null;
+  const hidesConditions = useLessonStepDisplay.getState().isStoryHidden;
+  return {
+    ...input,
+    key,
+    only,
+    isBare,
+    isKeyless: isBare && now.run !== null && isKeylessRun(now.run.config, now.strip.actions),
+    hasMesh,
+    showsModulo,
+    largestRing,
+    covered,
+    hidesConditions,
+    subject: getHeadlineSubject(stores),
+  };
+}
+
+/** The keys of the store's state whose change redraws the picture even without a new frame. */
+const redrawKeys = [
+  'selection',
+  'highlight',
+  'belief',
+  'disputed',
+  'verdict',
+  'draftKeys',
+  'settings',
+] as const;
+
+interface Props {
+  /**
+   * Whether the page has the Details panel. If so, a click selects a message, and removed servers are not
+   * drawn.
+   */
+  readonly looks: boolean;
+  /** The name of the view to draw. */
+  readonly name: StageViewName;
+  /** Whether the picture must leave room for the page's controls, such as the key field. */
+  readonly hasField: boolean;
+  /** Whether a click on something other than a node opens a context menu. */
+  readonly hasMenus?: boolean;
+  /** Called with the diagram's layout, so that the caller can place buttons and menus beside nodes. */
+  readonly onLayout: (layout: Layout) => void;
+  /** Called with the name of what the user has selected on the stage, or with null to close a node's menu. */
+  readonly onPress: (name: string | null) => void;
+}
+
+/**
+ * Whether the run is a cluster, and so has slots. While no run is open, it keeps the last answer, so that the
+ * picture does not change.
+ */
+function useHasSlots(): boolean {
+  const deployment = useRunState(({ run }) => run?.config.deployment);
+  const [last, setLast] = useState(deployment ?? 'cluster');
+  if (deployment && deployment !== last) setLast(deployment);
+  return (deployment ?? last) === 'cluster';
+}
+
+/**
+ * Whether frames are not drawn now, because a bare figure (a small one between paragraphs) is seeking. It
+ * shows only the instant at which the seek ends.
+ */
+const isSkippingFrames = ({ state }: RunStores): boolean =>
+  useAuthorOptions.getState().isBare && state.getState().isJumping;
+
+/**
+ * Calls `update` with the latest frame whenever the picture may have changed. `generation` grows when the
+ * messages on screen must be dropped. Returns the unsubscribe function.
+ */
+function subscribeToPicture(
+  stores: RunStores,
+  update: (latest: LatestFrame, generation: number) => void,
+): () => void {
+  const { frames, state } = stores;
+  let generation = 0;
+  const draw = (latest: LatestFrame | null) =>
+    latest && !isSkippingFrames(stores) && update(latest, generation);
+  const drawAgain = () => draw(frames.current());
+  const stops = [
+    frames.subscribe((latest) => {
+      if (latest.reset) generation++;
+      draw(latest);
+    }),
+    state.subscribe((now, before) => {
+      if (now.as !== before.as) generation++; // moving messages belong to another process's view
+      if (redrawKeys.some((choice) => now[choice] !== before[choice])) drawAgain();
+    }),
+    ringSizes.subscribe((now, before) => {
+      if (now.get(stores) === before.get(stores)) drawAgain(); // the other world's has changed
+    }),
+    useAuthorOptions.subscribe((now, before) => {
+      if ((['only', 'isBare', 'hasMesh', 'showsModulo'] as const).some((name) => now[name] !== before[name]))
+        drawAgain();
+    }),
+    onSlideModeChange(drawAgain),
+    promptBox.subscribe(drawAgain),
+    subjects.subscribe(drawAgain),
+  ];
+  return () => stops.forEach((stop) => stop());
+}
+
+/**
+ * Pauses the run and selects a clicked message. It closes the context menu first, since closing it afterwards
+ * would clear the selection.
+ */
+const selectMessage: typeof pauseAtMessage = (message) => {
+  closeMenu();
+  pauseAtMessage(message);
+};
+
+/** Creates the diagram of one view in a <div>, and keeps it up to date until it unmounts. */
+function DiagramHost({
+  view,
+  looks,
+  hasField,
+  hasMenus,
+  onLayout,
+  onPress,
+}: Props & { readonly view: StageView }) {
+  const field = useRef(hasField);
+  useEffect(() => void (field.current = hasField));
+  const words = useWords();
+  const stores = useRunStores();
+  const slotted = useHasSlots();
+  const all = slotted ? words.stage : words.slotless.stage;
+  const isStoryHidden = useLessonStepDisplay((step) => step.isStoryHidden);
+  const texts = useMemo(() => (isStoryHidden ? withoutDiagnosis(all) : all), [all, isStoryHidden]);
+  const place = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    if (!place.current) return;
+    const diagram = createDiagram(place.current, {
+      view,
+      onSelect: (name) => {
+        closeMenu();
+        controls.select(name);
+        onPress(name);
+      },
+      onWanted: (wanted) => requestViewData(stores, wanted),
+      onLayout(layout, { deployment }) {
+        onLayout(layout);
+        if (isRingLayout(layout)) setRingSize(stores, { ring: layout.fullRadius, deployment });
+      },
+      ...(looks && { onMessage: selectMessage }),
+      ...(hasMenus && { menus: stageMenus(words, () => onPress(null)) }),
+    });
+    const stop = subscribeToPicture(stores, (latest, generation) => {
+      const input = {
+        ...buildStageInput(stores, latest, words, texts, generation),
+        hasField: field.current,
+        isPlayground: looks,
+      };
+      diagram.update(looks ? withoutRemovedServers(input) : input);
+    });
+    return () => {
+      stop();
+      setRingSize(stores, null);
+      diagram.destroy();
+    };
+  }, [view, words, texts, stores, looks, hasMenus, onLayout, onPress]);
+  return <div ref={place} className="stage" />;
+}
+
+let views: Readonly<Record<StageViewName, StageView>> | null = null;
+const loadViews = () => import('../../../scene/views').then(({ stageViews }) => (views = stageViews));
+const loadedViews = () => Promise.resolve(views);
+
+/** Returns the table of views like `useLazyImport`. Loading begins when `isWanted`. */
+export const useStageViews = (isWanted = true) => useLazyImport(isWanted ? loadViews : loadedViews, views);
+
+/**
+ * Lazy loads the views other than the ring, and then draws the named one. If they cannot be loaded, it says
+ * so and draws the ring.
+ */
+function LazyViewHost(props: Props) {
+  const stores = useRunStores();
+  const { value, isMissing } = useStageViews();
+  useEffect(() => void (isMissing && reportLoadFailure()), [isMissing]);
+  useEffect(() => () => requestViewData(stores, null), [stores]);
+  return value || isMissing ? <DiagramHost {...props} view={value?.[props.name] ?? ring} /> : null;
+}
+
+/** Draws the run live in the named view. */
+export const Stage = (props: Props) =>
+  props.name === ring.name ? <DiagramHost {...props} view={ring} /> : <LazyViewHost {...props} />;

@@ -1,0 +1,31 @@
+// Opens a second world with the same actions as the first.
+import type { Action } from '../../../engine/record';
+import { versionOfWorld } from '../../../runs/share/compared';
+import { translateAction } from '../../../offers/actions/translation';
+import { controls, front, useStore } from '../../store';
+import type { Opening } from '../../store';
+import { filterUserActions } from '../time/actionText';
+import { checkWorld } from '../../store/runs/worldCheck';
+
+/**
+ * Starts a comparison with `other`, and repeats the user's actions in it, translated to its version.
+ * `isRepeated` selects the actions to repeat.
+ */
+export function openBeside(other: Opening, isRepeated: (action: Action) => boolean = () => true): void {
+  if (checkWorld(other)) return;
+  const { strip, branches } = useStore.getState();
+  const mainCluster = controls.clusterIn(front);
+  const version = versionOfWorld(other);
+  const repeated = filterUserActions(branches, strip.actions)
+    .filter(({ action }) => isRepeated(action))
+    .map((timed) => {
+      if (!mainCluster || mainCluster.version === version) return timed;
+      const servers = mainCluster.servers.map((node) => ({ ...node, version }));
+      return {
+        ...timed,
+        action: translateAction(timed.action, mainCluster, { version, servers, notes: [] }, timed.at),
+      };
+    });
+  const timeline = [...other.timeline, ...repeated].toSorted((a, b) => a.at - b.at);
+  controls.compareWith({ ...other, timeline, repeated });
+}

@@ -1,0 +1,26 @@
+// The language that the page shows. It differs from the chosen one while that is loading, or if it cannot be
+// loaded.
+// Boundary: ui/languageLoading.ts loads the texts.
+import { create } from 'zustand';
+import { english, languageFor } from '../../../i18n';
+import type { Catalogue, Language } from '../../../i18n';
+import type { State } from '../state';
+import { useStore } from '../stores';
+
+interface LanguageState {
+  /** The catalogue of the language that the page shows. */
+  readonly words: Catalogue;
+  /** The language whose download has failed, until it loads or another is chosen. */
+  readonly failed: Language | null;
+}
+
+export const useLanguageStore = create<LanguageState>(() => ({ words: english, failed: null }));
+
+export const chosenLanguage = ({ settings }: State = useStore.getState()): Language =>
+  languageFor(settings.lang, navigator.languages);
+
+/** Chooses a language for this page, without saving the choice. */
+export function setChosenLanguage(lang: Language): void {
+  useLanguageStore.setState({ failed: null });
+  useStore.setState(({ settings }) => ({ settings: { ...settings, lang } }));
+}

@@ -1,0 +1,25 @@
+// The store for whether this tab's version is cached for offline use, and whether an update is available.
+// Boundary: web/offline talks to the service worker.
+import { create } from 'zustand';
+import { enableOfflineUse } from '../../offline/register';
+import type { OfflineState } from '../../offline/register';
+import { whenRunLoaded } from '../runs/opening';
+import { useStore } from '../stores';
+
+export const useOffline = create<OfflineState>(() => ({ status: null, hasUpdate: false }));
+
+/**
+ * Starts caching the site for offline use. The download waits until the first run is on screen, and for
+ * `preloaded`: files that are still on their way would be downloaded twice.
+ */
+export function startOffline(preloaded: Promise<void>): void {
+  const opened = new Promise<void>((resolve) => {
+    const stop = useStore.subscribe(({ run }) => {
+      if (!run) return;
+      stop();
+      resolve();
+    });
+  });
+  const started = opened.then(whenRunLoaded).then(() => preloaded);
+  enableOfflineUse(started, useOffline.setState).catch(() => null); // a browser may forbid all storage
+}

@@ -1,0 +1,94 @@
+// Starts and stops comparing two runs side by side: another world, another branch of the same run, or its
+// replay with a mitigation.
+import { configAtStart, isConfigError } from '../../../engine/config';
+import type { ConfigError } from '../../../engine/config';
+import type { TimedAction } from '../../../engine/record';
+import type { Mitigation } from '../../../offers/mitigation/mitigation';
+import { lazyImport, reportLoadFailure } from '../page/lazyImport';
+import { useLastMitigationReplay } from './mitigationReplay';
+import { cancelQueriesExcept } from '../connection/pendingQueries';
+import { openNewRun, openWithPlayback, openBeside, currentOpening, validateOpening } from './opening';
+import { session, sendToRun } from '../connection/session';
+import type { Opening } from '../connection/session';
+import { beside, frames, useStore } from '../stores';
+import { pause, pauseAt, play } from '../playback/time';
+
+/**
+ * Opens another world beside the current one, and plays both from the instant at which the current one was
+ * opened. Returns the error if the config is invalid.
+ */
+export function compareWith(opening: Opening): ConfigError | null {
+  const config = validateOpening(opening);
+  if (isConfigError(config)) return config;
+  const world = session.front?.opening.served && currentOpening();
+  // Real programs talk to one world only, so a served run is compared without them.
+  if (world) openNewRun({ ...world, timeline: useStore.getState().strip.actions });
+  const from = session.front?.opening.from ?? 0;
+  sendToRun({ type: 'seek', at: from });
+  openBeside({ ...opening, from });
+  play();
+  return null;
+}
+
+/** Opens two worlds side by side. */
+export function compareWorlds(first: Opening, other: Opening): void {
+  const { speed, director } = useStore.getState();
+  openWithPlayback({ playing: true, speed, director }, first, other);
+}
+
+/**
+ * Opens another branch of the current run beside it, and plays both from the instant `from` (µs). `timeline`
+ * is the actions of that branch.
+ */
+export function compareBranch(id: number, timeline: readonly TimedAction[], from: number): void {
+  const { run } = useStore.getState();
+  if (!run) return;
+  const { config, seed, preset, setUp } = run;
+  sendToRun({ type: 'seek', at: from });
+  openBeside({ config: configAtStart(config), seed, preset, setUp, timeline, from });
+  useStore.setState({ compared: id });
+  play();
+}
+
+/** Replays an incident of the current run beside a copy that has the mitigation, and pauses at its result. */
+export async function compareWithMitigation(mitigation: Mitigation): Promise<void> {
+  const { front } = session;
+  const { mitigatedRun } = await lazyImport(
+    () => import('../../../offers/mitigation/mitigationReplay'),
+    () => !reportLoadFailure(), // the button is still there, and a later click elsewhere must not start it
+  );
+  const { run, strip, playing, actedAt, comparing } = useStore.getState();
+  if (!run || !front || front !== session.front || comparing) return;
+  const inputs = mitigatedRun({ config: configAtStart(run.config), timeline: strip.actions }, mitigation);
+  const scripted = new Set(front.opening.timeline.map(({ at }) => at));
+  const repeated = inputs.timeline.filter(({ at }) => !scripted.has(at));
+  const opening = { ...inputs, repeated, seed: run.seed, preset: null, from: front.opening.from };
+  const resume = { at: frames.current()?.at ?? 0, isPlaying: playing, actedAt };
+  useLastMitigationReplay.setState({ mitigation, run: run.number, opening, resume }, true);
+  sendToRun({ type: 'seek', at: mitigation.from });
+  beside.live.setState({ at: 0 }); // an earlier comparison's totals must not pass for this one's result
+  openBeside(opening);
+  pauseAt(mitigation.until);
+  play();
+}
+
+/** Takes the run back to where the replay of a mitigation interrupted it, unless the user has acted since. */
+function leaveMitigationReplay(): void {
+  const replay = useLastMitigationReplay.getState();
+  const { opened, actedAt } = useStore.getState();
+  if (!replay || opened?.other !== replay.opening) return;
+  pauseAt(Infinity);
+  if (actedAt !== replay.resume.actedAt) return;
+  sendToRun({ type: 'seek', at: replay.resume.at });
+  if (replay.resume.isPlaying) play();
+  else pause();
+}
+
+export function stopComparing(): void {
+  sendToRun({ type: 'close' }, session.beside);
+  session.beside = null;
+  leaveMitigationReplay();
+  cancelQueriesExcept([session.front?.run]);
+  const { opened } = useStore.getState();
+  useStore.setState({ comparing: false, compared: null, opened: opened && { ...opened, other: null } });
+}

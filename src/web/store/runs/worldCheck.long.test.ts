@@ -1,0 +1,33 @@
+// The page opens what an address names without `checkWorld`, so every such world must pass it.
+import { expect, test, vi } from 'vitest';
+import { isConfigError } from '../../../engine/config';
+import { versions } from '../../../engine/versions';
+import { comparables } from '../../../runs/share/presets';
+import { parseQuery } from '../../../runs/share/query';
+import { scenarioNames } from '../../../runs/share/scenarios';
+import { firstRunFromUrl } from '../../ui/pageUrl';
+import { validateOpening } from './opening';
+import { useStore } from '../stores';
+import { checkWorld } from './worldCheck';
+
+test('a line with which no server would start is refused, and shown', () => {
+  const world = { config: { parameters: { appendfsync: 'sometimes' } }, seed: 1 };
+  expect(checkWorld(world)).toMatchObject({ field: 'appendfsync' });
+  expect(useStore.getState().problem).toMatchObject({ kind: 'config', error: { field: 'appendfsync' } });
+});
+
+test.each(scenarioNames)(
+  '%s has valid lines on every version, and so has what it is compared with',
+  async (name) => {
+    vi.stubGlobal('location', { search: '', hash: '' });
+    const refused: string[] = [];
+    for (const version of versions)
+      for (const other of comparables) {
+        const search = `?scenario=${name}&version=${version}&compare=${other}`;
+        const { opening, beside } = await firstRunFromUrl(parseQuery(search), 'two');
+        const parsed = [opening, beside ?? opening].filter((world) => !isConfigError(validateOpening(world)));
+        if (parsed.some(checkWorld)) refused.push(search);
+      }
+    expect(refused).toEqual([]);
+  },
+);

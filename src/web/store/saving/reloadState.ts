@@ -1,0 +1,164 @@
+// Captures all that a reload must keep: the open runs with their branches, the comparison, and the presses
+// that the engine has yet to answer.
+// Boundary: tabRuns.ts stores it, savedRuns.ts parses it, and reopenRun.ts puts it back on the page.
+import { isConfigError } from '../../../engine/config';
+import { authoredIn } from '../../../runs/share/authored';
+import type { KeptRun } from '../../../runs/share/kept';
+import { printKept } from '../../../runs/share/printRun';
+import { RULES } from '../../../runs/share/rules';
+import { setUpIn } from '../../../runs/share/sharedView';
+import { hasUserActions, print, rootOf } from '../../../runs/timeline/branches';
+import type { PrintedBranches } from '../../../runs/timeline/branches';
+import type { RunNumber } from '../../../worker/protocol';
+import { saveMitigationReplay } from '../runs/mitigationReplay';
+import type { SavedMitigationReplay } from '../runs/mitigationReplay';
+import { hasRunLoaded, validateOpening } from '../runs/opening';
+import { seekThrottle, session } from '../connection/session';
+import type { OpenRunHandle, Opening, RunMessage } from '../connection/session';
+import type { LatestFrame } from '../state';
+import { beside, frames, front, useStore } from '../stores';
+
+export interface SavedRun extends KeptRun {
+  /** The name by which entries of the browser's history refer to the run. */
+  readonly id: string;
+  /** The id of the branch that `beside` shows, unless that is another world. */
+  readonly compared?: number;
+  readonly mitigationReplay?: SavedMitigationReplay;
+  readonly pending?: readonly PendingMessage[];
+  /** Set if the run is a lesson's step that the user has not left to experiment. */
+  readonly isLessonStep?: boolean;
+}
+
+/** A message of the user's whose effect the page had not shown when it was saved. */
+export interface PendingMessage {
+  readonly message: RunMessage;
+  readonly isForBeside: boolean;
+}
+
+/** The types of messages that are sent again when a run is reopened. */
+export const pendingTypes: ReadonlySet<unknown> = new Set<RunMessage['type']>([
+  'act',
+  'undo',
+  'redo',
+  'switchTo',
+  'nameBranch',
+  'restart',
+  'seek',
+  'step',
+  'play',
+  'pause',
+]);
+
+/** Whether the user has acted in a saved run, if only by a press that is still pending. */
+export const hasActedIn = ({ branches: all, given, pending = [] }: SavedRun): boolean =>
+  hasUserActions({ all, given }) || pending.some(({ message }) => message.type === 'act');
+
+/** The id of each run, by what it was opened with. */
+export const runIds = new WeakMap<Opening, string>();
+
+export function runIdOf(opening: Opening): string {
+  const id = runIds.get(opening) ?? Math.random().toString(36).slice(2);
+  runIds.set(opening, id);
+  return id;
+}
+
+/**
+ * The open runs as of the main run's latest frame. That frame confirms the messages to both runs, so a later
+ * state of the compared run would count a pending press twice.
+ */
+const confirmed = new Map<RunNumber, { readonly frame: LatestFrame; readonly tree: PrintedBranches }>();
+
+frames.subscribe(() => {
+  confirmed.clear();
+  for (const stores of [front, beside]) {
+    const frame = stores.frames.current();
+    const tree = stores.state.getState().branches;
+    if (frame && tree.all.length > 0) confirmed.set(frame.run, { frame, tree });
+  }
+});
+
+/** Returns the branches and the instant of a run, or those that it was opened with if no frame has shown it. */
+function progressOf({ run, opening }: OpenRunHandle) {
+  const { frame, tree = opening.branches } = confirmed.get(run) ?? {};
+  const root = rootOf(opening.timeline);
+  const { current, given, all, redoStack, ends } = tree ?? { ...root, all: print(root) };
+  const at = frame ? (frame.seekTarget ?? frame.at) : (opening.resumeAt ?? opening.from);
+  const savedEnd = hasRunLoaded() ? 0 : (opening.branches?.ends?.[current] ?? 0); // it may not be there yet
+  const end = Math.max(frame?.end ?? 0, savedEnd);
+  const hash = frame?.at === at ? frame.hash : null;
+  return { current, given, branches: all, redoStack, ends: { ...ends, [current]: end }, at, hash };
+}
+
+function toKeptRun(handle: OpenRunHandle): KeptRun | null {
+  const { opening } = handle;
+  const config = validateOpening(opening);
+  if (isConfigError(config)) return null;
+  const { seed, preset, from, timeline, repeated, setUp, storedRules } = opening;
+  const { playing: isMeantToPlay, speed, director, settings } = useStore.getState();
+  const playing = confirmed.get(handle.run)?.frame.playing ?? isMeantToPlay;
+  const panels = Object.keys(settings.panels).filter((name) => settings.panels[name]);
+  return {
+    rules: RULES,
+    config,
+    seed,
+    preset,
+    from,
+    storedRules,
+    repeated: repeated?.map((timed) => timeline.indexOf(timed)),
+    view: { playing, speed, director, selection: null, panels, ...setUpIn(setUp) },
+    ...progressOf(handle),
+    ...authoredIn(opening),
+  };
+}
+
+function pendingMessages(): readonly PendingMessage[] {
+  seekThrottle.flush();
+  return session.unconfirmed().flatMap(({ run, ...message }) => {
+    const isForBeside = run === session.beside?.run;
+    const isOpen = isForBeside || run === session.front?.run;
+    return isOpen && pendingTypes.has(message.type) ? { message, isForBeside } : [];
+  });
+}
+
+/**
+ * Returns the page's run in its saved form. Returns null if none is open, if its engine threw (it would throw
+ * again), or if it is restored in another way: by `hashslot serve`, or as the verdict of an audit.
+ */
+export function captureRun(): SavedRun | null {
+  const { problem, verdict, compared, actedAt } = useStore.getState();
+  const { front: first, beside: second } = session;
+  const run = first && !first.opening.served && !verdict && problem?.kind !== 'panic' && toKeptRun(first);
+  if (!run) return null;
+  return {
+    ...run,
+    id: runIdOf(first.opening),
+    actedAt: actedAt || undefined,
+    beside: (second && toKeptRun(second)) ?? undefined,
+    compared: compared ?? undefined,
+    mitigationReplay: saveMitigationReplay(first.run),
+    pending: pendingMessages(),
+    isLessonStep: first.opening.lesson?.isFree === false,
+  };
+}
+
+export const printSavedRun = ({
+  id,
+  compared,
+  mitigationReplay,
+  pending,
+  isLessonStep,
+  ...run
+}: SavedRun): string => printKept(run, { id, compared, mitigationReplay, pending, isLessonStep });
+
+/**
+ * Reloads the page, and hands the run over in `history.state`. That also works in a figure, and if storage is
+ * blocked or full.
+ */
+export function reloadWithRun(): void {
+  try {
+    const run = captureRun();
+    history.replaceState({ ...history.state, handedOver: { first: run && printSavedRun(run) } }, '');
+  } finally {
+    location.reload();
+  }
+}
