@@ -235,6 +235,7 @@ const packages: Readonly<Record<string, readonly string[]>> = {
   fflate: ['export', 'web/panels'],
   gifenc: ['web/panels'],
   luaparse: ['engine/lua'],
+  '@exodus': ['node/cli'],
   sirv: ['node/cli'],
   'node:': node,
 };

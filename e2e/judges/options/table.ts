@@ -290,8 +290,11 @@ export const table: Table = {
     },
     inputs: {
       'links in UTF-8': { argv: 'handed.txt --lesson own.txt', warns: ['encoding'] },
-      'links in Latin-1': { argv: 'latin1.txt --lesson own.txt' },
-      'a summary': { argv: 'latin1.txt --lesson own.txt --summary' },
+      'links in Latin-1': {
+        argv: 'latin1.txt --lesson own.txt --encoding latin1',
+        examples: { encoding: null },
+      },
+      'a summary': { argv: 'handed.txt --lesson own.txt --summary', warns: ['encoding'] },
     },
   },
   study,

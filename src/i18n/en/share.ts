@@ -7,14 +7,11 @@ import { count, number } from './format';
 function notText(reason: NotTextReason): string {
   switch (reason.why) {
     case 'encoding':
-      return `It is not UTF-8 but probably ${reason.likely}. Save it as UTF-8.`;
+      return `It is not ${reason.name}. Save it as UTF-8, or a spreadsheet as “CSV UTF-8”.`;
     case 'notText':
       return reason.likely === PICTURE
         ? 'It is a picture, which holds no transcript. Use the link, code or text that it was made from.'
         : `It is ${reason.likely}. Save it as plain text.`;
-    case 'otherEncoding':
-    case 'unknownEncoding':
-      return `It is not ${reason.name}.`;
   }
 }
 

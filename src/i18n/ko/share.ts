@@ -11,7 +11,7 @@ const notText = (reason: NotTextReason): string =>
     ? reason.likely === PICTURE
       ? '이미지에는 실행 기록이 없습니다. 원본 링크나 코드, 텍스트를 사용하세요.'
       : '일반 텍스트 파일이 아닙니다. 일반 텍스트로 저장하세요.'
-    : `UTF-8 파일이 아닙니다(${reason.name}). UTF-8로 저장하세요.`;
+    : `${reason.name} 파일이 아닙니다. UTF-8로 저장하세요. 스프레드시트는 “CSV UTF-8” 형식을 선택하세요.`;
 
 function hint({ line, why, what, more, within, instead }: LineHint): string {
   const neverRan = `${line}행${more ? ` 외 ${more}줄` : ''}이 실행되지 않았습니다.`;

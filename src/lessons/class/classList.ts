@@ -1,24 +1,11 @@
 // Reads the students of a class from a typed list, or from a table that a school or a learning platform has exported.
 // Source: docs/class.md. Boundary: columns.ts knows the headings, and roster.ts matches students with links.
 import { fromCsv } from '../../runs/share/csv';
-import { isNotText, linesOf, readText } from '../../runs/transcript';
-import type { NotTextReason } from '../../runs/transcript';
+import { linesOf } from '../../runs/transcript';
 import { firstEntry, nameWordsIn, wordsOf } from './beside';
 import { columnOf } from './columns';
 import type { Column } from './columns';
 import type { Student } from './roster';
-
-/**
- * Decodes a class list. Spreadsheets save in their computer's code page, so a file that is not Unicode is
- * read in the likely one.
- */
-export function readClassFile(bytes: Uint8Array, encoding: string | null = null): string | NotTextReason {
-  const text = readText(bytes);
-  if (!isNotText(text) || text.why !== 'encoding') return text;
-  if (encoding !== null) return readText(bytes, encoding);
-  const korean = readText(bytes, 'cp949'); // a column of Hanja makes it look Chinese
-  return !isNotText(korean) && /이름|성명|번호/.test(korean) ? korean : readText(bytes, text.name);
-}
 
 export function readStudents(text: string): readonly Student[] {
   const lines = linesOf(text.normalize('NFKC')).filter((line) => line.trim() && !line.startsWith('```'));

@@ -1,7 +1,7 @@
 // A teacher's list of students, as it is typed or copied from a spreadsheet, and the rows that belong to them.
 import { expect, test } from 'vitest';
 import { seededShare } from '../../engine';
-import { readClassFile, readStudents } from './classList';
+import { readStudents } from './classList';
 import { readTask } from './handedIn';
 import { ownLessonsIn } from './ownLessons';
 import { isGivenOut, matchOf, missingIn } from './roster';
@@ -69,14 +69,6 @@ test('a student ID is not given out, but finds the student of a link that has it
   expect(
     missingIn([{ beside: '', number: 20_261_234 }], { numbers: null, students: listed }).students,
   ).toEqual([{ name: '이서연', number: null }]);
-});
-
-test.each([
-  ['bcbab8ed0ab1e88c63', '성명\n김똠'],
-  ['4dfc6c6c6572', 'Müller'],
-  ['fffe74c784b9', '이름'],
-])('a class file needs no name for its encoding: %s', (hex, text) => {
-  expect(readClassFile(Buffer.from(hex, 'hex'))).toBe(text);
 });
 
 test('missing numbers are ranges, however many were given out', () => {

@@ -14,7 +14,7 @@ import {
 } from '../../export/classTable';
 import type { Table } from '../../export/classTable';
 import { classTexts as texts } from '../../i18n/en/class';
-import { readClassFile, readStudents } from '../../lessons/class/classList';
+import { readStudents } from '../../lessons/class/classList';
 import { builtInLessons } from '../../lessons/known';
 import { versionsOf } from '../../lessons/versions';
 import type { Lesson } from '../../lessons/lesson';
@@ -31,6 +31,7 @@ import type { Course, Row } from '../../lessons/class/verdict';
 import { isRefusal } from '../../runs/share/refusal';
 import { describeMistake, isMistake, isNotText, readText } from '../../runs/transcript';
 import { createMainThreadEngine } from '../../worker/page/mainThreadEngine';
+import { encodingNamed } from './encoding';
 import { textIn } from './input';
 import type { Input } from './input';
 import { parseRange, UsageError } from './options';
@@ -105,15 +106,15 @@ async function readFiles(args: Arguments) {
   const encoding = values.get('encoding');
   const names = values.get('names');
   let isUnicode = true;
-  const read = (file: string, decode = readClassFile): Input =>
-    textIn(file, encoding, (bytes) => {
+  const read = (file: string): Input =>
+    textIn(file, undefined, (bytes) => {
       const text = readText(bytes);
       if (!isNotText(text)) return text;
       isUnicode = false;
-      return decode(bytes, encoding);
+      return readText(bytes, encodingNamed(encoding));
     });
   const students = names === undefined ? [] : studentsIn(read(names));
-  const lessons = await lessonsIn(lists.get('lesson') ?? [], (file) => read(file, readText));
+  const lessons = await lessonsIn(lists.get('lesson') ?? [], read);
   const { name, text } = read(files[0] ?? '-');
   if (isUnicode) warnIgnored(args, ['encoding'], 'the files are UTF-8 or UTF-16');
   return { name, text, students, ...lessons };

@@ -3,7 +3,7 @@ import type { Command } from './command';
 
 const encoding = {
   value: 'NAME',
-  help: 'reads the file as cp949, latin1 or another encoding; UTF-8 and UTF-16 need no name',
+  help: 'reads a file without a byte order mark as cp949, latin1 or another encoding (utf-8)',
 };
 const csv = { help: 'prints a table for a spreadsheet' };
 const assume = {

@@ -2,6 +2,7 @@
 import { closeSync, fstatSync, openSync, readFileSync, readSync } from 'node:fs';
 import { getSystemErrorMap } from 'node:util';
 import { describeNotText, isNotText, readText } from '../../runs/transcript';
+import { encodingNamed } from './encoding';
 import { codeOf, UsageError, withoutSecret } from './options';
 
 export interface Input {
@@ -18,7 +19,7 @@ export interface Input {
  */
 export function textIn(file: string, encoding?: string, read = readText, mostBytes = Infinity): Input {
   const name = file === '-' ? 'standard input' : file;
-  const text = read(contentOf(file, mostBytes), encoding);
+  const text = read(contentOf(file, mostBytes), encodingNamed(encoding));
   if (isNotText(text)) throw new UsageError(`${name}: ${describeNotText(text)}`);
   return { name, text };
 }

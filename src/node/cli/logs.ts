@@ -11,6 +11,7 @@ import {
   decodeLogOrText,
   readTopology,
 } from '../../audit/read';
+import type { Encoding } from '../../runs/transcript';
 import { textIn } from './input';
 import type { Input } from './input';
 import { codeOf, UsageError } from './options';
@@ -44,13 +45,13 @@ function unpacked(file: string, bytes: Uint8Array, room: number): Uint8Array {
 export function readerOf(files: readonly string[], encoding?: string): (file: string) => Input {
   refuseIfLarge(files.reduce((sum, file) => sum + sizeOf(file), 0));
   let used = 0;
-  function decode(file: string, given: Uint8Array) {
+  function decode(file: string, given: Uint8Array, named?: Encoding) {
     refuseIfLarge(used + given.length);
     const bytes = isGzip(given) ? unpacked(file, given, MAX_LOG_BYTES - used) : given;
     refuseIfLarge((used += bytes.length));
-    return decodeLogOrText(bytes, encoding);
+    return decodeLogOrText(bytes, named);
   }
-  return (file) => textIn(file, encoding, (bytes) => decode(file, bytes), MAX_LOG_BYTES - used);
+  return (file) => textIn(file, encoding, (bytes, named) => decode(file, bytes, named), MAX_LOG_BYTES - used);
 }
 
 function scanned(inputs: readonly Input[]): ScannedLog[] {

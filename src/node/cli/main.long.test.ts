@@ -73,12 +73,12 @@ describe('hashslot run', () => {
     expect(out).toContain(`"end":${run.at},"hash":"${player.simulation.hash()}"`);
   });
 
-  test('names an encoding that it cannot read, and reads it with --encoding', async () => {
+  test('refuses a file that is not UTF-8, and reads it with --encoding', async () => {
     const file = join(folder, 'ansi.txt');
     writeFileSync(file, Buffer.from(`${KILLED}node n1 SET name Müller\n`, 'latin1'));
     expect(await hashslot(['run', file])).toMatchObject({
       code: 2,
-      err: expect.stringContaining('probably Latin-1'),
+      err: expect.stringContaining('it is not UTF-8'),
     });
     expect(await hashslot(['run', file, '--encoding', 'latin1'])).toMatchObject({ code: 0, err: '' });
   });

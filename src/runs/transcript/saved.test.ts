@@ -6,8 +6,8 @@ import { parseTranscript } from './parse';
 import { spellings } from './testdata/spellings';
 
 const bytesOf = (hex: string): Uint8Array => Uint8Array.from(Buffer.from(hex, 'hex'));
-const said = (bytes: Uint8Array, encoding?: string): string => {
-  const read = readText(bytes, encoding);
+const said = (bytes: Uint8Array): string => {
+  const read = readText(bytes);
   return isNotText(read) ? describeNotText(read) : read;
 };
 
@@ -18,14 +18,15 @@ describe('text', () => {
   });
 
   test.each([
-    ['Müller', '4dfc6c6c6572', 'Latin-1', 'latin1'],
-    ['한국어', 'c7d1b1b9beee', 'Korean', 'cp949'],
-    ['こんにちは', '82b182f182c982bf82cd', 'Japanese', 'shift_jis'],
-    ['Привет', 'cff0e8e2e5f2', 'Cyrillic', 'windows-1251'],
-  ])('in another encoding is named, and read on demand: %s', (text, hex, likely, name) => {
-    expect(said(bytesOf(hex))).toContain(`probably ${likely}`);
-    expect(said(bytesOf(hex))).toContain(`--encoding ${name}`);
-    expect(said(bytesOf(hex), name)).toBe(text);
+    ['Latin-1', '4dfc6c6c6572', 'UTF-8'],
+    ['CP949', 'c7d1b1b9beee', 'UTF-8'],
+    ['UTF-16LE without a mark', '6b0069006c006c00', 'UTF-8'],
+    ['UTF-16BE without a mark', '006b0069006c006c', 'UTF-8'],
+    ['UTF-16 that is cut off', 'fffe6b0069', 'UTF-16LE'],
+  ])('is refused, with the remedy: %s', (_, hex, name) => {
+    expect(said(bytesOf(hex))).toBe(
+      `it is not ${name}: save it as UTF-8, or name its encoding, as in --encoding cp949`,
+    );
   });
 
   test.each([
@@ -34,11 +35,6 @@ describe('text', () => {
     ['PK\x03\x04', 'an office document'],
   ])('of a program is named: %j', (text, likely) => {
     expect(said(new TextEncoder().encode(text))).toContain(likely);
-  });
-
-  test('has no encoding that does not exist, or does not fit', () => {
-    expect(said(bytesOf('41'), 'utf-9')).toContain('there is no encoding utf-9');
-    expect(said(bytesOf('ff41'), 'utf-8')).toBe('it is not utf-8');
   });
 });
 

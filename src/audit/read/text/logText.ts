@@ -1,6 +1,7 @@
 // Detects whether a text is a log, and decodes a file that may be one.
 // Boundary: audit/logs parses the log, and is loaded on demand.
-import { readText, unfenced } from '../../../runs/transcript';
+import { isNotText, readText, unfenced } from '../../../runs/transcript';
+import type { Encoding, NotTextReason } from '../../../runs/transcript';
 import { DETECTION_LENGTH, isTranscript } from './detectOutput';
 
 export const MAX_LOG_BYTES = 200 * 1024 * 1024;
@@ -44,33 +45,18 @@ export const isGzip = (bytes: Uint8Array): boolean => bytes[0] === 0x1f && bytes
 /** Matches the first bytes of a tar, bzip2, xz or zstd file. */
 // oxlint-disable-next-line no-control-regex -- the first bytes of files
 const ARCHIVE = /^(?:[^]{257}ustar[\0 ]|BZh\d1AY|\xfd7zXZ|\(\xb5\/\xfd)/;
-/**
- * The size of the largest file whose encoding is guessed. A larger one is read as UTF-8: guessing would take
- * too much memory, and only a log may be so large.
- */
-const MAX_ENCODING_GUESS_BYTES = 16 * 1024 * 1024;
 
 /**
  * Decodes a file as text, or returns why it cannot. A log is decoded even if some of its bytes are not UTF-8,
  * as after a crash.
  */
-export function decodeLogOrText(
-  bytes: Uint8Array,
-  encoding: string | null = null,
-): ReturnType<typeof readText> {
+export function decodeLogOrText(bytes: Uint8Array, named?: Encoding): string | NotTextReason {
   if (ARCHIVE.test(String.fromCharCode(...bytes.subarray(0, 300))))
     return { why: 'notText', likely: 'an archive' };
-  if (encoding !== null) return readText(bytes, encoding);
+  const text = readText(bytes, named);
+  if (named || !isNotText(text) || text.why === 'notText') return text;
   // After logrotate's copytruncate, a file may begin with zeros.
-  const start =
-    bytes[1] === 0
-      ? Math.max(
-          0,
-          bytes.findIndex((byte) => byte !== 0),
-        )
-      : 0;
-  const isWide = bytes.subarray(start, start + 100).includes(0);
-  if (isWide) return readText(bytes);
-  const text = new TextDecoder().decode(bytes.subarray(start));
-  return bytes.length > MAX_ENCODING_GUESS_BYTES || looksLikeLog(text) ? text : readText(bytes);
+  const start = bytes.findIndex((byte) => byte !== 0);
+  const damaged = new TextDecoder().decode(bytes.subarray(start));
+  return looksLikeLog(damaged) ? damaged : text;
 }

@@ -12,7 +12,6 @@ export const spellings = {
   'UTF-8 with a mark': (text) => utf8(`\ufeff${text}`),
   'UTF-16, as Windows PowerShell writes it': (text) => utf16(`\ufeff${text}`, true),
   'UTF-16, big end first': (text) => utf16(`\ufeff${text}`, false),
-  'UTF-16 without a mark': (text) => utf16(text, true),
   'ends of lines of Windows': (text) => utf8(text.replaceAll('\n', '\r\n')),
   'ends of lines of old Macs': (text) => utf8(text.replaceAll('\n', '\r')),
   'ends of lines of a word processor': (text) => utf8(text.replaceAll('\n', '\u2028')),

@@ -6,6 +6,7 @@ import {
   isMistake,
   isNotText,
   parseTranscript,
+  markedEncodingOf,
   readText,
   unfenced,
 } from '../../../runs/transcript';
@@ -67,10 +68,8 @@ export async function isLogFile(file: File): Promise<boolean> {
     .slice(0, limits.fileBytes)
     .arrayBuffer()
     .catch(() => new ArrayBuffer(0));
-  if (isGzip(new Uint8Array(bytes))) return true;
-  return ['utf-8', 'utf-16le', 'utf-16be'].some((encoding) =>
-    isLogText(new TextDecoder(encoding).decode(bytes)),
-  );
+  const start = new Uint8Array(bytes);
+  return isGzip(start) || isLogText(new TextDecoder(markedEncodingOf(start) ?? 'utf-8').decode(start));
 }
 
 /** Whether a pasted text looks like something that the page can open. Other pastes are ignored. */

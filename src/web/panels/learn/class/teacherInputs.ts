@@ -2,7 +2,7 @@
 // dropped or chosen files.
 import { useCallback, useEffect, useState } from 'react';
 import { tableOfExport } from '../../../../lessons/class/chats';
-import { readClassFile, readStudents } from '../../../../lessons/class/classList';
+import { readStudents } from '../../../../lessons/class/classList';
 import type { Lesson } from '../../../../lessons/lesson';
 import { ownLessonsIn } from '../../../../lessons/class/ownLessons';
 import { linksIn } from '../../../../lessons/class/pasted';
@@ -10,7 +10,7 @@ import { printLessonLink } from '../../../../runs/share/codec';
 import { isLessonLink } from '../../../../runs/share/query';
 import { isRefusal, limits } from '../../../../runs/share/refusal';
 import type { ShareRefusal } from '../../../../runs/share/refusal';
-import { isMistake, isNotText } from '../../../../runs/transcript';
+import { isMistake, isNotText, readText } from '../../../../runs/transcript';
 import type { Mistake } from '../../../../runs/transcript';
 import { useStore } from '../../../store';
 import { useLazyImport } from '../../../ui/lazyComponent';
@@ -86,7 +86,7 @@ export async function readTeacherFile(file: File): Promise<TeacherFile> {
   if (file.size > limits.fileBytes) return { why: 'tooLarge', limit: limits.fileBytes };
   const bytes = await file.arrayBuffer().catch(() => null);
   if (bytes === null) return { why: 'unreadable' };
-  const text = readClassFile(new Uint8Array(bytes));
+  const text = readText(new Uint8Array(bytes));
   if (isNotText(text)) return { why: 'notText', reason: text };
   const links = linksIn(text);
   if (!links.some(({ task }) => task) && /^# |#l\d+:/m.test(text)) return { lesson: text };
