@@ -6,7 +6,7 @@ import { AxeBuilder } from '@axe-core/playwright';
 import { test as base, expect } from '@playwright/test';
 import type { Page } from '@playwright/test';
 import { root } from '../../scripts/install.mjs';
-import { scenarios } from '../../src/i18n/en/scenarios';
+import { catalogue as en } from '../../src/i18n/en';
 import { serveFiles } from '../../src/node/cli/fileServer';
 import { spaceOutClicks } from './patientClicks';
 
@@ -180,7 +180,7 @@ export const openCatalogue = (page: Page): Promise<void> => catalogueButton(page
 /** Chooses a scenario by the beginning of its name, from the whole list. */
 export async function chooseScenario(page: Page, name: string): Promise<void> {
   await openCatalogue(page);
-  const [id] = Object.entries(scenarios).find(([, { title }]) => new RegExp(`^${name}`).test(title)) ?? [];
+  const [id] = Object.entries(en.scenarios).find(([, { title }]) => new RegExp(`^${name}`).test(title)) ?? [];
   const button = page.locator(`[data-scenario="${id}"]`);
   const card = page.locator('.topic', { has: button });
   await card.locator('summary').click();

@@ -3,7 +3,7 @@ import { allowed, configFields, fieldsIn } from '../../src/engine/config';
 import type { PlacedServer } from '../../src/engine/servers';
 import type { Setting as Name } from '../../src/i18n/editor';
 import { settings as meanings } from '../../src/i18n/en/settings';
-import { labels } from '../../src/i18n/en/slotless/labels';
+import { catalogue } from '../../src/i18n/en';
 import { printDefault } from '../../src/runs/transcript/world';
 import { code, entries, table } from './markdown';
 import type { Regions } from './markdown';
@@ -60,7 +60,7 @@ function rowsOf(name: Name, [, unit]: Description): string[][] {
     code(printDefault(field)),
     allowed(field),
   ];
-  const deployments = Object.keys(labels.deployments);
+  const deployments = Object.keys(catalogue.slotless.labels.deployments);
   return deployments.every((deployment) => fieldsIn(deployment)[name] === configFields[name])
     ? [row(code(name), configFields[name])]
     : deployments.map((deployment) => row(`${code(name)} (${deployment})`, fieldsIn(deployment)[name]));

@@ -28,6 +28,7 @@ import type { SequenceTexts } from './sequence';
 import type { ShareTexts } from './share';
 import type { KeyTexts } from './key';
 import type { SlotTexts } from './slots';
+import type { Terminology } from './terminology';
 import type { TimeTexts } from './time';
 import type { ArticleTexts } from './articles';
 import type { EmbedTexts } from './embed';
@@ -94,6 +95,8 @@ export type SituationTexts = {
 
 export interface Catalogue {
   readonly language: Language;
+  /** The word that the texts have for a master. */
+  readonly terms: Terminology;
   readonly labels: Labels;
   readonly notes: NoteTexts;
   /**

@@ -1,8 +1,10 @@
-// The texts of the page, a catalogue for each language. English comes with the page; another language is loaded whole.
+// The texts of the page, a catalogue for each language and terms. English comes with the page; another language is
+// loaded whole.
 import { isLanguage } from '../runs/share/languages';
 import type { Language } from '../runs/share/languages';
 import type { Catalogue } from './catalogue';
-import { catalogue as english } from './en';
+import { catalogue as english, catalogues as englishCatalogues } from './en';
+import type { ByTerms, Terminology } from './terminology';
 
 export type { Language };
 export type { ArticleTexts } from './articles';
@@ -44,7 +46,7 @@ export { clock, slotsText, speedText, stamp, wasNever } from './format';
 export { percentOf, tenths } from './stage';
 export { termIds } from './terms';
 export { plain } from './text';
-export { english };
+export { english, englishCatalogues };
 
 /** The chosen language, or the first of the browser's languages that the page has. */
 export function languageFor(chosen: Language | 'auto', preferred: readonly string[]): Language {
@@ -52,10 +54,15 @@ export function languageFor(chosen: Language | 'auto', preferred: readonly strin
   return preferred.map((tag) => tag.replace(/-.*/, '').toLowerCase()).find(isLanguage) ?? 'en';
 }
 
-export async function loadCatalogue(language: Language): Promise<Catalogue> {
-  if (language === 'en') return english;
-  const others = import.meta.glob<Catalogue>(['./*/index.ts', '!./en/index.ts'], { import: 'catalogue' });
+export async function loadCatalogues(language: Language): Promise<ByTerms<Catalogue>> {
+  if (language === 'en') return englishCatalogues;
+  const others = import.meta.glob<ByTerms<Catalogue>>(['./*/index.ts', '!./en/index.ts'], {
+    import: 'catalogues',
+  });
   const load = others[`./${language}/index.ts`];
   if (!load) throw new Error(`src/i18n/${language}/index.ts is missing`);
   return load();
 }
+
+export const loadCatalogue = async (language: Language, terms: Terminology = 'master'): Promise<Catalogue> =>
+  (await loadCatalogues(language))[terms];

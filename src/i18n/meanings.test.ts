@@ -1,8 +1,10 @@
 import { expect, test } from 'vitest';
-import { glossary as en } from './en/glossary';
-import { glossary as ko } from './ko/glossary';
+import { glossaryOf } from './glossaries';
 import { meaningsOf } from './meanings';
 import { termIds } from './terms';
+
+const en = glossaryOf({ language: 'en', terms: 'master' });
+const ko = glossaryOf({ language: 'ko', terms: 'master' });
 
 test('the election is explained by the rule of the version, and of each in a mixed cluster', () => {
   expect(meaningsOf(en.election, 'cluster', ['redis-7.0', 'redis-8.8']).slice(1)).toEqual([

@@ -1,10 +1,12 @@
 // Every text that takes a name or a figure, with n1, n3 and n4, which need different particles in Korean, and with 1, which
 // needs the singular in English. i18n.test.ts tests notes, whose fields must fit together.
 import { expect, test } from 'vitest';
+import { roleNouns as english } from './en/roleNoun';
+import { roleNouns as korean } from './ko/roleNoun';
 import { functionsIn, saidBy, stringsIn, wrongSaid } from './testdata/probe';
 import { wrongParticles } from './testdata/wrong';
 
-const files = import.meta.glob(
+const modules = import.meta.glob<object>(
   [
     './{en,ko}/**/*.ts',
     '../audit/texts/{en,ko}/*.ts',
@@ -13,6 +15,20 @@ const files = import.meta.glob(
   {
     eager: true,
   },
+);
+
+/** Gives `roleNoun` to an export that takes it, so that its texts are probed like any others. */
+function withRoleNoun(exported: unknown, path: string): unknown {
+  if (typeof exported !== 'function' || !/^[\w ]*\(roleNoun\b/.test(String(exported))) return exported;
+  const roleNoun = (path.includes('/ko/') ? korean : english).master;
+  return exported.length === 1 ? exported(roleNoun) : exported.bind(null, roleNoun);
+}
+
+const files = Object.fromEntries(
+  Object.entries(modules).map(([path, module]) => [
+    path,
+    Object.fromEntries(Object.entries(module).map(([name, value]) => [name, withRoleNoun(value, path)])),
+  ]),
 );
 const fillings = [1, 3, 4].map((figure) => ({ name: `n${figure}`, figure }));
 /** Matches the texts that take a whole audit. verdict.test.ts gives them real ones. */

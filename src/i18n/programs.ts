@@ -3,7 +3,6 @@
 import { traitsOf } from '../engine/versions';
 import type { Version } from '../engine/versions';
 import type { Catalogue } from './catalogue';
-import { withOverrides } from './overrides';
 
 /** The same texts, however deep they are, and whatever their functions return. */
 function mapped<T>(texts: T, change: (text: string) => string): T {
@@ -15,19 +14,13 @@ function mapped<T>(texts: T, change: (text: string) => string): T {
   return withMappedParts(texts, Object.keys(texts) as (keyof T)[], change);
 }
 
-/** Returns the texts with the named parts changed. A getter stays one, since its text follows the terminology. */
+/** Returns the texts with the named parts changed. */
 function withMappedParts<T extends object>(
   texts: T,
   names: readonly (keyof T)[],
   change: (text: string) => string,
 ): T {
-  const parts = {};
-  for (const name of names) {
-    const get = () => mapped(texts[name], change);
-    const isGetter = Object.getOwnPropertyDescriptor(texts, name)?.get !== undefined;
-    Object.defineProperty(parts, name, { enumerable: true, ...(isGetter ? { get } : { value: get() }) });
-  }
-  return withOverrides(texts, parts);
+  return { ...texts, ...Object.fromEntries(names.map((name) => [name, mapped(texts[name], change)])) };
 }
 
 export function withProgramsOf(version: Version, words: Catalogue): Catalogue {
@@ -36,8 +29,7 @@ export function withProgramsOf(version: Version, words: Catalogue): Catalogue {
   const rename = (text: string): string => text.replaceAll(/\bredis(?=-(?:cli|server)\b)/g, prefix);
   const renamed = <Texts extends object>(texts: Texts, ...names: readonly (keyof Texts)[]): Texts =>
     withMappedParts(texts, names, rename);
-  const renamedStage = (stage: Catalogue['stage']) =>
-    withOverrides(stage, { clients: renamed(stage.clients, 'cli') });
+  const renamedStage = (stage: Catalogue['stage']) => ({ ...stage, clients: renamed(stage.clients, 'cli') });
   const { summaries } = words.chapters;
   // The rest of this line is a reply, which stays as it came.
   const line: typeof summaries.asked.line = (asked) => {

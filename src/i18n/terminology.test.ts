@@ -3,10 +3,9 @@ import { parseAst } from 'vite';
 import { describe, expect, test } from 'vitest';
 import type { Note } from '../engine/record';
 import { loadCatalogue, noteText, plain } from '.';
-import { glossaries } from './glossaries';
+import { glossaryOf } from './glossaries';
 import { detailsTextsOf } from './lazy/details';
 import { withProgramsOf } from './programs';
-import { withTerminology } from './terminology';
 import notes from './testdata/notes.json';
 import { saysMaster } from './testdata/saysMaster';
 import { stringsIn } from './testdata/probe';
@@ -38,22 +37,18 @@ const holdsIds = ({ type, operator }: SyntaxNode, part: string): boolean =>
   operator === '===' ||
   operator === '!==';
 
-/** Yields the literals that say "master", and each use of `roleNoun` that runs only once, when its file loads. */
-function* fixedWordsIn(node: SyntaxNode, isInFunction = false): Generator<string> {
-  const { type, name, raw, start } = node;
+/** Yields the literals that say "master". */
+function* fixedWordsIn(node: SyntaxNode): Generator<string> {
+  const { raw } = node;
   if (typeof raw === 'string' && isMistake(raw.replaceAll(/^'|'$/g, ''))) yield raw;
-  if (name === 'roleNoun' && !isInFunction)
-    yield `roleNoun outside a function, at character ${String(start)}`;
   for (const [part, child] of Object.entries(node))
-    if (isNode(child) && !holdsIds(node, part))
-      yield* fixedWordsIn(child, isInFunction || /Function/.test(String(type)));
+    if (isNode(child) && !holdsIds(node, part)) yield* fixedWordsIn(child);
 }
 
 const fixedWordsOf = (source: string): string[] => [...fixedWordsIn({ ...parseAst(source, { lang: 'ts' }) })];
 
-test('a literal with the word is found, and so is a constant that freezes it', () => {
+test('a literal with the word is found', () => {
   expect(fixedWordsOf('const say = (n) => `${n} masters` + "새 마스터";')).toHaveLength(2);
-  expect(fixedWordsOf('const text = `a ${roleNoun.master}`;')).toHaveLength(1);
   expect(fixedWordsOf("const say = (role) => (role === 'master' ? roleNoun.master : 'masters=3');")).toEqual(
     [],
   );
@@ -71,30 +66,34 @@ describe.each([
   ['en', 'master', 'primary'],
   ['ko', '마스터', '프라이머리'],
 ] as const)('in %s', (language, master, primary) => {
+  test('the catalogues of both terms exist side by side, and a copy keeps its word', async () => {
+    const both = [await loadCatalogue(language, 'master'), await loadCatalogue(language, 'primary')];
+    expect(both.map(({ role }) => structuredClone(role).master)).toEqual([master, primary]);
+    expect(both.map(({ masters }) => masters(1).replaceAll(/1대?| /g, ''))).toEqual([master, primary]);
+  });
+
   test.each(['redis-8.8', 'valkey-9.1'] as const)(
     'the fixed texts for %s follow the terminology',
     async (version) => {
-      const words = withProgramsOf(version, await loadCatalogue(language));
+      const words = withProgramsOf(version, await loadCatalogue(language, 'primary'));
       const texts = {
         ...words,
         articles: null,
         details: detailsTextsOf(words),
-        glossary: glossaries[language],
+        glossary: glossaryOf(words),
       };
-      const mistakes = withTerminology('primary', () =>
-        [...stringsIn(texts, language)].filter(([path, text]) => !path.endsWith('.term') && isMistake(text)),
+      const mistakes = [...stringsIn(texts, language)].filter(
+        ([path, text]) => !path.endsWith('.term') && isMistake(text),
       );
       expect(mistakes).toEqual([]);
-      expect(withTerminology('primary', () => words.role.master)).toBe(primary);
-      expect(words.role.master).toBe(master);
     },
   );
 
   test('no note prints the role as the engine spells it', async () => {
-    const words = await loadCatalogue(language);
+    const words = await loadCatalogue(language, 'primary');
     // A violation quotes the name of one of the engine's rules.
     const examples = (notes as unknown as Note[]).filter(({ type }) => type !== 'violation');
-    const texts = withTerminology('primary', () => examples.map((note) => plain(noteText(words, note))));
+    const texts = examples.map((note) => plain(noteText(words, note)));
     expect(texts.filter(saysMaster)).toEqual([]);
   });
 });

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import type { Action, Instant } from '../../../src/engine';
 import type { Version } from '../../../src/engine/versions';
-import { offers as english } from '../../../src/i18n/en/offers';
+import { catalogue as english } from '../../../src/i18n/en';
 import { offerContextOf } from '../../../src/offers/actions/context';
 import { offersForNode } from '../../../src/offers/available/offers';
 import { offerText } from '../../../src/offers/warnings/offerText';
@@ -46,7 +46,7 @@ function buttons(own: Screen, other: Screen) {
     .flatMap((node) => offersForNode(node, context))
     .filter(({ kind }) => roleChanges.has(kind))
     .map((offer) => ({
-      text: offerText(offer, context, english),
+      text: offerText(offer, context, english.offers),
       isIdle: outcome(other, offer.actions) === untouched,
     }));
 }

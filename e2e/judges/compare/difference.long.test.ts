@@ -4,8 +4,8 @@ import type { Note } from '../../../src/engine';
 import { traitsOf, versionName, versions } from '../../../src/engine/versions';
 import type { Traits, Version } from '../../../src/engine/versions';
 import type { Difference } from '../../../src/i18n/compare';
-import { compare as en } from '../../../src/i18n/en/compare';
-import { compare as ko } from '../../../src/i18n/ko/compare';
+import { catalogue as en } from '../../../src/i18n/en';
+import { catalogue as ko } from '../../../src/i18n/ko';
 import { explainVersionDifference, isSameFailover } from '../../../src/story/headline/versionDifference';
 import { shouldShowNote } from '../../../src/worker/frames/noteFilter';
 import { screenAfter } from '../claims/labels/screenAfter';
@@ -69,12 +69,12 @@ function ruleOf(script: Script, other: Version = 'valkey-9.1', own: Version = 'r
   const difference = explainVersionDifference(a, b);
   expect(explainVersionDifference(b, a)).toEqual(difference);
   if (!difference) return null;
-  expect(isDecisive(script, difference), en.why(difference)).toBe(true);
-  expect(en.why(difference) + ko.why(difference)).not.toMatch(/undefined|NaN/);
+  expect(isDecisive(script, difference), en.compare.why(difference)).toBe(true);
+  expect(en.compare.why(difference) + ko.compare.why(difference)).not.toMatch(/undefined|NaN/);
   if ('part' in difference) {
     const faster = versionName(timeOf(a.all, 'promoted') < timeOf(b.all, 'promoted') ? own : other);
-    expect(en.why(difference)).toContain(`faster on ${faster},`);
-    expect(ko.why(difference)).toContain(`${faster}에서 더 빨랐`);
+    expect(en.compare.why(difference)).toContain(`faster on ${faster},`);
+    expect(ko.compare.why(difference)).toContain(`${faster}에서 더 빨랐`);
     expect(isSameFailover(a, b)).toBe(false);
   }
   return difference.rule;

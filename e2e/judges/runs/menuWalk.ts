@@ -2,7 +2,7 @@
 import { create } from '../../../src/engine';
 import type { Action, Config, Instant, Simulation, TimedAction } from '../../../src/engine';
 import { totals } from '../../../src/engine/survey/observers';
-import { offers as words } from '../../../src/i18n/en/offers';
+import { catalogue as words } from '../../../src/i18n/en';
 import { chanceFrom } from '../../../src/node/cli/swarm/faults';
 import type { Chance } from '../../../src/node/cli/swarm/faults';
 import { menuOffers } from '../../../src/offers/menus/entries';
@@ -94,7 +94,7 @@ export function drawPress(context: MenuContext, chance: Chance, usesMore: boolea
         : menuOffers(oneOf(chance, targetsIn(context)), context);
   if (entries.length === 0) return null;
   const offer = oneOf(chance, entries);
-  const text = offerText(offer, context, words);
+  const text = offerText(offer, context, words.offers);
   const isFault = offerKinds[offer.kind].isFault === true || offer.kind === 'freeze';
   return { text, actions: offer.actions, isAnnounced: isFault || text !== textOf(offer) };
 }

@@ -1,8 +1,8 @@
 // The pictures inside a code block's element: its still, and with `animate` the run as a moving picture.
 // Boundary: attributes of <img> and <source>; block.ts has checked the run and the options.
 import { gzipSync, strToU8 } from 'fflate';
-import { catalogue as en } from '../../i18n/en';
-import { catalogue as ko } from '../../i18n/ko';
+import { catalogues as en } from '../../i18n/en';
+import { catalogues as ko } from '../../i18n/ko';
 import { leadIn } from '../../runs/share/leadIn';
 import { NO_HEADLINE, stageViewNames } from '../../runs/share/query';
 import type { Query } from '../../runs/share/query';
@@ -35,8 +35,7 @@ const optionsOf = (
   run: MarkedRun,
   { lang, terms, theme, view, from, follow, only, headline, bare, mesh }: Query,
 ) => ({
-  words: { en, ko }[lang ?? 'en'],
-  terms,
+  words: { en, ko }[lang ?? 'en'][terms ?? 'master'],
   theme: theme === 'projector' ? ('light' as const) : (theme ?? 'auto'),
   view: viewNames.find((name) => name === view) ?? (view ? 'ring' : releasedView(run, follow)),
   from: from ?? undefined,

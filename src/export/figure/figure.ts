@@ -1,6 +1,5 @@
 // What every view of a run takes and gives. Boundary: types and limits only.
 import type { Catalogue } from '../../i18n';
-import type { Terminology } from '../../i18n/terminology';
 import type { Mark } from '../../runs/transcript';
 import type { WatchedRun } from './watch';
 
@@ -14,8 +13,6 @@ export interface FigureRun extends WatchedRun {
 
 export interface FigureOptions {
   readonly words: Catalogue;
-  /** The word that the figure's own texts have for a master. */
-  readonly terms?: Terminology | null;
   /** The colour theme; light by default. */
   readonly theme?: FigureTheme;
   /** The instant to show, or to end at (µs); by default the end of the run. */

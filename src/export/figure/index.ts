@@ -5,7 +5,6 @@ import { stillSequence } from './sequence';
 import { figuresOf } from './stage';
 import { carryOut, carryOutCached } from './work';
 import type { AnswerCache, Work } from './work';
-import { currentTerminology, withTerminology } from '../../i18n/terminology';
 import { defaultView } from '../../runs/share/defaultView';
 import { NO_HEADLINE, stageViewIn, stageViewNames } from '../../runs/share/query';
 import type { StageViewName } from '../../runs/share/query';
@@ -47,25 +46,9 @@ const withGivenHeadline =
     );
   };
 
-/**
- * Wraps a view's work so that each of its steps reads the texts in the figure's terminology. Between two steps, a
- * page may render itself or draw another figure, so the terminology is restored after each.
- */
-const inTerminology = <T>(start: (run: FigureRun, options: FigureOptions) => Work<T>) =>
-  function* (run: FigureRun, options: FigureOptions): Work<T> {
-    const terms = options.terms ?? currentTerminology();
-    const work = start(run, options);
-    let step = withTerminology(terms, () => work.next());
-    while (!step.done) {
-      const answer = yield step.value;
-      step = withTerminology(terms, () => work.next(answer));
-    }
-    return step.value;
-  };
-
 function stageFigures(name: StageViewName): Required<View> {
   const { still, moving } = figuresOf(stageViews[name]);
-  return { still: inTerminology(withGivenHeadline(still)), moving: inTerminology(moving) };
+  return { still: withGivenHeadline(still), moving };
 }
 
 /** The ways to draw a run. A page carries out their work with `carryOutOn`. */
@@ -74,7 +57,7 @@ export const views = {
     StageViewName,
     Required<View>
   >),
-  sequence: { still: inTerminology(withGivenHeadline(stillSequence)) },
+  sequence: { still: withGivenHeadline(stillSequence) },
 } as const satisfies Readonly<Record<string, View>>;
 
 export type ViewName = keyof typeof views;

@@ -7,7 +7,7 @@ import { figureOf, viewNames } from '.';
 import type { AnswerCache, Figure } from '.';
 import { ran } from './testdata/paused';
 
-const catalogues = [await loadCatalogue('en'), await loadCatalogue('ko')];
+const catalogues = [await loadCatalogue('en', 'primary'), await loadCatalogue('ko', 'primary')];
 
 /** A figure is drawn at the instant of each line. */
 const transcripts: Readonly<Record<string, readonly string[]>> = {
@@ -65,9 +65,7 @@ describe.each(Object.entries(transcripts))('%s', (_, lines) => {
     const words = withProgramsOf(run.config.version, catalogue);
     const texts = [...new Set(instants)].flatMap((at) =>
       viewNames.flatMap((view) =>
-        [null, 'name'].flatMap((follow) =>
-          textsIn(figureOf(run, { words, view, at, follow, answers, terms: 'primary' })),
-        ),
+        [null, 'name'].flatMap((follow) => textsIn(figureOf(run, { words, view, at, follow, answers }))),
       ),
     );
     expect([...new Set(texts.filter(saysMaster))]).toEqual([]);

@@ -1,16 +1,13 @@
 // One process draws figures with both words for a master, and never mixes them.
 import { expect, test } from 'vitest';
-import { catalogue as words } from '../../i18n/en';
-import { currentTerminology } from '../../i18n/terminology';
+import { catalogues } from '../../i18n/en';
 import { parseTranscript, runTranscript } from '../../runs/transcript';
 import type { FinishedTranscript, Script } from '../../runs/transcript';
 import { createEmbedder } from '../codeBlock/block';
 import type { EmbeddedFigure } from '../codeBlock/block';
 import type { PictureCache, PluginOptions } from '../codeBlock/options';
-import { views } from '.';
+import { movingFigureOf } from '.';
 import type { MovingFigure } from '.';
-import { carryOut } from './work';
-import type { Work } from './work';
 
 const transcript = 'replication seed=7\nclient c1 SET a 1\nrun for=10ms';
 
@@ -52,19 +49,9 @@ test('other terms are refused', () => {
   });
 });
 
-test('a page keeps its own word while a moving figure waits for the engine, and the images have the other', () => {
+test('a moving figure has the word of its catalogue', () => {
   const { triple } = runTranscript(parseTranscript(transcript) as Script) as FinishedTranscript;
-  const whileWaiting = new Set<string>();
-  function* watched<T>(work: Work<T>): Work<T> {
-    let step = work.next();
-    while (!step.done) {
-      whileWaiting.add(currentTerminology());
-      step = work.next(yield step.value);
-    }
-    return step.value;
-  }
-  const work = views.ring.moving({ ...triple, at: triple.end }, { words, terms: 'primary' });
-  const { frames } = carryOut(watched(work)) as MovingFigure;
-  expect([...whileWaiting]).toEqual(['master']);
+  const run = { ...triple, at: triple.end };
+  const { frames } = movingFigureOf(run, { words: catalogues.primary }) as MovingFigure;
   expect(wordsIn(frames.map(({ svg }) => svg()).join(''))).toEqual(['primary']);
 });

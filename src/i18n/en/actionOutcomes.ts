@@ -3,7 +3,7 @@ import type { ActionOutcomeTexts, SettingReach, SlotTransfer } from '../actionOu
 import { count, list, number } from './format';
 import { size } from './load';
 import { capital, does, few, names } from './said';
-import { roleNoun } from './roleNoun';
+import type { RoleNoun } from './roleNoun';
 
 const MAX_NAMED_KEYS = 4;
 const fractions = ['half', 'a third', 'a quarter', 'a fifth', 'a sixth'];
@@ -16,11 +16,13 @@ function holders({ nodes, total, areSentinels }: SettingReach): string {
     : does(nodes, 'now has', 'now have');
 }
 
-function moved({ from, to, slotCount: slots }: SlotTransfer): string {
-  const fraction = fractions.find((_, at) => Math.abs(slots - 16_384 / (at + 2)) < 8);
-  const taken = from.length > 1 && fraction ? `${fraction} of the slots` : count(slots, 'slot', 'slots');
-  return `${names(to, roleNoun.masters)} took ${taken}${from.length === 1 ? ` from ${names(from)}` : ''}`;
-}
+const moved =
+  (roleNoun: RoleNoun) =>
+  ({ from, to, slotCount: slots }: SlotTransfer): string => {
+    const fraction = fractions.find((_, at) => Math.abs(slots - 16_384 / (at + 2)) < 8);
+    const taken = from.length > 1 && fraction ? `${fraction} of the slots` : count(slots, 'slot', 'slots');
+    return `${names(to, roleNoun.masters)} took ${taken}${from.length === 1 ? ` from ${names(from)}` : ''}`;
+  };
 
 function ownKeys(keys: readonly string[]): string {
   const more = keys.length - MAX_NAMED_KEYS;
@@ -28,7 +30,7 @@ function ownKeys(keys: readonly string[]): string {
   return `${capital(few(keys.length))} of your keys moved${listed && `: ${listed}`}.`;
 }
 
-export const actionOutcomes: ActionOutcomeTexts = {
+export const actionOutcomes = (roleNoun: RoleNoun): ActionOutcomeTexts => ({
   allServed: 'All keys are served.',
   connecting: 'The terminal is connecting',
   setting: {
@@ -44,9 +46,7 @@ export const actionOutcomes: ActionOutcomeTexts = {
       `The key ${key} is hot: ${node} gets ${share > 0.99 ? 'all' : `${Math.round(share * 100)} % of the`} requests`,
     evenKeys: 'Clients now use all keys evenly',
     readsFrom: {
-      get master() {
-        return `Clients now read from ${roleNoun.masters} only`;
-      },
+      master: `Clients now read from ${roleNoun.masters} only`,
       replica: 'Clients now read from replicas',
       any: 'Clients now read from replicas, too',
     },
@@ -67,7 +67,7 @@ export const actionOutcomes: ActionOutcomeTexts = {
       headline: `${node} joins to become a replica of ${master}`,
       line: `Every new node starts as a ${roleNoun.master} without slots. It follows once it knows the others.`,
     }),
-    moved,
+    moved: moved(roleNoun),
     left: (node) => ({
       headline: `${node} has left the cluster`,
       line: `Other ${roleNoun.masters} have taken its slots.`,
@@ -112,4 +112,4 @@ export const actionOutcomes: ActionOutcomeTexts = {
           line: `Expect about ${count(rate, 'fault or repair', 'faults or repairs')} a minute.`,
         }
       : { headline: 'Random faults are off', line: 'No further fault will come by itself.' },
-};
+});

@@ -30,9 +30,9 @@ import { lossLine } from './lostWrites';
 import { claimed, moveLine, moves } from './slotClaim';
 import { isClientName, isTerminalName } from '../../engine/names';
 import { migration } from './migration/story';
-import { whyChosen } from './replicaChoice';
+import { whyChosen, whyUnfit } from './replicaChoice';
 import { resyncChapters } from './resync';
-import { roleNoun } from './roleNoun';
+import type { RoleNoun } from './roleNoun';
 
 const are = (names: readonly string[]): string => (names.length === 1 ? 'is' : 'are');
 const s = (names: readonly string[]): string => (names.length === 1 ? 's' : '');
@@ -125,19 +125,7 @@ const keyIsBack = ({
     ? ''
     : `The deleted key ${printable(undeleted)} is back: ${node} has not carried out the DEL.`;
 
-function whyUnfit({ unfit }: SummaryOf<'noneChosen'>): string {
-  if (unfit.length === 0) return `It knew no replica. Only the ${roleNoun.master} can tell it of them.`;
-  const [silent, priority, linkDown] = ['silent', 'priority', 'linkDown'].map((reason) =>
-    some(unfit.flatMap(({ node, why }) => (why === reason ? node : []))),
-  );
-  return sentences(
-    silent && `It had no working contact with ${silent}.`,
-    priority && `replica-priority was 0 on ${priority}.`,
-    linkDown && `${linkDown} had lost the ${roleNoun.master} too long ago.`,
-  );
-}
-
-export const summaries: ChapterTexts['summaries'] = {
+export const summaries = (roleNoun: RoleNoun): ChapterTexts['summaries'] => ({
   action: {
     title: ({ did, who, by, version, wasRunning }) =>
       (wasRunning ? `You restarted ${list(who)}` : actionTitle(did, who, by)) +
@@ -150,7 +138,7 @@ export const summaries: ChapterTexts['summaries'] = {
         hasMoved && (who.length === 1 ? 'It has a new address.' : 'They have new addresses.'),
       ),
   },
-  loaded,
+  loaded: loaded(roleNoun),
   ended,
   cut: {
     title: cutTitle,
@@ -174,10 +162,13 @@ export const summaries: ChapterTexts['summaries'] = {
       `${node} ${command === null ? conditions[condition][0] : `is busy with ${printable(command)}`}`,
     line: ({ condition, overAt }) => sentences(conditions[condition][1], ending(overAt)),
   },
-  ...failoverChapters,
-  ...loadChapters,
-  growth: { title: (of) => growth.steps(of).headline, line: (of) => growth.steps(of).line },
-  cleared,
+  ...failoverChapters(roleNoun),
+  ...loadChapters(roleNoun),
+  growth: {
+    title: (of) => growth(roleNoun).steps(of).headline,
+    line: (of) => growth(roleNoun).steps(of).line,
+  },
+  cleared: cleared(roleNoun),
   oldAddress: {
     title: ({ by }) => `${some(by)} tried an old address`,
     line: ({ by }) =>
@@ -205,7 +196,7 @@ export const summaries: ChapterTexts['summaries'] = {
         down.length > 0 && `So ${some(down)} went on answering CLUSTERDOWN.`,
       ),
   },
-  followed,
+  followed: followed(roleNoun),
   replaced: {
     title: ({ node, master, how }) =>
       how === 'converted'
@@ -233,7 +224,7 @@ export const summaries: ChapterTexts['summaries'] = {
   },
   resumed: {
     title: ({ nodes }) => `${some(nodes)} no longer answer${s(nodes)} CLUSTERDOWN`,
-    line: ({ why }) => resumption(why),
+    line: ({ why }) => resumption(roleNoun, why),
   },
   missed: {
     title: ({ node, by, symptom }) =>
@@ -292,7 +283,7 @@ export const summaries: ChapterTexts['summaries'] = {
         done: sentences(whyChosen(chosen), keyIsBack(chosen)),
       })[chosen.step],
   },
-  noneChosen: { title: ({ by }) => `${by} found no replica to promote`, line: whyUnfit },
+  noneChosen: { title: ({ by }) => `${by} found no replica to promote`, line: whyUnfit(roleNoun) },
   told: {
     title: ({ to, by, isAll }) =>
       `${isAll ? 'The sentinels' : some(by)} name${s(by)} ${to} as the ${roleNoun.master}`,
@@ -327,11 +318,11 @@ export const summaries: ChapterTexts['summaries'] = {
       const { writes, recovered } = lost;
       const whose =
         writes === 1 ? 'It was a background client’s write.' : 'They were background clients’ writes.';
-      if (!recovered) return sentences(lossLine(lost, at), lost.isBackground === true && whose);
+      if (!recovered) return sentences(lossLine(roleNoun, lost, at), lost.isBackground === true && whose);
       return writes === 0
         ? `Another copy had ${recovered === 1 ? 'it' : 'them'}. The counter keeps the earlier loss.`
         : sentences(
-            lossLine(lost, at),
+            lossLine(roleNoun, lost, at),
             `The counter also includes ${number(recovered)} that another copy had.`,
           );
     },
@@ -341,7 +332,7 @@ export const summaries: ChapterTexts['summaries'] = {
       from.length === 0
         ? `${some(to)} get${s(to)} slots`
         : `${isBrokenOff(end) && step === 'done' ? 'Some slots have moved' : moves[step]} from ${some(from)} to ${some(to)}`,
-    line: moveLine,
+    line: moveLine(roleNoun),
   },
   claimed,
   migration,
@@ -394,4 +385,4 @@ export const summaries: ChapterTexts['summaries'] = {
     line: ({ error }) => printable(error),
   },
   fault: { title: () => 'A fault in Hashslot', line: ({ rule }) => `The rule ${rule} does not hold.` },
-};
+});

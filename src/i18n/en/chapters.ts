@@ -2,16 +2,14 @@
 import type { ChapterTexts } from '../chapters';
 import { at, count, list, number } from './format';
 import { summaries } from './chapterSummaries';
-import { roleNoun } from './roleNoun';
+import type { RoleNoun } from './roleNoun';
 
-export const chapters: ChapterTexts = {
-  summaries,
+export const chapters = (roleNoun: RoleNoun): ChapterTexts => ({
+  summaries: summaries(roleNoun),
   operatorOutcomes: {
     finished: 'It has finished its checks and repairs.',
     failed: 'It has ended with an error.',
-    get harmless() {
-      return `Its error is harmless: the emptied ${roleNoun.master} is a replica now, and refused SETSLOT.`;
-    },
+    harmless: `Its error is harmless: the emptied ${roleNoun.master} is a replica now, and refused SETSLOT.`,
   },
   withTerm: (title, term) => `${title} (${term === 'fullResync' ? 'full resync' : term})`,
   ownKeys: {
@@ -26,33 +24,23 @@ export const chapters: ChapterTexts = {
   },
   paused: 'Paused. Press Play to see what follows.',
   ahead: {
-    get killMaster() {
-      return `You kill a ${roleNoun.master}`;
-    },
+    killMaster: `You kill a ${roleNoun.master}`,
     killReplica: 'You kill a replica',
     gossip: 'All nodes learn of the new one by gossip. Slots wait for that.',
     newcomerReady: 'The new node reports the cluster as ok. Slots wait for that.',
     suspect: 'Others suspect it',
-    get agree() {
-      return `A majority of ${roleNoun.masters} agrees`;
-    },
+    agree: `A majority of ${roleNoun.masters} agrees`,
     elect: 'They elect its replica',
-    get takeOver() {
-      return `The replica becomes ${roleNoun.master}`;
-    },
+    takeOver: `The replica becomes ${roleNoun.master}`,
     clientsFollow: 'Clients follow',
     sentinelMisses: 'A sentinel notices',
     sentinelsMiss: 'Sentinels notice',
     sentinelsAgree: 'A quorum agrees',
     sentinelLeads: 'A sentinel leads the failover',
     sentinelPromotes: 'It promotes the best replica',
-    get clientsTold() {
-      return `It announces the new ${roleNoun.master}`;
-    },
+    clientsTold: `It announces the new ${roleNoun.master}`,
     promoteByHand: 'You promote a replica',
-    get repoint() {
-      return `You point the clients at the ${roleNoun.master}`;
-    },
+    repoint: `You point the clients at the ${roleNoun.master}`,
     restart: 'You bring the server back',
   },
   never: {
@@ -116,50 +104,28 @@ export const chapters: ChapterTexts = {
   start: {
     cluster: {
       title: 'A cluster at work',
-      get line() {
-        return `Each server knows only what it has heard. Kill a ${roleNoun.master}: the others have to notice, agree and vote.`;
-      },
+      line: `Each server knows only what it has heard. Kill a ${roleNoun.master}: the others have to notice, agree and vote.`,
     },
     anyCluster: { title: 'A cluster at work', line: 'Each server knows only what it has heard.' },
     sentinel: {
-      get title() {
-        return `A ${roleNoun.master} under watch`;
-      },
-      get line() {
-        return `The sentinels ask every server whether it is there. Kill the ${roleNoun.master}: it takes a quorum of them to replace it.`;
-      },
+      title: `A ${roleNoun.master} under watch`,
+      line: `The sentinels ask every server whether it is there. Kill the ${roleNoun.master}: it takes a quorum of them to replace it.`,
     },
     lowQuorum: {
-      get title() {
-        return `A ${roleNoun.master} under watch`;
-      },
-      get line() {
-        return `The sentinels ask every server whether it is there. Kill the ${roleNoun.master}: a quorum can declare it down, but it takes a majority to replace it.`;
-      },
+      title: `A ${roleNoun.master} under watch`,
+      line: `The sentinels ask every server whether it is there. Kill the ${roleNoun.master}: a quorum can declare it down, but it takes a majority to replace it.`,
     },
     oneSentinel: {
-      get title() {
-        return `A ${roleNoun.master} under watch`;
-      },
-      get line() {
-        return `One sentinel asks every server whether it is there. Kill the ${roleNoun.master}: the sentinel decides alone, and promotes a replica.`;
-      },
+      title: `A ${roleNoun.master} under watch`,
+      line: `One sentinel asks every server whether it is there. Kill the ${roleNoun.master}: the sentinel decides alone, and promotes a replica.`,
     },
     oneReplica: {
-      get title() {
-        return `A ${roleNoun.master} and its replica`;
-      },
-      get line() {
-        return `The ${roleNoun.master} answers a write first and sends it to its replica afterwards. If it dies, you have to promote the replica and point the clients at it.`;
-      },
+      title: `A ${roleNoun.master} and its replica`,
+      line: `The ${roleNoun.master} answers a write first and sends it to its replica afterwards. If it dies, you have to promote the replica and point the clients at it.`,
     },
     replication: {
-      get title() {
-        return `A ${roleNoun.master} and its replicas`;
-      },
-      get line() {
-        return `The ${roleNoun.master} answers a write first and sends it to its replicas afterwards. If it dies, you have to promote one and point the clients at it.`;
-      },
+      title: `A ${roleNoun.master} and its replicas`,
+      line: `The ${roleNoun.master} answers a write first and sends it to its replicas afterwards. If it dies, you have to promote one and point the clients at it.`,
     },
     standalone: {
       title: 'One server, all keys',
@@ -173,4 +139,4 @@ export const chapters: ChapterTexts = {
   saidYes: (node) => `${node} says yes`,
   notAnswered: (node) => `Waiting for the vote of ${node}`,
   votes: (have, need) => `${number(have)} of ${count(need, 'vote', 'votes')} so far`,
-};
+});

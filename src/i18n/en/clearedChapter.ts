@@ -1,15 +1,15 @@
 // What the story says when PFAIL, FAIL or SDOWN is taken back. That can be long after the first answer.
 import type { ChapterTexts } from '../chapters';
 import { list } from './format';
-import { roleNoun } from './roleNoun';
+import type { RoleNoun } from './roleNoun';
 
 const s = (names: readonly string[]): string => (names.length === 1 ? 's' : '');
 
-export const cleared: ChapterTexts['summaries']['cleared'] = {
+export const cleared = (roleNoun: RoleNoun): ChapterTexts['summaries']['cleared'] => ({
   title: ({ node, by, was }) =>
     `${by.length > 2 ? 'Others' : list(by)} no longer ${was === 'suspected' ? `suspect${s(by)} ${node}` : `count${s(by)} ${node} as ${was}`}`,
   line: ({ wasKept }) =>
     wasKept
       ? `A ${roleNoun.master} with slots stays FAIL for at least 2 × node timeout, even if it answers sooner. This gives a replica time to take over.`
       : '',
-};
+});

@@ -3,7 +3,7 @@ import { BESIDE_WORKLOAD } from '../../engine/names';
 import type { SummaryOf } from '../chapters';
 import type { LateAnswer } from '../course';
 import { at, length } from './format';
-import { roleNoun } from './roleNoun';
+import type { RoleNoun } from './roleNoun';
 
 export const otherClientLine = (name: string): string =>
   `It went through another client (${name})${name === BESIDE_WORKLOAD ? ', which is on the same side of each cut as the background clients' : ''}.`;
@@ -13,7 +13,7 @@ export const lateLine = ({ at: when, took, retriedAfter, overtakenBy }: LateAnsw
   `The answer came ${length(took)} later, at ${at(when)}.` +
   (overtakenBy === null ? '' : ` ${overtakenBy} was sent later, but answered first.`);
 
-export const followed = {
+export const followed = (roleNoun: RoleNoun) => ({
   title: ({ to, isBarred, isWaiting, isRefused }: SummaryOf<'followed'>) =>
     isBarred
       ? `A cut keeps a client from following to ${to}`
@@ -25,9 +25,9 @@ export const followed = {
       ? `A MOVED reply sent a client to ${to}.`
       : `A client learned from ${by} that ${by === to ? 'it' : to} is the ${roleNoun.master} now.`) +
     (isRefused ? ` ${to} still answered CLUSTERDOWN at that time.` : ''),
-};
+});
 
-export const resumption = (why: SummaryOf<'resumed'>['why']): string =>
+export const resumption = (roleNoun: RoleNoun, why: SummaryOf<'resumed'>['why']): string =>
   why === 'minority'
     ? `A ${roleNoun.master} that saw no majority waits a while before it serves again.`
     : 'cluster_state is ok again.';

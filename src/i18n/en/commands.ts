@@ -2,7 +2,7 @@
 import type { CommandReport, CommandTexts } from '../commands';
 import { sentences } from '../sentences';
 import { count, list } from './format';
-import { roleNoun } from './roleNoun';
+import type { RoleNoun } from './roleNoun';
 
 const MAX_NAMED_KEYS = 3;
 
@@ -24,7 +24,7 @@ const refusal =
  * Returns the text function for the reply to a command with keys. A reply that is too long for the headline
  * goes in the line below it.
  */
-const returned = (meaning?: string) => (report: CommandReport) => {
+const returned = (roleNoun: RoleNoun, meaning?: string) => (report: CommandReport) => {
   const { node, keys, shortReply, isReplica } = report;
   const isLong = shortReply.endsWith('…');
   return {
@@ -42,20 +42,18 @@ const flushed =
   (line: string) =>
   ({ node, command }: CommandReport) => ({ headline: `${node} deleted all its keys (${command})`, line });
 
-export const commands: CommandTexts = {
+export const commands = (roleNoun: RoleNoun): CommandTexts => ({
   reasons: {
     error: ({ node, command, reply }) => ({
       headline: `${node} answered ${command} with an error`,
       line: reply,
     }),
     wrote: ({ reply }) => ({ headline: 'The script failed, but its write stays', line: reply }),
-    get readOnly() {
-      return refusal(
-        'a replica is read-only',
-        `It answered READONLY. Send writes to the ${roleNoun.master}.`,
-        'the write',
-      );
-    },
+    readOnly: refusal(
+      'a replica is read-only',
+      `It answered READONLY. Send writes to the ${roleNoun.master}.`,
+      'the write',
+    ),
     wrongType: refusal(
       'the key holds another type',
       'It answered WRONGTYPE. TYPE shows what a key holds, and DEL frees its name.',
@@ -104,7 +102,7 @@ export const commands: CommandTexts = {
       line: 'It answered EXECABORT: a command was refused, so none of them ran.',
     }),
 
-    returned: returned(),
+    returned: returned(roleNoun),
     keyless: ({ node, command, reply, isInTerminal }) => ({
       headline: `${node} answered ${command}`,
       line: answer({ reply, isInTerminal }),
@@ -130,11 +128,9 @@ export const commands: CommandTexts = {
           : `${command} counts only keys that exist. You named ${named(keys)}.`,
     }),
     flushed: flushed('Any replicas of it do the same.'),
-    get flushedInCluster() {
-      return flushed(`Any replicas of it do the same. Other ${roleNoun.masters} keep their keys.`);
-    },
-    noTtl: returned('The key exists, and has no expiry time.'),
-    noKeyForTtl: returned('The key does not exist.'),
+    flushedInCluster: flushed(`Any replicas of it do the same. Other ${roleNoun.masters} keep their keys.`),
+    noTtl: returned(roleNoun, 'The key exists, and has no expiry time.'),
+    noKeyForTtl: returned(roleNoun, 'The key does not exist.'),
     confirmed: ({ node, count: confirmed }) => ({
       headline: `WAIT: ${replicas(confirmed)} of ${node} confirmed`,
       line: 'That covers this connection’s earlier writes. A failover can still lose them.',
@@ -234,4 +230,4 @@ export const commands: CommandTexts = {
   redirect: ({ by, to, how }) => `${by} redirected the client to ${to} (${how}).`,
   unreached: (node) => `The client first tried ${node}, but could not reach it.`,
   retrying: 'The client tries again.',
-};
+});

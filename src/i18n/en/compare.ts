@@ -1,7 +1,7 @@
 // English: two worlds side by side.
 import type { CompareTexts, Difference } from '../compare';
 import { inSeconds } from '../format';
-import { roleNoun } from './roleNoun';
+import type { RoleNoun } from './roleNoun';
 
 const seconds = (us: number): string => `${inSeconds(us)} s`;
 
@@ -23,7 +23,7 @@ function why(of: Difference): string {
   }
 }
 
-export const compare: CompareTexts = {
+export const compare = (roleNoun: RoleNoun): CompareTexts => ({
   lead: 'Two worlds side by side, with the same clients. What you do to one happens to both.',
   leadServed:
     'Two worlds side by side, without your program. To compare with its commands, save a copy in Share and open that.',
@@ -34,18 +34,14 @@ export const compare: CompareTexts = {
     },
     clusterGuarded: {
       title: 'Lose writes, or refuse them?',
-      get text() {
-        return `A ${roleNoun.master} is cut off. In one world it still answers OK, in the other it refuses writes without a replica.`;
-      },
+      text: `A ${roleNoun.master} is cut off. In one world it still answers OK, in the other it refuses writes without a replica.`,
     },
     aloneSentinel: {
       title: 'One server, or a watched group?',
       text: 'Kill n1: the single server stays down until you restart it.',
     },
     aloneCluster: {
-      get title() {
-        return `One server, or three ${roleNoun.masters}?`;
-      },
+      title: `One server, or three ${roleNoun.masters}?`,
       text: 'Both get the same traffic. Drag it up, and see which one is overloaded first.',
     },
     reshardAtomic: {
@@ -66,9 +62,7 @@ export const compare: CompareTexts = {
     patient: '15 s until a silent node is suspected',
     hasty: '1 s until a silent node is suspected',
     noReplicas: 'No replicas',
-    get twoReplicas() {
-      return `Two replicas for each ${roleNoun.master}`;
-    },
+    twoReplicas: `Two replicas for each ${roleNoun.master}`,
     partial: 'Keep serving when some slots are lost',
     distant: '50 ms from machine to machine',
     logged: 'Every write logged on disk',
@@ -94,4 +88,4 @@ export const compare: CompareTexts = {
   equal: 'A and B are the same world: same version, settings and actions.',
   sameFailover: 'The failover took about the same time on both versions.',
   why,
-};
+});

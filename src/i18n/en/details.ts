@@ -2,7 +2,7 @@
 import type { DetailsTexts, MessageSummary } from '../details';
 import { count, list, number } from './format';
 import { summaries } from './summaries';
-import { roleNoun } from './roleNoun';
+import type { RoleNoun } from './roleNoun';
 
 const messages: Readonly<Record<string, (summary: MessageSummary) => string>> = {
   ping: ({ from, to }) => `${from} asks ${to} whether it is there`,
@@ -19,9 +19,9 @@ const messages: Readonly<Record<string, (summary: MessageSummary) => string>> = 
   snapshot: ({ from, to }) => `${from} sends ${to} a copy of all its data`,
 };
 
-export const details: DetailsTexts = {
+export const details = (roleNoun: RoleNoun): DetailsTexts => ({
   says: {
-    ...summaries,
+    ...summaries(roleNoun),
     message: (summary) =>
       messages[summary.what]?.(summary) ?? `${summary.from} sends ${summary.to} a message (${summary.what})`,
     link: (a, b, cut) =>
@@ -46,9 +46,7 @@ export const details: DetailsTexts = {
     offset: 'Offset',
     lag: 'Lag',
     follows: 'Follows',
-    get link() {
-      return `Link to ${roleNoun.master}`;
-    },
+    link: `Link to ${roleNoun.master}`,
     linkUp: 'up',
     linkDown: 'down',
     copying: (percent) => `copying, ${percent}`,
@@ -62,9 +60,7 @@ export const details: DetailsTexts = {
     behind: (seconds) => `${seconds} s`,
     lacksWrites: 'lacks writes',
     hasNoKeys: 'is empty',
-    get followsOld() {
-      return `follows the old ${roleNoun.master}`;
-    },
+    followsOld: `follows the old ${roleNoun.master}`,
     ownWrites: 'changed locally by clients',
   },
   table: { caption: 'All nodes in the picture', name: 'Node' },
@@ -215,13 +211,9 @@ export const details: DetailsTexts = {
     pongReceived: 'Last answer to a ping',
     never: 'never',
     ago: (length) => `${length} ago`,
-    get replica() {
-      return `Replica, as its ${roleNoun.master} has it`;
-    },
+    replica: `Replica, as its ${roleNoun.master} has it`,
     acknowledged: 'Acknowledged offset',
-    get master() {
-      return `Its link to its ${roleNoun.master}`;
-    },
+    master: `Its link to its ${roleNoun.master}`,
     heard: 'Last heard',
     verdict: 'Verdict',
     up: 'up',
@@ -243,9 +235,7 @@ export const details: DetailsTexts = {
     writesTo: 'Sends writes to',
   },
   slots: {
-    get owner() {
-      return roleNoun.Master;
-    },
+    owner: roleNoun.Master,
     replicas: 'Replicas',
     keys: 'Keys',
     share: 'Of all slots',
@@ -273,4 +263,4 @@ export const details: DetailsTexts = {
     writes: (type, until) => `writes ${type}, done at ${until}`,
     nodesConf: 'nodes.conf',
   },
-};
+});

@@ -3,7 +3,7 @@ import type { ChapterTexts, SummaryOf } from '../chapters';
 import { sentences } from '../sentences';
 import { some } from './clauses';
 import { count, length, number } from './format';
-import { roleNoun } from './roleNoun';
+import type { RoleNoun } from './roleNoun';
 
 const electionSteps = {
   waits: 'prepares to ask for votes',
@@ -13,15 +13,11 @@ const electionSteps = {
   expired: 'asked for votes without success',
 } as const;
 
-const orders = {
-  get FAILOVER() {
-    return `It first asks the ${roleNoun.master} to pause writes, so that it can catch up.`;
-  },
-  get FORCE() {
-    return `It does not wait for the ${roleNoun.master}.`;
-  },
+const orders = (roleNoun: RoleNoun) => ({
+  FAILOVER: `It first asks the ${roleNoun.master} to pause writes, so that it can catch up.`,
+  FORCE: `It does not wait for the ${roleNoun.master}.`,
   TAKEOVER: 'It does not ask for votes.',
-} as const;
+});
 
 function electionLine(said: SummaryOf<'election'>): string {
   const { node, step, delay, yes, need, strangers, isFirst, yields, winner } = said;
@@ -41,38 +37,39 @@ function electionLine(said: SummaryOf<'election'>): string {
   );
 }
 
-export const failoverChapters = {
-  suspected: {
-    title: ({ node, by }) =>
-      by.length === 0
-        ? `A replica suspects ${node}`
-        : `${some(by)} suspect${by.length === 1 ? 's' : ''} ${node}`,
-    line: ({ by, silence, retryPause }) =>
-      sentences(
+export const failoverChapters = (roleNoun: RoleNoun) =>
+  ({
+    suspected: {
+      title: ({ node, by }) =>
         by.length === 0
-          ? `Only the suspicions of ${roleNoun.masters} count.`
-          : `${by.length === 1 ? 'It has' : 'They have'} heard nothing for ${silence >= 1_000_000 ? count(Math.floor(silence / 1_000_000), 'second', 'seconds') : length(silence)}.`,
-        retryPause !== undefined &&
-          `Valkey pauses ${length(retryPause)} between attempts to reconnect, so it tends to notice later than Redis.`,
-      ),
-  },
-  failed: {
-    title: ({ node, have }) =>
-      have <= 1 ? `${node} counts as failed` : `The ${roleNoun.masters} agree: ${node} has failed`,
-    line: ({ have, masters, isStranger }) =>
-      isStranger
-        ? 'A node with another ID answers at its address. Valkey needs no majority then.'
-        : `${number(have)} of ${count(masters, roleNoun.master, roleNoun.masters)} ${have === 1 ? 'says' : 'say'} so. Replicas do not count.`,
-  },
-  election: {
-    title: ({ node, step }) => `${node} ${electionSteps[step]}`,
-    line: electionLine,
-  },
-  ordered: {
-    title: ({ node, master }) => `${node} is told to take over from ${master}`,
-    line({ how, timedOut, byMaster, master }) {
-      if (timedOut) return 'It did not manage in time, and stayed a replica.';
-      return byMaster ? `${master} gave the order as it shut down.` : orders[how];
+          ? `A replica suspects ${node}`
+          : `${some(by)} suspect${by.length === 1 ? 's' : ''} ${node}`,
+      line: ({ by, silence, retryPause }) =>
+        sentences(
+          by.length === 0
+            ? `Only the suspicions of ${roleNoun.masters} count.`
+            : `${by.length === 1 ? 'It has' : 'They have'} heard nothing for ${silence >= 1_000_000 ? count(Math.floor(silence / 1_000_000), 'second', 'seconds') : length(silence)}.`,
+          retryPause !== undefined &&
+            `Valkey pauses ${length(retryPause)} between attempts to reconnect, so it tends to notice later than Redis.`,
+        ),
     },
-  },
-} satisfies Partial<ChapterTexts['summaries']>;
+    failed: {
+      title: ({ node, have }) =>
+        have <= 1 ? `${node} counts as failed` : `The ${roleNoun.masters} agree: ${node} has failed`,
+      line: ({ have, masters, isStranger }) =>
+        isStranger
+          ? 'A node with another ID answers at its address. Valkey needs no majority then.'
+          : `${number(have)} of ${count(masters, roleNoun.master, roleNoun.masters)} ${have === 1 ? 'says' : 'say'} so. Replicas do not count.`,
+    },
+    election: {
+      title: ({ node, step }) => `${node} ${electionSteps[step]}`,
+      line: electionLine,
+    },
+    ordered: {
+      title: ({ node, master }) => `${node} is told to take over from ${master}`,
+      line({ how, timedOut, byMaster, master }) {
+        if (timedOut) return 'It did not manage in time, and stayed a replica.';
+        return byMaster ? `${master} gave the order as it shut down.` : orders(roleNoun)[how];
+      },
+    },
+  }) satisfies Partial<ChapterTexts['summaries']>;

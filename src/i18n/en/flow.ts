@@ -1,9 +1,9 @@
 // Flow, in English.
 import type { FlowTexts } from '../flow';
 import { count, length, number } from './format';
-import { roleNoun } from './roleNoun';
+import type { RoleNoun } from './roleNoun';
 
-export const flow: FlowTexts = {
+export const flow = (roleNoun: RoleNoun): FlowTexts => ({
   clients: 'clients',
   sameClients: ['same', 'clients'],
   cut: (oneWay) => (oneWay ? 'network cut one way' : 'network cut'),
@@ -77,4 +77,4 @@ export const flow: FlowTexts = {
   report: (from, about) => `${from} reports ${about} as down`,
   inZones: (zones) => `in ${zones.length > 1 ? 'zones' : 'zone'} ${zones.join(', ')}`,
   shown: (shown) => `${number(shown)} shown`,
-};
+});

@@ -1,12 +1,12 @@
 // Growing and shrinking on the stage, in English.
 import type { GestureTexts } from '../gestures';
 import { count, list, number } from './format';
-import { roleNoun } from './roleNoun';
+import type { RoleNoun } from './roleNoun';
 
 const slotCount = (n: number): string => count(n, 'slot', 'slots');
 const keyCount = (n: number): string => count(n, 'key', 'keys');
 
-export const gestures: GestureTexts = {
+export const gestures = (roleNoun: RoleNoun): GestureTexts => ({
   add: 'Add a server',
   boundary: (before, after) => `Boundary between ${before} and ${after}`,
   boundaryAt: (slot) => `at slot ${slot}`,
@@ -38,9 +38,7 @@ export const gestures: GestureTexts = {
   },
   undoing: {
     will: 'The sentinels will undo this, once their failover-timeout has passed.',
-    get may() {
-      return `Sentinels point the replicas that they know at their own ${roleNoun.master}, so they may undo this.`;
-    },
+    may: `Sentinels point the replicas that they know at their own ${roleNoun.master}, so they may undo this.`,
   },
   progress: 'Progress',
   reading: 'Reading the cluster',
@@ -78,4 +76,4 @@ export const gestures: GestureTexts = {
   elsewhere: (node, wanted, master) =>
     `${node} was told to copy ${wanted}, but its ${roleNoun.master} is ${master}`,
   copying: (node, master, percent) => `${node} copies the data of ${master}: ${percent} %`,
-};
+});

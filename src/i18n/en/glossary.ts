@@ -2,10 +2,10 @@
 import type { Glossary } from '../reading';
 import { errorTerms } from './errorTerms';
 import { failoverTerms } from './failoverTerms';
-import { roleNoun } from './roleNoun';
+import type { RoleNoun } from './roleNoun';
 
-export const glossary: Glossary = {
-  ...errorTerms,
+export const glossary = (roleNoun: RoleNoun): Glossary => ({
+  ...errorTerms(roleNoun),
   redis: {
     word: 'Redis',
     meaning:
@@ -16,28 +16,16 @@ export const glossary: Glossary = {
     meaning: 'The name under which Redis keeps a value. After SET name Ada, the key name has the value Ada.',
   },
   master: {
-    get word() {
-      return roleNoun.master;
-    },
+    word: roleNoun.master,
     meaning: 'A server that takes writes, and sends them on to its replicas if it has any.',
-    get cluster() {
-      return `In a cluster, it answers for the hash slots that it owns. Only ${roleNoun.masters} that own slots count towards the quorum and may vote.`;
-    },
-    get sentinel() {
-      return `Here one ${roleNoun.master} holds all keys. Clients ask the sentinels for its address.`;
-    },
-    get replication() {
-      return `Here one ${roleNoun.master} holds all keys, and clients are configured with its address.`;
-    },
+    cluster: `In a cluster, it answers for the hash slots that it owns. Only ${roleNoun.masters} that own slots count towards the quorum and may vote.`,
+    sentinel: `Here one ${roleNoun.master} holds all keys. Clients ask the sentinels for its address.`,
+    replication: `Here one ${roleNoun.master} holds all keys, and clients are configured with its address.`,
   },
   replica: {
     word: 'replica (slave)',
-    get meaning() {
-      return `A server that keeps a copy of one ${roleNoun.master}’s data. Redis’s own output still says slave.`;
-    },
-    get cluster() {
-      return `In a cluster, it answers MOVED, except for reads on a connection that has sent READONLY. When its ${roleNoun.master} has failed, it may ask the ${roleNoun.masters} for votes and replace it.`;
-    },
+    meaning: `A server that keeps a copy of one ${roleNoun.master}’s data. Redis’s own output still says slave.`,
+    cluster: `In a cluster, it answers MOVED, except for reads on a connection that has sent READONLY. When its ${roleNoun.master} has failed, it may ask the ${roleNoun.masters} for votes and replace it.`,
     sentinel:
       'Here it answers reads, and by default refuses writes. It never takes over by itself: a sentinel promotes it.',
     replication:
@@ -45,27 +33,19 @@ export const glossary: Glossary = {
   },
   replication: {
     word: 'replication',
-    get meaning() {
-      return `A ${roleNoun.master} sends each write to its replicas, so they hold copies of its data. It answers the client without waiting for them, so a replica may lack the latest writes.`;
-    },
+    meaning: `A ${roleNoun.master} sends each write to its replicas, so they hold copies of its data. It answers the client without waiting for them, so a replica may lack the latest writes.`,
   },
   cluster: {
     word: 'cluster',
-    get meaning() {
-      return `Redis Cluster: several ${roleNoun.masters} that divide the keys among them by hash slot, usually each with replicas. The nodes watch each other and replace a failed ${roleNoun.master} without sentinels.`;
-    },
+    meaning: `Redis Cluster: several ${roleNoun.masters} that divide the keys among them by hash slot, usually each with replicas. The nodes watch each other and replace a failed ${roleNoun.master} without sentinels.`,
   },
   shard: {
     word: 'shard, sharding',
-    get meaning() {
-      return `A shard is one ${roleNoun.master} with its replicas. Sharding divides the keys among several shards, as a cluster does. It adds room, whereas a replica adds a copy.`;
-    },
+    meaning: `A shard is one ${roleNoun.master} with its replicas. Sharding divides the keys among several shards, as a cluster does. It adds room, whereas a replica adds a copy.`,
   },
   slot: {
     word: 'slot (hash slot)',
-    get meaning() {
-      return `A cluster divides all keys into 16,384 groups, called hash slots, and each slot is owned by one ${roleNoun.master}. A key’s name decides its slot: CRC16 modulo 16384. If the name contains {…}, only the part inside counts, so that related keys can share a slot. Why 16,384? Each heartbeat carries one bit for each slot: that is only 2 kB, and enough slots for about 1,000 ${roleNoun.masters}.`;
-    },
+    meaning: `A cluster divides all keys into 16,384 groups, called hash slots, and each slot is owned by one ${roleNoun.master}. A key’s name decides its slot: CRC16 modulo 16384. If the name contains {…}, only the part inside counts, so that related keys can share a slot. Why 16,384? Each heartbeat carries one bit for each slot: that is only 2 kB, and enough slots for about 1,000 ${roleNoun.masters}.`,
   },
   clusterBus: {
     word: 'cluster bus',
@@ -88,7 +68,7 @@ export const glossary: Glossary = {
     meaning:
       'cluster-node-timeout: how long a node may stay silent before a peer suspects it. Redis’s default is 15 s; here it is 5 s unless the scenario says otherwise. Several other waits are multiples of it.',
   },
-  ...failoverTerms,
+  ...failoverTerms(roleNoun),
   epoch: {
     word: 'epoch',
     meaning:
@@ -96,33 +76,21 @@ export const glossary: Glossary = {
   },
   configEpoch: {
     word: 'config epoch',
-    get meaning() {
-      return `The version number of a claim about who is the ${roleNoun.master}. The higher one wins.`;
-    },
-    get cluster() {
-      return `In a cluster, each ${roleNoun.master} has one for its slots. If two ${roleNoun.masters} have the same, the one with the smaller node ID takes a new epoch.`;
-    },
-    get sentinel() {
-      return `For sentinels, it is the epoch of the failover that chose the ${roleNoun.master}. A sentinel that hears of a higher one switches to that ${roleNoun.master}.`;
-    },
+    meaning: `The version number of a claim about who is the ${roleNoun.master}. The higher one wins.`,
+    cluster: `In a cluster, each ${roleNoun.master} has one for its slots. If two ${roleNoun.masters} have the same, the one with the smaller node ID takes a new epoch.`,
+    sentinel: `For sentinels, it is the epoch of the failover that chose the ${roleNoun.master}. A sentinel that hears of a higher one switches to that ${roleNoun.master}.`,
   },
   update: {
     word: 'UPDATE',
-    get meaning() {
-      return `A message to a cluster node whose slots are out of date. It names the owner with the higher config epoch. That is how a ${roleNoun.master} that comes back learns that it was replaced.`;
-    },
+    meaning: `A message to a cluster node whose slots are out of date. It names the owner with the higher config epoch. That is how a ${roleNoun.master} that comes back learns that it was replaced.`,
   },
   offset: {
     word: 'offset',
-    get meaning() {
-      return `How many bytes of its replication stream a ${roleNoun.master} has written, or a replica has processed. Within one history, the difference shows how far behind the replica is.`;
-    },
+    meaning: `How many bytes of its replication stream a ${roleNoun.master} has written, or a replica has processed. Within one history, the difference shows how far behind the replica is.`,
   },
   lag: {
     word: 'lag',
-    get meaning() {
-      return `Bytes that the ${roleNoun.master} has written and the replica has not processed yet. If the ${roleNoun.master} dies now and the replica takes over, the writes in them are lost, acknowledged or not. As a time, it is the age of the oldest acknowledged write that the replica lacks; 0.0 s means that it has them all.`;
-    },
+    meaning: `Bytes that the ${roleNoun.master} has written and the replica has not processed yet. If the ${roleNoun.master} dies now and the replica takes over, the writes in them are lost, acknowledged or not. As a time, it is the age of the oldest acknowledged write that the replica lacks; 0.0 s means that it has them all.`,
   },
   replid: {
     word: 'replid',
@@ -131,15 +99,11 @@ export const glossary: Glossary = {
   },
   fullResync: {
     word: 'full resync',
-    get meaning() {
-      return `The replica drops its data and receives a snapshot of everything from its ${roleNoun.master}, then the stream from there on. The more data, the longer it takes.`;
-    },
+    meaning: `The replica drops its data and receives a snapshot of everything from its ${roleNoun.master}, then the stream from there on. The more data, the longer it takes.`,
   },
   acknowledged: {
     word: 'acknowledged write',
-    get meaning() {
-      return `A write that the ${roleNoun.master} has answered without an error, such as with OK. The answer waits for no replica, and by default not for the disk. So a crash or a failover can lose writes that a client thinks are safe.`;
-    },
+    meaning: `A write that the ${roleNoun.master} has answered without an error, such as with OK. The answer waits for no replica, and by default not for the disk. So a crash or a failover can lose writes that a client thinks are safe.`,
   },
   atomicMigration: {
     word: 'atomic slot migration',
@@ -159,12 +123,8 @@ export const glossary: Glossary = {
   minority: {
     word: 'minority',
     meaning: 'The side of a network split that has too few votes for a majority.',
-    get cluster() {
-      return `In a cluster, it can neither agree on FAIL nor elect a ${roleNoun.master}, and its ${roleNoun.masters} stop taking writes after about the node timeout. Writes they acknowledged until then may be lost.`;
-    },
-    get sentinel() {
-      return `Its sentinels cannot elect a leader. By default, a ${roleNoun.master} on that side goes on taking writes, which may be lost.`;
-    },
+    cluster: `In a cluster, it can neither agree on FAIL nor elect a ${roleNoun.master}, and its ${roleNoun.masters} stop taking writes after about the node timeout. Writes they acknowledged until then may be lost.`,
+    sentinel: `Its sentinels cannot elect a leader. By default, a ${roleNoun.master} on that side goes on taking writes, which may be lost.`,
   },
   nodesConf: {
     word: 'nodes.conf',
@@ -178,9 +138,7 @@ export const glossary: Glossary = {
   },
   replicaof: {
     word: 'REPLICAOF',
-    get meaning() {
-      return `REPLICAOF host port makes a server copy another; REPLICAOF NO ONE makes it a ${roleNoun.master} with what it has.`;
-    },
+    meaning: `REPLICAOF host port makes a server copy another; REPLICAOF NO ONE makes it a ${roleNoun.master} with what it has.`,
     cluster: 'A node of a cluster refuses it. There, use CLUSTER REPLICATE and CLUSTER FAILOVER.',
     sentinel: 'The sentinels send it during a failover.',
     replication: 'Without sentinels, a person has to send it to each server.',
@@ -193,9 +151,7 @@ export const glossary: Glossary = {
   },
   minReplicas: {
     word: 'min-replicas-to-write',
-    get meaning() {
-      return `A ${roleNoun.master} refuses writes (NOREPLICAS) unless at least this many replicas have answered within min-replicas-max-lag seconds. A split brain then loses fewer writes, but the ${roleNoun.master} refuses more of them.`;
-    },
+    meaning: `A ${roleNoun.master} refuses writes (NOREPLICAS) unless at least this many replicas have answered within min-replicas-max-lag seconds. A split brain then loses fewer writes, but the ${roleNoun.master} refuses more of them.`,
   },
   wait: {
     word: 'WAIT',
@@ -214,9 +170,7 @@ export const glossary: Glossary = {
   },
   sentinel: {
     word: 'Sentinel',
-    get meaning() {
-      return `A process that pings the servers, agrees with other sentinels that a ${roleNoun.master} is down, and carries out a failover. Clients ask it where the ${roleNoun.master} is: SENTINEL GET-MASTER-ADDR-BY-NAME. How many do you need? At least three, so that a majority remains when one fails.`;
-    },
+    meaning: `A process that pings the servers, agrees with other sentinels that a ${roleNoun.master} is down, and carries out a failover. Clients ask it where the ${roleNoun.master} is: SENTINEL GET-MASTER-ADDR-BY-NAME. How many do you need? At least three, so that a majority remains when one fails.`,
   },
   sdown: {
     word: 'sdown',
@@ -225,15 +179,11 @@ export const glossary: Glossary = {
   },
   odown: {
     word: 'odown',
-    get meaning() {
-      return `Objectively down: a sentinel marks a ${roleNoun.master} odown once enough sentinels, itself included, see it as sdown. Only a ${roleNoun.master} can be odown, and only then does a failover start.`;
-    },
+    meaning: `Objectively down: a sentinel marks a ${roleNoun.master} odown once enough sentinels, itself included, see it as sdown. Only a ${roleNoun.master} can be odown, and only then does a failover start.`,
   },
   sentinelQuorum: {
     word: 'quorum of sentinels',
-    get meaning() {
-      return `How many sentinels must agree that a ${roleNoun.master} is down before one of them tries a failover. It is set in sentinel.conf. To become the leader, a sentinel also needs the votes of a majority of all known sentinels, dead ones included.`;
-    },
+    meaning: `How many sentinels must agree that a ${roleNoun.master} is down before one of them tries a failover. It is set in sentinel.conf. To become the leader, a sentinel also needs the votes of a majority of all known sentinels, dead ones included.`,
   },
   leader: {
     word: 'leader',
@@ -247,16 +197,12 @@ export const glossary: Glossary = {
   },
   splitBrain: {
     word: 'split brain',
-    get meaning() {
-      return `Two ${roleNoun.masters} for the same keys at once: the old one behind a cut, and the promoted one. When one becomes a replica, the writes that only it had are lost, acknowledged or not.`;
-    },
+    meaning: `Two ${roleNoun.masters} for the same keys at once: the old one behind a cut, and the promoted one. When one becomes a replica, the writes that only it had are lost, acknowledged or not.`,
     cluster:
       'In a cluster, the old one stops taking writes after about the node timeout, and gives way when the cut heals.',
     sentinel:
       'By default, the old one goes on taking writes. When the cut heals, the sentinels make it a replica.',
-    get replication() {
-      return `Without sentinels, both stay ${roleNoun.masters} until a person chooses one.`;
-    },
+    replication: `Without sentinels, both stay ${roleNoun.masters} until a person chooses one.`,
   },
   scaleUp: {
     word: 'scale up',
@@ -265,9 +211,7 @@ export const glossary: Glossary = {
   },
   scaleOut: {
     word: 'scale out',
-    get meaning() {
-      return `To grow by adding servers, as in a cluster. There, a new ${roleNoun.master} takes slots from the others, and with them a share of the keys and the load.`;
-    },
+    meaning: `To grow by adding servers, as in a cluster. There, a new ${roleNoun.master} takes slots from the others, and with them a share of the keys and the load.`,
   },
   maxmemory: {
     word: 'maxmemory',
@@ -276,15 +220,11 @@ export const glossary: Glossary = {
   },
   hotKey: {
     word: 'hot key',
-    get meaning() {
-      return `A key that gets a large share of all requests. A key lives on one ${roleNoun.master}, so more ${roleNoun.masters} cannot share its load.`;
-    },
+    meaning: `A key that gets a large share of all requests. A key lives on one ${roleNoun.master}, so more ${roleNoun.masters} cannot share its load.`,
   },
   zone: {
     word: 'zone',
-    get meaning() {
-      return `A named group of machines that fail together: a rack, a data centre. A ${roleNoun.master} and its replica are placed in different zones, and a zone can be killed or cut off as a whole.`;
-    },
+    meaning: `A named group of machines that fail together: a rack, a data centre. A ${roleNoun.master} and its replica are placed in different zones, and a zone can be killed or cut off as a whole.`,
   },
   hashTag: {
     word: 'hash tag',
@@ -293,32 +233,22 @@ export const glossary: Glossary = {
   },
   resharding: {
     word: 'resharding',
-    get meaning() {
-      return `Moving slots with their keys from one ${roleNoun.master} of a cluster to another, while clients go on working. A new ${roleNoun.master} has no keys until it gets slots in this way.`;
-    },
+    meaning: `Moving slots with their keys from one ${roleNoun.master} of a cluster to another, while clients go on working. A new ${roleNoun.master} has no keys until it gets slots in this way.`,
   },
   backlog: {
     word: 'backlog',
-    get meaning() {
-      return `The latest part of the replication stream, which a ${roleNoun.master} keeps in memory (repl-backlog-size). A replica that has missed more than this needs a full resync.`;
-    },
+    meaning: `The latest part of the replication stream, which a ${roleNoun.master} keeps in memory (repl-backlog-size). A replica that has missed more than this needs a full resync.`,
   },
   partialResync: {
     word: 'partial resync',
-    get meaning() {
-      return `After a short break, a replica gets only the writes that it has missed, from its ${roleNoun.master}’s backlog. It keeps its data.`;
-    },
+    meaning: `After a short break, a replica gets only the writes that it has missed, from its ${roleNoun.master}’s backlog. It keeps its data.`,
   },
   manualFailover: {
     word: 'manual failover',
-    get meaning() {
-      return `A change of ${roleNoun.master} that a person asks for, as before an upgrade. With CLUSTER FAILOVER, the ${roleNoun.master} holds back writes until the replica has caught up, so none is lost.`;
-    },
+    meaning: `A change of ${roleNoun.master} that a person asks for, as before an upgrade. With CLUSTER FAILOVER, the ${roleNoun.master} holds back writes until the replica has caught up, so none is lost.`,
   },
   replicaMigration: {
     word: 'replica migration',
-    get meaning() {
-      return `In a cluster, a ${roleNoun.master} that has lost its last replica gets one from a ${roleNoun.master} that has a replica to spare.`;
-    },
+    meaning: `In a cluster, a ${roleNoun.master} that has lost its last replica gets one from a ${roleNoun.master} that has a replica to spare.`,
   },
-};
+});

@@ -32,7 +32,9 @@ import { start } from './start';
 import { tour } from './tour';
 import { embed } from './embed';
 import { inLostZone } from './said';
-import { roleNoun } from './roleNoun';
+import { buildByTerms } from '../terminology';
+import { roleNouns } from './roleNoun';
+import type { RoleNoun } from './roleNoun';
 
 /** Returns the subject of a sentence, which is empty for `-`: the network and the run itself. */
 const subject = (who: string): string => (who === '-' ? '' : who);
@@ -44,34 +46,35 @@ const begins: Readonly<Record<string, string>> = {
   'an operator': 'An operator',
 };
 
-export const catalogue: Catalogue = {
+const buildCatalogue = (roleNoun: RoleNoun): Catalogue => ({
   language: 'en',
-  labels,
-  notes,
-  slotless,
-  lab,
-  initialKeys,
+  terms: roleNoun.terms,
+  labels: labels(roleNoun),
+  notes: notes(roleNoun),
+  slotless: slotless(roleNoun),
+  lab: lab(roleNoun),
+  initialKeys: initialKeys(roleNoun),
   inLostZone,
-  situations,
-  trouble,
-  offers,
-  gestures,
-  growth,
-  actionOutcomes,
-  topics,
-  scenarios,
+  situations: situations(roleNoun),
+  trouble: trouble(roleNoun),
+  offers: offers(roleNoun),
+  gestures: gestures(roleNoun),
+  growth: growth(roleNoun),
+  actionOutcomes: actionOutcomes(roleNoun),
+  topics: topics(roleNoun),
+  scenarios: scenarios(roleNoun),
   menus,
-  stage,
-  chapters,
-  compare,
+  stage: stage(roleNoun),
+  chapters: chapters(roleNoun),
+  compare: compare(roleNoun),
   charts,
   traffic,
-  key,
-  commands,
-  sequence,
+  key: key(roleNoun),
+  commands: commands(roleNoun),
+  sequence: sequence(roleNoun),
   share,
   slots,
-  time,
+  time: time(roleNoun),
   articles,
   served,
   start,
@@ -91,9 +94,14 @@ export const catalogue: Catalogue = {
   number,
   masters: (n) => count(n, roleNoun.master, roleNoun.masters),
   replicas: (n) => count(n, 'replica', 'replicas'),
-  role,
+  role: role(roleNoun),
   state,
   process: { up: 'runs', frozen: 'frozen', dead: 'dead' },
   stateOf,
   slotsOf,
-};
+});
+
+export const catalogues = buildByTerms(roleNouns, buildCatalogue);
+
+/** The catalogue with the default terms. */
+export const catalogue = catalogues.master;

@@ -3,7 +3,7 @@ import type { SummaryOf } from '../chapters';
 import type { InitialKeysTexts } from '../initialKeys';
 import { count, number } from './format';
 import { lossOf } from './said';
-import { roleNoun } from './roleNoun';
+import type { RoleNoun } from './roleNoun';
 
 /** Says how many of a server's keys were deleted: "42 of its 60 keys". */
 function shareOfKeys(deleted: number, loaded: number): string {
@@ -11,10 +11,10 @@ function shareOfKeys(deleted: number, loaded: number): string {
   return loaded === 1 ? 'its only key' : `all ${number(loaded)} keys`;
 }
 
-const foreignSlots = (keys: number): string =>
+const foreignSlots = (roleNoun: RoleNoun, keys: number): string =>
   keys === 1 ? `Another ${roleNoun.master} owns its slot.` : `Other ${roleNoun.masters} own their slots.`;
 
-export const initialKeys: InitialKeysTexts = {
+export const initialKeys = (roleNoun: RoleNoun): InitialKeysTexts => ({
   incomplete: 'Clients are served, but data is missing',
   headline({ keys, writes }) {
     const parts = [
@@ -26,14 +26,14 @@ export const initialKeys: InitialKeysTexts = {
   lost: lossOf,
   deletedAtStart: ({ node, deleted, loaded }) => ({
     headline: `${node} deleted ${shareOfKeys(deleted, loaded)} at startup`,
-    line: foreignSlots(deleted),
+    line: foreignSlots(roleNoun, deleted),
   }),
   lacks: (master, holder) => `${master} lacks data that ${holder} still has.`,
   stranded: (holder, { slot, owner, keys }) =>
     `${holder} has ${count(keys, 'key', 'keys')} of slot ${slot}, but clients look for ${keys === 1 ? 'it' : 'them'} on ${owner}.`,
   willLose: (master, holder) =>
     `${holder} has data that ${master} lacks, and will lose it by copying ${master}.`,
-};
+});
 
 export const keysLost = {
   title({ keys, isFurther }: SummaryOf<'keysLost'>): string {
@@ -43,13 +43,13 @@ export const keysLost = {
   line: ({ node }: SummaryOf<'keysLost'>): string => `${node} had the last copy.`,
 };
 
-export const loaded = {
+export const loaded = (roleNoun: RoleNoun) => ({
   title: ({ node, keys, deleted }: SummaryOf<'loaded'>): string =>
     deleted
       ? `${node} loads its data and deletes ${shareOfKeys(deleted, keys)}`
       : `${node} has ${count(keys, 'key', 'keys')} again`,
   line: ({ from, deleted }: SummaryOf<'loaded'>): string =>
     deleted
-      ? foreignSlots(deleted)
+      ? foreignSlots(roleNoun, deleted)
       : `It has read its ${from === 'rdb' ? 'RDB file, which lacks any write since the save' : 'append-only file, which Redis keeps only with appendonly yes'}.`,
-};
+});

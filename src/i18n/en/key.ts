@@ -4,7 +4,7 @@ import { hasTag } from '../../engine/server/keyspace/slot';
 import { sentences } from '../sentences';
 import { lateLine, otherClientLine } from './clientChapters';
 import { at, count, list, number } from './format';
-import { roleNoun } from './roleNoun';
+import type { RoleNoun } from './roleNoun';
 
 const MAX_NAMED_SERVERS = 3;
 
@@ -16,7 +16,7 @@ const yours = (name: string): string => `Your key ${name.startsWith('"') ? name 
 const has = ({ node, value }: Copy): string => `${node} has ${value ?? 'no such key'}.`;
 const slotOf = (slot: number | null): string | null => (slot === null ? null : `It belongs to slot ${slot}.`);
 
-function lossOf(lacked: LackedWrites | undefined, name = 'it'): string | undefined {
+function lossOf(roleNoun: RoleNoun, lacked: LackedWrites | undefined, name = 'it'): string | undefined {
   if (!lacked) return undefined;
   const { by, client, firstAt, lastAt, count: all, lost, isPartial } = lacked;
   const fate =
@@ -61,7 +61,7 @@ function missingLine({ key: name, by, isOk, value, ttl, master, now }: KeyNewsFi
     : `${name} no longer expires: ${given} ${master} has none.`;
 }
 
-export const key: KeyTexts = {
+export const key = (roleNoun: RoleNoun): KeyTexts => ({
   field: {
     name: 'Try a key or a command',
     hint: 'Try a key: SET name Ada',
@@ -88,8 +88,8 @@ export const key: KeyTexts = {
     }),
     holds: (held) => ({
       headline: `${held.key} is ${held.value} on ${held.master}`,
-      line: lossOf(held.lacked) ?? sentences(slotOf(held.slot), spread(held)),
-      aside: lossOf(held.lacked, held.key),
+      line: lossOf(roleNoun, held.lacked) ?? sentences(slotOf(held.slot), spread(held)),
+      aside: lossOf(roleNoun, held.lacked, held.key),
     }),
     behind: (held) => ({
       headline: `${held.master} ${held.isOk ? 'said OK' : 'acknowledged the write'}, and ${held.node} ${held.old === null ? 'does not have the key' : 'still has the old value'}`,
@@ -141,8 +141,8 @@ export const key: KeyTexts = {
     }),
     absent: ({ key: name, master, slot, differingCopy, lacked }) => ({
       headline: `${master} has no key ${name}`,
-      line: sentences(lossOf(lacked) ?? slotOf(slot), differingCopy && has(differingCopy)),
-      aside: lossOf(lacked, name),
+      line: sentences(lossOf(roleNoun, lacked) ?? slotOf(slot), differingCopy && has(differingCopy)),
+      aside: lossOf(roleNoun, lacked, name),
     }),
   },
   promotedWithoutWrite: (master) => `${master} is the new ${roleNoun.master}, without your last write`,
@@ -235,4 +235,4 @@ export const key: KeyTexts = {
       ...(ttl === null ? [] : [`expires in ${count(ttl, 'second', 'seconds')}`]),
       ...(differs ? [`not as on the key’s ${roleNoun.master}`] : []),
     ].join(', '),
-};
+});

@@ -2,9 +2,9 @@
 import { isLabName } from '../../engine/names';
 import type { LabTexts } from '../lab';
 import { list } from './format';
-import { roleNoun } from './roleNoun';
+import type { RoleNoun } from './roleNoun';
 
-export const lab: LabTexts = {
+export const lab = (roleNoun: RoleNoun): LabTexts => ({
   situations: {
     empty: () => ({
       headline: 'No server runs yet',
@@ -33,7 +33,7 @@ export const lab: LabTexts = {
       line: 'nodes.conf was copied. Stop the server that got the copy, remove its nodes.conf and data files, and start it again.',
     }),
   },
-};
+});
 
 /**
  * The chapter about a new server. It has no line in the lab, where a server may begin with data, or as a

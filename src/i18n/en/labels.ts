@@ -1,13 +1,11 @@
 // The fixed texts of the page in English.
 import type { Labels } from '../labels';
 import { count } from './format';
-import { roleNoun } from './roleNoun';
+import type { RoleNoun } from './roleNoun';
 
-export const labels: Labels = {
+export const labels = (roleNoun: RoleNoun): Labels => ({
   page: {
-    get title() {
-      return `Hashslot: kill a Redis Cluster ${roleNoun.master} and watch its replica take over`;
-    },
+    title: `Hashslot: kill a Redis Cluster ${roleNoun.master} and watch its replica take over`,
     skipToStory: 'Skip to the story',
     loading: 'Starting …',
     scenario: 'Scenario',
@@ -140,4 +138,4 @@ export const labels: Labels = {
     directorHelp: 'Waiting passes quickly, events pass slowly',
   },
   own: 'Your own',
-};
+});

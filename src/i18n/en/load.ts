@@ -5,38 +5,33 @@ import type { OfferTexts } from '../offers';
 import type { HeadlineText } from '../situation';
 import { count, number } from './format';
 import { capital, does, few, names } from './said';
-import { roleNoun } from './roleNoun';
+import type { RoleNoun } from './roleNoun';
 
 type LoadSituationOf<K extends LoadSituation['type']> = Extract<LoadSituation, { readonly type: K }>;
 
 export const size = (bytes: number): string =>
   bytes < 1 << 20 ? `${bytes >> 10} kB` : `${number(bytes / (1 << 20))} MB`;
 
-const futilities: Readonly<Record<Futility, string>> = {
+const futilities = (roleNoun: RoleNoun): Readonly<Record<Futility, string>> => ({
   noMemory: 'A faster server has no more memory.',
   noSpeed: 'More memory makes no server faster.',
   noRoom: 'A replica adds no room: it holds the same keys.',
   noWrites: 'A replica takes no writes, and those alone are too many.',
-  get oneKey() {
-    return `No new ${roleNoun.master} can split a hot key: it stays in one slot.`;
-  },
-};
+  oneKey: `No new ${roleNoun.master} can split a hot key: it stays in one slot.`,
+});
 
 /** The line that is shown while a remedy takes effect, and if it is not enough. */
-const efforts: Readonly<Record<Remedy, string>> = {
+const efforts = (roleNoun: RoleNoun): Readonly<Record<Remedy, string>> => ({
   faster: 'Even at the higher speed, requests are still waiting.',
   larger: 'The memory limit has been raised.',
   replicas: 'Replicas share the reads, but requests are still waiting.',
-  get master() {
-    return `A new ${roleNoun.master} takes a share of the slots.`;
-  },
-};
+  master: `A new ${roleNoun.master} takes a share of the slots.`,
+});
 
-function trouble({
-  kind,
-  nodes,
-  hotKey,
-}: Pick<LoadSituationOf<'strained'>, 'kind' | 'nodes' | 'hotKey'>): HeadlineText {
+function trouble(
+  roleNoun: RoleNoun,
+  { kind, nodes, hotKey }: Pick<LoadSituationOf<'strained'>, 'kind' | 'nodes' | 'hotKey'>,
+): HeadlineText {
   if (kind === 'eviction')
     return {
       headline: `${does(nodes, 'is full and evicts', 'are full and evict', roleNoun.masters)} old keys`,
@@ -58,7 +53,10 @@ const cures = {
   eviction: 'There is room for new keys again.',
 } as const;
 
-function sharing({ masters, readers, isAboutMemory }: LoadSituationOf<'balanced'>): HeadlineText {
+function sharing(
+  roleNoun: RoleNoun,
+  { masters, readers, isAboutMemory }: LoadSituationOf<'balanced'>,
+): HeadlineText {
   const owners =
     masters.length === 1 ? names(masters) : `${capital(few(masters.length))} ${roleNoun.masters}`;
   if (readers > 0)
@@ -75,26 +73,31 @@ function sharing({ masters, readers, isAboutMemory }: LoadSituationOf<'balanced'
     : { headline: `${owners} share the load`, line: 'Each answers only for the keys in its own slots.' };
 }
 
-export const loadSituations = {
+export const loadSituations = (roleNoun: RoleNoun) => ({
   strained(of: LoadSituationOf<'strained'>): HeadlineText {
     if (of.evicted)
       return {
         headline: `${names(of.nodes)} has evicted most of its keys`,
         line: `To stay within maxmemory, it dropped ${count(of.evicted, 'key', 'keys')} and kept ${number(of.kept ?? 0)}.`,
       };
-    const { headline, line } = trouble(of);
-    return { headline, line: of.futile ? futilities[of.futile] : of.remedy ? efforts[of.remedy] : line };
+    const { headline, line } = trouble(roleNoun, of);
+    return {
+      headline,
+      line: of.futile ? futilities(roleNoun)[of.futile] : of.remedy ? efforts(roleNoun)[of.remedy] : line,
+    };
   },
   balanced(of: LoadSituationOf<'balanced'>): HeadlineText {
-    const { headline, line } = sharing(of);
+    const { headline, line } = sharing(roleNoun, of);
     if (!of.cured) return { headline, line };
     const isAlone = of.masters.length + of.readers === 1;
     const relief = `${names(of.masters)} ${of.cured === 'overload' ? 'keeps up again' : 'is no longer full'}`;
     return { headline: isAlone ? relief : headline, line: cures[of.cured] };
   },
-};
+});
 
-export const loadChapters: Pick<ChapterTexts['summaries'], 'traffic' | 'strain' | 'relief' | 'remedy'> = {
+export const loadChapters = (
+  roleNoun: RoleNoun,
+): Pick<ChapterTexts['summaries'], 'traffic' | 'strain' | 'relief' | 'remedy'> => ({
   traffic: {
     title({ change, amount = 0, by }) {
       if (change === 'hot') return 'One key becomes popular';
@@ -105,11 +108,11 @@ export const loadChapters: Pick<ChapterTexts['summaries'], 'traffic' | 'strain' 
     line: ({ change }) => (change === 'hot' ? 'Half of all requests ask for it.' : ''),
   },
   strain: {
-    title: (of) => trouble(of).headline,
+    title: (of) => trouble(roleNoun, of).headline,
     line: (of) =>
       of.kind === 'eviction'
         ? 'Keys are dropped to get below maxmemory. If that is not enough, writes fail.'
-        : trouble(of).line,
+        : trouble(roleNoun, of).line,
   },
   relief: { title: ({ kind }) => cures[kind].slice(0, -1) },
   remedy: {
@@ -121,7 +124,7 @@ export const loadChapters: Pick<ChapterTexts['summaries'], 'traffic' | 'strain' 
         master: `Scale out: ${nodes.length > 0 ? names(nodes) : `a new ${roleNoun.master}`} joins`,
       })[remedy],
     line({ remedy, nodes, amount, isDone, futile }) {
-      if (futile) return futilities[futile];
+      if (futile) return futilities(roleNoun)[futile];
       if (remedy === 'master') return isDone ? 'It has taken its share of the slots, with their keys.' : '';
       if (remedy === 'replicas') return `Writes still go to the ${roleNoun.master}.`;
       if (amount === 0) return '';
@@ -130,21 +133,22 @@ export const loadChapters: Pick<ChapterTexts['summaries'], 'traffic' | 'strain' 
         : `${nodes.length === 1 ? 'It' : 'Each'} can answer about ${number(amount)} requests a second.`;
     },
   },
-};
+});
 
 const servers = (who: string, amount: number): string => (amount > 1 ? `${few(amount)} servers` : who);
 
-export const loadOffers = {
-  faster: ({ who, amount }) => `Scale up: make ${servers(who, amount)} twice as fast`,
-  larger: ({ who, amount }) => `Scale up: give ${servers(who, amount)} twice the memory`,
-  readReplicas: ({ who, whom }) => (whom ? `Read from a new replica of ${who}` : 'Read from replicas'),
-  scaleOut: ({ amount }) =>
-    `Scale out: add a ${roleNoun.master}${amount > 0 ? ` with ${count(amount, 'replica', 'replicas')}` : ''}`,
-  split: () => `Split it into three ${roleNoun.masters}`,
-  moreTraffic: ({ amount }) =>
-    amount > 0 ? `Raise the traffic to ${number(amount)} a second` : 'Double the traffic',
-  moreData: () => 'Double the data',
-  overload: ({ who, amount }) =>
-    amount > 0 ? `Slow the servers down and overload ${who}` : `Raise the traffic to overload ${who}`,
-  fillMemory: ({ who }) => `Fill ${who} with large values`,
-} satisfies Partial<OfferTexts['names']>;
+export const loadOffers = (roleNoun: RoleNoun) =>
+  ({
+    faster: ({ who, amount }) => `Scale up: make ${servers(who, amount)} twice as fast`,
+    larger: ({ who, amount }) => `Scale up: give ${servers(who, amount)} twice the memory`,
+    readReplicas: ({ who, whom }) => (whom ? `Read from a new replica of ${who}` : 'Read from replicas'),
+    scaleOut: ({ amount }) =>
+      `Scale out: add a ${roleNoun.master}${amount > 0 ? ` with ${count(amount, 'replica', 'replicas')}` : ''}`,
+    split: () => `Split it into three ${roleNoun.masters}`,
+    moreTraffic: ({ amount }) =>
+      amount > 0 ? `Raise the traffic to ${number(amount)} a second` : 'Double the traffic',
+    moreData: () => 'Double the data',
+    overload: ({ who, amount }) =>
+      amount > 0 ? `Slow the servers down and overload ${who}` : `Raise the traffic to overload ${who}`,
+    fillMemory: ({ who }) => `Fill ${who} with large values`,
+  }) satisfies Partial<OfferTexts['names']>;

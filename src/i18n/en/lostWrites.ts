@@ -2,94 +2,66 @@
 import type { LossReason } from '../../engine/survey/view';
 import type { SummaryOf } from '../chapters';
 import { mayOmitOverwrites } from '../loss';
-import { roleNoun } from './roleNoun';
+import type { RoleNoun } from './roleNoun';
 
-const losses = {
-  get unreplicated() {
-    return `The ${roleNoun.master} had acknowledged them, but no running replica had them yet.`;
-  },
-  get minority() {
-    return `Their ${roleNoun.master} took them while it was cut off from others.`;
-  },
-  get slotGone() {
-    return `Their slot went to another ${roleNoun.master} without its keys.`;
-  },
+const losses = (roleNoun: RoleNoun) => ({
+  unreplicated: `The ${roleNoun.master} had acknowledged them, but no running replica had them yet.`,
+  minority: `Their ${roleNoun.master} took them while it was cut off from others.`,
+  slotGone: `Their slot went to another ${roleNoun.master} without its keys.`,
   unsynced: 'They were not on disk yet.',
-  get unreadableFile() {
-    return `They were in a full copy that the new ${roleNoun.master} cannot read.`;
-  },
+  unreadableFile: `They were in a full copy that the new ${roleNoun.master} cannot read.`,
   unreadFile:
     'They were in a file that a restart does not load. In redis.conf, appendonly chooses between AOF and RDB.',
-  get emptyMaster() {
-    return `The ${roleNoun.master} came back empty, and its replica copied that.`;
-  },
+  emptyMaster: `The ${roleNoun.master} came back empty, and its replica copied that.`,
   memoryOnly: 'They were only in the memory of a process that ended.',
   copiedOver: 'The last server with them became a copy of one without them.',
   diskGone: 'Their last copy was removed from a disk.',
   deletedOnReplica: 'They had been deleted on a writable replica, and no other copy is left.',
   reset: 'The last server that had them was reset.',
-} as const;
+});
 
 /** Why a single write was lost. */
-const singleLosses: Readonly<Record<LossReason, string>> = {
-  get unreplicated() {
-    return `The ${roleNoun.master} had acknowledged it, but no running replica had it yet.`;
-  },
-  get minority() {
-    return `Its ${roleNoun.master} took it while cut off from others.`;
-  },
-  get slotGone() {
-    return `Its slot went to another ${roleNoun.master} without its keys.`;
-  },
+const singleLosses = (roleNoun: RoleNoun): Readonly<Record<LossReason, string>> => ({
+  unreplicated: `The ${roleNoun.master} had acknowledged it, but no running replica had it yet.`,
+  minority: `Its ${roleNoun.master} took it while cut off from others.`,
+  slotGone: `Its slot went to another ${roleNoun.master} without its keys.`,
   unsynced: 'It was not on disk yet.',
-  get unreadableFile() {
-    return `It was in a full copy that the new ${roleNoun.master} cannot read.`;
-  },
+  unreadableFile: `It was in a full copy that the new ${roleNoun.master} cannot read.`,
   unreadFile:
     'It was in a file that a restart does not load. In redis.conf, appendonly chooses between AOF and RDB.',
-  get emptyMaster() {
-    return losses.emptyMaster;
-  },
+  emptyMaster: losses(roleNoun).emptyMaster,
   memoryOnly: 'It was only in the memory of a process that ended.',
   copiedOver: 'The last server with it became a copy of one without it.',
   diskGone: 'Its last copy was removed from a disk.',
   deletedOnReplica: 'It had been deleted on a writable replica, and no other copy is left.',
   reset: 'The last server that had it was reset.',
-};
+});
 
 /** Why some of the writes were lost, when there are several reasons. */
-const partialLosses: Readonly<Record<LossReason, string>> = {
+const partialLosses = (roleNoun: RoleNoun): Readonly<Record<LossReason, string>> => ({
   unreplicated: 'Some had not reached a running replica yet.',
-  get minority() {
-    return `Some were taken while their ${roleNoun.master} was cut off from others.`;
-  },
-  get slotGone() {
-    return `Some were in a slot that went to another ${roleNoun.master} without its keys.`;
-  },
+  minority: `Some were taken while their ${roleNoun.master} was cut off from others.`,
+  slotGone: `Some were in a slot that went to another ${roleNoun.master} without its keys.`,
   unsynced: 'Some were not on disk yet.',
-  get unreadableFile() {
-    return `Some were in a full copy that the new ${roleNoun.master} cannot read.`;
-  },
+  unreadableFile: `Some were in a full copy that the new ${roleNoun.master} cannot read.`,
   unreadFile: 'Some were in a file that a restart does not load.',
-  get emptyMaster() {
-    return `Some vanished when a replica copied its empty ${roleNoun.master}.`;
-  },
+  emptyMaster: `Some vanished when a replica copied its empty ${roleNoun.master}.`,
   memoryOnly: 'Some were only in the memory of a process that ended.',
   copiedOver: 'Some were on a server that became a copy of one without them.',
   diskGone: 'Some had their last copy removed from a disk.',
   deletedOnReplica: 'Some had been deleted on a writable replica.',
   reset: 'Some were only on a server that was reset.',
-};
+});
 
-function whyLost(reasons: readonly LossReason[], writes: number): string {
-  const whole = writes === 1 ? singleLosses : losses;
-  return reasons.map((why) => (reasons.length > 1 ? partialLosses : whole)[why]).join(' ');
+function whyLost(roleNoun: RoleNoun, reasons: readonly LossReason[], writes: number): string {
+  const whole = writes === 1 ? singleLosses(roleNoun) : losses(roleNoun);
+  return reasons.map((why) => (reasons.length > 1 ? partialLosses(roleNoun) : whole)[why]).join(' ');
 }
 
 const inUnsavedAof = (writes: number): string =>
   `${writes === 1 ? 'It was' : 'They were'} in a file that a restart does not load. In redis.conf, appendonly is still off: no CONFIG REWRITE followed the CONFIG SET.`;
 
-function whoCopied(node: string, until: string | null, writes: number): string {
+function whoCopied(roleNoun: RoleNoun, node: string, until: string | null, writes: number): string {
   const them = writes === 1 ? 'it' : 'them';
   const copied = `replaced its data with that of a server without ${them}.`;
   return until === null
@@ -104,11 +76,12 @@ function whoDropped(node: string, master: string, writes: number): string {
 
 /** Returns the line of the chapter about lost writes. `at` formats an instant. */
 export const lossLine = (
+  roleNoun: RoleNoun,
   { reasons, writes, copier, restarted, masterUntil, isAofUnsaved }: SummaryOf<'lost'>,
   at: (us: number) => string,
 ): string =>
   copier === null
-    ? `${isAofUnsaved ? inUnsavedAof(writes) : whyLost(reasons, writes)}${mayOmitOverwrites(reasons, writes) ? ' A write that a later one had replaced is not counted.' : ''}`
+    ? `${isAofUnsaved ? inUnsavedAof(writes) : whyLost(roleNoun, reasons, writes)}${mayOmitOverwrites(reasons, writes) ? ' A write that a later one had replaced is not counted.' : ''}`
     : restarted !== null
       ? whoDropped(copier, restarted, writes)
-      : whoCopied(copier, masterUntil === null ? null : at(masterUntil), writes);
+      : whoCopied(roleNoun, copier, masterUntil === null ? null : at(masterUntil), writes);

@@ -20,56 +20,42 @@ import { conversionSteps } from './growth';
 import { operations } from './operations';
 import { sentinelNotes } from './sentinel';
 import { isVersion, versionName } from '../../engine/versions';
-import { roleNoun } from './roleNoun';
+import type { RoleNoun } from './roleNoun';
 
 const pfail = term('pfail', 'PFAIL');
 const fail = term('fail', 'FAIL');
 const epoch = term('epoch', 'epoch');
 const votes = term('vote', 'votes');
 
-const voteRefusals: Readonly<Record<NoteOf<'voteRefused'>['why'], string>> = {
-  get notMaster() {
-    return `it is not a ${roleNoun.master} with slots`;
-  },
+const voteRefusals = (roleNoun: RoleNoun): Readonly<Record<NoteOf<'voteRefused'>['why'], string>> => ({
+  notMaster: `it is not a ${roleNoun.master} with slots`,
   starting: 'it has just started, and first waits for news',
   oldEpoch: 'the request is from an older epoch',
   alreadyVoted: 'it has already voted in this epoch',
   notReplica: 'it does not know the candidate as a replica',
-  get masterUp() {
-    return `it does not see the ${roleNoun.master} as FAIL itself`;
-  },
-  get tooSoon() {
-    return `it voted for a replica of that ${roleNoun.master} a moment ago`;
-  },
+  masterUp: `it does not see the ${roleNoun.master} as FAIL itself`,
+  tooSoon: `it voted for a replica of that ${roleNoun.master} a moment ago`,
   slotEpoch: 'it knows a newer owner of the slots',
-};
+});
 
-const losses: Readonly<Record<NoteOf<'writeLost'>['why'], string>> = {
+const losses = (roleNoun: RoleNoun): Readonly<Record<NoteOf<'writeLost'>['why'], string>> => ({
   unreplicated: 'no replica had received it',
-  get minority() {
-    return `the ${roleNoun.master} was cut off from others`;
-  },
-  get slotGone() {
-    return `its slot went to another ${roleNoun.master} without its keys`;
-  },
+  minority: `the ${roleNoun.master} was cut off from others`,
+  slotGone: `its slot went to another ${roleNoun.master} without its keys`,
   unsynced: 'it was not on disk yet',
-  get unreadableFile() {
-    return `it was in a full copy that the new ${roleNoun.master} cannot read`;
-  },
+  unreadableFile: `it was in a full copy that the new ${roleNoun.master} cannot read`,
   unreadFile: 'it was in a file that a restart does not load',
-  get emptyMaster() {
-    return `the ${roleNoun.master} came back empty, and its replica copied that`;
-  },
+  emptyMaster: `the ${roleNoun.master} came back empty, and its replica copied that`,
   memoryOnly: 'it was only in the memory of a process that ended',
   copiedOver: 'the last server with it became a copy of one without it',
   diskGone: 'the last copy was removed from a disk',
   deletedOnReplica: 'it had been deleted on a writable replica, and no other copy is left',
   reset: 'the last server that had it was reset',
-};
+});
 
-export const notes: NoteTexts = {
-  ...operations,
-  ...sentinelNotes,
+export const notes = (roleNoun: RoleNoun): NoteTexts => ({
+  ...operations(roleNoun),
+  ...sentinelNotes(roleNoun),
 
   unplugged: ({ process }) => say`cut the power to ${process}: nobody sees its connections close`,
   killed: ({ process }) => (process === OPERATOR ? say`stopped redis-cli` : say`killed ${process}`),
@@ -206,7 +192,7 @@ export const notes: NoteTexts = {
   voteRefused: (note) =>
     note.why === 'notMaster'
       ? say`has no vote for ${note.for}: it owns no slots`
-      : say`refuses ${note.for} its vote in ${epoch} ${note.epoch}: ${voteRefusals[note.why]}`,
+      : say`refuses ${note.for} its vote in ${epoch} ${note.epoch}: ${voteRefusals(roleNoun)[note.why]}`,
   voteCounted: ({ from, votes: have, needed }) =>
     say`counts the vote of ${from}: ${count(have, 'vote', 'votes')}, ${needed} needed`,
   promoted: ({ epoch: at, slots }) =>
@@ -277,6 +263,6 @@ export const notes: NoteTexts = {
   hungUp: ({ process }) => say`closed terminal ${process}`,
 
   writeLost: ({ process, by, key, why }) =>
-    say`has lost a write to ${printable(key)} that ${by === process ? 'it' : by} had ${term('acknowledged', 'acknowledged')}: ${losses[why]}`,
+    say`has lost a write to ${printable(key)} that ${by === process ? 'it' : by} had ${term('acknowledged', 'acknowledged')}: ${losses(roleNoun)[why]}`,
   violation: ({ rule, detail }) => say`A fault in Hashslot: ${rule} does not hold (${detail})`,
-};
+});

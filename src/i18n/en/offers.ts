@@ -5,7 +5,7 @@ import { loadOffers } from './load';
 import { isTrafficName, isZoneName } from '../../engine/names';
 import { versionName } from '../../engine/versions';
 import { zoneName } from '../stage';
-import { roleNoun } from './roleNoun';
+import type { RoleNoun } from './roleNoun';
 
 const named = (who: string): string => (isZoneName(who) ? `zone ${zoneName(who)}` : who);
 /**
@@ -16,9 +16,9 @@ const size = (bytes: number): string =>
   bytes === 0 ? 'no limit' : bytes < 1 << 20 ? `${bytes >> 10} kB` : `${bytes >> 20} MB`;
 const time = (us: number): string => length(us).replace('.0', '');
 
-export const offers: OfferTexts = {
+export const offers = (roleNoun: RoleNoun): OfferTexts => ({
   names: {
-    ...loadOffers,
+    ...loadOffers(roleNoun),
     kill: ({ who }) => `Kill ${named(who)}`,
     restart: ({ who, version }) =>
       `Bring ${who === '*' ? 'all' : named(who)} back${version ? ` as ${versionName(version)}` : ''}`,
@@ -117,9 +117,7 @@ export const offers: OfferTexts = {
   interrupting: (name) => `${name} (short outage)`,
   groups: {
     process: 'Its process and links',
-    get role() {
-      return `${roleNoun.Master} and replicas`;
-    },
+    role: `${roleNoun.Master} and replicas`,
     members: 'Members and slots',
     promises: 'Safety, disk and memory',
     machine: 'Its machine',
@@ -139,4 +137,4 @@ export const offers: OfferTexts = {
     timeout: 'Wait at most, ms',
     range: (least, most) => `A whole number from ${least} to ${most}`,
   },
-};
+});

@@ -7,7 +7,7 @@ import { say, term } from '../text';
 import type { Text } from '../text';
 import { count, namedSlots, number } from './format';
 import { migrationNotes } from './migration/notes';
-import { roleNoun } from './roleNoun';
+import type { RoleNoun } from './roleNoun';
 
 const configEpoch = term('configEpoch', 'config epoch');
 
@@ -24,7 +24,7 @@ const manual = {
   TAKEOVER: (master: string): Text => say`was told to replace ${master} without a vote`,
 } as const;
 
-export const operations: Pick<NoteTexts, OperationNote> = {
+export const operations = (roleNoun: RoleNoun): Pick<NoteTexts, OperationNote> => ({
   ...migrationNotes,
   added: ({ process }) =>
     isLabName(process) ? say`started ${process}` : say`added ${process}, an empty node outside the cluster`,
@@ -84,4 +84,4 @@ export const operations: Pick<NoteTexts, OperationNote> = {
   writesResumed: () => say`ends its pause of writes`,
   epochBumped: ({ epoch, why }) => say`takes ${configEpoch} ${epoch}, ${bumps[why]}`,
   configEpochSet: ({ epoch }) => say`is given ${configEpoch} ${epoch}`,
-};
+});

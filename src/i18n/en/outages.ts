@@ -4,16 +4,14 @@ import type { Outage, OutageTexts } from '../outage';
 import type { HeadlineText } from '../situation';
 import { endings } from './conditions';
 import { few, isAway } from './said';
-import { roleNoun } from './roleNoun';
+import type { RoleNoun } from './roleNoun';
 
-const pauses = {
+const pauses = (roleNoun: RoleNoun) => ({
   command: 'CLIENT PAUSE is in force.',
   failover: 'It was told to hand over to a replica.',
-  get slotMigration() {
-    return `It is handing slots over to another ${roleNoun.master}.`;
-  },
+  slotMigration: `It is handing slots over to another ${roleNoun.master}.`,
   shutdown: 'It waits for replicas, then shuts down.',
-} as const;
+});
 
 function whyNoEviction(policy: string | undefined): string {
   if (!policy) return 'It uses more than maxmemory allows.';
@@ -23,7 +21,7 @@ function whyNoEviction(policy: string | undefined): string {
     : `${policy} has no key left to evict.`;
 }
 
-const causes: OutageTexts = {
+const causes = (roleNoun: RoleNoun): OutageTexts => ({
   loading: ({ node }) => [`${node} is loading its data`, 'It serves no keys until it is done.'],
   diskStalled: ({ node, fails }) => [
     `The disk of ${node} is stalled`,
@@ -35,7 +33,7 @@ const causes: OutageTexts = {
   ],
   paused: ({ node, pausedBy, onlyWrites }) => [
     `${node} has paused ${onlyWrites ? 'writes' : 'its clients'}`,
-    pauses[pausedBy ?? 'command'],
+    pauses(roleNoun)[pausedBy ?? 'command'],
   ],
   overloaded: ({ node, key }) =>
     key
@@ -75,7 +73,7 @@ const causes: OutageTexts = {
   ],
   noAuth: ({ node }) => [`${node} asks for a password`, 'The client has none (requirepass).'],
   maxClients: ({ node }) => [`${node} accepts no more connections`, 'It has reached maxclients.'],
-};
+});
 
 const fateOf = (cause: Outage['cause']): string => (isWait(cause) ? 'are held up' : 'fail');
 
@@ -90,14 +88,19 @@ function effect({ cause, fails, allKeys, onlyWrites, onlyAnswers }: Outage): str
   return `${requests} ${fate}${{ both: '', writes: ', but reads work', reads: ', but writes work' }[fails]}.`;
 }
 
-function secondCause(also: Outage): string {
-  const [what] = causes[also.cause](also);
+function secondCause(roleNoun: RoleNoun, also: Outage): string {
+  const [what] = causes(roleNoun)[also.cause](also);
   return `${what}, so ${also.allKeys ? '' : 'some '}${also.fails} ${fateOf(also.cause)}.`;
 }
 
-export function outage(found: Outage): HeadlineText {
-  if (found.ending)
-    return { headline: `${found.node} ${endings[found.ending][0]}`, line: endings[found.ending][1] };
-  const [headline, why] = causes[found.cause](found);
-  return { headline, line: `${why} ${found.also ? secondCause(found.also) : effect(found)}`.trim() };
-}
+export const outage =
+  (roleNoun: RoleNoun) =>
+  (found: Outage): HeadlineText => {
+    if (found.ending)
+      return { headline: `${found.node} ${endings[found.ending][0]}`, line: endings[found.ending][1] };
+    const [headline, why] = causes(roleNoun)[found.cause](found);
+    return {
+      headline,
+      line: `${why} ${found.also ? secondCause(roleNoun, found.also) : effect(found)}`.trim(),
+    };
+  };

@@ -1,11 +1,16 @@
 // Which requests a cluster refuses, in English.
 import { sentences } from '../sentences';
 import type { RefusedRequests } from '../situation';
-import { roleNoun } from './roleNoun';
+import type { RoleNoun } from './roleNoun';
 import { capital, names } from './said';
 
 /** Says which requests fail: "The cluster refuses all reads and writes." */
-export function refusal(refused: RefusedRequests, gone: readonly string[] = [], when = ''): string {
+export function refusal(
+  roleNoun: RoleNoun,
+  refused: RefusedRequests,
+  gone: readonly string[] = [],
+  when = '',
+): string {
   if (refused === 'none') return '';
   const what = {
     all: 'the cluster refuses all reads and writes.',

@@ -2,6 +2,8 @@
 import type { ReplicaChoice } from '../../engine/record';
 import type { SummaryOf } from '../chapters';
 import { some } from './clauses';
+import { sentences } from '../sentences';
+import type { RoleNoun } from './roleNoun';
 
 const reasons: Readonly<Record<ReplicaChoice['why'], (node: string, rivals: string) => string>> = {
   offset: (node, rivals) => `${node} had more data than ${rivals}: its replication offset was higher.`,
@@ -14,3 +16,17 @@ const reasons: Readonly<Record<ReplicaChoice['why'], (node: string, rivals: stri
 
 export const whyChosen = ({ node, choice }: SummaryOf<'promoted' | 'chosen'>): string =>
   choice ? reasons[choice.why](node, some(choice.rivals)) : '';
+
+export const whyUnfit =
+  (roleNoun: RoleNoun) =>
+  ({ unfit }: SummaryOf<'noneChosen'>): string => {
+    if (unfit.length === 0) return `It knew no replica. Only the ${roleNoun.master} can tell it of them.`;
+    const [silent, priority, linkDown] = ['silent', 'priority', 'linkDown'].map((reason) =>
+      some(unfit.flatMap(({ node, why }) => (why === reason ? node : []))),
+    );
+    return sentences(
+      silent && `It had no working contact with ${silent}.`,
+      priority && `replica-priority was 0 on ${priority}.`,
+      linkDown && `${linkDown} had lost the ${roleNoun.master} too long ago.`,
+    );
+  };

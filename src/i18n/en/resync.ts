@@ -5,15 +5,17 @@ import type { ResyncSituation, ResyncSummary } from '../resync';
 import { sentences } from '../sentences';
 import { number } from './format';
 import { does, names, waiting } from './said';
-import { roleNoun } from './roleNoun';
+import type { RoleNoun } from './roleNoun';
 
-export const lagging: SituationTexts['lagging'] = ({ replicas, masters, node, master, behind }) => {
-  const cause = `${does(replicas, 'has a bad link', 'have bad links', 'replicas')} to ${names(masters, roleNoun.masters)}`;
-  const line = `If ${masters.length === 1 ? masters[0] : `a ${roleNoun.master}`} fails now, its latest writes may be lost.`;
-  return behind > 0
-    ? { headline: `${node} is ${waiting(behind)} behind ${master}`, line: `${cause}. ${line}` }
-    : { headline: cause, line };
-};
+export const lagging =
+  (roleNoun: RoleNoun): SituationTexts['lagging'] =>
+  ({ replicas, masters, node, master, behind }) => {
+    const cause = `${does(replicas, 'has a bad link', 'have bad links', 'replicas')} to ${names(masters, roleNoun.masters)}`;
+    const line = `If ${masters.length === 1 ? masters[0] : `a ${roleNoun.master}`} fails now, its latest writes may be lost.`;
+    return behind > 0
+      ? { headline: `${node} is ${waiting(behind)} behind ${master}`, line: `${cause}. ${line}` }
+      : { headline: cause, line };
+  };
 
 const gap = (master: string): string => `Full resync: the gap was too long for ${master}'s backlog.`;
 const kept = (master: string): string => `Partial resync: they were still in the backlog of ${master}.`;

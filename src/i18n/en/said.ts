@@ -13,7 +13,7 @@ import type {
 } from '../situation';
 import { count, length, list, number } from './format';
 import { zoneName } from '../stage';
-import { roleNoun } from './roleNoun';
+import type { RoleNoun } from './roleNoun';
 
 const small = 'none one two three four five six seven eight nine ten eleven twelve'.split(' ');
 
@@ -95,10 +95,12 @@ export function lineIsCut(cut: CutLine): HeadlineText {
   return { headline: cutOf(cut), line: `${service} ${cut.atRisk > 0 ? atRisk(cut.atRisk) : more}`.trim() };
 }
 
-export const awaitsCopy = ({ nodes, master }: AwaitsCopySituation): HeadlineText => ({
-  headline: `${does(nodes, 'waits for its', 'wait for their', 'replicas')} first copy from ${master}`,
-  line: `A ${roleNoun.master} may wait a few seconds for more replicas before it sends its data.`,
-});
+export const awaitsCopy =
+  (roleNoun: RoleNoun) =>
+  ({ nodes, master }: AwaitsCopySituation): HeadlineText => ({
+    headline: `${does(nodes, 'waits for its', 'wait for their', 'replicas')} first copy from ${master}`,
+    line: `A ${roleNoun.master} may wait a few seconds for more replicas before it sends its data.`,
+  });
 
 export const repeatedCopy = ({ node, master, attempts, cause }: RepeatedCopy): HeadlineText => ({
   headline: `The full copy to ${node} keeps starting over`,

@@ -1,10 +1,10 @@
 // The texts of the scenarios, in English.
 import type { ScenarioTexts } from '../scenarios';
-import { roleNoun } from './roleNoun';
+import type { RoleNoun } from './roleNoun';
 
 const slowed = 'slowed to about 100 requests a second, so that you can watch them.';
 
-export const scenarios: ScenarioTexts = {
+export const scenarios = (roleNoun: RoleNoun): ScenarioTexts => ({
   alone: {
     title: 'A restart with nothing on disk',
     summary: 'Kill it, restart it, and everything is gone',
@@ -26,12 +26,8 @@ export const scenarios: ScenarioTexts = {
     },
   },
   replicas: {
-    get title() {
-      return `One ${roleNoun.master}, two replicas`;
-    },
-    get summary() {
-      return `Kill the ${roleNoun.master} and promote one by hand`;
-    },
+    title: `One ${roleNoun.master}, two replicas`,
+    summary: `Kill the ${roleNoun.master} and promote one by hand`,
   },
   'stale-reads': {
     title: 'Stale reads',
@@ -67,14 +63,10 @@ export const scenarios: ScenarioTexts = {
   },
   sentinel: {
     title: 'Three sentinels',
-    get summary() {
-      return `Kill the ${roleNoun.master}: the sentinels agree, elect a leader, promote`;
-    },
+    summary: `Kill the ${roleNoun.master}: the sentinels agree, elect a leader, promote`,
   },
   'two-masters': {
-    get title() {
-      return `Two ${roleNoun.masters} at once`;
-    },
+    title: `Two ${roleNoun.masters} at once`,
     summary: 'Each side of a cut takes writes of its own',
     opening: {
       title: 'The network is about to be cut',
@@ -83,9 +75,7 @@ export const scenarios: ScenarioTexts = {
   },
   'split-brain': {
     title: 'Split brain',
-    get summary() {
-      return `The old ${roleNoun.master} is cut off and takes writes that will be lost`;
-    },
+    summary: `The old ${roleNoun.master} is cut off and takes writes that will be lost`,
     opening: {
       title: 'The network is about to be cut',
       line: 'The clients stay with n1 and keep writing to it. The other side promotes a replica, so these writes will be lost.',
@@ -96,9 +86,7 @@ export const scenarios: ScenarioTexts = {
     summary: 'The same, limited by min-replicas-to-write',
     opening: {
       title: 'The network is about to be cut',
-      get line() {
-        return `The old ${roleNoun.master} soon refuses writes, because no replica confirms them. So few are lost.`;
-      },
+      line: `The old ${roleNoun.master} soon refuses writes, because no replica confirms them. So few are lost.`,
     },
   },
   'too-few-sentinels': {
@@ -110,48 +98,32 @@ export const scenarios: ScenarioTexts = {
     summary: 'A sentinel and a server in each of three zones',
     opening: {
       title: 'A sentinel in each of three zones',
-      get line() {
-        return `Kill the zone of the ${roleNoun.master}: the sentinels of the two others are a majority and replace the ${roleNoun.master}.`;
-      },
+      line: `Kill the zone of the ${roleNoun.master}: the sentinels of the two others are a majority and replace the ${roleNoun.master}.`,
     },
   },
   'three-masters': {
-    get title() {
-      return `Three ${roleNoun.masters}, three replicas`;
-    },
+    title: `Three ${roleNoun.masters}, three replicas`,
     summary: 'The usual small cluster',
   },
   'six-masters-two-replicas': {
-    get title() {
-      return `Six ${roleNoun.masters}, two replicas each`;
-    },
+    title: `Six ${roleNoun.masters}, two replicas each`,
     summary: 'Ranks decide which replica asks for votes first',
     opening: {
-      get title() {
-        return `Two replicas for each ${roleNoun.master}`;
-      },
-      get line() {
-        return `Kill a ${roleNoun.master}: the replica that has more of its data asks for votes first.`;
-      },
+      title: `Two replicas for each ${roleNoun.master}`,
+      line: `Kill a ${roleNoun.master}: the replica that has more of its data asks for votes first.`,
     },
   },
   smallest: {
     title: 'The smallest cluster',
-    get summary() {
-      return `Three ${roleNoun.masters} without replicas`;
-    },
+    summary: `Three ${roleNoun.masters} without replicas`,
     opening: {
-      get title() {
-        return `Three ${roleNoun.masters} without replicas`;
-      },
+      title: `Three ${roleNoun.masters} without replicas`,
       line: 'Kill one: the others agree that it has failed, but there is no replica to take over.',
     },
   },
   'lagging-replica': {
     title: 'Lost writes',
-    get summary() {
-      return `A ${roleNoun.master} dies while its replicas lag`;
-    },
+    summary: `A ${roleNoun.master} dies while its replicas lag`,
     opening: {
       title: 'Replicas that are behind',
       line: 'n1 answers OK before they have the write. Kill n1: some acknowledged writes are lost.',
@@ -169,19 +141,13 @@ export const scenarios: ScenarioTexts = {
     title: 'Zones',
     summary: 'Three zones: kill one, or cut it off',
     opening: {
-      get title() {
-        return `A ${roleNoun.master} in each of three zones`;
-      },
-      get line() {
-        return `Kill a whole zone: the ${roleNoun.masters} of the two others are a majority and replace it.`;
-      },
+      title: `A ${roleNoun.master} in each of three zones`,
+      line: `Kill a whole zone: the ${roleNoun.masters} of the two others are a majority and replace it.`,
     },
   },
   'spare-replica': {
     title: 'A spare replica',
-    get summary() {
-      return `It moves to a ${roleNoun.master} that has lost its own`;
-    },
+    summary: `It moves to a ${roleNoun.master} that has lost its own`,
     opening: {
       title: 'n1 has a replica to spare',
       line: 'Kill n5, the only replica of n2: one of n1’s two takes its place.',
@@ -192,9 +158,7 @@ export const scenarios: ScenarioTexts = {
     summary: 'An old replica looks well until it needs a full copy',
     opening: {
       title: 'An upgrade is about to begin',
-      get line() {
-        return `The replicas restart on a newer version and take over. Then n1, still on Redis 7.0, restarts and needs a full copy from its new ${roleNoun.master}.`;
-      },
+      line: `The replicas restart on a newer version and take over. Then n1, still on Redis 7.0, restarts and needs a full copy from its new ${roleNoun.master}.`,
     },
   },
   'hash-tags': {
@@ -236,25 +200,17 @@ export const scenarios: ScenarioTexts = {
   },
   'scale-out': {
     title: 'A cluster grows',
-    get summary() {
-      return `Three ${roleNoun.masters} are overloaded: scale out to four`;
-    },
+    summary: `Three ${roleNoun.masters} are overloaded: scale out to four`,
     opening: {
-      get title() {
-        return `Three ${roleNoun.masters}, before a rush`;
-      },
+      title: `Three ${roleNoun.masters}, before a rush`,
       line: `Each is ${slowed}`,
     },
   },
   'hot-key': {
     title: 'A hot key',
-    get summary() {
-      return `One key overloads its ${roleNoun.master}, however many there are`;
-    },
+    summary: `One key overloads its ${roleNoun.master}, however many there are`,
     opening: {
-      get title() {
-        return `Three ${roleNoun.masters}, each with a replica`;
-      },
+      title: `Three ${roleNoun.masters}, each with a replica`,
       line: `Each server is ${slowed}`,
     },
   },
@@ -270,4 +226,4 @@ export const scenarios: ScenarioTexts = {
     title: 'Lab',
     summary: 'An empty machine with a shell: start the servers yourself, as a tutorial does',
   },
-};
+});

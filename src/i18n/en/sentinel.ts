@@ -4,16 +4,17 @@ import type { NoteTexts, SentinelNoteType } from '../catalogue';
 import { readable } from '../wire';
 import { say, term } from '../text';
 import { count as counted } from './format';
-import { roleNoun } from './roleNoun';
+import type { RoleNoun } from './roleNoun';
 
 const sdown = term('sdown', 'SDOWN');
 const odown = term('odown', 'ODOWN');
 const epoch = term('epoch', 'epoch');
 const tilt = term('tilt', 'TILT');
 
-const reportedRole = (role: string): string => (role === 'master' ? roleNoun.master : role);
+const reportedRole = (roleNoun: RoleNoun, role: string): string =>
+  role === 'master' ? roleNoun.master : role;
 
-export const sentinelNotes: Pick<NoteTexts, SentinelNoteType> = {
+export const sentinelNotes = (roleNoun: RoleNoun): Pick<NoteTexts, SentinelNoteType> => ({
   '+monitor': ({ about, quorum }) =>
     say`watches ${about}, its replicas and its sentinels (${term('sentinelQuorum', 'quorum')} ${quorum})`,
   '-monitor': ({ about }) => say`stops watching ${about}`,
@@ -72,9 +73,9 @@ export const sentinelNotes: Pick<NoteTexts, SentinelNoteType> = {
   '+sentinel': ({ about }) => say`finds another sentinel: ${about}`,
   '+reboot': ({ about }) => say`sees that ${about} was restarted`,
   '+role-change': ({ about, role }) =>
-    say`sees that ${about} is a ${reportedRole(role)} now, as in its own list`,
+    say`sees that ${about} is a ${reportedRole(roleNoun, role)} now, as in its own list`,
   '-role-change': ({ about, role }) =>
-    say`sees that ${about} is a ${reportedRole(role)} now, unlike in its own list`,
+    say`sees that ${about} is a ${reportedRole(roleNoun, role)} now, unlike in its own list`,
   '+convert-to-slave': ({ about }) =>
     say`tells ${about}, which acts as a ${roleNoun.master}, to copy the current one`,
   '+fix-slave-config': ({ about }) =>
@@ -91,4 +92,4 @@ export const sentinelNotes: Pick<NoteTexts, SentinelNoteType> = {
     why === undefined
       ? say`does not start: the host in this line of sentinel.conf cannot be found: ${readable(line)}`
       : say`does not start because of this line of sentinel.conf: ${readable(line)} (${why})`,
-};
+});

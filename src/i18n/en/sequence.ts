@@ -1,9 +1,9 @@
 // The sequence diagram, in English.
 import type { SequenceTexts } from '../sequence';
 import { count } from './format';
-import { roleNoun } from './roleNoun';
+import type { RoleNoun } from './roleNoun';
 
-export const sequence: SequenceTexts = {
+export const sequence = (roleNoun: RoleNoun): SequenceTexts => ({
   views: { name: 'View', ring: 'Ring', shards: 'Shards', flow: 'Flow', sequence: 'Sequence' },
   name: 'Sequence diagram',
   empty: 'The story has no steps yet. The messages that lead to them will be drawn here.',
@@ -114,4 +114,4 @@ export const sequence: SequenceTexts = {
     fates: { lost: 'has not arrived', underWay: 'on its way' },
     late: (length) => `arrives ${length} later`,
   },
-};
+});

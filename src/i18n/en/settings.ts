@@ -1,8 +1,8 @@
 // What each setting of a transcript's first line means, in English: for the editor, and for docs/reference/settings.md.
 import type { Setting } from '../editor';
-import { labels } from './slotless/labels';
+import { distributions } from './slotless/labels';
 
-const distributions = Object.entries(labels.distributions).map(([name, text]) => `\`${name}\` (${text})`);
+const keyChoices = Object.entries(distributions).map(([name, text]) => `\`${name}\` (${text})`);
 
 /** The meaning of each setting, as Markdown. */
 export const settings: Readonly<Record<Setting, string>> = {
@@ -40,7 +40,7 @@ export const settings: Readonly<Record<Setting, string>> = {
   reads: 'share of its requests that are reads',
   'value-size':
     'bytes to which written and preloaded values are padded; at most 300 MB in all `keys`, and 100 MB a second',
-  distribution: `how it chooses keys: ${distributions.join(', ')}`,
+  distribution: `how it chooses keys: ${keyChoices.join(', ')}`,
   'key-names':
     'how they are named: `app` (user:1), or `background` (bg:647691) as in the playground; the slots are the same',
   'read-from': 'the servers that clients read from',

@@ -30,11 +30,11 @@ import {
 } from './said';
 import { migrating } from './migration/story';
 import { lagging, resyncs } from './resync';
-import { roleNoun } from './roleNoun';
+import type { RoleNoun } from './roleNoun';
 
 const STEADY = 'Every slot was served all the time.';
 
-const masters = (n: number): string => some(n, roleNoun.master, roleNoun.masters);
+const masters = (roleNoun: RoleNoun, n: number): string => some(n, roleNoun.master, roleNoun.masters);
 
 const USABLE = 'Every key can still be used.';
 
@@ -46,7 +46,10 @@ const stopping = {
   some: 'at least its keys cannot be used',
 };
 
-function sharing({ masters: owners, replicas, each, stops }: SituationOf<'quiet'>): string {
+function sharing(
+  roleNoun: RoleNoun,
+  { masters: owners, replicas, each, stops }: SituationOf<'quiet'>,
+): string {
   if (replicas === 0)
     return `There are no replicas. If a ${roleNoun.master} fails, ${stopping[stops]} until it is back.`;
   const asking = `Clients ask the ${roleNoun.master} that owns the key.`;
@@ -65,53 +68,52 @@ function missing({ nodes, partly, timeout, scripted, atRisk: open }: SituationOf
   return `${unaware} After ${wait} without an answer they suspect ${them}.`;
 }
 
-function silence({ node, how, command }: SituationOf<'suspected'>): string {
+function silence(roleNoun: RoleNoun, { node, how, command }: SituationOf<'suspected'>): string {
   if (how === 'partly') return `Other ${roleNoun.masters} get no answer from ${node}`;
   if (how === 'busy') return `${node} is ${busyWith(command)} and does not answer`;
   return `${node} does not answer${how === 'isolated' ? ' the other nodes' : ''}`;
 }
 
-function suspicion({ have, need, atRisk: open }: SituationOf<'suspected'>): string {
+function suspicion(roleNoun: RoleNoun, { have, need, atRisk: open }: SituationOf<'suspected'>): string {
   if (open > 0) return `Clients still reach it. ${atRisk(open)}`;
   if (have === 0)
-    return `No ${roleNoun.master} suspects it yet. ${capital(masters(need))} must agree that it has failed.`;
+    return `No ${roleNoun.master} suspects it yet. ${capital(masters(roleNoun, need))} must agree that it has failed.`;
   const so = `${capital(some(have, `${roleNoun.master} suspects`, `${roleNoun.masters} suspect`))} it.`;
   return have < need
     ? `${so} When ${few(need)} agree, it counts as failed.`
     : `${so} Once they have told each other, it counts as failed.`;
 }
 
-function voting({ nodes, masters: gone, need, yes, refused }: SituationOf<'asksVotes'>): string {
-  const rule = `${capital(masters(need))} must say yes`;
-  if (nodes.length > 1) return `${rule} to each of them. ${refusal(refused, gone, 'Meanwhile')}`;
-  if (yes.length === 0) return `${rule}. ${refusal(refused, gone, 'Meanwhile')}`;
+function voting(
+  roleNoun: RoleNoun,
+  { nodes, masters: gone, need, yes, refused }: SituationOf<'asksVotes'>,
+): string {
+  const rule = `${capital(masters(roleNoun, need))} must say yes`;
+  if (nodes.length > 1) return `${rule} to each of them. ${refusal(roleNoun, refused, gone, 'Meanwhile')}`;
+  if (yes.length === 0) return `${rule}. ${refusal(roleNoun, refused, gone, 'Meanwhile')}`;
   return yes.length === 1
     ? `${rule}. ${yes[0]}’s vote has arrived.`
     : `${rule}. ${capital(few(yes.length))} have.`;
 }
 
-const returns = {
-  get claims() {
-    return `It was replaced, but still thinks it is a ${roleNoun.master}.`;
-  },
-  get kept() {
-    return `A ${roleNoun.master} with slots stays FAIL for at least 2 × node timeout.`;
-  },
+const returns = (roleNoun: RoleNoun) => ({
+  claims: `It was replaced, but still thinks it is a ${roleNoun.master}.`,
+  kept: `A ${roleNoun.master} with slots stays FAIL for at least 2 × node timeout.`,
   doubted: 'Not all nodes have accepted it again yet.',
   waits: 'It waits a moment for news from the others before it serves its keys.',
-} as const;
+});
 
-export const situations: SituationTexts = {
+export const situations = (roleNoun: RoleNoun): SituationTexts => ({
   quiet: (world) => ({
     headline:
       world.masters === 1
         ? `One ${roleNoun.master} has all keys`
-        : `${capital(masters(world.masters))} share all keys`,
-    line: sharing(world),
+        : `${capital(masters(roleNoun, world.masters))} share all keys`,
+    line: sharing(roleNoun, world),
   }),
   ready: ({ masters: owners, replicas, waiting: uncopied }) => ({
     headline: 'The cluster is ready',
-    line: `${capital(masters(owners))} ${owners === 1 ? 'has' : 'share'} all keys. ${capital(
+    line: `${capital(masters(roleNoun, owners))} ${owners === 1 ? 'has' : 'share'} all keys. ${capital(
       uncopied > 0
         ? some(uncopied, 'replica waits for its first copy', 'replicas wait for their first copy')
         : some(replicas, 'replica has a copy', 'replicas have copies'),
@@ -128,20 +130,20 @@ export const situations: SituationTexts = {
         : `${range ? `Slots ${rangeText(range)}` : `${number(count)} slots`} have no ${roleNoun.master}`,
     line:
       refused !== 'some' && refused !== 'own' && refused !== 'none'
-        ? refusal(refused)
+        ? refusal(roleNoun, refused)
         : down.length > 0
           ? `Keys that belong there cannot be used, and ${does(down, 'refuses', 'refuse', roleNoun.masters)} all ${reads ? 'reads and ' : ''}writes.`
           : 'Keys that belong there cannot be read or written.',
   }),
-  lagging,
+  lagging: lagging(roleNoun),
   unfed: ({ node, master }) => ({
     headline: `${node} hears nothing from ${master}`,
     line: `Clients notice nothing: ${master} still answers them.`,
   }),
   cutLine: lineIsCut,
-  outage,
-  ...loadSituations,
-  awaitsCopy,
+  outage: outage(roleNoun),
+  ...loadSituations(roleNoun),
+  awaitsCopy: awaitsCopy(roleNoun),
   repeatedCopy,
   unreadableCopy,
   wrongPassword,
@@ -150,7 +152,7 @@ export const situations: SituationTexts = {
     headline: `${isAway(gone.nodes, gone.away, roleNoun.masters)}${gone.partly ? ` from other ${roleNoun.masters}` : ''}`,
     line: missing(gone),
   }),
-  suspected: (suspect) => ({ headline: silence(suspect), line: suspicion(suspect) }),
+  suspected: (suspect) => ({ headline: silence(roleNoun, suspect), line: suspicion(roleNoun, suspect) }),
   failed: ({ nodes, candidate, busy, unaware }) => ({
     headline: `The ${roleNoun.masters} agree: ${does(nodes, 'has', 'have')} failed`,
     line: sentences(
@@ -162,7 +164,7 @@ export const situations: SituationTexts = {
   }),
   undecided: ({ node, refused }) => ({
     headline: `${node} is marked as failed`,
-    line: sentences('No replica has taken over.', refusal(refused, [node])),
+    line: sentences('No replica has taken over.', refusal(roleNoun, refused, [node])),
   }),
   stranded: ({ node, heir, count, refused }) => ({
     headline: `${heir} took over only some slots of ${node}`,
@@ -173,7 +175,7 @@ export const situations: SituationTexts = {
   }),
   asksVotes: (election) => ({
     headline: `${does(election.nodes, 'asks', 'ask', 'replicas')} for votes`,
-    line: voting(election).trim(),
+    line: voting(roleNoun, election).trim(),
   }),
   nobodyLeft: () => ({
     headline: 'No node of the cluster is running',
@@ -181,30 +183,33 @@ export const situations: SituationTexts = {
   }),
   newAddresses: ({ nodes, refused }) => ({
     headline: does(nodes, 'has a new address', 'have new addresses'),
-    line: sentences('They look for each other at the old ones.', refusal(refused)),
+    line: sentences('They look for each other at the old ones.', refusal(roleNoun, refused)),
   }),
   noQuorum: ({ nodes, have, need, refused }) => ({
     headline: `${names(nodes, roleNoun.masters)} cannot be replaced`,
     line: sentences(
-      `That takes the ${need === 1 ? 'vote' : 'votes'} of ${masters(need)}, and ${have === 0 ? 'none' : `only ${few(have)}`} can vote.`,
+      `That takes the ${need === 1 ? 'vote' : 'votes'} of ${masters(roleNoun, need)}, and ${have === 0 ? 'none' : `only ${few(have)}`} can vote.`,
       briefly[refused],
     ),
   }),
   minority: ({ nodes, refused }) => ({
     headline: does(nodes, 'hears from no majority', 'hear from no majority', roleNoun.masters),
-    line: sentences(`Too few ${roleNoun.masters} can agree on a failover.`, refusal(refused, nodes)),
+    line: sentences(
+      `Too few ${roleNoun.masters} can agree on a failover.`,
+      refusal(roleNoun, refused, nodes),
+    ),
   }),
   noReplica: ({ nodes, refused }) => ({
     headline: `No replica can replace ${names(nodes, roleNoun.masters)}`,
     line: sentences(
       `${nodes.length === 1 ? 'It has' : 'They have'} no running replica.`,
-      refusal(refused, nodes),
+      refusal(roleNoun, refused, nodes),
     ),
   }),
   replicaCutOff: ({ node, replica, have, need, refused }) => ({
     headline: `${replica} cannot replace ${node}`,
     line: sentences(
-      `It needs the votes of ${masters(need)}, and reaches ${have === 0 ? 'no voter' : `only ${few(have)}`}.`,
+      `It needs the votes of ${masters(roleNoun, need)}, and reaches ${have === 0 ? 'no voter' : `only ${few(have)}`}.`,
       briefly[refused],
     ),
   }),
@@ -247,7 +252,7 @@ export const situations: SituationTexts = {
   }),
   returning: ({ node, how, refused }) => ({
     headline: `${node} is back`,
-    line: sentences(returns[how], how === 'waits' && refused === 'some' ? '' : briefly[refused]),
+    line: sentences(returns(roleNoun)[how], how === 'waits' && refused === 'some' ? '' : briefly[refused]),
   }),
   twoMasters: ({ node, master, isReplaced, takesWrites, atRisk: open }) => ({
     headline: `${node} and ${master} claim the same slots`,
@@ -380,4 +385,4 @@ export const situations: SituationTexts = {
       waiting: `After a start or a loss of contact, a ${roleNoun.master} waits a moment before it serves.`,
     }[why],
   }),
-};
+});

@@ -1,7 +1,7 @@
 // The words for slots that move, or that two masters claim, in English.
 import type { ChapterTexts, SummaryOf } from '../chapters';
 import { count, length, number } from './format';
-import { roleNoun } from './roleNoun';
+import type { RoleNoun } from './roleNoun';
 
 export const claimed: ChapterTexts['summaries']['claimed'] = {
   title: ({ node, slot, rival, step }) =>
@@ -20,24 +20,30 @@ export const claimed: ChapterTexts['summaries']['claimed'] = {
 
 export const moves = { opened: 'A slot is opened to move', moving: 'Slots move', done: 'Slots have moved' };
 
-const unevenLine = (uneven: SummaryOf<'moved'>['uneven']): string =>
+const unevenLine = (roleNoun: RoleNoun, uneven: SummaryOf<'moved'>['uneven']): string =>
   uneven
     ? ` But the ${roleNoun.masters} are uneven: ${uneven[0].node} has ${count(uneven[0].slots, 'slot', 'slots')}, ${uneven[1].node} has ${number(uneven[1].slots)}.`
     : '';
 
-const stateLine = ({ from, step, hasFailed, emptied, uneven }: SummaryOf<'moved'>): string =>
+const stateLine = (
+  roleNoun: RoleNoun,
+  { from, step, hasFailed, emptied, uneven }: SummaryOf<'moved'>,
+): string =>
   emptied !== undefined
-    ? `All slots of ${emptied} have moved. No slot is left half moved.${unevenLine(uneven)}`
+    ? `All slots of ${emptied} have moved. No slot is left half moved.${unevenLine(roleNoun, uneven)}`
     : hasFailed
       ? 'The command stopped before it had finished.'
       : step === 'moving' && from.length > 0
         ? 'If a key has moved already, its client is redirected (ASK).'
         : '';
 
-export const moveLine = (of: SummaryOf<'moved'>): string =>
-  [
-    of.took !== undefined && `The first slot moved at this time. The command ended ${length(of.took)} later.`,
-    of.isStopped ? 'The move was stopped before it had finished.' : stateLine(of),
-  ]
-    .filter(Boolean)
-    .join(' ');
+export const moveLine =
+  (roleNoun: RoleNoun) =>
+  (of: SummaryOf<'moved'>): string =>
+    [
+      of.took !== undefined &&
+        `The first slot moved at this time. The command ended ${length(of.took)} later.`,
+      of.isStopped ? 'The move was stopped before it had finished.' : stateLine(roleNoun, of),
+    ]
+      .filter(Boolean)
+      .join(' ');

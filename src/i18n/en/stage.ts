@@ -24,21 +24,18 @@ import {
   withTimer,
   zoneName,
 } from '../stage';
-import { currentTerminology } from '../terminology';
 import { data } from './data';
 import { clients } from './clients';
 import { flow } from './flow';
 import { count, list, namedSlots, number } from './format';
 import { shards } from './shards';
-import { roleNoun } from './roleNoun';
+import type { RoleNoun } from './roleNoun';
 
-export const role: Readonly<Record<NodeView['role'], string>> = {
-  get master() {
-    return roleNoun.master;
-  },
+export const role = (roleNoun: RoleNoun): Readonly<Record<NodeView['role'], string>> => ({
+  master: roleNoun.master,
   replica: 'replica',
   sentinel: 'sentinel',
-};
+});
 
 export const state: Readonly<Record<NodeView['state'], string>> = {
   up: 'up',
@@ -60,20 +57,18 @@ export const stateOf = (node: NodeView): string =>
       ? `suspected by ${node.suspicions}, ${node.needed} needed`
       : `suspected by ${node.suspicions} of ${node.needed} needed`;
 
-const lagNotes = {
+const lagNotes = (roleNoun: RoleNoun) => ({
   lacksWrites: 'lacks some writes',
   hasNoKeys: 'is empty',
-  get followsOld() {
-    return `follows the old ${roleNoun.master}`;
-  },
+  followsOld: `follows the old ${roleNoun.master}`,
   ownWrites: 'changed locally by clients',
-};
+});
 
 /** Says how far a replica is behind the writes that were acknowledged to clients. */
-export const lagOf = ({ lag, behind, lagNote }: StatedLag): string =>
+export const lagOf = (roleNoun: RoleNoun, { lag, behind, lagNote }: StatedLag): string =>
   lag === null && behind === null
     ? lagNote
-      ? lagNotes[lagNote]
+      ? lagNotes(roleNoun)[lagNote]
       : ''
     : `${[
         ...(lag === null ? [] : [`${lag} bytes`]),
@@ -86,34 +81,38 @@ export const steadyStates: Partial<Record<StateKind, string>> = {
   copying: 'copies everything',
 };
 
-export const lagNoteOf = ({ lagNote }: StatedLag): string => (lagNote ? lagNotes[lagNote] : '');
+export const lagNoteOf = (roleNoun: RoleNoun, { lagNote }: StatedLag): string =>
+  lagNote ? lagNotes(roleNoun)[lagNote] : '';
 
 /** Returns a server's state for its accessible name. It leaves out the slots, which the name has already. */
-const spokenState = (node: ServerView, status: Status): string | undefined =>
-  steadyStates[status.kind] ??
-  states[status.kind](node, status).find((text) => !text.startsWith(slotsLine(node)));
+function spokenState(roleNoun: RoleNoun, node: ServerView, status: Status): string | undefined {
+  const texts = states(roleNoun)[status.kind];
+  return steadyStates[status.kind] ?? texts(node, status).find((text) => !text.startsWith(slotsLine(node)));
+}
 
 /** Returns the accessible name of a server, which stays the same while only time passes. */
-function serverName(node: ServerView, status: Status): string {
-  const slots = node.slots.map(([first, last]) => (first === last ? `${first}` : `${first} to ${last}`));
-  return [
-    node.name,
-    node.master === null ? role[node.role] : `${role[node.role]} of ${node.master}`,
-    stateOf(node),
-    node.process === 'up' || node.state === node.process ? '' : `its process is ${node.process}`,
-    node.cutOff ? 'cut off' : '',
-    node.election === null ? '' : `${node.election.votes} of ${node.election.needed} votes`,
-    `address ${node.address}`,
-    node.zone ? `zone ${zoneName(node.zone)}` : '',
-    node.host && !node.address.startsWith(`${node.host}:`) ? `host ${node.host}` : '',
-    slots.length > 0 ? `slots ${list(slots)}` : 'no slots',
-    `epoch ${node.configEpoch}`,
-    lagNoteOf(status),
-    spokenAnyway.has(status.kind) ? '' : (spokenState(node, status) ?? ''),
-  ]
-    .filter((part) => part !== '')
-    .join(', ');
-}
+const serverName =
+  (roleNoun: RoleNoun) =>
+  (node: ServerView, status: Status): string => {
+    const slots = node.slots.map(([first, last]) => (first === last ? `${first}` : `${first} to ${last}`));
+    return [
+      node.name,
+      node.master === null ? role(roleNoun)[node.role] : `${role(roleNoun)[node.role]} of ${node.master}`,
+      stateOf(node),
+      node.process === 'up' || node.state === node.process ? '' : `its process is ${node.process}`,
+      node.cutOff ? 'cut off' : '',
+      node.election === null ? '' : `${node.election.votes} of ${node.election.needed} votes`,
+      `address ${node.address}`,
+      node.zone ? `zone ${zoneName(node.zone)}` : '',
+      node.host && !node.address.startsWith(`${node.host}:`) ? `host ${node.host}` : '',
+      slots.length > 0 ? `slots ${list(slots)}` : 'no slots',
+      `epoch ${node.configEpoch}`,
+      lagNoteOf(roleNoun, status),
+      spokenAnyway.has(status.kind) ? '' : (spokenState(roleNoun, node, status) ?? ''),
+    ]
+      .filter((part) => part !== '')
+      .join(', ');
+  };
 
 const slotsLine = (node: ServerView): string => namedSlots(slotsOf(node));
 
@@ -123,25 +122,17 @@ const slotsCounted = (node: ServerView): string =>
 export const inZone = ({ zone }: NodeView, role: string): string =>
   zone === null ? role : `zone ${zoneName(zone)} · ${role}`;
 
-export const roles: Readonly<Record<Exclude<ServerRoleLabel, 'replica'>, string>> = {
-  get master() {
-    return roleNoun.master;
-  },
+export const roles = (roleNoun: RoleNoun): Readonly<Record<Exclude<ServerRoleLabel, 'replica'>, string>> => ({
+  master: roleNoun.master,
   candidate: 'candidate',
   left: 'has left',
-  get former() {
-    // A label has room for “former master”, and for no letter more.
-    return `${currentTerminology() === 'primary' ? 'old' : 'former'} ${roleNoun.master}`;
-  },
+  // A label has room for “former master”, and for no letter more.
+  former: `${roleNoun.terms === 'primary' ? 'old' : 'former'} ${roleNoun.master}`,
   dead: 'dead',
-  get second() {
-    return `second ${roleNoun.master}`;
-  },
-  get promoted() {
-    return `new ${roleNoun.master}`;
-  },
+  second: `second ${roleNoun.master}`,
+  promoted: `new ${roleNoun.master}`,
   spare: 'new server',
-};
+});
 
 export const shared: Readonly<
   Record<SharedKind, (node: NodeView, status: Pick<Status, 'others'>) => readonly string[]>
@@ -175,7 +166,7 @@ const refusals: Readonly<Record<VoteRefusal, string>> = {
   slotEpoch: 'slots have moved',
 };
 
-export const states: Readonly<Record<StateKind, StateText>> = {
+export const states = (roleNoun: RoleNoun): Readonly<Record<StateKind, StateText>> => ({
   ...shared,
   unserved: (node) => [`${slotsLine(node)} not served`, 'not served'],
   suspected: ({ process }, { doubt }) => [
@@ -247,13 +238,13 @@ export const states: Readonly<Record<StateKind, StateText>> = {
   awaitsCopy: () => ['waits for its first copy', 'waits for first copy', 'waits for copy'],
   parted: () => ['not replicating'],
   behind: (_, { behind }) => [`${seconds(behind ?? 0)} s behind`],
-  lacksWrites: () => [lagNotes.lacksWrites, 'lacks writes'],
-  hasNoKeys: () => [lagNotes.hasNoKeys],
-  followsOld: () => [lagNotes.followsOld, `follows old ${roleNoun.master}`],
-  ownWrites: () => [lagNotes.ownWrites, 'changed locally'],
+  lacksWrites: () => [lagNotes(roleNoun).lacksWrites, 'lacks writes'],
+  hasNoKeys: () => [lagNotes(roleNoun).hasNoKeys],
+  followsOld: () => [lagNotes(roleNoun).followsOld, `follows old ${roleNoun.master}`],
+  ownWrites: () => [lagNotes(roleNoun).ownWrites, 'changed locally'],
   keepsUp: () => [],
   up: () => [],
-};
+});
 
 export const timers: TimerTexts = {
   silence: (timer) => {
@@ -266,11 +257,11 @@ export const timers: TimerTexts = {
   link: (timer) => [`link times out in ${secondsLeft(timer)} s`, `timeout in ${secondsLeft(timer)} s`],
 };
 
-export const stage: StageTexts = {
+export const stage = (roleNoun: RoleNoun): StageTexts => ({
   stage: 'The cluster',
-  serverName,
+  serverName: serverName(roleNoun),
   data,
-  flow,
+  flow: flow(roleNoun),
   clients,
   shards,
   role: (node, standing) =>
@@ -282,9 +273,9 @@ export const stage: StageTexts = {
           : `replica of ${node.master}`
         : standing === 'former' && ['all', 'some'].includes(node.relations.writers ?? '')
           ? `old ${roleNoun.master}` // it still acts as one
-          : roles[standing],
+          : roles(roleNoun)[standing],
     ),
-  state: withTimer(states, timers),
+  state: withTimer(states(roleNoun), timers),
   segment: ([first, last], owner, isServed) =>
     `slots ${first} to ${last}, ${owner === null ? 'no owner' : `owner ${owner}`}${isServed ? '' : ', not served'}`,
   partly: { readOnly: 'writes fail', writeOnly: 'reads fail' },
@@ -298,9 +289,7 @@ export const stage: StageTexts = {
   scriptFailed: 'script failed',
   wroteAndFailed: 'wrote, failed',
   stale: (from) => `from ${from}: old`,
-  get seeks() {
-    return `who is ${roleNoun.master}?`;
-  },
+  seeks: `who is ${roleNoun.master}?`,
   migrationEnds: ['gives slots', 'gets slots'],
   redirectTo: (server, how) => (how === 'moved' ? `to ${server}` : server),
   says: (kind, about) =>
@@ -338,4 +327,4 @@ export const stage: StageTexts = {
   ],
   place: (zone, host) => placeText(['zone', zone], ['host', host]),
   cut: (oneWay) => (oneWay ? 'one way' : ''),
-};
+});

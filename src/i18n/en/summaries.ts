@@ -4,9 +4,9 @@ import type { DetailsTexts } from '../details';
 import type { SharedKind, StateKind, Status, WatchKind } from '../stage';
 import { namedSlots } from './format';
 import { role as roleNames, slotsOf } from './stage';
-import { roleNoun } from './roleNoun';
+import type { RoleNoun } from './roleNoun';
 
-const causes: Readonly<Record<OutageCause, (node: string) => string>> = {
+const causes = (roleNoun: RoleNoun): Readonly<Record<OutageCause, (node: string) => string>> => ({
   loading: (node) => `${node} is loading its data`,
   diskStalled: (node) => `the disk of ${node} is stalled`,
   busy: (node) => `${node} is busy`,
@@ -29,19 +29,19 @@ const causes: Readonly<Record<OutageCause, (node: string) => string>> = {
   masterDown: (node) => `${node} has lost its ${roleNoun.master}`,
   noAuth: (node) => `${node} asks for a password`,
   maxClients: (node) => `${node} has too many clients`,
-};
+});
 
-const causeOf = ({ cause, node, isEnding }: Blocker): string =>
-  isEnding ? `${node} is exiting` : causes[cause](node ?? '');
+const causeOf = (roleNoun: RoleNoun, { cause, node, isEnding }: Blocker): string =>
+  isEnding ? `${node} is exiting` : causes(roleNoun)[cause](node ?? '');
 
 /**
  * Says which requests fail, and why. It does not say that writes fail at a cut: if only the answers are cut
  * off, they are still carried out.
  */
-const failing = (blocker: Blocker | null, readsFail = false): string =>
+const failing = (roleNoun: RoleNoun, blocker: Blocker | null, readsFail = false): string =>
   blocker?.cause === 'unreachable'
-    ? causes.unreachable(blocker.node ?? '')
-    : `${readsFail ? 'reads and ' : ''}writes fail${blocker ? `: ${causeOf(blocker)}` : ''}`;
+    ? causes(roleNoun).unreachable(blocker.node ?? '')
+    : `${readsFail ? 'reads and ' : ''}writes fail${blocker ? `: ${causeOf(roleNoun, blocker)}` : ''}`;
 
 const shared: Readonly<Record<SharedKind, (node: NodeView, status: Pick<Status, 'others'>) => string>> = {
   dead: ({ name }, { others: [successor] }) =>
@@ -54,18 +54,20 @@ const shared: Readonly<Record<SharedKind, (node: NodeView, status: Pick<Status, 
       : `Several links of ${name} are cut`,
 };
 
-function role({ name, role: own, master, linkUp }: ServerView): string {
-  if (master === null) return `${name} is a ${roleNames[own]}`;
-  return linkUp ? `${name} follows ${master}` : `${name} has lost its ${roleNoun.master} ${master}`;
-}
+const role =
+  (roleNoun: RoleNoun) =>
+  ({ name, role: own, master, linkUp }: ServerView): string => {
+    if (master === null) return `${name} is a ${roleNames(roleNoun)[own]}`;
+    return linkUp ? `${name} follows ${master}` : `${name} has lost its ${roleNoun.master} ${master}`;
+  };
 
-const servers: Readonly<Record<StateKind, DetailsTexts['says']['server']>> = {
+const servers = (roleNoun: RoleNoun): Readonly<Record<StateKind, DetailsTexts['says']['server']>> => ({
   ...shared,
   unserved: (node) =>
     `${node.name} is dead: ${namedSlots(slotsOf(node))} ${/\D/.test(slotsOf(node)) ? 'are' : 'is'} not served`,
   suspected: ({ name }) => `${name} is suspected`,
   failed: ({ name }) => `${name} is marked as failed`,
-  loading: ({ name }) => causes.loading(name),
+  loading: ({ name }) => causes(roleNoun).loading(name),
   diskStalled: ({ name }) => `The disk of ${name} is stalled`,
   busy: ({ name, busyWith }) =>
     `${name} is busy${busyWith === null ? '' : ` with ${busyWith}`}: other commands wait`,
@@ -90,7 +92,7 @@ const servers: Readonly<Record<StateKind, DetailsTexts['says']['server']>> = {
   noWrites: ({ name }) => `${name} is a ${roleNoun.master}, but no client writes to it`,
   barred: ({ name }) => `${name} is a ${roleNoun.master}, but a client is cut off from it`,
   blocked: ({ name }, { blocker, readsFail }) =>
-    `${name} is a ${roleNoun.master}, but ${failing(blocker, readsFail)}`,
+    `${name} is a ${roleNoun.master}, but ${failing(roleNoun, blocker, readsFail)}`,
   serves: (node) =>
     `${node.name} ${node.clusterState === 'ok' && node.claims === null ? 'serves' : 'owns'} ${namedSlots(slotsOf(node))}`,
   empty: ({ name }) => `${name} owns no slots`,
@@ -110,30 +112,34 @@ const servers: Readonly<Record<StateKind, DetailsTexts['says']['server']>> = {
   hasNoKeys: ({ name }) => `${name} is empty: it lacks acknowledged writes`,
   ownWrites: ({ name }) => `${name} has taken writes that its ${roleNoun.master} does not have`,
   followsOld: ({ name }) => `${name} follows the old ${roleNoun.master}`,
-  keepsUp: role,
-  up: role,
-};
+  keepsUp: role(roleNoun),
+  up: role(roleNoun),
+});
 
-const watches = ({ name, follows }: SentinelView): string =>
-  `${name} watches ${follows ?? `no ${roleNoun.master}`}`;
+const watches =
+  (roleNoun: RoleNoun) =>
+  ({ name, follows }: SentinelView): string =>
+    `${name} watches ${follows ?? `no ${roleNoun.master}`}`;
 
-const sentinels: Readonly<Record<WatchKind, DetailsTexts['says']['sentinel']>> = {
+const sentinels = (roleNoun: RoleNoun): Readonly<Record<WatchKind, DetailsTexts['says']['sentinel']>> => ({
   ...shared,
   asksVotes: ({ name }) => `${name} wants to lead a failover`,
   leads: ({ name }) => `${name} leads the failover`,
   tilt: ({ name }) => `${name} only watches: it is in TILT mode`,
   voted: ({ name, vote }) => `${name} has voted for ${vote?.for}`,
-  unanswered: watches,
-  says: watches,
-  idle: watches,
-  watches,
-};
+  unanswered: watches(roleNoun),
+  says: watches(roleNoun),
+  idle: watches(roleNoun),
+  watches: watches(roleNoun),
+});
 
-export const summaries: Pick<DetailsTexts['says'], 'server' | 'sentinel' | 'slots'> = {
-  server: (node, status) => servers[status.kind](node, status),
-  sentinel: (node, status) => sentinels[status.kind](node, status),
+export const summaries = (
+  roleNoun: RoleNoun,
+): Pick<DetailsTexts['says'], 'server' | 'sentinel' | 'slots'> => ({
+  server: (node, status) => servers(roleNoun)[status.kind](node, status),
+  sentinel: (node, status) => sentinels(roleNoun)[status.kind](node, status),
   slots: (range, owner, blocker, readsFail) =>
     owner === null
       ? `No node owns ${namedSlots(range)}`
-      : `${owner} owns ${namedSlots(range)}${blocker ? `, but ${failing(blocker, readsFail)}` : ''}`,
-};
+      : `${owner} owns ${namedSlots(range)}${blocker ? `, but ${failing(roleNoun, blocker, readsFail)}` : ''}`,
+});

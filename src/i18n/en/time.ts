@@ -1,11 +1,11 @@
 // Time in English: the track, branches, and the run that was kept.
 import type { TimeTexts } from '../time';
 import { count } from './format';
-import { roleNoun } from './roleNoun';
+import type { RoleNoun } from './roleNoun';
 
 const units = { note: 'note', message: 'message', cron: 'tenth of a second' } as const;
 
-export const time: TimeTexts = {
+export const time = (roleNoun: RoleNoun): TimeTexts => ({
   timeline: 'Timeline',
   value: (at, end, mark) => `${at} of ${end}${mark === '' ? '' : `: ${mark}`}`,
   marks: {
@@ -86,4 +86,4 @@ export const time: TimeTexts = {
   goBack: 'Back to your run',
   discard: 'Discard it',
   notKept: 'This browser does not keep your run. Save it with Share before you leave the page.',
-};
+});

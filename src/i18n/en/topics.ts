@@ -1,14 +1,12 @@
 // The catalogue and the legend, in English.
 import type { TopicTexts } from '../topics';
 import { count } from './format';
-import { roleNoun } from './roleNoun';
+import type { RoleNoun } from './roleNoun';
 
-export const topics: TopicTexts = {
+export const topics = (roleNoun: RoleNoun): TopicTexts => ({
   title: 'What do you want to see?',
   questions: {
-    get failover() {
-      return `What happens when a ${roleNoun.master} dies?`;
-    },
+    failover: `What happens when a ${roleNoun.master} dies?`,
     loss: 'Can a write get lost?',
     slots: 'Which server gets my key?',
     load: 'What if one server is too slow?',
@@ -18,9 +16,7 @@ export const topics: TopicTexts = {
     replication: 'What is a replica for?',
     resync: 'How does a replica catch up?',
     sentinel: 'What does Sentinel do?',
-    get splitBrain() {
-      return `Can there be two ${roleNoun.masters}?`;
-    },
+    splitBrain: `Can there be two ${roleNoun.masters}?`,
     operations: 'What keeps a cluster running?',
   },
   next: (question) => `Next: ${question}`,
@@ -41,15 +37,11 @@ export const topics: TopicTexts = {
     lost: 'A message that never arrives',
   },
   signs: {
-    get master() {
-      return `A ${roleNoun.master}`;
-    },
+    master: `A ${roleNoun.master}`,
     replica: 'A replica',
     dead: 'A dead server',
     sentinel: 'A sentinel',
-    get replication() {
-      return `Replication, from ${roleNoun.master} to replica`;
-    },
+    replication: `Replication, from ${roleNoun.master} to replica`,
     requests: 'Requests (a hollow dot is a read)',
     failures: 'Requests that fail',
     cut: 'A cut in the network',
@@ -66,4 +58,4 @@ export const topics: TopicTexts = {
     atRisk: 'Writes at risk',
     lost: 'Lost writes',
   },
-};
+});

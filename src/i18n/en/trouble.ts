@@ -2,9 +2,11 @@
 import type { RefusalReason } from '../../engine/actions/refusals';
 import { shownName } from '../../engine/names';
 import type { TroubleTexts } from '../catalogue';
-import { roleNoun } from './roleNoun';
+import type { RoleNoun } from './roleNoun';
 
-const actionRefused: Readonly<Record<RefusalReason, (about: string, allowed: string) => string>> = {
+const actionRefused = (
+  roleNoun: RoleNoun,
+): Readonly<Record<RefusalReason, (about: string, allowed: string) => string>> => ({
   unknown: (about) => `there is no ${about}`,
   notNode: (about) => `${about} is not a node`,
   running: (about) => `${about} is running already`,
@@ -44,9 +46,9 @@ const actionRefused: Readonly<Record<RefusalReason, (about: string, allowed: str
   otherMaster: (about) => `${about} does not copy the ${roleNoun.master}, so its keys would be lost`,
   hasPassword: (about) => `${about} needs a password, which make-cluster does not send`,
   cannotStart: (about) => `the server does not start: ${about}`,
-};
+});
 
-export const trouble: TroubleTexts = {
+export const trouble = (roleNoun: RoleNoun): TroubleTexts => ({
   panic: 'The simulation broke',
   panicHelp: 'This is a bug in Hashslot. The report is enough to reproduce it:',
   report: 'Report',
@@ -70,7 +72,7 @@ export const trouble: TroubleTexts = {
     partMissing: 'a part of the simulation could not be loaded.',
     stillAdding: 'the previous server is still being added.',
   },
-  actionRefused: ({ why, about, allowed = '' }) => actionRefused[why](shownName(about), allowed),
+  actionRefused: ({ why, about, allowed = '' }) => actionRefused(roleNoun)[why](shownName(about), allowed),
   configRefused: ({ field, value, allowed }) => `${field} cannot be ${value}. Allowed: ${allowed}.`,
   ignoredVersion: (version) =>
     `The version in the address (${version}) is ignored: a shared run or a lesson keeps its own.`,
@@ -80,4 +82,4 @@ export const trouble: TroubleTexts = {
     `Version “${given}” is not simulated. It gets the nearest rules, those of ${version}.`,
   valueFellBack: ({ field, value, allowed }) =>
     `The address has an invalid ${field} (“${value}”), so the default is used. Allowed: ${allowed}.`,
-};
+});

@@ -2,11 +2,11 @@
 import type { WhyTexts } from '../why';
 import { wasNever } from '../format';
 import { count, length, number } from './format';
-import { roleNoun } from './roleNoun';
+import type { RoleNoun } from './roleNoun';
 
 const ms = (milliseconds: number): string => length(milliseconds * 1000);
 
-export const why: WhyTexts = {
+export const why = (roleNoun: RoleNoun): WhyTexts => ({
   chain: 'Because',
   beginning: 'It began with',
   hindrances: 'What held up replication',
@@ -99,4 +99,4 @@ export const why: WhyTexts = {
     status === 'up'
       ? `${name}: no answer`
       : `${name}: no answer, it is ${status === 'frozen' ? 'frozen' : 'dead'}`,
-};
+});

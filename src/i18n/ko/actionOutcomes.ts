@@ -4,7 +4,7 @@ import { josa } from '../josa';
 import { list, number } from './format';
 import { size } from './load';
 import { names } from './said';
-import { roleNoun } from './roleNoun';
+import type { RoleNoun } from './roleNoun';
 
 const MAX_NAMED_KEYS = 4;
 
@@ -14,11 +14,13 @@ function holders({ nodes, total, areSentinels }: SettingReach): string {
   return nodes.length > 3 ? `${noun} ${number(total)}대 중 ${number(nodes.length)}대` : list(nodes);
 }
 
-function moved({ from, to, slotCount: slots }: SlotTransfer): string {
-  const parts = [2, 3, 4, 5, 6].find((each) => Math.abs(slots - 16_384 / each) < 8);
-  const taken = from.length > 1 && parts ? `전체 슬롯의 ${parts}분의 1을` : `슬롯 ${number(slots)}개를`;
-  return `${josa(names(to, roleNoun.master), '이/가')} ${from.length === 1 ? `${list(from)}의 ` : ''}${taken} 넘겨받았습니다`;
-}
+const moved =
+  (roleNoun: RoleNoun) =>
+  ({ from, to, slotCount: slots }: SlotTransfer): string => {
+    const parts = [2, 3, 4, 5, 6].find((each) => Math.abs(slots - 16_384 / each) < 8);
+    const taken = from.length > 1 && parts ? `전체 슬롯의 ${parts}분의 1을` : `슬롯 ${number(slots)}개를`;
+    return `${josa(names(to, roleNoun.master), '이/가')} ${from.length === 1 ? `${list(from)}의 ` : ''}${taken} 넘겨받았습니다`;
+  };
 
 function ownKeys(keys: readonly string[]): string {
   if (keys.length === 0) return '내 키는 이동하지 않았습니다.';
@@ -26,7 +28,7 @@ function ownKeys(keys: readonly string[]): string {
   return `내 키 ${number(keys.length)}개가 함께 이동했습니다(${listed}).`;
 }
 
-export const actionOutcomes: ActionOutcomeTexts = {
+export const actionOutcomes = (roleNoun: RoleNoun): ActionOutcomeTexts => ({
   allServed: '모든 키를 읽고 쓸 수 있습니다.',
   connecting: '터미널이 서버에 연결하는 중입니다',
   setting: {
@@ -44,9 +46,7 @@ export const actionOutcomes: ActionOutcomeTexts = {
       `핫 키 ${key}: ${share > 0.99 ? '모든 요청이' : `요청의 ${Math.round(share * 100)}%가`} ${node}에 몰립니다`,
     evenKeys: '이제 모든 키를 고르게 사용합니다',
     readsFrom: {
-      get master() {
-        return `이제 ${roleNoun.master}에서만 읽습니다`;
-      },
+      master: `이제 ${roleNoun.master}에서만 읽습니다`,
       replica: '이제 레플리카에서 읽습니다',
       any: '이제 레플리카에서도 읽습니다',
     },
@@ -67,7 +67,7 @@ export const actionOutcomes: ActionOutcomeTexts = {
       headline: `${josa(node, '을/를')} ${master}의 레플리카로 추가하는 중입니다`,
       line: `새 노드는 슬롯 없는 ${roleNoun.master}로 시작하고, 클러스터에 합류한 뒤 레플리카가 됩니다.`,
     }),
-    moved,
+    moved: moved(roleNoun),
     left: (node) => ({
       headline: `${josa(node, '을/를')} 클러스터에서 제거했습니다`,
       line: `슬롯은 다른 ${roleNoun.master}가 넘겨받았습니다.`,
@@ -112,4 +112,4 @@ export const actionOutcomes: ActionOutcomeTexts = {
           line: `장애나 복구가 1분에 약 ${number(rate)}번 일어납니다.`,
         }
       : { headline: '무작위 장애를 멈췄습니다', line: '이제 장애가 저절로 일어나지 않습니다.' },
-};
+});

@@ -21,9 +21,9 @@ import { lossLine } from './lostWrites';
 import { claimed, moveLine } from './slotClaim';
 import { isClientName, isTerminalName } from '../../engine/names';
 import { migration } from './migration/story';
-import { whyChosen } from './replicaChoice';
+import { whyChosen, whyUnfit } from './replicaChoice';
 import { resyncChapters } from './resync';
-import { roleNoun } from './roleNoun';
+import type { RoleNoun } from './roleNoun';
 
 const done: Readonly<Record<ProcessEvent, string>> = {
   killed: '강제 종료했습니다',
@@ -99,20 +99,7 @@ const keyIsBack = ({
     ? ''
     : `DEL이 ${node}에 반영되지 않아, 삭제한 ${printable(undeleted)} 키가 되살아났습니다.`;
 
-function whyUnfit({ unfit }: SummaryOf<'noneChosen'>): string {
-  if (unfit.length === 0)
-    return `레플리카 목록이 비어 있었습니다. 이 목록은 ${roleNoun.master}에서만 받아 올 수 있습니다.`;
-  const [silent, priority, linkDown] = ['silent', 'priority', 'linkDown'].map((reason) =>
-    some(unfit.flatMap(({ node, why }) => (why === reason ? node : []))),
-  );
-  return sentences(
-    silent && `${josa(silent, '과/와')} 정상적으로 통신하지 못했습니다.`,
-    priority && `${priority}의 replica-priority가 0이었습니다.`,
-    linkDown && `${josa(linkDown, '은/는')} ${roleNoun.master}와 너무 오래 끊겨 있었습니다.`,
-  );
-}
-
-export const summaries: ChapterTexts['summaries'] = {
+export const summaries = (roleNoun: RoleNoun): ChapterTexts['summaries'] => ({
   action: {
     title: actionTitle,
     line: ({ did, hasMoved, isAlone }) =>
@@ -123,7 +110,7 @@ export const summaries: ChapterTexts['summaries'] = {
         hasMoved && '주소가 바뀌었습니다.',
       ),
   },
-  loaded,
+  loaded: loaded(roleNoun),
   ended: {
     title: ({ node, how, ending }) =>
       `${josa(node, '이/가')} ${ending ? endings[ending][0] : { crash: '비정상 종료됐습니다', shutdown: '종료됐습니다', unreadable: '시작하지 못했습니다' }[how]}`,
@@ -158,9 +145,12 @@ export const summaries: ChapterTexts['summaries'] = {
       `${josa(node, '이/가')} ${command === null ? conditions[condition][0] : `오래 걸리는 ${printable(command)} 명령을 실행합니다`}`,
     line: ({ condition, overAt }) => sentences(conditions[condition][1], ending(overAt)),
   },
-  ...failoverChapters,
-  ...loadChapters,
-  growth: { title: (of) => growth.steps(of).headline, line: (of) => growth.steps(of).line },
+  ...failoverChapters(roleNoun),
+  ...loadChapters(roleNoun),
+  growth: {
+    title: (of) => growth(roleNoun).steps(of).headline,
+    line: (of) => growth(roleNoun).steps(of).line,
+  },
   cleared: {
     title: ({ node, by, was }) =>
       `${by.length > 2 ? '다른 노드가' : subject(by)} ${node} ${was === 'suspected' ? '장애 의심을' : was === 'failed' ? '장애 판정을' : '다운 판단을'} 해제했습니다`,
@@ -292,7 +282,10 @@ export const summaries: ChapterTexts['summaries'] = {
         done: sentences(whyChosen(chosen), keyIsBack(chosen)),
       })[chosen.step],
   },
-  noneChosen: { title: ({ by }) => `${josa(by, '이/가')} 승격할 레플리카를 찾지 못했습니다`, line: whyUnfit },
+  noneChosen: {
+    title: ({ by }) => `${josa(by, '이/가')} 승격할 레플리카를 찾지 못했습니다`,
+    line: whyUnfit(roleNoun),
+  },
   told: {
     title: ({ to, by, isAll }) =>
       `${isAll ? '센티널이' : subject(by)} ${josa(to, '을/를')} 새 ${roleNoun.master}로 안내합니다`,
@@ -323,10 +316,10 @@ export const summaries: ChapterTexts['summaries'] = {
     line(lost) {
       const { writes, recovered } = lost;
       const whose = lost.isBackground ? ' 유실된 것은 백그라운드 클라이언트의 쓰기입니다.' : '';
-      if (!recovered) return `${lossLine(lost, at)}${whose}`;
+      if (!recovered) return `${lossLine(roleNoun, lost, at)}${whose}`;
       return writes === 0
         ? '유실 집계에는 남아 있지만, 다른 사본에서 찾았습니다.'
-        : `${lossLine(lost, at)} 유실 집계에는 다른 사본에서 되찾은 ${number(recovered)}개도 들어 있습니다.`;
+        : `${lossLine(roleNoun, lost, at)} 유실 집계에는 다른 사본에서 되찾은 ${number(recovered)}개도 들어 있습니다.`;
     },
   },
   moved: {
@@ -335,7 +328,7 @@ export const summaries: ChapterTexts['summaries'] = {
       const slots = isBrokenOff(end) && step === 'done' ? '슬롯 일부를' : '슬롯을';
       return `${some(from)}의 ${slots} ${josa(some(to), '으로/로')} ${{ opened: '옮길 준비를 합니다', moving: '옮기고 있습니다', done: '옮겼습니다' }[step]}`;
     },
-    line: moveLine,
+    line: moveLine(roleNoun),
   },
   claimed,
   migration,
@@ -393,4 +386,4 @@ export const summaries: ChapterTexts['summaries'] = {
     line: ({ error }) => printable(error),
   },
   fault: { title: () => 'Hashslot 오류', line: ({ rule }) => `규칙 ${rule} 위반` },
-};
+});

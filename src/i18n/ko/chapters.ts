@@ -3,16 +3,14 @@ import type { ChapterTexts } from '../chapters';
 import { josa } from '../josa';
 import { at, list, number } from './format';
 import { summaries } from './chapterSummaries';
-import { roleNoun } from './roleNoun';
+import type { RoleNoun } from './roleNoun';
 
-export const chapters: ChapterTexts = {
-  summaries,
+export const chapters = (roleNoun: RoleNoun): ChapterTexts => ({
+  summaries: summaries(roleNoun),
   operatorOutcomes: {
     finished: '점검과 복구 작업을 마쳤습니다.',
     failed: '명령이 오류로 종료됐습니다.',
-    get harmless() {
-      return `이 오류는 문제가 되지 않습니다. 슬롯을 모두 넘긴 ${roleNoun.master}가 레플리카가 되어 SETSLOT을 거부한 것입니다.`;
-    },
+    harmless: `이 오류는 문제가 되지 않습니다. 슬롯을 모두 넘긴 ${roleNoun.master}가 레플리카가 되어 SETSLOT을 거부한 것입니다.`,
   },
   withTerm: (title, term) =>
     title.includes(term) ? title : `${title}(${term === 'fullResync' ? 'full resync' : term})`,
@@ -28,9 +26,7 @@ export const chapters: ChapterTexts = {
   },
   paused: '일시 정지 중입니다. 재생하면 결과를 볼 수 있습니다.',
   ahead: {
-    get killMaster() {
-      return `${roleNoun.master} 강제 종료`;
-    },
+    killMaster: `${roleNoun.master} 강제 종료`,
     killReplica: '레플리카 강제 종료',
     gossip: '가십으로 모든 노드에 새 노드 전파 · 슬롯 분배는 그다음',
     newcomerReady: '새 노드의 클러스터 상태가 ok로 전환 · 슬롯 분배는 그다음',
@@ -44,9 +40,7 @@ export const chapters: ChapterTexts = {
     sentinelsAgree: '장애 합의',
     sentinelLeads: '페일오버 리더 선출',
     sentinelPromotes: '레플리카 승격',
-    get clientsTold() {
-      return `새 ${roleNoun.master} 안내`;
-    },
+    clientsTold: `새 ${roleNoun.master} 안내`,
     promoteByHand: '레플리카 수동 승격',
     repoint: '클라이언트 접속 주소 변경',
     restart: '서버 재시작',
@@ -115,50 +109,28 @@ export const chapters: ChapterTexts = {
   start: {
     cluster: {
       title: '클러스터 정상 동작 중',
-      get line() {
-        return `노드는 직접 받은 메시지만으로 판단합니다. ${roleNoun.master}를 종료하면 나머지가 감지하고, 합의하고, 투표해야 합니다.`;
-      },
+      line: `노드는 직접 받은 메시지만으로 판단합니다. ${roleNoun.master}를 종료하면 나머지가 감지하고, 합의하고, 투표해야 합니다.`,
     },
     anyCluster: { title: '동작 중인 클러스터', line: '노드는 직접 받은 메시지만으로 판단합니다.' },
     sentinel: {
-      get title() {
-        return `센티널이 감시하는 ${roleNoun.master}`;
-      },
-      get line() {
-        return `센티널은 모든 서버의 응답을 확인합니다. ${roleNoun.master}를 종료하면 쿼럼을 채워야 레플리카를 승격합니다.`;
-      },
+      title: `센티널이 감시하는 ${roleNoun.master}`,
+      line: `센티널은 모든 서버의 응답을 확인합니다. ${roleNoun.master}를 종료하면 쿼럼을 채워야 레플리카를 승격합니다.`,
     },
     lowQuorum: {
-      get title() {
-        return `센티널이 감시하는 ${roleNoun.master}`;
-      },
-      get line() {
-        return `센티널은 모든 서버의 응답을 확인합니다. ${roleNoun.master}를 종료하면 장애 판정에는 쿼럼이, 레플리카 승격에는 과반수가 필요합니다.`;
-      },
+      title: `센티널이 감시하는 ${roleNoun.master}`,
+      line: `센티널은 모든 서버의 응답을 확인합니다. ${roleNoun.master}를 종료하면 장애 판정에는 쿼럼이, 레플리카 승격에는 과반수가 필요합니다.`,
     },
     oneSentinel: {
-      get title() {
-        return `센티널이 감시하는 ${roleNoun.master}`;
-      },
-      get line() {
-        return `센티널 1대가 모든 서버의 응답을 확인합니다. ${roleNoun.master}를 종료하면 단독으로 판단해 레플리카를 승격합니다.`;
-      },
+      title: `센티널이 감시하는 ${roleNoun.master}`,
+      line: `센티널 1대가 모든 서버의 응답을 확인합니다. ${roleNoun.master}를 종료하면 단독으로 판단해 레플리카를 승격합니다.`,
     },
     oneReplica: {
-      get title() {
-        return `${roleNoun.master}와 레플리카`;
-      },
-      get line() {
-        return `${roleNoun.master}는 쓰기에 먼저 응답하고 나중에 복제합니다. ${roleNoun.master}가 종료되면 레플리카를 직접 승격하고 클라이언트 접속 주소도 바꿔야 합니다.`;
-      },
+      title: `${roleNoun.master}와 레플리카`,
+      line: `${roleNoun.master}는 쓰기에 먼저 응답하고 나중에 복제합니다. ${roleNoun.master}가 종료되면 레플리카를 직접 승격하고 클라이언트 접속 주소도 바꿔야 합니다.`,
     },
     replication: {
-      get title() {
-        return `${roleNoun.master}와 레플리카`;
-      },
-      get line() {
-        return `${roleNoun.master}는 쓰기에 먼저 응답하고 나중에 복제합니다. ${roleNoun.master}가 종료되면 레플리카를 직접 승격하고 클라이언트 접속 주소도 바꿔야 합니다.`;
-      },
+      title: `${roleNoun.master}와 레플리카`,
+      line: `${roleNoun.master}는 쓰기에 먼저 응답하고 나중에 복제합니다. ${roleNoun.master}가 종료되면 레플리카를 직접 승격하고 클라이언트 접속 주소도 바꿔야 합니다.`,
     },
     standalone: {
       title: '단일 서버(Standalone)',
@@ -172,4 +144,4 @@ export const chapters: ChapterTexts = {
   saidYes: (node) => `${node} 찬성`,
   notAnswered: (node) => `${node} 투표 대기`,
   votes: (have, need) => `필요한 ${number(need)}표 중 ${number(have)}표`,
-};
+});

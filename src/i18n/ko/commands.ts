@@ -3,7 +3,7 @@ import type { CommandReport, CommandTexts } from '../commands';
 import { josa } from '../josa';
 import { sentences } from '../sentences';
 import { list } from './format';
-import { roleNoun } from './roleNoun';
+import type { RoleNoun } from './roleNoun';
 
 const MAX_NAMED_KEYS = 3;
 
@@ -28,7 +28,7 @@ const refusal =
  * Returns the text function for the reply to a command with keys. A reply that is too long for the headline
  * goes in the line below it.
  */
-const returned = (meaning?: string) => (report: CommandReport) => {
+const returned = (roleNoun: RoleNoun, meaning?: string) => (report: CommandReport) => {
   const { node, keys, shortReply, isReplica } = report;
   const isLong = shortReply.endsWith('…');
   return {
@@ -53,20 +53,18 @@ const flushed =
     line,
   });
 
-export const commands: CommandTexts = {
+export const commands = (roleNoun: RoleNoun): CommandTexts => ({
   reasons: {
     error: ({ node, command, reply }) => ({
       headline: `${subject(node)} ${command} 명령에 오류로 응답했습니다`,
       line: reply,
     }),
     wrote: ({ reply }) => ({ headline: '스크립트는 실패했지만 쓴 내용은 남습니다', line: reply }),
-    get readOnly() {
-      return refusal(
-        '레플리카는 읽기 전용이라',
-        `READONLY 오류입니다. 쓰기는 ${roleNoun.master}에 보내세요.`,
-        '쓰기를',
-      );
-    },
+    readOnly: refusal(
+      '레플리카는 읽기 전용이라',
+      `READONLY 오류입니다. 쓰기는 ${roleNoun.master}에 보내세요.`,
+      '쓰기를',
+    ),
     wrongType: refusal(
       '키의 타입이 달라',
       'WRONGTYPE 오류입니다. TYPE 명령으로 타입을 확인하거나 DEL 명령으로 키를 지우세요.',
@@ -112,7 +110,7 @@ export const commands: CommandTexts = {
       line: 'EXECABORT 오류입니다. 거부된 명령이 있어 아무 명령도 실행하지 않았습니다.',
     }),
 
-    returned: returned(),
+    returned: returned(roleNoun),
     keyless: ({ node, command, reply, isInTerminal }) => ({
       headline: `${subject(node)} ${command} 명령에 응답했습니다`,
       line: answer({ reply, isInTerminal }),
@@ -138,11 +136,11 @@ export const commands: CommandTexts = {
           : `${command} 명령은 존재하는 키만 셉니다. ${named(keys)}를 지정했습니다.`,
     }),
     flushed: flushed('레플리카가 있으면 레플리카에서도 삭제됩니다.'),
-    get flushedInCluster() {
-      return flushed(`레플리카가 있으면 레플리카에서도 삭제됩니다. 다른 ${roleNoun.master}의 키는 남습니다.`);
-    },
-    noTtl: returned('키는 있지만 만료 시간이 없다는 뜻입니다.'),
-    noKeyForTtl: returned('키가 없다는 뜻입니다.'),
+    flushedInCluster: flushed(
+      `레플리카가 있으면 레플리카에서도 삭제됩니다. 다른 ${roleNoun.master}의 키는 남습니다.`,
+    ),
+    noTtl: returned(roleNoun, '키는 있지만 만료 시간이 없다는 뜻입니다.'),
+    noKeyForTtl: returned(roleNoun, '키가 없다는 뜻입니다.'),
     confirmed: ({ node, count }) => ({
       headline: `${node}의 레플리카 ${count}대가 복제를 확인했습니다(WAIT)`,
       line: '이 연결에서 앞서 보낸 쓰기에만 해당합니다. 페일오버 때는 여전히 유실될 수 있습니다.',
@@ -254,4 +252,4 @@ export const commands: CommandTexts = {
   redirect: ({ by, to, how }) => `${subject(by)} 요청을 ${josa(to, '으로/로')} 리다이렉트했습니다(${how}).`,
   unreached: (node) => `클라이언트가 먼저 ${node}에 보내려다 실패했습니다.`,
   retrying: '클라이언트가 다시 시도합니다.',
-};
+});

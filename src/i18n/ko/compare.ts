@@ -2,7 +2,7 @@
 import type { CompareTexts, Difference } from '../compare';
 import { inSeconds } from '../format';
 import { josa } from '../josa';
-import { roleNoun } from './roleNoun';
+import type { RoleNoun } from './roleNoun';
 
 const seconds = (us: number): string => `${inSeconds(us)}초`;
 
@@ -26,7 +26,7 @@ function why(of: Difference): string {
   }
 }
 
-export const compare: CompareTexts = {
+export const compare = (roleNoun: RoleNoun): CompareTexts => ({
   lead: '같은 클라이언트를 쓰는 두 구성을 나란히 실행합니다. 한쪽에서 한 조작은 양쪽에 똑같이 적용됩니다.',
   leadServed:
     '프로그램 없이 두 구성을 나란히 실행합니다. 프로그램의 명령까지 비교하려면 공유에서 사본을 저장한 뒤 여세요.',
@@ -37,18 +37,14 @@ export const compare: CompareTexts = {
     },
     clusterGuarded: {
       title: '쓰기 유실과 쓰기 거부',
-      get text() {
-        return `${roleNoun.master} 1대가 네트워크에서 차단됩니다. 한쪽은 계속 OK로 응답하고, 다른 쪽은 레플리카 없이는 쓰기를 거부합니다.`;
-      },
+      text: `${roleNoun.master} 1대가 네트워크에서 차단됩니다. 한쪽은 계속 OK로 응답하고, 다른 쪽은 레플리카 없이는 쓰기를 거부합니다.`,
     },
     aloneSentinel: {
       title: '단일 서버와 센티널',
       text: 'n1을 강제 종료해 보세요. 단일 서버는 재시작할 때까지 복구되지 않습니다.',
     },
     aloneCluster: {
-      get title() {
-        return `서버 1대와 ${roleNoun.master} 3대`;
-      },
+      title: `서버 1대와 ${roleNoun.master} 3대`,
       text: '양쪽에 같은 트래픽을 보냅니다. 트래픽을 늘려 어느 쪽이 먼저 한계에 닿는지 확인하세요.',
     },
     reshardAtomic: {
@@ -69,9 +65,7 @@ export const compare: CompareTexts = {
     patient: '응답이 15초 없으면 장애 의심',
     hasty: '응답이 1초 없으면 장애 의심',
     noReplicas: '레플리카 없음',
-    get twoReplicas() {
-      return `${roleNoun.master}마다 레플리카 2대`;
-    },
+    twoReplicas: `${roleNoun.master}마다 레플리카 2대`,
     partial: '일부 슬롯이 없어도 서비스 유지',
     distant: '서버 간 지연 50ms',
     logged: '모든 쓰기를 디스크에 기록(AOF)',
@@ -97,4 +91,4 @@ export const compare: CompareTexts = {
   equal: 'A와 B는 버전, 설정, 조작이 모두 같은 구성입니다.',
   sameFailover: '두 버전의 페일오버 시간은 거의 같습니다.',
   why,
-};
+});

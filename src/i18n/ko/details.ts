@@ -3,7 +3,7 @@ import type { DetailsTexts, MessageSummary } from '../details';
 import { josa } from '../josa';
 import { list, number } from './format';
 import { summaries } from './summaries';
-import { roleNoun } from './roleNoun';
+import type { RoleNoun } from './roleNoun';
 
 const messages: Readonly<Record<string, (summary: MessageSummary) => string>> = {
   ping: ({ from, to }) => `${from} → ${to}: 응답 확인(PING)`,
@@ -20,9 +20,9 @@ const messages: Readonly<Record<string, (summary: MessageSummary) => string>> = 
   snapshot: ({ from, to }) => `${from} → ${to}: 전체 데이터 복사`,
 };
 
-export const details: DetailsTexts = {
+export const details = (roleNoun: RoleNoun): DetailsTexts => ({
   says: {
-    ...summaries,
+    ...summaries(roleNoun),
     message: (summary) =>
       messages[summary.what]?.(summary) ?? `${summary.from} → ${summary.to}: ${summary.what}`,
     link: (a, b, cut) =>
@@ -46,12 +46,8 @@ export const details: DetailsTexts = {
     currentEpoch: '현재 에포크',
     offset: '오프셋',
     lag: '복제 지연',
-    get follows() {
-      return `복제 중인 ${roleNoun.master}`;
-    },
-    get link() {
-      return `${roleNoun.master} 연결`;
-    },
+    follows: `복제 중인 ${roleNoun.master}`,
+    link: `${roleNoun.master} 연결`,
     linkUp: '연결됨',
     linkDown: '끊김',
     copying: (percent) => `복사 중, ${percent}`,
@@ -64,9 +60,7 @@ export const details: DetailsTexts = {
     behind: (seconds) => `${seconds}초`,
     lacksWrites: '쓰기 누락',
     hasNoKeys: '비어 있음',
-    get followsOld() {
-      return `이전 ${roleNoun.master}를 따름`;
-    },
+    followsOld: `이전 ${roleNoun.master}를 따름`,
     ownWrites: '직접 쓰기로 변경됨',
     bytes: (bytes) => `${bytes} B`,
   },
@@ -215,13 +209,9 @@ export const details: DetailsTexts = {
     pongReceived: '마지막 PING 응답',
     never: '없음',
     ago: (length) => `${length} 전`,
-    get replica() {
-      return `${roleNoun.master}에 기록된 레플리카 상태`;
-    },
+    replica: `${roleNoun.master}에 기록된 레플리카 상태`,
     acknowledged: '복제를 확인한 오프셋',
-    get master() {
-      return `${roleNoun.master} 연결`;
-    },
+    master: `${roleNoun.master} 연결`,
     heard: '마지막 수신',
     verdict: '판단',
     up: '정상',
@@ -243,9 +233,7 @@ export const details: DetailsTexts = {
     writesTo: '쓰기 대상',
   },
   slots: {
-    get owner() {
-      return roleNoun.master;
-    },
+    owner: roleNoun.master,
     replicas: '레플리카',
     keys: '키',
     share: '전체 슬롯 중',
@@ -273,4 +261,4 @@ export const details: DetailsTexts = {
     writes: (type, until) => `${type} 저장 중, ${until} 완료`,
     nodesConf: 'nodes.conf',
   },
-};
+});

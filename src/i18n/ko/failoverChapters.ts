@@ -4,7 +4,7 @@ import { sentences } from '../sentences';
 import { josa } from '../josa';
 import { some, subject } from './clauses';
 import { length } from './format';
-import { roleNoun } from './roleNoun';
+import type { RoleNoun } from './roleNoun';
 
 const electionSteps = {
   waits: '투표 요청을 준비합니다',
@@ -14,15 +14,11 @@ const electionSteps = {
   expired: '투표를 요청했지만 선출되지 못했습니다',
 } as const;
 
-const orders = {
-  get FAILOVER() {
-    return `복제를 따라잡을 수 있도록 먼저 ${roleNoun.master}에 쓰기 중지를 요청합니다.`;
-  },
-  get FORCE() {
-    return `${roleNoun.master}를 기다리지 않습니다.`;
-  },
+const orders = (roleNoun: RoleNoun) => ({
+  FAILOVER: `복제를 따라잡을 수 있도록 먼저 ${roleNoun.master}에 쓰기 중지를 요청합니다.`,
+  FORCE: `${roleNoun.master}를 기다리지 않습니다.`,
   TAKEOVER: '투표를 요청하지 않습니다.',
-} as const;
+});
 
 function electionLine(said: SummaryOf<'election'>): string {
   const { node, step, delay, yes, need, strangers, isFirst, yields, winner } = said;
@@ -44,34 +40,35 @@ function electionLine(said: SummaryOf<'election'>): string {
   );
 }
 
-export const failoverChapters = {
-  suspected: {
-    title: ({ node, by }) => `${by.length === 0 ? '레플리카가' : subject(by)} ${node} 장애를 의심합니다`,
-    line: ({ by, silence, retryPause }) =>
-      sentences(
-        by.length === 0
-          ? `${roleNoun.master}의 판단만 집계됩니다.`
-          : `${silence >= 1_000_000 ? `${Math.floor(silence / 1_000_000)}초` : length(silence)} 이상 응답이 없었습니다.`,
-        retryPause !== undefined &&
-          `Valkey는 재연결을 ${length(retryPause)} 간격으로 시도하므로 대개 Redis보다 늦게 감지합니다.`,
-      ),
-  },
-  failed: {
-    title: ({ node }) => `${node} 장애가 확정됐습니다`,
-    line: ({ have, masters, isStranger }) =>
-      isStranger
-        ? '같은 주소에서 ID가 다른 노드가 응답합니다. 이 경우 Valkey는 과반수 동의 없이 확정합니다.'
-        : `${roleNoun.master} ${masters}대 중 ${have}대가 동의했습니다. 레플리카는 집계되지 않습니다.`,
-  },
-  election: {
-    title: ({ node, step }) => `${josa(node, '이/가')} ${electionSteps[step]}`,
-    line: electionLine,
-  },
-  ordered: {
-    title: ({ node, master }) => `${node}에 ${master} 페일오버를 지시했습니다`,
-    line({ how, timedOut, byMaster, master }) {
-      if (timedOut) return '시한 안에 끝내지 못해 레플리카로 남았습니다.';
-      return byMaster ? `${josa(master, '이/가')} 종료하면서 내린 지시입니다.` : orders[how];
+export const failoverChapters = (roleNoun: RoleNoun) =>
+  ({
+    suspected: {
+      title: ({ node, by }) => `${by.length === 0 ? '레플리카가' : subject(by)} ${node} 장애를 의심합니다`,
+      line: ({ by, silence, retryPause }) =>
+        sentences(
+          by.length === 0
+            ? `${roleNoun.master}의 판단만 집계됩니다.`
+            : `${silence >= 1_000_000 ? `${Math.floor(silence / 1_000_000)}초` : length(silence)} 이상 응답이 없었습니다.`,
+          retryPause !== undefined &&
+            `Valkey는 재연결을 ${length(retryPause)} 간격으로 시도하므로 대개 Redis보다 늦게 감지합니다.`,
+        ),
     },
-  },
-} satisfies Partial<ChapterTexts['summaries']>;
+    failed: {
+      title: ({ node }) => `${node} 장애가 확정됐습니다`,
+      line: ({ have, masters, isStranger }) =>
+        isStranger
+          ? '같은 주소에서 ID가 다른 노드가 응답합니다. 이 경우 Valkey는 과반수 동의 없이 확정합니다.'
+          : `${roleNoun.master} ${masters}대 중 ${have}대가 동의했습니다. 레플리카는 집계되지 않습니다.`,
+    },
+    election: {
+      title: ({ node, step }) => `${josa(node, '이/가')} ${electionSteps[step]}`,
+      line: electionLine,
+    },
+    ordered: {
+      title: ({ node, master }) => `${node}에 ${master} 페일오버를 지시했습니다`,
+      line({ how, timedOut, byMaster, master }) {
+        if (timedOut) return '시한 안에 끝내지 못해 레플리카로 남았습니다.';
+        return byMaster ? `${josa(master, '이/가')} 종료하면서 내린 지시입니다.` : orders(roleNoun)[how];
+      },
+    },
+  }) satisfies Partial<ChapterTexts['summaries']>;

@@ -1,9 +1,9 @@
 // Flow, in Korean.
 import type { FlowTexts } from '../flow';
 import { length, number } from './format';
-import { roleNoun } from './roleNoun';
+import type { RoleNoun } from './roleNoun';
 
-export const flow: FlowTexts = {
+export const flow = (roleNoun: RoleNoun): FlowTexts => ({
   clients: '클라이언트',
   sameClients: ['같은', '클라이언트'],
   cut: (oneWay) => (oneWay ? '네트워크 단방향 단절' : '네트워크 단절'),
@@ -66,4 +66,4 @@ export const flow: FlowTexts = {
   report: (from, about) => `${from}: ${about} 장애 보고`,
   inZones: (zones) => `존 ${zones.join(', ')}에 있음`,
   shown: (shown) => `${number(shown)}대만 표시`,
-};
+});

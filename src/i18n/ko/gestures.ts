@@ -2,11 +2,11 @@
 import type { GestureTexts } from '../gestures';
 import { josa } from '../josa';
 import { list, number } from './format';
-import { roleNoun } from './roleNoun';
+import type { RoleNoun } from './roleNoun';
 
 const moved = (slots: number, keys: number): string => `슬롯 ${number(slots)}개, 키 ${number(keys)}개 이동`;
 
-export const gestures: GestureTexts = {
+export const gestures = (roleNoun: RoleNoun): GestureTexts => ({
   add: '서버 추가',
   boundary: (before, after) => `${josa(before, '과/와')} ${after}의 슬롯 경계`,
   boundaryAt: (slot) => `슬롯 ${slot}`,
@@ -40,9 +40,7 @@ export const gestures: GestureTexts = {
   },
   undoing: {
     will: 'failover-timeout이 지나면 센티널이 원래대로 되돌립니다.',
-    get may() {
-      return `센티널은 감시 중인 레플리카를 현재 ${roleNoun.master}에 연결하므로 이 변경을 되돌릴 수 있습니다.`;
-    },
+    may: `센티널은 감시 중인 레플리카를 현재 ${roleNoun.master}에 연결하므로 이 변경을 되돌릴 수 있습니다.`,
   },
   progress: '진행 상황',
   reading: '클러스터 상태 확인 중',
@@ -81,4 +79,4 @@ export const gestures: GestureTexts = {
   elsewhere: (node, wanted, master) =>
     `${node}에 ${wanted} 복제 명령 전송 · 현재 ${roleNoun.master}는 ${master}`,
   copying: (node, master, percent) => `${josa(node, '이/가')} ${master}의 데이터 복사 중 ${percent}%`,
-};
+});

@@ -33,7 +33,9 @@ import { start } from './start';
 import { tour } from './tour';
 import { embed } from './embed';
 import { inLostZone } from './said';
-import { roleNoun } from './roleNoun';
+import { buildByTerms } from '../terminology';
+import { roleNouns } from './roleNoun';
+import type { RoleNoun } from './roleNoun';
 
 /**
  * Returns the subject with its particle. It is empty for the user, and for the network and the run itself
@@ -41,34 +43,35 @@ import { roleNoun } from './roleNoun';
  */
 const subject = (who: string): string => (who === '' || who === '-' ? '' : josa(who, '이/가'));
 
-export const catalogue: Catalogue = {
+const buildCatalogue = (roleNoun: RoleNoun): Catalogue => ({
   language: 'ko',
+  terms: roleNoun.terms,
   labels,
-  notes,
-  slotless,
-  lab,
-  initialKeys,
+  notes: notes(roleNoun),
+  slotless: slotless(roleNoun),
+  lab: lab(roleNoun),
+  initialKeys: initialKeys(roleNoun),
   inLostZone,
-  situations,
-  trouble,
-  offers,
-  gestures,
-  growth,
-  actionOutcomes,
-  topics,
-  scenarios,
+  situations: situations(roleNoun),
+  trouble: trouble(roleNoun),
+  offers: offers(roleNoun),
+  gestures: gestures(roleNoun),
+  growth: growth(roleNoun),
+  actionOutcomes: actionOutcomes(roleNoun),
+  topics: topics(roleNoun),
+  scenarios: scenarios(roleNoun),
   menus,
-  stage,
-  chapters,
-  compare,
+  stage: stage(roleNoun),
+  chapters: chapters(roleNoun),
+  compare: compare(roleNoun),
   charts,
   traffic,
-  key,
-  commands,
-  sequence,
+  key: key(roleNoun),
+  commands: commands(roleNoun),
+  sequence: sequence(roleNoun),
   share,
   slots,
-  time,
+  time: time(roleNoun),
   articles,
   served,
   start,
@@ -86,9 +89,14 @@ export const catalogue: Catalogue = {
   number,
   masters: (n) => `${roleNoun.master} ${number(n)}대`,
   replicas: (n) => `레플리카 ${number(n)}대`,
-  role,
+  role: role(roleNoun),
   state,
   process,
   stateOf,
   slotsOf,
-};
+});
+
+export const catalogues = buildByTerms(roleNouns, buildCatalogue);
+
+/** The catalogue with the default terms. */
+export const catalogue = catalogues.master;

@@ -4,7 +4,7 @@ import type { InitialKeysTexts } from '../initialKeys';
 import { josa } from '../josa';
 import { number } from './format';
 import { lossOf } from './said';
-import { roleNoun } from './roleNoun';
+import type { RoleNoun } from './roleNoun';
 
 /** Says how many of a server's keys were deleted: 키 60개 중 42개를. */
 const shareOfKeys = (deleted: number, loaded: number): string =>
@@ -12,9 +12,10 @@ const shareOfKeys = (deleted: number, loaded: number): string =>
     ? `키 ${number(loaded)}개 중 ${number(deleted)}개를`
     : `키 ${number(loaded)}개를${loaded > 1 ? ' 모두' : ''}`;
 
-const foreignSlots = (): string => `다른 ${roleNoun.master}가 맡은 슬롯의 키이기 때문입니다.`;
+const foreignSlots = (roleNoun: RoleNoun): string =>
+  `다른 ${roleNoun.master}가 맡은 슬롯의 키이기 때문입니다.`;
 
-export const initialKeys: InitialKeysTexts = {
+export const initialKeys = (roleNoun: RoleNoun): InitialKeysTexts => ({
   incomplete: '서비스는 되지만 일부 데이터가 없습니다',
   headline({ keys, writes }) {
     const parts = [(keys > 0 || !writes) && `키 ${number(keys)}개`, writes > 0 && `쓰기 ${number(writes)}개`];
@@ -23,13 +24,13 @@ export const initialKeys: InitialKeysTexts = {
   lost: lossOf,
   deletedAtStart: ({ node, deleted, loaded }) => ({
     headline: `${josa(node, '이/가')} 시작하면서 ${shareOfKeys(deleted, loaded)} 삭제했습니다`,
-    line: foreignSlots(),
+    line: foreignSlots(roleNoun),
   }),
   lacks: (master, holder) => `${holder}에 남아 있는 데이터가 ${master}에는 없습니다.`,
   stranded: (holder, { slot, owner, keys }) =>
     `슬롯 ${slot}의 키 ${number(keys)}개가 ${holder}에 있지만, 클라이언트는 ${owner}에서 찾습니다.`,
   willLose: (master, holder) => `${holder}에 남아 있는 데이터는 ${master}의 데이터를 복사하면 유실됩니다.`,
-};
+});
 
 export const keysLost = {
   title: ({ keys, isFurther }: SummaryOf<'keysLost'>): string =>
@@ -37,13 +38,13 @@ export const keysLost = {
   line: ({ node }: SummaryOf<'keysLost'>): string => `마지막까지 ${node}에 남아 있던 키입니다.`,
 };
 
-export const loaded = {
+export const loaded = (roleNoun: RoleNoun) => ({
   title: ({ node, keys, deleted }: SummaryOf<'loaded'>): string =>
     `${josa(node, '이/가')} ${deleted ? `파일에서 읽은 ${shareOfKeys(deleted, keys)} 삭제했습니다` : `키 ${number(keys)}개를 복구했습니다`}`,
   line({ from, deleted }: SummaryOf<'loaded'>): string {
-    if (deleted) return foreignSlots();
+    if (deleted) return foreignSlots(roleNoun);
     return from === 'rdb'
       ? 'RDB 파일에서 읽었습니다. 저장한 뒤의 쓰기는 들어 있지 않습니다.'
       : 'AOF에서 읽었습니다. AOF는 appendonly yes로 켜야 기록됩니다.';
   },
-};
+});

@@ -5,7 +5,7 @@ import { hasTag } from '../../engine/server/keyspace/slot';
 import { sentences } from '../sentences';
 import { lateLine, otherClientLine } from './clientChapters';
 import { at, list, number } from './format';
-import { roleNoun } from './roleNoun';
+import type { RoleNoun } from './roleNoun';
 
 const MAX_NAMED_SERVERS = 3;
 
@@ -13,7 +13,7 @@ const has = ({ node, value }: Copy): string =>
   value === null ? `${node}에는 이 키가 없습니다.` : `${node}의 값은 ${value}입니다.`;
 const slotOf = (slot: number | null): string | null => (slot === null ? null : `슬롯 ${slot}에 속합니다.`);
 
-function lossOf(lacked: LackedWrites | undefined, name = '이'): string | undefined {
+function lossOf(roleNoun: RoleNoun, lacked: LackedWrites | undefined, name = '이'): string | undefined {
   if (!lacked) return undefined;
   const { by, client, firstAt, lastAt, count: all, lost, isPartial } = lacked;
   const when = at(firstAt) === at(lastAt) ? `${at(lastAt)}에` : `${at(firstAt)}부터 ${at(lastAt)}까지`;
@@ -62,7 +62,7 @@ const written = ({ key: name, value, ttl }: KeyNewsFields['lost']): string =>
 
 const ttlWords = { set: 'TTL을 설정한 쓰기였습니다.', removed: 'TTL을 제거한 쓰기였습니다.' };
 
-export const key: KeyTexts = {
+export const key = (roleNoun: RoleNoun): KeyTexts => ({
   field: {
     name: '키 또는 명령 입력',
     hint: '키 입력: SET name Ada',
@@ -89,8 +89,8 @@ export const key: KeyTexts = {
     }),
     holds: (held) => ({
       headline: `${held.master}의 ${held.key} 키 값은 ${held.value}입니다`,
-      line: lossOf(held.lacked) ?? sentences(slotOf(held.slot), spread(held)),
-      aside: lossOf(held.lacked, held.key),
+      line: lossOf(roleNoun, held.lacked) ?? sentences(slotOf(held.slot), spread(held)),
+      aside: lossOf(roleNoun, held.lacked, held.key),
     }),
     behind: (held) => ({
       headline: `${josa(held.master, '은/는')} ${replyAs(held.isOk)} 응답했지만 ${held.node}에는 ${held.old === null ? '키가 없습니다' : '이전 값이 남아 있습니다'}`,
@@ -139,8 +139,8 @@ export const key: KeyTexts = {
     }),
     absent: ({ key: name, master, slot, differingCopy, lacked }) => ({
       headline: `${master}에 ${name} 키가 없습니다`,
-      line: sentences(lossOf(lacked) ?? slotOf(slot), differingCopy && has(differingCopy)),
-      aside: lossOf(lacked, name),
+      line: sentences(lossOf(roleNoun, lacked) ?? slotOf(slot), differingCopy && has(differingCopy)),
+      aside: lossOf(roleNoun, lacked, name),
     }),
   },
   promotedWithoutWrite: (master) =>
@@ -237,4 +237,4 @@ export const key: KeyTexts = {
       ...(ttl === null ? [] : [`${ttl}초 뒤 만료`]),
       ...(differs ? [`이 키의 ${roleNoun.master}와 다름`] : []),
     ].join(', '),
-};
+});

@@ -2,9 +2,9 @@
 import { isLabName } from '../../engine/names';
 import type { LabTexts } from '../lab';
 import { josa } from '../josa';
-import { roleNoun } from './roleNoun';
+import type { RoleNoun } from './roleNoun';
 
-export const lab: LabTexts = {
+export const lab = (roleNoun: RoleNoun): LabTexts => ({
   situations: {
     empty: () => ({
       headline: '아직 실행 중인 서버가 없습니다',
@@ -34,7 +34,7 @@ export const lab: LabTexts = {
       line: 'nodes.conf를 복사했기 때문입니다. 복사본을 받은 서버를 종료하고, nodes.conf와 데이터 파일을 지운 뒤 다시 시작하세요.',
     }),
   },
-};
+});
 
 /**
  * The chapter about a new server. It does not call a server of the lab empty: that may begin with data, or as

@@ -20,55 +20,43 @@ import { conversionSteps } from './growth';
 import { operations } from './operations';
 import { sentinelNotes } from './sentinel';
 import { isVersion, versionName } from '../../engine/versions';
-import { roleNoun } from './roleNoun';
+import type { RoleNoun } from './roleNoun';
 
 const pfail = term('pfail', 'PFAIL');
 const fail = term('fail', 'FAIL');
 const epoch = term('epoch', '에포크');
 
-const voteRefusals: Readonly<Record<NoteOf<'voteRefused'>['why'], string>> = {
+const voteRefusals = (roleNoun: RoleNoun): Readonly<Record<NoteOf<'voteRefused'>['why'], string>> => ({
   notMaster: '맡은 슬롯이 없음',
   starting: '방금 시작해 최신 정보를 기다리는 중',
   oldEpoch: '요청의 에포크가 오래됨',
   alreadyVoted: '이 에포크에 이미 투표함',
   notReplica: '후보를 레플리카로 인식하지 못함',
-  get masterUp() {
-    return `${roleNoun.master}를 FAIL로 판단하지 않음`;
-  },
-  get tooSoon() {
-    return `조금 전 같은 ${roleNoun.master}의 레플리카에 투표함`;
-  },
+  masterUp: `${roleNoun.master}를 FAIL로 판단하지 않음`,
+  tooSoon: `조금 전 같은 ${roleNoun.master}의 레플리카에 투표함`,
   slotEpoch: '슬롯 담당 노드가 이미 바뀜',
-};
+});
 
-const losses: Readonly<Record<NoteOf<'writeLost'>['why'], string>> = {
+const losses = (roleNoun: RoleNoun): Readonly<Record<NoteOf<'writeLost'>['why'], string>> => ({
   unreplicated: '레플리카에 복제되지 않았음',
-  get minority() {
-    return `다른 노드와 단절된 ${roleNoun.master}에 저장됨`;
-  },
-  get slotGone() {
-    return `키 없이 슬롯만 다른 ${roleNoun.master}로 이동`;
-  },
+  minority: `다른 노드와 단절된 ${roleNoun.master}에 저장됨`,
+  slotGone: `키 없이 슬롯만 다른 ${roleNoun.master}로 이동`,
   unsynced: '디스크에 기록되지 않았음',
-  get unreadableFile() {
-    return `새 ${roleNoun.master}가 읽지 못하는 스냅샷에 있었음`;
-  },
+  unreadableFile: `새 ${roleNoun.master}가 읽지 못하는 스냅샷에 있었음`,
   unreadFile: '재시작할 때 읽지 않는 파일에 있었음',
-  get emptyMaster() {
-    return `${roleNoun.master}가 빈 데이터로 재시작했고 레플리카가 그 상태를 복제함`;
-  },
+  emptyMaster: `${roleNoun.master}가 빈 데이터로 재시작했고 레플리카가 그 상태를 복제함`,
   memoryOnly: '종료된 프로세스의 메모리에만 있었음',
   copiedOver: '마지막 사본이 있던 서버가 이 쓰기가 없는 서버를 복제함',
   diskGone: '마지막 사본이 있던 디스크에서 지워짐',
   deletedOnReplica: '쓰기를 허용한 레플리카에서 삭제됐고 다른 사본이 없음',
   reset: '마지막 사본이 있던 서버가 RESET으로 초기화됨',
-};
+});
 
 const keysText = (keys: number): string => (keys === 0 ? '키 없음' : `키 ${number(keys)}개`);
 
-export const notes: NoteTexts = {
-  ...operations,
-  ...sentinelNotes,
+export const notes = (roleNoun: RoleNoun): NoteTexts => ({
+  ...operations(roleNoun),
+  ...sentinelNotes(roleNoun),
 
   unplugged: ({ process }) => say`${process}의 전원을 차단했습니다(상대편은 연결 종료를 감지하지 못함)`,
   killed: ({ process }) =>
@@ -209,7 +197,7 @@ export const notes: NoteTexts = {
   voteRefused: (note) =>
     note.why === 'notMaster'
       ? say`맡은 슬롯이 없어 ${note.for}에 투표하지 않았습니다`
-      : say`${epoch} ${note.epoch} 선거에서 ${note.for}에 투표하지 않았습니다(${voteRefusals[note.why]})`,
+      : say`${epoch} ${note.epoch} 선거에서 ${note.for}에 투표하지 않았습니다(${voteRefusals(roleNoun)[note.why]})`,
   voteCounted: ({ from, votes, needed }) => say`${from}의 표를 받았습니다(${needed}표 필요, 현재 ${votes}표)`,
   promoted: ({ epoch: at, slots }) =>
     say`${roleNoun.master}로 ${term('promotion', '승격')}됐습니다(${epoch} ${at}, 슬롯 ${slotsText(slots) || '없음'})`,
@@ -287,7 +275,7 @@ export const notes: NoteTexts = {
 
   writeLost: ({ process, by, key, why }) =>
     by === process
-      ? say`${term('acknowledged', 'OK로 응답')}한 ${printable(key)} 쓰기를 유실했습니다(${losses[why]})`
-      : say`${by}에서 ${term('acknowledged', '성공 응답')}을 받은 ${printable(key)} 쓰기를 유실했습니다(${losses[why]})`,
+      ? say`${term('acknowledged', 'OK로 응답')}한 ${printable(key)} 쓰기를 유실했습니다(${losses(roleNoun)[why]})`
+      : say`${by}에서 ${term('acknowledged', '성공 응답')}을 받은 ${printable(key)} 쓰기를 유실했습니다(${losses(roleNoun)[why]})`,
   violation: ({ rule, detail }) => say`Hashslot 오류: ${rule} 규칙 위반(${detail})`,
-};
+});

@@ -6,7 +6,7 @@ import { loadOffers } from './load';
 import { isTrafficName, isZoneName } from '../../engine/names';
 import { versionName } from '../../engine/versions';
 import { zoneName } from '../stage';
-import { roleNoun } from './roleNoun';
+import type { RoleNoun } from './roleNoun';
 
 const named = (who: string): string => (isZoneName(who) ? `존 ${zoneName(who)}` : who);
 const peer = (name: string): string => (isTrafficName(name) ? '클라이언트' : name);
@@ -14,9 +14,9 @@ const size = (bytes: number): string =>
   bytes === 0 ? '제한 없음' : bytes < 1 << 20 ? `${bytes >> 10}kB` : `${bytes >> 20}MB`;
 const time = (us: number): string => length(us).replace('.0', '');
 
-export const offers: OfferTexts = {
+export const offers = (roleNoun: RoleNoun): OfferTexts => ({
   names: {
-    ...loadOffers,
+    ...loadOffers(roleNoun),
     kill: ({ who }) => `${named(who)} 강제 종료`,
     restart: ({ who, version }) =>
       `${version ? `${versionName(version)} 버전으로 ` : ''}${who === '*' ? '모두' : named(who)} 재시작`,
@@ -109,9 +109,7 @@ export const offers: OfferTexts = {
   interrupting: (name) => `${name}(잠시 서비스 중단)`,
   groups: {
     process: '프로세스와 링크',
-    get role() {
-      return `${roleNoun.master}와 레플리카`;
-    },
+    role: `${roleNoun.master}와 레플리카`,
     members: '노드와 슬롯',
     promises: '쓰기 안전, 디스크, 메모리',
     machine: '장비',
@@ -131,4 +129,4 @@ export const offers: OfferTexts = {
     timeout: '최대 대기 시간, ms',
     range: (least, most) => `${least}부터 ${most}까지의 정수`,
   },
-};
+});

@@ -9,7 +9,7 @@ import { say, term } from '../text';
 import type { Text } from '../text';
 import { number } from './format';
 import { migrationNotes } from './migration/notes';
-import { roleNoun } from './roleNoun';
+import type { RoleNoun } from './roleNoun';
 
 const configEpoch = term('configEpoch', 'config epoch');
 const replica = term('replica', '레플리카');
@@ -21,16 +21,16 @@ const bumps = {
   MIGRATION: '새 슬롯 담당 노드로 인정받기 위함',
 } as const;
 
-const manual = {
+const manual = (roleNoun: RoleNoun) => ({
   FAILOVER: (master: string): Text =>
     say`${master} 대신 ${roleNoun.master}가 되라는 명령을 받고 쓰기 보류를 요청했습니다`,
   FORCE: (master: string): Text =>
     say`${josa(master, '을/를')} 기다리지 말고 ${roleNoun.master}가 되라는 명령을 받았습니다`,
   TAKEOVER: (master: string): Text =>
     say`투표 없이 ${master} 대신 ${roleNoun.master}가 되라는 명령을 받았습니다`,
-} as const;
+});
 
-export const operations: Pick<NoteTexts, OperationNote> = {
+export const operations = (roleNoun: RoleNoun): Pick<NoteTexts, OperationNote> => ({
   ...migrationNotes,
   added: ({ process }) =>
     isLabName(process)
@@ -84,7 +84,7 @@ export const operations: Pick<NoteTexts, OperationNote> = {
   manualFailoverStarted: ({ master, how, byMaster }) =>
     byMaster
       ? say`종료하는 ${master}에서 ${roleNoun.master}가 되라는 명령을 받았습니다`
-      : manual[how](master),
+      : manual(roleNoun)[how](master),
   handoverSkipped: ({ why }) =>
     say`${term('failover', '페일오버')} 없이 종료했습니다(${why === 'oldReplica' ? '이 기능이 없는 구버전 레플리카 있음' : '모든 데이터의 복제를 확인한 레플리카 없음'})`,
   writesPaused: (note) => say`${note.for}의 복제가 끝날 때까지 새 쓰기를 보류했습니다`,
@@ -94,4 +94,4 @@ export const operations: Pick<NoteTexts, OperationNote> = {
   writesResumed: () => say`쓰기 보류를 해제했습니다`,
   epochBumped: ({ epoch, why }) => say`${configEpoch}를 ${josa(epoch, '으로/로')} 올렸습니다(${bumps[why]})`,
   configEpochSet: ({ epoch }) => say`명령에 따라 ${configEpoch}를 ${josa(epoch, '으로/로')} 설정했습니다`,
-};
+});

@@ -5,18 +5,14 @@ import type { Outage, OutageTexts } from '../outage';
 import type { HeadlineText } from '../situation';
 import { endings } from './conditions';
 import { isAway } from './said';
-import { roleNoun } from './roleNoun';
+import type { RoleNoun } from './roleNoun';
 
-const pauses = {
+const pauses = (roleNoun: RoleNoun) => ({
   command: 'CLIENT PAUSE가 적용 중입니다.',
-  get failover() {
-    return `명령에 따라 레플리카로 ${roleNoun.master}를 전환하는 중입니다.`;
-  },
-  get slotMigration() {
-    return `다른 ${roleNoun.master}에 슬롯을 넘기는 중입니다.`;
-  },
+  failover: `명령에 따라 레플리카로 ${roleNoun.master}를 전환하는 중입니다.`,
+  slotMigration: `다른 ${roleNoun.master}에 슬롯을 넘기는 중입니다.`,
   shutdown: '종료하기 전에 레플리카를 기다립니다.',
-} as const;
+});
 
 const subject = (node: string): string => josa(node, '이/가');
 
@@ -28,7 +24,7 @@ function whyNoEviction(policy: string | undefined): string {
     : `${policy} 정책이 축출할 키가 남아 있지 않습니다.`;
 }
 
-const causes: OutageTexts = {
+const causes = (roleNoun: RoleNoun): OutageTexts => ({
   loading: ({ node }) => [
     `${subject(node)} 데이터를 로딩하고 있습니다`,
     '끝날 때까지 키 요청을 처리하지 않습니다.',
@@ -45,7 +41,7 @@ const causes: OutageTexts = {
   ],
   paused: ({ node, pausedBy, onlyWrites }) => [
     `${subject(node)} ${onlyWrites ? '쓰기를' : '클라이언트 요청을'} 보류합니다`,
-    pauses[pausedBy ?? 'command'],
+    pauses(roleNoun)[pausedBy ?? 'command'],
   ],
   overloaded: ({ node, key }) =>
     key
@@ -103,7 +99,7 @@ const causes: OutageTexts = {
     `${subject(node)} 새 연결을 거부합니다`,
     '연결 수가 maxclients 설정에 도달했습니다.',
   ],
-};
+});
 
 const fateOf = (cause: Outage['cause']): string => (isWait(cause) ? '지연됩니다' : '실패합니다');
 
@@ -119,15 +115,23 @@ function effect({ cause, fails, allKeys, onlyWrites, onlyAnswers }: Outage): str
   return `${before}${requests} ${fateOf(cause)}.`;
 }
 
-function secondCause(also: Outage): string {
-  const [what] = causes[also.cause](also);
+function secondCause(roleNoun: RoleNoun, also: Outage): string {
+  const [what] = causes(roleNoun)[also.cause](also);
   const requests = `${also.allKeys ? '' : '일부 키의 '}${also.fails === 'reads' ? '읽기가' : '쓰기가'}`;
   return `${what}. 그래서 ${requests} ${fateOf(also.cause)}.`;
 }
 
-export function outage(found: Outage): HeadlineText {
-  if (found.ending)
-    return { headline: `${subject(found.node)} ${endings[found.ending][0]}`, line: endings[found.ending][1] };
-  const [headline, why] = causes[found.cause](found);
-  return { headline, line: `${why} ${found.also ? secondCause(found.also) : effect(found)}`.trim() };
-}
+export const outage =
+  (roleNoun: RoleNoun) =>
+  (found: Outage): HeadlineText => {
+    if (found.ending)
+      return {
+        headline: `${subject(found.node)} ${endings[found.ending][0]}`,
+        line: endings[found.ending][1],
+      };
+    const [headline, why] = causes(roleNoun)[found.cause](found);
+    return {
+      headline,
+      line: `${why} ${found.also ? secondCause(roleNoun, found.also) : effect(found)}`.trim(),
+    };
+  };

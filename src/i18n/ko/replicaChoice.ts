@@ -3,6 +3,8 @@ import type { ReplicaChoice } from '../../engine/record';
 import type { SummaryOf } from '../chapters';
 import { josa } from '../josa';
 import { some } from './clauses';
+import { sentences } from '../sentences';
+import type { RoleNoun } from './roleNoun';
 
 const reasons: Readonly<Record<ReplicaChoice['why'], (node: string, rivals: string) => string>> = {
   offset: (node, rivals) => `${node}의 복제 오프셋이 ${rivals}보다 커서 데이터가 더 많았습니다.`,
@@ -16,3 +18,18 @@ const reasons: Readonly<Record<ReplicaChoice['why'], (node: string, rivals: stri
 
 export const whyChosen = ({ node, choice }: SummaryOf<'promoted' | 'chosen'>): string =>
   choice ? reasons[choice.why](node, some(choice.rivals)) : '';
+
+export const whyUnfit =
+  (roleNoun: RoleNoun) =>
+  ({ unfit }: SummaryOf<'noneChosen'>): string => {
+    if (unfit.length === 0)
+      return `레플리카 목록이 비어 있었습니다. 이 목록은 ${roleNoun.master}에서만 받아 올 수 있습니다.`;
+    const [silent, priority, linkDown] = ['silent', 'priority', 'linkDown'].map((reason) =>
+      some(unfit.flatMap(({ node, why }) => (why === reason ? node : []))),
+    );
+    return sentences(
+      silent && `${josa(silent, '과/와')} 정상적으로 통신하지 못했습니다.`,
+      priority && `${priority}의 replica-priority가 0이었습니다.`,
+      linkDown && `${josa(linkDown, '은/는')} ${roleNoun.master}와 너무 오래 끊겨 있었습니다.`,
+    );
+  };

@@ -6,18 +6,20 @@ import type { ResyncSituation, ResyncSummary } from '../resync';
 import { sentences } from '../sentences';
 import { number } from './format';
 import { names, waiting } from './said';
-import { roleNoun } from './roleNoun';
+import type { RoleNoun } from './roleNoun';
 
-export const lagging: SituationTexts['lagging'] = ({ replicas, masters, node, master, behind }) => {
-  const cause = `${josa(names(replicas, '레플리카'), '과/와')} ${names(masters, roleNoun.master)} 사이의 연결 상태가 나쁩니다`;
-  const line = `지금 ${masters.length === 1 ? masters[0] : roleNoun.master}에 장애가 나면 최근 쓰기가 유실될 수 있습니다.`;
-  return behind > 0
-    ? {
-        headline: `${josa(node, '이/가')} ${master}보다 ${waiting(behind)} 뒤처져 있습니다`,
-        line: `${cause}. ${line}`,
-      }
-    : { headline: cause, line };
-};
+export const lagging =
+  (roleNoun: RoleNoun): SituationTexts['lagging'] =>
+  ({ replicas, masters, node, master, behind }) => {
+    const cause = `${josa(names(replicas, '레플리카'), '과/와')} ${names(masters, roleNoun.master)} 사이의 연결 상태가 나쁩니다`;
+    const line = `지금 ${masters.length === 1 ? masters[0] : roleNoun.master}에 장애가 나면 최근 쓰기가 유실될 수 있습니다.`;
+    return behind > 0
+      ? {
+          headline: `${josa(node, '이/가')} ${master}보다 ${waiting(behind)} 뒤처져 있습니다`,
+          line: `${cause}. ${line}`,
+        }
+      : { headline: cause, line };
+  };
 
 const gap = (master: string): string =>
   `놓친 쓰기가 ${master}의 백로그에서 밀려나 전체 재동기화가 필요했습니다.`;

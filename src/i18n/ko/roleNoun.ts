@@ -1,10 +1,10 @@
-// Defines the Korean word for a server that takes writes, in the current terminology. Both words end in a vowel, so
-// they take the same particles.
-// Boundary: read it when a text is read. A fixed text that holds it is a getter, which a spread would freeze.
-import { currentTerminology } from '../terminology';
+// The Korean word for a server that takes writes, in each terminology. Both words end in a vowel, so they take the
+// same particles.
+import type { Terminology } from '../terminology';
 
-export const roleNoun = {
-  get master(): string {
-    return currentTerminology() === 'primary' ? '프라이머리' : '마스터';
-  },
-};
+export const roleNouns = {
+  master: { terms: 'master', master: '마스터' },
+  primary: { terms: 'primary', master: '프라이머리' },
+} as const;
+
+export type RoleNoun = (typeof roleNouns)[Terminology];

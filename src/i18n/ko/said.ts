@@ -14,7 +14,7 @@ import type {
 } from '../situation';
 import { length, list, number } from './format';
 import { zoneName } from '../stage';
-import { roleNoun } from './roleNoun';
+import type { RoleNoun } from './roleNoun';
 
 /** Formats a duration that is a setting: 5초, not 5.0초. */
 export const waiting = (us: number): string => length(us).replace('.0초', '초');
@@ -82,10 +82,12 @@ export function lineIsCut(cut: CutLine): HeadlineText {
   };
 }
 
-export const awaitsCopy = ({ nodes, master }: AwaitsCopySituation): HeadlineText => ({
-  headline: `${josa(names(nodes, '레플리카'), '이/가')} ${master}의 첫 전체 복사를 기다립니다`,
-  line: `${roleNoun.master}는 다른 레플리카를 몇 초 기다렸다가 데이터를 보내기도 합니다.`,
-});
+export const awaitsCopy =
+  (roleNoun: RoleNoun) =>
+  ({ nodes, master }: AwaitsCopySituation): HeadlineText => ({
+    headline: `${josa(names(nodes, '레플리카'), '이/가')} ${master}의 첫 전체 복사를 기다립니다`,
+    line: `${roleNoun.master}는 다른 레플리카를 몇 초 기다렸다가 데이터를 보내기도 합니다.`,
+  });
 
 export const repeatedCopy = ({ node, master, attempts, cause }: RepeatedCopy): HeadlineText => ({
   headline: `${node}의 전체 복사가 반복되고 있습니다`,

@@ -1,10 +1,10 @@
 // The texts of the scenarios, in Korean.
 import type { ScenarioTexts } from '../scenarios';
-import { roleNoun } from './roleNoun';
+import type { RoleNoun } from './roleNoun';
 
 const slowed = '눈으로 따라갈 수 있도록 서버 속도를 초당 약 100개로 낮췄습니다.';
 
-export const scenarios: ScenarioTexts = {
+export const scenarios = (roleNoun: RoleNoun): ScenarioTexts => ({
   alone: {
     title: '디스크 저장 없이 재시작',
     summary: '디스크에 저장하지 않아 재시작하면 모든 데이터가 유실됩니다',
@@ -26,12 +26,8 @@ export const scenarios: ScenarioTexts = {
     },
   },
   replicas: {
-    get title() {
-      return `${roleNoun.master} 1대, 레플리카 2대`;
-    },
-    get summary() {
-      return `${roleNoun.master}를 종료하고 레플리카를 직접 승격해 보세요`;
-    },
+    title: `${roleNoun.master} 1대, 레플리카 2대`,
+    summary: `${roleNoun.master}를 종료하고 레플리카를 직접 승격해 보세요`,
   },
   'stale-reads': {
     title: '오래된 값 읽기(stale read)',
@@ -67,14 +63,10 @@ export const scenarios: ScenarioTexts = {
   },
   sentinel: {
     title: '센티널 3대',
-    get summary() {
-      return `${roleNoun.master}를 종료하면 센티널이 합의하고 리더를 선출해 레플리카를 승격합니다`;
-    },
+    summary: `${roleNoun.master}를 종료하면 센티널이 합의하고 리더를 선출해 레플리카를 승격합니다`,
   },
   'two-masters': {
-    get title() {
-      return `동시에 ${roleNoun.master} 2대`;
-    },
+    title: `동시에 ${roleNoun.master} 2대`,
     summary: '끊긴 네트워크의 양쪽이 서로 다른 쓰기를 받습니다',
     opening: {
       title: '곧 네트워크가 끊깁니다',
@@ -83,9 +75,7 @@ export const scenarios: ScenarioTexts = {
   },
   'split-brain': {
     title: '스플릿 브레인',
-    get summary() {
-      return `차단된 이전 ${roleNoun.master}가 받은 쓰기는 나중에 유실됩니다`;
-    },
+    summary: `차단된 이전 ${roleNoun.master}가 받은 쓰기는 나중에 유실됩니다`,
     opening: {
       title: '곧 네트워크가 끊깁니다',
       line: '클라이언트는 n1 쪽에 남아 계속 씁니다. 반대쪽에서 레플리카가 승격되므로 이 쓰기는 유실됩니다.',
@@ -96,9 +86,7 @@ export const scenarios: ScenarioTexts = {
     summary: '같은 상황을 min-replicas-to-write로 제한합니다',
     opening: {
       title: '곧 네트워크가 끊깁니다',
-      get line() {
-        return `이전 ${roleNoun.master}는 레플리카의 응답이 없으면 곧 쓰기를 거부하므로 유실이 적습니다.`;
-      },
+      line: `이전 ${roleNoun.master}는 레플리카의 응답이 없으면 곧 쓰기를 거부하므로 유실이 적습니다.`,
     },
   },
   'too-few-sentinels': {
@@ -110,48 +98,32 @@ export const scenarios: ScenarioTexts = {
     summary: '존 3개에 센티널과 서버가 1대씩 있습니다',
     opening: {
       title: '존마다 센티널 1대',
-      get line() {
-        return `${roleNoun.master}가 있는 존을 통째로 종료해도 남은 센티널 2대가 과반수라서 새 ${roleNoun.master}를 정합니다.`;
-      },
+      line: `${roleNoun.master}가 있는 존을 통째로 종료해도 남은 센티널 2대가 과반수라서 새 ${roleNoun.master}를 정합니다.`,
     },
   },
   'three-masters': {
-    get title() {
-      return `${roleNoun.master} 3대, 레플리카 3대`;
-    },
+    title: `${roleNoun.master} 3대, 레플리카 3대`,
     summary: '가장 흔한 소규모 클러스터',
   },
   'six-masters-two-replicas': {
-    get title() {
-      return `${roleNoun.master} 6대, 레플리카 2대씩`;
-    },
+    title: `${roleNoun.master} 6대, 레플리카 2대씩`,
     summary: '순위에 따라 먼저 투표를 요청하는 레플리카가 정해집니다',
     opening: {
-      get title() {
-        return `${roleNoun.master}마다 레플리카 2대`;
-      },
-      get line() {
-        return `${roleNoun.master}를 종료하면 데이터가 더 최신인 레플리카가 먼저 투표를 요청합니다.`;
-      },
+      title: `${roleNoun.master}마다 레플리카 2대`,
+      line: `${roleNoun.master}를 종료하면 데이터가 더 최신인 레플리카가 먼저 투표를 요청합니다.`,
     },
   },
   smallest: {
     title: '최소 구성 클러스터',
-    get summary() {
-      return `레플리카 없이 ${roleNoun.master}만 3대`;
-    },
+    summary: `레플리카 없이 ${roleNoun.master}만 3대`,
     opening: {
-      get title() {
-        return `레플리카 없는 ${roleNoun.master} 3대`;
-      },
+      title: `레플리카 없는 ${roleNoun.master} 3대`,
       line: '1대를 종료하면 나머지가 장애를 확정하지만 승격할 레플리카가 없습니다.',
     },
   },
   'lagging-replica': {
     title: '쓰기 유실',
-    get summary() {
-      return `레플리카가 뒤처진 상태에서 ${roleNoun.master}가 종료됩니다`;
-    },
+    summary: `레플리카가 뒤처진 상태에서 ${roleNoun.master}가 종료됩니다`,
     opening: {
       title: '뒤처진 레플리카',
       line: 'n1은 복제되기 전에 OK로 응답합니다. n1을 종료하면 OK로 응답한 쓰기 일부가 유실됩니다.',
@@ -169,19 +141,13 @@ export const scenarios: ScenarioTexts = {
     title: '존 3개',
     summary: '존 3개 중 하나를 종료하거나 차단해 보세요',
     opening: {
-      get title() {
-        return `존마다 ${roleNoun.master} 1대`;
-      },
-      get line() {
-        return `존 하나를 통째로 종료해도 남은 ${roleNoun.master} 2대가 과반수라서 레플리카를 승격합니다.`;
-      },
+      title: `존마다 ${roleNoun.master} 1대`,
+      line: `존 하나를 통째로 종료해도 남은 ${roleNoun.master} 2대가 과반수라서 레플리카를 승격합니다.`,
     },
   },
   'spare-replica': {
     title: '예비 레플리카',
-    get summary() {
-      return `레플리카를 잃은 ${roleNoun.master}로 옮겨 갑니다`;
-    },
+    summary: `레플리카를 잃은 ${roleNoun.master}로 옮겨 갑니다`,
     opening: {
       title: '레플리카가 2대인 n1',
       line: 'n2의 하나뿐인 레플리카 n5를 종료하면 n1의 레플리카 1대가 옮겨 갑니다.',
@@ -192,9 +158,7 @@ export const scenarios: ScenarioTexts = {
     summary: '이전 버전 레플리카는 전체 복사 전까지만 정상입니다',
     opening: {
       title: '곧 업그레이드를 시작합니다',
-      get line() {
-        return `레플리카를 새 버전으로 재시작한 뒤 ${roleNoun.master}로 승격합니다. 그다음 아직 Redis 7.0인 n1이 재시작해 새 ${roleNoun.master}에 전체 복사를 요청합니다.`;
-      },
+      line: `레플리카를 새 버전으로 재시작한 뒤 ${roleNoun.master}로 승격합니다. 그다음 아직 Redis 7.0인 n1이 재시작해 새 ${roleNoun.master}에 전체 복사를 요청합니다.`,
     },
   },
   'hash-tags': {
@@ -233,25 +197,17 @@ export const scenarios: ScenarioTexts = {
   },
   'scale-out': {
     title: '클러스터 확장',
-    get summary() {
-      return `과부하인 ${roleNoun.master} 3대를 4대로 스케일 아웃합니다`;
-    },
+    summary: `과부하인 ${roleNoun.master} 3대를 4대로 스케일 아웃합니다`,
     opening: {
-      get title() {
-        return `요청이 몰리기 전의 ${roleNoun.master} 3대`;
-      },
+      title: `요청이 몰리기 전의 ${roleNoun.master} 3대`,
       line: slowed,
     },
   },
   'hot-key': {
     title: '핫 키',
-    get summary() {
-      return `${roleNoun.master}를 늘려도 키 하나의 부하는 나눌 수 없습니다`;
-    },
+    summary: `${roleNoun.master}를 늘려도 키 하나의 부하는 나눌 수 없습니다`,
     opening: {
-      get title() {
-        return `레플리카가 1대씩 있는 ${roleNoun.master} 3대`;
-      },
+      title: `레플리카가 1대씩 있는 ${roleNoun.master} 3대`,
       line: slowed,
     },
   },
@@ -264,4 +220,4 @@ export const scenarios: ScenarioTexts = {
     title: '실습실',
     summary: '셸만 있는 빈 머신에서 튜토리얼을 따라 서버를 직접 띄웁니다',
   },
-};
+});

@@ -4,22 +4,20 @@ import type { NoteTexts, SentinelNoteType } from '../catalogue';
 import { readable } from '../wire';
 import { josa } from '../josa';
 import { say, term } from '../text';
-import { roleNoun } from './roleNoun';
+import type { RoleNoun } from './roleNoun';
 
 const sdown = term('sdown', 'SDOWN');
 const odown = term('odown', 'ODOWN');
 const epoch = term('epoch', '에포크');
 const tilt = term('tilt', 'TILT');
 
-const roles: Readonly<Record<string, string>> = {
-  get master() {
-    return roleNoun.master;
-  },
+const roles = (roleNoun: RoleNoun): Readonly<Record<string, string>> => ({
+  master: roleNoun.master,
   slave: '레플리카',
   replica: '레플리카',
-};
+});
 
-export const sentinelNotes: Pick<NoteTexts, SentinelNoteType> = {
+export const sentinelNotes = (roleNoun: RoleNoun): Pick<NoteTexts, SentinelNoteType> => ({
   '+monitor': ({ about, quorum }) =>
     say`${about} 그룹을 감시하기 시작했습니다(${term('sentinelQuorum', '쿼럼')} ${quorum})`,
   '-monitor': ({ about }) => say`${about} 그룹 감시를 중지했습니다`,
@@ -78,9 +76,9 @@ export const sentinelNotes: Pick<NoteTexts, SentinelNoteType> = {
   '+sentinel': ({ about }) => say`다른 센티널 ${josa(about, '을/를')} 발견했습니다`,
   '+reboot': ({ about }) => say`${about}의 재시작을 확인했습니다`,
   '+role-change': ({ about, role }) =>
-    say`${about}의 역할이 ${roles[role] ?? role}로 바뀐 것을 확인했습니다(센티널의 목록과 같음)`,
+    say`${about}의 역할이 ${roles(roleNoun)[role] ?? role}로 바뀐 것을 확인했습니다(센티널의 목록과 같음)`,
   '-role-change': ({ about, role }) =>
-    say`${about}의 역할이 ${roles[role] ?? role}로 바뀐 것을 확인했습니다(센티널의 목록과 다름)`,
+    say`${about}의 역할이 ${roles(roleNoun)[role] ?? role}로 바뀐 것을 확인했습니다(센티널의 목록과 다름)`,
   '+convert-to-slave': ({ about }) =>
     say`${roleNoun.master}로 동작하는 ${about}에 현재 ${roleNoun.master}를 복제하라고 명령했습니다`,
   '+fix-slave-config': ({ about }) =>
@@ -97,4 +95,4 @@ export const sentinelNotes: Pick<NoteTexts, SentinelNoteType> = {
     why === undefined
       ? say`sentinel.conf의 호스트 이름을 찾을 수 없어 시작하지 못했습니다: ${readable(line)}`
       : say`sentinel.conf의 다음 줄 때문에 시작하지 못했습니다: ${readable(line)} (${why})`,
-};
+});

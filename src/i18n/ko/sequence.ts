@@ -2,9 +2,9 @@
 import { josa } from '../josa';
 import type { SequenceTexts } from '../sequence';
 import { number } from './format';
-import { roleNoun } from './roleNoun';
+import type { RoleNoun } from './roleNoun';
 
-export const sequence: SequenceTexts = {
+export const sequence = (roleNoun: RoleNoun): SequenceTexts => ({
   views: { name: '보기', ring: '링', shards: '샤드', flow: '흐름', sequence: '시퀀스' },
   name: '시퀀스 다이어그램',
   empty: '이벤트 목록에 항목이 생기면 원인이 된 메시지를 여기에 표시합니다.',
@@ -114,4 +114,4 @@ export const sequence: SequenceTexts = {
     fates: { lost: '도착하지 않음', underWay: '전송 중' },
     late: (length) => `${length} 뒤 도착`,
   },
-};
+});

@@ -4,11 +4,12 @@ import type { SituationTexts } from '../catalogue';
 import { rangeText } from '../format';
 import { josa } from '../josa';
 import { sentences } from '../sentences';
-import type { RefusedRequests, SituationOf } from '../situation';
+import type { SituationOf } from '../situation';
 import { number } from './format';
 import { loadSituations } from './load';
 import { outage } from './outages';
 import { redirected } from './redirects';
+import { briefly, refusal } from './refusedRequests';
 import {
   atRisk,
   awaitsCopy,
@@ -26,7 +27,7 @@ import {
 } from './said';
 import { migrating } from './migration/story';
 import { lagging, resyncs } from './resync';
-import { roleNoun } from './roleNoun';
+import type { RoleNoun } from './roleNoun';
 
 const STEADY = '서비스 중단은 없었습니다.';
 
@@ -34,40 +35,13 @@ const USABLE = '모든 키를 읽고 쓸 수 있습니다.';
 
 const work = (command: string | null): string => (command ? `${command} 명령` : '긴 작업');
 
-/** Says which requests fail: 클러스터는 모든 키의 읽기와 쓰기를 거부합니다. */
-function refusal(refused: RefusedRequests, gone: readonly string[] = [], when = ''): string {
-  if (refused === 'none') return '';
-  const what = {
-    all: '클러스터는 모든 키의 읽기와 쓰기를 거부합니다.',
-    writes: '클러스터는 모든 쓰기를 거부합니다.',
-    own: `${names(gone, roleNoun.master)}의 키는 읽고 쓸 수 없습니다.`,
-    everyRequest: '모든 읽기와 쓰기가 실패합니다.',
-    someReads: '모든 쓰기와 일부 읽기가 실패합니다.',
-    everyKey: '모든 키의 쓰기가 실패합니다.',
-    some: '일부 요청이 실패합니다.',
-  }[refused];
-  return sentences(when, what);
-}
-
-/** The short forms of `refusal`, for use after a long sentence: a phone shows two lines. */
-const briefly: Readonly<Record<RefusedRequests, string>> = {
-  all: '모든 요청이 실패합니다.',
-  writes: '모든 쓰기가 실패합니다.',
-  everyRequest: '모든 요청이 실패합니다.',
-  someReads: '쓰기와 일부 읽기가 실패합니다.',
-  everyKey: '모든 쓰기가 실패합니다.',
-  own: '일부 키의 요청이 실패합니다.',
-  some: '일부 키의 요청이 실패합니다.',
-  none: '',
-};
-
 const stopping = {
   all: '클러스터 전체가 다운됩니다',
   own: '그 키는 읽고 쓸 수 없습니다',
   some: '적어도 그 키는 읽고 쓸 수 없습니다',
 };
 
-function sharing({ masters, replicas, each, stops }: SituationOf<'quiet'>): string {
+function sharing(roleNoun: RoleNoun, { masters, replicas, each, stops }: SituationOf<'quiet'>): string {
   if (replicas === 0) return `레플리카가 없어, ${roleNoun.master} 하나가 멈추면 ${stopping[stops]}.`;
   return each === null || masters === 1
     ? `레플리카 ${number(replicas)}대가 데이터를 복제합니다.`
@@ -82,45 +56,44 @@ function missing({ timeout, scripted, atRisk: open }: SituationOf<'unnoticed'>):
   return `다른 노드는 아직 감지하지 못했습니다. ${open > 0 ? atRisk(open) : scripted ? '' : soon}`.trim();
 }
 
-function silence({ node, how, command }: SituationOf<'suspected'>): string {
+function silence(roleNoun: RoleNoun, { node, how, command }: SituationOf<'suspected'>): string {
   if (how === 'partly') return `다른 ${roleNoun.master}가 ${node}의 응답을 받지 못합니다`;
   if (how === 'busy') return `${josa(node, '이/가')} ${work(command)} 때문에 응답하지 못합니다`;
   return `${josa(node, '이/가')} ${how === 'isolated' ? '다른 노드에 ' : ''}응답하지 않습니다`;
 }
 
-function suspicion({ have, need, atRisk: open }: SituationOf<'suspected'>): string {
+function suspicion(roleNoun: RoleNoun, { have, need, atRisk: open }: SituationOf<'suspected'>): string {
   if (open > 0) return `클라이언트 연결은 유지됩니다. ${atRisk(open)}`;
   return have < need
     ? `${roleNoun.master} ${need}대가 장애로 판단하면 FAIL로 확정됩니다.`
     : `${roleNoun.master} ${have}대가 장애로 판단했습니다. 서로 확인하면 FAIL로 확정됩니다.`;
 }
 
-function voting({ nodes, masters, need, yes, refused }: SituationOf<'asksVotes'>): string {
+function voting(
+  roleNoun: RoleNoun,
+  { nodes, masters, need, yes, refused }: SituationOf<'asksVotes'>,
+): string {
   const rule = `${nodes.length > 1 ? '각각 ' : ''}${roleNoun.master} ${need}대의 표가 필요합니다.`;
-  if (yes.length === 0 || nodes.length > 1) return `${rule} ${refusal(refused, masters, '그동안')}`;
+  if (yes.length === 0 || nodes.length > 1) return `${rule} ${refusal(roleNoun, refused, masters, '그동안')}`;
   return yes.length === 1
     ? `${rule} ${josa(yes[0] ?? '', '이/가')} 찬성했습니다.`
     : `${rule} 지금까지 ${yes.length}표를 받았습니다.`;
 }
 
-const returns = {
-  get claims() {
-    return `다른 노드가 승격됐지만 아직 자신을 ${roleNoun.master}로 인식합니다.`;
-  },
-  get kept() {
-    return `슬롯을 맡은 ${roleNoun.master}는 최소 노드 타임아웃의 2배 동안 FAIL로 남습니다.`;
-  },
+const returns = (roleNoun: RoleNoun) => ({
+  claims: `다른 노드가 승격됐지만 아직 자신을 ${roleNoun.master}로 인식합니다.`,
+  kept: `슬롯을 맡은 ${roleNoun.master}는 최소 노드 타임아웃의 2배 동안 FAIL로 남습니다.`,
   doubted: '아직 장애 표시를 해제하지 않은 노드가 있습니다.',
   waits: '서비스를 재개하기 전에 다른 노드의 최신 정보를 잠시 기다립니다.',
-} as const;
+});
 
-export const situations: SituationTexts = {
+export const situations = (roleNoun: RoleNoun): SituationTexts => ({
   quiet: (world) => ({
     headline:
       world.masters === 1
         ? `${roleNoun.master} 1대가 모든 키를 맡습니다`
         : `${roleNoun.master} ${number(world.masters)}대가 모든 키를 나눠 맡습니다`,
-    line: sharing(world),
+    line: sharing(roleNoun, world),
   }),
   ready: ({ masters, replicas, waiting: uncopied }) => ({
     headline: '클러스터가 준비됐습니다',
@@ -134,20 +107,20 @@ export const situations: SituationTexts = {
     headline: `${range ? `슬롯 ${josa(rangeText(range), '을/를')}` : `슬롯 ${number(count)}개를`} 맡은 ${roleNoun.master}가 없습니다`,
     line:
       refused !== 'some' && refused !== 'own' && refused !== 'none'
-        ? refusal(refused)
+        ? refusal(roleNoun, refused)
         : down.length > 0
           ? `이 슬롯의 키는 사용할 수 없고, ${josa(names(down, roleNoun.master), '은/는')} ${reads ? '읽기와 ' : ''}쓰기를 모두 거부합니다.`
           : '이 슬롯의 키는 읽고 쓸 수 없습니다.',
   }),
-  lagging,
+  lagging: lagging(roleNoun),
   unfed: ({ node, master }) => ({
     headline: `${josa(node, '이/가')} ${master}의 메시지를 받지 못합니다`,
     line: `${josa(master, '이/가')} 계속 응답하므로 클라이언트에는 이상이 드러나지 않습니다.`,
   }),
   cutLine: lineIsCut,
-  outage,
-  ...loadSituations,
-  awaitsCopy,
+  outage: outage(roleNoun),
+  ...loadSituations(roleNoun),
+  awaitsCopy: awaitsCopy(roleNoun),
   repeatedCopy,
   unreadableCopy,
   wrongPassword,
@@ -158,7 +131,7 @@ export const situations: SituationTexts = {
       : isAway(gone.nodes, gone.away, roleNoun.master),
     line: missing(gone),
   }),
-  suspected: (suspect) => ({ headline: silence(suspect), line: suspicion(suspect) }),
+  suspected: (suspect) => ({ headline: silence(roleNoun, suspect), line: suspicion(roleNoun, suspect) }),
   failed: ({ nodes, candidate, busy, unaware }) => ({
     headline: `${names(nodes)} 장애가 FAIL로 확정됐습니다`,
     line: sentences(
@@ -170,15 +143,18 @@ export const situations: SituationTexts = {
   }),
   undecided: ({ node, refused }) => ({
     headline: `${josa(node, '이/가')} FAIL로 표시됐습니다`,
-    line: sentences('승격된 레플리카가 없습니다.', refusal(refused, [node])),
+    line: sentences('승격된 레플리카가 없습니다.', refusal(roleNoun, refused, [node])),
   }),
   stranded: ({ node, heir, count, refused }) => ({
     headline: `${josa(heir, '이/가')} ${node}의 슬롯을 일부만 넘겨받았습니다`,
-    line: sentences(`슬롯 ${number(count)}개가 장애 상태인 ${node}에 남았습니다.`, refusal(refused, [node])),
+    line: sentences(
+      `슬롯 ${number(count)}개가 장애 상태인 ${node}에 남았습니다.`,
+      refusal(roleNoun, refused, [node]),
+    ),
   }),
   asksVotes: (election) => ({
     headline: `${josa(names(election.nodes, '레플리카'), '이/가')} 투표를 요청합니다`,
-    line: voting(election).trim(),
+    line: voting(roleNoun, election).trim(),
   }),
   nobodyLeft: () => ({
     headline: '클러스터에 실행 중인 노드가 없습니다',
@@ -186,7 +162,7 @@ export const situations: SituationTexts = {
   }),
   newAddresses: ({ nodes, refused }) => ({
     headline: `${names(nodes)}의 주소가 바뀌었습니다`,
-    line: sentences('서로 이전 주소로 연결을 시도합니다.', refusal(refused)),
+    line: sentences('서로 이전 주소로 연결을 시도합니다.', refusal(roleNoun, refused)),
   }),
   noQuorum: ({ nodes, have, need, refused }) => ({
     headline: `${names(nodes, roleNoun.master)} 페일오버가 불가능합니다`,
@@ -197,11 +173,11 @@ export const situations: SituationTexts = {
   }),
   minority: ({ nodes, refused }) => ({
     headline: `${josa(names(nodes, roleNoun.master), '이/가')} 과반수와 통신할 수 없습니다`,
-    line: sentences(`페일오버에 합의할 ${roleNoun.master}도 부족합니다.`, refusal(refused, nodes)),
+    line: sentences(`페일오버에 합의할 ${roleNoun.master}도 부족합니다.`, refusal(roleNoun, refused, nodes)),
   }),
   noReplica: ({ nodes, refused }) => ({
     headline: `${josa(names(nodes, roleNoun.master), '을/를')} 대신할 레플리카가 없습니다`,
-    line: refusal(refused, nodes) || '실행 중인 레플리카가 있어야 페일오버할 수 있습니다.',
+    line: refusal(roleNoun, refused, nodes) || '실행 중인 레플리카가 있어야 페일오버할 수 있습니다.',
   }),
   replicaCutOff: ({ node, replica, have, need, refused }) => ({
     headline: `${josa(replica, '은/는')} ${josa(node, '을/를')} 대신할 수 없습니다`,
@@ -224,7 +200,7 @@ export const situations: SituationTexts = {
     headline: `${josa(names(by, roleNoun.master), '이/가')} 응답 없는 ${josa(node, '을/를')} 노드 목록에서 제거했습니다`,
     line: sentences(
       `CLUSTER FORGET 때문에 레플리카에 투표할 ${roleNoun.master}가 부족합니다.`,
-      refusal(refused, [node]),
+      refusal(roleNoun, refused, [node]),
     ),
   }),
   retry: ({ replica, have, need }) => ({
@@ -249,7 +225,7 @@ export const situations: SituationTexts = {
   }),
   returning: ({ node, how, refused }) => ({
     headline: `${josa(node, '이/가')} 복귀했습니다`,
-    line: sentences(returns[how], how === 'waits' && refused === 'some' ? '' : briefly[refused]),
+    line: sentences(returns(roleNoun)[how], how === 'waits' && refused === 'some' ? '' : briefly[refused]),
   }),
   twoMasters: ({ node, master, isReplaced, takesWrites, atRisk: open }) => ({
     headline: `${josa(node, '과/와')} ${josa(master, '이/가')} 같은 슬롯을 맡고 있습니다`,
@@ -395,4 +371,4 @@ export const situations: SituationTexts = {
       waiting: `시작하거나 다시 연결된 ${roleNoun.master}는 잠시 기다린 뒤 요청을 처리합니다.`,
     }[why],
   }),
-};
+});

@@ -30,15 +30,13 @@ import { clients } from './clients';
 import { flow } from './flow';
 import { list, number } from './format';
 import { shards } from './shards';
-import { roleNoun } from './roleNoun';
+import type { RoleNoun } from './roleNoun';
 
-export const role: Readonly<Record<NodeView['role'], string>> = {
-  get master() {
-    return roleNoun.master;
-  },
+export const role = (roleNoun: RoleNoun): Readonly<Record<NodeView['role'], string>> => ({
+  master: roleNoun.master,
   replica: '레플리카',
   sentinel: '센티널',
-};
+});
 
 export const state: Readonly<Record<NodeView['state'], string>> = {
   up: '정상',
@@ -66,20 +64,18 @@ export const stateOf = (node: NodeView): string =>
       ? `장애 의심 ${node.suspicions}대, ${node.needed}대 필요`
       : `장애 의심, 필요한 ${node.needed}대 중 ${node.suspicions}대`;
 
-const lagNotes = {
+const lagNotes = (roleNoun: RoleNoun) => ({
   lacksWrites: '일부 쓰기 누락',
   hasNoKeys: '비어 있음',
-  get followsOld() {
-    return `이전 ${roleNoun.master}를 따름`;
-  },
+  followsOld: `이전 ${roleNoun.master}를 따름`,
   ownWrites: '직접 쓰기로 변경됨',
-};
+});
 
 /** Says how far a replica is behind the writes that were acknowledged to clients. */
-export const lagOf = ({ lag, behind, lagNote }: StatedLag): string =>
+export const lagOf = (roleNoun: RoleNoun, { lag, behind, lagNote }: StatedLag): string =>
   lag === null && behind === null
     ? lagNote
-      ? lagNotes[lagNote]
+      ? lagNotes(roleNoun)[lagNote]
       : ''
     : `${[
         ...(lag === null ? [] : [`${lag}바이트`]),
@@ -89,59 +85,57 @@ export const lagOf = ({ lag, behind, lagNote }: StatedLag): string =>
 /** The states as accessible names have them, in place of labels with a number that changes. */
 export const steadyStates: Partial<Record<StateKind, string>> = { behind: '뒤처짐', copying: '전체 복사 중' };
 
-export const lagNoteOf = ({ lagNote }: StatedLag): string => (lagNote ? lagNotes[lagNote] : '');
+export const lagNoteOf = (roleNoun: RoleNoun, { lagNote }: StatedLag): string =>
+  lagNote ? lagNotes(roleNoun)[lagNote] : '';
 
 /** Returns a server's state for its accessible name. It leaves out the slots, which the name has already. */
-const spokenState = (node: ServerView, status: Status): string | undefined =>
-  steadyStates[status.kind] ??
-  states[status.kind](node, status).find((text) => !text.startsWith(slotsLine(node)));
+function spokenState(roleNoun: RoleNoun, node: ServerView, status: Status): string | undefined {
+  const texts = states(roleNoun)[status.kind];
+  return steadyStates[status.kind] ?? texts(node, status).find((text) => !text.startsWith(slotsLine(node)));
+}
 
 /** Returns the accessible name of a server, which stays the same while only time passes. */
-function serverName(node: ServerView, status: Status): string {
-  const slots = node.slots.map(([first, last]) => (first === last ? `${first}` : `${first}부터 ${last}까지`));
-  return [
-    node.name,
-    node.master === null ? role[node.role] : `${node.master}의 ${role[node.role]}`,
-    stateOf(node),
-    node.process === 'up' || node.state === node.process ? '' : `프로세스 ${process[node.process]}`,
-    node.cutOff ? '네트워크 단절' : '',
-    node.election === null ? '' : `${node.election.needed}표 중 ${node.election.votes}표`,
-    `주소 ${node.address}`,
-    node.zone ? `존 ${zoneName(node.zone)}` : '',
-    node.host && !node.address.startsWith(`${node.host}:`) ? `호스트 ${node.host}` : '',
-    slots.length > 0 ? `슬롯 ${list(slots)}` : '슬롯 없음',
-    `config epoch ${node.configEpoch}`,
-    lagNoteOf(status),
-    spokenAnyway.has(status.kind) ? '' : (spokenState(node, status) ?? ''),
-  ]
-    .filter((part) => part !== '')
-    .join(', ');
-}
+const serverName =
+  (roleNoun: RoleNoun) =>
+  (node: ServerView, status: Status): string => {
+    const slots = node.slots.map(([first, last]) =>
+      first === last ? `${first}` : `${first}부터 ${last}까지`,
+    );
+    return [
+      node.name,
+      node.master === null ? role(roleNoun)[node.role] : `${node.master}의 ${role(roleNoun)[node.role]}`,
+      stateOf(node),
+      node.process === 'up' || node.state === node.process ? '' : `프로세스 ${process[node.process]}`,
+      node.cutOff ? '네트워크 단절' : '',
+      node.election === null ? '' : `${node.election.needed}표 중 ${node.election.votes}표`,
+      `주소 ${node.address}`,
+      node.zone ? `존 ${zoneName(node.zone)}` : '',
+      node.host && !node.address.startsWith(`${node.host}:`) ? `호스트 ${node.host}` : '',
+      slots.length > 0 ? `슬롯 ${list(slots)}` : '슬롯 없음',
+      `config epoch ${node.configEpoch}`,
+      lagNoteOf(roleNoun, status),
+      spokenAnyway.has(status.kind) ? '' : (spokenState(roleNoun, node, status) ?? ''),
+    ]
+      .filter((part) => part !== '')
+      .join(', ');
+  };
 
 const slotsLine = (node: ServerView): string => `슬롯 ${slotsOf(node)}`;
 
 export const inZone = ({ zone }: NodeView, standing: string): string =>
   zone === null ? standing : `존 ${zoneName(zone)} · ${standing}`;
 
-export const roles: Readonly<Record<ServerRoleLabel, string>> = {
-  get master() {
-    return roleNoun.master;
-  },
-  replica: role.replica,
+export const roles = (roleNoun: RoleNoun): Readonly<Record<ServerRoleLabel, string>> => ({
+  master: roleNoun.master,
+  replica: role(roleNoun).replica,
   candidate: '후보',
   left: '제거됨',
-  get former() {
-    return `이전 ${roleNoun.master}`;
-  },
+  former: `이전 ${roleNoun.master}`,
   dead: state.dead,
-  get second() {
-    return `또 다른 ${roleNoun.master}`;
-  },
-  get promoted() {
-    return `새 ${roleNoun.master}`;
-  },
+  second: `또 다른 ${roleNoun.master}`,
+  promoted: `새 ${roleNoun.master}`,
   spare: '새 서버',
-};
+});
 
 export const shared: Readonly<
   Record<SharedKind, (node: NodeView, status: Pick<Status, 'others'>) => readonly string[]>
@@ -175,7 +169,7 @@ const refusals: Readonly<Record<VoteRefusal, string>> = {
   slotEpoch: '슬롯 담당 바뀜',
 };
 
-export const states: Readonly<Record<StateKind, StateText>> = {
+export const states = (roleNoun: RoleNoun): Readonly<Record<StateKind, StateText>> => ({
   ...shared,
   unserved: (node) => [`${slotsLine(node)} 서비스 중단`, '서비스 중단'],
   suspected: ({ process }, { doubt }) => [
@@ -242,13 +236,13 @@ export const states: Readonly<Record<StateKind, StateText>> = {
   awaitsCopy: () => ['첫 복사 대기'],
   parted: () => ['복제 연결 대기'],
   behind: (_, { behind }) => [`${seconds(behind ?? 0)}초 뒤처짐`],
-  lacksWrites: () => [lagNotes.lacksWrites, '쓰기 누락'],
-  hasNoKeys: () => [lagNotes.hasNoKeys],
-  followsOld: () => [lagNotes.followsOld, `이전 ${roleNoun.master} 따름`],
-  ownWrites: () => [lagNotes.ownWrites, '직접 변경됨'],
+  lacksWrites: () => [lagNotes(roleNoun).lacksWrites, '쓰기 누락'],
+  hasNoKeys: () => [lagNotes(roleNoun).hasNoKeys],
+  followsOld: () => [lagNotes(roleNoun).followsOld, `이전 ${roleNoun.master} 따름`],
+  ownWrites: () => [lagNotes(roleNoun).ownWrites, '직접 변경됨'],
   keepsUp: () => [],
   up: () => [],
-};
+});
 
 export const timers: TimerTexts = {
   silence: (timer) => {
@@ -261,11 +255,11 @@ export const timers: TimerTexts = {
   link: (timer) => [`${secondsLeft(timer)}초 뒤 링크 타임아웃`, `${secondsLeft(timer)}초 뒤 타임아웃`],
 };
 
-export const stage: StageTexts = {
+export const stage = (roleNoun: RoleNoun): StageTexts => ({
   stage: '클러스터',
-  serverName,
+  serverName: serverName(roleNoun),
   data,
-  flow,
+  flow: flow(roleNoun),
   clients,
   shards,
   role: (node, standing) =>
@@ -273,11 +267,11 @@ export const stage: StageTexts = {
       node,
       standing === 'replica' || standing === 'replicaOf'
         ? node.master === null || (node.zone !== null && standing === 'replica')
-          ? role.replica
-          : `${node.master}의 ${role.replica}`
-        : roles[standing],
+          ? role(roleNoun).replica
+          : `${node.master}의 ${role(roleNoun).replica}`
+        : roles(roleNoun)[standing],
     ),
-  state: withTimer(states, timers),
+  state: withTimer(states(roleNoun), timers),
   segment: ([first, last], owner, isServed) =>
     `슬롯 ${first}부터 ${last}까지, ${owner === null ? '담당 노드 없음' : `${owner} 담당`}${isServed ? '' : ', 서비스 중단'}`,
   partly: { readOnly: '쓰기 실패', writeOnly: '읽기 실패' },
@@ -291,9 +285,7 @@ export const stage: StageTexts = {
   scriptFailed: '스크립트 실패',
   wroteAndFailed: '쓰기 후 실패',
   stale: (from) => `${from}의 오래된 값`,
-  get seeks() {
-    return `${roleNoun.master} 조회`;
-  },
+  seeks: `${roleNoun.master} 조회`,
   migrationEnds: ['슬롯 보내는 중', '슬롯 받는 중'],
   redirectTo: (server) => `→ ${server}`,
   says: (kind, about) =>
@@ -323,4 +315,4 @@ export const stage: StageTexts = {
   failing: (requests) => [`요청 실패 초당 ${number(requests)}개`, `실패 ${number(requests)}개/초`],
   place: (zone, host) => placeText(['존', zone], ['호스트', host]),
   cut: (oneWay) => (oneWay ? '한 방향' : ''),
-};
+});

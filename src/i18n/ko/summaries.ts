@@ -4,9 +4,9 @@ import type { DetailsTexts } from '../details';
 import type { SharedKind, StateKind, Status, WatchKind } from '../stage';
 import { roles, slotsOf } from './stage';
 import { josa } from '../josa';
-import { roleNoun } from './roleNoun';
+import type { RoleNoun } from './roleNoun';
 
-const causes: Readonly<Record<OutageCause, (node: string) => string>> = {
+const causes = (roleNoun: RoleNoun): Readonly<Record<OutageCause, (node: string) => string>> => ({
   loading: (node) => `${node} 데이터 로딩 중`,
   diskStalled: (node) => `${node} 디스크 정지`,
   busy: (node) => `${node} 긴 작업 중`,
@@ -29,37 +29,41 @@ const causes: Readonly<Record<OutageCause, (node: string) => string>> = {
   masterDown: (node) => `${node}의 ${roleNoun.master} 연결 끊김`,
   noAuth: (node) => `${node} 비밀번호 필요`,
   maxClients: (node) => `${node} 연결 수 초과`,
-};
+});
 
-const causeOf = ({ cause, node, isEnding }: Blocker): string =>
-  isEnding ? `${node} 종료 중` : causes[cause](node ?? '');
+const causeOf = (roleNoun: RoleNoun, { cause, node, isEnding }: Blocker): string =>
+  isEnding ? `${node} 종료 중` : causes(roleNoun)[cause](node ?? '');
 
-const failing = (blocker: Blocker | null, readsFail = false): string =>
+const failing = (roleNoun: RoleNoun, blocker: Blocker | null, readsFail = false): string =>
   blocker?.cause === 'unreachable'
     ? `클라이언트가 ${blocker.node}의 응답을 받지 못함`
-    : `${readsFail ? '읽기·' : ''}쓰기 실패${blocker ? `(${causeOf(blocker)})` : ''}`;
+    : `${readsFail ? '읽기·' : ''}쓰기 실패${blocker ? `(${causeOf(roleNoun, blocker)})` : ''}`;
 
-const shared: Readonly<Record<SharedKind, (node: NodeView, status: Pick<Status, 'others'>) => string>> = {
+const shared = (
+  roleNoun: RoleNoun,
+): Readonly<Record<SharedKind, (node: NodeView, status: Pick<Status, 'others'>) => string>> => ({
   dead: ({ name }, { others: [successor] }) =>
     `${name} 종료됨${successor ? ` · 현재 ${roleNoun.master}는 ${successor}` : ''}`,
   frozen: ({ name }) => `${name} 정지됨 · 응답 없음`,
   cutOff: ({ name }) => `${name} 네트워크 단절`,
   linkCut: ({ name }, { others }) =>
     others.length === 1 ? `${name} ↔ ${others[0]} 링크 단절` : `${name} · 여러 링크 단절`,
-};
+});
 
-function role({ name, role: own, master, linkUp }: ServerView): string {
-  if (master === null) return `${name} · ${roles[own]}`;
-  return linkUp ? `${name} · ${master}의 레플리카` : `${name} · ${roleNoun.master} ${master} 연결 끊김`;
-}
+const role =
+  (roleNoun: RoleNoun) =>
+  ({ name, role: own, master, linkUp }: ServerView): string => {
+    if (master === null) return `${name} · ${roles(roleNoun)[own]}`;
+    return linkUp ? `${name} · ${master}의 레플리카` : `${name} · ${roleNoun.master} ${master} 연결 끊김`;
+  };
 
-const servers: Readonly<Record<StateKind, DetailsTexts['says']['server']>> = {
-  ...shared,
+const servers = (roleNoun: RoleNoun): Readonly<Record<StateKind, DetailsTexts['says']['server']>> => ({
+  ...shared(roleNoun),
   unserved: (node) => `${node.name} 종료됨 · 슬롯 ${slotsOf(node)} 서비스 중단`,
   suspected: ({ name }) => `${name} 장애 의심`,
   failed: ({ name }) => `${name} 장애 확정`,
-  loading: ({ name }) => causes.loading(name),
-  diskStalled: ({ name }) => causes.diskStalled(name),
+  loading: ({ name }) => causes(roleNoun).loading(name),
+  diskStalled: ({ name }) => causes(roleNoun).diskStalled(name),
   busy: ({ name, busyWith }) => `${name} · ${busyWith ?? '긴 작업'} 처리 중, 다른 명령은 대기`,
   paused: ({ name }) => `${name} 요청 보류 중 · CLIENT PAUSE`,
   overloaded: ({ name, hotKey }) => `${name} ${hotKey === null ? '' : '핫 키로 '}과부하 · 요청이 밀려 있음`,
@@ -81,7 +85,7 @@ const servers: Readonly<Record<StateKind, DetailsTexts['says']['server']>> = {
   noWrites: ({ name }) => `${name} · ${roleNoun.master}지만 처리하는 쓰기 없음`,
   barred: ({ name }) => `${name} · ${roleNoun.master}지만 클라이언트와 단절됨`,
   blocked: ({ name }, { blocker, readsFail }) =>
-    `${name} · ${roleNoun.master}지만 ${failing(blocker, readsFail)}`,
+    `${name} · ${roleNoun.master}지만 ${failing(roleNoun, blocker, readsFail)}`,
   serves: (node) => `${node.name} · 슬롯 ${slotsOf(node)} 담당`,
   empty: ({ name }) => `${name} · 담당 슬롯 없음`,
   stranger: ({ name }) => `${name} · 클러스터에 참여하지 않음`,
@@ -100,15 +104,15 @@ const servers: Readonly<Record<StateKind, DetailsTexts['says']['server']>> = {
   hasNoKeys: ({ name }) => `${name} · 비어 있음, OK 받은 쓰기 누락`,
   ownWrites: ({ name }) => `${name} · ${roleNoun.master}에 없는 쓰기를 직접 받음`,
   followsOld: ({ name }) => `${name} · 이전 ${roleNoun.master}를 따르고 있음`,
-  keepsUp: role,
-  up: role,
-};
+  keepsUp: role(roleNoun),
+  up: role(roleNoun),
+});
 
 const watches = ({ name, follows }: SentinelView): string =>
   `${name} · ${follows === null ? '감시 대상 없음' : `${follows} 감시 중`}`;
 
-const sentinels: Readonly<Record<WatchKind, DetailsTexts['says']['sentinel']>> = {
-  ...shared,
+const sentinels = (roleNoun: RoleNoun): Readonly<Record<WatchKind, DetailsTexts['says']['sentinel']>> => ({
+  ...shared(roleNoun),
   asksVotes: ({ name }) => `${name} · 리더 투표 요청 중`,
   leads: ({ name }) => `${name} · 페일오버 진행 중`,
   tilt: ({ name }) => `${name} · TILT 모드로 감시만 수행`,
@@ -117,11 +121,13 @@ const sentinels: Readonly<Record<WatchKind, DetailsTexts['says']['sentinel']>> =
   says: watches,
   idle: watches,
   watches,
-};
+});
 
-export const summaries: Pick<DetailsTexts['says'], 'server' | 'sentinel' | 'slots'> = {
-  server: (node, status) => servers[status.kind](node, status),
-  sentinel: (node, status) => sentinels[status.kind](node, status),
+export const summaries = (
+  roleNoun: RoleNoun,
+): Pick<DetailsTexts['says'], 'server' | 'sentinel' | 'slots'> => ({
+  server: (node, status) => servers(roleNoun)[status.kind](node, status),
+  sentinel: (node, status) => sentinels(roleNoun)[status.kind](node, status),
   slots: (range, owner, blocker, readsFail) =>
-    `슬롯 ${range} · ${owner === null ? '담당 노드 없음' : `${owner} 담당${blocker ? `, ${failing(blocker, readsFail)}` : ''}`}`,
-};
+    `슬롯 ${range} · ${owner === null ? '담당 노드 없음' : `${owner} 담당${blocker ? `, ${failing(roleNoun, blocker, readsFail)}` : ''}`}`,
+});

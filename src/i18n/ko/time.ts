@@ -1,11 +1,11 @@
 // Time in Korean: the track, versions, and the run that was kept.
 import { josa } from '../josa';
 import type { TimeTexts } from '../time';
-import { roleNoun } from './roleNoun';
+import type { RoleNoun } from './roleNoun';
 
 const units = { note: '기록', message: '메시지', cron: 'cron 주기' } as const;
 
-export const time: TimeTexts = {
+export const time = (roleNoun: RoleNoun): TimeTexts => ({
   timeline: '타임라인',
   value: (at, end, mark) => `${at}, 전체 ${end}${mark === '' ? '' : ` · ${mark}`}`,
   marks: {
@@ -82,4 +82,4 @@ export const time: TimeTexts = {
   discard: '저장된 실행 삭제',
   notKept:
     '이 브라우저에는 실습이 저장되지 않습니다. 페이지를 닫기 전에 공유에서 링크나 파일로 저장해 두세요.',
-};
+});

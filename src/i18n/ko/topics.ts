@@ -1,13 +1,11 @@
 // The catalogue and the legend, in Korean.
 import type { TopicTexts } from '../topics';
-import { roleNoun } from './roleNoun';
+import type { RoleNoun } from './roleNoun';
 
-export const topics: TopicTexts = {
+export const topics = (roleNoun: RoleNoun): TopicTexts => ({
   title: '무엇이 궁금한가요?',
   questions: {
-    get failover() {
-      return `${roleNoun.master}가 죽으면 어떻게 될까?`;
-    },
+    failover: `${roleNoun.master}가 죽으면 어떻게 될까?`,
     loss: '쓰기가 유실될 수 있을까?',
     slots: '내 키는 어느 서버에 저장될까?',
     load: '서버 1대로 부족하면?',
@@ -17,9 +15,7 @@ export const topics: TopicTexts = {
     replication: '레플리카는 왜 필요할까?',
     resync: '레플리카는 어떻게 따라잡을까?',
     sentinel: '센티널은 무슨 일을 할까?',
-    get splitBrain() {
-      return `${roleNoun.master}가 둘이 될 수 있을까?`;
-    },
+    splitBrain: `${roleNoun.master}가 둘이 될 수 있을까?`,
     operations: '클러스터를 멈추지 않고 운영하려면?',
   },
   next: (question) => `다음: ${question}`,
@@ -36,15 +32,11 @@ export const topics: TopicTexts = {
     lost: '도착하지 못한 메시지',
   },
   signs: {
-    get master() {
-      return roleNoun.master;
-    },
+    master: roleNoun.master,
     replica: '레플리카',
     dead: '종료된 서버',
     sentinel: '센티널',
-    get replication() {
-      return `복제(${roleNoun.master} → 레플리카)`;
-    },
+    replication: `복제(${roleNoun.master} → 레플리카)`,
     requests: '요청(빈 점은 읽기)',
     failures: '실패한 요청',
     cut: '네트워크 단절',
@@ -61,4 +53,4 @@ export const topics: TopicTexts = {
     atRisk: '유실 위험이 있는 쓰기',
     lost: '유실된 쓰기',
   },
-};
+});

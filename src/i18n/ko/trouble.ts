@@ -4,7 +4,7 @@ import type { RefusalReason } from '../../engine/actions/refusals';
 import { shownName } from '../../engine/names';
 import type { TroubleTexts } from '../catalogue';
 import { josa } from '../josa';
-import { roleNoun } from './roleNoun';
+import type { RoleNoun } from './roleNoun';
 
 /**
  * Translates the allowed values of a setting, which the engine's table gives in a few English words with
@@ -26,7 +26,9 @@ export const allowedInKorean = (allowed: string): string =>
 const configRefused = ({ field, value, allowed }: ConfigError): string =>
   `${field}에 쓸 수 없는 값입니다(${value}). 허용 값: ${allowedInKorean(allowed)}.`;
 
-const actionRefused: Readonly<Record<RefusalReason, (about: string, allowed: string) => string>> = {
+const actionRefused = (
+  roleNoun: RoleNoun,
+): Readonly<Record<RefusalReason, (about: string, allowed: string) => string>> => ({
   unknown: (about) => `${josa(about, '은/는')} 존재하지 않습니다`,
   notNode: (about) => `${josa(about, '은/는')} 노드가 아닙니다`,
   running: (about) => `${josa(about, '은/는')} 이미 실행 중입니다`,
@@ -70,9 +72,9 @@ const actionRefused: Readonly<Record<RefusalReason, (about: string, allowed: str
   otherMaster: (about) => `${about}에만 있는 키가 유실됩니다`,
   hasPassword: (about) => `${about}에 비밀번호가 있지만 make-cluster는 인증을 지원하지 않습니다`,
   cannotStart: (about) => `서버가 시작되지 않습니다: ${about}`,
-};
+});
 
-export const trouble: TroubleTexts = {
+export const trouble = (roleNoun: RoleNoun): TroubleTexts => ({
   panic: '시뮬레이션 오류가 발생했습니다',
   panicHelp: 'Hashslot 버그입니다. 이 보고서로 같은 상황을 재현할 수 있습니다.',
   report: '보고서',
@@ -96,7 +98,7 @@ export const trouble: TroubleTexts = {
     partMissing: '시뮬레이션의 일부를 불러오지 못했습니다.',
     stillAdding: '앞서 요청한 서버를 아직 추가하는 중입니다.',
   },
-  actionRefused: ({ why, about, allowed = '' }) => actionRefused[why](shownName(about), allowed),
+  actionRefused: ({ why, about, allowed = '' }) => actionRefused(roleNoun)[why](shownName(about), allowed),
   configRefused,
   ignoredVersion: (version) =>
     `공유된 실행과 레슨은 원래 버전을 유지하므로 주소에 지정한 ${version} 버전은 적용하지 않습니다.`,
@@ -106,4 +108,4 @@ export const trouble: TroubleTexts = {
     `“${given}” 버전은 시뮬레이션하지 않아 가장 가까운 ${version} 규칙을 대신 적용합니다.`,
   valueFellBack: ({ field, value, allowed }) =>
     `주소의 ${field} 값(“${value}”)이 잘못돼 기본값을 사용합니다. 허용 값: ${allowedInKorean(allowed)}.`,
-};
+});

@@ -3,11 +3,11 @@ import { josa } from '../josa';
 import type { WhyTexts } from '../why';
 import { wasNever } from '../format';
 import { length, number } from './format';
-import { roleNoun } from './roleNoun';
+import type { RoleNoun } from './roleNoun';
 
 const ms = (milliseconds: number): string => length(milliseconds * 1000);
 
-export const why: WhyTexts = {
+export const why = (roleNoun: RoleNoun): WhyTexts => ({
   chain: '원인',
   beginning: '발단',
   hindrances: '복제를 방해한 요인',
@@ -97,4 +97,4 @@ export const why: WhyTexts = {
   },
   silent: (name, status) =>
     `${name} 응답 없음${status === 'up' ? '' : status === 'frozen' ? '(정지됨)' : '(종료됨)'}`,
-};
+});

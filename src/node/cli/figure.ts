@@ -30,6 +30,7 @@ import {
   stageViewIn,
   terminologies,
 } from '../../runs/share/query';
+import type { Query } from '../../runs/share/query';
 import { RULES } from '../../runs/share/rules';
 import { isLocal, markdownCode, pageAddress, playerCode } from '../../runs/share/snippet';
 import { markNamed, orMarks, parseTime, printTime } from '../../runs/transcript';
@@ -45,7 +46,8 @@ import type { Arguments } from './options';
 import { mustBeWritable, save, warn, warnIgnored } from './output';
 import { isAddress, isLink } from './runInput';
 
-type ChosenFigureOptions = FigureOptions & { readonly at: number; readonly view: ViewName };
+type ChosenFigureOptions = FigureOptions &
+  Pick<Query, 'terms'> & { readonly at: number; readonly view: ViewName };
 
 const tooMuch: Readonly<Record<ExceededLimit['exceeds'], string>> = {
   nodes: `a moving figure has at most ${movingLimits.nodes} servers and sentinels; leave out --animate`,
@@ -109,7 +111,7 @@ async function chosenIn(
 ): Promise<ChosenFigureOptions> {
   const moves = flags.has('animate');
   const { named, theme, language, terms } = appearanceOptionsIn(values);
-  const words = await loadCatalogue(language);
+  const words = await loadCatalogue(language, terms);
   const follow = parseKey(values.get('follow') ?? null) ?? input.follow;
   const usual = input.view ? stageViewIn(input.view) : releasedView(input.run, follow);
   const view = named ?? (isMermaid ? 'sequence' : usual);
@@ -123,7 +125,7 @@ async function chosenIn(
   const from = timeIn(values, 'from', at, marks) ?? (moves ? startOf(run, at) : undefined);
   return {
     words: withProgramsOf(run.config.version, words),
-    terms,
+    terms: terms ?? null,
     theme,
     view,
     at,

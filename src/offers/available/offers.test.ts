@@ -1,7 +1,7 @@
 // The first offers for each deployment and state, in the page's own words.
 import { describe, expect, test } from 'vitest';
-import { offers as english } from '../../i18n/en/offers';
-import { offers as korean } from '../../i18n/ko/offers';
+import { catalogue as english } from '../../i18n/en';
+import { catalogue as korean } from '../../i18n/ko';
 import type { NodeView, Note, SentinelView, ServerView } from '../../story/state/run';
 import { create } from '../../engine';
 import { offerContextOf } from '../actions/context';
@@ -64,9 +64,9 @@ const context = (
   return offerContextOf({ nodes, ring: [], cuts, run: { config: { ...usual.config, deployment } } });
 };
 
-const said = (offers: readonly Offer[], texts = english): string[] =>
+const said = (offers: readonly Offer[], texts = english.offers): string[] =>
   offers.map((offer) => texts.names[offer.kind](offer));
-function menu(name: string, { nodes, ...rest }: OfferContext, texts = english): string[] {
+function menu(name: string, { nodes, ...rest }: OfferContext, texts = english.offers): string[] {
   const found = nodes.find((each) => each.name === name) ?? node(name);
   return said(topOffersForNode(found, { nodes, ...rest }, 4), texts);
 }
@@ -176,11 +176,11 @@ test('the first prompt is an offer as well: to kill a master that can be replace
 });
 
 test('Korean buttons are nouns, with the particles that the names ask for', () => {
-  expect(menu('n1', context('cluster', cluster()), korean)).toEqual([
+  expect(menu('n1', context('cluster', cluster()), korean.offers)).toEqual([
     'n1 강제 종료',
     'n4를 마스터로 승격',
     'n1 정지',
     'n1 네트워크 차단',
   ]);
-  expect(menu('n3', context('cluster', cluster()), korean)[1]).toBe('n6을 마스터로 승격');
+  expect(menu('n3', context('cluster', cluster()), korean.offers)[1]).toBe('n6을 마스터로 승격');
 });

@@ -3,8 +3,8 @@ import { expect, test } from 'vitest';
 import { create } from '../../engine';
 import type { Instant } from '../../engine/record';
 import type { Version } from '../../engine/versions';
-import { offers as english } from '../../i18n/en/offers';
-import { offers as korean } from '../../i18n/ko/offers';
+import { catalogue as english } from '../../i18n/en';
+import { catalogue as korean } from '../../i18n/ko';
 import type { ServerView } from '../../story/state/run';
 import { offerContextOf } from '../actions/context';
 import type { OfferKind } from '../../i18n/offers';
@@ -27,7 +27,12 @@ const behind = world(({ name, relations }) =>
   name === 'n2' ? { relations: { ...relations, awaitsWrites: true, lacksWritesOf: ['n1'] } } : {},
 );
 
-function text(kind: OfferKind, who: string, [own, other]: readonly OfferContext[], texts = english): string {
+function text(
+  kind: OfferKind,
+  who: string,
+  [own, other]: readonly OfferContext[],
+  texts = english.offers,
+): string {
   const node = own?.nodes.find(({ name }) => name === who);
   const offer = own && node && offersForNode(node, own).find((each) => each.kind === kind);
   if (!offer || !other) throw new Error(`${kind} ${who} is not offered`);
@@ -42,7 +47,7 @@ test('the warning names the world, unless it holds for both', () => {
   expect(text('detach', 'n2', [healthy, behind])).toContain('(may lose data in B)');
   expect(text('detach', 'n2', [behind, healthy])).toContain('(may lose data in A)');
   expect(text('detach', 'n2', [behind, behind])).toContain('(may lose data)');
-  expect(text('detach', 'n2', [healthy, behind], korean)).toContain('(B에서 데이터 유실 가능)');
+  expect(text('detach', 'n2', [healthy, behind], korean.offers)).toContain('(B에서 데이터 유실 가능)');
 });
 
 test('commands that are no offer in the other world are not known to be safe there', () => {
@@ -72,7 +77,7 @@ test('an upgrade is judged as the version that the other cluster would get', () 
   const node = own.nodes.find(({ name }) => name === 'n4') ?? expect.fail();
   const upgrade = offersForNode(node, own).find(({ kind }) => kind === 'restartAs') ?? expect.fail();
   const compared = { own: 'A', other: 'B', context };
-  expect(offerText(upgrade, { ...own, compared }, english)).toContain('may lose data in B');
+  expect(offerText(upgrade, { ...own, compared }, english.offers)).toContain('may lose data in B');
   const told = { ...own, compared: { ...compared, version: 'redis-8.8' as const } };
-  expect(offerText(upgrade, told, english)).not.toContain('may lose');
+  expect(offerText(upgrade, told, english.offers)).not.toContain('may lose');
 });

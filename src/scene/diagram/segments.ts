@@ -1,6 +1,5 @@
 // Divides the slots into segments to draw, each with its owner and with the service that a client gets there.
 // Source: the blockers of the survey's ring. Boundary: pure.
-import { currentTerminology } from '../../i18n/terminology';
 import { slotAngle } from './geometry';
 import { bandHue } from './hues';
 import { slotsName } from '../../story/state/selectionNames';
@@ -56,7 +55,6 @@ export function segmentShapes(input: StageInput, isBand: boolean): readonly Segm
     : [];
   const unaware = nodesUnawareOfPromotion(nodes);
   const cacheKey = JSON.stringify([
-    currentTerminology(),
     isBand,
     selection,
     hotKeyNotes,

@@ -1,7 +1,7 @@
 // Where the numbers of keys and writes stand, and that they stay there.
 import { expect, test } from 'vitest';
-import { stage as texts } from '../../i18n/en/stage';
-import { stage as korean } from '../../i18n/ko/stage';
+import { catalogue as texts } from '../../i18n/en';
+import { catalogue as korean } from '../../i18n/ko';
 import { boxAround, distance, gapToCircle, overlaps, touchesCircle } from '../diagram/geometry';
 import { metricStride } from '../diagram/metrics';
 import { ballotBoxes } from '../diagram/nodes';
@@ -21,7 +21,7 @@ const cut = {
     'cut n1 | n4',
     'run for=3s',
   ),
-  texts,
+  texts: texts.stage,
 };
 
 function counting(count: number): StageInput {
@@ -45,10 +45,12 @@ test.each([
   { width: 390, height: 420 },
 ])('on a phone each node says whether it is a master or a replica: $width x $height', (size) => {
   const input = inputAfter('cluster masters=3 replicas=1 preload=1000 seed=7');
-  for (const words of [texts, korean]) {
+  for (const words of [texts.stage, korean.stage]) {
     const { nodes } = sceneOn({ ...input, texts: words }, size);
     const roles =
-      words === texts ? { master: 'master', replica: 'replica' } : { master: '마스터', replica: '레플리카' };
+      words === texts.stage
+        ? { master: 'master', replica: 'replica' }
+        : { master: '마스터', replica: '레플리카' };
     for (const { name, role, label } of nodes)
       expect(label?.lines[0]?.text, name).toContain(roles[role === 'master' ? role : 'replica']);
   }
@@ -68,7 +70,7 @@ test('a master counts its keys only if it is the subject', () => {
 
 test.each([1366, 986, 390])('the red button leaves a one-way cut readable, at %i px', (width) => {
   const world = 'cluster masters=3 replicas=1 rate=100 preload=1000 seed=7';
-  const input = { ...inputAfter(world, 'run until=2s', 'cut n2 -> n5', 'run for=2s'), texts };
+  const input = { ...inputAfter(world, 'run until=2s', 'cut n2 -> n5', 'run for=2s'), texts: texts.stage };
   const scene = sceneOn(input, { width, height: 560 });
   const places = {
     ...scene.layout,
@@ -98,7 +100,7 @@ test.each([190, 215, 250])('%i px high, the red button stands at its own server 
 test.each(['n1', 'n2', 'n3'])('the ballots of the successor of %s are on the stage', (master) => {
   const input = {
     ...inputAfter('cluster seed=7', 'run until=2s', `kill ${master}`, 'run until=voteCounted'),
-    texts,
+    texts: texts.stage,
   };
   for (const size of [laptop, { width: 1280, height: 540 }]) {
     const boxes = sceneOn(input, size).nodes.flatMap(ballotBoxes);
@@ -114,7 +116,10 @@ test('a text that is cut after an ellipsis gets no second one', () => {
 });
 
 test.each([215, 330])('on a phone, %i px high, the bars of memory and disk end before the ring', (height) => {
-  const input = { ...inputAfter('standalone appendonly=yes rate=20 seed=7', 'run for=1.5s'), texts };
+  const input = {
+    ...inputAfter('standalone appendonly=yes rate=20 seed=7', 'run for=1.5s'),
+    texts: texts.stage,
+  };
   const { layout, data } = sceneOn(input, { width: 390, height });
   const ring = { ...layout.geometry, r: layout.geometry.ring + 4 };
   const { line } = fontSizesFor(390, 'light');
@@ -126,7 +131,7 @@ test.each([215, 330])('on a phone, %i px high, the bars of memory and disk end b
 
 test.each([150, 180, 215, 330])('on a phone, %i px high, an arrow keeps clear of the sentinels', (height) => {
   const { layout } = sceneOn(
-    { ...inputAfter('sentinel seed=7', 'run for=1s'), texts },
+    { ...inputAfter('sentinel seed=7', 'run for=1s'), texts: texts.stage },
     { width: 390, height },
   );
   const [from, to, passed] = ['n1', 'n2', 's1'].map((name) => layout.seats.get(name));
@@ -140,7 +145,7 @@ test.each([150, 180, 215, 330])('on a phone, %i px high, an arrow keeps clear of
 test('in a mixed cluster each node has the whole name of its version', () => {
   const input = {
     ...inputAfter('cluster seed=7', 'kill n5', 'restart n5 version=valkey-9.1', 'run for=7s'),
-    texts,
+    texts: texts.stage,
   };
   for (const size of [
     { width: 980, height: 540 },

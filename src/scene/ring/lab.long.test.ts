@@ -1,6 +1,6 @@
 // The picture of a lab's cluster after a seventh node has been started.
 import { expect, test } from 'vitest';
-import { stage as texts } from '../../i18n/en/stage';
+import { catalogue as texts } from '../../i18n/en';
 import { inputAfter, pileAt, sceneOn } from '../testdata/afterTranscript';
 
 const start = (port: string): string =>
@@ -55,7 +55,7 @@ test('a replica that is removed gives up the colour of its master', () => {
 
 test('a master that is cut off says what is at risk', () => {
   const cut = [...removed.slice(0, -2), 'workload rate=20', 'run for=2s', 'cut 7001 w1 | *', 'run for=25s'];
-  const input = { ...inputAfter(...cut), texts };
+  const input = { ...inputAfter(...cut), texts: texts.stage };
   for (let width = 760; width <= 1100; width += 15) {
     const scene = sceneOn(input, { width, height: 538 });
     expect.soft(pileAt(scene, '7001'), `${width} px`).toMatch(/at risk/);

@@ -1,7 +1,7 @@
 // What a label on the ring counts: endangered and lost writes, also on a phone, and keys only if they matter.
 import { expect, test } from 'vitest';
-import { stage as en } from '../../i18n/en/stage';
-import { stage as ko } from '../../i18n/ko/stage';
+import { catalogue as en } from '../../i18n/en';
+import { catalogue as ko } from '../../i18n/ko';
 import { inputAfter, pileAt, sceneOn } from '../testdata/afterTranscript';
 
 const halfUpgraded = inputAfter(
@@ -20,8 +20,8 @@ const halfUpgraded = inputAfter(
 );
 
 test.for([
-  ['en', en],
-  ['ko', ko],
+  ['en', en.stage],
+  ['ko', ko.stage],
 ] as const)('both servers of a shard say how many writes are at risk: %s', ([, texts]) => {
   const scene = sceneOn({ ...halfUpgraded, texts }, { width: 390, height: 310 });
   expect(halfUpgraded.data?.atRisk).toHaveLength(2);
@@ -38,7 +38,7 @@ test.for([1, 2, 3])('on a phone, n%i shows the writes that it lost', (i) => {
     `kill n${i}`,
     'run for=6s',
   );
-  for (const texts of [en, ko])
+  for (const texts of [en.stage, ko.stage])
     for (const height of [295, 310, 325]) {
       const scene = sceneOn({ ...lost, texts }, { width: 390, height });
       expect(pileAt(scene, `n${i}`)).toContain(`${lost.data?.lost[0]?.writes}`);
@@ -58,7 +58,7 @@ test('each server on a small ring counts its own lost writes', () => {
   );
   const lost = input.data?.lost ?? [];
   expect(lost.length).toBeGreaterThan(1);
-  for (const texts of [en, ko])
+  for (const texts of [en.stage, ko.stage])
     for (const height of [260, 310]) {
       const scene = sceneOn({ ...input, texts }, { width: 390, height });
       for (const { name, writes } of lost)

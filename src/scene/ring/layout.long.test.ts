@@ -1,7 +1,7 @@
 // Nothing overlaps, in any world and on any stage, and nothing moves without need.
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { stage as korean } from '../../i18n/ko/stage';
+import { catalogue as korean } from '../../i18n/ko';
 import { boxAround, distance, overlaps, touchesCircle } from '../diagram/geometry';
 import { addButtonOn } from '../diagram/layout';
 import type { Deployment, NodeView, Segment, StageInput } from '../diagram/input';
@@ -157,7 +157,7 @@ describe('labels', () => {
   });
   test('have the same rooms in every language', () => {
     const input = stageInputWith({ nodes: clusterOf({ masters: 3, replicas: 1 }) });
-    expect(laid({ ...input, texts: korean }, 600, 460).labels).toEqual(laid(input, 600, 460).labels);
+    expect(laid({ ...input, texts: korean.stage }, 600, 460).labels).toEqual(laid(input, 600, 460).labels);
   });
   test('are left out from twenty nodes on, except at important ones', () => {
     const crowd = stageInputWith({ nodes: clusterOf({ masters: 10, replicas: 1 }) });

@@ -1,7 +1,7 @@
 // A picture that stands alone: the page's own shapes and colours, in a small file that asks for nothing else.
 import { expect, test } from 'vitest';
-import { stage as en } from '../../i18n/en/stage';
-import { stage as ko } from '../../i18n/ko/stage';
+import { catalogue as en } from '../../i18n/en';
+import { catalogue as ko } from '../../i18n/ko';
 import { election, moments, partition } from '../testdata/moments';
 import { inputAfter } from '../testdata/afterTranscript';
 import { createRingStillRenderer } from './still';
@@ -28,8 +28,8 @@ test('the ring and the client stand in the middle', () => {
 });
 
 test.for([
-  [en, 'at risk'],
-  [ko, '위험'],
+  [en.stage, 'at risk'],
+  [ko.stage, '위험'],
 ] as const)('says at each width that a master’s writes are at risk (%#)', ([texts, risk]) => {
   const input = inputAfter(
     'sentinel replicas=2 rate=50 seed=7',

@@ -1,7 +1,7 @@
 // What the ring says first where room is short.
 import { expect, test } from 'vitest';
-import { stage as en } from '../../i18n/en/stage';
-import { stage as ko } from '../../i18n/ko/stage';
+import { catalogue as en } from '../../i18n/en';
+import { catalogue as ko } from '../../i18n/ko';
 import { labelLineBoxes } from '../diagram/textBounds';
 import { distance, overlaps } from '../diagram/geometry';
 import type { StageInput } from '../diagram/input';
@@ -16,7 +16,7 @@ const halfPhone = { width: 195, height: 220 };
 
 const about = (input: StageInput, ...nodes: string[]): StageInput => ({
   ...input,
-  texts: en,
+  texts: en.stage,
   subject: { nodes },
 });
 
@@ -63,7 +63,7 @@ test('only bystanders that are well recede, and no node moves', () => {
 
 test.for(stages)('masters keep their slots, and the subject its keys, at $width px', (size) => {
   const { data } = inputAfter('cluster');
-  for (const texts of [en, ko])
+  for (const texts of [en.stage, ko.stage])
     for (const name of ['n1', 'n2', 'n3']) {
       const scene = sceneOn({ ...about(redirect, name), data, texts }, size);
       expect(['n1', 'n2', 'n3'].map((each) => said(scene, each)).join()).toMatch(

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { ring as view } from '.';
 import { create } from '../../engine';
-import { stage as texts } from '../../i18n/en/stage';
+import { catalogue as texts } from '../../i18n/en';
 import { distance, touchesCircle } from '../diagram/geometry';
 import { createStageState, updateStageState } from '../stage/stageState';
 import { stageInputWith } from '../testdata/cluster';
@@ -35,7 +35,7 @@ test.for([laptop, phone])('each node lies in the area of its zone and in no othe
 
 test.for([laptop, phone])('zones are named, and a killed one is marked, at $width px', (size) => {
   const input = inputAfter('cluster masters=3 replicas=1 zones=3', 'kill n1', 'kill n6', 'kill n2');
-  const { zones } = sceneOn({ ...input, texts }, size);
+  const { zones } = sceneOn({ ...input, texts: texts.stage }, size);
   expect(zones.map(({ title, isLost }) => `${title?.text} ${isLost}`)).toEqual([
     'zone 1 true',
     'zone 2 false',

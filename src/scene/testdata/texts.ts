@@ -2,13 +2,14 @@
 import { clients } from '../../i18n/en/clients';
 import { data } from '../../i18n/en/data';
 import { flow } from '../../i18n/en/flow';
+import { roleNouns } from '../../i18n/en/roleNoun';
 import { shards } from '../../i18n/en/shards';
 import type { StageTexts } from '../diagram/input';
 
 export const plainTexts: StageTexts = {
   stage: 'The cluster',
   data,
-  flow,
+  flow: flow(roleNouns.master),
   clients,
   shards,
   serverName: (node) => `${node.name}, ${node.role}, ${node.state}, ${node.address}`,

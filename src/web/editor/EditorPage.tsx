@@ -110,7 +110,7 @@ function Editor({ first }: { readonly first: InitialDraft }) {
 }
 
 export function EditorPage({ first }: { readonly first: InitialDraft }) {
-  const words = useLanguageStore((state) => state.words);
+  const words = useLanguageStore((state) => state.catalogues.master);
   useEffect(() => void (document.title = `${editorTexts[words.language].title} · Redis · Hashslot`), [words]);
   return (
     <LanguageProvider>

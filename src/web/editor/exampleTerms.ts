@@ -1,23 +1,23 @@
 // Puts the headlines of the gallery's examples into the writer's terminology.
 // Boundary: only lines that exactly match an example are changed, so a writer's own text stays.
-import { roleNoun as english } from '../../i18n/en/roleNoun';
-import { roleNoun as korean } from '../../i18n/ko/roleNoun';
-import { withTerminology } from '../../i18n/terminology';
+import { roleNouns as english } from '../../i18n/en/roleNoun';
+import { roleNouns as korean } from '../../i18n/ko/roleNoun';
+import type { Terminology } from '../../i18n/terminology';
 import { languageCodes } from '../../runs/share/languages';
 import { exampleNames, readExample } from '../gallery/examples';
 
-const roleNouns = (): string[] => [
-  english.masters,
-  english.Masters,
-  english.master,
-  english.Master,
-  korean.master,
+const nounsOf = (terms: Terminology): string[] => [
+  english[terms].masters,
+  english[terms].Masters,
+  english[terms].master,
+  english[terms].Master,
+  korean[terms].master,
 ];
 
 function withPrimary(markLine: string): string {
-  const primaries = withTerminology('primary', roleNouns);
+  const primaries = nounsOf('primary');
   return markLine.replace(/".*"/, (headline) =>
-    withTerminology('master', roleNouns).reduce(
+    nounsOf('master').reduce(
       (text, noun, index) => text.replaceAll(noun, primaries[index] ?? noun),
       headline,
     ),

@@ -1,7 +1,6 @@
 // The entry point of embed.html, which shows a figure inside an iframe of another page.
 import { createRoot } from 'react-dom/client';
 import './styles.css';
-import { setTerminology } from '../../i18n/terminology';
 import { EmbedPage } from './EmbedPage';
 import { startFromUrl } from '../app/startup';
 import type { StartupResult } from '../app/startup';
@@ -18,7 +17,6 @@ const root = container && createRoot(container);
 
 function mount(opened: StartupResult): StartupResult {
   if (opened.refusal) controls.pause(); // stops the previous run
-  setTerminology(opened.query.terms ?? 'master');
   root?.render(<EmbedPage {...opened} search={location.search} />);
   return opened;
 }

@@ -108,7 +108,7 @@ function templatesIn(words: Catalogue, page: Page, moments: Moments): string[] {
 
 /** Returns the HTML of all first-screen templates of a page, in all languages. */
 export async function renderFirstScreens(page: Page): Promise<string> {
-  const catalogues = await Promise.all(languageCodes.map(loadCatalogue));
+  const catalogues = await Promise.all(languageCodes.map((language) => loadCatalogue(language)));
   const moments = {
     cluster: momentOfScreen(firstScreenSpecs.cluster),
     killed: momentOfScreen(firstScreenSpecs.killed),

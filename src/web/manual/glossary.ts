@@ -13,7 +13,7 @@ import { siteTexts } from '../site/texts';
 import { figureTarget, lessonTarget, scenarioTarget } from './linkTargets';
 import type { LinkTarget } from './linkTargets';
 import { synonyms } from './synonyms';
-import { glossaries } from '../../i18n/glossaries';
+import { glossaryOf } from '../../i18n/glossaries';
 
 type DemoReference =
   | readonly ['lesson', string]
@@ -99,7 +99,7 @@ export function glossaryPage(words: Catalogue, site: SiteConfig): string {
   const here = sectionsIn(language).glossary;
   const texts = siteTexts[language];
   const item = (id: TermId): string => {
-    const entry = glossaries[language][id];
+    const entry = glossaryOf({ language, terms: 'master' })[id];
     const { href, kind, title } = demoOfTerm(id, words);
     const others = synonyms[language][id]?.join(', ');
     const also = others ? `<dd class="quiet">${texts.related}: ${escapeHtml(others)}</dd>` : '';
@@ -112,7 +112,10 @@ export function glossaryPage(words: Catalogue, site: SiteConfig): string {
     return `<div id="${id}"><dt>${escapeHtml(entry.word)}</dt><dd>${escapeHtml(entry.meaning)}</dd>${notes.join('')}${also}${link}</div>`;
   };
   const sorted = termIds.toSorted((a, b) =>
-    glossaries[language][a].word.localeCompare(glossaries[language][b].word, language),
+    glossaryOf({ language, terms: 'master' })[a].word.localeCompare(
+      glossaryOf({ language, terms: 'master' })[b].word,
+      language,
+    ),
   );
   const title = texts.sections.glossary;
   const description = texts.aboutGlossary;

@@ -23,7 +23,7 @@ import { demoOfTerm, glossaryPage } from './glossary';
 import style from './glossary.css?raw';
 import { symptomsOf } from './searchPhrases';
 import { errorsByTerm, synonyms } from './synonyms';
-import { glossaries } from '../../i18n/glossaries';
+import { glossaryOf } from '../../i18n/glossaries';
 import { learnTextsOf } from '../../i18n/lazy/learn';
 
 type ReadFile = (path: string) => string | null;
@@ -97,7 +97,7 @@ function articlePassages(markdown: string, folder: string, language: Language): 
 function allPassages(words: Catalogue, read: ReadFile): Passage[] {
   const { language } = words;
   const terms = termIds.map((id): Passage => {
-    const entry = glossaries[language][id];
+    const entry = glossaryOf({ language, terms: 'master' })[id];
     const summary = [entry.meaning, ...deployments.flatMap((name) => entry[name] ?? [])].join(' ');
     const href = `${sectionsIn(language).glossary}#${id}`;
     const others = new Set([synonyms[language][id], synonyms.en[id]].flatMap((list) => list ?? []));

@@ -61,11 +61,12 @@ export function LoadError({ piece, role = 'alert' }: LoadErrorProps) {
 
 /** Says that the chosen language could not be loaded. Closing the notice keeps the language that is shown. */
 function LanguageErrorNotice({ role = 'none' }: Pick<LoadErrorProps, 'role'>) {
-  const { words, failed } = useLanguageStore();
+  const { catalogues, failed } = useLanguageStore();
+  const shown = catalogues.master.language;
   const chosen = useStore(chosenLanguage);
-  if (failed !== chosen || chosen === words.language) return null;
+  if (failed !== chosen || chosen === shown) return null;
   return (
-    <Notice text="" onClose={() => setChosenLanguage(words.language)}>
+    <Notice text="" onClose={() => setChosenLanguage(shown)}>
       <LoadError piece="language" role={role} />
     </Notice>
   );

@@ -5,7 +5,7 @@ import { TermDefinition } from './TermDefinition';
 import { usePause } from './usePause';
 import { Popover } from './menu/Popover';
 import { useWords } from './words';
-import { glossaries } from '../../i18n/glossaries';
+import { glossaryOf } from '../../i18n/glossaries';
 
 interface Props {
   readonly term: TermId;
@@ -14,7 +14,7 @@ interface Props {
 }
 
 export function TermPopover({ term, opener, onClose }: Props) {
-  const entry = glossaries[useWords().language][term];
+  const entry = glossaryOf(useWords())[term];
   usePause(true);
   return createPortal(
     <Popover

@@ -2,7 +2,7 @@
 // the audit. Those have a file for each language, so that nobody downloads a language that they do not read.
 // The page shows a language only when it has all of these texts.
 // Boundary: short texts of lazy panels come with their code, in all languages (i18n/lazy).
-import { loadCatalogue } from '../../i18n';
+import { loadCatalogues } from '../../i18n';
 import type { Language } from '../../i18n';
 import { controls, lazyImport } from '../store';
 import { chosenLanguage, setChosenLanguage, useLanguageStore } from '../store/page/language';
@@ -12,19 +12,19 @@ type TextLoader = (language: Language) => Promise<unknown>;
 const textLoaders = new Set<TextLoader>();
 let firstLanguageLoaded: Promise<unknown> = Promise.resolve();
 
-const shownLanguage = (): Language => useLanguageStore.getState().words.language;
+const shownLanguage = (): Language => useLanguageStore.getState().catalogues.master.language;
 
 async function loadLanguage(language: Language) {
-  const words = await loadCatalogue(language);
+  const catalogues = await loadCatalogues(language);
   // oxlint-disable-next-line no-await-in-loop -- so that a loader that is added meanwhile is called too
   for (const loadTexts of textLoaders) await loadTexts(language);
-  return words;
+  return catalogues;
 }
 
 /** Loads a language, and shows the page in it if it is still the chosen one. */
 async function showLanguage(language: Language): Promise<void> {
-  const words = await loadLanguage(language);
-  if (language === chosenLanguage()) useLanguageStore.setState({ words, failed: null });
+  const catalogues = await loadLanguage(language);
+  if (language === chosenLanguage()) useLanguageStore.setState({ catalogues, failed: null });
 }
 
 /** Loads the chosen language at startup. If that fails, the page stays in English. */
@@ -64,7 +64,7 @@ export async function loadPanelTexts(loadTexts: TextLoader): Promise<void> {
     await loadTexts(language);
   } catch (error) {
     if (language === 'en') throw error;
-    useLanguageStore.setState({ words: await loadLanguage('en'), failed: language });
+    useLanguageStore.setState({ catalogues: await loadLanguage('en'), failed: language });
   }
 }
 

@@ -21,15 +21,15 @@ export function useWords(): Catalogue {
 
 /** Provides the texts in the page's language, and lazy loads the chosen language if that is another. */
 export function LanguageProvider({
-  terms,
+  terms = 'master',
   children,
 }: {
-  /** The page's terminology, if it can change. The document's title follows it. */
+  /** The word that the page's texts have for a master. */
   readonly terms?: Terminology;
   readonly children: ReactNode;
 }) {
   const chosen = useStore(chosenLanguage);
-  const words = useLanguageStore((state) => state.words);
+  const words = useLanguageStore((state) => state.catalogues[terms]);
   useEffect(() => {
     if (chosen !== words.language) void showLanguageWhenLoaded(chosen);
   }, [chosen, words]);
@@ -37,7 +37,7 @@ export function LanguageProvider({
     document.documentElement.lang = words.language;
     document.title = words.labels.page.title;
     recordPageLanguage(words.language);
-  }, [words, terms]);
+  }, [words]);
   const version = useStore(({ run }) => run?.config.version ?? DEFAULT_VERSION);
   const withProgramNames = useMemo(() => withProgramsOf(version, words), [version, words]);
   return <CatalogueContext value={withProgramNames}>{children}</CatalogueContext>;

@@ -1,7 +1,7 @@
 // The judge of drags on the stage: their previews, refusals and progress. Some screens have one drag of each kind tried.
 import type { Instant } from '../../../../src/engine';
 import type { GestureRefusal } from '../../../../src/i18n/gestures';
-import { gestures as english } from '../../../../src/i18n/en/gestures';
+import { catalogue as english } from '../../../../src/i18n/en';
 import { chanceFrom } from '../../../../src/node/cli/swarm/faults';
 import {
   slotBoundariesOf,
@@ -211,8 +211,8 @@ export function replicaDrag(
 function replicaStatus({ run }: Screen, node: ServerView, wanted: string): Statement {
   function check(): string | null {
     const { masterOf, isUp } = truthOf(run.simulation);
-    const said = replicaMoveText(node, wanted, true, english);
-    if (said === english.replica.sent(node.name, wanted)) return null;
+    const said = replicaMoveText(node, wanted, true, english.gestures);
+    if (said === english.gestures.replica.sent(node.name, wanted)) return null;
     return isUp(node.name) && said.includes(` ${masterOf(node.name)}`) ? null : 'it has another master';
   }
   return {

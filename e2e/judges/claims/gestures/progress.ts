@@ -2,7 +2,7 @@
 import type { AnswerTo, Note } from '../../../../src/engine';
 import { answer } from '../../../../src/engine/insight';
 import { versionName } from '../../../../src/engine/versions';
-import { gestures as english } from '../../../../src/i18n/en/gestures';
+import { catalogue as english } from '../../../../src/i18n/en';
 import { findOpenSlot } from '../../../../src/offers/gestures/gestures';
 import { latestMigrationResult } from '../../../../src/offers/gestures/migrationResult';
 import type { OfferContext } from '../../../../src/offers/actions/offer';
@@ -39,7 +39,8 @@ const paused = (screen: Screen, seen: Reshard): Statement => ({
   kind: 'paused',
   text: (words) => reshardPausedText(seen, words.gestures) ?? reshardText(seen, words.gestures),
   check: () =>
-    reshardPausedText(seen, english) === english.paused && effectsOf(screen, seen).some(isStep)
+    reshardPausedText(seen, english.gestures) === english.gestures.paused &&
+    effectsOf(screen, seen).some(isStep)
       ? 'it has begun'
       : null,
 });
@@ -84,8 +85,8 @@ function claimOf(
   said: string,
 ): readonly [kind: string, whyFalse: string | null] {
   const { server, cluster, named, isUp } = truthOf(screen.run.simulation);
-  if (said === english.goesOn) return ['goesOn', whyNotGoingOn(screen, seen)];
-  if (said === english.slow)
+  if (said === english.gestures.goesOn) return ['goesOn', whyNotGoingOn(screen, seen)];
+  if (said === english.gestures.slow)
     return [
       'slow',
       firstFalse({
@@ -132,12 +133,12 @@ function claimOf(
 }
 
 /** Returns the remarks, and the client's error that Commands shows. */
-const linesOf = (seen: Reshard, context: OfferContext, texts: typeof english): readonly string[] =>
+const linesOf = (seen: Reshard, context: OfferContext, texts: typeof english.gestures): readonly string[] =>
   [...reshardRemarks(seen, context, texts), seen.error].filter((line) => line !== '');
 
 /** A line without a claim of its own has to be one that the client has printed. */
 const noteClaims = (screen: Screen, seen: Reshard, context: OfferContext): readonly Statement[] =>
-  linesOf(seen, context, english).map((said, at) => {
+  linesOf(seen, context, english.gestures).map((said, at) => {
     const [kind, whyFalse] = claimOf(screen, seen, said);
     return {
       kind,

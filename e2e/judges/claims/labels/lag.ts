@@ -1,6 +1,7 @@
 // The claim of "keeps up" and of every stated lag: they measure a replica against its group, not against the server before it.
 import { ledgerRows, totals } from '../../../../src/engine/survey/observers';
 import { catalogue as en } from '../../../../src/i18n/en';
+import { roleNouns } from '../../../../src/i18n/en/roleNoun';
 import { lagOf } from '../../../../src/i18n/en/stage';
 import { lagText } from '../../../../src/web/panels/details/metrics';
 import { METRIC_STRIDE } from '../../../../src/worker/protocol';
@@ -68,7 +69,7 @@ export function lagClauses(said: LabelFacts, truth: Truth): Clauses {
   const { name, node, status, screen } = said;
   if (node.role !== 'replica' || node.process === 'dead') return {};
   const { lag, behind, kind } = status;
-  const spoken = lagOf(status);
+  const spoken = lagOf(roleNouns.master, status);
   const details = detailsOf(said);
   const hasFigure = /\d/.test(spoken + details);
   const head = headAbove(name, truth);

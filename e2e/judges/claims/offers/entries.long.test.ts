@@ -1,7 +1,7 @@
 // An entry of a node's menu warns if it may lose data, just as a suggestion does.
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { offers as words } from '../../../../src/i18n/en/offers';
+import { catalogue as words } from '../../../../src/i18n/en';
 import { offersForNode } from '../../../../src/offers/available/offers';
 import { offerText } from '../../../../src/offers/warnings/offerText';
 import { cluster, replicas, screenAfter, watched } from '../labels/screenAfter';
@@ -45,7 +45,7 @@ test.each<[what: string, lines: string, name: string, entry: string]>([
   const offers = context.servers
     .filter((node) => node.name === name)
     .flatMap((node) => offersForNode(node, context));
-  expect(offers.map((offer) => offerText(offer, context, words))).toContain(entry);
+  expect(offers.map((offer) => offerText(offer, context, words.offers))).toContain(entry);
 });
 
 test.each<[what: string, lines: string, warnings: string[]]>([
@@ -71,7 +71,7 @@ test.each<[what: string, lines: string, warnings: string[]]>([
   const forced = new Set(['replace', 'promoteUnasked', 'promoteUnvoted']);
   const texts = allOffers(context)
     .filter(({ kind }) => !forced.has(kind))
-    .map((offer) => offerText(offer, context, words));
+    .map((offer) => offerText(offer, context, words.offers));
   expect(texts.filter((text) => text.includes('may lose data'))).toEqual(warnings);
 });
 

@@ -1,7 +1,7 @@
 // The offer of --cluster fix warns exactly if the fix can cost keys. That loss is a race, which the nodes win if the operator is far away.
 import { describe, expect, test } from 'vitest';
 import { versions } from '../../../../src/engine/versions';
-import { offers as words } from '../../../../src/i18n/en/offers';
+import { catalogue as words } from '../../../../src/i18n/en';
 import { offerText } from '../../../../src/offers/warnings/offerText';
 import { screenAfter } from '../labels/screenAfter';
 import { allOffers, contextOf } from './press';
@@ -34,7 +34,7 @@ function warns(lines: string): boolean {
   const context = contextOf(screenAfter(lines).run.simulation);
   const offer = allOffers(context).find(({ kind }) => kind === 'repair');
   if (!offer) throw new Error('no repair is offered');
-  return offerText(offer, context, words).includes('may lose data');
+  return offerText(offer, context, words.offers).includes('may lose data');
 }
 
 /** The keys that clients cannot read after the fix. */

@@ -2,7 +2,7 @@
 import { nodesOf } from '../../../../src/engine/checkers/world';
 import { myMaster } from '../../../../src/engine/cluster/cluster';
 import { NOBODY, ownerOf } from '../../../../src/engine/cluster/slots';
-import { offers as english } from '../../../../src/i18n/en/offers';
+import { catalogue as english } from '../../../../src/i18n/en';
 import { chanceFrom } from '../../../../src/node/cli/swarm/faults';
 import { offerContextOf } from '../../../../src/offers/actions/context';
 import { offerText } from '../../../../src/offers/warnings/offerText';
@@ -95,7 +95,7 @@ function hasHeir({ run, look }: Screen): boolean {
 
 /** A suggestion that the menus also have, with other words. Two ways to do the same must not differ in their warning. */
 function whyUnlikeMenu(context: OfferContext, next: readonly Offer[]): string | null {
-  const said = (offer: Offer): string => offerText(offer, context, english);
+  const said = (offer: Offer): string => offerText(offer, context, english.offers);
   const entries = context.nodes
     .filter(({ name }) => next.some(({ who }) => who === name))
     .flatMap((node) => offersForNode(node, context));

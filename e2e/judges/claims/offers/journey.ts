@@ -1,7 +1,7 @@
 // A newcomer adds a server and presses only what is offered.
 import { expect } from 'vitest';
 import type { Instant } from '../../../../src/engine';
-import { offers as words } from '../../../../src/i18n/en/offers';
+import { catalogue as words } from '../../../../src/i18n/en';
 import { rankOffers } from '../../../../src/offers/suggestions/ranking';
 import { offerText } from '../../../../src/offers/warnings/offerText';
 import { topOffersForNode } from '../../../../src/offers/available/offers';
@@ -28,7 +28,7 @@ export function journey(lines: string, second = '') {
     if (offer && offer.kind !== 'kill') {
       const menus = context.nodes.flatMap((node) => topOffersForNode(node, context, 2).map(textOf));
       expect(menus).toContain(textOf(offer));
-      pressed.push(offerText(offer, context, words));
+      pressed.push(offerText(offer, context, words.offers));
       for (const action of offer.actions) expect(simulation.act(action)).toBeFalsy();
     }
     simulation.runUntil((simulation.now + (truth.slotted ? 500_000 : 3_000_000)) as Instant);

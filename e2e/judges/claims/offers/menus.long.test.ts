@@ -4,7 +4,7 @@ import { sweep } from '../../../../scripts/seeds';
 import { create } from '../../../../src/engine';
 import type { Simulation } from '../../../../src/engine';
 import { configAtStart } from '../../../../src/engine/config';
-import { offers as words } from '../../../../src/i18n/en/offers';
+import { catalogue as words } from '../../../../src/i18n/en';
 import { chanceFrom } from '../../../../src/node/cli/swarm/faults';
 import { after } from '../../../../src/scene/flow/testdata/drawn';
 import { menuOffers } from '../../../../src/offers/menus/entries';
@@ -133,7 +133,7 @@ const firstScreen = ['cluster cluster-node-timeout=2000 rate=100 preload=1000 se
 
 test("with two masters dead, a replica's menu begins as the story does, and its move to another shard warns", () => {
   const context = contextOf(after(...firstScreen, 'kill n1', 'kill n2', 'run for=5s'));
-  const said = (offer: Offer) => offerText(offer, context, words);
+  const said = (offer: Offer) => offerText(offer, context, words.offers);
   const replica = context.nodes.filter(({ name }) => name === 'n4');
   expect(replica.flatMap((node) => nodeMenuOffers(node, context, null).map(said))[0]).toBe(
     rankOffers(context, null).map(said)[0],
@@ -165,7 +165,7 @@ test('a restart as another version works in a cluster, and warns only on a maste
     .flatMap((node) => allOffersFor(node, context))
     .filter(({ kind }) => kind === 'changeVersion');
   expect(restarts.filter((offer) => press({ run: { simulation } }, offer)).map(textOf)).toEqual([]);
-  const texts = restarts.map((offer) => offerText(offer, context, words));
+  const texts = restarts.map((offer) => offerText(offer, context, words.offers));
   expect(texts).toEqual(
     expect.arrayContaining([
       'Restart n1 as Redis 8.8 (may lose data and stop writes)',

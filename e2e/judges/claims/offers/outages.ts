@@ -2,7 +2,7 @@
 // random run, in which a client probes every range of slots.
 import { answer, create } from '../../../../src/engine';
 import type { Action, Config, Note, Simulation } from '../../../../src/engine';
-import { offers as words } from '../../../../src/i18n/en/offers';
+import { catalogue as words } from '../../../../src/i18n/en';
 import { chanceFrom } from '../../../../src/node/cli/swarm/faults';
 import type { Chance } from '../../../../src/node/cli/swarm/faults';
 import { menuOffers } from '../../../../src/offers/menus/entries';
@@ -66,7 +66,7 @@ export class Session {
   buttons(): Button[] {
     const { context, simulation, notes } = this;
     const ofOffers = (offers: readonly Offer[], isSuggested: boolean): Button[] =>
-      offers.map((offer) => ({ ...offer, text: offerText(offer, context, words), isSuggested }));
+      offers.map((offer) => ({ ...offer, text: offerText(offer, context, words.offers), isSuggested }));
     const job = simulation.read((state) => answer({ kind: 'reshard', withFixes: true }, { ...state, notes }));
     const rest = job?.kind === 'reshard' ? restOfMove(job, context) : null;
     const finish = rest

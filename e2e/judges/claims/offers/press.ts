@@ -1,7 +1,7 @@
 // Presses offers in a fork of the run: one, to see that it does what it says; or each next act, until service is back.
 import { overLiveConnection, refusalText } from '../../../../src/engine';
 import type { Instant, Simulation } from '../../../../src/engine';
-import { offers as words } from '../../../../src/i18n/en/offers';
+import { catalogue as words } from '../../../../src/i18n/en';
 import { offerContextOf } from '../../../../src/offers/actions/context';
 import { rankOffers } from '../../../../src/offers/suggestions/ranking';
 import type { Offer, OfferContext } from '../../../../src/offers/actions/offer';
@@ -16,7 +16,7 @@ import { outcomes } from './outcomes';
 const SECOND = 1_000_000;
 const promised = { ...outcomes, ...menuOutcomes };
 
-export const textOf = (offer: Offer): string => words.names[offer.kind](offer);
+export const textOf = (offer: Offer): string => words.offers.names[offer.kind](offer);
 
 export function contextOf(simulation: Simulation): OfferContext {
   const { nodes, sentinels, ring, cuts, clients } = simulation.survey();

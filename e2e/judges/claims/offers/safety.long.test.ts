@@ -1,6 +1,6 @@
 // Suggestions are safe or warn, wherever the acknowledged writes are.
 import { expect, test } from 'vitest';
-import { offers as words } from '../../../../src/i18n/en/offers';
+import { catalogue as words } from '../../../../src/i18n/en';
 import { rankOffers } from '../../../../src/offers/suggestions/ranking';
 import { createOffer as made } from '../../../../src/offers/actions/offer';
 import { offerText } from '../../../../src/offers/warnings/offerText';
@@ -112,7 +112,7 @@ test.each<[what: string, lines: string, suggested: string[]]>([
   const screen = screenAfter(lines);
   const context = contextOf(screen.run.simulation);
   const next = rankOffers(context, null);
-  expect(next.map((offer) => offerText(offer, context, words))).toEqual(suggested);
+  expect(next.map((offer) => offerText(offer, context, words.offers))).toEqual(suggested);
   expect(
     next.flatMap((offer, at) => whyDestructive(screen, offer, at === 0) ?? press(screen, offer) ?? []),
   ).toEqual([]);

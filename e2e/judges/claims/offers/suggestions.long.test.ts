@@ -1,7 +1,7 @@
 // What the page suggests in chosen runs, word for word.
 import { expect, test } from 'vitest';
 import type { Instant } from '../../../../src/engine';
-import { offers as words } from '../../../../src/i18n/en/offers';
+import { catalogue as words } from '../../../../src/i18n/en';
 import { noMetrics, statusContextOf, serverStatusOf } from '../../../../src/scene/diagram/status';
 import { offerText } from '../../../../src/offers/warnings/offerText';
 import { rankOffers } from '../../../../src/offers/suggestions/ranking';
@@ -95,7 +95,7 @@ test.each<[what: string, lines: string, suggested: string[], preset?: string]>([
   const screen = screenAfter(lines);
   const context = contextOf(screen.run.simulation);
   const next = rankOffers(context, preset ?? null);
-  expect(next.map((offer) => offerText(offer, context, words))).toEqual(suggested);
+  expect(next.map((offer) => offerText(offer, context, words.offers))).toEqual(suggested);
   expect(
     next.flatMap((offer, at) => whyDestructive(screen, offer, at === 0) ?? press(screen, offer) ?? []),
   ).toEqual([]);
@@ -131,7 +131,7 @@ test('a replica that takes the writes becomes a master, and then gets the old on
 test('pointing the clients away from a replica that takes the writes has a warning', () => {
   const context = contextOf(screenAfter(writable).run.simulation);
   const back = made('repoint', { who: 'n1' }, actionOf('repoint n1'));
-  expect(offerText(back, context, words)).toBe(`Point the clients at n1 ${warning}`);
+  expect(offerText(back, context, words.offers)).toBe(`Point the clients at n1 ${warning}`);
 });
 
 test('the judge rejects the promotion of a lagging replica, and the restart of an empty heir', () => {

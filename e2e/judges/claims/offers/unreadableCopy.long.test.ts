@@ -1,6 +1,6 @@
 // In the scenario `upgrade`, the master dies whose old replica cannot read its copy. That copy is on the replica's disk.
 import { describe, expect, test } from 'vitest';
-import { offers as words } from '../../../../src/i18n/en/offers';
+import { catalogue as words } from '../../../../src/i18n/en';
 import { rankOffers } from '../../../../src/offers/suggestions/ranking';
 import { offerText } from '../../../../src/offers/warnings/offerText';
 import { checkClaims } from '../checkClaims';
@@ -15,7 +15,7 @@ const world =
 function after(lines: readonly string[]) {
   const { simulation } = screenAfter(lines.join('; ')).run;
   const context = contextOf(simulation);
-  const next = rankOffers(context, 'upgrade').map((offer) => offerText(offer, context, words));
+  const next = rankOffers(context, 'upgrade').map((offer) => offerText(offer, context, words.offers));
   return { next, totals: simulation.survey().totals, ledger: simulation.ledger() };
 }
 

@@ -1,9 +1,17 @@
 // The fixed texts of worlds without slots, of the chooser and the form, in English.
 import type { SlotlessLabels } from '../../slotless';
 import { count } from '../format';
-import { roleNoun } from '../roleNoun';
+import type { RoleNoun } from '../roleNoun';
 
-export const labels: SlotlessLabels = {
+export const distributions = {
+  uniform: 'all alike',
+  zipf: 'Zipf: few often, many rarely',
+  hot: 'one hot key takes half',
+  tagged: 'groups with a hash tag',
+  alphabet: 'a, b, c in turn',
+};
+
+export const labels = (roleNoun: RoleNoun): SlotlessLabels => ({
   deployment: 'Deployment',
   deployments: {
     standalone: {
@@ -12,21 +20,15 @@ export const labels: SlotlessLabels = {
     },
     replication: {
       name: 'Replication',
-      get survives() {
-        return `Replicas keep a copy. If the ${roleNoun.master} fails, a person has to switch to one`;
-      },
+      survives: `Replicas keep a copy. If the ${roleNoun.master} fails, a person has to switch to one`,
     },
     sentinel: {
       name: 'Sentinel',
-      get survives() {
-        return `Sentinels notice a dead ${roleNoun.master}, agree, and promote a replica within seconds`;
-      },
+      survives: `Sentinels notice a dead ${roleNoun.master}, agree, and promote a replica within seconds`,
     },
     cluster: {
       name: 'Cluster',
-      get survives() {
-        return `Keys are spread over many ${roleNoun.masters}. If one fails, its replica takes over within seconds`;
-      },
+      survives: `Keys are spread over many ${roleNoun.masters}. If one fails, its replica takes over within seconds`,
     },
   },
   version: {
@@ -49,9 +51,7 @@ export const labels: SlotlessLabels = {
   },
   own: 'Build your own',
   fields: {
-    get masters() {
-      return roleNoun.Masters;
-    },
+    masters: roleNoun.Masters,
     replicas: 'Replicas of each',
     sentinels: 'Sentinels',
     quorum: 'Quorum',
@@ -77,13 +77,7 @@ export const labels: SlotlessLabels = {
     rdb: 'RDB file',
     aof: 'append-only file',
   },
-  distributions: {
-    uniform: 'all alike',
-    zipf: 'Zipf: few often, many rarely',
-    hot: 'one hot key takes half',
-    tagged: 'groups with a hash tag',
-    alphabet: 'a, b, c in turn',
-  },
+  distributions,
   start: 'Start',
   threeMasters:
     '*** ERROR: Invalid configuration for cluster creation. Redis Cluster requires at least 3 master nodes. This is not possible with {nodes} nodes and {replicas} replicas per node. At least {needed} nodes are required.',
@@ -111,4 +105,4 @@ export const labels: SlotlessLabels = {
     answeredBy: (server) => `answered by ${server}`,
   },
   memoryOf: (copies) => `memory of ${count(copies, 'copy', 'copies')}`,
-};
+});

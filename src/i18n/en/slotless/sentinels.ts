@@ -3,7 +3,7 @@ import type { UnsuitableReplicaReason } from '../../../engine/survey/view';
 import { minutesAndSeconds } from '../../format';
 import type { SentinelSituation, Shortage, TextsOf } from '../../slotlessSituation';
 import { atRisk, capital, does, few, isAway, names, some, waiting } from '../said';
-import { roleNoun } from '../roleNoun';
+import type { RoleNoun } from '../roleNoun';
 
 const unsuitability: Readonly<Record<UnsuitableReplicaReason, string>> = {
   priority: 'A replica with replica-priority 0 is never promoted.',
@@ -14,16 +14,14 @@ const unsuitability: Readonly<Record<UnsuitableReplicaReason, string>> = {
   none: 'It has none.',
 };
 
-const misconfigurations: Readonly<Partial<Record<Shortage, string>>> = {
+const misconfigurations = (roleNoun: RoleNoun): Readonly<Partial<Record<Shortage, string>>> => ({
   sameId:
     'Sentinels that share an id cannot agree. Stop them, remove the myid line from their files, and start them again.',
-  get otherName() {
-    return `Sentinels with different names for the ${roleNoun.master} cannot agree. Use one name in sentinel monitor.`;
-  },
+  otherName: `Sentinels with different names for the ${roleNoun.master} cannot agree. Use one name in sentinel monitor.`,
   authPass: 'Without its password, sentinels cannot find each other. Set it with sentinel auth-pass.',
   sentinelPass:
     'Sentinels cannot log in to each other. Give all the same requirepass, and no other sentinel-pass.',
-};
+});
 
 function shortageOf(shortage: Shortage, have: number, reset: boolean): string {
   if (shortage === 'stopped')
@@ -42,7 +40,7 @@ const verdict = (node: string, alone: string | null): string =>
 const writes = (served: boolean, readable: boolean): string =>
   served ? 'Clients can still write.' : readable ? 'Writes fail.' : 'Reads and writes fail.';
 
-export const sentinelSituations: TextsOf<SentinelSituation> = {
+export const sentinelSituations = (roleNoun: RoleNoun): TextsOf<SentinelSituation> => ({
   watched: ({ node, sentinels, need, ready }) => ({
     headline: `${capital(some(sentinels, 'sentinel watches', 'sentinels watch'))} the ${roleNoun.master}`,
     line: !ready
@@ -119,7 +117,7 @@ export const sentinelSituations: TextsOf<SentinelSituation> = {
   tooFew: ({ node, wanted, served, readable, shortage, have, need, isMajority, reset }) => ({
     headline: wanted ? `The sentinels cannot replace ${node}` : `${node} is not protected right now`,
     line:
-      misconfigurations[shortage] ??
+      misconfigurations(roleNoun)[shortage] ??
       `${wanted ? 'That' : 'A failover'} takes ${isMajority ? 'a majority, ' : ''}${some(need, 'sentinel', 'sentinels')}, and ${shortageOf(shortage, have, reset)}. ${writes(served, readable)}`,
   }),
   noReplica: ({ node, wanted, served, readable, unsuitable, reset }) => ({
@@ -163,4 +161,4 @@ export const sentinelSituations: TextsOf<SentinelSituation> = {
           : `${node} still thinks it is the ${roleNoun.master}`,
     line: `${how === 'back' && open === 0 ? `It still thinks it is the ${roleNoun.master}. ` : ''}The sentinels will make it follow ${master}. ${open > 0 ? atRisk(open) : ''}`.trim(),
   }),
-};
+});

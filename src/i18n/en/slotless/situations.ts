@@ -26,7 +26,7 @@ import {
 } from '../said';
 import { sentinelSituations } from './sentinels';
 import { resyncs } from '../resync';
-import { roleNoun } from '../roleNoun';
+import type { RoleNoun } from '../roleNoun';
 
 const wiping = (node: string, keepers: readonly string[]): string | null =>
   keepers.length > 0
@@ -49,8 +49,8 @@ const STEADY = 'Clients could write all the time.';
 
 const came = { rdb: 'its RDB file', aof: 'its append-only file' } as const;
 
-export const situations: SlotlessSituationTexts = {
-  ...sentinelSituations,
+export const situations = (roleNoun: RoleNoun): SlotlessSituationTexts => ({
+  ...sentinelSituations(roleNoun),
   alone: ({ node, keeps }) => ({
     headline: `${node} has all keys`,
     line: keeps ? keeping[keeps] : 'If it dies, requests fail until it is back.',
@@ -161,10 +161,10 @@ export const situations: SlotlessSituationTexts = {
     ),
   }),
   cutLine: lineIsCut,
-  outage,
-  ...loadSituations,
-  awaitsCopy,
+  outage: outage(roleNoun),
+  ...loadSituations(roleNoun),
+  awaitsCopy: awaitsCopy(roleNoun),
   repeatedCopy,
   unreadableCopy,
   wrongPassword,
-};
+});

@@ -1,5 +1,4 @@
 // What stands in the picture of a world without slots, in English.
-import { withOverrides } from '../../overrides';
 import type { Doubts, NodeView, SentinelView } from '../../../engine/survey/view';
 import type { SentinelTexts, StageTexts, StateKind, StateText, WatchKind } from '../../stage';
 import { spokenAnyway, withTimer, zoneName } from '../../stage';
@@ -9,12 +8,12 @@ import {
   states as inCluster,
   inZone,
   lagNoteOf,
-  stage as cluster,
   state,
   steadyStates,
   timers,
+  stage as clusterStage,
 } from '../stage';
-import { roleNoun } from '../roleNoun';
+import type { RoleNoun } from '../roleNoun';
 
 const saidBySentinels = ({ suspicions }: Doubts): string =>
   `${suspicions} ${suspicions === 1 ? 'says' : 'say'} down`;
@@ -43,21 +42,23 @@ const inWords = (node: NodeView, role: string, before: readonly string[], after:
  * Returns the wordings for the nodes that a sentinel holds down, the master first. A short form counts those
  * that it does not name, and its question mark shows that this is an opinion.
  */
-function saysOf({ verdicts, follows }: SentinelView): string[] {
-  const others = verdicts.filter(({ about }) => about !== follows).map(({ about }) => about);
-  if (others.length === verdicts.length)
-    return [`says: ${others.join(', ')} down`, `${others.join(', ')} down?`, `${others.length} down?`];
-  if (others.length === 0) return [`says: ${follows} down`, `${follows} down?`, `${roleNoun.master} down?`];
-  const all = [follows, ...others].join(', ');
-  return [
-    `says: ${all} down`,
-    `${all} down?`,
-    `${follows} +${others.length} down?`,
-    `${verdicts.length} down?`,
-  ];
-}
+const saysOf =
+  (roleNoun: RoleNoun) =>
+  ({ verdicts, follows }: SentinelView): string[] => {
+    const others = verdicts.filter(({ about }) => about !== follows).map(({ about }) => about);
+    if (others.length === verdicts.length)
+      return [`says: ${others.join(', ')} down`, `${others.join(', ')} down?`, `${others.length} down?`];
+    if (others.length === 0) return [`says: ${follows} down`, `${follows} down?`, `${roleNoun.master} down?`];
+    const all = [follows, ...others].join(', ');
+    return [
+      `says: ${all} down`,
+      `${all} down?`,
+      `${follows} +${others.length} down?`,
+      `${verdicts.length} down?`,
+    ];
+  };
 
-const watching: Readonly<Record<WatchKind, SentinelTexts['state']>> = {
+const watching = (roleNoun: RoleNoun): Readonly<Record<WatchKind, SentinelTexts['state']>> => ({
   ...shared,
   linkCut: (node, status) => [
     ...shared.linkCut(node, status),
@@ -68,12 +69,12 @@ const watching: Readonly<Record<WatchKind, SentinelTexts['state']>> = {
   unanswered: ({ follows }) => [`no answer from ${follows}`, `${follows} is silent`, `${follows} silent`],
   leads: () => ['leads the failover', 'leads'],
   tilt: () => ['only watches (TILT)', 'only watches', 'TILT'],
-  says: saysOf,
+  says: saysOf(roleNoun),
   idle: () => [`watches no ${roleNoun.master}`, `no ${roleNoun.master}`],
   watches: () => [],
-};
+});
 
-const sentinel: SentinelTexts = {
+const sentinel = (roleNoun: RoleNoun): SentinelTexts => ({
   name(node, status) {
     const { follows, verdicts, vote, failover, tilt, currentEpoch } = node;
     const held = verdicts.map(({ about, odown }) => `${about} ${odown ? 'odown' : 'sdown'}`).join(', ');
@@ -83,16 +84,16 @@ const sentinel: SentinelTexts = {
       vote ? `voted for ${vote.for} in epoch ${vote.epoch}` : '',
       failover && status.kind === 'asksVotes' ? `${failover.votes} of ${failover.needed} votes` : '',
       tilt ? 'TILT' : '',
-      spokenAnyway.has(status.kind) ? '' : (watching[status.kind](node, status)[0] ?? ''),
+      spokenAnyway.has(status.kind) ? '' : (watching(roleNoun)[status.kind](node, status)[0] ?? ''),
     ];
     return inWords(node, 'sentinel', node.process === 'up' ? beliefs : [], [`epoch ${currentEpoch}`]);
   },
   role: (node) => inZone(node, 'sentinel'),
-  state: (node, status) => watching[status.kind](node, status),
-};
+  state: (node, status) => watching(roleNoun)[status.kind](node, status),
+});
 
-const states: Readonly<Record<StateKind, StateText>> = {
-  ...inCluster,
+const states = (roleNoun: RoleNoun): Readonly<Record<StateKind, StateText>> => ({
+  ...inCluster(roleNoun),
   suspected: ({ process }, { doubt }) =>
     process !== 'up'
       ? [
@@ -105,32 +106,39 @@ const states: Readonly<Record<StateKind, StateText>> = {
           'suspected',
         ],
   keepsUp: () => ['keeps up'],
-};
-
-export const stage: StageTexts = withOverrides(cluster, {
-  stage: 'The servers',
-  serverName: (node, status) =>
-    inWords(
-      node,
-      node.role === 'master' || node.master === null ? role[node.role] : `replica of ${node.master}`,
-      [],
-      [
-        lagNoteOf(status),
-        spokenAnyway.has(status.kind)
-          ? ''
-          : (steadyStates[status.kind] ?? states[status.kind](node, status)[0] ?? ''),
-      ],
-    ),
-  sentinel,
-  role: (node, standing) => cluster.role(standing === 'replica' ? { ...node, master: null } : node, standing),
-  state: withTimer(states, timers),
-  segment: (_, owner, isServed) =>
-    `all keys, ${owner === null ? 'no owner' : `owner ${owner}`}${isServed ? '' : ', not served'}`,
-  idle: 'clients',
-  says(kind, about) {
-    if (kind === 'voteRequest') return ['may I lead?', 'lead?'];
-    if (kind !== 'update') return cluster.says(kind, about);
-    return about === null ? cluster.says('promote', null) : [`follow ${about}`];
-  },
-  slot: () => '',
 });
+
+export function stage(roleNoun: RoleNoun): StageTexts {
+  const cluster = clusterStage(roleNoun);
+  return {
+    ...cluster,
+    stage: 'The servers',
+    serverName: (node, status) =>
+      inWords(
+        node,
+        node.role === 'master' || node.master === null
+          ? role(roleNoun)[node.role]
+          : `replica of ${node.master}`,
+        [],
+        [
+          lagNoteOf(roleNoun, status),
+          spokenAnyway.has(status.kind)
+            ? ''
+            : (steadyStates[status.kind] ?? states(roleNoun)[status.kind](node, status)[0] ?? ''),
+        ],
+      ),
+    sentinel: sentinel(roleNoun),
+    role: (node, standing) =>
+      cluster.role(standing === 'replica' ? { ...node, master: null } : node, standing),
+    state: withTimer(states(roleNoun), timers),
+    segment: (_, owner, isServed) =>
+      `all keys, ${owner === null ? 'no owner' : `owner ${owner}`}${isServed ? '' : ', not served'}`,
+    idle: 'clients',
+    says(kind, about) {
+      if (kind === 'voteRequest') return ['may I lead?', 'lead?'];
+      if (kind !== 'update') return cluster.says(kind, about);
+      return about === null ? cluster.says('promote', null) : [`follow ${about}`];
+    },
+    slot: () => '',
+  };
+}

@@ -3,5 +3,10 @@ import type { SlotlessTexts } from '../../slotless';
 import { labels } from './labels';
 import { situations } from './situations';
 import { stage } from './stage';
+import type { RoleNoun } from '../roleNoun';
 
-export const slotless: SlotlessTexts = { labels, situations, stage };
+export const slotless = (roleNoun: RoleNoun): SlotlessTexts => ({
+  labels: labels(roleNoun),
+  situations: situations(roleNoun),
+  stage: stage(roleNoun),
+});

@@ -1,8 +1,8 @@
 // The fixed texts of worlds without slots, of the chooser and the form, in Korean.
 import type { SlotlessLabels } from '../../slotless';
-import { roleNoun } from '../roleNoun';
+import type { RoleNoun } from '../roleNoun';
 
-export const labels: SlotlessLabels = {
+export const labels = (roleNoun: RoleNoun): SlotlessLabels => ({
   deployment: '구성',
   deployments: {
     standalone: {
@@ -11,21 +11,15 @@ export const labels: SlotlessLabels = {
     },
     replication: {
       name: '복제(Replication)',
-      get survives() {
-        return `레플리카가 데이터를 복제합니다. ${roleNoun.master}에 장애가 나면 사람이 직접 전환해야 합니다`;
-      },
+      survives: `레플리카가 데이터를 복제합니다. ${roleNoun.master}에 장애가 나면 사람이 직접 전환해야 합니다`,
     },
     sentinel: {
       name: '센티널(Sentinel)',
-      get survives() {
-        return `센티널이 ${roleNoun.master} 장애를 감지하고 합의해 몇 초 안에 레플리카를 승격합니다`;
-      },
+      survives: `센티널이 ${roleNoun.master} 장애를 감지하고 합의해 몇 초 안에 레플리카를 승격합니다`,
     },
     cluster: {
       name: '클러스터(Cluster)',
-      get survives() {
-        return `여러 ${roleNoun.master}가 키를 나눠 맡습니다. 장애가 난 ${roleNoun.master}는 몇 초 안에 레플리카가 대신합니다`;
-      },
+      survives: `여러 ${roleNoun.master}가 키를 나눠 맡습니다. 장애가 난 ${roleNoun.master}는 몇 초 안에 레플리카가 대신합니다`,
     },
   },
   version: {
@@ -47,12 +41,8 @@ export const labels: SlotlessLabels = {
   },
   own: '직접 구성',
   fields: {
-    get masters() {
-      return roleNoun.master;
-    },
-    get replicas() {
-      return `${roleNoun.master}당 레플리카`;
-    },
+    masters: roleNoun.master,
+    replicas: `${roleNoun.master}당 레플리카`,
     sentinels: '센티널',
     quorum: '쿼럼(quorum)',
     zones: '존(0이면 없음)',
@@ -106,4 +96,4 @@ export const labels: SlotlessLabels = {
     answeredBy: (server) => `${server}의 응답`,
   },
   memoryOf: (copies) => `서버 ${copies}대의 메모리`,
-};
+});

@@ -5,7 +5,7 @@ import { josa } from '../../josa';
 import type { SentinelSituation, Shortage, TextsOf } from '../../slotlessSituation';
 import { number } from '../format';
 import { atRisk, isAway, names, waiting } from '../said';
-import { roleNoun } from '../roleNoun';
+import type { RoleNoun } from '../roleNoun';
 
 const unsuitability: Readonly<Record<UnsuitableReplicaReason, string>> = {
   priority: 'replica-priority 값이 0인 레플리카는 승격되지 않습니다.',
@@ -16,17 +16,13 @@ const unsuitability: Readonly<Record<UnsuitableReplicaReason, string>> = {
   none: '레플리카로 설정된 서버가 없습니다.',
 };
 
-const misconfigurations: Readonly<Partial<Record<Shortage, string>>> = {
+const misconfigurations = (roleNoun: RoleNoun): Readonly<Partial<Record<Shortage, string>>> => ({
   sameId:
     'ID가 같은 센티널끼리는 합의할 수 없습니다. 센티널을 종료하고 설정 파일의 myid 줄을 지운 뒤 다시 시작하세요.',
-  get otherName() {
-    return `${roleNoun.master} 이름이 다른 센티널끼리는 합의할 수 없습니다. sentinel monitor의 이름을 통일하세요.`;
-  },
-  get authPass() {
-    return `${roleNoun.master} 비밀번호가 맞지 않아 센티널이 서로를 찾지 못합니다. sentinel auth-pass를 설정하세요.`;
-  },
+  otherName: `${roleNoun.master} 이름이 다른 센티널끼리는 합의할 수 없습니다. sentinel monitor의 이름을 통일하세요.`,
+  authPass: `${roleNoun.master} 비밀번호가 맞지 않아 센티널이 서로를 찾지 못합니다. sentinel auth-pass를 설정하세요.`,
   sentinelPass: '센티널끼리 인증에 실패합니다. requirepass와 sentinel-pass 값을 모두 통일하세요.',
-};
+});
 
 function shortageOf(shortage: Shortage, have: number, reset: boolean): string {
   if (shortage === 'stopped')
@@ -44,7 +40,7 @@ const verdict = (node: string, alone: string | null): string =>
 const writes = (served: boolean, readable: boolean): string =>
   served ? '쓰기는 아직 가능합니다.' : `${readable ? '' : '읽기와 '}쓰기가 실패합니다.`;
 
-export const sentinelSituations: TextsOf<SentinelSituation> = {
+export const sentinelSituations = (roleNoun: RoleNoun): TextsOf<SentinelSituation> => ({
   watched: ({ node, sentinels, need, ready }) => ({
     headline: `센티널 ${number(sentinels)}대가 ${roleNoun.master}를 감시합니다`,
     line: !ready
@@ -122,7 +118,7 @@ export const sentinelSituations: TextsOf<SentinelSituation> = {
   tooFew: ({ node, wanted, served, readable, shortage, have, need, isMajority, reset }) => ({
     headline: `${wanted ? '' : '지금은 '}${node} 페일오버가 불가능합니다`,
     line:
-      misconfigurations[shortage] ??
+      misconfigurations(roleNoun)[shortage] ??
       `센티널 ${isMajority ? '과반수인 ' : ''}${number(need)}대가 필요한데, ${shortageOf(shortage, have, reset)}. ${writes(served, readable)}`,
   }),
   noReplica: ({ node, wanted, served, readable, unsuitable, reset }) => ({
@@ -163,4 +159,4 @@ export const sentinelSituations: TextsOf<SentinelSituation> = {
     headline: `${josa(node, '이/가')} ${how === 'back' ? '복귀했습니다' : how === 'byHand' ? '센티널을 거치지 않고 승격됐습니다' : `아직 자신을 ${roleNoun.master}로 인식합니다`}`,
     line: `${how === 'back' && open === 0 ? `아직 자신을 ${roleNoun.master}로 인식합니다. ` : ''}센티널이 ${master}의 레플리카로 바꿀 예정입니다. ${open > 0 ? atRisk(open) : ''}`.trim(),
   }),
-};
+});

@@ -24,9 +24,9 @@ import {
 } from '../said';
 import { sentinelSituations } from './sentinels';
 import { resyncs } from '../resync';
-import { roleNoun } from '../roleNoun';
+import type { RoleNoun } from '../roleNoun';
 
-const wiping = (keepers: readonly string[]): string | null =>
+const wiping = (roleNoun: RoleNoun, keepers: readonly string[]): string | null =>
   keepers.length > 0
     ? `${names(keepers, '레플리카')}에만 남은 데이터는 이 ${roleNoun.master}를 복제하면 지워집니다.`
     : null;
@@ -45,8 +45,8 @@ const withLoss = (line: string, cost: Cost): string => (hasLoss(cost) ? `${line}
 
 const STEADY = '쓰기는 중단되지 않았습니다.';
 
-export const situations: SlotlessSituationTexts = {
-  ...sentinelSituations,
+export const situations = (roleNoun: RoleNoun): SlotlessSituationTexts => ({
+  ...sentinelSituations(roleNoun),
   alone: ({ node, keeps }) => ({
     headline: `${josa(node, '이/가')} 모든 키를 맡습니다`,
     line: keeps ? keeping[keeps] : '서버가 종료되면 복구될 때까지 요청이 실패합니다.',
@@ -97,11 +97,11 @@ export const situations: SlotlessSituationTexts = {
   }),
   starting: ({ node, keepers }) => ({
     headline: `${josa(node, '이/가')} 재시작됐습니다`,
-    line: wiping(keepers) ?? '디스크에 저장된 데이터만으로 시작합니다.',
+    line: wiping(roleNoun, keepers) ?? '디스크에 저장된 데이터만으로 시작합니다.',
   }),
   back: ({ node, keepers, from, keys, ...cost }) => ({
     headline: `${josa(node, '이/가')} ${keys > 0 ? `키 ${number(keys)}개를 ${cost.lost + cost.atRisk > 0 ? '복구했지만 일부 쓰기가 빠졌습니다' : '복구했습니다'}` : '데이터 없이 시작됐습니다'}`,
-    line: `${wiping(keepers) ?? (keys > 0 ? `${from === 'rdb' ? 'RDB 파일' : 'AOF'}에서 읽었습니다.` : '디스크에서 읽은 키가 없습니다.')} ${lossOf(cost)}`,
+    line: `${wiping(roleNoun, keepers) ?? (keys > 0 ? `${from === 'rdb' ? 'RDB 파일' : 'AOF'}에서 읽었습니다.` : '디스크에서 읽은 키가 없습니다.')} ${lossOf(cost)}`,
   }),
   promoted: ({ node, others, ...cost }) => ({
     headline: cost.overlaps ? SERVED_AGAIN : `${josa(node, '이/가')} 새 ${roleNoun.master}가 됐습니다`,
@@ -161,10 +161,10 @@ export const situations: SlotlessSituationTexts = {
     ),
   }),
   cutLine: lineIsCut,
-  outage,
-  ...loadSituations,
-  awaitsCopy,
+  outage: outage(roleNoun),
+  ...loadSituations(roleNoun),
+  awaitsCopy: awaitsCopy(roleNoun),
   repeatedCopy,
   unreadableCopy,
   wrongPassword,
-};
+});

@@ -1,5 +1,4 @@
 // What stands in the picture of a world without slots, in Korean.
-import { withOverrides } from '../../overrides';
 import type { Doubts, NodeView, SentinelView } from '../../../engine/survey/view';
 import { josa } from '../../josa';
 import type { SentinelTexts, StageTexts, StateKind, StateText, WatchKind } from '../../stage';
@@ -10,12 +9,12 @@ import {
   inZone,
   lagNoteOf,
   role,
-  stage as cluster,
   state,
   steadyStates,
   timers,
+  stage as clusterStage,
 } from '../stage';
-import { roleNoun } from '../roleNoun';
+import type { RoleNoun } from '../roleNoun';
 
 const saidBySentinels = ({ suspicions }: Doubts): string => `다운 판정 ${suspicions}대`;
 
@@ -48,26 +47,28 @@ const inWords = (
  * Returns the wordings for the nodes that a sentinel holds down, the master first. A short form counts those
  * that it does not name.
  */
-function saysOf({ verdicts, follows }: SentinelView): string[] {
-  const others = verdicts.filter(({ about }) => about !== follows).map(({ about }) => about);
-  const all = [...(others.length < verdicts.length ? [follows] : []), ...others].join(', ');
-  const brief = others.length === 0 ? roleNoun.master : `${verdicts.length}대`;
-  return [`${josa(all, '을/를')} 다운으로 판단`, `${all} 장애 의심`, `${all} 의심 중`, `${brief} 의심 중`];
-}
+const saysOf =
+  (roleNoun: RoleNoun) =>
+  ({ verdicts, follows }: SentinelView): string[] => {
+    const others = verdicts.filter(({ about }) => about !== follows).map(({ about }) => about);
+    const all = [...(others.length < verdicts.length ? [follows] : []), ...others].join(', ');
+    const brief = others.length === 0 ? roleNoun.master : `${verdicts.length}대`;
+    return [`${josa(all, '을/를')} 다운으로 판단`, `${all} 장애 의심`, `${all} 의심 중`, `${brief} 의심 중`];
+  };
 
-const watching: Readonly<Record<WatchKind, SentinelTexts['state']>> = {
+const watching = (roleNoun: RoleNoun): Readonly<Record<WatchKind, SentinelTexts['state']>> => ({
   ...shared,
   asksVotes: () => ['리더 투표 요청', '투표 요청'],
   voted: ({ vote }) => [`${vote?.for}에 투표함`, '투표함'],
   unanswered: ({ follows }) => [`${follows} 응답 없음`, `${follows} 무응답`],
   leads: () => ['리더로 페일오버 진행', '페일오버 리더', '리더'],
   tilt: () => ['감시만 수행(TILT)', 'TILT'],
-  says: saysOf,
+  says: saysOf(roleNoun),
   idle: () => ['감시 대상 없음', `${roleNoun.master} 없음`],
   watches: () => [],
-};
+});
 
-const sentinel: SentinelTexts = {
+const sentinel = (roleNoun: RoleNoun): SentinelTexts => ({
   name(node, status) {
     const { follows, verdicts, vote, failover, tilt, currentEpoch } = node;
     const held = verdicts.map(({ about, odown }) => `${about} ${odown ? 'odown' : 'sdown'}`).join(', ');
@@ -77,47 +78,56 @@ const sentinel: SentinelTexts = {
       vote ? `에포크 ${vote.epoch}에서 ${vote.for}에 투표` : '',
       failover && status.kind === 'asksVotes' ? `${failover.needed}표 중 ${failover.votes}표` : '',
       tilt ? 'TILT' : '',
-      spokenAnyway.has(status.kind) ? '' : (watching[status.kind](node, status)[0] ?? ''),
+      spokenAnyway.has(status.kind) ? '' : (watching(roleNoun)[status.kind](node, status)[0] ?? ''),
     ];
-    return inWords(node, role.sentinel, node.process === 'up' ? beliefs : [], [`에포크 ${currentEpoch}`]);
+    return inWords(node, role(roleNoun).sentinel, node.process === 'up' ? beliefs : [], [
+      `에포크 ${currentEpoch}`,
+    ]);
   },
-  role: (node) => inZone(node, role.sentinel),
-  state: (node, status) => watching[status.kind](node, status),
-};
+  role: (node) => inZone(node, role(roleNoun).sentinel),
+  state: (node, status) => watching(roleNoun)[status.kind](node, status),
+});
 
-const states: Readonly<Record<StateKind, StateText>> = {
-  ...inCluster,
+const states = (roleNoun: RoleNoun): Readonly<Record<StateKind, StateText>> => ({
+  ...inCluster(roleNoun),
   suspected: (node, { doubt }) => {
     const how = node.process === 'up' ? '장애 의심' : state[node.process];
     return [`${how} · 센티널 ${doubt?.need ?? 0}대 필요`, how];
   },
   keepsUp: () => ['지연 없음'],
-};
-
-export const stage: StageTexts = withOverrides(cluster, {
-  stage: '서버',
-  serverName: (node, status) =>
-    inWords(
-      node,
-      node.role === 'master' || node.master === null ? role[node.role] : `${node.master}의 ${role.replica}`,
-      [],
-      [
-        lagNoteOf(status),
-        spokenAnyway.has(status.kind)
-          ? ''
-          : (steadyStates[status.kind] ?? states[status.kind](node, status)[0] ?? ''),
-      ],
-    ),
-  sentinel,
-  role: (node, standing) => cluster.role(standing === 'replica' ? { ...node, master: null } : node, standing),
-  state: withTimer(states, timers),
-  segment: (_, owner, isServed) =>
-    `모든 키, ${owner === null ? '담당 노드 없음' : `${owner} 담당`}${isServed ? '' : ', 서비스 중단'}`,
-  idle: '클라이언트',
-  says(kind, about) {
-    if (kind === 'voteRequest') return ['리더 투표 요청', '투표 요청', '투표?'];
-    if (kind !== 'update') return cluster.says(kind, about);
-    return about === null ? cluster.says('promote', null) : [`${about} 복제 지시`, `${about} 복제`];
-  },
-  slot: () => '',
 });
+
+export function stage(roleNoun: RoleNoun): StageTexts {
+  const cluster = clusterStage(roleNoun);
+  return {
+    ...cluster,
+    stage: '서버',
+    serverName: (node, status) =>
+      inWords(
+        node,
+        node.role === 'master' || node.master === null
+          ? role(roleNoun)[node.role]
+          : `${node.master}의 ${role(roleNoun).replica}`,
+        [],
+        [
+          lagNoteOf(roleNoun, status),
+          spokenAnyway.has(status.kind)
+            ? ''
+            : (steadyStates[status.kind] ?? states(roleNoun)[status.kind](node, status)[0] ?? ''),
+        ],
+      ),
+    sentinel: sentinel(roleNoun),
+    role: (node, standing) =>
+      cluster.role(standing === 'replica' ? { ...node, master: null } : node, standing),
+    state: withTimer(states(roleNoun), timers),
+    segment: (_, owner, isServed) =>
+      `모든 키, ${owner === null ? '담당 노드 없음' : `${owner} 담당`}${isServed ? '' : ', 서비스 중단'}`,
+    idle: '클라이언트',
+    says(kind, about) {
+      if (kind === 'voteRequest') return ['리더 투표 요청', '투표 요청', '투표?'];
+      if (kind !== 'update') return cluster.says(kind, about);
+      return about === null ? cluster.says('promote', null) : [`${about} 복제 지시`, `${about} 복제`];
+    },
+    slot: () => '',
+  };
+}

@@ -4,7 +4,6 @@ import { useWords } from '../../ui/words';
 import { ChangeHighlight } from './ChangeHighlight';
 import { ScrollRegion } from './ScrollRegion';
 import { detailsTextsOf } from '../../../i18n/lazy/details';
-import { currentTerminology } from '../../../i18n/terminology';
 
 export function WatchedSection({ name }: { readonly name: string }) {
   const words = useWords();
@@ -31,7 +30,7 @@ export function WatchedSection({ name }: { readonly name: string }) {
             return (
               <tr key={`${role} ${instance}`}>
                 <th scope="row">
-                  {instance} <span className="muted">{role === 'master' ? currentTerminology() : role}</span>
+                  {instance} <span className="muted">{role === 'master' ? words.terms : role}</span>
                 </th>
                 <td>
                   <ChangeHighlight value={flags === '' ? texts.well : flags} />

@@ -1,7 +1,7 @@
 // Draws a figure as a still or as an animation, with the same code as the command line.
 import { carryOutOn, isTooMuch, movingView, views } from '../../../export/figure';
 import type { Figure, FigureOptions, MovingFigure, ExceededLimit } from '../../../export/figure';
-import { english, loadCatalogue } from '../../../i18n';
+import { englishCatalogues, loadCatalogues } from '../../../i18n';
 import { withProgramsOf } from '../../../i18n/programs';
 import { recordUse } from '../../offline/usage';
 import type { EngineQueue } from './engineQueue';
@@ -9,11 +9,11 @@ import type { FigureDesign } from './options';
 
 async function drawingOptionsOf({ run, choices }: FigureDesign, at: number): Promise<FigureOptions> {
   const { language, terms, only, follow, headline, bare, mesh, width, theme, from } = choices;
-  const words = withProgramsOf(run.config.version, await loadCatalogue(language).catch(() => english));
+  const catalogues = await loadCatalogues(language).catch(() => englishCatalogues);
+  const words = withProgramsOf(run.config.version, catalogues[terms]);
   recordUse(words.language);
   return {
     words,
-    terms,
     only,
     follow,
     headline,

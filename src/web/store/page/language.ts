@@ -2,19 +2,23 @@
 // loaded.
 // Boundary: ui/languageLoading.ts loads the texts.
 import { create } from 'zustand';
-import { english, languageFor } from '../../../i18n';
+import { englishCatalogues, languageFor } from '../../../i18n';
 import type { Catalogue, Language } from '../../../i18n';
+import type { ByTerms } from '../../../i18n/terminology';
 import type { State } from '../state';
 import { useStore } from '../stores';
 
 interface LanguageState {
-  /** The catalogue of the language that the page shows. */
-  readonly words: Catalogue;
+  /** The catalogues of the language that the page shows. */
+  readonly catalogues: ByTerms<Catalogue>;
   /** The language whose download has failed, until it loads or another is chosen. */
   readonly failed: Language | null;
 }
 
-export const useLanguageStore = create<LanguageState>(() => ({ words: english, failed: null }));
+export const useLanguageStore = create<LanguageState>(() => ({
+  catalogues: englishCatalogues,
+  failed: null,
+}));
 
 export const chosenLanguage = ({ settings }: State = useStore.getState()): Language =>
   languageFor(settings.lang, navigator.languages);

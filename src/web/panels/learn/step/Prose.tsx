@@ -62,8 +62,8 @@ interface Props {
 }
 
 export function Prose({ text, wrap, hasTerms = true }: Props) {
-  const { language } = useWords();
-  const glossary = useLessonTools(hasTerms)?.glossaries[language];
+  const words = useWords();
+  const glossary = useLessonTools(hasTerms)?.glossaryOf(words);
   const definitions = use(LinkDefinitionsContext);
   const terms = useMemo(() => glossary && buildTermMatcher(glossary), [glossary]);
   const blocks = useMemo(() => parseBlocks(text, { definitions }), [text, definitions]);

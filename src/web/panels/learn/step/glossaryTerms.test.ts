@@ -3,10 +3,10 @@ import { expect, test } from 'vitest';
 import { readProgress } from '../student/progress';
 import { readPredictions } from '../navigation/stepState';
 import { markTerms, buildTermMatcher } from './glossaryTerms';
-import { glossaries } from '../../../../i18n/glossaries';
+import { glossaryOf } from '../../../../i18n/glossaries';
 
 test('a word is explained at its first place, also in the plural; a sign in capitals only as it is written', () => {
-  const terms = buildTermMatcher(glossaries.en);
+  const terms = buildTermMatcher(glossaryOf({ language: 'en', terms: 'master' }));
   expect(markTerms('Two Replicas fail. A replica may fail: FAIL.', terms, new Set())).toEqual([
     'Two ',
     { term: 'replica', word: 'Replica' },
@@ -17,7 +17,7 @@ test('a word is explained at its first place, also in the plural; a sign in capi
 });
 
 test('Korean words are explained in front of their particles', () => {
-  const terms = buildTermMatcher(glossaries.ko);
+  const terms = buildTermMatcher(glossaryOf({ language: 'ko', terms: 'master' }));
   expect(markTerms('n4가 마스터가 됐습니다.', terms, new Set())).toContainEqual({
     term: 'master',
     word: '마스터',

@@ -2,6 +2,9 @@
 import type { WhyTexts } from '../../../../i18n';
 import { why as en } from '../../../../i18n/en/why';
 import { why as ko } from '../../../../i18n/ko/why';
+import { byLanguageAndTerms } from '../../../../i18n/lazy/byLanguageAndTerms';
 import { useWords } from '../../../ui/words';
 
-export const useWhyTexts = (): WhyTexts => ({ en, ko })[useWords().language];
+const whyTextsOf = byLanguageAndTerms<WhyTexts>({ en, ko });
+
+export const useWhyTexts = (): WhyTexts => whyTextsOf(useWords());
