@@ -2,8 +2,8 @@
 import { isAction } from '../../src/engine/actions/notes';
 import type { Note, NoteType } from '../../src/engine/record';
 import { catalogue } from '../../src/i18n/en';
-import { plain } from '../../src/i18n/text';
-import type { Text } from '../../src/i18n/text';
+import { plain } from '../../src/i18n/formatting/text';
+import type { Text } from '../../src/i18n/formatting/text';
 import { printNote } from '../../src/runs/transcript';
 import { noteWeightOf } from '../../src/worker/director/weights';
 import { code, codes, entries, table } from './markdown';

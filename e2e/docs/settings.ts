@@ -1,7 +1,7 @@
 // The settings and `server` lines of docs/reference/settings.md. Source: defaults and ranges come from engine/config.ts.
 import { allowed, configFields, fieldsIn } from '../../src/engine/config';
 import type { PlacedServer } from '../../src/engine/servers';
-import type { Setting as Name } from '../../src/i18n/editor';
+import type { Setting as Name } from '../../src/i18n/texts/pages/editor';
 import { settings as meanings } from '../../src/i18n/en/settings';
 import { catalogue } from '../../src/i18n/en';
 import { printDefault } from '../../src/runs/transcript/world';

@@ -7,21 +7,21 @@ import { catalogue as english, catalogues as englishCatalogues } from './en';
 import type { ByTerms, Terminology } from './terminology';
 
 export type { Language };
-export type { ArticleTexts } from './articles';
+export type { ArticleTexts } from './texts/pages/articles';
 export type { Catalogue, SituationTexts } from './catalogue';
-export type { Deployment, FormField, SlotlessLabels, SlotlessTexts } from './slotless';
-export type { ClassTexts } from './class';
-export type { CompareTexts } from './compare';
-export type { DetailsSection, DetailsTexts } from './details';
-export type { Labels } from './labels';
+export type { Deployment, FormField, SlotlessLabels, SlotlessTexts } from './texts/stage/slotless';
+export type { ClassTexts } from './texts/panels/class';
+export type { CompareTexts } from './texts/panels/compare';
+export type { DetailsSection, DetailsTexts } from './texts/panels/details';
+export type { Labels } from './texts/panels/labels';
 export type { PresetName } from '../runs/share/scenarios';
-export type { OfferGroup, OfferKind, OfferTexts, OfferValues } from './offers';
-export { offerGroups } from './offers';
-export { deployments } from './slotless';
-export type { LearnTexts } from './learn';
-export type { ShareTexts } from './share';
-export type { NetworkTexts } from './network';
-export type { Outage } from './outage';
+export type { OfferGroup, OfferKind, OfferTexts, OfferValues } from './texts/stage/offers';
+export { offerGroups } from './texts/stage/offers';
+export { deployments } from './texts/stage/slotless';
+export type { LearnTexts } from './texts/panels/learn';
+export type { ShareTexts } from './texts/panels/share';
+export type { NetworkTexts } from './texts/panels/network';
+export type { Outage } from './texts/story/outage';
 export type {
   AbsenceReason,
   Cost,
@@ -30,22 +30,22 @@ export type {
   ReturnPhase,
   HeadlineText,
   Situation,
-} from './situation';
-export type { SlotlessSituation, SlotlessSituationTexts } from './slotlessSituation';
-export type { SlotTexts } from './slots';
-export type { StageTexts } from './stage';
-export type { TermId } from './terms';
-export type { TerminalTexts } from './terminal';
-export type { TimeTexts } from './time';
-export type { Term, Text } from './text';
-export type { WhyTexts } from './why';
-export type { WritesTexts } from './writes';
-export type { ChartTexts } from './charts';
+} from './texts/story/situation';
+export type { SlotlessSituation, SlotlessSituationTexts } from './texts/story/slotlessSituation';
+export type { SlotTexts } from './texts/panels/slots';
+export type { StageTexts } from './texts/stage/stage';
+export type { TermId } from './glossary/terms';
+export type { TerminalTexts } from './texts/panels/terminal';
+export type { TimeTexts } from './texts/panels/time';
+export type { Term, Text } from './formatting/text';
+export type { WhyTexts } from './texts/story/why';
+export type { WritesTexts } from './texts/panels/writes';
+export type { ChartTexts } from './texts/panels/charts';
 export { noteText } from './catalogue';
-export { clock, slotsText, speedText, stamp, wasNever } from './format';
-export { percentOf, tenths } from './stage';
-export { termIds } from './terms';
-export { plain } from './text';
+export { clock, slotsText, speedText, stamp, wasNever } from './formatting/format';
+export { percentOf, tenths } from './texts/stage/stage';
+export { termIds } from './glossary/terms';
+export { plain } from './formatting/text';
 export { english, englishCatalogues };
 
 /** The chosen language, or the first of the browser's languages that the page has. */

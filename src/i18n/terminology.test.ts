@@ -3,7 +3,7 @@ import { parseAst } from 'vite';
 import { describe, expect, test } from 'vitest';
 import type { Note } from '../engine/record';
 import { loadCatalogue, noteText, plain } from '.';
-import { glossaryOf } from './glossaries';
+import { glossaryOf } from './glossary/glossaries';
 import { detailsTextsOf } from './lazy/details';
 import { withProgramsOf } from './programs';
 import notes from './testdata/notes.json';

@@ -1,7 +1,7 @@
 // The claims of the headline that says what came of the user's command, checked against all notes of the run.
 import { myMaster } from '../../../src/engine/cluster/cluster';
 import { keySlot } from '../../../src/engine/server/keyspace/slot';
-import { replyText } from '../../../src/i18n/wire';
+import { replyText } from '../../../src/i18n/formatting/wire';
 import type { Note } from '../../../src/engine/record';
 import { catalogue as en } from '../../../src/i18n/en';
 import { headlineOf } from '../../../src/story/headline/headline';

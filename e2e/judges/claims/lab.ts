@@ -5,7 +5,7 @@ import { listenerAt } from '../../../src/engine/kernel/state';
 import type { SentinelProcess } from '../../../src/engine/sentinel';
 import type { ServerProcess } from '../../../src/engine/server';
 import type { HeadlineText } from '../../../src/i18n';
-import type { LabSituation } from '../../../src/i18n/lab';
+import type { LabSituation } from '../../../src/i18n/texts/story/lab';
 import { labSituationOf } from '../../../src/story/headline/lab';
 import type { Screen } from '../runs/screens';
 import type { ClaimJudge } from './claim';

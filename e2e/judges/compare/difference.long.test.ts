@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import type { Note } from '../../../src/engine';
 import { traitsOf, versionName, versions } from '../../../src/engine/versions';
 import type { Traits, Version } from '../../../src/engine/versions';
-import type { Difference } from '../../../src/i18n/compare';
+import type { Difference } from '../../../src/i18n/texts/panels/compare';
 import { catalogue as en } from '../../../src/i18n/en';
 import { catalogue as ko } from '../../../src/i18n/ko';
 import { explainVersionDifference, isSameFailover } from '../../../src/story/headline/versionDifference';

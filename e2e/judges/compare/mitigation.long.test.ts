@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import type { Action, Duration } from '../../../src/engine';
 import { mitigation as english } from '../../../src/i18n/en/mitigation';
 import { mitigation as korean } from '../../../src/i18n/ko/mitigation';
-import type { MitigationKind } from '../../../src/i18n/mitigation';
+import type { MitigationKind } from '../../../src/i18n/texts/story/mitigation';
 import type { PresetName } from '../../../src/runs/share/presets';
 import { eraseFiles } from '../../../src/offers/menus/settings';
 import { mitigatedRun } from '../../../src/offers/mitigation/mitigationReplay';

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { sweep } from '../../../scripts/seeds';
 import { create } from '../../../src/engine';
 import { keyName } from '../../../src/engine/client/distribution';
-import { replyText } from '../../../src/i18n/wire';
+import { replyText } from '../../../src/i18n/formatting/wire';
 import { RULES } from '../../../src/runs/share/rules';
 import { printRun } from '../../../src/runs/share/printRun';
 import { readRun } from '../../../src/runs/share/run';

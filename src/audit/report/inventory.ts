@@ -4,7 +4,7 @@ import { roleOf } from '../verdict';
 import type { Model } from '../verdict';
 import { configFields } from '../../engine/config';
 import type { Config } from '../../engine/config';
-import { rangeText } from '../../i18n/format';
+import { rangeText } from '../../i18n/formatting/format';
 import { deploymentAtStart } from '../../export/compose/atStart';
 import { isDecided } from '../../export/compose/deployment';
 import type { Directives } from '../../export/compose/deployment';

@@ -8,7 +8,7 @@ import { adviceOnFinding, deferralStepOf } from '../advice/findings';
 import type { AdvisedType, Urgency } from '../advice/findings';
 import type { AdviceTexts, AdviceSteps } from '../advice/steps';
 import type { symptomCaseOf } from '../advice/symptoms';
-import { sentences } from '../../i18n/sentences';
+import { sentences } from '../../i18n/formatting/sentences';
 
 export interface FindingDescription {
   /** One short sentence with the names of the servers. */

@@ -1,5 +1,5 @@
 // Finds the zones and hosts that a figure does not show, so that its author can be warned. Pure.
-import { zoneName } from '../../i18n/stage';
+import { zoneName } from '../../i18n/texts/stage/stage';
 import type { StageInput } from '../../scene/diagram/input';
 import type { Scene } from '../../scene/diagram/shapes';
 import { isNamedHost } from '../../scene/diagram/zones';

@@ -1,6 +1,6 @@
 // The pictures of the catalogue, and where the legend finds each sign in them. A topic's card shows the
 // picture on which the topic ends.
-import type { Sign } from '../../i18n/topics';
+import type { Sign } from '../../i18n/texts/panels/topics';
 import { topics } from '../../runs/share/topics';
 import type { Topic } from '../../runs/share/topics';
 import { hasConnectionPool } from '../../story/state/run';

@@ -1,5 +1,5 @@
 // For each sign of the legend: a picture of the catalogue that has it, and its box there. Pure.
-import type { Sign } from '../../i18n/topics';
+import type { Sign } from '../../i18n/texts/panels/topics';
 import type { TopicName } from '../../runs/share/topics';
 import type { Box, Point } from '../../scene/diagram/geometry';
 import type { Scene } from '../../scene/diagram/shapes';

@@ -1,5 +1,5 @@
 // What has come of a setting, a change of load or a job, in English.
-import type { ActionOutcomeTexts, SettingReach, SlotTransfer } from '../actionOutcomes';
+import type { ActionOutcomeTexts, SettingReach, SlotTransfer } from '../texts/story/actionOutcomes';
 import { count, list, number } from './format';
 import { size } from './load';
 import { capital, does, few, names } from './said';

@@ -1,13 +1,13 @@
 // What each chapter of the story says, in English. e2e/judges/claims/chapters checks every clause.
-import { isBrokenOff } from '../format';
+import { isBrokenOff } from '../formatting/format';
 import { growth } from './growth';
 import { added } from './lab';
-import { MAX_LISTED_NAMES } from '../chapters';
-import { sentences } from '../sentences';
-import type { ChapterActor, ChapterTexts, ProcessEvent, SummaryOf } from '../chapters';
-import type { Side } from '../cut';
+import { MAX_LISTED_NAMES } from '../texts/story/chapters';
+import { sentences } from '../formatting/sentences';
+import type { ChapterActor, ChapterTexts, ProcessEvent, SummaryOf } from '../texts/story/chapters';
+import type { Side } from '../texts/story/cut';
 import { isScriptError } from '../../runs/rediscli/scriptError';
-import { printable } from '../wire';
+import { printable } from '../formatting/wire';
 import { loadChapters } from './load';
 import { cleared } from './clearedChapter';
 import {

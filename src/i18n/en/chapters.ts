@@ -1,5 +1,5 @@
 // The story in English: how it opens, what is still to come, and what will not.
-import type { ChapterTexts } from '../chapters';
+import type { ChapterTexts } from '../texts/story/chapters';
 import { at, count, list, number } from './format';
 import { summaries } from './chapterSummaries';
 import type { RoleNoun } from './roleNoun';

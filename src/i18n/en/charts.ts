@@ -1,5 +1,5 @@
 // English: a run over time.
-import type { ChartTexts } from '../charts';
+import type { ChartTexts } from '../texts/panels/charts';
 import { length } from './format';
 
 export const charts: ChartTexts = {

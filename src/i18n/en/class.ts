@@ -1,5 +1,5 @@
 // English: handing in a run, and the table of a class.
-import type { ClassTexts } from '../class';
+import type { ClassTexts } from '../texts/panels/class';
 
 export const classTexts: ClassTexts = {
   student: {

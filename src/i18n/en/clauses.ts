@@ -1,5 +1,5 @@
 // What the texts of chapters are put together with, in English.
-import { MAX_LISTED_NAMES } from '../chapters';
+import { MAX_LISTED_NAMES } from '../texts/story/chapters';
 import { list } from './format';
 
 export const some = (names: readonly string[]): string =>

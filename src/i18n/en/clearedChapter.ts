@@ -1,5 +1,5 @@
 // What the story says when PFAIL, FAIL or SDOWN is taken back. That can be long after the first answer.
-import type { ChapterTexts } from '../chapters';
+import type { ChapterTexts } from '../texts/story/chapters';
 import { list } from './format';
 import type { RoleNoun } from './roleNoun';
 

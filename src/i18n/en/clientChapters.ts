@@ -1,7 +1,7 @@
 // What chapters say of a client that finds the new master, is served again, or gets no answer.
 import { BESIDE_WORKLOAD } from '../../engine/names';
-import type { SummaryOf } from '../chapters';
-import type { LateAnswer } from '../course';
+import type { SummaryOf } from '../texts/story/chapters';
+import type { LateAnswer } from '../texts/story/course';
 import { at, length } from './format';
 import type { RoleNoun } from './roleNoun';
 

@@ -1,5 +1,5 @@
 // Clients in the picture, in English.
-import type { ClientTexts } from '../clients';
+import type { ClientTexts } from '../texts/stage/clients';
 
 export const clients: ClientTexts = {
   cli: 'redis-cli',

@@ -1,6 +1,6 @@
 // What came of the user's command, in English.
-import type { CommandReport, CommandTexts } from '../commands';
-import { sentences } from '../sentences';
+import type { CommandReport, CommandTexts } from '../texts/story/commands';
+import { sentences } from '../formatting/sentences';
 import { count, list } from './format';
 import type { RoleNoun } from './roleNoun';
 

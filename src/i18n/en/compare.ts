@@ -1,6 +1,6 @@
 // English: two worlds side by side.
-import type { CompareTexts, Difference } from '../compare';
-import { inSeconds } from '../format';
+import type { CompareTexts, Difference } from '../texts/panels/compare';
+import { inSeconds } from '../formatting/format';
 import type { RoleNoun } from './roleNoun';
 
 const seconds = (us: number): string => `${inSeconds(us)} s`;

@@ -1,5 +1,5 @@
 // What compose.yaml leaves out, in English.
-import type { ComposeTexts } from '../compose';
+import type { ComposeTexts } from '../texts/panels/compose';
 import { list } from './format';
 
 export const compose: ComposeTexts = {

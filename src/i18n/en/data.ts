@@ -1,5 +1,5 @@
 // Data in the picture, in English.
-import type { DataTexts } from '../data';
+import type { DataTexts } from '../texts/stage/data';
 import { count, number } from './format';
 
 export const data: DataTexts = {

@@ -1,5 +1,5 @@
 // English: what is said where somebody looks into a node.
-import type { DetailsTexts, MessageSummary } from '../details';
+import type { DetailsTexts, MessageSummary } from '../texts/panels/details';
 import { count, list, number } from './format';
 import { summaries } from './summaries';
 import type { RoleNoun } from './roleNoun';

@@ -1,5 +1,5 @@
 // The editor, in English.
-import type { EditorTexts } from '../editor';
+import type { EditorTexts } from '../texts/pages/editor';
 import { count } from './format';
 import { settings } from './settings';
 

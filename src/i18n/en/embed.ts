@@ -1,5 +1,5 @@
 // An embedded figure, in English.
-import type { EmbedTexts } from '../embed';
+import type { EmbedTexts } from '../texts/pages/embed';
 import { lossOf } from './said';
 
 export const embed: EmbedTexts = {

@@ -1,5 +1,5 @@
 // The chapter about a process that has ended by itself, in English.
-import type { SummaryOf } from '../chapters';
+import type { SummaryOf } from '../texts/story/chapters';
 import { endings } from './conditions';
 
 const ways = {

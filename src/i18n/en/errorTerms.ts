@@ -1,5 +1,5 @@
 // The glossary's entries for error replies, in English.
-import type { Glossary } from '../reading';
+import type { Glossary } from '../texts/panels/reading';
 import type { RoleNoun } from './roleNoun';
 
 export const errorTerms = (roleNoun: RoleNoun) =>

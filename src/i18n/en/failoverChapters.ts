@@ -1,6 +1,6 @@
 // What the chapters of a cluster's failover say, in English. A clause about a rule of Valkey names it.
-import type { ChapterTexts, SummaryOf } from '../chapters';
-import { sentences } from '../sentences';
+import type { ChapterTexts, SummaryOf } from '../texts/story/chapters';
+import { sentences } from '../formatting/sentences';
 import { some } from './clauses';
 import { count, length, number } from './format';
 import type { RoleNoun } from './roleNoun';

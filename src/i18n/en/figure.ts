@@ -1,5 +1,5 @@
 // The choices and exports of a figure, in English.
-import type { FigureTexts } from '../figure';
+import type { FigureTexts } from '../texts/pages/figure';
 import { count } from './format';
 
 export const figure: FigureTexts = {

@@ -1,5 +1,5 @@
 // Flow, in English.
-import type { FlowTexts } from '../flow';
+import type { FlowTexts } from '../texts/stage/flow';
 import { count, length, number } from './format';
 import type { RoleNoun } from './roleNoun';
 

@@ -1,5 +1,5 @@
 // Growing and shrinking on the stage, in English.
-import type { GestureTexts } from '../gestures';
+import type { GestureTexts } from '../texts/stage/gestures';
 import { count, list, number } from './format';
 import type { RoleNoun } from './roleNoun';
 

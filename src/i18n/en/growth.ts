@@ -1,6 +1,6 @@
 // Growing, in English.
-import type { ConversionStep, GrowthSummary, GrowthTexts, KeyPlaces } from '../growth';
-import type { HeadlineText } from '../situation';
+import type { ConversionStep, GrowthSummary, GrowthTexts, KeyPlaces } from '../texts/story/growth';
+import type { HeadlineText } from '../texts/story/situation';
 import { length, list, number } from './format';
 import { capital, few, names } from './said';
 import type { RoleNoun } from './roleNoun';

@@ -1,6 +1,6 @@
 // Keys of time 0 that are gone, in English.
-import type { SummaryOf } from '../chapters';
-import type { InitialKeysTexts } from '../initialKeys';
+import type { SummaryOf } from '../texts/story/chapters';
+import type { InitialKeysTexts } from '../texts/story/initialKeys';
 import { count, number } from './format';
 import { lossOf } from './said';
 import type { RoleNoun } from './roleNoun';

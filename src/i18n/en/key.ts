@@ -1,7 +1,7 @@
 // The followed key, in English.
-import type { Copy, KeyNewsFields, KeyTexts, LackedWrites, ValueHolders } from '../key';
+import type { Copy, KeyNewsFields, KeyTexts, LackedWrites, ValueHolders } from '../texts/story/key';
 import { hasTag } from '../../engine/server/keyspace/slot';
-import { sentences } from '../sentences';
+import { sentences } from '../formatting/sentences';
 import { lateLine, otherClientLine } from './clientChapters';
 import { at, count, list, number } from './format';
 import type { RoleNoun } from './roleNoun';

@@ -1,6 +1,6 @@
 // The lab, in English.
 import { isLabName } from '../../engine/names';
-import type { LabTexts } from '../lab';
+import type { LabTexts } from '../texts/story/lab';
 import { list } from './format';
 import type { RoleNoun } from './roleNoun';
 

@@ -1,5 +1,5 @@
 // The fixed texts of the page in English.
-import type { Labels } from '../labels';
+import type { Labels } from '../texts/panels/labels';
 import { count } from './format';
 import type { RoleNoun } from './roleNoun';
 

@@ -1,5 +1,5 @@
 // English: lessons, their list, steps and tasks.
-import type { LearnTexts } from '../learn';
+import type { LearnTexts } from '../texts/panels/learn';
 import { fact, standing } from './facts';
 import { number } from './format';
 

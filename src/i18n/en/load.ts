@@ -1,8 +1,8 @@
 // Load and memory in English: headlines, chapters and remedies.
-import type { ChapterTexts } from '../chapters';
-import type { Futility, LoadSituation, Remedy } from '../load';
-import type { OfferTexts } from '../offers';
-import type { HeadlineText } from '../situation';
+import type { ChapterTexts } from '../texts/story/chapters';
+import type { Futility, LoadSituation, Remedy } from '../texts/story/load';
+import type { OfferTexts } from '../texts/stage/offers';
+import type { HeadlineText } from '../texts/story/situation';
 import { count, number } from './format';
 import { capital, does, few, names } from './said';
 import type { RoleNoun } from './roleNoun';

@@ -1,7 +1,7 @@
 // Why acknowledged writes were lost, in English.
 import type { LossReason } from '../../engine/survey/view';
-import type { SummaryOf } from '../chapters';
-import { mayOmitOverwrites } from '../loss';
+import type { SummaryOf } from '../texts/story/chapters';
+import { mayOmitOverwrites } from '../formatting/loss';
 import type { RoleNoun } from './roleNoun';
 
 const losses = (roleNoun: RoleNoun) => ({

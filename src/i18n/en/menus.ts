@@ -1,6 +1,6 @@
 // Menus, Settings and the guide, in English.
-import type { MenuTexts } from '../menus';
-import { zoneName } from '../stage';
+import type { MenuTexts } from '../texts/stage/menus';
+import { zoneName } from '../texts/stage/stage';
 import { does, names } from './said';
 
 export const menus: MenuTexts = {

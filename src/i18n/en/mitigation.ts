@@ -1,5 +1,5 @@
 // English: the verdict on a mitigation.
-import type { MetricChange, MitigationKind, MitigationTexts } from '../mitigation';
+import type { MetricChange, MitigationKind, MitigationTexts } from '../texts/story/mitigation';
 import { count, length, list, number } from './format';
 
 const amounts: Readonly<Record<MetricChange['metric'], (amount: number) => string>> = {

@@ -1,5 +1,5 @@
 // The forms for cuts, links, workload and chaos, in English.
-import type { NetworkTexts } from '../network';
+import type { NetworkTexts } from '../texts/panels/network';
 
 export const network: NetworkTexts = {
   cut: {

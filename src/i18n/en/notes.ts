@@ -3,7 +3,7 @@
 import { delays } from './delays';
 import { withoutConnection, isForSentinels } from '../../engine/names';
 import type { NoteOf, NoteTexts } from '../catalogue';
-import { slotsText, wasNever } from '../format';
+import { slotsText, wasNever } from '../formatting/format';
 import {
   OPERATOR,
   commandText,
@@ -13,8 +13,8 @@ import {
   replyText,
   slotMove,
   toolText,
-} from '../wire';
-import { say, term } from '../text';
+} from '../formatting/wire';
+import { say, term } from '../formatting/text';
 import { count, length, list, namedSlots, number } from './format';
 import { conversionSteps } from './growth';
 import { operations } from './operations';

@@ -1,10 +1,10 @@
 // What can be done now, in English.
-import type { OfferTexts } from '../offers';
+import type { OfferTexts } from '../texts/stage/offers';
 import { count, length } from './format';
 import { loadOffers } from './load';
 import { isTrafficName, isZoneName } from '../../engine/names';
 import { versionName } from '../../engine/versions';
-import { zoneName } from '../stage';
+import { zoneName } from '../texts/stage/stage';
 import type { RoleNoun } from './roleNoun';
 
 const named = (who: string): string => (isZoneName(who) ? `zone ${zoneName(who)}` : who);

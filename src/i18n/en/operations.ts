@@ -2,9 +2,9 @@
 
 import { isLabName } from '../../engine/names';
 import type { NoteTexts, OperationNote } from '../catalogue';
-import { printable } from '../wire';
-import { say, term } from '../text';
-import type { Text } from '../text';
+import { printable } from '../formatting/wire';
+import { say, term } from '../formatting/text';
+import type { Text } from '../formatting/text';
 import { count, namedSlots, number } from './format';
 import { migrationNotes } from './migration/notes';
 import type { RoleNoun } from './roleNoun';

@@ -1,7 +1,7 @@
 // Why requests fail, in any deployment, in English: the cause, a sentence about it, and what clients get.
-import { isWait } from '../outage';
-import type { Outage, OutageTexts } from '../outage';
-import type { HeadlineText } from '../situation';
+import { isWait } from '../texts/story/outage';
+import type { Outage, OutageTexts } from '../texts/story/outage';
+import type { HeadlineText } from '../texts/story/situation';
 import { endings } from './conditions';
 import { few, isAway } from './said';
 import type { RoleNoun } from './roleNoun';

@@ -1,5 +1,5 @@
 // What is explained at length in English: why a write is lost, and the keyboard.
-import type { ReadingTexts } from '../reading';
+import type { ReadingTexts } from '../texts/panels/reading';
 
 export const reading: ReadingTexts = {
   ledger: {

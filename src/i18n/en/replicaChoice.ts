@@ -1,8 +1,8 @@
 // Why one replica won a failover, in English.
 import type { ReplicaChoice } from '../../engine/record';
-import type { SummaryOf } from '../chapters';
+import type { SummaryOf } from '../texts/story/chapters';
 import { some } from './clauses';
-import { sentences } from '../sentences';
+import { sentences } from '../formatting/sentences';
 import type { RoleNoun } from './roleNoun';
 
 const reasons: Readonly<Record<ReplicaChoice['why'], (node: string, rivals: string) => string>> = {

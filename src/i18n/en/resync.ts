@@ -1,8 +1,8 @@
 // A replica that falls behind and catches up, in English: headlines and chapters.
 import type { SituationTexts } from '../catalogue';
-import type { ChapterTexts } from '../chapters';
-import type { ResyncSituation, ResyncSummary } from '../resync';
-import { sentences } from '../sentences';
+import type { ChapterTexts } from '../texts/story/chapters';
+import type { ResyncSituation, ResyncSummary } from '../texts/story/resync';
+import { sentences } from '../formatting/sentences';
 import { number } from './format';
 import { does, names, waiting } from './said';
 import type { RoleNoun } from './roleNoun';

@@ -1,5 +1,5 @@
 // What situations of all worlds say in the same English words: how many, who is away, and what it has cost.
-import { hasLoss } from '../loss';
+import { hasLoss } from '../formatting/loss';
 import type {
   AwaitsCopySituation,
   AbsenceReason,
@@ -10,9 +10,9 @@ import type {
   HeadlineText,
   UnreadableCopy,
   WrongPassword,
-} from '../situation';
+} from '../texts/story/situation';
 import { count, length, list, number } from './format';
-import { zoneName } from '../stage';
+import { zoneName } from '../texts/stage/stage';
 import type { RoleNoun } from './roleNoun';
 
 const small = 'none one two three four five six seven eight nine ten eleven twelve'.split(' ');

@@ -1,5 +1,5 @@
 // The texts of the scenarios, in English.
-import type { ScenarioTexts } from '../scenarios';
+import type { ScenarioTexts } from '../texts/panels/scenarios';
 import type { RoleNoun } from './roleNoun';
 
 const slowed = 'slowed to about 100 requests a second, so that you can watch them.';

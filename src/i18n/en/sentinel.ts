@@ -1,8 +1,8 @@
 // Notes of sentinels in plain English: what is said of the sentinel in which it happened.
 
 import type { NoteTexts, SentinelNoteType } from '../catalogue';
-import { readable } from '../wire';
-import { say, term } from '../text';
+import { readable } from '../formatting/wire';
+import { say, term } from '../formatting/text';
 import { count as counted } from './format';
 import type { RoleNoun } from './roleNoun';
 

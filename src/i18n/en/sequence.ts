@@ -1,5 +1,5 @@
 // The sequence diagram, in English.
-import type { SequenceTexts } from '../sequence';
+import type { SequenceTexts } from '../texts/stage/sequence';
 import { count } from './format';
 import type { RoleNoun } from './roleNoun';
 

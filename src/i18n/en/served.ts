@@ -1,5 +1,5 @@
 // What the page says while it shows the run of `hashslot serve`, and of real programs in any run.
-import type { ServedTexts } from '../served';
+import type { ServedTexts } from '../texts/panels/served';
 import { count, number } from './format';
 
 export const served: ServedTexts = {

@@ -1,5 +1,5 @@
 // What each setting of a transcript's first line means, in English: for the editor, and for docs/reference/settings.md.
-import type { Setting } from '../editor';
+import type { Setting } from '../texts/pages/editor';
 import { distributions } from './slotless/labels';
 
 const keyChoices = Object.entries(distributions).map(([name, text]) => `\`${name}\` (${text})`);

@@ -1,6 +1,6 @@
 // Shards, in English.
-import { megabytes, perSecond } from '../shards';
-import type { ShardsTexts } from '../shards';
+import { megabytes, perSecond } from '../texts/stage/shards';
+import type { ShardsTexts } from '../texts/stage/shards';
 import { count, length, number } from './format';
 
 export const shards: ShardsTexts = {

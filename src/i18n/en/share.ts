@@ -1,6 +1,6 @@
 // Handing a run on, in English.
 import { PICTURE } from '../../runs/transcript/fileKinds';
-import type { ShareTexts } from '../share';
+import type { ShareTexts } from '../texts/panels/share';
 import type { LineHint, NotTextReason } from '../../runs/share/refusal';
 import { count, number } from './format';
 

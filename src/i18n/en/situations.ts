@@ -1,9 +1,9 @@
 // What is going on in a cluster, in English: a short sentence, and a quieter line below it.
-import { hasLoss } from '../loss';
+import { hasLoss } from '../formatting/loss';
 import type { SituationTexts } from '../catalogue';
-import { rangeText } from '../format';
-import { sentences } from '../sentences';
-import type { SituationOf } from '../situation';
+import { rangeText } from '../formatting/format';
+import { sentences } from '../formatting/sentences';
+import type { SituationOf } from '../texts/story/situation';
 import { count as counted, number } from './format';
 import { loadSituations } from './load';
 import { outage } from './outages';

@@ -1,5 +1,5 @@
 // The words for slots that move, or that two masters claim, in English.
-import type { ChapterTexts, SummaryOf } from '../chapters';
+import type { ChapterTexts, SummaryOf } from '../texts/story/chapters';
 import { count, length, number } from './format';
 import type { RoleNoun } from './roleNoun';
 

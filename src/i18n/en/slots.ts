@@ -1,5 +1,5 @@
 // English: what is said in the form that moves slots.
-import type { SlotTexts } from '../slots';
+import type { SlotTexts } from '../texts/panels/slots';
 
 export const slots: SlotTexts = {
   dead: (owner) => `${owner} (dead)`,

@@ -1,6 +1,6 @@
 // What stands in the picture, in English; and a node in words for those who do not see it.
 import type { NodeView, ServerView, VoteRefusal } from '../../engine/survey/view';
-import { rangesText } from '../format';
+import { rangesText } from '../formatting/format';
 import type {
   BlockerLabels,
   SharedKind,
@@ -11,7 +11,7 @@ import type {
   StatedLag,
   Status,
   TimerTexts,
-} from '../stage';
+} from '../texts/stage/stage';
 import {
   countSlots,
   percentOf,
@@ -23,7 +23,7 @@ import {
   tenths,
   withTimer,
   zoneName,
-} from '../stage';
+} from '../texts/stage/stage';
 import { data } from './data';
 import { clients } from './clients';
 import { flow } from './flow';

@@ -1,7 +1,7 @@
 // The first sentence of the details of a node or a range of slots, in English. It says what the label says, at more length.
 import type { Blocker, NodeView, OutageCause, SentinelView, ServerView } from '../../engine/survey/view';
-import type { DetailsTexts } from '../details';
-import type { SharedKind, StateKind, Status, WatchKind } from '../stage';
+import type { DetailsTexts } from '../texts/panels/details';
+import type { SharedKind, StateKind, Status, WatchKind } from '../texts/stage/stage';
 import { namedSlots } from './format';
 import { role as roleNames, slotsOf } from './stage';
 import type { RoleNoun } from './roleNoun';

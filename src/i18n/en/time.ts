@@ -1,5 +1,5 @@
 // Time in English: the track, branches, and the run that was kept.
-import type { TimeTexts } from '../time';
+import type { TimeTexts } from '../texts/panels/time';
 import { count } from './format';
 import type { RoleNoun } from './roleNoun';
 

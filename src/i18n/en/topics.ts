@@ -1,5 +1,5 @@
 // The catalogue and the legend, in English.
-import type { TopicTexts } from '../topics';
+import type { TopicTexts } from '../texts/panels/topics';
 import { count } from './format';
 import type { RoleNoun } from './roleNoun';
 

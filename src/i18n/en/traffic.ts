@@ -1,5 +1,5 @@
 // English: the Traffic slider.
-import type { TrafficTexts } from '../traffic';
+import type { TrafficTexts } from '../texts/panels/traffic';
 import { count } from './format';
 
 export const traffic: TrafficTexts = {

@@ -1,6 +1,6 @@
 // English: why, and why not.
-import type { WhyTexts } from '../why';
-import { wasNever } from '../format';
+import type { WhyTexts } from '../texts/story/why';
+import { wasNever } from '../formatting/format';
 import { count, length, number } from './format';
 import type { RoleNoun } from './roleNoun';
 

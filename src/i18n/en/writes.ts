@@ -1,5 +1,5 @@
 // English: writes, and what became of them.
-import type { WritesTexts } from '../writes';
+import type { WritesTexts } from '../texts/panels/writes';
 import { count, number } from './format';
 
 const failures: ReadonlyMap<string, string> = new Map([

@@ -1,6 +1,6 @@
 // What has come of a setting, a change of load or a job, in Korean.
-import type { ActionOutcomeTexts, SettingReach, SlotTransfer } from '../actionOutcomes';
-import { josa } from '../josa';
+import type { ActionOutcomeTexts, SettingReach, SlotTransfer } from '../texts/story/actionOutcomes';
+import { josa } from '../formatting/josa';
 import { list, number } from './format';
 import { size } from './load';
 import { names } from './said';

@@ -1,15 +1,15 @@
 // What each chapter of the story says, in Korean. e2e/judges/claims/chapters checks every clause.
-import { isBrokenOff } from '../format';
+import { isBrokenOff } from '../formatting/format';
 import { growth } from './growth';
 import { added } from './lab';
-import { MAX_LISTED_NAMES } from '../chapters';
-import { sentences } from '../sentences';
-import type { ChapterTexts, ProcessEvent, SummaryOf } from '../chapters';
-import type { Side } from '../cut';
-import { josa } from '../josa';
+import { MAX_LISTED_NAMES } from '../texts/story/chapters';
+import { sentences } from '../formatting/sentences';
+import type { ChapterTexts, ProcessEvent, SummaryOf } from '../texts/story/chapters';
+import type { Side } from '../texts/story/cut';
+import { josa } from '../formatting/josa';
 import { isScriptError } from '../../runs/rediscli/scriptError';
 import { loadChapters } from './load';
-import { printable } from '../wire';
+import { printable } from '../formatting/wire';
 import { at, length, list, number } from './format';
 import { abandoned, lateLine, otherClientLine, redirected, unanswered } from './clientChapters';
 import { conditions, endings } from './conditions';

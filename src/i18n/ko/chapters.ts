@@ -1,6 +1,6 @@
 // The story in Korean: how it opens, what is still to come, and what will not.
-import type { ChapterTexts } from '../chapters';
-import { josa } from '../josa';
+import type { ChapterTexts } from '../texts/story/chapters';
+import { josa } from '../formatting/josa';
 import { at, list, number } from './format';
 import { summaries } from './chapterSummaries';
 import type { RoleNoun } from './roleNoun';

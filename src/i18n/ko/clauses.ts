@@ -1,6 +1,6 @@
 // What the texts of chapters are put together with, in Korean.
-import { MAX_LISTED_NAMES } from '../chapters';
-import { josa } from '../josa';
+import { MAX_LISTED_NAMES } from '../texts/story/chapters';
+import { josa } from '../formatting/josa';
 import { list } from './format';
 
 export const some = (names: readonly string[]): string =>

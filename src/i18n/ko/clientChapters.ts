@@ -1,8 +1,8 @@
 // What chapters say of a client that gets no answer, in Korean.
 import { BESIDE_WORKLOAD } from '../../engine/names';
-import type { SummaryOf } from '../chapters';
-import type { LateAnswer } from '../course';
-import { josa } from '../josa';
+import type { SummaryOf } from '../texts/story/chapters';
+import type { LateAnswer } from '../texts/story/course';
+import { josa } from '../formatting/josa';
 import { at, length } from './format';
 
 export const otherClientLine = (name: string): string =>

@@ -1,7 +1,7 @@
 // What came of the user's command, in Korean. A key or reply may end in any sound, so a noun follows it, never a particle.
-import type { CommandReport, CommandTexts } from '../commands';
-import { josa } from '../josa';
-import { sentences } from '../sentences';
+import type { CommandReport, CommandTexts } from '../texts/story/commands';
+import { josa } from '../formatting/josa';
+import { sentences } from '../formatting/sentences';
 import { list } from './format';
 import type { RoleNoun } from './roleNoun';
 

@@ -1,7 +1,7 @@
 // Korean: two worlds side by side.
-import type { CompareTexts, Difference } from '../compare';
-import { inSeconds } from '../format';
-import { josa } from '../josa';
+import type { CompareTexts, Difference } from '../texts/panels/compare';
+import { inSeconds } from '../formatting/format';
+import { josa } from '../formatting/josa';
 import type { RoleNoun } from './roleNoun';
 
 const seconds = (us: number): string => `${inSeconds(us)}초`;

@@ -1,5 +1,5 @@
 // Data in the picture, in Korean.
-import type { DataTexts } from '../data';
+import type { DataTexts } from '../texts/stage/data';
 import { number } from './format';
 
 export const data: DataTexts = {

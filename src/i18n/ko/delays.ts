@@ -1,7 +1,7 @@
 // The notes about when an election begins, in Korean. A scaled delay is told with its parts.
 import type { NoteOf, NoteTexts } from '../catalogue';
-import { say, term } from '../text';
-import type { Text } from '../text';
+import { say, term } from '../formatting/text';
+import type { Text } from '../formatting/text';
 import { length } from './format';
 
 const asks = term('election', '투표를 요청');

@@ -1,6 +1,6 @@
 // Korean: what is said where somebody looks into a node.
-import type { DetailsTexts, MessageSummary } from '../details';
-import { josa } from '../josa';
+import type { DetailsTexts, MessageSummary } from '../texts/panels/details';
+import { josa } from '../formatting/josa';
 import { list, number } from './format';
 import { summaries } from './summaries';
 import type { RoleNoun } from './roleNoun';

@@ -1,5 +1,5 @@
 // The editor, in Korean.
-import type { EditorTexts } from '../editor';
+import type { EditorTexts } from '../texts/pages/editor';
 import { number } from './format';
 import { allowedInKorean } from './trouble';
 

@@ -2,7 +2,7 @@
 import type { Comparison, Fact, Quantity, QuantityOfServer, State } from '../../engine';
 import { ANY_MASTER, isGauge } from '../../engine/survey/facts';
 import type { Gauge } from '../../engine/survey/facts';
-import { josa } from '../josa';
+import { josa } from '../formatting/josa';
 import { printable } from '../../runs/rediscli/printable';
 import { length, number } from './format';
 import { isVersion, versionName } from '../../engine/versions';

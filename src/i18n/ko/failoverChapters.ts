@@ -1,7 +1,7 @@
 // What the chapters of a cluster's failover say, in Korean. A clause about a rule of Valkey names it.
-import type { ChapterTexts, SummaryOf } from '../chapters';
-import { sentences } from '../sentences';
-import { josa } from '../josa';
+import type { ChapterTexts, SummaryOf } from '../texts/story/chapters';
+import { sentences } from '../formatting/sentences';
+import { josa } from '../formatting/josa';
 import { some, subject } from './clauses';
 import { length } from './format';
 import type { RoleNoun } from './roleNoun';

@@ -1,8 +1,8 @@
 // What is simulated and what is not, in Korean.
 import { versionName, versions } from '../../engine/versions';
-import { explained, comparison, leftOutCommands, timed } from '../fidelity';
-import type { Fidelity } from '../fidelity';
-import { josa } from '../josa';
+import { explained, comparison, leftOutCommands, timed } from '../texts/panels/fidelity';
+import type { Fidelity } from '../texts/panels/fidelity';
+import { josa } from '../formatting/josa';
 
 const { version, scenarios, replies, differing, awaited } = comparison;
 const count = (n: number): string => n.toLocaleString('ko-KR');

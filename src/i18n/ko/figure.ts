@@ -1,5 +1,5 @@
 // The choices and exports of a figure, in Korean.
-import type { FigureTexts } from '../figure';
+import type { FigureTexts } from '../texts/pages/figure';
 import { number } from './format';
 
 export const figure: FigureTexts = {

@@ -1,6 +1,6 @@
 // Growing and shrinking on the stage, in Korean.
-import type { GestureTexts } from '../gestures';
-import { josa } from '../josa';
+import type { GestureTexts } from '../texts/stage/gestures';
+import { josa } from '../formatting/josa';
 import { list, number } from './format';
 import type { RoleNoun } from './roleNoun';
 

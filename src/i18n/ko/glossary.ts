@@ -1,5 +1,5 @@
 // The glossary in Korean: what a term means everywhere, then in each deployment and version with a rule of its own.
-import type { Glossary } from '../reading';
+import type { Glossary } from '../texts/panels/reading';
 import { errorTerms } from './errorTerms';
 import { failoverTerms } from './failoverTerms';
 import type { RoleNoun } from './roleNoun';

@@ -1,7 +1,7 @@
 // Growing, in Korean.
-import type { ConversionStep, GrowthSummary, GrowthTexts, KeyPlaces } from '../growth';
-import { josa } from '../josa';
-import type { HeadlineText } from '../situation';
+import type { ConversionStep, GrowthSummary, GrowthTexts, KeyPlaces } from '../texts/story/growth';
+import { josa } from '../formatting/josa';
+import type { HeadlineText } from '../texts/story/situation';
 import { length, number } from './format';
 import { names } from './said';
 import type { RoleNoun } from './roleNoun';

@@ -1,6 +1,6 @@
 // Korean.
 import type { Catalogue } from '../catalogue';
-import { josa } from '../josa';
+import { josa } from '../formatting/josa';
 import { length, list, number } from './format';
 import { actionOutcomes } from './actionOutcomes';
 import { growth } from './growth';

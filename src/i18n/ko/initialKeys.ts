@@ -1,7 +1,7 @@
 // Keys of time 0 that are gone, in Korean.
-import type { SummaryOf } from '../chapters';
-import type { InitialKeysTexts } from '../initialKeys';
-import { josa } from '../josa';
+import type { SummaryOf } from '../texts/story/chapters';
+import type { InitialKeysTexts } from '../texts/story/initialKeys';
+import { josa } from '../formatting/josa';
 import { number } from './format';
 import { lossOf } from './said';
 import type { RoleNoun } from './roleNoun';

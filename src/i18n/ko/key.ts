@@ -1,8 +1,8 @@
 // The followed key, in Korean. A key or value may end in any sound, so a noun or 입니다 follows it, never a particle.
-import { josa } from '../josa';
-import type { Copy, KeyNewsFields, KeyTexts, LackedWrites, ValueHolders } from '../key';
+import { josa } from '../formatting/josa';
+import type { Copy, KeyNewsFields, KeyTexts, LackedWrites, ValueHolders } from '../texts/story/key';
 import { hasTag } from '../../engine/server/keyspace/slot';
-import { sentences } from '../sentences';
+import { sentences } from '../formatting/sentences';
 import { lateLine, otherClientLine } from './clientChapters';
 import { at, list, number } from './format';
 import type { RoleNoun } from './roleNoun';

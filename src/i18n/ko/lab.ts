@@ -1,7 +1,7 @@
 // The lab, in Korean.
 import { isLabName } from '../../engine/names';
-import type { LabTexts } from '../lab';
-import { josa } from '../josa';
+import type { LabTexts } from '../texts/story/lab';
+import { josa } from '../formatting/josa';
 import type { RoleNoun } from './roleNoun';
 
 export const lab = (roleNoun: RoleNoun): LabTexts => ({

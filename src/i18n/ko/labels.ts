@@ -1,6 +1,6 @@
 // The fixed texts of the page in Korean.
-import { josa } from '../josa';
-import type { Labels } from '../labels';
+import { josa } from '../formatting/josa';
+import type { Labels } from '../texts/panels/labels';
 import { number } from './format';
 
 export const labels: Labels = {

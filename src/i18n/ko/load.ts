@@ -1,9 +1,9 @@
 // Load and memory in Korean: headlines, chapters and remedies.
-import type { ChapterTexts } from '../chapters';
-import { josa } from '../josa';
-import type { Futility, LoadSituation, Remedy } from '../load';
-import type { OfferTexts } from '../offers';
-import type { HeadlineText } from '../situation';
+import type { ChapterTexts } from '../texts/story/chapters';
+import { josa } from '../formatting/josa';
+import type { Futility, LoadSituation, Remedy } from '../texts/story/load';
+import type { OfferTexts } from '../texts/stage/offers';
+import type { HeadlineText } from '../texts/story/situation';
 import { number } from './format';
 import { names } from './said';
 import type { RoleNoun } from './roleNoun';

@@ -1,8 +1,8 @@
 // Why acknowledged writes were lost, in Korean.
 import type { LossReason } from '../../engine/survey/view';
-import type { SummaryOf } from '../chapters';
-import { mayOmitOverwrites } from '../loss';
-import { josa } from '../josa';
+import type { SummaryOf } from '../texts/story/chapters';
+import { mayOmitOverwrites } from '../formatting/loss';
+import { josa } from '../formatting/josa';
 import type { RoleNoun } from './roleNoun';
 
 const losses = (roleNoun: RoleNoun) => ({

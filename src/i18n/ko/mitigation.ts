@@ -1,6 +1,6 @@
 // Korean: the verdict on a mitigation.
-import { josa } from '../josa';
-import type { MetricChange, MitigationKind, MitigationTexts } from '../mitigation';
+import { josa } from '../formatting/josa';
+import type { MetricChange, MitigationKind, MitigationTexts } from '../texts/story/mitigation';
 import { length, list, number } from './format';
 
 const names: Readonly<Record<MetricChange['metric'], string>> = {

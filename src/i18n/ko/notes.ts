@@ -2,7 +2,7 @@
 import { delays } from './delays';
 import { withoutConnection, isForSentinels } from '../../engine/names';
 import type { NoteOf, NoteTexts } from '../catalogue';
-import { slotsText, wasNever } from '../format';
+import { slotsText, wasNever } from '../formatting/format';
 import {
   OPERATOR,
   commandText,
@@ -12,9 +12,9 @@ import {
   replyText,
   slotMove,
   toolText,
-} from '../wire';
-import { josa } from '../josa';
-import { say, term } from '../text';
+} from '../formatting/wire';
+import { josa } from '../formatting/josa';
+import { say, term } from '../formatting/text';
 import { length, list, number } from './format';
 import { conversionSteps } from './growth';
 import { operations } from './operations';

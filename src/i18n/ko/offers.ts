@@ -1,11 +1,11 @@
 // What can be done now, in Korean: buttons are nouns.
-import { josa } from '../josa';
-import type { OfferTexts } from '../offers';
+import { josa } from '../formatting/josa';
+import type { OfferTexts } from '../texts/stage/offers';
 import { length } from './format';
 import { loadOffers } from './load';
 import { isTrafficName, isZoneName } from '../../engine/names';
 import { versionName } from '../../engine/versions';
-import { zoneName } from '../stage';
+import { zoneName } from '../texts/stage/stage';
 import type { RoleNoun } from './roleNoun';
 
 const named = (who: string): string => (isZoneName(who) ? `존 ${zoneName(who)}` : who);

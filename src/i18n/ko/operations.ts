@@ -2,11 +2,11 @@
 
 import { isLabName } from '../../engine/names';
 import type { NoteTexts, OperationNote } from '../catalogue';
-import { slotsText } from '../format';
-import { printable } from '../wire';
-import { josa } from '../josa';
-import { say, term } from '../text';
-import type { Text } from '../text';
+import { slotsText } from '../formatting/format';
+import { printable } from '../formatting/wire';
+import { josa } from '../formatting/josa';
+import { say, term } from '../formatting/text';
+import type { Text } from '../formatting/text';
 import { number } from './format';
 import { migrationNotes } from './migration/notes';
 import type { RoleNoun } from './roleNoun';

@@ -1,8 +1,8 @@
 // Why requests fail, in any deployment, in Korean: the cause, a sentence about it, and what clients get.
-import { josa } from '../josa';
-import { isWait } from '../outage';
-import type { Outage, OutageTexts } from '../outage';
-import type { HeadlineText } from '../situation';
+import { josa } from '../formatting/josa';
+import { isWait } from '../texts/story/outage';
+import type { Outage, OutageTexts } from '../texts/story/outage';
+import type { HeadlineText } from '../texts/story/situation';
 import { endings } from './conditions';
 import { isAway } from './said';
 import type { RoleNoun } from './roleNoun';

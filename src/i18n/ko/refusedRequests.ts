@@ -1,6 +1,6 @@
 // Which requests a cluster refuses, in Korean.
-import { sentences } from '../sentences';
-import type { RefusedRequests } from '../situation';
+import { sentences } from '../formatting/sentences';
+import type { RefusedRequests } from '../texts/story/situation';
 import type { RoleNoun } from './roleNoun';
 import { names } from './said';
 

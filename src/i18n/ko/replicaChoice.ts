@@ -1,9 +1,9 @@
 // Why one replica won a failover, in Korean.
 import type { ReplicaChoice } from '../../engine/record';
-import type { SummaryOf } from '../chapters';
-import { josa } from '../josa';
+import type { SummaryOf } from '../texts/story/chapters';
+import { josa } from '../formatting/josa';
 import { some } from './clauses';
-import { sentences } from '../sentences';
+import { sentences } from '../formatting/sentences';
 import type { RoleNoun } from './roleNoun';
 
 const reasons: Readonly<Record<ReplicaChoice['why'], (node: string, rivals: string) => string>> = {

@@ -1,9 +1,9 @@
 // A replica that falls behind and catches up, in Korean: headlines and chapters.
 import type { SituationTexts } from '../catalogue';
-import type { ChapterTexts } from '../chapters';
-import { josa } from '../josa';
-import type { ResyncSituation, ResyncSummary } from '../resync';
-import { sentences } from '../sentences';
+import type { ChapterTexts } from '../texts/story/chapters';
+import { josa } from '../formatting/josa';
+import type { ResyncSituation, ResyncSummary } from '../texts/story/resync';
+import { sentences } from '../formatting/sentences';
 import { number } from './format';
 import { names, waiting } from './said';
 import type { RoleNoun } from './roleNoun';

@@ -1,6 +1,6 @@
 // What situations of all worlds say in the same Korean words: who is away, and what it has cost.
-import { hasLoss } from '../loss';
-import { josa } from '../josa';
+import { hasLoss } from '../formatting/loss';
+import { josa } from '../formatting/josa';
 import type {
   AwaitsCopySituation,
   AbsenceReason,
@@ -11,9 +11,9 @@ import type {
   HeadlineText,
   UnreadableCopy,
   WrongPassword,
-} from '../situation';
+} from '../texts/story/situation';
 import { length, list, number } from './format';
-import { zoneName } from '../stage';
+import { zoneName } from '../texts/stage/stage';
 import type { RoleNoun } from './roleNoun';
 
 /** Formats a duration that is a setting: 5초, not 5.0초. */

@@ -1,9 +1,9 @@
 // Notes of sentinels in plain Korean: what is said of the sentinel in which it happened.
 
 import type { NoteTexts, SentinelNoteType } from '../catalogue';
-import { readable } from '../wire';
-import { josa } from '../josa';
-import { say, term } from '../text';
+import { readable } from '../formatting/wire';
+import { josa } from '../formatting/josa';
+import { say, term } from '../formatting/text';
 import type { RoleNoun } from './roleNoun';
 
 const sdown = term('sdown', 'SDOWN');

@@ -1,6 +1,6 @@
 // The sequence diagram, in Korean.
-import { josa } from '../josa';
-import type { SequenceTexts } from '../sequence';
+import { josa } from '../formatting/josa';
+import type { SequenceTexts } from '../texts/stage/sequence';
 import { number } from './format';
 import type { RoleNoun } from './roleNoun';
 

@@ -1,6 +1,6 @@
 // Shards, in Korean.
-import { megabytes, perSecond } from '../shards';
-import type { ShardsTexts } from '../shards';
+import { megabytes, perSecond } from '../texts/stage/shards';
+import type { ShardsTexts } from '../texts/stage/shards';
 import { length, number } from './format';
 
 export const shards: ShardsTexts = {

@@ -1,8 +1,8 @@
 // Handing a run on, in Korean.
 import { PICTURE } from '../../runs/transcript/fileKinds';
-import type { ShareTexts } from '../share';
+import type { ShareTexts } from '../texts/panels/share';
 import type { LineHint, NotTextReason } from '../../runs/share/refusal';
-import { josa } from '../josa';
+import { josa } from '../formatting/josa';
 import { number } from './format';
 import { allowedInKorean } from './trouble';
 

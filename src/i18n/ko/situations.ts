@@ -1,10 +1,10 @@
 // What is going on in a cluster, in Korean: a short sentence, and a quieter line below it.
-import { hasLoss } from '../loss';
+import { hasLoss } from '../formatting/loss';
 import type { SituationTexts } from '../catalogue';
-import { rangeText } from '../format';
-import { josa } from '../josa';
-import { sentences } from '../sentences';
-import type { SituationOf } from '../situation';
+import { rangeText } from '../formatting/format';
+import { josa } from '../formatting/josa';
+import { sentences } from '../formatting/sentences';
+import type { SituationOf } from '../texts/story/situation';
 import { number } from './format';
 import { loadSituations } from './load';
 import { outage } from './outages';

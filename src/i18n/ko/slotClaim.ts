@@ -1,6 +1,6 @@
 // The chapter of a slot that two masters claim, in Korean.
-import type { ChapterTexts, SummaryOf } from '../chapters';
-import { josa } from '../josa';
+import type { ChapterTexts, SummaryOf } from '../texts/story/chapters';
+import { josa } from '../formatting/josa';
 import { length, number } from './format';
 import type { RoleNoun } from './roleNoun';
 

@@ -1,7 +1,7 @@
 // What stands in the picture, in Korean; and a node in words for those who do not see it.
 import type { NodeView, ServerView, VoteRefusal } from '../../engine/survey/view';
-import { rangesText } from '../format';
-import { josa } from '../josa';
+import { rangesText } from '../formatting/format';
+import { josa } from '../formatting/josa';
 import type {
   BlockerLabels,
   SharedKind,
@@ -12,7 +12,7 @@ import type {
   StatedLag,
   Status,
   TimerTexts,
-} from '../stage';
+} from '../texts/stage/stage';
 import {
   countSlots,
   percentOf,
@@ -24,7 +24,7 @@ import {
   tenths,
   withTimer,
   zoneName,
-} from '../stage';
+} from '../texts/stage/stage';
 import { data } from './data';
 import { clients } from './clients';
 import { flow } from './flow';

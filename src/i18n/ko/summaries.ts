@@ -1,9 +1,9 @@
 // The first sentence of the details of a node or a range of slots, in Korean. It says what the label says, at more length.
 import type { Blocker, NodeView, OutageCause, SentinelView, ServerView } from '../../engine/survey/view';
-import type { DetailsTexts } from '../details';
-import type { SharedKind, StateKind, Status, WatchKind } from '../stage';
+import type { DetailsTexts } from '../texts/panels/details';
+import type { SharedKind, StateKind, Status, WatchKind } from '../texts/stage/stage';
 import { roles, slotsOf } from './stage';
-import { josa } from '../josa';
+import { josa } from '../formatting/josa';
 import type { RoleNoun } from './roleNoun';
 
 const causes = (roleNoun: RoleNoun): Readonly<Record<OutageCause, (node: string) => string>> => ({

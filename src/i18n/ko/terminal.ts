@@ -1,5 +1,5 @@
 // Korean: what is said around terminals.
-import type { TerminalTexts } from '../terminal';
+import type { TerminalTexts } from '../texts/panels/terminal';
 import { shellLine } from './shell';
 
 export const terminal: TerminalTexts = {

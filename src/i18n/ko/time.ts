@@ -1,6 +1,6 @@
 // Time in Korean: the track, versions, and the run that was kept.
-import { josa } from '../josa';
-import type { TimeTexts } from '../time';
+import { josa } from '../formatting/josa';
+import type { TimeTexts } from '../texts/panels/time';
 import type { RoleNoun } from './roleNoun';
 
 const units = { note: '기록', message: '메시지', cron: 'cron 주기' } as const;

@@ -1,5 +1,5 @@
 // The catalogue and the legend, in Korean.
-import type { TopicTexts } from '../topics';
+import type { TopicTexts } from '../texts/panels/topics';
 import type { RoleNoun } from './roleNoun';
 
 export const topics = (roleNoun: RoleNoun): TopicTexts => ({

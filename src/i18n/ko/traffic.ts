@@ -1,5 +1,5 @@
 // Korean: the Traffic slider.
-import type { TrafficTexts } from '../traffic';
+import type { TrafficTexts } from '../texts/panels/traffic';
 import { number } from './format';
 
 export const traffic: TrafficTexts = {

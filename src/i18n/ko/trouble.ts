@@ -3,7 +3,7 @@ import type { ConfigError } from '../../engine/config';
 import type { RefusalReason } from '../../engine/actions/refusals';
 import { shownName } from '../../engine/names';
 import type { TroubleTexts } from '../catalogue';
-import { josa } from '../josa';
+import { josa } from '../formatting/josa';
 import type { RoleNoun } from './roleNoun';
 
 /**

@@ -1,7 +1,7 @@
 // Korean: why, and why not.
-import { josa } from '../josa';
-import type { WhyTexts } from '../why';
-import { wasNever } from '../format';
+import { josa } from '../formatting/josa';
+import type { WhyTexts } from '../texts/story/why';
+import { wasNever } from '../formatting/format';
 import { length, number } from './format';
 import type { RoleNoun } from './roleNoun';
 

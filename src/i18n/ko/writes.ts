@@ -1,6 +1,6 @@
 // Korean: writes, and what became of them.
-import { josa } from '../josa';
-import type { WritesTexts } from '../writes';
+import { josa } from '../formatting/josa';
+import type { WritesTexts } from '../texts/panels/writes';
 import { number } from './format';
 
 const failures: ReadonlyMap<string, string> = new Map([

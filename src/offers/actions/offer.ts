@@ -3,7 +3,7 @@
 import type { Action, Duration } from '../../engine/record';
 import type { Version } from '../../engine/versions';
 import type { Deployment } from '../../i18n';
-import type { OfferGroup, OfferKind, OfferValues } from '../../i18n/offers';
+import type { OfferGroup, OfferKind, OfferValues } from '../../i18n/texts/stage/offers';
 import { isUp } from '../../story/state/run';
 import type { Blocker, NodeView, RunInfo, RunView, SentinelView, ServerView } from '../../story/state/run';
 import type { WorkloadSettings } from '../../story/state/facts';

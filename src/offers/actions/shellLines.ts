@@ -1,7 +1,7 @@
 // Formats the commands of a drag and drop as shell lines, with real addresses and node IDs. Pure.
 import type { Action } from '../../engine/record';
 import { DEFAULT_VERSION, traitsOf } from '../../engine/versions';
-import type { GestureTexts } from '../../i18n/gestures';
+import type { GestureTexts } from '../../i18n/texts/stage/gestures';
 import { toText } from '../../runs/transcript/bytes';
 import { hasSlots } from '../../story/state/servers';
 import type { ServerView } from '../../story/state/run';

@@ -1,6 +1,6 @@
 // Lists all actions that make sense now. A node's menu, the tools and the prompts all choose from this list.
 // Pure.
-// Boundary: it uses only what the page knows of the nodes. i18n/offers.ts has the words.
+// Boundary: it uses only what the page knows of the nodes. i18n/texts/stage/offers.ts has the words.
 import { isUp } from '../../story/state/run';
 import type { NodeView, ServerView } from '../../story/state/run';
 import { isServer } from '../../story/state/servers';

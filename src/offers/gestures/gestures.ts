@@ -1,8 +1,8 @@
 // Decides what a drag and drop on the stage would do, or why it is refused: slots to another master, or a
 // replica to another master. Pure.
-// Boundary: i18n/gestures.ts has the words.
+// Boundary: i18n/texts/stage/gestures.ts has the words.
 import type { Action } from '../../engine/record';
-import type { GestureRefusal } from '../../i18n/gestures';
+import type { GestureRefusal } from '../../i18n/texts/stage/gestures';
 import type { SlotMove } from '../actions/boundaries';
 import { hasSlots, isResponsive, isServer } from '../../story/state/servers';
 import { isUp } from '../../story/state/run';

@@ -2,7 +2,7 @@
 // by the operator. Pure.
 import { migrationOrder } from '../../engine/versions';
 import type { NoteOf } from '../../i18n/catalogue';
-import { OPERATOR } from '../../i18n/wire';
+import { OPERATOR } from '../../i18n/formatting/wire';
 import type { Note } from '../../story/state/run';
 import { serverNamed } from '../actions/offer';
 import type { OfferContext } from '../actions/offer';

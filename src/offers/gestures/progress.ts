@@ -2,7 +2,7 @@
 // left behind. Pure.
 import type { AnswerTo } from '../../engine';
 import { versionName } from '../../engine/versions';
-import type { GestureTexts } from '../../i18n/gestures';
+import type { GestureTexts } from '../../i18n/texts/stage/gestures';
 import { MAKE_CLUSTER, SCALE_IN } from '../../runs/timeline/growth';
 import type { ServerView } from '../../story/state/run';
 import { findOpenSlot } from './gestures';

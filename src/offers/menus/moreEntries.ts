@@ -1,5 +1,5 @@
 // The list behind a menu's "More": every action on a node or on the whole world, and its filter. Pure.
-import { offerGroups } from '../../i18n/offers';
+import { offerGroups } from '../../i18n/texts/stage/offers';
 import { nodeMenuOffers } from './nodeMenu';
 import { isInOfferGroup } from '../actions/offer';
 import type { Offer } from '../actions/offer';

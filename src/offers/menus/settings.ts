@@ -4,7 +4,7 @@ import { configFields } from '../../engine/config';
 import type { Config } from '../../engine/config';
 import { ALL_SERVERS } from '../../engine/names';
 import type { Action } from '../../engine/record';
-import type { SettingName, SettingValues } from '../../i18n/menus';
+import type { SettingName, SettingValues } from '../../i18n/texts/stage/menus';
 import { formatMemorySize } from '../../story/state/memorySize';
 import { micros } from '../actions/offer';
 import type { OfferContext } from '../actions/offer';

@@ -2,8 +2,8 @@
 // Boundary: mitigationReplay.ts builds the run that tries it, and mitigationVerdict.ts says whether it helped.
 import { isProcessEnd, isProcessOrLinkLoss } from '../../engine/actions/notes';
 import type { Action, Note } from '../../engine/record';
-import type { SettingValues } from '../../i18n/menus';
-import type { MitigationKind } from '../../i18n/mitigation';
+import type { SettingValues } from '../../i18n/texts/stage/menus';
+import type { MitigationKind } from '../../i18n/texts/story/mitigation';
 import { isPromotion, latestNoteOfType } from '../../story/state/facts';
 import type { Totals } from '../../story/state/run';
 import type { OfferContext } from '../actions/offer';

@@ -1,7 +1,7 @@
 // Builds the run that repeats the user's actions with a mitigation in force. Pure.
 import type { Config } from '../../engine/config';
 import type { Action, Instant, TimedAction } from '../../engine/record';
-import type { SettingValues } from '../../i18n/menus';
+import type { SettingValues } from '../../i18n/texts/stage/menus';
 import { broadcastCommand } from '../actions/broadcastSettings';
 import type { Mitigation } from './mitigation';
 import { canonicalParameter, parameterChangeOf } from '../actions/parameterChanges';

@@ -1,5 +1,5 @@
 // Compares a run with its replay under a mitigation, and says what the setting saved and what it cost. Pure.
-import type { CostMetric, MetricChange, MitigationVerdict } from '../../i18n/mitigation';
+import type { CostMetric, MetricChange, MitigationVerdict } from '../../i18n/texts/story/mitigation';
 import { doOutagesDiffer, writesStillLost } from '../../story/state/facts';
 import type { Segment, Totals } from '../../story/state/run';
 import type { Mitigation } from './mitigation';

@@ -1,6 +1,6 @@
 // Decides whether an offer may stop writes that succeed now. offerText.ts warns of such an offer. Pure.
 // Boundary: a fault needs no warning, and safety.ts is about lost data.
-import type { OfferKind } from '../../i18n/offers';
+import type { OfferKind } from '../../i18n/texts/stage/offers';
 import { SLOTS } from '../../engine/server/keyspace/slot';
 import { isUp } from '../../story/state/run';
 import type { ServerView } from '../../story/state/run';

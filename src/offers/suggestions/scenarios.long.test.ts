@@ -1,8 +1,8 @@
 // Each scenario shows what it is about, whether a person presses the suggested buttons or a clicker.
 import { describe, expect, test } from 'vitest';
 import { clickThrough } from '../../../e2e/judges/picture/clicker';
-import type { SummaryType } from '../../i18n/chapters';
-import type { BlockedStep } from '../../i18n/upcomingSteps';
+import type { SummaryType } from '../../i18n/texts/story/chapters';
+import type { BlockedStep } from '../../i18n/texts/story/upcomingSteps';
 import { presetFor, presets } from '../../runs/share/presets';
 import { scenarios } from '../../runs/share/scenarios';
 import type { PresetName } from '../../runs/share/scenarios';

@@ -7,7 +7,7 @@ import { catalogue as english } from '../../i18n/en';
 import { catalogue as korean } from '../../i18n/ko';
 import type { ServerView } from '../../story/state/run';
 import { offerContextOf } from '../actions/context';
-import type { OfferKind } from '../../i18n/offers';
+import type { OfferKind } from '../../i18n/texts/stage/offers';
 import type { OfferContext } from '../actions/offer';
 import { offersForNode } from '../available/offers';
 import { offerText } from './offerText';

@@ -1,7 +1,7 @@
 // The text of an offer's button, which is the same wherever it is shown. It warns of data loss unless the
 // offer is a deliberate fault or is known to be safe. If two worlds are compared, that must hold in both.
 // It also warns of an outage. Pure.
-import type { OfferTexts } from '../../i18n/offers';
+import type { OfferTexts } from '../../i18n/texts/stage/offers';
 import { findCounterpartOffer } from './counterpart';
 import { isNoOpInOtherWorld } from './noOp';
 import { offerKinds } from '../actions/kinds';

@@ -3,7 +3,7 @@
 // The rule: each server whose data may prevail after the offer has all writes of each server that would give
 // way to it.
 // Boundary: engine/survey/replication/holdings.ts says where the writes are.
-import type { OfferKind } from '../../i18n/offers';
+import type { OfferKind } from '../../i18n/texts/stage/offers';
 import { hasSlots } from '../../story/state/servers';
 import { isUp } from '../../story/state/run';
 import type { ServerView } from '../../story/state/run';

@@ -1,7 +1,7 @@
 // The texts about a server's data: its unreplicated, endangered and lost writes, and the keys in memory and
 // on disk.
 // Boundary: text only; each view places it.
-import type { Wordings } from '../../i18n/data';
+import type { Wordings } from '../../i18n/texts/stage/data';
 import type { DataView } from '../../story/state/run';
 import { keyCountOf } from './keyCounts';
 import { keyCountFromMetrics } from './metrics';

@@ -3,7 +3,7 @@
 // Source: LatestFrame in src/web/store. Boundary: types only; nothing here knows React, the store or a
 // language.
 import type { Theme } from '../../runs/share/query';
-import type { StageTexts } from '../../i18n/stage';
+import type { StageTexts } from '../../i18n/texts/stage/stage';
 import type { Cut, DataView, Exchange, NodeView, Segment, RunInfo } from '../../story/state/run';
 import type { LostKey, OwnKey } from '../../worker/key/ownKeys';
 import type { FormattedClient } from '../../worker/messages/formatRequest';
@@ -22,7 +22,7 @@ export type {
   Timer,
   WatchKind,
   WatchStatus,
-} from '../../i18n/stage';
+} from '../../i18n/texts/stage/stage';
 export type {
   Cut,
   Exchange,

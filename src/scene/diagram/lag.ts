@@ -2,8 +2,8 @@
 // and the table all use this.
 // Source: SPEC W9. Boundary: pure. A number is given only if it is measured against the writes of the
 // replication group.
-import { hasCopiedNothing, isStale } from '../../i18n/stage';
-import type { LagNote, StatedLag } from '../../i18n/stage';
+import { hasCopiedNothing, isStale } from '../../i18n/texts/stage/stage';
+import type { LagNote, StatedLag } from '../../i18n/texts/stage/stage';
 import { isServer } from '../../story/state/servers';
 import type { NodeMetrics, NodeView, ServerView } from './input';
 

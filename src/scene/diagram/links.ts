@@ -1,7 +1,7 @@
 // Computes the replication arrows from masters to replicas. A dotted line is a healthy link, a gap with a
 // clock is a replica that is behind, a solid part shows the progress of a full resync, and a bar across the
 // line is a broken link. Pure.
-import { isStale } from '../../i18n/stage';
+import { isStale } from '../../i18n/texts/stage/stage';
 import { isBystander } from './bystanders';
 import { createCutTest } from '../../story/state/cuts';
 import { pathThrough } from './geometry';

@@ -1,7 +1,7 @@
 // Classifies each node for its label: its role, its most important state, and how many nodes suspect it.
 // Boundary: pure; StageTexts has the text. What an isolated side believes of the others is not drawn on them.
-import { isStale } from '../../i18n/stage';
-import type { StatedLag } from '../../i18n/stage';
+import { isStale } from '../../i18n/texts/stage/stage';
+import type { StatedLag } from '../../i18n/texts/stage/stage';
 import type { Blocker, RunView, Segment } from '../../story/state/run';
 import { createCutTest, networkPartitionOf } from '../../story/state/cuts';
 import { lagToReport } from './lag';

@@ -1,6 +1,6 @@
 // Groups nodes into the titled boxes of a picture: zones, or hosts if there are no zones, and the servers
 // outside the cluster. Pure.
-import { zoneName } from '../../i18n/stage';
+import { zoneName } from '../../i18n/texts/stage/stage';
 import { displayName } from './abbreviations';
 import { nonMemberNames } from '../../story/state/servers';
 import type { StageInput, StageTexts } from './input';

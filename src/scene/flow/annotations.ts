@@ -1,6 +1,6 @@
 // Computes Flow's texts other than server labels: the label of a shared row, and notes on what is not drawn.
 // Pure.
-import { zoneName } from '../../i18n/stage';
+import { zoneName } from '../../i18n/texts/stage/stage';
 import { displayName } from '../diagram/abbreviations';
 import { arrowMessagesIn } from '../diagram/arrowMessages';
 import type { LabelLine, TextShape } from '../diagram/shapes';

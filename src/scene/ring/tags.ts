@@ -1,7 +1,7 @@
 // Places the tags that show each node's zone and host: a small tag on the track in front of the node, and a
 // legend in a corner of the stage.
 // Boundary: pure. Tags say only what the labels do not, and they move nothing else.
-import { zoneName } from '../../i18n/stage';
+import { zoneName } from '../../i18n/texts/stage/stage';
 import { boxAround, overlaps, polarPoint, touchesCircle } from '../diagram/geometry';
 import type { Box, Point } from '../diagram/geometry';
 import { addButtonOn } from '../diagram/layout';

@@ -1,7 +1,7 @@
 // Computes a titled border around the nodes of each zone, which is red if the zone is lost. If a zone's nodes
 // are not adjacent, labels or tags show the zones instead, and only the zone or host that the headline is
 // about gets a border. Pure.
-import { zoneName } from '../../i18n/stage';
+import { zoneName } from '../../i18n/texts/stage/stage';
 import { TURN, normalizeAngle, overlaps, polarPoint, touchesCircle } from '../diagram/geometry';
 import type { Box, Circle, Point, RingGeometry } from '../diagram/geometry';
 import { displayName } from '../diagram/abbreviations';

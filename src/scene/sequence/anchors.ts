@@ -1,6 +1,6 @@
 // Chooses the anchors of a sequence diagram: the notes of the story whose causes the worker traces back to
 // messages. Pure.
-import type { SummaryType } from '../../i18n/chapters';
+import type { SummaryType } from '../../i18n/texts/story/chapters';
 import type { NoteType } from '../../story/state/run';
 import type { Chapter } from '../../story/chapters';
 

@@ -2,8 +2,8 @@
 // and the titles of some chapters. Pure.
 import { hasSeat } from '../../engine/names';
 import type { Catalogue } from '../../i18n';
-import type { SequenceEvent } from '../../i18n/sequence';
-import { OPERATOR, printable } from '../../i18n/wire';
+import type { SequenceEvent } from '../../i18n/texts/stage/sequence';
+import { OPERATOR, printable } from '../../i18n/formatting/wire';
 import type {
   MessageMeaning,
   Trace,

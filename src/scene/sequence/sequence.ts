@@ -2,7 +2,7 @@
 // for each row. Pure.
 // Boundary: the worker finds the messages (worker/trace); layout.ts positions them.
 import type { Catalogue } from '../../i18n';
-import { secondsAndTenths, stamp } from '../../i18n/format';
+import { secondsAndTenths, stamp } from '../../i18n/formatting/format';
 import type { Trace, TraceQuery } from '../../worker/trace/types';
 import type { Chapter } from '../../story/chapters';
 import { MAX_SEQUENCE_CHAPTERS, anchorNotesOf } from './anchors';

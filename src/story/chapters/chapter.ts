@@ -1,7 +1,7 @@
 // The types of a chapter, and helpers on its notes. A chapter is a group of notes that one sentence
 // describes. It says what was true at the time of its notes.
-import type { ChapterSummary, SummaryOf, SummaryType } from '../../i18n/chapters';
-import type { LoadSummary } from '../../i18n/load';
+import type { ChapterSummary, SummaryOf, SummaryType } from '../../i18n/texts/story/chapters';
+import type { LoadSummary } from '../../i18n/texts/story/load';
 import type { Note, NoteType } from '../state/run';
 import { inOrder } from '../../engine/names';
 

@@ -1,6 +1,6 @@
 // Predicts the next steps of a cluster's failover, or why there will be none. Pure.
 // Source: the engine's outlook on each master that does not answer.
-import type { BlockedStep } from '../../i18n/upcomingSteps';
+import type { BlockedStep } from '../../i18n/texts/story/upcomingSteps';
 import type { Outlook } from '../state/run';
 import type { Chapter } from './chapter';
 import { namesCutFromClients, EMPTY_FORECAST, serversOf, forecastOfSteps } from './forecastTypes';

@@ -3,8 +3,8 @@
 // A chapter has the time of its command, so without this a late answer would seem to precede earlier events.
 import { isClientName, shownName } from '../../engine/names';
 import type { NoteOf } from '../../i18n/catalogue';
-import type { Course, LateAnswer } from '../../i18n/course';
-import { commandText } from '../../i18n/wire';
+import type { Course, LateAnswer } from '../../i18n/texts/story/course';
+import { commandText } from '../../i18n/formatting/wire';
 import { guessFirstKey } from '../commands/firstKey';
 import type { Note } from '../state/run';
 import type { Chapter } from './chapter';

@@ -1,7 +1,7 @@
 // Builds the list that the story shows: always the actions and outcomes, and the steps between them while
 // they are recent. Pure.
-import type { RedisTerm, SummaryType } from '../../i18n/chapters';
-import type { SetChapter } from '../../i18n/key';
+import type { RedisTerm, SummaryType } from '../../i18n/texts/story/chapters';
+import type { SetChapter } from '../../i18n/texts/story/key';
 import type { KeyView } from '../../worker/key/keyView';
 import type { KeyEvent } from '../../worker/key/keyRecord';
 import { setChapterOf, withKeyEvents } from './keyChapters';

@@ -1,5 +1,5 @@
 // Computes the summaries of the chapters of a failover, in a cluster and with sentinels. Pure.
-import { wasNever } from '../../i18n/format';
+import { wasNever } from '../../i18n/formatting/format';
 import type { Note } from '../state/run';
 import { notesOfType, distinctNames, hasNoteOfType, processesOf } from './chapter';
 import type { DraftChapter, NoteChapterType, ChapterSummarizer, ChapterSummarizers } from './chapter';

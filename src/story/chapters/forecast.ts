@@ -1,6 +1,6 @@
 // Predicts the steps that are still to come in the story, or why a failover will not happen. Where timing
 // decides, nothing is predicted. Pure.
-import type { UpcomingStep } from '../../i18n/upcomingSteps';
+import type { UpcomingStep } from '../../i18n/texts/story/upcomingSteps';
 import { guideOf, isWatched } from '../state/guide';
 import { hasConnectionPool, isAllWritable } from '../state/run';
 import type { Note, NoteType } from '../state/run';

@@ -1,6 +1,6 @@
 // The types and helpers that the forecasts of all deployments share. Pure.
 import { isTrafficName } from '../../engine/names';
-import type { UpcomingStep, BlockedStep } from '../../i18n/upcomingSteps';
+import type { UpcomingStep, BlockedStep } from '../../i18n/texts/story/upcomingSteps';
 import type { NodeView, RunInfo, RunView, ServerView } from '../state/run';
 
 /**

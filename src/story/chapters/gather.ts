@@ -1,8 +1,8 @@
 // Groups notes into chapters, and closes a chapter once another note of the same kind would mean a new event.
 // Pure.
 import type { NoteOf } from '../../i18n/catalogue';
-import { secondsAndTenths } from '../../i18n/format';
-import { OPERATOR } from '../../i18n/wire';
+import { secondsAndTenths } from '../../i18n/formatting/format';
+import { OPERATOR } from '../../i18n/formatting/wire';
 import type { Note } from '../state/run';
 import { notesOfType, hasNoteOfType } from './chapter';
 import type { DraftChapter, NoteChapterType } from './chapter';

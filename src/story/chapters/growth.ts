@@ -1,7 +1,7 @@
 // Reads from the notes the steps by which a world gets sentinels or becomes a cluster. Pure; i18n has the
 // words.
 import type { Note } from '../../engine';
-import type { GrowthSummary } from '../../i18n/growth';
+import type { GrowthSummary } from '../../i18n/texts/story/growth';
 import type { RunFacts } from '../state/facts';
 
 type ConversionStepNote = Extract<Note, { readonly type: 'conversionStep' }>;

@@ -18,7 +18,7 @@ import { chapterTimeOf } from './time';
 import { withUnsavedAof } from './unsavedAof';
 
 export type { Chapter } from './chapter';
-import { replyText } from '../../i18n/wire';
+import { replyText } from '../../i18n/formatting/wire';
 
 const byTime = (a: Chapter, b: Chapter): number => a.at - b.at;
 

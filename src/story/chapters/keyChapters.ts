@@ -2,7 +2,7 @@
 // a chapter. Pure.
 // A chapter has a time, so it reads only what was recorded then, never the key's current copies.
 import type { Catalogue } from '../../i18n';
-import type { SetChapter } from '../../i18n/key';
+import type { SetChapter } from '../../i18n/texts/story/key';
 import type { KeyView } from '../../worker/key/keyView';
 import type { FailedScriptEvent } from '../../worker/key/keyEvents';
 import type { KeyEvent } from '../../worker/key/keyRecord';

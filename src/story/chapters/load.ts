@@ -2,7 +2,7 @@
 // with all its steps, and the relief. Pure.
 import { inOrder } from '../../engine/names';
 import { strainWavesOf } from '../../worker/frames/strainWaves';
-import type { SummaryOf } from '../../i18n/chapters';
+import type { SummaryOf } from '../../i18n/texts/story/chapters';
 import type { Note, RunInfo, ServerView } from '../state/run';
 import { remedyAttemptOf } from './remedies';
 import { distinctNames } from './chapter';

@@ -1,7 +1,7 @@
 // Builds the chapters of an atomic slot migration: one for its beginning, and one for each handover or
 // failure. Pure.
 import type { NoteOf } from '../../i18n/catalogue';
-import type { MigrationNote } from '../../i18n/migration';
+import type { MigrationNote } from '../../i18n/texts/story/migration';
 import type { Note } from '../state/run';
 import { notesOfType } from './chapter';
 import type { DraftChapter, ChapterSummarizer } from './chapter';

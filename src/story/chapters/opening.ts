@@ -1,7 +1,7 @@
 // Chooses the paragraph that opens the story. It says what a kill leads to only if the forecast says the
 // same. Pure.
 import type { Catalogue } from '../../i18n';
-import type { OpeningText, StartKind } from '../../i18n/chapters';
+import type { OpeningText, StartKind } from '../../i18n/texts/story/chapters';
 import { presetNamed } from '../../runs/share/presets';
 import type { PresetName } from '../../runs/share/presets';
 import { scriptOf } from '../state/guide';

@@ -3,7 +3,7 @@
 import { failureIn, isAftermath } from '../../engine/client/programs';
 import type { NoteOf } from '../../i18n/catalogue';
 import type { ActionNote } from '../../engine/record';
-import { OPERATOR } from '../../i18n/wire';
+import { OPERATOR } from '../../i18n/formatting/wire';
 import type { Note, NoteType } from '../state/run';
 import { notesOfType } from './chapter';
 import type { NoteChapterType } from './chapter';

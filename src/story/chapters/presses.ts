@@ -1,6 +1,6 @@
 // Names a menu entry after what the user chose, where its actions alone would read as something else. Pure.
 import { isClientName } from '../../engine/names';
-import { printable } from '../../i18n/wire';
+import { printable } from '../../i18n/formatting/wire';
 import type { Note } from '../state/run';
 import type { Chapter } from './chapter';
 

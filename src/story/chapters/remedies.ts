@@ -1,5 +1,5 @@
 // Recognizes the actions that try to relieve overload or full memory, and why one cannot help. Pure.
-import type { Futility, Remedy } from '../../i18n/load';
+import type { Futility, Remedy } from '../../i18n/texts/story/load';
 import { parseMemorySize } from '../state/memorySize';
 import type { Note, RunInfo } from '../state/run';
 

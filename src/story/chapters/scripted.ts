@@ -1,6 +1,6 @@
 // Distinguishes the actions that come with a scenario from those of the user and of chaos. Pure.
 import { isAction } from '../../engine/actions/notes';
-import type { ChapterActor } from '../../i18n/chapters';
+import type { ChapterActor } from '../../i18n/texts/story/chapters';
 import { scriptOf } from '../state/guide';
 import type { Note, RunInfo } from '../state/run';
 

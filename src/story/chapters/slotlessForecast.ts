@@ -2,7 +2,7 @@
 // hand. Pure.
 import { isClientName, isTrafficName } from '../../engine/names';
 import type { SentinelOutlook } from '../../engine/survey/view';
-import type { BlockedStep } from '../../i18n/upcomingSteps';
+import type { BlockedStep } from '../../i18n/texts/story/upcomingSteps';
 import type { OutageCause, ServerView } from '../state/run';
 import { namesCutFromClients, EMPTY_FORECAST, serversOf, forecastOfSteps } from './forecastTypes';
 import type { StepForecast, ForecastInput } from './forecastTypes';

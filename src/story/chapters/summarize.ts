@@ -1,12 +1,12 @@
 // Computes the summary of each chapter from its notes: the names and numbers that its text needs. Pure;
-// i18n/chapters has the types of the texts.
+// i18n/texts/story/chapters.ts has the types of the texts.
 // The page gets only some notes of a kind (worker/frames/noteFilter.ts), so totals come from a note's context,
 // never from counting.
 import { isRefusal } from '../../runs/rediscli/scriptError';
 import { failureIn } from '../../engine/client/programs';
-import type { ChapterSummary } from '../../i18n/chapters';
-import type { Side } from '../../i18n/cut';
-import { commandText, replyText } from '../../i18n/wire';
+import type { ChapterSummary } from '../../i18n/texts/story/chapters';
+import type { Side } from '../../i18n/texts/story/cut';
+import { commandText, replyText } from '../../i18n/formatting/wire';
 import type { Note } from '../state/run';
 import { notesOfType, distinctNames, hasNoteOfType, processesOf } from './chapter';
 import type { DraftChapter, NoteChapterType, ChapterSummarizer, ChapterSummarizers } from './chapter';

@@ -1,5 +1,5 @@
 // Builds the chapters of terminal commands, in the same form as those of the command field. Pure.
-import { commandText, replyText } from '../../i18n/wire';
+import { commandText, replyText } from '../../i18n/formatting/wire';
 import type { Note } from '../state/run';
 import type { Chapter } from './chapter';
 import { isErrorReply } from './errorReplies';

@@ -1,9 +1,9 @@
 // Turns a chapter's summary into its title and line. Pure.
 import { noteText, plain } from '../../i18n';
 import type { Catalogue } from '../../i18n';
-import { whoOf } from '../../i18n/who';
+import { whoOf } from '../../i18n/formatting/who';
 import type { Chapter } from './chapter';
-import type { ChapterSummary } from '../../i18n/chapters';
+import type { ChapterSummary } from '../../i18n/texts/story/chapters';
 
 /** The words of a chapter: its title, and the line that explains it. */
 export interface ChapterText {

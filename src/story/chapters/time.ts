@@ -1,6 +1,6 @@
 // Finds the time of a chapter: when the first process that it names did what its title says. Earlier notes
 // may lead up to that. Pure.
-import type { ChapterSummary } from '../../i18n/chapters';
+import type { ChapterSummary } from '../../i18n/texts/story/chapters';
 import type { Note } from '../state/run';
 import type { DraftChapter } from './chapter';
 

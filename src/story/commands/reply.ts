@@ -2,7 +2,7 @@
 // It is computed from the notes, so it follows a rewind.
 import { isAction } from '../../engine/actions/notes';
 import type { Catalogue } from '../../i18n';
-import { replyText } from '../../i18n/wire';
+import { replyText } from '../../i18n/formatting/wire';
 import type { Note } from '../state/run';
 import { findCommandEnd, lastRedirectTarget } from './commands';
 import type { FieldInput } from './fieldInput';

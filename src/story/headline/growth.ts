@@ -3,7 +3,7 @@
 import type { Note } from '../../engine';
 import { isAction } from '../../engine/actions/notes';
 import { inOrder } from '../../engine/names';
-import type { GrowthSummary, KeyPlaces } from '../../i18n/growth';
+import type { GrowthSummary, KeyPlaces } from '../../i18n/texts/story/growth';
 import type { KeyView } from '../../worker/key/keyView';
 import { growthEvents } from '../chapters/growth';
 import { keyText } from '../commands/text';

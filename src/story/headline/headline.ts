@@ -2,7 +2,7 @@
 // what matters most now. Its text is a short `headline` and a `line` of detail below it.
 // Boundary: sentence.ts may replace the result with the outcome of an action, or a text about the followed key.
 import type { Catalogue, Cost, SlotlessSituation, HeadlineText, Situation } from '../../i18n';
-import type { LabSituation } from '../../i18n/lab';
+import type { LabSituation } from '../../i18n/texts/story/lab';
 import { isIdleHeal } from '../chapters/gather';
 import { sinceConversion } from '../chapters/growth';
 import { growthSituationOf } from './growth';

@@ -1,11 +1,11 @@
 // Finds the "news" of the followed key: the one fact about it that is most worth saying, such as its value, a
 // stale read or a lost write. Also decides whether that replaces the headline, or only the line below it.
-// Pure; i18n/key.ts explains each type of news.
+// Pure; i18n/texts/story/key.ts explains each type of news.
 // A "copy" is the key on one server. A "fate" is a later event for the user's write, such as a promotion or a
 // loss.
 import { isAction, isProcessOrLinkLoss } from '../../engine/actions/notes';
 import type { Catalogue } from '../../i18n';
-import type { Copy, KeyNews, KeyHeadlineText, ValueHolders } from '../../i18n/key';
+import type { Copy, KeyNews, KeyHeadlineText, ValueHolders } from '../../i18n/texts/story/key';
 import type { CopyView, KeyView } from '../../worker/key/keyView';
 import {
   findCommandEnd,

@@ -1,6 +1,6 @@
 // Finds the situations (the data of a headline) of a lab in which the user is still starting servers by hand.
-// Pure; i18n/lab.ts says what each means.
-import type { LabSituation } from '../../i18n/lab';
+// Pure; i18n/texts/story/lab.ts says what each means.
+import type { LabSituation } from '../../i18n/texts/story/lab';
 import { isAllWritable, isUp, namesOf } from '../state/run';
 import type { NodeView } from '../state/run';
 import type { RunFacts } from '../state/facts';

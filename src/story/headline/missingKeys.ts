@@ -4,8 +4,8 @@
 // Boundary: a headline that reports an incident's cost names the loss itself; this file amends the others.
 import { isProcessOrLinkLoss } from '../../engine/actions/notes';
 import type { HeadlineText, Situation, SlotlessSituation } from '../../i18n';
-import type { InitialKeysTexts } from '../../i18n/initialKeys';
-import { hasLoss } from '../../i18n/loss';
+import type { InitialKeysTexts } from '../../i18n/texts/story/initialKeys';
+import { hasLoss } from '../../i18n/formatting/loss';
 import type { Note } from '../state/run';
 import { incidentCostOf, isPromotion } from '../state/facts';
 import type { RunFacts } from '../state/facts';

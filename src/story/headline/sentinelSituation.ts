@@ -1,5 +1,5 @@
 // Finds the situations (the data of a headline) about sentinels: what they do about their master, or why they
-// cannot act. Pure; i18n/slotlessSituation.ts says what each means.
+// cannot act. Pure; i18n/texts/story/slotlessSituation.ts says what each means.
 // The input is a `SentinelOutlook`, the engine's forecast for a master that does not answer: the failover's
 // `step`, its `obstacle` or `delay`, and the sentinels that get no answer (`missedBy`). The obstacle
 // `answers` means that the master answers too many sentinels for a quorum. `readiness` is the same forecast

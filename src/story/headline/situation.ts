@@ -1,7 +1,7 @@
 // Finds the current situation of a cluster: plain data that says what matters most now, and that the headline
 // puts into words. The first that holds is shown: a failover, why requests fail, what has just happened, then
 // minor trouble. Notes only decide which of several true situations is the most recent. Pure;
-// i18n/situation.ts lists the situations.
+// i18n/texts/story/situation.ts lists the situations.
 import { isProcessOrLinkLoss } from '../../engine/actions/notes';
 import type { Situation } from '../../i18n';
 import { sinceConversion } from '../chapters/growth';

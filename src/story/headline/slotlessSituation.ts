@@ -2,7 +2,7 @@
 // says what matters most now, and that the headline puts into words. The first that holds is shown: a
 // failover, why requests fail, what has changed, minor trouble, then health.
 // The state decides; notes only say how it came about, and their numbers give their order. Pure;
-// i18n/slotlessSituation.ts says what each situation means.
+// i18n/texts/story/slotlessSituation.ts says what each situation means.
 import { isProcessOrLinkLoss } from '../../engine/actions/notes';
 import type { SlotlessSituation } from '../../i18n';
 import { isUp, namesOf } from '../state/run';

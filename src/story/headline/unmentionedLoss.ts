@@ -1,7 +1,7 @@
 // Makes sure that the last sentence of a figure names all lost data. A figure may end at any instant, under
 // any sentence. Pure.
 import type { Catalogue, HeadlineText } from '../../i18n';
-import type { Loss } from '../../i18n/situation';
+import type { Loss } from '../../i18n/texts/story/situation';
 import type { RunFacts } from '../state/facts';
 
 /**

@@ -5,7 +5,7 @@
 import { isFault, isProcessOrLinkLoss } from '../../engine/actions/notes';
 import { traitsOf, versionName, versionsAmong } from '../../engine/versions';
 import type { Traits } from '../../engine/versions';
-import type { Difference } from '../../i18n/compare';
+import type { Difference } from '../../i18n/texts/panels/compare';
 import type { NodeView, Note } from '../state/run';
 import { isStaleReplicaAbort } from '../state/facts';
 import { failoverTime } from './failoverTime';

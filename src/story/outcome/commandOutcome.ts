@@ -2,9 +2,9 @@
 // Boundary: commandSentence.ts puts it into words.
 import { isClientName, isTerminalName } from '../../engine/names';
 import { keySlot } from '../../engine/server/keyspace/slot';
-import type { CommandReport, CommandTexts, PlacementReason } from '../../i18n/commands';
-import type { SituationOf } from '../../i18n/situation';
-import { printable, replyText } from '../../i18n/wire';
+import type { CommandReport, CommandTexts, PlacementReason } from '../../i18n/texts/story/commands';
+import type { SituationOf } from '../../i18n/texts/story/situation';
+import { printable, replyText } from '../../i18n/formatting/wire';
 import type { KeyView } from '../../worker/key/keyView';
 import { describeRedirect } from '../headline/cluster/operations';
 import { keyNewsOf, masterCopyOf } from '../headline/keyNews';

@@ -1,7 +1,7 @@
 // Explains a cluster command by the slots of its keys, such as CROSSSLOT or a hash tag. Pure.
 import { isClientName } from '../../engine/names';
 import { hashedRange, keySlot } from '../../engine/server/keyspace/slot';
-import type { KeyPlacement, PlacementReason } from '../../i18n/commands';
+import type { KeyPlacement, PlacementReason } from '../../i18n/texts/story/commands';
 import { findServerByName, serverOwnsSlot } from '../headline/situations/nodes';
 import { keyText } from '../commands/text';
 import type { RunFacts } from '../state/facts';

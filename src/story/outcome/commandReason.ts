@@ -1,7 +1,7 @@
 // Chooses the explanation for a command's reply, or for its lack of one. Only what learners often meet has
 // one; anything else gets a general sentence that quotes the reply. Pure.
 import { isClientName, isTerminalName } from '../../engine/names';
-import type { NoReplyReason, RefusalReason, ReplyReason } from '../../i18n/commands';
+import type { NoReplyReason, RefusalReason, ReplyReason } from '../../i18n/texts/story/commands';
 import type { RunFacts } from '../state/facts';
 import type { Reply, UserCommand } from './userCommand';
 

@@ -1,7 +1,7 @@
 // Puts the outcome of a command into words, and gives it its subject and tone. Pure.
 import type { Catalogue, HeadlineText } from '../../i18n';
-import type { PlacementReason } from '../../i18n/commands';
-import { sentences } from '../../i18n/sentences';
+import type { PlacementReason } from '../../i18n/texts/story/commands';
+import { sentences } from '../../i18n/formatting/sentences';
 import type { Headline } from '../headline/headline';
 import { keyNewsOf, keyNewsSentence } from '../headline/keyNews';
 import { serverOwnsSlot } from '../headline/situations/nodes';

@@ -1,7 +1,7 @@
 // The outcome of an action that needs no explanation. Its sentence is the story's own for the action, and says
 // that the service goes on. Pure.
 import type { Catalogue } from '../../i18n';
-import type { ChapterSummary } from '../../i18n/chapters';
+import type { ChapterSummary } from '../../i18n/texts/story/chapters';
 import type { KeyView } from '../../worker/key/keyView';
 import { chapterText } from '../chapters/text';
 import { headlineTraitsOf } from '../headline/headline';

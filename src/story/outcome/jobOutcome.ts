@@ -2,8 +2,8 @@
 // migration. Pure.
 // Boundary: the situations describe a move while it goes on, and a cluster that was created or converted.
 import { isAction, isProcessOrLinkLoss } from '../../engine/actions/notes';
-import type { JobRefusal, SlotTransfer } from '../../i18n/actionOutcomes';
-import { OPERATOR } from '../../i18n/wire';
+import type { JobRefusal, SlotTransfer } from '../../i18n/texts/story/actionOutcomes';
+import { OPERATOR } from '../../i18n/formatting/wire';
 import { MAKE_CLUSTER, SCALE_IN } from '../../runs/timeline/growth';
 import type { KeyView } from '../../worker/key/keyView';
 import { headlineTraitsOf } from '../headline/headline';

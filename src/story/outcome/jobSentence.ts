@@ -1,6 +1,6 @@
 // Puts the outcome of a job into words. Pure.
 import type { Catalogue, HeadlineText } from '../../i18n';
-import { sentences } from '../../i18n/sentences';
+import { sentences } from '../../i18n/formatting/sentences';
 import type { Headline } from '../headline/headline';
 import { nodesSubject } from '../headline/subjects/shared';
 import { truncateWithEllipsis } from '../commands/text';

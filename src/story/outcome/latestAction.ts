@@ -1,7 +1,7 @@
 // Finds the user's latest action among the notes of a run. Pure.
 import { isAction } from '../../engine/actions/notes';
 import { ALL_SERVERS } from '../../engine/names';
-import { OPERATOR } from '../../i18n/wire';
+import { OPERATOR } from '../../i18n/formatting/wire';
 import { presetNamed } from '../../runs/share/presets';
 import { scriptedInstants } from '../chapters/scripted';
 import { withTerminalCommands } from '../commands/terminalCommands';

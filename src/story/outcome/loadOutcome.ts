@@ -2,7 +2,7 @@
 // overload or from their memory limit. Pure.
 import { ALL_SERVERS } from '../../engine/names';
 import type { Catalogue } from '../../i18n';
-import type { MasterDemand, MemoryUse } from '../../i18n/actionOutcomes';
+import type { MasterDemand, MemoryUse } from '../../i18n/texts/story/actionOutcomes';
 import type { KeyView } from '../../worker/key/keyView';
 import { remedyAttemptOf } from '../chapters/remedies';
 import { headlineTraitsOf } from '../headline/headline';

@@ -2,10 +2,10 @@
 import { isAction } from '../../engine/actions/notes';
 import { ALL_SERVERS, inOrder } from '../../engine/names';
 import type { Catalogue } from '../../i18n';
-import type { MemoryUse, SettingReach } from '../../i18n/actionOutcomes';
-import type { SettingName } from '../../i18n/menus';
-import { sentences } from '../../i18n/sentences';
-import { replyText } from '../../i18n/wire';
+import type { MemoryUse, SettingReach } from '../../i18n/texts/story/actionOutcomes';
+import type { SettingName } from '../../i18n/texts/stage/menus';
+import { sentences } from '../../i18n/formatting/sentences';
+import { replyText } from '../../i18n/formatting/wire';
 import type { Headline } from '../headline/headline';
 import { nodesSubject, requestSubject } from '../headline/subjects/shared';
 import { WHOLE_WORLD_SUBJECT } from '../headline/subjects/subject';

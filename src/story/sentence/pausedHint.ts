@@ -1,7 +1,7 @@
 // Tells the user to press Play when a paused run keeps a command from showing its effect. Pure.
 import { isClientName } from '../../engine/names';
 import type { Catalogue } from '../../i18n';
-import { sentences } from '../../i18n/sentences';
+import { sentences } from '../../i18n/formatting/sentences';
 import { actionText } from '../outcome/generalOutcome';
 import { hasEventAfter } from '../outcome/laterEvents';
 import { findLatestAction } from '../outcome/latestAction';

@@ -2,8 +2,8 @@
 // `line` of detail below it. Its subject lists the nodes that the picture emphasises. Pure.
 import { isAction } from '../../engine/actions/notes';
 import type { Catalogue } from '../../i18n';
-import type { KeyNews } from '../../i18n/key';
-import { sentences } from '../../i18n/sentences';
+import type { KeyNews } from '../../i18n/texts/story/key';
+import { sentences } from '../../i18n/formatting/sentences';
 import type { KeyView } from '../../worker/key/keyView';
 import { withTerminalCommands } from '../commands/terminalCommands';
 import { keyText, valueFormatterFor } from '../commands/text';

@@ -1,7 +1,7 @@
 // Estimates how far the masters are from overload and from their memory limit. Pure.
 // Requests are computed from the workload's settings, so a figure is steady, and is right before any request
 // has been sent.
-import type { MasterDemand, MemoryUse } from '../../i18n/actionOutcomes';
+import type { MasterDemand, MemoryUse } from '../../i18n/texts/story/actionOutcomes';
 import { memoryPercentOf } from '../../worker/frames/statedFigures';
 import type { WorkloadSettings } from './facts';
 import { isUp } from './run';

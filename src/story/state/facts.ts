@@ -4,7 +4,7 @@ import type { ClientView, Config } from '../../engine';
 import { isProcessOrLinkLoss, isProcessEnd } from '../../engine/actions/notes';
 import type { WorkloadView } from '../../engine/survey/view';
 import type { AbsenceReason, Cost, CutLine } from '../../i18n';
-import type { FailoverCost } from '../../i18n/situation';
+import type { FailoverCost } from '../../i18n/texts/story/situation';
 import { failoverProgressOf, redirectOnScreen } from '../../runs/timeline/failoverRedirect';
 import type { RedirectNote } from '../../runs/timeline/failoverRedirect';
 import { isAllServed, isAllWritable } from './run';

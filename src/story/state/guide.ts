@@ -1,6 +1,6 @@
 // Looks up a scenario's guide (the steps that the page suggests) and its script (the actions that happen by
 // themselves). `preset` is always the scenario's name, or null for any other run. Pure.
-import type { OfferKind } from '../../i18n/offers';
+import type { OfferKind } from '../../i18n/texts/stage/offers';
 import { presetNamed } from '../../runs/share/presets';
 import { scenarioNamed } from '../../runs/share/scenarios';
 import type { Guide } from '../../runs/share/scenarios/scenario';

@@ -1,6 +1,6 @@
 // Formats the value of a setting in plain words, for the Settings tab and the headline. Pure.
 import type { Catalogue } from '../../i18n';
-import type { SettingName, SettingValues } from '../../i18n/menus';
+import type { SettingName, SettingValues } from '../../i18n/texts/stage/menus';
 import { parseMemorySize } from './memorySize';
 
 /** The value of `save` in a server that has not changed it. */

@@ -1,6 +1,6 @@
 // Renders the index page of learn/: the catalogue of topics, and below it all lessons in order. Pure.
 import { SIZE } from '../../export/thumbnails/draw';
-import { contentsOf } from '../../i18n/topicContents';
+import { contentsOf } from '../../i18n/formatting/topicContents';
 import { blocksHtml } from '../../lessons/format/markupHtml';
 import { articlePath, topics, type Topic } from '../../runs/share/topics';
 import { siteTexts } from '../site/texts';

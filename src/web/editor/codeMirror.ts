@@ -20,7 +20,7 @@ import {
   placeholder,
 } from '@codemirror/view';
 import type { ViewUpdate } from '@codemirror/view';
-import type { EditorTexts } from '../../i18n/editor';
+import type { EditorTexts } from '../../i18n/texts/pages/editor';
 import { isStatement } from '../../runs/transcript/parse';
 import { suggestCompletions } from './completion';
 import type { LineContext, Suggestion } from './completion';

@@ -5,7 +5,7 @@ import { actionTable, written } from '../../engine/actions/fields';
 import type { ActionRow, Field } from '../../engine/actions/fields';
 import { allowed, configFields, fieldsIn } from '../../engine/config';
 import { directiveNames } from '../../engine/directives';
-import type { SyntaxTexts, Verb } from '../../i18n/editor';
+import type { SyntaxTexts, Verb } from '../../i18n/texts/pages/editor';
 import { isField, printDefault } from '../../runs/transcript/world';
 
 export interface Suggestion {

@@ -1,5 +1,5 @@
 // What the editor's components share: its texts, the site's URL, and the draft storage.
-import type { EditorTexts } from '../../i18n/editor';
+import type { EditorTexts } from '../../i18n/texts/pages/editor';
 import { editor as en } from '../../i18n/en/editor';
 import { editor as ko } from '../../i18n/ko/editor';
 import { useWords } from '../ui/words';

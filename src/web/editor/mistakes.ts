@@ -1,6 +1,6 @@
 // Explains a transcript's mistakes in the editor. The parser's list of all verbs becomes a short suggestion,
 // and the common messages are translated. Pure.
-import type { EditorTexts } from '../../i18n/editor';
+import type { EditorTexts } from '../../i18n/texts/pages/editor';
 import type { SharedRun } from '../../runs/share/run';
 import { verbs } from './completion';
 

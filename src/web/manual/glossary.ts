@@ -13,7 +13,7 @@ import { siteTexts } from '../site/texts';
 import { figureTarget, lessonTarget, scenarioTarget } from './linkTargets';
 import type { LinkTarget } from './linkTargets';
 import { synonyms } from './synonyms';
-import { glossaryOf } from '../../i18n/glossaries';
+import { glossaryOf } from '../../i18n/glossary/glossaries';
 
 type DemoReference =
   | readonly ['lesson', string]

@@ -1,6 +1,6 @@
 // Synonyms of the glossary's terms, and the errors that the terms explain. Only the glossary's page and the
 // search use them.
-import type { TermId } from '../../i18n/terms';
+import type { TermId } from '../../i18n/glossary/terms';
 import type { Language } from '../../runs/share/languages';
 
 type PhrasesByTerm = Readonly<Partial<Record<TermId, readonly string[]>>>;

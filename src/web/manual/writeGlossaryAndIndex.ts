@@ -23,7 +23,7 @@ import { demoOfTerm, glossaryPage } from './glossary';
 import style from './glossary.css?raw';
 import { symptomsOf } from './searchPhrases';
 import { errorsByTerm, synonyms } from './synonyms';
-import { glossaryOf } from '../../i18n/glossaries';
+import { glossaryOf } from '../../i18n/glossary/glossaries';
 import { learnTextsOf } from '../../i18n/lazy/learn';
 
 type ReadFile = (path: string) => string | null;

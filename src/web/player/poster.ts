@@ -2,7 +2,7 @@
 // animated picture.
 // Boundary: element.ts loads the iframe. A picture counts as animated if it has a <source> for readers who
 // allow motion.
-import type { StartTexts } from '../../i18n/start';
+import type { StartTexts } from '../../i18n/texts/pages/start';
 import { isBare, isFlagOn } from './bareFigure';
 
 const ANIMATED_SOURCE = 'source[media*="prefers-reduced-motion"]';

@@ -1,5 +1,5 @@
 // The texts about loading and failing to start, in all languages, without the rest of their catalogues.
-import type { StartTexts } from '../../i18n/start';
+import type { StartTexts } from '../../i18n/texts/pages/start';
 import { minimumVersions } from './browserSupport';
 
 const files = import.meta.glob<StartTexts>('../../i18n/*/start.ts', { eager: true, import: 'start' });

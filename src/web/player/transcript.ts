@@ -1,6 +1,6 @@
 // Finds the transcript of a <hashslot-player>: in an attribute, in a <script> inside it, or in a file.
 // Boundary: only passes the bytes on. The iframe decodes and parses them.
-import type { StartTexts } from '../../i18n/start';
+import type { StartTexts } from '../../i18n/texts/pages/start';
 import { TRANSCRIPT_HASH_PREFIX } from './messages';
 
 const MAX_TRANSCRIPT_KB = 256;

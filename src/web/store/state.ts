@@ -2,7 +2,7 @@
 // Boundary: no logic. What changes with every frame (clock, offsets, messages) is in `LatestFrame` and
 // `LiveValues`, not in `State`.
 import type { FormattedClient } from '../../worker/messages/formatRequest';
-import type { Labels } from '../../i18n/labels';
+import type { Labels } from '../../i18n/texts/panels/labels';
 import type { ConfigError } from '../../engine/config';
 import type { Note } from '../../engine/record';
 import type { ClientView, DataView, NodeView, Outlook, Segment, Totals } from '../../engine/survey/view';

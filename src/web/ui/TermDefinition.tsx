@@ -1,7 +1,7 @@
 // Renders the definition of a glossary term, for the deployment and the Redis versions of the current run.
 import { versions } from '../../engine/versions';
-import { meaningsOf } from '../../i18n/meanings';
-import type { GlossaryEntry } from '../../i18n/reading';
+import { meaningsOf } from '../../i18n/glossary/meanings';
+import type { GlossaryEntry } from '../../i18n/texts/panels/reading';
 import { useStore } from '../store';
 
 export function TermDefinition({ entry }: { readonly entry: GlossaryEntry }) {

@@ -5,7 +5,7 @@ import { TermDefinition } from './TermDefinition';
 import { usePause } from './usePause';
 import { Popover } from './menu/Popover';
 import { useWords } from './words';
-import { glossaryOf } from '../../i18n/glossaries';
+import { glossaryOf } from '../../i18n/glossary/glossaries';
 
 interface Props {
   readonly term: TermId;

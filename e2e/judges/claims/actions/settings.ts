@@ -2,7 +2,7 @@
 import { workloadIn } from '../../../../src/engine/client/observe';
 import { listenerAt } from '../../../../src/engine/kernel/state';
 import { memoryUse } from '../../../../src/engine/server';
-import type { MemoryUse } from '../../../../src/i18n/actionOutcomes';
+import type { MemoryUse } from '../../../../src/i18n/texts/story/actionOutcomes';
 import type { LoadOutcome } from '../../../../src/story/outcome/loadOutcome';
 import type { SettingOutcome } from '../../../../src/story/outcome/settingOutcome';
 import { fork } from '../../runs/screens';

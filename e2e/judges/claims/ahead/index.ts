@@ -1,6 +1,6 @@
 // The judge of the steps that are still to come, and of what the story rules out.
 import type { Note } from '../../../../src/engine';
-import type { BlockedStep } from '../../../../src/i18n/upcomingSteps';
+import type { BlockedStep } from '../../../../src/i18n/texts/story/upcomingSteps';
 import { forecastSteps, isAtRest } from '../../../../src/story/chapters/forecast';
 import type { StepForecast } from '../../../../src/story/chapters/forecast';
 import type { RandomRun } from '../../runs/randomRun';

@@ -1,7 +1,7 @@
 // The reasons why a master will not be replaced, checked against the engine's state. index.ts checks in a fork that it is not.
 import { pathBetween } from '../../../../src/engine/kernel/paths';
 import type { Master } from '../../../../src/engine/sentinel/state';
-import type { BlockedStep } from '../../../../src/i18n/upcomingSteps';
+import type { BlockedStep } from '../../../../src/i18n/texts/story/upcomingSteps';
 import type { Screen } from '../../runs/screens';
 import { clusterOf, nameAt, nameOfId, namesOfKind, notesOf, sentinelOf, stateOf } from '../chapters/evidence';
 import { hasReplica } from '../cluster/nodes';

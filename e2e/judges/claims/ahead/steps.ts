@@ -2,7 +2,7 @@
 import type { Action, Instant, Note } from '../../../../src/engine';
 import type { ClientState } from '../../../../src/engine/client/state';
 import { ownerOf } from '../../../../src/engine/cluster/slots';
-import type { UpcomingStep } from '../../../../src/i18n/upcomingSteps';
+import type { UpcomingStep } from '../../../../src/i18n/texts/story/upcomingSteps';
 import type { Screen } from '../../runs/screens';
 import { clusterOf, nameAt, nameOfId, namesOfKind, rowsAbout } from '../chapters/evidence';
 import { processOf, serverOf } from '../headlines/truth';

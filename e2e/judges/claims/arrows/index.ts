@@ -3,7 +3,7 @@ import type { BusMessage, Note, ServerMessage } from '../../../../src/engine';
 import { FAILING } from '../../../../src/engine/cluster/table';
 import { gossipFlags, gossipId } from '../../../../src/engine/cluster/messages';
 import { linkOf } from '../../../../src/engine/sentinel/links';
-import type { ArrowKind } from '../../../../src/i18n/stage';
+import type { ArrowKind } from '../../../../src/i18n/texts/stage/stage';
 import { readFlights } from '../../../../src/scene/diagram/flights';
 import { arrowMessagesIn, arrowWordings } from '../../../../src/scene/diagram/arrowMessages';
 import type { ArrowMessage } from '../../../../src/scene/diagram/arrowMessages';

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { catalogue as en } from '../../../../src/i18n/en';
 import { catalogue as ko } from '../../../../src/i18n/ko';
-import { whoOf } from '../../../../src/i18n/who';
+import { whoOf } from '../../../../src/i18n/formatting/who';
 import { chapterJudge } from '.';
 import { judged } from '../judged';
 import { cluster, replicas, screenAfter, watched } from '../labels/screenAfter';

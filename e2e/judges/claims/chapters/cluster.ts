@@ -4,7 +4,7 @@ import { chapterText } from '../../../../src/story/chapters/text';
 import { clock } from '../../../../src/engine/cluster/cluster';
 import { SLOTS, ownerOf } from '../../../../src/engine/cluster/slots';
 import { FAIL, FAILING, MASTER, hasFlag } from '../../../../src/engine/cluster/table';
-import { MAX_LISTED_NAMES } from '../../../../src/i18n/chapters';
+import { MAX_LISTED_NAMES } from '../../../../src/i18n/texts/story/chapters';
 import { chaptersOf } from '../../../../src/story/chapters';
 import type { Screen } from '../../runs/screens';
 import { allNodes, claims } from '../cluster/nodes';

@@ -1,7 +1,7 @@
 // The claims about the course of a person's command, checked against all notes of the run.
 import type { Note } from '../../../../src/engine';
-import type { Course } from '../../../../src/i18n/course';
-import { commandText } from '../../../../src/i18n/wire';
+import type { Course } from '../../../../src/i18n/texts/story/course';
+import { commandText } from '../../../../src/i18n/formatting/wire';
 import type { Clauses } from '../headlines/truth';
 
 /** `n` is the number of the command's note. `isAnswered`: the chapter tells the answer. */

@@ -1,6 +1,6 @@
 // The claim that redis-cli has failed only because a master that it had emptied is a replica now.
 import { SLOTS, ownerOf } from '../../../../src/engine/cluster/slots';
-import type { SummaryOf } from '../../../../src/i18n/chapters';
+import type { SummaryOf } from '../../../../src/i18n/texts/story/chapters';
 import { processOf, serverOf } from '../headlines/truth';
 import type { Clauses } from '../headlines/truth';
 import { clusterOf, justNow, namesOfKind, since } from './evidence';

@@ -1,5 +1,5 @@
 // The claims about the end of a state that a chapter tells: a master's refusal of requests, and TILT.
-import type { ChapterSummary } from '../../../../src/i18n/chapters';
+import type { ChapterSummary } from '../../../../src/i18n/texts/story/chapters';
 import { processOf } from '../headlines/truth';
 import { clusterOf, sentinelOf, since } from './evidence';
 import type { Evidence } from './evidence';

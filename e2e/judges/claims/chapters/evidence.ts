@@ -3,7 +3,7 @@ import type { Note, NoteType, TimedAction } from '../../../../src/engine';
 import type { ClusterState, NodeState } from '../../../../src/engine/cluster/cluster';
 import type { RunState } from '../../../../src/engine/kernel/state';
 import type { SentinelProcess } from '../../../../src/engine/sentinel';
-import type { SummaryOf, SummaryType } from '../../../../src/i18n/chapters';
+import type { SummaryOf, SummaryType } from '../../../../src/i18n/texts/story/chapters';
 import type { Chapter } from '../../../../src/story/chapters';
 import type { Screen } from '../../runs/screens';
 import { processOf } from '../headlines/truth';

@@ -1,7 +1,7 @@
 // The judge of the story's chapters. A chapter tells its own time, so it is checked when it appears and whenever its words change.
 import { stillLost } from '../../../../src/engine/checkers/recovery';
 import { ledgerOf } from '../../../../src/engine/survey/observers';
-import type { ChapterSummary, SummaryType } from '../../../../src/i18n/chapters';
+import type { ChapterSummary, SummaryType } from '../../../../src/i18n/texts/story/chapters';
 import {
   chaptersOf,
   withConditions,

@@ -2,7 +2,7 @@
 import { FAILING, addressOf, hasFlag, isVoter } from '../../../../src/engine/cluster/table';
 import { keyCount } from '../../../../src/engine/server';
 import { memoryUse } from '../../../../src/engine/server/reports/memory';
-import type { SummaryOf } from '../../../../src/i18n/chapters';
+import type { SummaryOf } from '../../../../src/i18n/texts/story/chapters';
 import { catalogue as en } from '../../../../src/i18n/en';
 import { chapterText } from '../../../../src/story/chapters/text';
 import type { Screen } from '../../runs/screens';

@@ -1,6 +1,6 @@
 // The shape of a claim about a cluster's headline, and the clauses that many of them share.
 import type { Note } from '../../../../src/engine';
-import type { RefusedRequests, Situation, SituationOf } from '../../../../src/i18n/situation';
+import type { RefusedRequests, Situation, SituationOf } from '../../../../src/i18n/texts/story/situation';
 import type { Screen } from '../../runs/screens';
 import { isAllServed, serviceOf } from '../headlines/truth';
 import type { Clauses } from '../headlines/truth';

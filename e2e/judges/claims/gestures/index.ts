@@ -1,6 +1,6 @@
 // The judge of drags on the stage: their previews, refusals and progress. Some screens have one drag of each kind tried.
 import type { Instant } from '../../../../src/engine';
-import type { GestureRefusal } from '../../../../src/i18n/gestures';
+import type { GestureRefusal } from '../../../../src/i18n/texts/stage/gestures';
 import { catalogue as english } from '../../../../src/i18n/en';
 import { chanceFrom } from '../../../../src/node/cli/swarm/faults';
 import {

@@ -1,5 +1,5 @@
 // The claims of "The full copy to n2 keeps starting over" and "n2 cannot read the full copy of n1".
-import type { RepeatedCopy, UnreadableCopy } from '../../../../src/i18n/situation';
+import type { RepeatedCopy, UnreadableCopy } from '../../../../src/i18n/texts/story/situation';
 import type { Screen } from '../../runs/screens';
 import { processOf, serverOf } from './truth';
 import type { Clauses } from './truth';

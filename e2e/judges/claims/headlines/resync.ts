@@ -1,5 +1,5 @@
 // The claims of "partial resync" and "the gap has left the backlog", checked against the master's own counters.
-import type { ResyncSituation } from '../../../../src/i18n/resync';
+import type { ResyncSituation } from '../../../../src/i18n/texts/story/resync';
 import type { Screen } from '../../runs/screens';
 import { processOf, serverOf } from './truth';
 import type { Clauses } from './truth';

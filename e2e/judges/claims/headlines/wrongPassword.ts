@@ -1,5 +1,5 @@
 // The claim that a password keeps a replica from its master.
-import type { WrongPassword } from '../../../../src/i18n/situation';
+import type { WrongPassword } from '../../../../src/i18n/texts/story/situation';
 import type { Screen } from '../../runs/screens';
 import { serverOf } from './truth';
 import type { Clauses } from './truth';

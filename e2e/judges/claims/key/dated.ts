@@ -2,7 +2,7 @@
 import { keySlot } from '../../../../src/engine/server/keyspace/slot';
 import type { Catalogue } from '../../../../src/i18n';
 import { catalogue as en } from '../../../../src/i18n/en';
-import type { SetChapter } from '../../../../src/i18n/key';
+import type { SetChapter } from '../../../../src/i18n/texts/story/key';
 import {
   keyEventText,
   isScriptEvent,

@@ -2,7 +2,13 @@
 import type { Note } from '../../../../src/engine';
 import { keySlot } from '../../../../src/engine/server/keyspace/slot';
 import { catalogue as en } from '../../../../src/i18n/en';
-import type { Copy, KeyNews, KeyNewsFields, KeyNewsType, ValueHolders } from '../../../../src/i18n/key';
+import type {
+  Copy,
+  KeyNews,
+  KeyNewsFields,
+  KeyNewsType,
+  ValueHolders,
+} from '../../../../src/i18n/texts/story/key';
 import { keyHeadlineOf, keyNewsOf, keyNewsText } from '../../../../src/story/headline/keyNews';
 import {
   SUGGESTED_VALUE,

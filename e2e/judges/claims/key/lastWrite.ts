@@ -1,5 +1,5 @@
 // What a person's acknowledged commands left in the key, by the keyspace of the server that answered. It does not use the ledger.
-import type { KeyNewsFields } from '../../../../src/i18n/key';
+import type { KeyNewsFields } from '../../../../src/i18n/texts/story/key';
 import type { KeyRun } from '../../runs/keyRun';
 import type { TrueKeyCopy } from './truth';
 

@@ -1,7 +1,7 @@
 // What a person who follows a key sees on the page: whom the field asks, the order of the story, and the words for commands.
 import { expect, test } from 'vitest';
 import { catalogue as en } from '../../../../src/i18n/en';
-import { commandText } from '../../../../src/i18n/wire';
+import { commandText } from '../../../../src/i18n/formatting/wire';
 import { parseConfig } from '../../../../src/engine';
 import type { Action, Config } from '../../../../src/engine';
 import { presetNamed } from '../../../../src/runs/share/presets';

@@ -2,7 +2,7 @@
 import type { SentinelView } from '../../../../src/engine/survey/view';
 import { catalogue as en } from '../../../../src/i18n/en';
 import { catalogue as ko } from '../../../../src/i18n/ko';
-import type { WatchKind, WatchStatus } from '../../../../src/i18n/stage';
+import type { WatchKind, WatchStatus } from '../../../../src/i18n/texts/stage/stage';
 import { accusers } from './servers';
 import { shared } from './shared';
 import type { Claim } from './shared';

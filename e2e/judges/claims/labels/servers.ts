@@ -7,7 +7,7 @@ import { memoryUse } from '../../../../src/engine/server';
 import { holdsKey } from '../../../../src/engine/server/keyspace/lookup';
 import { keyCount } from '../../../../src/engine/server/keyspace/slots';
 import { wholeLedger } from '../../../../src/engine/survey/observers';
-import type { StateKind } from '../../../../src/i18n/stage';
+import type { StateKind } from '../../../../src/i18n/texts/stage/stage';
 import { firstCopyClauses, isQueued } from '../headlines/firstCopy';
 import { UNDER_WAY, headAbove, isFedByMaster, lackedFor } from './lag';
 import { hasLeft, segmentsOf, shared, unserved, wasReplaced } from './shared';

@@ -1,7 +1,7 @@
 // The claims of what is said of servers and sentinels alike, and of a server's role.
 import { MASTER, hasFlag } from '../../../../src/engine/cluster/table';
 import type { NodeView, ServerView } from '../../../../src/engine/survey/view';
-import type { SharedKind, ServerRoleLabel, Status } from '../../../../src/i18n/stage';
+import type { SharedKind, ServerRoleLabel, Status } from '../../../../src/i18n/texts/stage/stage';
 import type { Screen } from '../../runs/screens';
 import type { Clauses } from '../headlines/truth';
 import type { Truth } from './truth';

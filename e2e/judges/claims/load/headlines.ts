@@ -2,7 +2,7 @@
 import { workloadIn } from '../../../../src/engine/client/observe';
 import { memoryUse } from '../../../../src/engine/server';
 import type { Action } from '../../../../src/engine';
-import type { Futility, LoadSituation, Remedy } from '../../../../src/i18n/load';
+import type { Futility, LoadSituation, Remedy } from '../../../../src/i18n/texts/story/load';
 import type { Screen } from '../../runs/screens';
 import { processOf, serverOf } from '../headlines/truth';
 import type { Clauses } from '../headlines/truth';

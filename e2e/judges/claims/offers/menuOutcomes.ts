@@ -2,7 +2,7 @@
 import { workloadIn } from '../../../../src/engine/client/observe';
 import { pathBetween } from '../../../../src/engine/kernel/paths';
 import { versionName } from '../../../../src/engine/versions';
-import type { MenuOfferKind } from '../../../../src/i18n/offers';
+import type { MenuOfferKind } from '../../../../src/i18n/texts/stage/offers';
 import type { Offer } from '../../../../src/offers/actions/offer';
 import type { TruthAfterOffer, Outcome } from './outcomes';
 

@@ -6,7 +6,7 @@ import { memoryUse } from '../../../../src/engine/server';
 import { queuedFor, workloadIn } from '../../../../src/engine/client/observe';
 import { pathBetween } from '../../../../src/engine/kernel/paths';
 import { zoneOf } from '../../../../src/engine/world/zones';
-import type { MenuOfferKind, OfferKind } from '../../../../src/i18n/offers';
+import type { MenuOfferKind, OfferKind } from '../../../../src/i18n/texts/stage/offers';
 import type { Offer } from '../../../../src/offers/actions/offer';
 import type { Truth } from '../labels/truth';
 import { isVersionOf } from '../labels/version';

@@ -1,6 +1,6 @@
 // The judge of the story's first paragraph. What it says of a kill must happen in a fork of the run.
 import type { Note } from '../../../../src/engine';
-import type { StartKind } from '../../../../src/i18n/chapters';
+import type { StartKind } from '../../../../src/i18n/texts/story/chapters';
 import { catalogue as en } from '../../../../src/i18n/en';
 import { chooseOpening, openingParagraph } from '../../../../src/story/chapters/opening';
 import { fork } from '../../runs/screens';

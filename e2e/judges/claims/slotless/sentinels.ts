@@ -1,7 +1,7 @@
 // The claims of headlines about what sentinels do, or cannot do.
 import type { UnsuitableReplicaReason } from '../../../../src/engine/survey/view';
 import type { SentinelProcess } from '../../../../src/engine/sentinel';
-import type { SentinelSituation } from '../../../../src/i18n/slotlessSituation';
+import type { SentinelSituation } from '../../../../src/i18n/texts/story/slotlessSituation';
 import type { Fork, Screen } from '../../runs/screens';
 import { riskClauses } from '../headlines/cost';
 import { endedAs, isBlocked, processOf, serverOf, serviceOf, wasAway } from '../headlines/truth';

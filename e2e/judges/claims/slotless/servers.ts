@@ -2,7 +2,7 @@
 import type { Action } from '../../../../src/engine';
 import { replicationOffset } from '../../../../src/engine/server';
 import { wholeLedger } from '../../../../src/engine/survey/observers';
-import type { ServerSituation } from '../../../../src/i18n/slotlessSituation';
+import type { ServerSituation } from '../../../../src/i18n/texts/story/slotlessSituation';
 import type { Screen } from '../../runs/screens';
 import { repeatedCopyClauses, unreadableCopyClauses } from '../headlines/copyLoop';
 import { costClauses, failoverClauses, riskClauses } from '../headlines/cost';

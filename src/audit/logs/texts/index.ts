@@ -1,6 +1,6 @@
 // Formats the events and outcomes of a log story as sentences, with the texts of one language.
 import type { Language } from '../../../i18n';
-import { sentences } from '../../../i18n/sentences';
+import { sentences } from '../../../i18n/formatting/sentences';
 import { countsSlots } from '../kinds';
 import { NO_TIME } from '../processRun';
 import type { FindingCounts, LogOutcome, LogStory, EventSummary } from '../types';

@@ -1,5 +1,5 @@
 // The Korean texts of a log story.
-import { josa } from '../../../i18n/josa';
+import { josa } from '../../../i18n/formatting/josa';
 import { length, number } from '../../../i18n/ko/format';
 import { shortList, names } from '../../texts/ko/grammar';
 import { flawSentences } from '../forms/inputFlaws';

@@ -6,7 +6,7 @@ import { groupIgnoredByKind } from '../verdict';
 import type { AssumptionTexts } from '../verdict';
 import { list, number } from '../../../i18n/en/format';
 import { assumedNamesOf } from '../../advice/caveats';
-import { sentences } from '../../../i18n/sentences';
+import { sentences } from '../../../i18n/formatting/sentences';
 import { assumedVersion, nearestRules } from './assumedVersion';
 import { counted, shortList, namesWithVerb } from './grammar';
 import { symptomText } from './symptoms';

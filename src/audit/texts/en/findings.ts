@@ -2,14 +2,14 @@
 // The data of each finding is described in src/audit/findings/types.ts.
 import { promptOf } from '../../advice/findings';
 import type { FindingTexts } from '../findings';
-import { rangesText } from '../../../i18n/format';
+import { rangesText } from '../../../i18n/formatting/format';
 import type { SlotRange } from '../../read/topology';
 import { placementFindings } from './findingsPlacement';
 import { sentinelFindings } from './findingsSentinels';
 import { settingFindings } from './findingsSettings';
 import { fix } from './fix';
 import { count, list } from '../../../i18n/en/format';
-import { sentences } from '../../../i18n/sentences';
+import { sentences } from '../../../i18n/formatting/sentences';
 import { defaultCli } from '../../verdict/cli';
 import { say } from './advice';
 import { has, names, them } from './grammar';

@@ -7,7 +7,7 @@ import type { Summary } from '../../../runs/study/summary';
 import { differsByRoles, isNamedLikeHost, namesakesOf, roundedSeconds as seconds } from '../verdict';
 import type { LossTexts } from '../verdict';
 import { list, number } from '../../../i18n/en/format';
-import { sentences } from '../../../i18n/sentences';
+import { sentences } from '../../../i18n/formatting/sentences';
 import { mayLoseAll } from '../../advice/caveats';
 import { adviceOnLoss } from '../../advice/losses';
 import { say } from './advice';

@@ -10,7 +10,7 @@ import {
   mayLoseAll,
   sentinelsMissingMaster,
 } from '../../advice/caveats';
-import { sentences } from '../../../i18n/sentences';
+import { sentences } from '../../../i18n/formatting/sentences';
 import { counted, shortList, namesWithVerb } from './grammar';
 import { refusals } from './refusals';
 

@@ -1,7 +1,7 @@
 // English: what pasted output shows when it is not enough for a verdict.
 import { minMastersWithoutReplica, isClusterFailing } from '../../read';
 import type { ClusterCounts, OtherFormat } from '../../read';
-import { sentences } from '../../../i18n/sentences';
+import { sentences } from '../../../i18n/formatting/sentences';
 import { counted } from './grammar';
 
 const formats: Readonly<Record<OtherFormat['format'], string>> = {

@@ -20,7 +20,7 @@ import {
   restsOnGuess,
   unsyncedReplicasToMention,
 } from '../../advice/caveats';
-import { sentences } from '../../../i18n/sentences';
+import { sentences } from '../../../i18n/formatting/sentences';
 import { capital } from '../../../i18n/en/said';
 import { cliOf } from '../../verdict/cli';
 import { adviceOnCurrentState } from '../../advice/losses';

@@ -1,6 +1,6 @@
 // Korean: the steps of advice about single servers, settings and placement, and all steps as text. audit/advice chooses them.
 import type { AdviceTexts } from '../../advice/steps';
-import { josa } from '../../../i18n/josa';
+import { josa } from '../../../i18n/formatting/josa';
 import { list, number } from '../../../i18n/ko/format';
 import { adviceFormatter } from '../findings';
 import { lossSteps, lostMasterSteps } from './adviceMasters';

@@ -1,7 +1,7 @@
 // Korean: the steps of advice about a lost master. audit/advice chooses them.
 import type { LossSteps, LostMasterSteps, PromotionSteps, AdviceTexts } from '../../advice/steps';
 import type { Names } from '../../read/topology';
-import { josa } from '../../../i18n/josa';
+import { josa } from '../../../i18n/formatting/josa';
 import { inSafeOrder } from './adviceSlots';
 import { shortList, names } from './grammar';
 import { refusals } from './refusals';

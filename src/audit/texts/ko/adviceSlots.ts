@@ -1,6 +1,6 @@
 // Korean: the steps of advice about slots that have lost their owner, or are half moved. audit/advice chooses them.
 import type { AdviceTexts, SlotSteps } from '../../advice/steps';
-import { josa } from '../../../i18n/josa';
+import { josa } from '../../../i18n/formatting/josa';
 import { list } from '../../../i18n/ko/format';
 import { names } from './grammar';
 

@@ -2,13 +2,13 @@
 import { splitNames } from '../../verdict';
 import type { Assumption, ModelRefusal } from '../../verdict';
 import type { IgnoredFact } from '../../read';
-import { josa } from '../../../i18n/josa';
+import { josa } from '../../../i18n/formatting/josa';
 import { groupIgnoredByKind } from '../verdict';
 import type { AssumptionTexts } from '../verdict';
 import { list, number } from '../../../i18n/ko/format';
 import { allowedInKorean } from '../../../i18n/ko/trouble';
 import { assumedNamesOf } from '../../advice/caveats';
-import { sentences } from '../../../i18n/sentences';
+import { sentences } from '../../../i18n/formatting/sentences';
 import { assumedVersion, nearestRules } from './assumedVersion';
 import { shortList } from './grammar';
 import { symptomText } from './symptoms';

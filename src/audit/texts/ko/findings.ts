@@ -2,15 +2,15 @@
 // The data of each finding is described in src/audit/findings/types.ts.
 import { promptOf } from '../../advice/findings';
 import type { FindingTexts } from '../findings';
-import { rangesText } from '../../../i18n/format';
-import { josa } from '../../../i18n/josa';
+import { rangesText } from '../../../i18n/formatting/format';
+import { josa } from '../../../i18n/formatting/josa';
 import type { SlotRange } from '../../read/topology';
 import { placementFindings } from './findingsPlacement';
 import { sentinelFindings } from './findingsSentinels';
 import { settingFindings } from './findingsSettings';
 import { fix } from './fix';
 import { list, number } from '../../../i18n/ko/format';
-import { sentences } from '../../../i18n/sentences';
+import { sentences } from '../../../i18n/formatting/sentences';
 import { defaultCli } from '../../verdict/cli';
 import { say } from './advice';
 import { names } from './grammar';

@@ -2,7 +2,7 @@
 // The data of each finding is described in src/audit/findings/types.ts.
 import type { Finding } from '../../findings/findings';
 import type { FindingDescription, FindingRows } from '../findings';
-import { josa } from '../../../i18n/josa';
+import { josa } from '../../../i18n/formatting/josa';
 import { domainWords, names } from './grammar';
 
 function samePlace(word: string, { shards }: Finding<'sameHost' | 'sameZone'>): FindingDescription {

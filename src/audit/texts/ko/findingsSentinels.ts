@@ -1,6 +1,6 @@
 // Korean: findings about sentinels that are too few, do not vote, or disagree.
 import type { FindingRows } from '../findings';
-import { josa } from '../../../i18n/josa';
+import { josa } from '../../../i18n/formatting/josa';
 import { names } from './grammar';
 import { newIds, sameId } from './symptoms';
 

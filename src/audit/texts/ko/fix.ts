@@ -2,7 +2,7 @@
 // The data is described in src/audit/fix/fix.ts.
 import type { Domain, FixShortage, NewServerPlace } from '../../fix';
 import type { FixTexts } from '../findings';
-import { josa } from '../../../i18n/josa';
+import { josa } from '../../../i18n/formatting/josa';
 import { list, number } from '../../../i18n/ko/format';
 import { adviceOnFix } from '../../advice/fix';
 import { say } from './advice';

@@ -5,7 +5,7 @@ import type { AuditPanelTexts } from '../panel';
 import { assumptions } from './assumptions';
 import { number } from '../../../i18n/ko/format';
 import { auditedMasterAmongOthers, unlistedAddressesIn } from '../../advice/caveats';
-import { sentences } from '../../../i18n/sentences';
+import { sentences } from '../../../i18n/formatting/sentences';
 import { shortList } from './grammar';
 import { losses } from './losses';
 import { twoDeployments } from './twoDeployments';

@@ -2,7 +2,7 @@
 import type { Audit, PromotionBarrier, Loss, Ruling } from '../../verdict';
 import { versionThatFailsOldIds } from '../../verdict/keyHolders';
 import { versionName } from '../../../engine/versions';
-import { josa } from '../../../i18n/josa';
+import { josa } from '../../../i18n/formatting/josa';
 import { number } from '../../../i18n/ko/format';
 import {
   abstainersOf,
@@ -11,7 +11,7 @@ import {
   mayLoseAll,
   sentinelsMissingMaster,
 } from '../../advice/caveats';
-import { sentences } from '../../../i18n/sentences';
+import { sentences } from '../../../i18n/formatting/sentences';
 import { shortList } from './grammar';
 import { refusals } from './refusals';
 

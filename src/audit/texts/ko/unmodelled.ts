@@ -2,7 +2,7 @@
 import { minMastersWithoutReplica, isClusterFailing } from '../../read';
 import type { ClusterCounts, OtherFormat } from '../../read';
 import { number } from '../../../i18n/ko/format';
-import { sentences } from '../../../i18n/sentences';
+import { sentences } from '../../../i18n/formatting/sentences';
 
 const formats: Readonly<Record<OtherFormat['format'], string>> = {
   compose: 'Compose 파일',

@@ -1,6 +1,6 @@
 // Korean: what a simulated run leaves out of a pasted deployment.
 import type { UnsimulatedFact } from '../../verdict';
-import { josa } from '../../../i18n/josa';
+import { josa } from '../../../i18n/formatting/josa';
 import { shortList } from './grammar';
 import { refusals } from './refusals';
 

@@ -7,7 +7,7 @@ import { outageExtentOf } from '../../trials/result';
 import type { Summary } from '../../../runs/study/summary';
 import type { Symptom } from '../../read';
 import { isStaleView } from '../../read/symptomTypes';
-import { josa } from '../../../i18n/josa';
+import { josa } from '../../../i18n/formatting/josa';
 import { areNumbers, withDataLoss, withTroubleFirst } from '../verdict';
 import type { VerdictSentences, VerdictTexts } from '../verdict';
 import { number } from '../../../i18n/ko/format';
@@ -21,7 +21,7 @@ import {
   restsOnGuess,
   unsyncedReplicasToMention,
 } from '../../advice/caveats';
-import { sentences } from '../../../i18n/sentences';
+import { sentences } from '../../../i18n/formatting/sentences';
 import { cliOf } from '../../verdict/cli';
 import { adviceOnCurrentState } from '../../advice/losses';
 import { say } from './advice';

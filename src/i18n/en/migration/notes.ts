@@ -1,8 +1,8 @@
 // The notes of atomic slot migration, in plain English.
 import type { MigrationFailure } from '../../../engine/record';
 import type { NoteTexts } from '../../catalogue';
-import type { MigrationNote } from '../../migration';
-import { say, term } from '../../text';
+import type { MigrationNote } from '../../texts/story/migration';
+import { say, term } from '../../formatting/text';
 import { count, namedSlots } from '../format';
 
 export const migrationFailures: Readonly<Record<MigrationFailure, string>> = {

@@ -1,6 +1,6 @@
 // The story's words about atomic slot migration, in plain English.
-import type { MigrationSituation, MigrationSummary } from '../../migration';
-import type { HeadlineText } from '../../situation';
+import type { MigrationSituation, MigrationSummary } from '../../texts/story/migration';
+import type { HeadlineText } from '../../texts/story/situation';
 import { migrationFailures } from './notes';
 import { count, namedSlots } from '../format';
 

@@ -1,5 +1,5 @@
 // Worlds without slots, in English.
-import type { SlotlessTexts } from '../../slotless';
+import type { SlotlessTexts } from '../../texts/stage/slotless';
 import { labels } from './labels';
 import { situations } from './situations';
 import { stage } from './stage';

@@ -1,7 +1,7 @@
 // What sentinels do or cannot do, in English: a short sentence, and a quieter line below it.
 import type { UnsuitableReplicaReason } from '../../../engine/survey/view';
-import { minutesAndSeconds } from '../../format';
-import type { SentinelSituation, Shortage, TextsOf } from '../../slotlessSituation';
+import { minutesAndSeconds } from '../../formatting/format';
+import type { SentinelSituation, Shortage, TextsOf } from '../../texts/story/slotlessSituation';
 import { atRisk, capital, does, few, isAway, names, some, waiting } from '../said';
 import type { RoleNoun } from '../roleNoun';
 

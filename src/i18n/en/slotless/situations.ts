@@ -1,8 +1,8 @@
 // What is going on in a world without slots, in English: a short sentence, and a quieter line below it.
-import { hasLoss } from '../../loss';
-import { sentences } from '../../sentences';
-import type { Cost } from '../../situation';
-import type { SlotlessSituationTexts, KeptData } from '../../slotlessSituation';
+import { hasLoss } from '../../formatting/loss';
+import { sentences } from '../../formatting/sentences';
+import type { Cost } from '../../texts/story/situation';
+import type { SlotlessSituationTexts, KeptData } from '../../texts/story/slotlessSituation';
 import { count } from '../format';
 import { loadSituations } from '../load';
 import { outage } from '../outages';

@@ -1,7 +1,7 @@
 // What stands in the picture of a world without slots, in English.
 import type { Doubts, NodeView, SentinelView } from '../../../engine/survey/view';
-import type { SentinelTexts, StageTexts, StateKind, StateText, WatchKind } from '../../stage';
-import { spokenAnyway, withTimer, zoneName } from '../../stage';
+import type { SentinelTexts, StageTexts, StateKind, StateText, WatchKind } from '../../texts/stage/stage';
+import { spokenAnyway, withTimer, zoneName } from '../../texts/stage/stage';
 import {
   role,
   shared,

@@ -1,10 +1,10 @@
 // The notes of atomic slot migration, in plain Korean.
 import type { MigrationFailure } from '../../../engine/record';
 import type { NoteTexts } from '../../catalogue';
-import { slotsText } from '../../format';
-import { josa } from '../../josa';
-import type { MigrationNote } from '../../migration';
-import { say, term } from '../../text';
+import { slotsText } from '../../formatting/format';
+import { josa } from '../../formatting/josa';
+import type { MigrationNote } from '../../texts/story/migration';
+import { say, term } from '../../formatting/text';
 import { number } from '../format';
 
 export const migrationFailures: Readonly<Record<MigrationFailure, string>> = {

@@ -1,9 +1,9 @@
 // The story's words about atomic slot migration, in plain Korean.
-import type { MigrationSituation, MigrationSummary } from '../../migration';
-import type { HeadlineText } from '../../situation';
+import type { MigrationSituation, MigrationSummary } from '../../texts/story/migration';
+import type { HeadlineText } from '../../texts/story/situation';
 import { migrationFailures } from './notes';
-import { slotsText } from '../../format';
-import { josa } from '../../josa';
+import { slotsText } from '../../formatting/format';
+import { josa } from '../../formatting/josa';
 import { number } from '../format';
 
 export const migration = {

@@ -1,5 +1,5 @@
 // The fixed texts of worlds without slots, of the chooser and the form, in Korean.
-import type { SlotlessLabels } from '../../slotless';
+import type { SlotlessLabels } from '../../texts/stage/slotless';
 import type { RoleNoun } from '../roleNoun';
 
 export const labels = (roleNoun: RoleNoun): SlotlessLabels => ({

@@ -1,8 +1,8 @@
 // What sentinels do or cannot do, in Korean: a short sentence, and a quieter line below it.
 import type { UnsuitableReplicaReason } from '../../../engine/survey/view';
-import { minutesAndSeconds } from '../../format';
-import { josa } from '../../josa';
-import type { SentinelSituation, Shortage, TextsOf } from '../../slotlessSituation';
+import { minutesAndSeconds } from '../../formatting/format';
+import { josa } from '../../formatting/josa';
+import type { SentinelSituation, Shortage, TextsOf } from '../../texts/story/slotlessSituation';
 import { number } from '../format';
 import { atRisk, isAway, names, waiting } from '../said';
 import type { RoleNoun } from '../roleNoun';

@@ -1,9 +1,9 @@
 // What is going on in a world without slots, in Korean: a short sentence, and a quieter line below it.
-import { hasLoss } from '../../loss';
-import { sentences } from '../../sentences';
-import type { Cost } from '../../situation';
-import type { SlotlessSituationTexts, KeptData } from '../../slotlessSituation';
-import { josa } from '../../josa';
+import { hasLoss } from '../../formatting/loss';
+import { sentences } from '../../formatting/sentences';
+import type { Cost } from '../../texts/story/situation';
+import type { SlotlessSituationTexts, KeptData } from '../../texts/story/slotlessSituation';
+import { josa } from '../../formatting/josa';
 import { number } from '../format';
 import { loadSituations } from '../load';
 import { outage } from '../outages';

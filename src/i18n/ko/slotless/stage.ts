@@ -1,8 +1,8 @@
 // What stands in the picture of a world without slots, in Korean.
 import type { Doubts, NodeView, SentinelView } from '../../../engine/survey/view';
-import { josa } from '../../josa';
-import type { SentinelTexts, StageTexts, StateKind, StateText, WatchKind } from '../../stage';
-import { spokenAnyway, withTimer, zoneName } from '../../stage';
+import { josa } from '../../formatting/josa';
+import type { SentinelTexts, StageTexts, StateKind, StateText, WatchKind } from '../../texts/stage/stage';
+import { spokenAnyway, withTimer, zoneName } from '../../texts/stage/stage';
 import {
   shared,
   states as inCluster,

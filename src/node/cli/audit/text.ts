@@ -2,7 +2,7 @@
 import { findings as words } from '../../../audit/texts/en/findings';
 import { yours } from '../../../audit/texts/en/panel';
 import { noFindingsText } from '../../../audit/texts/findings';
-import { stepsOf } from '../../../i18n/sentences';
+import { stepsOf } from '../../../i18n/formatting/sentences';
 import { ignoredInShort, printStep } from '../reported/remarks';
 import type { Report } from './report';
 import { VERSIONS_FILE } from './versions';

@@ -1,10 +1,10 @@
 // Finds the situation (the data of the headline) of a cluster in which clients can read and write every key:
 // minor trouble, or none. Each `find…` function returns null if its situation does not hold. Pure.
-// A write is "at risk" if it was acknowledged and may still be lost. i18n/situation.ts explains each
+// A write is "at risk" if it was acknowledged and may still be lost. i18n/texts/story/situation.ts explains each
 // situation's fields.
 import { isProcessOrLinkLoss } from '../../../engine/actions/notes';
 import type { Situation } from '../../../i18n';
-import type { SituationOf } from '../../../i18n/situation';
+import type { SituationOf } from '../../../i18n/texts/story/situation';
 import { wholeSecondsBehind } from '../../../worker/frames/statedFigures';
 import { isUp, namesOf } from '../../state/run';
 import type { ServerView } from '../../state/run';

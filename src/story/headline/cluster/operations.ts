@@ -2,7 +2,7 @@
 // slots, a reset or new node, a redirect. Each `find…` function returns null if its
 // situation does not hold. Pure.
 import type { Situation } from '../../../i18n';
-import type { SituationOf } from '../../../i18n/situation';
+import type { SituationOf } from '../../../i18n/texts/story/situation';
 import { keyText } from '../../commands/text';
 import { isUp } from '../../state/run';
 import type { Note, ServerView } from '../../state/run';

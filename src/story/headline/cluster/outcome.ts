@@ -3,7 +3,7 @@
 // situation holds only while the nodes' state still shows it. Pure.
 import { isAction } from '../../../engine/actions/notes';
 import type { Situation } from '../../../i18n';
-import type { LongCommand } from '../../../i18n/situation';
+import type { LongCommand } from '../../../i18n/texts/story/situation';
 import { isUp, namesOf } from '../../state/run';
 import type { Note, ServerView } from '../../state/run';
 import {

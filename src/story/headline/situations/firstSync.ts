@@ -1,5 +1,5 @@
 // Finds replicas that wait for their first full resync, in any deployment. Pure.
-import type { AwaitsCopySituation } from '../../../i18n/situation';
+import type { AwaitsCopySituation } from '../../../i18n/texts/story/situation';
 import type { ServerView } from '../../state/run';
 
 /** Finds the replicas that wait for their first full resync. Only those of one master are returned. */

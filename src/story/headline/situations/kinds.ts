@@ -1,7 +1,7 @@
 // The traits of each type of situation's headline: its colour, and what may replace or amend it. A headline
 // has a `line` of detail below it. Pure.
-// Boundary: situation.ts and slotlessSituation.ts decide when each is shown. i18n/situation.ts and
-// i18n/slotlessSituation.ts say what each type means.
+// Boundary: situation.ts and slotlessSituation.ts decide when each is shown. i18n/texts/story/situation.ts and
+// i18n/texts/story/slotlessSituation.ts say what each type means.
 import type { Situation, SlotlessSituation } from '../../../i18n';
 import type { Tone } from './tone';
 

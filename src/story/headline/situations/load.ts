@@ -4,7 +4,7 @@
 import { isProcessOrLinkLoss } from '../../../engine/actions/notes';
 import type { Strain } from '../../../engine/survey/view';
 import type { Situation, SlotlessSituation } from '../../../i18n';
-import type { Futility, LoadSituation, Remedy } from '../../../i18n/load';
+import type { Futility, LoadSituation, Remedy } from '../../../i18n/texts/story/load';
 import { hasConnectionPool, isAboutMemory, isUp, namesOf, currentStrainOf } from '../../state/run';
 import { latestNoteOfType } from '../../state/facts';
 import type { RunFacts } from '../../state/facts';

@@ -1,6 +1,6 @@
 // Describes a replica that catches up, in any deployment: whether its resync is partial or full, and why.
 // Pure.
-import type { ResyncSituation } from '../../../i18n/resync';
+import type { ResyncSituation } from '../../../i18n/texts/story/resync';
 import { findServerByName, notesSinceFaultOrRepair, reachesMaster } from './nodes';
 import { latestNoteOfType } from '../../state/facts';
 import type { RunFacts } from '../../state/facts';

@@ -1,5 +1,5 @@
 // Finds a full resync that starts again and again, in any deployment. Pure; the engine counts the attempts.
-import type { RepeatedCopy, UnreadableCopy } from '../../../i18n/situation';
+import type { RepeatedCopy, UnreadableCopy } from '../../../i18n/texts/story/situation';
 import { versionName } from '../../../engine/versions';
 import type { RunFacts } from '../../state/facts';
 

@@ -1,11 +1,11 @@
 // The colour (tone) of a headline or chapter: red for failed, amber for suspected or redirected, violet for
 // asking for votes, green for agreed and served.
-import type { SummaryType } from '../../../i18n/chapters';
+import type { SummaryType } from '../../../i18n/texts/story/chapters';
 
 /** A named colour. `ink` is the normal text colour, and `quiet` a muted one. */
 export type Tone = 'ink' | 'quiet' | 'failed' | 'suspected' | 'asking' | 'agreed' | 'redirected';
 
-/** The default tone for each type of chapter. i18n/chapters.ts says what each type means. */
+/** The default tone for each type of chapter. i18n/texts/story/chapters.ts says what each type means. */
 const tones: Readonly<Record<SummaryType, Tone>> = {
   action: 'failed',
   loaded: 'agreed',

@@ -1,5 +1,5 @@
 // Finds a replica that cannot authenticate with its master, in any deployment. Pure.
-import type { WrongPassword } from '../../../i18n/situation';
+import type { WrongPassword } from '../../../i18n/texts/story/situation';
 import type { RunFacts } from '../../state/facts';
 
 /** Finds the first replica whose `masterauth` is not its master's password, or returns null. */

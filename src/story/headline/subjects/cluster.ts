@@ -53,7 +53,7 @@ const slotTransferSubject: typeof slotMoveSubject = ({ from, to }, facts) => ({
 });
 
 /**
- * The function that returns the subject, for each type of situation. i18n/situation.ts explains the types and
+ * The function that returns the subject, for each type of situation. i18n/texts/story/situation.ts explains the types and
  * their fields.
  */
 export const clusterSubjects: SubjectTable<Situation> = {

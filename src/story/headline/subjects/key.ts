@@ -1,6 +1,6 @@
 // The subject of each headline about the followed key: the nodes, link and kind of message that the picture
 // emphasises. The caller adds the key itself. Pure.
-import type { KeyNews, ValueHolders } from '../../../i18n/key';
+import type { KeyNews, ValueHolders } from '../../../i18n/texts/story/key';
 import { nodesSubject, replicationLinkSubject, requestSubject } from './shared';
 import type { SubjectTable } from './shared';
 

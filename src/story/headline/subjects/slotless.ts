@@ -24,7 +24,7 @@ const sentinelsSuspecting = (node: string, { nodes }: RunFacts) =>
   nodes.find(({ name }) => name === node)?.suspectedBy;
 
 /**
- * The function that returns the subject, for each type of situation. i18n/slotlessSituation.ts explains the
+ * The function that returns the subject, for each type of situation. i18n/texts/story/slotlessSituation.ts explains the
  * types and their fields.
  */
 export const slotlessSubjects: SubjectTable<SlotlessSituation> = {

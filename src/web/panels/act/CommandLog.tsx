@@ -4,7 +4,7 @@
 import { useEffect, useRef, useState } from 'react';
 import type { SlotlessLabels } from '../../../i18n';
 import { stamp } from '../../../i18n';
-import { OPERATOR, readable } from '../../../i18n/wire';
+import { OPERATOR, readable } from '../../../i18n/formatting/wire';
 import { formatReply } from '../../../runs/rediscli';
 import { echoed } from '../../../runs/rediscli/echo';
 import { withLetters } from '../../../runs/transcript/words';

@@ -1,6 +1,6 @@
 // Filters and shortens the lines of the command log in the Details tab.
 // Boundary: has no texts.
-import { OPERATOR } from '../../../i18n/wire';
+import { OPERATOR } from '../../../i18n/formatting/wire';
 import { headOfCommand, headOfReply } from '../../../runs/rediscli/head';
 import type { Reply } from '../../../runs/rediscli';
 import type { SaidLine } from '../../store';

@@ -1,7 +1,7 @@
 // Turns a finished drag of slots or of a replica into actions. Its store holds the result for the stage to
 // show: a refusal, a cancellation, or the moved replica.
 import { createStore } from 'zustand';
-import type { GestureRefusal } from '../../../i18n/gestures';
+import type { GestureRefusal } from '../../../i18n/texts/stage/gestures';
 import {
   clampBoundaryShift,
   isSameBoundary,

@@ -1,6 +1,6 @@
 // The Legend dialog, which explains the signs of the current view. Each sample is cropped from one of the
 // catalogue's thumbnails.
-import type { Sign } from '../../../i18n/topics';
+import type { Sign } from '../../../i18n/texts/panels/topics';
 import { useStore } from '../../store';
 import { shownView } from '../../store/stage/views';
 import { ModalDialog } from '../../ui/ModalDialog';

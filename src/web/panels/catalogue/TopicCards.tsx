@@ -2,7 +2,7 @@
 import { useState } from 'react';
 import type { ReactNode } from 'react';
 import type { PresetName } from '../../../i18n';
-import { contentsOf } from '../../../i18n/topicContents';
+import { contentsOf } from '../../../i18n/formatting/topicContents';
 import { isLabScenario } from '../../../runs/share/scenarios';
 import { articlePath, topics } from '../../../runs/share/topics';
 import type { Topic } from '../../../runs/share/topics';

@@ -1,7 +1,7 @@
 // The contents of a message in flight, and the controls that delay, drop or duplicate it.
 import { useId, useState } from 'react';
 import type { FormEvent } from 'react';
-import { readable } from '../../../i18n/wire';
+import { readable } from '../../../i18n/formatting/wire';
 import { detailsTextsOf } from '../../../i18n/lazy/details';
 import { controls } from '../../store';
 import type { SeenMessage } from '../../store';

@@ -5,7 +5,7 @@ import { stamp } from '../../../i18n';
 import { controls } from '../../store';
 import type { SeenMessage } from '../../store';
 import { linkName, messageName } from '../../../story/state/selectionNames';
-import { readable } from '../../../i18n/wire';
+import { readable } from '../../../i18n/formatting/wire';
 import { detailsTextsOf } from '../../../i18n/lazy/details';
 import { FoldableSection } from '../../ui/FoldableSection';
 import { useQuery } from '../../ui/useQuery';

@@ -3,7 +3,7 @@
 // and the server's error is shown beside the field.
 import { useState } from 'react';
 import type { KeyboardEvent } from 'react';
-import { readable } from '../../../i18n/wire';
+import { readable } from '../../../i18n/formatting/wire';
 import { detailsTextsOf } from '../../../i18n/lazy/details';
 import { controls } from '../../store';
 import type { SeenSetting } from '../../store';

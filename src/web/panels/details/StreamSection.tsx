@@ -1,6 +1,6 @@
 // The Stream section of a server's details: the latest commands of its replication stream, and each replica's
 // offset.
-import { commandText } from '../../../i18n/wire';
+import { commandText } from '../../../i18n/formatting/wire';
 import { detailsTextsOf } from '../../../i18n/lazy/details';
 import { useQuery } from '../../ui/useQuery';
 import { useWords } from '../../ui/words';

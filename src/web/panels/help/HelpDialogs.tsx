@@ -1,6 +1,6 @@
 // The two help dialogs: keyboard shortcuts, and About, which says how closely the simulation matches Redis.
 import { fidelity as en } from '../../../i18n/en/fidelity';
-import type { Fidelity } from '../../../i18n/fidelity';
+import type { Fidelity } from '../../../i18n/texts/panels/fidelity';
 import { fidelity as ko } from '../../../i18n/ko/fidelity';
 import { readingTextsOf } from '../../../i18n/lazy/reading';
 import { ModalDialog } from '../../ui/ModalDialog';

@@ -4,7 +4,7 @@ import { useId, useState } from 'react';
 import { configAtStart } from '../../../engine/config';
 import type { ServerSettings } from '../../../engine';
 import type { Action } from '../../../engine/record';
-import type { SettingName, SettingValues } from '../../../i18n/menus';
+import type { SettingName, SettingValues } from '../../../i18n/texts/stage/menus';
 import {
   settingChoices,
   maySettingLoseData,

@@ -5,7 +5,7 @@ import type { Action, Instant } from '../../../engine';
 import { answer } from '../../../engine/insight';
 import type { AnswerTo, QueriedRun } from '../../../engine/insight';
 import { english } from '../../../i18n';
-import type { SettingValues } from '../../../i18n/menus';
+import type { SettingValues } from '../../../i18n/texts/stage/menus';
 import { presetFor, withKeyNames } from '../../../runs/share/presets';
 import type { PresetName } from '../../../runs/share/presets';
 import { eraseFiles, settingActions } from '../../../offers/menus/settings';

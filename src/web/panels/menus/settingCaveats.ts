@@ -1,6 +1,6 @@
 // Finds what the one value that the Settings tab shows would hide about the single servers. Pure.
 import type { ServerSettings } from '../../../engine';
-import type { SettingValues } from '../../../i18n/menus';
+import type { SettingValues } from '../../../i18n/texts/stage/menus';
 import { isNothingOnDisk } from '../../../offers/menus/settings';
 
 /**

@@ -1,6 +1,6 @@
 // The form that cuts or heals the network between two groups of processes, in one direction or both.
 import { useState } from 'react';
-import type { NetworkTexts } from '../../../i18n/network';
+import type { NetworkTexts } from '../../../i18n/texts/panels/network';
 import { useRunState } from '../../ui/runStores';
 import { toCutAction, withSideMembers, toHealAction } from './cuts';
 import type { CutSides } from './cuts';

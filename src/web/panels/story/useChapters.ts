@@ -12,7 +12,7 @@ import type { StepForecast, ForecastInput } from '../../../story/chapters/foreca
 import { droppedWritesByChapter } from '../../../story/chapters/droppedWrites';
 import { isUsersFaultOrRepair, withoutFirstRedirects } from '../../../story/chapters/entries';
 import { chooseOpening, openingParagraph } from '../../../story/chapters/opening';
-import type { OpeningText } from '../../../i18n/chapters';
+import type { OpeningText } from '../../../i18n/texts/story/chapters';
 import { useWords } from '../../ui/words';
 import { usePausedEnd } from './usePausedEnd';
 

@@ -1,7 +1,7 @@
 // Short labels for actions and branches, for the undo buttons, the track's tooltip and the list of branches.
 // Pure.
 import type { Catalogue, OfferKind, TimeTexts } from '../../../i18n';
-import { OPERATOR, slotMove } from '../../../i18n/wire';
+import { OPERATOR, slotMove } from '../../../i18n/formatting/wire';
 import { MAKE_CLUSTER, SCALE_IN, isOwnProgram } from '../../../runs/timeline/growth';
 import type { BranchList } from '../../store';
 import { common, partingOf, revive } from '../../../runs/timeline/branches';

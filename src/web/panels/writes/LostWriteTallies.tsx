@@ -1,7 +1,7 @@
 // Two small tables of the keys and the clients with the most lost writes.
 import type { ReactNode } from 'react';
 import { CLIENTS } from '../../../engine/names';
-import { commandText } from '../../../i18n/wire';
+import { commandText } from '../../../i18n/formatting/wire';
 import { writesTextsOf } from '../../../i18n/lazy/writes';
 import type { AnswerTo } from '../../store';
 import { useQuery } from '../../ui/useQuery';

@@ -3,7 +3,7 @@ import { Fragment } from 'react';
 import { CLIENTS } from '../../../engine/names';
 import { stamp } from '../../../i18n';
 import type { WritesTexts } from '../../../i18n';
-import { commandText, readable } from '../../../i18n/wire';
+import { commandText, readable } from '../../../i18n/formatting/wire';
 import { readingTextsOf } from '../../../i18n/lazy/reading';
 import { echoedLine } from '../../../runs/rediscli/echo';
 import type { LedgerPage } from '../../store';

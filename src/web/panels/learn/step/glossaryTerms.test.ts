@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { readProgress } from '../student/progress';
 import { readPredictions } from '../navigation/stepState';
 import { markTerms, buildTermMatcher } from './glossaryTerms';
-import { glossaryOf } from '../../../../i18n/glossaries';
+import { glossaryOf } from '../../../../i18n/glossary/glossaries';
 
 test('a word is explained at its first place, also in the plural; a sign in capitals only as it is written', () => {
   const terms = buildTermMatcher(glossaryOf({ language: 'en', terms: 'master' }));

@@ -2,8 +2,8 @@
 // master.
 import { useMemo } from 'react';
 import { useStore as useZustand } from 'zustand';
-import type { GestureTexts } from '../../../../i18n/gestures';
-import { OPERATOR } from '../../../../i18n/wire';
+import type { GestureTexts } from '../../../../i18n/texts/stage/gestures';
+import { OPERATOR } from '../../../../i18n/formatting/wire';
 import { formatReply } from '../../../../runs/rediscli';
 import { hasLostLastReplica, reshardActionFor } from '../../../../offers/gestures/gestures';
 import { latestMigrationResult, migrationLines } from '../../../../offers/gestures/migrationResult';

@@ -1,0 +1,14 @@
+// What a card of the catalogue leads to, in one line. Pure.
+import { puzzleNames } from '../../lessons/order';
+import type { Topic } from '../../runs/share/topics';
+import type { TopicTexts } from '../texts/panels/topics';
+
+export function contentsOf({ lessons, variants }: Topic, { counts }: TopicTexts): string {
+  const puzzles = lessons.filter((name) => puzzleNames.includes(name)).length;
+  const amounts = [
+    ['lessons', lessons.length - puzzles],
+    ['puzzles', puzzles],
+    ['variants', variants.length],
+  ] as const;
+  return amounts.flatMap(([kind, amount]) => (amount > 0 ? counts[kind](amount) : [])).join(' · ');
+}

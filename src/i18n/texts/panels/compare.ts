@@ -1,0 +1,61 @@
+// The shape of a language's texts for two worlds side by side.
+import type { PairName } from '../../../runs/share/compared';
+import type { Variant } from '../../../runs/share/variants';
+import type { MitigationKind } from '../story/mitigation';
+
+/** The rule that has made two versions end differently. `has` names the version with that rule, `lacks` the other. */
+export type Difference = { readonly has: string; readonly lacks: string } &
+  /**
+   * The details of each rule. With `isEmptied`, the replica copied the empty server on the version without
+   * the rule, and data was lost.
+   */
+  (
+    | { readonly rule: 'strangerFails'; readonly node: string; readonly isEmptied: boolean }
+    | { readonly rule: 'replicatesOpenSlots'; readonly node: string }
+    /** `heir` has replaced `node` on the version without the rule. */
+    | { readonly rule: 'failoverMarksDown'; readonly node: string; readonly heir: string }
+    | { readonly rule: 'retriesMigration' }
+    /** `part` is how many µs of the difference in the failover of `node` the rule accounts for. */
+    | {
+        readonly rule: 'electionDelay' | 'limitsReconnects';
+        readonly node: string;
+        readonly part: number;
+      }
+  );
+
+export interface CompareTexts {
+  readonly lead: string;
+  readonly leadServed: string;
+  /** The suggested pairs: what each one asks, and what to look at. */
+  readonly pairs: Readonly<Record<PairName, { readonly title: string; readonly text: string }>>;
+  /** The heading of the choices that compare the present world with itself on another version. */
+  readonly version: string;
+  /** The heading of the run's other branches. */
+  readonly branch: string;
+  /** The heading of the choices that compare the present world with itself with one setting changed. */
+  readonly setting: string;
+  readonly settingHelp: string;
+  readonly variants: Readonly<Record<Variant, string>>;
+  /** The question on the button that replays the run with a mitigation. */
+  readonly wouldHelp: Readonly<Record<MitigationKind, string>>;
+  /** Names a parameter that one world leaves at its default, and the other sets. */
+  readonly byDefault: (name: string) => string;
+  readonly others: string;
+  readonly world: string;
+  readonly start: string;
+  readonly running: string;
+  readonly stop: string;
+  /** The accessible name of the table that compares the metrics of both worlds. */
+  readonly metrics: string;
+  /** The name of that table's first column: "Metric". */
+  readonly metric: string;
+  readonly whose: string;
+  /** Stands in for the counters of a world in which none has counted anything. */
+  readonly nothingCounted: string;
+  /** Formats µs as seconds, the one unit of all times in a comparison. */
+  readonly seconds: (us: number) => string;
+  /** Says that both worlds have the same settings, seed and actions. */
+  readonly equal: string;
+  readonly sameFailover: string;
+  readonly why: (difference: Difference) => string;
+}

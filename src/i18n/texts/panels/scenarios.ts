@@ -1,0 +1,16 @@
+// The texts of the scenarios. Boundary: types only; runs/share/scenarios has their rows.
+import type { PresetName } from '../../../runs/share/scenarios';
+import type { OpeningText } from '../story/chapters';
+
+interface ScenarioText {
+  readonly title: string;
+  /** One line for the catalogue and the search, which says what the scenario shows. */
+  readonly summary: string;
+  /**
+   * The first paragraph of the story. Without one, the story opens with the general paragraph for the kind of
+   * deployment.
+   */
+  readonly opening?: OpeningText;
+}
+
+export type ScenarioTexts = Readonly<Record<PresetName, ScenarioText>>;

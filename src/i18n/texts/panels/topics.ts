@@ -1,0 +1,38 @@
+// The words of the catalogue and of the legend. Boundary: types only.
+import type { TopicName } from '../../../runs/share/topics';
+
+export type Sign =
+  | 'master'
+  | 'replica'
+  | 'dead'
+  | 'sentinel'
+  | 'replication'
+  | 'requests'
+  | 'failures'
+  | 'cut'
+  | 'arc'
+  | 'unserved'
+  | 'bar'
+  | 'key'
+  | 'squares'
+  | 'load'
+  | 'queue'
+  | 'copied'
+  | 'onlyHere'
+  | 'missing'
+  | 'atRisk'
+  | 'lost';
+
+export interface TopicTexts {
+  readonly title: string;
+  readonly questions: Readonly<Record<TopicName, string>>;
+  readonly next: (question: string) => string;
+  readonly nextQuestion: string;
+  readonly tour: string;
+  readonly course: string;
+  readonly counts: Readonly<Record<'lessons' | 'puzzles' | 'variants', (count: number) => string>>;
+  readonly puzzle: string;
+  readonly article: string;
+  readonly sequenceSigns: Readonly<Record<'lane' | 'dead' | 'message' | 'lost', string>>;
+  readonly signs: Readonly<Record<Sign, string>>;
+}

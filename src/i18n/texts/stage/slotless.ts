@@ -1,0 +1,84 @@
+// Texts for worlds without slots: the sentence, labels on the stage, the chooser and its forms, manual commands.
+// Boundary: types only.
+import type { Config } from '../../../engine/config';
+import type { SlotlessSituationTexts } from '../story/slotlessSituation';
+import type { StageTexts } from './stage';
+
+export type Deployment = Config['deployment'];
+export const deployments: readonly Deployment[] = ['standalone', 'replication', 'sentinel', 'cluster'];
+
+/** The names of the form's fields. */
+export type FormField =
+  | 'masters'
+  | 'replicas'
+  | 'sentinels'
+  | 'quorum'
+  | 'zones'
+  | 'persistence'
+  | 'cluster-node-timeout'
+  | 'down-after-milliseconds'
+  | 'failover-timeout'
+  | 'latency'
+  | 'rate'
+  | 'keys'
+  | 'preload'
+  | 'reads'
+  | 'distribution'
+  | 'loss'
+  | 'duplicate'
+  | 'maxmemory'
+  | 'command-time'
+  | 'connections';
+
+export interface SlotlessLabels {
+  readonly deployment: string;
+  /** The name of each deployment, and in one line what it survives. */
+  readonly deployments: Readonly<Record<Deployment, { readonly name: string; readonly survives: string }>>;
+  /** The texts below the choice of a version: what it does, and why some cannot be chosen. */
+  readonly version: Readonly<
+    Record<'ofA' | 'twoWorlds' | 'twoBranches' | 'lesson' | 'upgrade' | 'atomic', string>
+  > & {
+    readonly changed: (actions: number, version: string) => string;
+  };
+  readonly moreSettings: string;
+  /** What each tool is for. */
+  readonly tools: Readonly<Record<'terminal' | 'writes' | 'figures' | 'compare', string>>;
+  readonly own: string;
+  readonly fields: Readonly<Record<FormField, string>>;
+  readonly persistence: Readonly<Record<'nothing' | 'rdb' | 'aof', string>>;
+  readonly distributions: Readonly<Record<'uniform' | 'zipf' | 'hot' | 'tagged' | 'alphabet', string>>;
+  readonly start: string;
+  /** redis-cli's message for a cluster with fewer than three masters. */
+  readonly threeMasters: string;
+  readonly verdicts: string;
+  readonly vote: string;
+  readonly epoch: string;
+  readonly votedFor: (name: string, epoch: number) => string;
+  readonly failover: string;
+  readonly watches: string;
+  readonly knows: string;
+  readonly known: (replicas: number, sentinels: number) => string;
+  readonly none: string;
+  readonly memory: string;
+  readonly zone: string;
+  /** The commands that were sent, and their answers. */
+  readonly said: {
+    readonly title: string;
+    /** The button that interrupts redis-cli --cluster. */
+    readonly interrupt: string;
+    readonly copy: string;
+    readonly copied: string;
+    readonly notCopied: string;
+    readonly ended: (ok: boolean) => string;
+    readonly older: string;
+    readonly shortened: string;
+    readonly answeredBy: (server: string) => string;
+  };
+  readonly memoryOf: (copies: number) => string;
+}
+
+export interface SlotlessTexts {
+  readonly stage: StageTexts;
+  readonly situations: SlotlessSituationTexts;
+  readonly labels: SlotlessLabels;
+}
