@@ -171,7 +171,6 @@ export const actionTexts: { readonly [A in keyof Table]: ActionText<keyof Table[
     fields: {
       ...terminal,
       line: 'what is typed',
-      shellRules: 'in a run from an earlier release: the line does what it did under those rules',
     },
   },
   save: {
@@ -187,7 +186,7 @@ export const actionTexts: { readonly [A in keyof Table]: ActionText<keyof Table[
     fields: {
       ...connection,
       to: 'a server or a sentinel',
-      early: 'with `no`, as in `serve`, a kill or a freeze during a command holds its reply back',
+      early: 'has no effect',
     },
   },
   'socket say': {

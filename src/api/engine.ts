@@ -15,7 +15,9 @@ export type { Survey, Version, World, WorldOptions };
  * What you can do to the servers: the actions of a transcript, as JSON. Processes are n1, n2 …, s1 … and `clients`, which are all
  * real connections together. Times are microseconds, shares go from 0 to 1.
  */
-export type Action = ActionOf<number>;
+export type Action =
+  | ActionOf<number>
+  | (Extract<ActionOf<number>, { type: 'type' }> & { readonly shellRules?: number });
 
 /** Something that happened: `promoted`, `fail`, `clusterDown`, `writeLost` … Each type has keys of its own. */
 export interface Note {

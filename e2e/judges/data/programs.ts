@@ -74,7 +74,7 @@ function connect({ simulation, book, chance }: Stage, to: string): number {
   const name = oneOf(chance, ['shop', 'mail', 'queue']);
   const unanswered = [{ ...plain(`CLIENT SETNAME ${name}`), sentAt: simulation.now }];
   book.open.set(socket, { name, to, unanswered, stoppedAt: Infinity, isKilled: false });
-  simulation.act({ type: 'socket', does: 'open', socket, to, early: false });
+  simulation.act({ type: 'socket', does: 'open', socket, to });
   for (const { argv } of unanswered) simulation.act({ type: 'socket', does: 'say', socket, argv });
   return socket;
 }

@@ -174,12 +174,9 @@ export const actionTable = {
     note: 'command',
     harmless: true,
   },
-  /**
-   * A line typed in a terminal (t1). The terminal is created when it is first mentioned, and begins with a shell.
-   * With shell-rules, the line does what it did in the release with those rules (SPEC T19).
-   */
+  /** A line typed in a terminal (t1). The terminal is created when it is first mentioned, and begins with a shell. */
   type: {
-    takes: { ...terminal, line: { kind: 'line' }, shellRules: may(count(4, 7)) },
+    takes: { ...terminal, line: { kind: 'line' } },
     note: 'typed',
     harmless: true,
   },
@@ -192,7 +189,7 @@ export const actionTable = {
 
   /**
    * A real program's connection to a server or sentinel. The program's side numbers it. `garble`: bytes that are no command.
-   * With early=no, a reply leaves the server only when its command's time has passed (SPEC C82).
+   * `early` is accepted, and has no effect.
    */
   'socket open': {
     takes: { ...connection, to: { kind: 'process', of: 'ns' }, early: may(no) },

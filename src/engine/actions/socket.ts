@@ -73,12 +73,12 @@ export function actAtSocket(context: Context, action: Extract<Action, { type: 's
   };
   switch (action.does) {
     case 'open': {
-      const { to, early = true } = action;
+      const { to } = action;
       const target = run.processes.find(({ name }) => name === to);
       if (!target) return { why: 'unknown', about: to };
       if (!isServer(target.kind) && target.kind !== 'sentinel') return { why: 'notNode', about: to };
       const address = target.addresses.client;
-      return tell({ type: 'socketOpened', socket, to }, { type: 'open', socket, to, address, early });
+      return tell({ type: 'socketOpened', socket, to }, { type: 'open', socket, to, address });
     }
     case 'say': {
       const { argv } = action;

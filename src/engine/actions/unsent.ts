@@ -1,8 +1,7 @@
 // Takes back the replies that a killed or frozen server has not sent yet. A server that is killed during a
 // command never sends its reply, and a frozen one not before its thaw. In the run that reply is under way
 // already, since a command is carried out at once and its time is added to the reply's. Source: SPEC C82, N7.
-// Boundary: only connections of real programs that were opened with early=no, so that older runs keep their
-// hashes.
+// Boundary: only the connections of real programs.
 import type { Socket, SocketsState, UnsentMessage } from '../client/sockets';
 import { SERVER, expect, lastArrival, setLastArrival } from '../kernel/connections';
 import { DELIVER, FIN } from '../kernel/network';
@@ -23,7 +22,7 @@ export function followUnsent(run: RunState, server: number, verb: ProcessVerb): 
   const { name, status, busyUntil } = processAtIndex(run, server);
   const { latency } = pathBetween(run.paths, server, clients);
   for (const socket of (processAtIndex(run, clients).state as SocketsState).sockets.values()) {
-    if (socket.to !== name || socket.unsent === null) continue;
+    if (socket.to !== name) continue;
     if (status === 'up' && busyUntil > run.now) takeBack(run, socket, busyUntil + latency);
     if (verb === 'freeze') continue;
     for (const { message, arrivesAt } of socket.unsent.splice(0))
@@ -41,7 +40,7 @@ function takeBack(run: RunState, { connection, unsent }: Socket, from: number): 
   const all = messagesUnderWay(run).filter((each) => each.connection === connection && each.end === SERVER);
   for (const each of all.filter(({ arrivesAt }) => arrivesAt >= from)) {
     drop(run, each);
-    unsent?.push({ message: each.message, arrivesAt: each.arrivesAt });
+    unsent.push({ message: each.message, arrivesAt: each.arrivesAt });
   }
   const last = all.findLast(({ arrivesAt }) => arrivesAt < from)?.arrivesAt ?? run.now;
   setLastArrival(run.connections, connection, SERVER, last);

@@ -35,11 +35,8 @@ export interface Socket {
   readonly unanswered: SocketCommand[];
   /** C96. When the connection's unanswered commands were sent, to measure how long they wait. */
   readonly pending: PendingCommands;
-  /**
-   * C82. The messages that the frozen server has yet to send on this connection. Null unless the connection
-   * was opened with early=no: see actions/unsent.ts.
-   */
-  readonly unsent: UnsentMessage[] | null;
+  /** C82. The messages that the frozen server has yet to send on this connection: see actions/unsent.ts. */
+  readonly unsent: UnsentMessage[];
 }
 
 export interface UnsentMessage {
@@ -92,7 +89,6 @@ export type SocketAction =
       readonly socket: number;
       readonly to: string;
       readonly address: Address;
-      readonly early: boolean;
     }
   | { readonly type: 'say'; readonly socket: number; readonly argv: readonly string[] }
   | { readonly type: 'garble'; readonly socket: number; readonly error: string }
@@ -120,7 +116,6 @@ function onAction(state: SocketsState, action: SocketAction, cause: NoteNumber, 
     const connection = out.connect(action.address, 'client');
     out.tag(connection, action.socket);
     const { socket: number, to, address } = action;
-    const unsent = action.early ? null : [];
     sockets.set(number, {
       number,
       to,
@@ -129,7 +124,7 @@ function onAction(state: SocketsState, action: SocketAction, cause: NoteNumber, 
       caller: newCaller(),
       unanswered: [],
       pending: createPendingCommands(),
-      unsent,
+      unsent: [],
     });
     return;
   }

@@ -13,8 +13,6 @@ export interface LogEntry {
   readonly unixMs: number;
   /** The line's level mark (`*` or `#`) and its message. */
   readonly text: string;
-  /** Whether the line is about a replica's attempt to connect to its master. */
-  readonly isAttempt?: boolean;
 }
 
 export interface Log {

@@ -71,7 +71,7 @@ export function createLogWriter(held: RunHolder): LogWriter {
     onHandling(index, input) {
       endCheck();
       if (input === null && handled?.type === 'boot') onBooted(held.run, index);
-      if (input === null && attempt) write(held.run, index, attemptLines(attempt), true);
+      if (input === null && attempt) write(held.run, index, attemptLines(attempt));
       attempt = input && input.type !== 'message' ? attemptAt(masterLinkAt(held.run, index), input) : null;
       handled = input;
     },
@@ -150,7 +150,7 @@ function onBooted(run: RunState, index: number): void {
   write(run, index, [{ type: 'ready' }]);
 }
 
-function write(run: RunState, index: number, lines: readonly LogItem[], isAttempt = false): void {
+function write(run: RunState, index: number, lines: readonly LogItem[]): void {
   const { server, sentinel } = stateAt(run, index);
   const unixMs = server.startTimeMs + Math.floor(run.now / 1000);
   let role: LogRole = server.master === null ? 'M' : 'S';
@@ -164,7 +164,6 @@ function write(run: RunState, index: number, lines: readonly LogItem[], isAttemp
       role: sentinel ? 'X' : role,
       unixMs,
       text,
-      isAttempt,
     });
   }
 }

@@ -22,11 +22,6 @@ export interface Launch {
   readonly cwd: string;
   /** The number of the note of the typed line that starts the program. */
   readonly cause: NoteNumber;
-  /**
-   * T19. The rules version (4 to 7) of the earlier release in which that line was typed, whose behaviour it
-   * keeps. Undefined for today's shell.
-   */
-  readonly shellRules?: number | undefined;
 }
 
 export interface IgnoredSnapshot {

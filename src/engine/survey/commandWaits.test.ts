@@ -8,7 +8,7 @@ import { waitTotalsOf } from './commandWaits';
 function connected() {
   const run = create({ deployment: 'standalone', version: 'redis-8.8', rate: 0 }, 7);
   const act = (action: Action): void => expect(run.act(action)).toBeNull();
-  for (const socket of [1, 2]) act({ type: 'socket', socket, does: 'open', to: 'n1', early: false });
+  for (const socket of [1, 2]) act({ type: 'socket', socket, does: 'open', to: 'n1' });
   return {
     act,
     unanswered: () => Math.round(waitTotalsOf(run.state).longestUnansweredWait / 1e6),

@@ -28,7 +28,6 @@ import { PAUSE, hangUp, onConnected, onLost, onPaused, onPush, onReply, takeUp }
 import type { Outcome, OutputLine } from './session';
 import { abandon, linesOf, resume, say, scopeOf, write } from './sh/context';
 import type { Context } from './sh/context';
-import { isBefore } from './sh/job';
 import type { Wait } from './sh/job';
 import { refuse } from './sh/limits';
 import { createSession } from './state';
@@ -53,7 +52,7 @@ export function startCli(call: Call): number | Wait {
   const { terminal, job, streams } = call;
   const version = versionOfProgram(call.name, terminal.version);
   const started = readOptions(
-    { version, words: call.args, shellRules: job.shellRules },
+    { version, words: call.args },
     () => takeInput(call),
     streams.output.to === 'screen',
   );
@@ -65,7 +64,7 @@ export function startCli(call: Call): number | Wait {
     const argv = spelledOut(terminal.nodes.all, started.argv);
     const ahead = spelledOut(terminal.nodes.all, ['', ...started.ahead]).slice(1);
     refuseImport(call, [...argv, ...ahead]);
-    const input = job.shellRules !== 4 && ASKS_NOTHING.test(argv[0] ?? '') ? null : takeInput(call);
+    const input = ASKS_NOTHING.test(argv[0] ?? '') ? null : takeInput(call);
     const answers = linesOf(input ?? '');
     const interactive = input === null || ownProgram(argv[0]) !== null; // only an action may run our own programs
     const action = { type: 'operate', argv, ahead, version, answers, interactive };
@@ -116,7 +115,7 @@ export function outboxOf(context: Context): Outbox {
 
 /** T15. Prints the lab's hint on a command or on its error, if there is one. */
 function addHint(context: Context, { argv, reply }: Extract<TerminalNote, { type: 'answered' }>): void {
-  const onPeer = !isBefore(6, context.job) && hintOnPeer(argv.slice(0, 5).join(' '));
+  const onPeer = hintOnPeer(argv.slice(0, 5).join(' '));
   if (onPeer && systemOf(context.out)) say(context, onPeer);
   if (reply.type !== 'error') return;
   const system = systemOf(context.out);
@@ -129,8 +128,8 @@ function addHint(context: Context, { argv, reply }: Extract<TerminalNote, { type
 function addAddressHint(context: Context, body: { readonly type: string; readonly text: string }): void {
   const { errors, output } = context.job.streams;
   const hint = systemOf(context.out)
-    ? context.job.shellRules !== 4 && hintOnAddress(body.text)
-    : !isBefore(7, context.job) && hintOnPort(body.text, context.terminal.nodes.ports);
+    ? hintOnAddress(body.text)
+    : hintOnPort(body.text, context.terminal.nodes.ports);
   if (hint && (body.type === 'printed' ? errors : output).to === 'screen') say(context, hint);
 }
 

@@ -9,7 +9,6 @@ import type { Version } from '../versions';
 import { quoted } from './hints';
 import type { Call } from './programs/call';
 import { say, scopeOf } from './sh/context';
-import { isBefore } from './sh/job';
 import { refuse } from './sh/limits';
 
 interface ImportPlan {
@@ -136,7 +135,7 @@ export function refuseImport(call: Call, argv: readonly string[]): void {
   const system = systemOf(call.out);
   const from = argv.includes('--cluster-from') ? argv[argv.indexOf('--cluster-from') + 1] : undefined;
   const port = Number(/:(\d{1,5})$/.exec(from ?? '')?.[1]);
-  if (!system || argv[0] !== 'import' || !port || isBefore(8, call.job)) return;
+  if (!system || argv[0] !== 'import' || !port) return;
   if (system.processes().some((server) => server.port === port && server.kind === 'node')) return; // the real error fits
   const version = system.plainServer(port)?.version ?? call.terminal.version;
   const replaces = argv.includes('--cluster-replace');
@@ -152,11 +151,11 @@ export function refuseImport(call: Call, argv: readonly string[]): void {
  * with keys is running. The same advice is shown only once, since nodes are often started in a loop.
  */
 export function adviseOnImport(call: Call, system: System): void {
-  const { terminal, job } = call;
+  const { terminal } = call;
   const source = system
     .processes()
     .find(({ kind, isReplica, hasKeys }) => kind === 'server' && !isReplica && hasKeys);
-  if (!source || isBefore(8, job)) return;
+  if (!source) return;
   const { pid, port } = source;
   const topic = [pid, ...otherDatabases(system, port)].join();
   if (terminal.importAdviceTopic === topic) return;

@@ -21,7 +21,7 @@ import { hangUp } from './session';
 import { addJob } from './sh/context';
 import type { Context } from './sh/context';
 import { enter } from './sh/stack';
-import { TERMINAL, isBefore } from './sh/job';
+import { TERMINAL } from './sh/job';
 import { limits } from './sh/limits';
 import { parse } from './sh/parse';
 import type { ParseResult } from './sh/parse';
@@ -51,27 +51,22 @@ export function onLine(terminal: TerminalState, line: string, out: Outbox): void
     return toCli(context, { type: 'action', action, cause: terminal.cause });
   }
   if (pasted) return toSession(context, program, pasted);
-  const isUnknown = terminal.shellRules === 4 && /^[ \t]*yes(?:[ \t|]|$)/.test(line); // T19
-  const isForShell = isShellLine(line) || (!isBefore(7, terminal) && isLoadLine(line));
-  if (isUnknown || (!isForShell && !(program.implied && looksLikeShell(terminal, line))))
+  if (!isShellLine(line) && !isLoadLine(line) && !(program.implied && looksLikeShell(line)))
     return toSession(context, program, { to: null, command: line });
   if (program.implied) finish(context, program, 0);
   toShell(terminal, line, out);
 }
 
-function looksLikeShell(terminal: TerminalState, line: string): boolean {
+function looksLikeShell(line: string): boolean {
   const [first = ''] = /[^ \t]+/.exec(line) ?? [];
-  return (
-    /^(?:#|\(|\w+=)/.test(first) ||
-    (isProgram(first, terminal) && first !== 'help' && readSpec(first) === null)
-  );
+  return /^(?:#|\(|\w+=)/.test(first) || (isProgram(first) && first !== 'help' && readSpec(first) === null);
 }
 
 /**
  * T13. Starts redis-cli for a line that was pasted at the shell with redis-cli's prompt, and runs the line.
  */
 function openImplied(terminal: TerminalState, pasted: CliLine, out: Outbox): void {
-  const context = { terminal, job: addJob(terminal, terminal), out };
+  const context = { terminal, job: addJob(terminal, terminal.cause), out };
   const to = pasted.to ?? { ip: '127.0.0.1', port: 6379 };
   const options = { to, db: pasted.db, follows: false, resp3: false, login: [], argv: [], repeat: 1 };
   const session = openSession(context, { immutable: true, version: terminal.version, ...options });
@@ -110,7 +105,7 @@ function skipConfig(terminal: TerminalState, line: string, out: Outbox): boolean
 
 /** T11. Adds the line to the command, and starts that when it is complete. */
 function toShell(terminal: TerminalState, typed: string, out: Outbox): void {
-  const { draft, shellRules } = terminal;
+  const { draft } = terminal;
   const whole = typed.replace(/\r$/, '');
   const bare = draft ? null : afterShellPrompt(whole);
   const line = draft?.hadPrompt ? afterSecondPrompt(whole) : (bare ?? whole);
@@ -124,10 +119,10 @@ function toShell(terminal: TerminalState, typed: string, out: Outbox): void {
     return;
   }
   const lines = (draft?.lines ?? 0) + 1;
-  const parsed = lines > limits.lines ? TOO_LONG : parse(text, shellRules);
+  const parsed = lines > limits.lines ? TOO_LONG : parse(text);
   terminal.draft =
     parsed.type === 'incomplete' ? { text, delimiter: parsed.delimiter, lines, hadPrompt, cause } : null;
-  if (parsed.type === 'parsed') enter(addJob(terminal, { cause, shellRules }), parsed.node, TERMINAL);
+  if (parsed.type === 'parsed') enter(addJob(terminal, cause), parsed.node, TERMINAL);
   if (parsed.type !== 'refused') return;
   terminal.scope.status = 2;
   note(out, { type: 'printed', text: parsed.message, causes: [cause] });

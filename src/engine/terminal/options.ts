@@ -5,15 +5,13 @@ import type { Duration } from '../kernel/time';
 import type { Output } from './outputs';
 import { SEARCHES } from './search/findings';
 import type { SearchMode } from './search/findings';
-import { isBefore } from './sh/job';
-import type { LineRules } from './sh/job';
 import { refuse } from './sh/limits';
 import { countOptionValues } from '../operator/options';
 import { cliName, cliVersion, schemeOf } from '../operator/words';
 import { traitsOf } from '../versions';
 import type { Version } from '../versions';
 
-export interface SessionOptions extends LineRules {
+export interface SessionOptions {
   readonly immutable: true;
   /** The version of redis-cli itself. */
   readonly version: Version;
@@ -63,7 +61,7 @@ const laterNotSimulated: ReadonlySet<string> = new Set(
 const SIMULATED =
   '-h -p -u -a --user --pass --no-auth-warning -n -r -i -x -c -2 -3 --raw --no-raw --csv --json --quoted-json --scan --pattern --cluster --version';
 
-interface OptionParserState extends LineRules {
+interface OptionParserState {
   readonly version: Version;
   ip: string;
   port: number;
@@ -94,18 +92,15 @@ const unrecognized = (word: string): CliStart =>
 /** Like atoi: reads the digits at the start. */
 const integer = (text: string): number => Number(/^[+-]?\d{1,9}/.exec(text)?.[0] ?? 0);
 
-interface CommandLine extends LineRules {
+interface CommandLine {
   readonly version: Version;
   /** The words after redis-cli. */
   readonly words: readonly string[];
 }
 
 function checkSimulated(line: CommandLine, word: string): void {
-  const isOld = isBefore(7, line);
-  const isLacking = isOld && SEARCHES.some((option) => option === word);
-  const options = isOld ? SIMULATED : [SIMULATED, ...SEARCHES].join(' ');
-  if (isLacking || notSimulated.has(word) || (isLater(line) && laterNotSimulated.has(word)))
-    refuse(`${cliName(line)}: ${word} is not simulated. What is: ${options}`);
+  if (notSimulated.has(word) || (isLater(line) && laterNotSimulated.has(word)))
+    refuse(`${cliName(line)}: ${word} is not simulated. What is: ${SIMULATED} ${SEARCHES.join(' ')}`);
 }
 
 /**
@@ -116,7 +111,6 @@ export function readOptions(line: CommandLine, input: () => string | null, isTer
   const { version, words } = line;
   const read: OptionParserState = {
     version,
-    shellRules: line.shellRules,
     ip: '127.0.0.1',
     port: 6379,
     follows: false,
@@ -288,7 +282,7 @@ function begun(read: OptionParserState, words: readonly string[], takeInput: () 
     ...(output && { output }),
     ...(interval > 0 && { interval: interval as Duration }),
     ...(scans && { scans }),
-    ...(searches && { searches, repeat: 1, shellRules: read.shellRules }),
+    ...(searches && { searches, repeat: 1 }),
   };
   return { type: 'session', options, warning: password !== null && warns ? UNSAFE_PASSWORD : null };
 }

@@ -77,9 +77,7 @@ export const isShellLine = (line: string): boolean =>
   /^[ \t]*(?:[\w.~/-]{0,200}\/)?(?:redis|valkey)-(?:cli|server|sentinel)(?:[ \t]|$)/.test(line) ||
   (/^[ \t]*(?:echo|yes)\b/.test(line) && PIPE_INTO_CLI.test(line));
 
-/**
- * Whether a line makes load or measures it. Since rules 7, it too goes to the shell at redis-cli's prompt.
- */
+/** Whether a line makes load or measures it. At redis-cli's prompt, it too goes to the shell. */
 export const isLoadLine = (line: string): boolean =>
   /^[ \t]*(?:time +(?:-p +)?)?(?:[\w.~/-]{0,200}\/)?(?:redis|valkey)-(?:benchmark|cli)(?:[ \t]|$)/.test(
     line,

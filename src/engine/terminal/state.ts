@@ -103,11 +103,6 @@ export interface Draft {
   readonly cause: NoteNumber;
 }
 
-export interface TypedLine {
-  readonly line: string;
-  readonly shellRules?: number | undefined;
-}
-
 export interface TerminalState {
   readonly kind: 'terminal';
   /** T16. The world's version, which redis-cli and redis-server have. */
@@ -122,11 +117,7 @@ export interface TerminalState {
   /** The latest command was a line of configuration, and the advice on that has been given. */
   inConfig: boolean;
   /** Lines that nothing has read yet. */
-  typed: TypedLine[];
-  /**
-   * T19. The `shellRules` of the latest line that was read: set only if it was typed in an earlier release.
-   */
-  shellRules?: number | undefined;
+  typed: string[];
   /**
    * L11. What the last advice on importing keys was about, so that it is not repeated: the pid of a server
    * without a cluster, and its databases besides 0, joined by commas.

@@ -16,10 +16,10 @@ import { abandon, filesFor, guarded, resume, say, textOf, write } from './sh/con
 import type { Context } from './sh/context';
 import { advance, release } from './sh/run';
 import { createTerminal, promptOf } from './state';
-import type { RunningProgram, TerminalState, TypedLine } from './state';
+import type { RunningProgram, TerminalState } from './state';
 
 type Order =
-  | (TypedLine & { readonly type: 'type'; readonly nodes: TerminalState['nodes'] })
+  | { readonly type: 'type'; readonly line: string; readonly nodes: TerminalState['nodes'] }
   | { readonly type: 'save'; readonly text: string }
   | { readonly type: 'interrupt' }
   | { readonly type: 'hangup' }
@@ -62,18 +62,16 @@ function settle(state: TerminalState, out: Outbox): void {
       continue;
     }
     const prompt = showPrompt(state, out);
-    const typed = prompt && !prompt.server && !prompt.file ? state.typed.shift() : undefined;
-    if (typed === undefined) return;
-    read(state, typed, out);
-    const { line } = typed;
+    const line = prompt && !prompt.server && !prompt.file ? state.typed.shift() : undefined;
+    if (line === undefined) return;
+    read(state, line, out);
     const context = foreground(state, out);
     if (!context) onLine(state, line, out);
     else if (!guarded(context, () => onLine(state, line, out))) stopJob(context, 2);
   }
 }
 
-function read(state: TerminalState, { line, shellRules }: TypedLine, out: Outbox): void {
-  state.shellRules = shellRules;
+function read(state: TerminalState, line: string, out: Outbox): void {
   state.cause = note(out, { type: 'typed', line });
   state.prompted = false;
 }
@@ -124,8 +122,8 @@ function onOrder(state: TerminalState, order: Order, out: Outbox): void {
   state.nodes = order.nodes;
   const isHeld = context?.job.waits?.for === 'server';
   if (isHeld) state.prompted = false;
-  if (!isHeld || order.line.trim() !== '&') return void state.typed.push(order);
-  read(state, order, out);
+  if (!isHeld || order.line.trim() !== '&') return void state.typed.push(order.line);
+  read(state, order.line, out);
   release(context);
 }
 
@@ -140,10 +138,7 @@ function onHangup(state: TerminalState, out: Outbox): void {
 
 /** T7. Ctrl-C ends the line that runs. Lines that were typed ahead are dropped, and the lab says so. */
 function onInterrupt(state: TerminalState, context: Context | null, out: Outbox): void {
-  const dropped = state.typed
-    .splice(0)
-    .map(({ line }) => line)
-    .filter((line) => line.trim() !== '');
+  const dropped = state.typed.splice(0).filter((line) => line.trim() !== '');
   state.prompted = false;
   if (state.draft) state.draft = null;
   else if (context) interruptJob(context);

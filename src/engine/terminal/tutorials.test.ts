@@ -59,12 +59,11 @@ test.each([
   ['chmod -R a-w data', 'no file permissions'],
   ['ufw deny 6379', 'no firewall'],
   ['firewall-cmd --remove-port=6379/tcp', 'no firewall'],
-])('[T12] %s fails, except in a stored run', (step, advice) => {
+])('[T12] %s fails', (step, advice) => {
   const line = `${step} && echo ran`;
   const shell = openShell();
   expect(shell.paste(line).split('\n')).toEqual([expect.stringContaining(advice)]);
   expect(shell.paste('echo $?')).toBe('127');
-  expect(shell.act([{ type: 'type', id: 't1', line, shellRules: 7 }])).toMatch(/skipped\. .*\nran$/);
 });
 
 test.each(['git clone x', 'wget x', 'curl -O x'])('[T12] %s is told how files get here', (step) => {

@@ -65,15 +65,6 @@ const advice: ReadonlyMap<string, string> = new Map([
     'Use $NAME, ${NAME}, $?, $!, $(...) or $((...)).',
     '$NAME, ${NAME}, $?, $!, $(...), $((...)) 중 하나를 쓰세요.',
   ],
-  // In stored runs of rules 4
-  ['Use --cluster-yes, or echo yes.', '--cluster-yes 또는 echo yes를 쓰세요.'],
-  [
-    'Use a loop such as: for i in {1..100}; do ...; done. To wait, use sleep.',
-    '기다리려면 sleep을 쓰고, 반복문은 이렇게 쓰세요: for i in {1..100}; do ...; done',
-  ],
-  ['Use && and ||.', '&& 또는 || 연산자를 쓰세요.'],
-  ['Use ( ... ).', '( ... ) 구문을 쓰세요.'],
-  ['Use i=$((i + 1)).', 'i=$((i + 1)) 구문을 쓰세요.'],
 ]);
 
 /** The Korean titles of the lines of `help`, padded to one width. A Korean letter is two columns wide. */

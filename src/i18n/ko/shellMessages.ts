@@ -262,20 +262,6 @@ const messages: readonly (readonly [english: string, korean: string])[] = [
   ],
   ['the signals here are %1, or their numbers.', '쓸 수 있는 시그널(번호도 가능): %1'],
   ['only servers can be stopped and continued.', '정지와 재개는 서버에만 쓸 수 있습니다.'],
-  // In stored runs of rules 4
-  ['command not found. Start a server with: %1', 'command not found. 서버는 이렇게 시작하세요: %1'],
-  [
-    '$((...)) knows whole numbers, variables, + - * / % and brackets.',
-    '$((...)) 안에는 정수, 변수, + - * / % 연산자, 괄호만 쓸 수 있습니다.',
-  ],
-  [
-    'only -e is supported, in a script. To stop at an error, join commands with &&.',
-    '스크립트 안에서 -e만 쓸 수 있습니다. 오류가 날 때 멈추려면 명령을 && 연산자로 이으세요.',
-  ],
-  [
-    '-f is not supported. Run tail again to see new lines.',
-    '-f 옵션은 지원하지 않습니다. 새 줄을 보려면 tail을 다시 실행하세요.',
-  ],
 ];
 
 /**

@@ -1,14 +1,14 @@
 // Whether a handed-in run reaches the goal of its task. A run that comes to its hash is the student's own, and gets its mark.
 // Any other is only similar to it, so missing the goal there proves nothing. Source: docs/lessons.md.
 import type { Fact, Instant } from '../../engine';
-import type { TimedAction } from '../../engine/record';
+import type { Action, TimedAction } from '../../engine/record';
 import { UNSERVED_BY_MASTERS } from '../../engine/survey/facts';
 import { isSameWorld } from '../../runs/share/address';
-import { asBegunIn } from '../../runs/share/oldLines';
 import { RULES, SERVICE_BY_CLIENTS_SINCE, isSameRun } from '../../runs/share/rules';
 import type { SharedRun } from '../../runs/share/run';
 import { isMistake, parseTranscript } from '../../runs/transcript';
 import type { Triple } from '../../runs/transcript';
+import { FIRST_SHELL_RULES, migrateLine } from '../../runs/transcript/oldLines';
 import { parseFact } from '../format/facts';
 import type { Engine } from '../play/replay';
 import type { RubricPart } from '../rubric';
@@ -118,7 +118,7 @@ async function tasksIn(
       [...world, ...steps.slice(0, end).flatMap(({ does }) => does ?? [])].join('\n'),
     );
     if (isMistake(script)) throw new Error(script.message);
-    const done = await engine.carryOut(asBegunIn(run, script));
+    const done = await engine.carryOut({ ...script, world: { config: script.world.config, seed: run.seed } });
     if ('mistake' in done) throw new Error(done.mistake.message);
     const facts = (steps[end - 1]?.goal ?? []).map((text) => asMeantBy(run, parseFact(text)));
     tasks.push({ start: done.triple, facts });
@@ -126,11 +126,17 @@ async function tasksIn(
   return tasks;
 }
 
+/** An action as a text that is the same whether or not its line was migrated when the run was read. */
+const comparable = (action: Action | undefined): string =>
+  JSON.stringify(
+    action?.type === 'type' ? { ...action, line: migrateLine(FIRST_SHELL_RULES, action.line) } : action,
+  );
+
 /** The index of the first action of the lesson that the run does not have, or -1. */
 const firstOther = ({ timeline }: Triple, done: readonly TimedAction[], timesCount: boolean): number =>
   timeline.findIndex(
     ({ at, action }, i) =>
-      JSON.stringify(action) !== JSON.stringify(done[i]?.action) || (timesCount && at !== done[i]?.at),
+      comparable(action) !== comparable(done[i]?.action) || (timesCount && at !== done[i]?.at),
   );
 
 /**

@@ -89,13 +89,7 @@ function admit(ports: Ports, name: string, socket: Socket): void {
   socket.on('drain', () => flush(ports, 'ready'));
   socket.on('data', (bytes: Buffer) => onBytes(ports, line, bytes));
   catchUp(clock);
-  const refusal = actNow(clock, {
-    type: 'socket',
-    socket: line.number,
-    does: 'open',
-    to: name,
-    early: false,
-  });
+  const refusal = actNow(clock, { type: 'socket', socket: line.number, does: 'open', to: name });
   if (refusal !== null) drop(line);
 }
 

@@ -1,5 +1,5 @@
 // The comment with which a code block names the rules that it was written under. Earlier releases skip it like any comment.
-// Boundary: oldTranscripts.ts knows what has changed since those rules.
+// Boundary: oldTranscripts.ts migrates the transcript from those rules.
 import { asWrittenUnder } from './oldTranscripts';
 import { RULES } from './rules';
 
@@ -30,8 +30,7 @@ export function rulesNamedIn(block: string): number | null {
 }
 
 /**
- * Returns the transcript of a saved code block without its `# Hashslot rules N` line, changed so that it does
- * today what it did under those rules.
+ * Returns the transcript of a saved code block without its `# Hashslot rules N` line, migrated from those rules.
  */
 export const transcriptOfBlock = (block: string): string =>
   asWrittenUnder(rulesNamedIn(block) ?? UNNUMBERED_DRAFT_RULES, block.replace(RULES_LINE, ''));

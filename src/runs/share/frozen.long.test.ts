@@ -39,8 +39,16 @@ async function opened(link: string): Promise<SharedRun> {
 
 const released = join(import.meta.dirname, 'testdata/released');
 
-/** Since rules 5, Redis 8.8 sends its replicas one more command for each XREADGROUP. */
-const changed: ReadonlySet<string> = new Set(['rules-4-scripts.link.txt']);
+const changed: ReadonlySet<string> = new Set([
+  // Since rules 5, Redis 8.8 sends its replicas one more command for each XREADGROUP.
+  'rules-4-scripts.link.txt',
+  // Their lines do more in today's shell. oldLines.long.test.ts holds their outcomes.
+  'rules-4-shell-logs.link.txt',
+  'rules-4-shell-refused.link.txt',
+  'rules-5-shell-logs.link.txt',
+  'rules-6-shell-refused.link.txt',
+  'rules-7-shell-valkey.link.txt',
+]);
 
 async function openSaved(name: string): Promise<SharedRun> {
   const text = readFileSync(join(released, name), 'utf8').trim();

@@ -1,24 +1,24 @@
-// Runs with a terminal that earlier releases have saved. testdata/screens has what those releases showed, and is never rewritten.
-import { readFileSync, readdirSync } from 'node:fs';
+// Runs with a terminal that earlier releases have saved. testdata/outcomes.json has the servers and keys that
+// they ended with in the shell of their release, and is never rewritten.
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import type { Instant, TimedAction } from '../../engine/record';
-import { copyRun, parseTranscript, runTranscript } from '../transcript';
+import type { Action, Instant, TimedAction } from '../../engine/record';
+import { parseTranscript, readAction } from '../transcript';
 import type { Script } from '../transcript';
 import { parseTimed, printTimed } from '../transcript/timed';
 import { printLink } from './codec';
-import { readLink } from './readLink';
 import { printFile, readFile } from './file';
-import { printKept } from './printRun';
 import { readKept } from './kept';
 import type { KeptRun } from './kept';
 import { asWrittenUnder } from './oldTranscripts';
+import { printKept } from './printRun';
+import { readLink } from './readLink';
 import { RULES } from './rules';
 import type { SharedRun } from './run';
 import { replayed } from './testdata/replayed';
 
-const data = join(import.meta.dirname, 'testdata');
-const read = (path: string): string => readFileSync(join(data, path), 'utf8');
+const read = (path: string): string => readFileSync(join(import.meta.dirname, 'testdata', path), 'utf8');
 const open = async (name: string) =>
   (await readLink(
     read(`released/${name}.link.txt`)
@@ -29,42 +29,112 @@ const typed = (at: number, line: string): TimedAction => ({
   at: at as Instant,
   action: { type: 'type', id: 't1', line },
 });
+const linesIn = (timeline: readonly TimedAction[]): string[] =>
+  timeline.flatMap(({ action }) => (action.type === 'type' ? [action.line] : []));
 
-function keptTimeline({ beside: _, ...run }: SharedRun) {
-  const branches = [{ id: 1, parent: null, name: '', shared: 0, forkedAt: 0, own: run.timeline }];
-  return (readKept(printKept({ ...run, preset: null, current: 1, given: 0, branches })) as KeptRun)
-    .branches[0]?.own;
+/** The two `shell-refused` samples have no `data`: their keys count commands that were refused, and run today. */
+const outcomes = JSON.parse(read('outcomes.json')) as Record<string, object>;
+
+test.each(Object.entries(outcomes))('%s runs all its lines, and keeps its outcome', async (name, outcome) => {
+  const run = await open(name);
+  expect(replayed(run)).toMatchObject({ ...outcome, lines: linesIn(run.timeline) });
+});
+
+test('no line of a sample is read as a part of the command before it', async () => {
+  const run = await open('rules-4-shell-refused');
+  const counted = linesIn(run.timeline).filter((line) => line === 'echo $?; redis-cli incr n');
+  expect(replayed(run).data[0]).toContain(` n=${counted.length}/`);
+});
+
+const lab = await open('rules-4-lab');
+const START = 'redis-server --daemonize yes --logfile log';
+const LAST = 'redis-cli set last 1';
+
+/** A lab run as a release with these rules stored it. `gap` is the time between its lines, in µs. */
+function stored(rules: number, lines: readonly string[], gap = 100_000): SharedRun {
+  const timeline = lines.map((line, i) => typed(i * gap, line));
+  return { ...lab, rules, timeline, at: lines.length * gap + 500_000, hash: null };
 }
+const reopened = (run: SharedRun) => readFile(printFile(run)) as SharedRun;
 
-describe.each(readdirSync(join(data, 'screens')).map((file) => file.replace('.txt', '')))('%s', (name) => {
-  test('[T19] shows what it showed, and has its hash', async () => {
-    const run = await open(name);
-    expect(replayed(run)).toEqual({ screen: read(`screens/${name}.txt`), hash: run.hash });
+describe.each([
+  [4, 'tail -f log'],
+  [4, '$ sudo tail -n 5 -F log'],
+  [4, 'cd .; tail -5f log'],
+  [4, 'tail -fn 2 log > copy'],
+  [4, 'yes'],
+  [4, 'yes no'],
+  [4, 'while true; do redis-cli incr n; sleep 1; done'],
+  [4, 'while true\ndo\n  sleep 1\ndone'],
+  [4, 'until redis-cli -p 7000 ping\ndo sleep 1\ndone'],
+  [4, 'i=0; for ((;;)); do sleep 1; done'],
+  [4, `sh -c 'while :; do sleep 1; done'`],
+  [4, 'cat > watch.sh <<EOF\ntail -f log\nEOF\nsh watch.sh'],
+  [4, 'if true; then redis-cli; fi'],
+  [4, 'if [ -f log ]\nthen\nredis-server --port 7000\nfi'],
+  [4, '[ -f log ] && vi log'],
+  [4, '[[ -f log'],
+  [4, 'for i in 1 2; do tail -f log; done'],
+  [6, 'time redis-cli -p 6379'],
+  [6, 'time redis-cli blpop queue 0'],
+  [6, 'time sleep 60'],
+  [6, `printf 'port 7000' > a.conf && redis-server a.conf`],
+  [6, 'redis-benchmark -t set -n 50000'],
+  [7, 'redis-benchmark --cluster -t set -n 50000'],
+])('after a line that ended at once under rules %i: %j', (rules, text) => {
+  const lines = [START, ...text.split('\n'), LAST];
+
+  test.each([100_000, 0])('the next line runs, %i µs later', (gap) => {
+    const outcome = replayed(reopened(stored(rules, lines, gap)));
+    expect(outcome.lines).toHaveLength(lines.length);
+    expect(outcome).toMatchObject({ servers: ['6379 master up'], data: ['6379 has 1 keys: last=1/1'] });
   });
 
-  test('is the same as a file and as a kept run, and when it is shared again', async () => {
-    const run = await open(name);
-    const timeline = run.timeline.map(({ at, action }) =>
-      action.type === 'type' ? typed(at, action.line) : { at, action },
+  test('a link, a kept run and lines with shell-rules are read like a file', async () => {
+    const { beside: _, ...run } = stored(rules, lines);
+    const { timeline } = reopened(run);
+    expect(linesIn(timeline)).not.toEqual(lines);
+    expect(await readLink((await printLink(run)) ?? '')).toMatchObject({ timeline });
+    const branches = [{ id: 1, parent: null, name: '', shared: 0, forkedAt: 0, own: run.timeline }];
+    const kept = readKept(printKept({ ...run, preset: null, current: 1, given: 0, branches })) as KeptRun;
+    expect(kept.branches[0]?.own).toEqual(timeline);
+    expect(run.timeline.map((each) => parseTimed(`${printTimed(each)} shell-rules=${rules}`))).toEqual(
+      timeline,
     );
-    for (const stored of [
-      { ...run, timeline },
-      { ...run, rules: RULES },
-    ]) {
-      expect(readFile(printFile(stored))).toMatchObject({ timeline: run.timeline });
-      expect(await readLink((await printLink(stored)) ?? '')).toMatchObject({ timeline: run.timeline });
-      expect(keptTimeline(stored)).toEqual(run.timeline);
-    }
-    const script = parseTranscript(copyRun({ ...run, end: run.at as Instant })) as Script;
-    expect(runTranscript(script)).toMatchObject({ hash: run.hash });
+    expect(run.timeline.map(({ action }) => readAction({ ...action, shellRules: rules }))).toEqual(
+      timeline.map(({ action }) => action),
+    );
+    expect(reopened({ ...run, timeline }).timeline).toEqual(timeline);
+  });
+
+  test('a run of later rules stays as it is', () => {
+    expect(linesIn(reopened(stored(RULES, lines)).timeline)).toEqual(lines);
   });
 });
 
-test("a line that is typed into an old run gets today's shell", async () => {
-  const run = await open('rules-4-shell-elsewhere');
-  const timeline = [...run.timeline, typed(run.at, 'if true; then expr 40 + 2; fi')];
-  const shared = readFile(printFile({ ...run, timeline, rules: RULES })) as SharedRun;
-  expect(replayed(shared).screen).toMatch(/while is not supported[^]*\n42\n/);
+const CREATE = 'redis-cli --cluster create 127.0.0.1:{7000..7002}';
+
+test.each([
+  [4, 'tail -f log &\nls'],
+  [4, 'ls\ntail -f log'],
+  [4, 'tail log; rm -f log\nls'],
+  [4, `${CREATE}\nyes\nls`],
+  [4, 'redis-cli --cluster reshard 127.0.0.1:7000\n100\nn1\nall\nyes\nls'],
+  [4, `yes | ${CREATE}\nls`],
+  [4, 'redis-cli set a "b; while c; do tail -f d"\nls'],
+  [4, `redis-cli eval "\nif KEYS[1] then\nwhile true do\nuntil i > 3\nls`],
+  [4, 'if true; then redis-cli ping; fi\nls'],
+  [5, 'tail -f log\nls'],
+  [6, 'time redis-cli -p 7000 ping\nprintf a | cut -c1\ntime\nls'],
+  [7, 'redis-benchmark -n 5\nls'],
+])('lines of rules %i stay as they are if they hold up no other: %j', (rules, text) => {
+  const lines = text.split('\n');
+  expect(linesIn(reopened(stored(rules, lines)).timeline)).toEqual(lines);
+});
+
+test('the yes after a failed --cluster create does not hold up the second attempt', () => {
+  const lines = [CREATE, 'yes', CREATE, 'yes', 'ls'];
+  expect(replayed(reopened(stored(4, lines))).lines.slice(0, 3)).toEqual([CREATE, 'yes | head -1', CREATE]);
 });
 
 test('a line may end in words that look like its rules', () => {
@@ -75,48 +145,29 @@ test('a line may end in words that look like its rules', () => {
 describe('a stored transcript', () => {
   const text = [
     'lab seed=7',
-    '# A script',
-    '$ cat > f <<EOF show=printed,answered',
-    '>   printf "é\\n" show=a b',
-    '>',
-    '> EOF',
-    'at 1s terminal t2 sh f show=none',
+    '# Load',
+    '$ redis-benchmark set "é" show=a b show=printed,answered',
+    'at 1s terminal t2 time redis-cli show=none',
+    'terminal t2 ls',
+    '$ ls',
     'run for=2s',
   ].join('\n');
   const meaningOf = (transcript: string) =>
     (parseTranscript(transcript) as Script).lines.map(({ statement, show }) => ({ statement, show }));
 
-  test('[T19] gets the mark on each typed line, and nothing else changes', () => {
+  test('changes only in the lines that would hold up others', () => {
     const expected = meaningOf(text);
-    for (const { statement } of expected)
-      if (statement && 'action' in statement) Object.assign(statement.action, { shellRules: 6 });
+    for (const { statement } of expected.slice(2, 4)) {
+      const { action } = statement as { action: Action & { line: string } };
+      action.line = `false && ${action.line}`;
+    }
     expect(meaningOf(asWrittenUnder(6, text))).toEqual(expected);
-  });
-
-  test('[T19] of rules 7 is marked if it runs a benchmark', () => {
-    const benchmark = 'lab\n$ redis-benchmark --cluster';
-    expect(meaningOf(asWrittenUnder(7, benchmark))[1]?.statement).toMatchObject({
-      action: { line: 'redis-benchmark --cluster', shellRules: 7 },
-    });
-    expect(asWrittenUnder(RULES, benchmark)).toBe(benchmark);
-  });
-
-  test.each([
-    'cp -r live backup',
-    'mv live/appendonlydir backup',
-    'cat dump.rdb > copy',
-    'tar czf b.tgz live',
-  ])('[T19] of rules 7 is marked if it copies or packs data files: %s', (line) => {
-    expect(meaningOf(asWrittenUnder(7, `lab\n$ ${line}`))[1]?.statement).toMatchObject({
-      action: { line, shellRules: 7 },
-    });
   });
 
   test.each([
     [7, text],
-    [6, text.replace('printf', 'echo')],
     [6, 'cluster\r\ncut n1 | n2 \r\n$ redis-cli info | head -3'],
-  ])('keeps its bytes if it means the same: %#', (rules, same) => {
+  ])('keeps its bytes if no line would: %#', (rules, same) => {
     expect(asWrittenUnder(rules, same)).toBe(same);
   });
 });

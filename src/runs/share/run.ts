@@ -6,6 +6,7 @@ import { checkSeed, configFields, isConfigError, parseConfig } from '../../engin
 import type { Config, ConfigError } from '../../engine/config';
 import type { TimedAction } from '../../engine/record';
 import type { PrintedBranches } from '../timeline';
+import { migrateActions } from '../transcript/oldLines';
 import { isMistake } from '../transcript/script';
 import type { Mistake } from '../transcript/script';
 import { readServer } from '../transcript/servers';
@@ -13,7 +14,6 @@ import { parseTimed } from '../transcript/timed';
 import { readAuthored } from './authored';
 import type { AuthoredFields } from './authored';
 import { base } from './base';
-import { asConfiguredUnder, asTypedUnder } from './oldLines';
 import { isRefusal, limits } from './refusal';
 import type { ShareRefusal } from './refusal';
 import { readView } from './sharedView';
@@ -85,6 +85,10 @@ export function readRun(input: unknown): SharedRun | ShareRefusal {
   };
 }
 
+/** Before rules 6, the clients of a cluster read from masters, whatever `read-from` said. */
+const asConfiguredUnder = (rules: number, config: Config): Config =>
+  rules < 6 && config.deployment === 'cluster' ? { ...config, 'read-from': 'master' } : config;
+
 function readConfig(input: unknown): Config | ShareRefusal {
   if (!isObject(input)) return { why: 'damaged' };
   const known = Object.entries(input).filter(
@@ -144,9 +148,9 @@ export function readTimeline(
       return { why: 'wrongAction', number, text: brief(text), expected: 'not before the one ahead of it' };
     if (timed.at > limits.instantUs)
       return { why: 'wrongAction', number, text: brief(text), expected: `at most ${limits.instantUs}us` };
-    actions.push({ ...timed, action: asTypedUnder(rules, timed.action) });
+    actions.push(timed);
   }
-  return { actions };
+  return { actions: migrateActions(rules, actions) };
 }
 
 const wrong = ({ field, value, allowed }: ConfigError): ShareRefusal => ({

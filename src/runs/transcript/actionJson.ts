@@ -4,6 +4,7 @@ import { actionTable, rowOf } from '../../engine/actions/fields';
 import type { Field } from '../../engine/actions/fields';
 import type { Action } from '../../engine/record';
 import { fromJson, toJson } from './bytes';
+import { migrateLine } from './oldLines';
 
 /** The error for JSON that is not a valid action. */
 export interface WrongAction {
@@ -93,6 +94,9 @@ export function readAction(value: unknown): Action | WrongAction {
     if ('expected' in found) return { wrong: `${key}: expected ${found.expected}` };
     action[key] = found.value;
   }
+  const { shellRules } = input;
+  if (type === 'type' && typeof shellRules === 'number')
+    action['line'] = migrateLine(shellRules, action['line'] as string);
   return action as unknown as Action;
 }
 

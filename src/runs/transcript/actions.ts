@@ -6,6 +6,7 @@ import type { ActionRow, Field } from '../../engine/actions/fields';
 import { isClientName, shownName } from '../../engine/names';
 import type { Action } from '../../engine/record';
 import { toBytes } from './bytes';
+import { OLD_SHELL_RULES, migrateLine } from './oldLines';
 import { EVERYBODY, WITH_ZONES, isMasterOf, nothingAfter, processName } from './processes';
 import { TranscriptSyntaxError } from './script';
 import type { Token } from './script';
@@ -52,9 +53,19 @@ export function parseAction(
     throw new TranscriptSyntaxError(verb.column, `${expectedVerb}, not ${verb.text}`);
   if (verb.text === 'cut' || verb.text === 'heal') return parseSides(verb.text, rest, end, listed);
   const { type, of } = verbs[verb.text] ?? { type: verb.text };
+  if (type === 'type') return parseTyped({ text, tokens: rest, end, listed });
   const row = rowOf({ type });
   if (row) return read({ type }, row, { text, tokens: rest, end, of, listed });
   return parseConnection(type, { text, tokens: rest, end, listed });
+}
+
+const STORED_TYPED_ROW: ActionRow = { takes: { ...actionTable.type.takes, shellRules: OLD_SHELL_RULES } };
+
+/** Parses a typed line. If it ends in shell-rules=N, it is migrated from the shell of those rules. */
+function parseTyped(line: Line): Action {
+  const stored = read({ type: 'type' }, STORED_TYPED_ROW, line);
+  const { shellRules, ...action } = stored as Extract<Action, { type: 'type' }> & { shellRules?: number };
+  return shellRules === undefined ? action : { ...action, line: migrateLine(shellRules, action.line) };
 }
 
 /** Parses an action on a connection: socket 1 open n1 · bus begin. */

@@ -146,14 +146,14 @@ test('the drafts of rules 6 open whole, and count as written', async () => {
 });
 
 test('a stored draft without rules has those of 1.0, and one that is written today stays as it is', async () => {
-  const text = 'lab\n$ redis-benchmark -P 16';
+  const text = 'lab\n$ redis-benchmark --cluster\n$ ls';
   const browser = memory();
   const tab = memory();
   browser.setItem('hashslot.figures', JSON.stringify([{ id: '1', text, options: {} }]));
   tab.setItem('hashslot.figure', JSON.stringify({ id: '1', text, options: {} }));
   const drafts = await load(browser, tab);
   const old = drafts.current?.text;
-  expect(old).toContain('shell-rules=7');
+  expect(old).toContain('false && redis-benchmark');
   enter(drafts, text, 'paste');
   const reloaded = await load(browser, tab);
   expect(reloaded.current?.text).toBe(text);

@@ -183,12 +183,12 @@ test('the command line warns of hosts that the picture leaves out', async () => 
   expect(warnings).toContain('leaves out host box1, host box2');
 });
 
-test('a link that names no rules keeps the shell of rules 6', async () => {
-  const text = 'lab\n$ printf a';
+test('a link that names no rules is migrated from rules 6', async () => {
+  const text = 'lab\n$ time redis-cli\n$ ls';
   expect(await importDraft(`#${await printTranscriptLink(text)}`)).toHaveProperty('text', text);
   expect(await importDraft(`#${await pack('f1', text)}`)).toHaveProperty(
     'text',
-    expect.stringContaining('shell-rules=6'),
+    expect.stringContaining('false && time'),
   );
 });
 
@@ -201,8 +201,8 @@ test.each(['figure.link.txt', 'editor.link.txt', 'figure-block.md'])(
 );
 
 describe('the rules of a draft', () => {
-  const LAB = 'lab\n$ redis-benchmark -P 16';
-  const OLD = /shell-?rules\W+7/i;
+  const LAB = 'lab\n$ redis-benchmark --cluster\n$ ls';
+  const OLD = /false && redis-benchmark/;
   const saved = draftFile(LAB, {});
 
   test('are in its first line, as a comment', () => {

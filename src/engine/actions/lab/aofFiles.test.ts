@@ -57,18 +57,6 @@ test('[L3] a snapshot can take the place of the base, unless commands were appen
   );
 });
 
-test('[T19] the lines of a stored run get the files of their release', () => {
-  const shell = openShell();
-  const type = (line: string): string => shell.act([{ type: 'type', id: 't1', line, shellRules: 7 }]);
-  type(live);
-  expect(type(restore)).toBe('(integer) 0');
-  type('redis-cli -p 7000 bgrewriteaof; sleep 1; redis-cli -p 7000 shutdown; sleep 1');
-  expect(type('ls -1 live/appendonlydir')).toContain('appendonly.aof.1.incr.aof');
-  expect(type(`${start(7000, 'live')}; redis-cli -p 7000 dbsize`)).toBe('(integer) 3');
-  shell.paste('redis-cli -p 7001 shutdown; redis-cli -p 7000 set later 1; sleep 1; rm -r copy');
-  expect(shell.paste(restore)).toBe('(integer) 4');
-});
-
 describe('a snapshot that a start ignores', () => {
   const snapshot = `${start(7000, 'old', '')}; redis-cli -p 7000 mset a 1 b 2; redis-cli -p 7000 shutdown; sleep 1`;
   const hint = /^hint: 7000 starts empty\. With appendonly yes, it ignores the keys in dump\.rdb\./;
@@ -92,10 +80,9 @@ describe('a snapshot that a start ignores', () => {
     expect(shell.paste(`${start(7000, 'old')}; redis-cli -p 7000 dbsize`)).toBe('(integer) 2');
   });
 
-  test('[T15] gets no hint if it is empty, or in a stored run', () => {
+  test('[T15] gets no hint if it is empty', () => {
     const shell = openShell();
     shell.paste(`${start(7001, 'new', '')}; redis-cli -p 7001 shutdown; ${snapshot}`);
     expect(shell.paste(start(7001, 'new'))).toBe('');
-    expect(shell.act([{ type: 'type', id: 't1', line: start(7000, 'old'), shellRules: 7 }])).toBe('');
   });
 });

@@ -9,7 +9,6 @@ import type { Settings } from '../../machine/conf';
 import { makeDirectory, put, remove, writeFile } from '../../machine/files';
 import type { File, Files } from '../../machine/files';
 import type { AofFiles, Instance, Machine } from '../../machine/state';
-import type { Launch } from '../../machine/system';
 import type { ServerProcess, ServerState } from '../../server';
 import { fileOf } from '../../server/persistence/aof';
 import { diskAfterKill } from '../../server/persistence/disk';
@@ -43,13 +42,6 @@ function fileAt(files: Files, path: string): File | null {
 const serverOf = (run: RunState, { index }: Instance): ServerState =>
   (processAtIndex(run, index).state as ServerProcess).server;
 
-/**
- * T19. Whether a server uses the AOF layout of `shellRules` versions before 8. In that layout the files have
- * fixed names, and the manifest holds the data as of the time when the files were closed.
- */
-const usesOldLayout = ({ shellRules }: Pick<Launch, 'shellRules'>): boolean =>
-  shellRules !== undefined && shellRules < 8;
-
 // ── Writing ────────────────────────────────────────────────────────────────────────────────────────────────────
 
 /**
@@ -62,15 +54,13 @@ export function followAof(
   instance: Instance,
   closed: AppendOnlyFile | null,
 ): void {
-  const { aof, settings, launch } = instance;
+  const { aof } = instance;
   const server = serverOf(run, instance);
   const { child, aof: log } = server.persistence;
   if (child?.type === 'aof') aof.nextBase = child.file;
   if (closed) {
     writeAppended(files, instance, closed);
     closeIncr(files, instance);
-    const manifest = usesOldLayout(launch) && fileAt(files, manifestPath(settings));
-    if (manifest) store(files, manifestPath(settings), manifest.text, closed);
   }
   if (log.state !== 'on' || aof.state === 'open') return;
   if (aof.state === 'loaded') openIncr(run, files, instance);
@@ -100,30 +90,26 @@ export function flushAofs(run: RunState, { files, instances }: Machine): void {
 
 /** Writes a new base in place of the old files, and a new incremental file if the server appends. */
 function replaceFiles(run: RunState, files: Files, instance: Instance, base: RdbFile): void {
-  const { aof, settings, launch } = instance;
-  const nextSeq = (seq: number): number => (usesOldLayout(launch) ? 1 : seq + 1);
+  const { aof, settings } = instance;
   closeIncr(files, instance);
   remove(files, pathIn(settings, baseName(settings, aof.baseSeq)));
   remove(files, pathIn(settings, incrName(settings, aof.incrSeq)));
   aof.base = base;
-  aof.baseSeq = nextSeq(aof.baseSeq);
+  aof.baseSeq += 1;
   const name = baseName(settings, aof.baseSeq);
   makeDirectory(files, pathOf(settings, 'appenddirname'));
   store(files, pathIn(settings, name), rdbText(base.format || traitsOf(settings).rdbFormat), base);
-  const held = usesOldLayout(launch) && fileAt(files, manifestPath(settings))?.holds;
-  const text = `file ${name} seq ${aof.baseSeq} type b\n`;
-  if (held) store(files, manifestPath(settings), text, held);
-  else writeFile(files, manifestPath(settings), text);
+  writeFile(files, manifestPath(settings), `file ${name} seq ${aof.baseSeq} type b\n`);
   if (serverOf(run, instance).persistence.aof.state === 'on') openIncr(run, files, instance);
 }
 
 /** Opens the manifest's last incremental file for appending, or adds one if there is none. */
 function openIncr(run: RunState, files: Files, instance: Instance): void {
-  const { aof, settings, launch, pid } = instance;
+  const { aof, settings, pid } = instance;
   const manifest = fileAt(files, manifestPath(settings));
   let name = parseManifest(manifest?.text ?? '')?.findLast(({ type }) => type === 'i')?.name;
   if (name === undefined) {
-    aof.incrSeq = usesOldLayout(launch) ? 1 : aof.incrSeq + 1;
+    aof.incrSeq += 1;
     name = incrName(settings, aof.incrSeq);
     const text = `${manifest?.text}file ${name} seq ${aof.incrSeq} type i\n`;
     if (manifest) put(files, manifestPath(settings), { ...manifest, text });
@@ -191,7 +177,7 @@ export interface AofReading {
   readonly aofFiles: AofFiles;
 }
 
-export function readAof(files: Files, settings: Settings, launch: Pick<Launch, 'shellRules'>): AofReading {
+export function readAof(files: Files, settings: Settings): AofReading {
   const manifest = settings.kind === 'sentinel' ? null : fileAt(files, manifestPath(settings));
   const lines = manifest ? parseManifest(manifest.text) : [];
   const lastOf = (type: ManifestLine['type']) => lines?.findLast((line) => line.type === type);
@@ -200,8 +186,6 @@ export function readAof(files: Files, settings: Settings, launch: Pick<Launch, '
 
   function load(): AppendOnlyFile | string | null {
     if (manifest === null) return null;
-    if (usesOldLayout(launch))
-      return manifest.holds && 'baseKeys' in manifest.holds ? (manifest.holds as AppendOnlyFile) : null;
     if (lines === null) return '# Invalid AOF manifest file format';
     if (lines.length === 0) return '# Found an empty AOF manifest';
     const missing = lines.find((line) => !partOf(line));

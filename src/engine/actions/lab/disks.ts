@@ -10,7 +10,7 @@ import type { Settings } from '../../machine/conf';
 import { readFile, remove, writeFile } from '../../machine/files';
 import type { Files } from '../../machine/files';
 import type { AofFiles, Instance } from '../../machine/state';
-import type { IgnoredSnapshot, Launch } from '../../machine/system';
+import type { IgnoredSnapshot } from '../../machine/system';
 import type { SentinelProcess } from '../../sentinel';
 import { rewritten } from '../../sentinel/rewrite';
 import type { Setting } from '../../sentinel/rewrite';
@@ -101,11 +101,7 @@ export interface SavedData {
  * Reads the data files of a server with these settings. Returns their content, or the log entry with which
  * the server refuses to start.
  */
-export function readSaved(
-  files: Files,
-  settings: Settings,
-  launch: Pick<Launch, 'shellRules'>,
-): SavedData | string {
+export function readSaved(files: Files, settings: Settings): SavedData | string {
   const held = (path: string, field: string): object | 'unreadable' | null => {
     const entry = files.get(path);
     if (entry === undefined || (entry.kind === 'file' && entry.text === '')) return null;
@@ -114,7 +110,7 @@ export function readSaved(
   const { kind, parameters } = settings;
   const nodes = kind === 'node' ? held(pathOf(settings, 'cluster-config-file'), 'table') : null;
   const rdb = kind === 'sentinel' ? null : held(pathOf(settings, 'dbfilename'), 'keys');
-  const { file: aof, error, aofFiles } = readAof(files, settings, launch);
+  const { file: aof, error, aofFiles } = readAof(files, settings);
   if (nodes === 'unreadable')
     return '# The lab cannot read a cluster config file that was edited. Remove it.';
   if (rdb === 'unreadable' && !parameters.appendonly) return WRONG_SIGNATURE;

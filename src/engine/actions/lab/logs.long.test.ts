@@ -103,23 +103,15 @@ test.each([
 const nodeAt = (port: number): string =>
   `mkdir -p ${port}; redis-server --port ${port} --dir ${port} --cluster-enabled yes --logfile log --daemonize yes`;
 
-test.each([
-  [undefined, 300],
-  [7, 0],
-])(
-  '[L9] [T19] under shell rules %s, a node that deletes the keys of 300 slots logs %i of them',
-  (shellRules, lines) => {
-    const shell = openShell({ lab: true, version: 'redis-8.8' });
-    const type = (line: string): string =>
-      shell.act([{ type: 'type', id: 't1', line, ...(shellRules && { shellRules }) }]);
-    const keys = Array.from({ length: 1000 }, (_, i) => `k${i}`).filter((key) => keySlot(key) > 5460);
-    const pairs = [...new Map(keys.map((key) => [keySlot(key), `${key} 1`])).values()].slice(0, 300);
-    type(`redis-server --daemonize yes; redis-cli mset ${pairs.join(' ')}; redis-cli shutdown; sleep 1`);
-    type([7000, 7001, 7002].map(nodeAt).join('; '));
-    type('redis-cli --cluster create 127.0.0.1:{7000..7002} --cluster-yes; sleep 3');
-    type(`redis-cli -p 7000 shutdown nosave; sleep 1; mv dump.rdb 7000; ${nodeAt(7000)}; sleep 1`);
-    const log = shell.files().get('/home/user/7000/log') ?? '';
-    expect(log).toMatch(/DB loaded from disk[^]*Ready to accept/);
-    expect(log.match(/Deleting keys in the slot/g) ?? []).toHaveLength(lines);
-  },
-);
+test('[L9] a node that deletes the keys of 300 slots logs each of them', () => {
+  const shell = openShell({ lab: true, version: 'redis-8.8' });
+  const keys = Array.from({ length: 1000 }, (_, i) => `k${i}`).filter((key) => keySlot(key) > 5460);
+  const pairs = [...new Map(keys.map((key) => [keySlot(key), `${key} 1`])).values()].slice(0, 300);
+  shell.paste(`redis-server --daemonize yes; redis-cli mset ${pairs.join(' ')}; redis-cli shutdown; sleep 1`);
+  shell.paste([7000, 7001, 7002].map(nodeAt).join('; '));
+  shell.paste('redis-cli --cluster create 127.0.0.1:{7000..7002} --cluster-yes; sleep 3');
+  shell.paste(`redis-cli -p 7000 shutdown nosave; sleep 1; mv dump.rdb 7000; ${nodeAt(7000)}; sleep 1`);
+  const log = shell.files().get('/home/user/7000/log') ?? '';
+  expect(log).toMatch(/DB loaded from disk[^]*Ready to accept/);
+  expect(log.match(/Deleting keys in the slot/g) ?? []).toHaveLength(300);
+});

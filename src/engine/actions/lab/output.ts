@@ -14,7 +14,6 @@ import type { Instance, Machine } from '../../machine/state';
 import { isReplica } from '../../server';
 import type { ServerProcess } from '../../server';
 import { pathOf } from './dataFiles';
-import { printedUnder } from './oldLogs';
 import { traitsOf } from '../../versions';
 import type { Launch } from '../../machine/system';
 
@@ -50,12 +49,8 @@ export function log(
 export function printLog(run: RunState, machine: Machine, instance: Instance): string[] {
   const entries = entriesAfter(run, instance.index, instance.logged);
   if (entries.length === 0) return [];
-  const isEnding = instance.ending !== 'KILL' && processAtIndex(run, instance.index).status !== 'dead';
-  if (isEnding && instance.launch.shellRules === 4) return []; // T19. Its last lines came when it was gone.
   instance.logged = totalLogged(run, instance.index);
-  const role = instance.settings.kind === 'sentinel' ? 'X' : roleOf(run, instance);
-  const now = { role, unixMs: unixMs(run, machine) } as const;
-  return print(machine, instance.settings, printedUnder(instance.launch.shellRules, entries, now));
+  return print(machine, instance.settings, entries);
 }
 
 function print(machine: Machine, settings: Settings, entries: readonly LogEntry[]): string[] {

@@ -87,7 +87,7 @@ export function start(context: Context, machine: Machine, launch: Launch, by: St
   const status = isDaemon(settings) ? 0 : 1;
   const obstacle = whyNotListening(run, machine, settings);
   flushAofs(run, machine);
-  const saved = obstacle ?? readSaved(machine.files, settings, launch);
+  const saved = obstacle ?? readSaved(machine.files, settings);
   if (!(typeof saved === 'object' && 'disk' in saved)) {
     const entries = [saved].flat();
     const first = entriesOf(greeting(pid, settings), settings);

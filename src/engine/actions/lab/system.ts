@@ -149,7 +149,7 @@ function databasesOf(run: RunState, machine: Machine, settings: Settings): Datas
     ({ settings: { kind, port } }) => kind === 'server' && port === settings.port,
   );
   if (instance) return (processAtIndex(run, instance.index).state as ServerProcess).server.dataset.databases;
-  const saved = readSaved(machine.files, settings, {});
+  const saved = readSaved(machine.files, settings);
   if (typeof saved === 'string') return [];
   return saved.disk[settings.parameters.appendonly ? 'aof' : 'rdb']?.dataset.databases ?? [];
 }

@@ -1,14 +1,12 @@
 // The lab's hints after an error that has ended redis-benchmark. Source: SPEC T15, T21 (ours).
 // Boundary: i18n/ko/shellMessages.ts knows them by their words.
-import { isBefore } from '../sh/job';
-import type { LineRules } from '../sh/job';
 import { TAG } from './options';
 import type { BenchmarkOptions } from './options';
 
 /**
  * Returns a hint for a server's error that has ended the benchmark, or null. `error` is the server's reply.
  */
-export function hintOnServerError(options: BenchmarkOptions, line: LineRules, error: string): string | null {
+export function hintOnServerError(options: BenchmarkOptions, error: string): string | null {
   const port = /^MOVED \d+ \S*:(\d+)$/.exec(error)?.[1];
   const hasTag = options.tests.some(({ argv }) => argv.some((word) => word.includes(TAG)));
   if (options.isCluster && hasTag)
@@ -17,7 +15,7 @@ export function hintOnServerError(options: BenchmarkOptions, line: LineRules, er
       : null;
   if (port === undefined) return null;
   if (options.isCluster) return `hint: With --cluster, write ${TAG} into the key, as in key:${TAG}.`;
-  return options.isCustom || isBefore(8, line)
+  return options.isCustom
     ? `hint: redis-benchmark follows no redirect. Without -r it uses one key, so ask that key's master, as with -p ${port}.`
     : 'hint: redis-benchmark follows no redirect. Add --cluster to send requests to all masters.';
 }

@@ -2,8 +2,6 @@
 import type { Address } from '../../kernel/process';
 import { traitsOf } from '../../versions';
 import type { Version } from '../../versions';
-import { isBefore } from '../sh/job';
-import type { LineRules } from '../sh/job';
 import { checkBytes, refuse } from '../sh/limits';
 import { findSlotTags } from './slotTags';
 
@@ -38,7 +36,7 @@ export interface BenchmarkOptions {
   readonly hasMorePlaceholders: boolean;
 }
 
-interface CommandLine extends LineRules {
+interface CommandLine {
   readonly name: string;
   readonly args: readonly string[];
   readonly version: Version;
@@ -63,15 +61,14 @@ const numbers = {
 const MAX_IN_FLIGHT = 10_000;
 const MAX_MEGABYTES = 128;
 
-const OPTIONS: readonly string[] = ['-h', '-p', '-a', '-t', '-n', '-c', '-r', '-d', '-P', '-q'];
+const OPTIONS: readonly string[] = ['-h', '-p', '-a', '-t', '-n', '-c', '-r', '-d', '-P', '-q', '--cluster'];
 
-function readWords(line: CommandLine) {
-  const { name, args } = line;
-  const known = isBefore(8, line) ? OPTIONS : [...OPTIONS, '--cluster'];
+function readWords({ name, args }: CommandLine) {
   const given = new Map<string, string>();
   let at = 0;
   for (let option = args[0]; option?.startsWith('-'); option = args[++at]) {
-    if (!known.includes(option)) refuse(`${name}: ${option} is not simulated. What is: ${known.join(' ')}`);
+    if (!OPTIONS.includes(option))
+      refuse(`${name}: ${option} is not simulated. What is: ${OPTIONS.join(' ')}`);
     const value = option === '-q' || option === '--cluster' ? '' : args[++at];
     given.set(option, value ?? refuse(`${name}: -${option.slice(1)} needs a value.`));
   }
@@ -130,7 +127,7 @@ export function readBenchmarkOptions(line: CommandLine): BenchmarkOptions {
   const testOptions: TestOptions = {
     valueBytes: Math.max(1, numberOf('-d')),
     isCluster: given.has('--cluster'),
-    hasMorePlaceholders: traitsOf(line).benchmarkHasMorePlaceholders && !isBefore(8, line),
+    hasMorePlaceholders: traitsOf(line).benchmarkHasMorePlaceholders,
   };
   const options: BenchmarkOptions = {
     ...testOptions,

@@ -16,7 +16,6 @@ import type { Call } from '../programs/call';
 import { CLOSED, whyRefused } from '../session';
 import { say, textOf, write } from '../sh/context';
 import type { Context } from '../sh/context';
-import { isBefore } from '../sh/job';
 import type { Wait } from '../sh/job';
 import { spend } from '../sh/limits';
 import { clusterHeading, masterLine, readTopology, topologyCommand } from './cluster';
@@ -37,7 +36,7 @@ type Status = number | null;
 export function startBenchmark(call: Call): Wait {
   const { terminal, job, name, args, out } = call;
   const version = versionOfProgram(name, terminal.version);
-  const options = readBenchmarkOptions({ name, args, version, shellRules: job.shellRules });
+  const options = readBenchmarkOptions({ name, args, version });
   spend(job, options.valueBytes);
   if (options.hasMorePlaceholders && options.isCustom)
     spend(job, options.tests[0]?.argv.join('').length ?? 0);
@@ -62,7 +61,7 @@ export function startBenchmark(call: Call): Wait {
 /** Says on standard error where the results differ from those of the real program. */
 function explainSimulation(call: Call, options: BenchmarkOptions): void {
   complain(call, 'these figures are simulated, and say nothing about a real machine.');
-  if (options.pipeline > 1 && !isBefore(8, call.job))
+  if (options.pipeline > 1)
     complain(
       call,
       'with -P, the saved round trips are simulated, but the saved system calls are not. A real server often handles several times as many requests with pipelining, even when it is busy.',
@@ -107,9 +106,8 @@ function fail(context: Context, error: string, hint: string | null = null): Stat
 }
 
 function failToConnect(context: Context, options: BenchmarkOptions, to: Address): Status {
-  const { terminal, job, out } = context;
-  const { product, benchmarkServerName } = traitsOf(options);
-  const server = isBefore(8, job) ? product : benchmarkServerName;
+  const { terminal, out } = context;
+  const server = traitsOf(options).benchmarkServerName;
   const error = `Could not connect to ${server} at ${nameOf(to)}: ${whyRefused(to, out)}`;
   return fail(context, error, systemOf(out) ? hintOnAddress(error) : hintOnPort(error, terminal.nodes.ports));
 }
@@ -178,7 +176,7 @@ function onReply(
   const { to } = targetAt(benchmark, client.target);
   if (reply.type === 'error' && phase === 'tests') {
     const server = options.isCluster ? `server ${nameOf(to)}` : 'server';
-    return fail(context, `Error from ${server}: ${reply.text}`, hintOnServerError(options, job, reply.text));
+    return fail(context, `Error from ${server}: ${reply.text}`, hintOnServerError(options, reply.text));
   }
   if (reply.type === 'error' && (client.logsIn || (phase === 'settings' && reply.text.startsWith('NOAUTH'))))
     return fail(context, `Node ${nameOf(to)} replied with error:\n${reply.text}`);

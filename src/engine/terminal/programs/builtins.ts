@@ -113,7 +113,7 @@ export function which(call: Call): number {
   const { given, operands } = readOptions(call, call.name === 'which' ? '' : 'v');
   if (call.name !== 'which' && !given.has('v'))
     refuse('command: only this form is supported: command -v NAME');
-  const found = operands.filter((name) => isProgramName(baseName(name), call.job));
+  const found = operands.filter((name) => isProgramName(baseName(name)));
   for (const name of found) print(call, `${name.includes('/') ? '' : '/usr/bin/'}${name}\n`);
   return Number(found.length < operands.length);
 }

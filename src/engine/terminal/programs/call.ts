@@ -39,7 +39,7 @@ export function takeInput({ name, job, streams: { input, device } }: Call): stri
 function readNamed(call: Call, name: string, deviceBytes?: number) {
   const { input, device = name } = call.streams;
   const source = name === '-' && input === null ? device : name;
-  if (isDevice(call, source))
+  if (isDevice(source))
     return { text: readDevice(call, source, deviceBytes ?? refuseDevice(call.name, source)) };
   return name === '-' ? { text: takeInput(call) } : readFile(filesFor(call, call.name), pathOf(call, name));
 }

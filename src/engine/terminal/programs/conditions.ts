@@ -115,8 +115,7 @@ function unary(call: Call, option: string, word: string): boolean {
   const path = pathOf(call, word);
   const kind = word === '' ? null : kindOf(files, path);
   // Redis's programs are found under any path.
-  if (kind === null)
-    return option !== '-d' && /\/\w+-\w+$/.test(word) && isProgramName(baseName(word), call.job);
+  if (kind === null) return option !== '-d' && /\/\w+-\w+$/.test(word) && isProgramName(baseName(word));
   if (option === '-f' || option === '-d') return (kind === 'file') === (option === '-f');
   const read = readFile(files, path);
   return option !== '-s' || !('text' in read) || read.text !== '';

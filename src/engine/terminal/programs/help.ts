@@ -2,7 +2,6 @@
 import { systemOf } from '../../machine/system';
 import type { System } from '../../machine/system';
 import { adviceOnContainers, cliForMaster, commandForCluster, commandForServer } from '../hints';
-import { isBefore } from '../sh/job';
 import { refuse } from '../sh/limits';
 import { complain, print } from './call';
 import type { Call } from './call';
@@ -31,10 +30,8 @@ Conditions if [ $X -lt 3 ]; then a; else b; fi   ! a   test  case
 const spelled = (text: string, { terminal }: Call): string =>
   text.replaceAll(/redis(?=-(?:cli|server|sentinel|benchmark))/g, traitsOf(terminal).programPrefix);
 
-export const helpText = (call: Call): string =>
-  spelled((systemOf(call.out) ? IN_THE_LAB : ELSEWHERE) + EVERYWHERE, call);
-
-export const help = (call: Call): number => print(call, helpText(call));
+export const help = (call: Call): number =>
+  print(call, spelled((systemOf(call.out) ? IN_THE_LAB : ELSEWHERE) + EVERYWHERE, call));
 
 type Advice = string | ((system: System, args: readonly string[]) => string);
 
@@ -45,17 +42,15 @@ const withMaster =
     return cli === null ? `No master is running. Start one with: ${commandForServer(system)}` : advise(cli);
   };
 
-export const SEND_COMMANDS = withMaster(
+const SEND_COMMANDS = withMaster(
   (cli) => `To send commands, use: for i in {1..100}; do ${cli} set key$i $i; done`,
 );
-
-export const CONTAINERS = /^(?:docker|podman|kubectl|helm)/;
 
 const START_AND_STOP =
   'Start a server with redis-server FILE &, and stop it with kill or redis-cli shutdown.';
 
 const advice: readonly (readonly [names: RegExp, instead: Advice])[] = [
-  [CONTAINERS, adviceOnContainers],
+  [/^(?:docker|podman|kubectl|helm)/, adviceOnContainers],
   [
     /^(?:git|wget|curl)$/,
     'The lab has no network, and Redis is installed already. Paste any other file with vi FILE.',
@@ -97,7 +92,7 @@ const adviceOnEffects: readonly (readonly [line: RegExp, instead: string])[] = [
 export function skipOrRefuse(call: Call): number {
   const why = needless.find(([names]) => names.test(call.name))?.[1];
   if (why === undefined || !systemOf(call.out)) notFound(call);
-  if (!isBefore(8, call.job) && !isSetupStep(call.name, call.args)) {
+  if (!isSetupStep(call.name, call.args)) {
     const line = `${call.name} ${call.args.join(' ')}`;
     notFound(call, adviceOnEffects.find(([pattern]) => pattern.test(line))?.[1]);
   }

@@ -3,11 +3,8 @@ import { baseName, kindOf, resolvePath } from '../../machine/files';
 import { systemOf } from '../../machine/system';
 import { startBenchmark } from '../benchmark/run';
 import { startCli } from '../cli';
-import { programOfRules4 } from '../rules4/programs';
-import { programOfRules6 } from '../rules6/programs';
 import { assign, provideFiles, resume, scopeOf } from '../sh/context';
 import type { Context } from '../sh/context';
-import { isBefore } from '../sh/job';
 import type { Streams } from '../sh/job';
 import { refuse } from '../sh/limits';
 import { awk } from './awk';
@@ -122,10 +119,7 @@ function isFile(context: Context, path: string): boolean {
   return files !== undefined && kindOf(files, resolvePath(scopeOf(context).cwd, path)) === 'file';
 }
 
-const programNamed = ({ job }: Context, name: string): Program =>
-  (isBefore(5, job) ? programOfRules4(name) : undefined) ??
-  (isBefore(7, job) ? programOfRules6(name) : undefined) ??
-  (isProgramName(name, job) ? programs[name] : skipOrRefuse);
+const programNamed = (name: string): Program => (isProgramName(name) ? programs[name] : skipOrRefuse);
 
 /**
  * Runs a command's program. That is found under any path, as in ../redis-server or src/redis-cli, unless a
@@ -138,7 +132,7 @@ export function execute(context: Context, words: readonly string[], streams: Str
     refuse(`${words[0]}: not needed here. Type the command without it.`);
   const isScript = isFile(context, path);
   const name = isScript ? path : baseName(path) || path;
-  const program = isScript ? runFile : programNamed(context, name);
+  const program = isScript ? runFile : programNamed(name);
   provideFiles(context, args);
   context.job.streams = streams;
   const result = program({ ...context, name, args, streams });

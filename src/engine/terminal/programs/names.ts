@@ -1,7 +1,5 @@
 // The names of the shell's programs. Boundary: no code of theirs, since the page reads pasted text with these.
 import { baseName } from '../../machine/files';
-import { isBefore } from '../sh/job';
-import type { LineRules } from '../sh/job';
 
 /** The programs that in pasted text are more likely output or redis-cli's words than commands. */
 const ofScripts = [
@@ -22,10 +20,14 @@ const ofScripts = [
   'date',
 ] as const;
 
-const sinceRules7 = ['redis-benchmark', 'valkey-benchmark', 'printf', 'cut', 'tr', 'sort', 'uniq'] as const;
-
 const names = [
-  ...sinceRules7,
+  'redis-benchmark',
+  'valkey-benchmark',
+  'printf',
+  'cut',
+  'tr',
+  'sort',
+  'uniq',
   ...ofScripts,
   'redis-cli',
   'redis-server',
@@ -77,9 +79,8 @@ const names = [
 
 export type ProgramName = (typeof names)[number];
 
-export const isProgramName = (word: string, line: LineRules): word is ProgramName =>
-  (names as readonly string[]).includes(word) &&
-  !(isBefore(7, line) && sinceRules7.some((name) => name === word));
+export const isProgramName = (word: string): word is ProgramName =>
+  (names as readonly string[]).includes(word);
 
 /** The line, with each name that completes the program at its end. */
 export function programCompletions(line: string): string[] {
@@ -95,10 +96,10 @@ export function programCompletions(line: string): string[] {
  */
 export const isPrefix = (word: string): boolean => word === 'sudo' || word === 'nohup';
 
-export const isProgram = (word: string, line: LineRules = {}): boolean =>
+export const isProgram = (word: string): boolean =>
   isPrefix(word) ||
   word.startsWith('./') ||
-  (!(ofScripts as readonly string[]).includes(baseName(word)) && isProgramName(baseName(word), line));
+  (!(ofScripts as readonly string[]).includes(baseName(word)) && isProgramName(baseName(word)));
 
 /** Steps of a tutorial that the lab does not need. */
 export const INSTALLS =

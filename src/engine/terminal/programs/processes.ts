@@ -11,7 +11,6 @@ import { hintOnComment, hintOnDaemon, hintOnIgnoredSnapshot, hintOnPeer } from '
 import { adviseOnImport } from '../importAdvice';
 import { resume, say, scopeOf, systemFor, textOf, write } from '../sh/context';
 import type { Context } from '../sh/context';
-import { isBefore } from '../sh/job';
 import type { Wait } from '../sh/job';
 import { STEPS_PER_SECOND, refuse, spend } from '../sh/limits';
 import { compile, search } from '../sh/regex';
@@ -41,8 +40,7 @@ export function server(call: Call): number | Wait {
   if (args.includes('-'))
     refuse(`${name}: cannot read its configuration from a pipe. Use a file or options.`);
   const version = versionOfProgram(name, call.terminal.version);
-  const { cause, shellRules } = job;
-  const launch = { program: name as Program, version, argv: args, cwd: scopeOf(call).cwd, cause, shellRules };
+  const launch = { program: name as Program, version, argv: args, cwd: scopeOf(call).cwd, cause: job.cause };
   if (system.mustWait(launch)) {
     call.out.setTimer(SLEEP, job.id, after(call.out.now, RETRY_US));
     return { for: 'shutdown', name, args };
@@ -57,11 +55,9 @@ export function server(call: Call): number | Wait {
   write(call, streams.output, textOf(launched.lines));
   if (launched.type === 'exited' && launched.untold !== undefined && streams.errors.to === 'screen')
     say(call, hintOnDaemon(launched.untold));
-  const hint =
-    launched.peers?.map(hintOnPeer).find(Boolean) ?? (!isBefore(7, job) && hintOnComment(launched.lines));
-  if (hint && !isBefore(6, job) && streams.errors.to === 'screen') say(call, hint);
-  if (launched.ignoredSnapshot && !isBefore(8, job))
-    say(call, hintOnIgnoredSnapshot(launched.ignoredSnapshot));
+  const hint = launched.peers?.map(hintOnPeer).find(Boolean) ?? hintOnComment(launched.lines);
+  if (hint && streams.errors.to === 'screen') say(call, hint);
+  if (launched.ignoredSnapshot) say(call, hintOnIgnoredSnapshot(launched.ignoredSnapshot));
   if (launched.lines.some((line) => line.includes('servers without a cluster are running')))
     adviseOnImport(call, system);
   return launched.type === 'exited' ? launched.status : { for: 'server', program: name, pid: launched.pid };
@@ -71,8 +67,7 @@ export function server(call: Call): number | Wait {
 export function wake(context: Context): void {
   const { job } = context;
   if (job.waits?.for === 'sleep') {
-    if (job.shellRules !== 4)
-      job.steps = Math.max(0, job.steps - Math.floor(job.waits.seconds * STEPS_PER_SECOND));
+    job.steps = Math.max(0, job.steps - Math.floor(job.waits.seconds * STEPS_PER_SECOND));
     return resume(context, job.waits.status);
   }
   if (job.waits?.for !== 'shutdown') return resume(context, 0);

@@ -16,7 +16,7 @@ const STEPS_PER_BYTE = 20;
 
 function parsed({ job }: Call, text: string): Node {
   spend(job, text.length * STEPS_PER_BYTE);
-  const result = parse(text.replaceAll('\r\n', '\n'), job.shellRules);
+  const result = parse(text.replaceAll('\r\n', '\n'));
   if (result.type === 'parsed') return result.node;
   return refuse(result.type === 'refused' ? result.message : 'sh: syntax error: unexpected end of file');
 }

@@ -13,11 +13,10 @@ import type { Call } from './call';
 export const TAIL = 'shell tail';
 const LOOK_EVERY_US = 100_000 as Duration;
 
-/** Runs `head` or `tail`. `units` are the options that say how much to print. */
-export function headOrTail(call: Call, units = 'n:c:'): number | Wait {
+export function headOrTail(call: Call): number | Wait {
   const isHead = call.name === 'head';
   const args = call.args.map((word, i) => (i === 0 ? word.replace(/^-(\d+)([fF]?)$/, '-$2n$1') : word));
-  const { given, operands } = readOptions({ ...call, args }, isHead ? units : `fF${units}`);
+  const { given, operands } = readOptions({ ...call, args }, isHead ? 'n:c:' : 'fFn:c:');
   const follows = (given.has('f') || given.has('F')) && operands.length > 0;
   if (follows && call.streams.output.to === 'buffer')
     refuse('tail: -f is not supported in a pipe or $(...). Use grep on the file.');

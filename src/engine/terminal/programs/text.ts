@@ -2,7 +2,6 @@
 import { copyOfFile, put } from '../../machine/files';
 import { countFrom, padded } from '../sh/braces';
 import { filesFor, linesOf, textOf } from '../sh/context';
-import { isBefore } from '../sh/job';
 import { STEPS_PER_NUMBER, refuse, spend } from '../sh/limits';
 import { eachText, pathOf, print, readOptions } from './call';
 import type { Call } from './call';
@@ -60,7 +59,7 @@ export function cat(call: Call): number {
 /** L3. `cat FILE > COPY` also copies the data of a server's file, which is not in its text. */
 function copyHeldData(call: Call, name: string): void {
   const { output } = call.streams;
-  if (output.to !== 'file' || isBefore(8, call.job)) return;
+  if (output.to !== 'file') return;
   const files = filesFor(call, call.name);
   const source = files.get(pathOf(call, name));
   const copy = files.get(output.path);

@@ -4,7 +4,6 @@ import { represent } from '../../server/quoting';
 import type { Reply } from '../../server/reply';
 import { traitsOf } from '../../versions';
 import type { SessionOptions } from '../options';
-import { isBefore } from '../sh/job';
 import { addSamples, headingOf, keyTypes, summaryOf } from './findings';
 import type { Findings, Sample, SearchMode } from './findings';
 
@@ -35,7 +34,7 @@ export const createSearch = (mode: SearchMode, options: SessionOptions): Search 
   mode,
   options,
   version: options.version,
-  summaryHeading: traitsOf(isBefore(8, options) ? { version: 'redis-7.0' } : options).cliSummaryHeading, // T19
+  summaryHeading: traitsOf(options).cliSummaryHeading,
   total: 0,
   sampled: 0,
   keyBytes: 0,

@@ -6,7 +6,7 @@ import { systemOf } from '../../machine/system';
 import type { System } from '../../machine/system';
 import { note } from '../notes';
 import type { TerminalState } from '../state';
-import { TERMINAL, isBefore } from './job';
+import { TERMINAL } from './job';
 import type { Scope, ShellJob, Sink } from './job';
 import { ShellRefusal, checkBytes, limits, refuse, spend } from './limits';
 
@@ -16,10 +16,7 @@ export interface Context {
   readonly out: Outbox;
 }
 
-export function addJob(
-  terminal: TerminalState,
-  { cause, shellRules }: { readonly cause: NoteNumber; readonly shellRules?: number | undefined },
-): ShellJob {
+export function addJob(terminal: TerminalState, cause: NoteNumber): ShellJob {
   const id = (terminal.jobsBegun += 1);
   const job: ShellJob = {
     id,
@@ -30,7 +27,6 @@ export function addJob(
     waits: null,
     streams: TERMINAL,
     steps: 0,
-    shellRules,
     cause,
   };
   terminal.jobs.push(job);
@@ -87,13 +83,10 @@ export function filesFor(context: Context, what: string): Files {
   return files;
 }
 
-/**
- * T20. Creates Homebrew's etc folder when a word of a command names it. It is not there before, so that the
- * lines of earlier runs find the same files as they did.
- */
+/** T20. Creates Homebrew's etc folder when a word of a command names it. */
 export function provideFiles(context: Context, words: readonly string[]): void {
-  const { terminal, job, out } = context;
-  if (isBefore(7, job) || !systemOf(out)) return;
+  const { terminal, out } = context;
+  if (!systemOf(out)) return;
   for (const prefix of HOMEBREW)
     if (words.some((word) => word.startsWith(`${prefix}/etc`)))
       installHomebrewFiles(filesFor(context, prefix), prefix, terminal.version);

@@ -1,10 +1,8 @@
 // /dev/zero and /dev/urandom. Source: SPEC T20. Boundary: they never end, so only `head -c` reads them.
 import type { Context } from './context';
-import { isBefore } from './job';
 import { checkBytes, refuse, spend } from './limits';
 
-export const isDevice = ({ job }: Context, name: string): boolean =>
-  /^\/dev\/(?:zero|u?random)$/.test(name) && !isBefore(7, job);
+export const isDevice = (name: string): boolean => /^\/dev\/(?:zero|u?random)$/.test(name);
 
 export function refuseDevice(program: string, device: string): never {
   return refuse(`${program}: ${device} never ends. Begin the pipe with: head -c 1000 ${device}`);

@@ -2,7 +2,6 @@
 // Source: "Shell Expansions" of bash. Boundary: braces are expanded, and substitutions have run, before this.
 import { kindOf, listDirectory, resolvePath } from '../../machine/files';
 import { systemOf } from '../../machine/system';
-import { evaluateSums } from '../rules4/grammar';
 import { evaluate } from './arithmetic';
 import type { Variables } from './arithmetic';
 import { assign, filesFor, scopeOf } from './context';
@@ -32,7 +31,7 @@ function lookUp(context: Context, name: string): string | undefined {
   const { status, variables } = scopeOf(context);
   const script = scriptOf(context.job);
   if (/^\d/.test(name)) return Number(name) === 0 ? script.name : script.args[Number(name) - 1];
-  if (name === 'BASH_SOURCE' && context.job.shellRules !== 4) return script.file;
+  if (name === 'BASH_SOURCE') return script.file;
   if (name === '@' || name === '*') return script.args.join(' ');
   if (name === '#') return String(script.args.length);
   if (name === 'RANDOM') return String(context.out.random('shell', 32_768));
@@ -65,10 +64,7 @@ function valueOf(expander: Expander, part: WordSegment): string {
     case 'variable':
       return part.otherwise ? variableOr(expander, part.name, part.otherwise) : variable(expander, part.name);
     case 'arithmetic':
-      return (expander.job.shellRules === 4 ? evaluateSums : evaluate)(
-        joined(expander, part.parts),
-        variablesOf(expander),
-      );
+      return evaluate(joined(expander, part.parts), variablesOf(expander));
     case 'output': {
       const text = expander.outputs.next().value ?? '';
       let end = text.length;

@@ -132,25 +132,6 @@ export interface ShellJob {
   /** The streams of the program that it waits for. */
   streams: Streams;
   steps: number;
-  /**
-   * T19. The rules version (4 to 7) of the earlier release in which the job's line was typed, whose shell
-   * behaviour it keeps. Undefined for today's shell.
-   */
-  readonly shellRules: number | undefined;
   /** The number of the note of the typed line that began the job. */
   readonly cause: NoteNumber;
 }
-
-/**
- * Anything that carries the `shellRules` of a typed line: the line itself, its job, or a program's options.
- */
-export interface LineRules {
-  readonly shellRules?: number | undefined;
-}
-
-/**
- * T19. Whether a line was typed in a release whose rules version is below `rules`, and so keeps the older
- * behaviour.
- */
-export const isBefore = (rules: number, { shellRules }: LineRules): boolean =>
-  shellRules !== undefined && shellRules < rules;

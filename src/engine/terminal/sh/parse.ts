@@ -1,9 +1,6 @@
 // Parses a command line, which may have several lines. Source: the grammar of bash, as far as Redis tutorials use it.
 // Boundary: text in, tree out. Other constructs of bash are read to their end and refused, so their inner lines never run alone.
-import { skipConstruct } from '../rules4/grammar';
-import type { Skipper } from '../rules4/grammar';
 import { isNotZero, readCondition, readCounter } from './brackets';
-import { isBefore } from './job';
 import { ShellRefusal, limits, refuse } from './limits';
 import {
   IncompleteInput,
@@ -40,14 +37,10 @@ const NOTHING: Node = listOf([]);
 const ENDS: ReadonlySet<string> = new Set(['do', 'done', 'then', 'elif', 'else', 'fi', 'esac', '}', ')']);
 
 /** Parses a command line. `text` has no line end after its last line. */
-export function parse(text: string, shellRules?: number): ParseResult {
+export function parse(text: string): ParseResult {
   try {
     if (text.length > limits.text) refuse('sh: stopped. A command may be 256 KiB long.');
-    const parser = parserOf(`${text}\n`, {
-      depth: 0,
-      isRules4: shellRules === 4,
-      isBeforeRules7: isBefore(7, { shellRules }),
-    });
+    const parser = parserOf(`${text}\n`, 0);
     const node = readList(parser, []);
     return parser.refusal === null ? { type: 'parsed', node } : { type: 'refused', message: parser.refusal };
   } catch (error) {
@@ -57,15 +50,10 @@ export function parse(text: string, shellRules?: number): ParseResult {
   }
 }
 
-const parserOf = (
-  text: string,
-  { depth, isRules4, isBeforeRules7 }: Pick<Scanner, 'depth' | 'isRules4' | 'isBeforeRules7'>,
-): Parser => ({
+const parserOf = (text: string, depth: number): Parser => ({
   text,
   at: 0,
   depth,
-  isRules4,
-  isBeforeRules7,
   refusal: null,
   documents: [],
   readInner,
@@ -78,7 +66,7 @@ function readInner(scanner: Scanner, text?: string): Node {
 
 /** Reads a text that is complete already: the inside of backticks, or a here-document. */
 function readApart<T>(outer: Scanner, text: string, read: (inner: Parser) => T): T {
-  const inner = parserOf(text, outer);
+  const inner = parserOf(text, outer.depth);
   try {
     const result = read(inner);
     outer.refusal ??= inner.refusal;
@@ -180,8 +168,8 @@ function readTimed(parser: Parser): Node {
 }
 
 function readPipe(parser: Parser): Node {
-  if (!parser.isBeforeRules7 && takeKeyword(parser, 'time')) return readTimed(parser);
-  if (!parser.isRules4 && takeKeyword(parser, '!')) {
+  if (takeKeyword(parser, 'time')) return readTimed(parser);
+  if (takeKeyword(parser, '!')) {
     skipBlanks(parser);
     return { immutable: true, type: 'not', body: nested(parser, () => readPipe(parser)) };
   }
@@ -217,8 +205,7 @@ function readCompound(parser: Parser, keyword: string): Command | null {
     return { ...BARE, type: 'while', isUntil: keyword === 'until', first: condition, condition, body };
   }
   if (takeKeyword(parser, '{')) return { ...BARE, type: 'group', body: readBlockWithEnd(parser, '}') };
-  if (!parser.isRules4 && takeKeyword(parser, '[['))
-    return { ...BARE, type: 'group', body: readCondition(parser) };
+  if (takeKeyword(parser, '[[')) return { ...BARE, type: 'group', body: readCondition(parser) };
   if (take(parser, /\(\((?=[^\n]*\)\))/y))
     return { ...BARE, type: 'group', body: isNotZero(readArithmetic(parser)) };
   return take(parser, /\(/y) ? { ...BARE, type: 'subshell', body: readUntil(parser, ')') } : null;
@@ -228,7 +215,6 @@ const LOOP = 'Use a loop such as: for i in {1..100}; do ...; done';
 
 /** Reads a construct that the shell does not run. False if none begins here. */
 function skipUnsupported(parser: Parser, keyword: string): boolean {
-  if (parser.isRules4 && skipConstruct(parser, keyword, skipperOf(parser))) return true;
   if (takeKeyword(parser, 'select')) {
     unsupported(parser, keyword, LOOP);
     readFor(parser);
@@ -243,18 +229,6 @@ function skipUnsupported(parser: Parser, keyword: string): boolean {
   } else return false;
   return true;
 }
-
-const skipperOf = (parser: Parser): Skipper => ({
-  past(...ends) {
-    nested(parser, () => readList(parser, ends));
-    return ends.find((end) => takeKeyword(parser, end)) ?? '';
-  },
-  command() {
-    skipBlanks(parser);
-    nested(parser, () => readCommand(parser));
-  },
-  loopBody: () => readDo(parser),
-});
 
 function readIf(parser: Parser): Command {
   const condition = readBlockWithEnd(parser, 'then');
@@ -339,7 +313,7 @@ function readRedirects(parser: Parser): Redirect[] {
     }
     const sign = take(parser, /&>>?|\d{0,9}(?:<<[<-]?|>>|>&|[<>])/y);
     if (sign === null) return redirects;
-    if (!parser.isBeforeRules7 && take(parser, /[ \t]+(?=[<>]\()/y)) continue; // refused above
+    if (take(parser, /[ \t]+(?=[<>]\()/y)) continue; // refused above
     const start = parser.at;
     const word = expectWord(parser);
     redirects.push(...redirectsOf(parser, sign, word, parser.text.slice(start, parser.at)));

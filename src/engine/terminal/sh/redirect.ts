@@ -43,7 +43,7 @@ function open(expander: Expander, { how, word }: Redirect, streams: Streams): Re
   if (name === '/dev/null') return how === '<' ? { text: '' } : { to: 'nowhere' };
   if (how !== '<' && name === '/dev/stdout') return streams.output;
   if (how !== '<' && name === '/dev/stderr') return streams.errors;
-  if (how === '<' && isDevice(expander, name)) return { device: name };
+  if (how === '<' && isDevice(name)) return { device: name };
   provideFiles(expander, names);
   const files = filesFor(expander, name);
   const path = resolvePath(scopeOf(expander).cwd, name);

@@ -8,7 +8,7 @@ import { goOn } from './control';
 import { addFields, joined, patternOf, substitutionsIn } from './expand';
 import type { Expander } from './expand';
 import { enter, enterSubshell, isTested, leave, leaveShell, scriptOf } from './stack';
-import { copyScope, isBefore } from './job';
+import { copyScope } from './job';
 import type { Expansion, ShellStackFrame, Scope, ShellJob, Streams } from './job';
 import { STEPS_PER_COMMAND, checkBytes, checkWords, limits, refuse, spend } from './limits';
 import { redirected } from './redirect';
@@ -127,10 +127,9 @@ function* outputsOf(
 ): Generator<string, undefined> {
   for (const [i, text] of texts.entries()) {
     scopeOf(context).status = statuses[i + 1] ?? 0;
-    const dropsNulls = !isBefore(7, context.job) && text.includes('\0');
-    if (dropsNulls)
+    if (text.includes('\0'))
       write(context, streams.errors, 'sh: warning: command substitution: ignored null byte in input\n');
-    yield dropsNulls ? text.replaceAll('\0', '') : text;
+    yield text.replaceAll('\0', '');
   }
 }
 
@@ -169,7 +168,7 @@ function startInBackground(context: Context, node: Node, streams: Streams): void
     refuse('sh: & is not supported inside a pipe or $(...).');
   if (terminal.jobs.filter(({ waits }) => waits?.for !== 'server').length > limits.jobs)
     refuse(`sh: stopped. A window may have ${limits.jobs} background jobs besides its servers.`);
-  const job = addJob(terminal, parent);
+  const job = addJob(terminal, parent.cause);
   const background = toBackground({ ...context, job }, scopeOf(context));
   job.steps = parent.steps;
   enter(job, node, { ...streams, input: job.buffers.push('') - 1 }, scriptOf(parent));
@@ -196,7 +195,7 @@ function announce(context: Context, { number, pid }: Background): void {
 export function release(context: Context): void {
   const { terminal, job } = context;
   if (job.waits?.for !== 'server') return;
-  const server = Object.assign(addJob(terminal, job), { waits: job.waits, streams: job.streams });
+  const server = Object.assign(addJob(terminal, job.cause), { waits: job.waits, streams: job.streams });
   const background = toBackground({ ...context, job: server }, scopeOf(context));
   background.pid = job.waits.pid;
   resume(context, 0);

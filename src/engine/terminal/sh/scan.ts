@@ -8,9 +8,6 @@ export interface Scanner {
   readonly text: string;
   at: number;
   depth: number;
-  /** T19. Whether the line follows the syntax of rules 4. */
-  readonly isRules4: boolean;
-  readonly isBeforeRules7: boolean;
   /** The first thing that the shell does not do. Reading goes on, so that a command of several lines is refused as a whole. */
   refusal: string | null;
   /** Reads commands up to a closing bracket, or all commands of another text. */
@@ -113,9 +110,8 @@ function readExpansion(scanner: Scanner, quoted: boolean): WordSegment | null {
     take(scanner, /\$(?:[A-Za-z_]\w*|[\d?!#@*])/y)?.slice(1) ??
     take(scanner, /\$\{(?:[A-Za-z_]\w*|\d+|[?!#@*])\}/y)?.slice(2, -1);
   if (name !== undefined) return { type: 'variable', name, quoted };
-  if (!scanner.isRules4 && take(scanner, /\$\{BASH_SOURCE\[0\]\}/y))
-    return { type: 'variable', name: 'BASH_SOURCE', quoted };
-  const start = scanner.isRules4 ? null : take(scanner, /\$\{(?:[A-Za-z_]\w*|\d+):?[-=]/y);
+  if (take(scanner, /\$\{BASH_SOURCE\[0\]\}/y)) return { type: 'variable', name: 'BASH_SOURCE', quoted };
+  const start = take(scanner, /\$\{(?:[A-Za-z_]\w*|\d+):?[-=]/y);
   if (start !== null) {
     const at = start.search(/[-:=]/);
     const word = nested(scanner, () => readDefault(scanner, quoted));

@@ -1,6 +1,6 @@
-// A stored run at its instant: its hash, and what its terminals have shown.
+// A stored run at its instant: its hash, the lines that its terminals have read, and its servers with their keys.
 import { create } from '../../../engine';
-import { formatReply } from '../../../engine/printing';
+import { readKeys } from '../../../engine/insight/keys';
 import type { Instant, Note } from '../../../engine/record';
 import type { SharedRun } from '../run';
 
@@ -10,12 +10,9 @@ export function replayed({
   timeline,
   at,
 }: Pick<SharedRun, 'config' | 'seed' | 'timeline' | 'at'>) {
-  let screen = '';
+  const lines: string[] = [];
   const note = (each: Note): void => {
-    if (each.type === 'prompted') screen += each.prompt;
-    if (each.type === 'typed') screen += `${each.line}\n`;
-    if (each.type === 'printed') screen += `${each.text}\n`;
-    if (each.type === 'answered') screen += `${formatReply(each.reply, each.argv, each.output)}\n`;
+    if (each.type === 'typed') lines.push(each.line);
   };
   const simulation = create(config, seed, { listener: { note } });
   for (const timed of timeline.filter((each) => each.at <= at)) {
@@ -23,5 +20,16 @@ export function replayed({
     simulation.act(timed.action);
   }
   simulation.runUntil(at as Instant);
-  return { screen: `${screen.trimEnd()}\n`, hash: simulation.hash() };
+  const { nodes, totals } = simulation.survey();
+  const servers = nodes.map(({ name, role, process }) => `${name} ${role} ${process}`);
+  const data = nodes.map(({ name }) => {
+    const keys = simulation.read((run) =>
+      readKeys({ kind: 'keys', name, db: 0, match: '*', page: 0 }, { ...run, notes: [] }),
+    );
+    const rows = keys?.rows.map(
+      ({ key, type, length, value }) => `${key}=${value?.slice(0, 20) ?? type}/${length}`,
+    );
+    return `${name} has ${keys?.count ?? 0} keys: ${rows?.toSorted().join(' ') ?? ''}`.trimEnd();
+  });
+  return { lines, servers, data, writesLost: totals.writesLost, hash: simulation.hash() };
 }

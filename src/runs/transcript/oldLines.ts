@@ -1,0 +1,124 @@
+// Migrates the typed lines of a run from an earlier release. They run in today's shell. A line is changed only
+// if the shell of its release refused it at once, and today's would keep the terminal from the lines after it.
+// Boundary: goes by the text alone. What a line does because of files or variables is not foreseen.
+import { count } from '../../engine/actions/ranges';
+import type { Action } from '../../engine/record';
+
+/** The shell is the same under rules 2 to 4. */
+export const FIRST_SHELL_RULES = 4;
+
+/** The first rules number (`RULES`) whose lines need no migration. */
+export const LATEST_SHELL_RULES = 8;
+
+/** The value of `shell-rules`, with which releases 1.0 and 1.1 marked the lines that they shared again. */
+export const OLD_SHELL_RULES = {
+  ...count(FIRST_SHELL_RULES, LATEST_SHELL_RULES - 1),
+  optional: true,
+} as const;
+
+/** Commands that wait: a server, an editor, a script, a prompt, a question, or a reply that may never come. */
+const WAITS = [
+  /-(?:server|sentinel|benchmark)\b|--cluster /,
+  /\b(?:vim?|nano|sh|bash|sleep)\b|\.\//,
+  /-cli(?: +-[hpanu] +\S+| +-[\w-]+)* *(?:$|[;&)])/,
+  / -r +-1\b|\b(?:[ps]?subscribe|monitor|b[lrz]\w*(?:pop|move)\w*|block|wait)\b/i,
+];
+const mayWait = (command: string): boolean => WAITS.some((pattern) => pattern.test(command));
+
+/** `false &&` skips a command, also one that goes on in later lines. */
+const skipped = (command: string): string => `false && ${command}`;
+const skippedIfWaiting = (command: string): string => (mayWait(command) ? skipped(command) : command);
+
+const withoutFollowing = (command: string): string =>
+  command.replace(/^[^;&|]*(?=$|;|&&)/, (tail) =>
+    tail.replaceAll(/ -(\d*)[fF](\w*)/g, (_, lines, rest) => (lines || rest ? ` -${lines}${rest}` : '')),
+  );
+
+interface Migration {
+  /** The rules number from which the shell has the command. */
+  readonly since: number;
+  /** Matches the command and the rest of its line. Lua in a here-document must not match. */
+  readonly pattern: RegExp;
+  readonly migrate: (command: string) => string;
+}
+
+const migrations: readonly Migration[] = [
+  { since: 5, pattern: /^(?:sudo +)?(?:tail|\$\w+) /, migrate: withoutFollowing },
+  // This still answers a question of redis-cli --cluster, which reads three letters.
+  { since: 5, pattern: /^yes(?: [\w ]*)?$/, migrate: (command) => `${command} | head -1` },
+  { since: 5, pattern: /^(?:while|until) (?!read )[^]*; *do\b|^for *\(\([^;]*; *;/, migrate: skipped },
+  // An open [[ would read the next line.
+  { since: 5, pattern: /^\[\[ +(?:-[a-z] |["$])(?![^]*\]\])/, migrate: (command) => `# ${command}` },
+  // The first line of a loop or a condition, whose body is not known yet.
+  {
+    since: 5,
+    pattern:
+      /^(?:while|until|if) +(?:! +)?(?:\[|:|true\b|false\b|test |sleep |\w+-cli )(?![^]*\b(?:do|fi)\b)/,
+    migrate: skipped,
+  },
+  {
+    since: 5,
+    pattern: /^(?:if [^]*; *fi\b|(?:case|test|which|\[\[?|[!{]) |for *\(\()/,
+    migrate: skippedIfWaiting,
+  },
+  { since: 7, pattern: /^(?:time |printf [^]*(?:&&|;))/, migrate: skippedIfWaiting },
+  { since: 7, pattern: /^[\w./-]*-benchmark(?: |$)/, migrate: skipped },
+  { since: 8, pattern: /^(?:time +)?[\w./-]*-benchmark [^;|]*--cluster\b/, migrate: skipped },
+];
+
+/** Matches what comes before a command (group 1), or a quoted text, in which none begins. */
+const BEFORE_COMMAND = /((?:^\s*(?:[$>] +)?|(?:;|&&) *)(?:do +)?(?:(?:ba)?sh -c ['"])?)|'[^']*'|"[^"]*"/g;
+
+/** The length of the longest line that is searched. A longer one is a person's data. */
+const MAX_LINE_LENGTH = 2000;
+
+/** Migrates one line from the shell of these rules. Migrating the result again does not change it. */
+export function migrateLine(rules: number, line: string): string {
+  if (rules >= LATEST_SHELL_RULES || line.length > MAX_LINE_LENGTH) return line;
+  const starts = [...line.matchAll(BEFORE_COMMAND)].flatMap(({ index, 1: before }) =>
+    before === undefined ? [] : [index + before.length],
+  );
+  return starts.reduceRight((text, start) => {
+    const [before, command] = [text.slice(0, start), text.slice(start)];
+    if (before.endsWith(skipped(''))) return text;
+    const found = migrations.find(({ since, pattern }) => rules < since && pattern.test(command));
+    return found ? before + found.migrate(command) : text;
+  }, line);
+}
+
+const QUESTION = /--cluster +(create|fix|reshard)\b(?![^]*--cluster-yes)/;
+
+/**
+ * Whether a `yes` answers a question of redis-cli --cluster. It may not if a `create` is tried again later,
+ * since one that fails asks nothing.
+ */
+function isAnswer(before: readonly string[], after: readonly string[]): boolean {
+  const asker = QUESTION.exec(before.findLast((line) => /(?:redis|valkey)-/.test(line)) ?? '')?.[1];
+  return asker !== undefined && !(asker === 'create' && after.some((line) => /--cluster +create/.test(line)));
+}
+
+/** Migrates the typed lines and saved files among a run's actions. Unchanged entries keep their identity. */
+export function migrateActions<T extends { readonly action: Action }>(
+  rules: number,
+  entries: readonly T[],
+): readonly T[] {
+  if (rules >= LATEST_SHELL_RULES) return entries;
+  return entries.map((entry, i) => {
+    const { action } = entry;
+    if (action.type === 'save') {
+      const text = action.text.replaceAll(/[^\n]+/g, (line) => migrateLine(rules, line));
+      return text === action.text ? entry : { ...entry, action: { ...action, text } };
+    }
+    if (action.type !== 'type') return entry;
+    const line = migrateLine(rules, action.line);
+    if (line === action.line) return entry;
+    const linesIn = (some: readonly T[]): string[] =>
+      some.flatMap(({ action: other }) =>
+        other.type === 'type' && other.id === action.id ? [other.line] : [],
+      );
+    const after = linesIn(entries.slice(i + 1));
+    const isHarmless =
+      after.length === 0 || (action.line.trim() === 'yes' && isAnswer(linesIn(entries.slice(0, i)), after));
+    return isHarmless ? entry : { ...entry, action: { ...action, line } };
+  });
+}
