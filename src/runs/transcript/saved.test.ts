@@ -29,6 +29,10 @@ describe('text', () => {
     );
   });
 
+  test('may contain a zero byte', () => {
+    expect(said(bytesOf('610062'))).toBe('a\0b');
+  });
+
   test.each([
     ['{\\rtf1 kill n1}', 'a rich text document'],
     ['%PDF-1.7', 'a PDF document'],

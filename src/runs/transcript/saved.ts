@@ -36,8 +36,8 @@ export function readText(bytes: Uint8Array, named?: Encoding): string | NotTextR
   if (kind) return { why: 'notText', likely: kind[1] };
   const marked = markedEncodingOf(bytes);
   const { name, decode } = marked ? unicode(marked) : (named ?? unicode('UTF-8'));
-  // Zero bytes are valid UTF-8, so UTF-16 without a mark would pass for it.
-  if (name === 'UTF-8' && start.includes('\0')) return { why: 'encoding', name };
+  // UTF-16 without a mark would pass for UTF-8, with a zero beside each letter.
+  if (name === 'UTF-8' && /\0[^]\0/.test(start)) return { why: 'encoding', name };
   try {
     return decode(bytes);
   } catch {
