@@ -104,8 +104,10 @@ const END_US = 30_000_000;
 const MIXED_LOSS_SEED = 270_103_008;
 /** In this run, the label of a server on a phone has no room for a tile. */
 const NARROW_LABEL_SEED = 270_104_057;
+/** In this run, a server loses writes while a phone has no room for all columns of Shards. */
+const FOLDED_LOSS_SEED = 270_104_031;
 
-test.for([...new Set([...sweep(60, 8), MIXED_LOSS_SEED, NARROW_LABEL_SEED])])(
+test.for([...new Set([...sweep(60, 8), MIXED_LOSS_SEED, NARROW_LABEL_SEED, FOLDED_LOSS_SEED])])(
   'both signs are true in a random run: seed %i',
   (seed) => {
     const run = randomRun(seed, { profile: seed % 3 === 0 ? 'data' : 'plain' });
@@ -119,12 +121,7 @@ test.for([...new Set([...sweep(60, 8), MIXED_LOSS_SEED, NARROW_LABEL_SEED])])(
       );
       for (const view of views) {
         const scene = sceneOf(run, view, at % (2 * LOOK_EVERY_US) === 0 ? desktop : phone);
-        // On a phone, Shards has no card for every server.
-        const isDrawn = (finding: string) => scene.nodes.some(({ name }) => finding.startsWith(`${name} `));
-        const wrongSigns = lossFindings(run, lossCountsIn(scene)).filter(
-          (finding) => view.name !== 'shards' || !finding.endsWith('has no sign') || isDrawn(finding),
-        );
-        const found = [...wrongSigns, ...seatFindings(run, scene.nodes)];
+        const found = [...lossFindings(run, lossCountsIn(scene)), ...seatFindings(run, scene.nodes)];
         findings.push(...found.map((finding) => `${view.name}, ${at / 1e6} s: ${finding}`));
       }
     }

@@ -75,8 +75,14 @@ function layoutReasonsOf(input: StageInput, { boxes }: FrameGeometry, { timeline
     [...nonMemberNames(nodes, deployment)],
     cuts,
     key?.names ?? key?.name,
-    // A picture without room for all nodes keeps in sight the faulty ones, and those that an action is about.
-    isFolded && [key?.master, data?.hot?.key, nodes.map((node) => [node.state === 'up', isMigrating(node)])],
+    // A picture without room for all nodes keeps in sight the faulty ones, those with a loss, and those that an
+    // action is about.
+    isFolded && [
+      key?.master,
+      data?.hot?.key,
+      data?.lostSinceFault,
+      nodes.map((node) => [node.state === 'up', isMigrating(node)]),
+    ],
   ]);
 }
 

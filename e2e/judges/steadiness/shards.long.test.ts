@@ -23,15 +23,20 @@ const play = (run: RunToPlay): StageRecording[] => playFrames(run, { view: shard
 
 /**
  * Returns the servers that appear without an action, a fault or a new member. After a promotion, one may appear
- * in its column.
+ * in its column. A server that has lost writes may appear, with its column.
  */
 function unfoldedServers(before: RecordedFrame, now: RecordedFrame): string[] {
   const hasNewMembers = before.outsiders.join() !== now.outsiders.join();
   if (before.actionsAndFaults !== now.actionsAndFaults || hasNewMembers) return [];
   const hasNewMaster = before.masters.join() !== now.masters.join();
   const keptColumns = [...now.boxes].flatMap(([name, { left }]) => (before.boxes.has(name) ? left : []));
+  const lossColumns = now.losses.flatMap((name) =>
+    before.losses.includes(name) || before.boxes.has(name) ? [] : (now.boxes.get(name)?.left ?? []),
+  );
   return [...now.boxes].flatMap(([name, { left }]) =>
-    before.boxes.has(name) || (hasNewMaster && keptColumns.includes(left)) ? [] : name,
+    before.boxes.has(name) || (hasNewMaster && keptColumns.includes(left)) || lossColumns.includes(left)
+      ? []
+      : name,
   );
 }
 

@@ -36,7 +36,7 @@ export const isMigrating = (node: NodeView): boolean =>
 
 /**
  * Returns the names of the nodes that must be visible, most important first. They change only with an action,
- * a fault or a selection.
+ * a fault, a loss or a selection.
  */
 export function nodesToKeepVisible({
   selection,
@@ -52,6 +52,7 @@ export function nodesToKeepVisible({
     selection,
     ...draftKeys.map((name) => segmentAt(ring, keySlot(name))?.owner),
     ...latest,
+    ...(data?.lostSinceFault ?? []),
     ...earlier.filter((name) => stopped.includes(name)),
     ...stopped,
     // A key has had no owner at the last action if that action has created the cluster.
