@@ -52,10 +52,15 @@ export function sceneOf(
   return updateStageState(state, { ...input, data }, 0).scene;
 }
 
+/** Whether a loss at this instant must have a sign: it is less than a minute old, and no fault has followed. */
+export const needsSign = ({ simulation, notes }: JudgedRun, lossAt: number): boolean =>
+  simulation.now - lossAt < MINUTE_US &&
+  lossAt >= (notes.findLast(({ type }) => faultNotes.has(type))?.at ?? 0);
+
 /** Compares the counts of lost writes that a picture shows, by server, with the ledger's rows. */
-export function lossFindings({ simulation, notes }: JudgedRun, shown: ReadonlyMap<string, number>): string[] {
+export function lossFindings(run: JudgedRun, shown: ReadonlyMap<string, number>): string[] {
+  const { simulation } = run;
   const rows = simulation.wholeLedger().filter(({ lost }) => lost !== null);
-  const lastFaultAt = notes.findLast(({ type }) => faultNotes.has(type))?.at ?? 0;
   return simulation.survey().nodes.flatMap(({ name, keyLosses = [] }) => {
     const own = rows.filter(({ by }) => by === name);
     const lost = own.length + keyLosses.reduce((sum, { keys }) => sum + keys, 0);
@@ -63,7 +68,7 @@ export function lossFindings({ simulation, notes }: JudgedRun, shown: ReadonlyMa
     const isRecent = simulation.now - lastLossAt < MINUTE_US;
     const count = shown.get(name);
     if (count === undefined)
-      return isRecent && lastLossAt >= lastFaultAt ? `${name} has lost ${lost}, and has no sign` : [];
+      return needsSign(run, lastLossAt) ? `${name} has lost ${lost}, and has no sign` : [];
     if (count !== lost) return `${name} has lost ${lost}, but its sign says ${count}`;
     return isRecent ? [] : `the sign of ${name} is outdated`;
   });

@@ -7,6 +7,7 @@ import { pileText, writePilesIn } from '../../../../src/scene/diagram/dataTexts'
 import { chapterText } from '../../../../src/story/chapters/text';
 import { headlineOf } from '../../../../src/story/headline/headline';
 import type { Screen } from '../../runs/screens';
+import { needsSign } from '../../signs/judgeSigns';
 import { chaptersOn } from '../chapters';
 import type { ClaimJudge, Statement } from '../claim';
 import { firstFalse } from '../headlines/truth';
@@ -29,6 +30,22 @@ const said = (kind: string, text: Statement['text'], clauses: (text: string) => 
   check: () => firstFalse(clauses(text(en))),
 });
 
+/** Compares the piles, one a line after its server's name, with the keys that each server has lost. */
+function pileClauses({ run }: Screen, piles: string, keysLost: number): Clauses {
+  const servers = run.simulation.survey().nodes.map(({ name, keyLosses = [] }) => ({
+    pile: piles.split('\n').find((line) => line.startsWith(`${name}: `)),
+    lost: keyLosses.reduce((sum, { keys }) => sum + keys, 0),
+    needsPile: keyLosses.some(({ at }) => needsSign(run, at)),
+  }));
+  return {
+    'the losses of the servers add up to them': servers.reduce((sum, { lost }) => sum + lost, 0) === keysLost,
+    'a loss since the latest fault has a pile': servers.every(({ pile, needsPile }) => pile || !needsPile),
+    'a pile has the keys that its server has lost': servers.every(
+      ({ pile, lost }) => !pile || keysIn(pile) === lost,
+    ),
+  };
+}
+
 function statements(screen: Screen): readonly Statement[] {
   const { simulation } = screen.run;
   if (simulation.config.preload === 0) return [];
@@ -46,13 +63,8 @@ function statements(screen: Screen): readonly Statement[] {
   const piles = (words: Catalogue): string =>
     writePilesIn(simulation.data(screen.look.nodes), words.stage)
       .filter(({ kind }) => kind === 'lost')
-      .map(pileText)
+      .map((pile) => `${pile.name}: ${pileText(pile)}`)
       .join('\n');
-  // A loss from before the latest fault has no sign any more.
-  const signed = new Set(simulation.data(screen.look.nodes).lost.map(({ name }) => name));
-  const keysWithSign = screen.look.nodes
-    .flatMap(({ name, keyLosses = [] }) => (signed.has(name) ? keyLosses : []))
-    .reduce((sum, { keys }) => sum + keys, 0);
   return [
     said(
       'count',
@@ -81,9 +93,7 @@ function statements(screen: Screen): readonly Statement[] {
       ? []
       : [
           said('story', story, (text) => ({ 'the chapters add up to them': keysIn(text) === keysLost })),
-          said('piles', piles, (text) => ({
-            'the piles add up to them': keysIn(text) === keysWithSign,
-          })),
+          said('piles', piles, (text) => pileClauses(screen, text, keysLost)),
         ]),
   ];
 }
