@@ -22,13 +22,12 @@ function geometryOf({ layout, strips, storage }: FlowScene): FrameGeometry {
   const marks = strips.map(
     ({ key, writesPerTile }) => [key, { unit: writesPerTile, placement: '' }] as const,
   );
-  // A single server may have a picture of its memory and disk in place of tiles.
-  const storageMark = storage.length > 0 ? [['storage', { unit: 1, placement: '' }] as const] : [];
-  return {
-    boxes: new Map([...rows, ...clients]),
-    marks: new Map([...marks, ...storageMark]),
-    amounts: new Map(),
-  };
+  // A single server may show its keys by name, in place of tiles.
+  const amounts = [
+    ...strips.map(({ key, tiles }) => [key, tiles.length] as const),
+    ['keys', storage.filter(({ kind }) => kind === 'key').length] as const,
+  ];
+  return { boxes: new Map([...rows, ...clients]), marks: new Map(marks), amounts: new Map(amounts) };
 }
 
 function changesBetween(before: RecordedFrame, now: RecordedFrame): string[] {
@@ -55,7 +54,7 @@ function changesBetween(before: RecordedFrame, now: RecordedFrame): string[] {
 function findingsIn(run: RunToPlay): string[] {
   return playFrames(run, { view: flow, geometryOf }).flatMap(({ stage, frames }) => {
     const hasData = run.config.rate > 0 || run.config.preload > 0;
-    expect(!hasData || frames.some(({ marks }) => marks.size > 0)).toBe(true);
+    if (hasData) expect(frames.at(-1)?.peakAmount, `tiles or keys on the ${stage}`).toBeGreaterThan(0);
     return frames
       .flatMap((frame, at) =>
         changesBetween(frames[at - 1] ?? frame, frame).map(
@@ -81,6 +80,10 @@ const runs: Record<string, RunToPlay> = {
     scenario('alone-rdb', 20, [1, 'workload rate=200 reads=0%'], [3, 'freeze n1'], [14, 'thaw n1']),
     { rate: 1 },
   ),
+  'a single server with a few keys': withConfig(scenario('alone-rdb', 4, [1, 'client c1 SET pet cat']), {
+    rate: 0,
+    preload: 3,
+  }),
   'a large cluster whose master returns': withConfig(
     scenario('partition', 18, [0.5, 'kill n3'], [8, 'heal'], [9, 'restart n3']),
     { masters: 6 },
