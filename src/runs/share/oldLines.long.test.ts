@@ -48,7 +48,8 @@ test('no line of a sample is read as a part of the command before it', async () 
 
 const lab = await open('rules-4-lab');
 const START = 'redis-server --daemonize yes --logfile log';
-const LAST = 'redis-cli set last 1';
+/** Only the shell runs this. A line that begins with redis-cli would also work at that program's prompt. */
+const LAST = 'true && redis-cli set last 1';
 
 /** A lab run as a release with these rules stored it. `gap` is the time between its lines, in µs. */
 function stored(rules: number, lines: readonly string[], gap = 100_000): SharedRun {
@@ -135,6 +136,19 @@ test.each([
 test('the yes after a failed --cluster create does not hold up the second attempt', () => {
   const lines = [CREATE, 'yes', CREATE, 'yes', 'ls'];
   expect(replayed(reopened(stored(4, lines))).lines.slice(0, 3)).toEqual([CREATE, 'yes | head -1', CREATE]);
+});
+
+test('the line after a benchmark of a cluster runs, as it did under rules 7', () => {
+  const lines = [
+    'for p in 7000 7001 7002; do mkdir $p; redis-server --port $p --dir $p --cluster-enabled yes --daemonize yes; done',
+    `${CREATE} --cluster-yes`,
+    'redis-benchmark -p 7000 --cluster -c 3 -t set -n 100000',
+    'redis-cli -c -p 7000 set last 1',
+  ];
+  const run = stored(7, lines);
+  const timeline = lines.map((line, i) => typed(i < 2 ? 0 : 8_000_000, line));
+  const { data } = replayed(reopened({ ...run, timeline, at: 8_100_000 }));
+  expect(data.filter((line) => !line.includes(' 0 keys'))).toEqual([expect.stringMatching(/1 keys: last=1/)]);
 });
 
 test('a line may end in words that look like its rules', () => {
