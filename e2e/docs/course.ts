@@ -1,6 +1,6 @@
 // The list of lessons in docs/class.md. Source: the built-in lessons, in the order of the course.
 import type { Catalogue } from '../../src/i18n';
-import { builtInLessons } from '../../src/lessons/known';
+import { builtInLessons } from '../../src/lessons/builtIn';
 import { grouped } from '../../src/lessons/order';
 import { playgroundPath } from '../../src/runs/share/sitePaths';
 import { table } from './markdown';

@@ -19,7 +19,7 @@ const clients: Redis[] = [];
 const PATIENT = { timeout: 30_000 };
 let place: LoopbackPlace;
 
-const seatAt = (port: number) => ({
+const addressAt = (port: number) => ({
   ip: place.ip,
   port,
   folder: join(folder, String(port)),
@@ -35,7 +35,7 @@ async function started(server: Server): Promise<Redis> {
 }
 
 function serverAt(port: number, directives: Readonly<Record<string, string>>): Promise<Redis> {
-  const server = createServer(seatAt(port), null);
+  const server = createServer(addressAt(port), null);
   const usual = { bind: place.ip, 'bind-source-addr': place.ip, port: String(port), 'protected-mode': 'no' };
   writeDirectives(
     server,
@@ -101,7 +101,7 @@ withRedis.describe('a live server', () => {
     await serverAt(7011, { replicaof: `${place.ip} 7010`, 'replica-priority': '0' });
     await expect.poll(() => master.info('replication'), PATIENT).toContain('state=online');
     const lines = [`bind ${place.ip}`, 'port 7012', `sentinel monitor shop ${place.ip} 7010 1`];
-    const sentinel = await started(createSentinel(seatAt(7012), lines));
+    const sentinel = await started(createSentinel(addressAt(7012), lines));
     const replicas = async () => String(await sentinel.call('SENTINEL', 'REPLICAS', 'shop'));
     await expect.poll(replicas, PATIENT).toContain('slave-priority,0');
 

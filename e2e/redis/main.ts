@@ -16,7 +16,7 @@ import { runOnBridge } from './bridged';
 import { canonical } from './canon';
 import type { Block } from './canon';
 import { summaryOf, withNewerCounts, withNewerSummary, withSummary } from './summary';
-import { differences, knownOn } from './known';
+import { differences, knownOn } from './knownDifferences';
 import { refreshMatrix } from './matrix/files';
 import { USAGE, readOptions } from './options';
 import type { Options, Random } from './options';
@@ -125,8 +125,8 @@ async function walkAgain(
       return [{ index, scenario: other, engine: runOnEngine(other.text) }];
     });
     await each(retold, WALKS_AT_ONCE, async ({ index, scenario, engine }) => {
-      const doubted = (results[index] as Result).differing;
-      results[index] = { ...(await carryOut(scenario, engine, how)), doubted };
+      const firstDifferences = (results[index] as Result).differing;
+      results[index] = { ...(await carryOut(scenario, engine, how)), firstDifferences };
     });
   }
   return results;
@@ -139,7 +139,9 @@ function report(results: readonly Result[], options: Options, beside = 0): numbe
   const failures = results.filter(({ verdict }) => verdict === 'failed').map(({ name }) => name);
   const failed = failures.length + beside;
   const skipped = results.filter(({ verdict }) => verdict === 'awaited').length;
-  const retried = results.filter(({ verdict, doubted }) => verdict === 'passed' && doubted).length;
+  const retried = results.filter(
+    ({ verdict, firstDifferences }) => verdict === 'passed' && firstDifferences,
+  ).length;
   if (options.report !== null)
     writeFileSync(
       options.report,
@@ -154,10 +156,10 @@ async function overBridge(scenarios: readonly Scenario[], options: Options, bega
   const results: Result[] = [];
   // A busy machine makes waits longer than the scenario says: what failed is told once more, alone.
   for (const [index, result] of first.entries()) {
-    const doubted =
+    const firstDifferences =
       result.verdict === 'failed' ? unlisted(result.name, result, knownOn(options.version).differences) : [];
-    if (doubted.length === 0) results.push(result);
-    else results.push({ ...(await carryOutBridged(scenarios[index] as Scenario)), doubted });
+    if (firstDifferences.length === 0) results.push(result);
+    else results.push({ ...(await carryOutBridged(scenarios[index] as Scenario)), firstDifferences });
   }
   print(results, options);
   console.log(printSum(results, 'bridge', secondsSince(began), options.version));
@@ -254,9 +256,9 @@ async function again(
   const results: Result[] = [];
   for (const [index, result] of first.entries()) {
     const { scenario, engine } = told[index] as ScenarioStory;
-    const doubted = result.verdict === 'failed' ? (result.unsteady ?? []) : [];
-    if (doubted.length === 0) results.push(result);
-    else results.push({ ...(await carryOut(scenario, engine, how)), doubted });
+    const firstDifferences = result.verdict === 'failed' ? (result.unsteady ?? []) : [];
+    if (firstDifferences.length === 0) results.push(result);
+    else results.push({ ...(await carryOut(scenario, engine, how)), firstDifferences });
   }
   return results;
 }

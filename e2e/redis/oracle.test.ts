@@ -197,7 +197,7 @@ describe('the verdict', () => {
 test('whoever was asked twice is named, and so is what the sum was compared with', () => {
   const passed = { name: 's', verdict: 'passed', replies: 2, differing: [], broken: null } as const;
   const first = { line: 7, text: 'node n1 ROLE', redis: '(integer) 172', engine: '(integer) 135' };
-  const twice = { ...passed, doubted: [first] };
+  const twice = { ...passed, firstDifferences: [first] };
   expect(printResult(passed, true)).toBe('');
   expect(printResult(twice, true)).toContain(
     [

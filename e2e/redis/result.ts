@@ -3,7 +3,7 @@
 import { traitsOf } from '../../src/engine';
 import type { Version } from '../../src/engine';
 import type { Comparison, DifferingLine } from './compare';
-import type { Difference } from './known';
+import type { Difference } from './knownDifferences';
 
 export interface Result extends Comparison {
   readonly name: string;
@@ -13,7 +13,7 @@ export interface Result extends Comparison {
   /** Lines to which the server has said something else than when it was recorded: chance is at work there. */
   readonly unsteady?: readonly DifferingLine[];
   /** Which lines differed, or were answered otherwise than recorded, before the scenario was carried out once more, if it was. */
-  readonly doubted?: readonly DifferingLine[];
+  readonly firstDifferences?: readonly DifferingLine[];
 }
 
 export interface KnownDifferences {
@@ -33,11 +33,11 @@ export function judge(
   const fail = (why: string | null): Result => ({ name, ...compared, verdict: 'failed', broken: why });
   if (known.awaited.includes(name)) {
     if (isUnlisted || broken !== null) return { name, ...compared, verdict: 'awaited', broken };
-    return fail('it is awaited no longer: take it out of known.ts');
+    return fail('it is awaited no longer: take it out of knownDifferences.ts');
   }
   if (isUnlisted || broken !== null) return fail(broken);
   const stale = listed.find((line) => !differing.has(line));
-  if (stale !== undefined) return fail(`differs no longer, take it out of known.ts: ${stale}`);
+  if (stale !== undefined) return fail(`differs no longer, take it out of knownDifferences.ts: ${stale}`);
   return { name, ...compared, verdict: 'passed', broken };
 }
 
@@ -50,14 +50,14 @@ export const unlisted = (
   differing.filter(({ text }) => !known.some((one) => one.scenario === name && one.line === text));
 
 export function printResult(result: Result, quiet: boolean): string {
-  const { name, replies, differing, verdict, broken, unsteady = [], doubted = [] } = result;
+  const { name, replies, differing, verdict, broken, unsteady = [], firstDifferences = [] } = result;
   const changed = [
-    ...(doubted.length > 0
+    ...(firstDifferences.length > 0
       ? [
-          `  carried out once more: ${doubted.length} lines had differed, or been answered otherwise than recorded`,
+          `  carried out once more: ${firstDifferences.length} lines had differed, or been answered otherwise than recorded`,
         ]
       : []),
-    ...doubted.flatMap(printDiffering),
+    ...firstDifferences.flatMap(printDiffering),
     ...unsteady.map(({ line, text }) => `  line ${line}: the server said otherwise before: ${text}`),
   ];
   if (quiet && verdict === 'awaited' && replies === 0) return `${name}: ${broken}`;
@@ -119,7 +119,7 @@ export function printSum(
     results.reduce((total, result) => total + read(result), 0);
   const count = (verdict: Result['verdict']): number =>
     results.filter((result) => result.verdict === verdict).length;
-  const doubted = results.filter((result) => result.doubted !== undefined).length;
+  const doubted = results.filter((result) => result.firstDifferences !== undefined).length;
   const asked = doubted === 0 ? [] : [`${doubted} scenarios were carried out twice: see above`];
   return [
     `${sum(({ replies }) => replies)} replies of ${results.length} scenarios compared with ${sources[how](`${product} ${release}`)} in ${seconds.toFixed(1)} s:`,

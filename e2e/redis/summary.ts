@@ -1,9 +1,9 @@
 // The figures of the last run that was recorded, as the fidelity page (summary.json) and the manual show them: generated.
-// Boundary: what differs and why is known.ts; the reasons in words are the page's.
+// Boundary: what differs and why is knownDifferences.ts; the reasons in words are the page's.
 import { traitsOf, versionName } from '../../src/engine';
 import type { Version } from '../../src/engine';
-import { knownOn, newerReasons } from './known';
-import type { Difference } from './known';
+import { knownOn, newerReasons } from './knownDifferences';
+import type { Difference } from './knownDifferences';
 import { leftOut } from './leftOut';
 import type { Result } from './result';
 

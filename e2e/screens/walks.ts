@@ -1,5 +1,5 @@
 // Which screens there are, and the way to each. The lists come from the product. Boundary: page.ts knows what to press.
-import { builtInLessons } from '../../src/lessons/known';
+import { builtInLessons } from '../../src/lessons/builtIn';
 import type { Challenge, Puzzle, Question, Step } from '../../src/lessons/lesson';
 import { lessonGroups } from '../../src/lessons/order';
 import { answerOrder } from '../../src/lessons/play/shuffle';

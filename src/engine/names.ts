@@ -42,7 +42,7 @@ const isOther = (name: string): boolean =>
   /^(?:(?:[coptwz]|ps)\d+(?:#\d+)?|[cp]:.*|op|clients|outside|zone-.*|\*|)$/.test(name);
 
 /** Whether a name is that of a server or a sentinel, which have a place on the stage. */
-export const hasSeat = (name: string): boolean => !isOther(name);
+export const isNodeName = (name: string): boolean => !isOther(name);
 
 /** Removes the connection's number from a name: n1#2 is a second connection to n1. */
 export const withoutConnection = (name: string): string => name.replace(/#\d+$/, '');

@@ -1,7 +1,7 @@
 // A world as the list of its servers: each with a name, an address, a role, slots, a config epoch and a zone.
 // Boundary: checks the list by itself. config.ts joins it with the other fields, world/ builds it.
 import type { ConfigError } from './actions/ranges';
-import { hasSeat, isSentinelName } from './names';
+import { isNodeName, isSentinelName } from './names';
 import { isVersion, versions } from './versions';
 import type { Version } from './versions';
 
@@ -40,7 +40,7 @@ export interface PlacedServer {
 export const hostOf = ({ host, ip }: Pick<PlacedServer, 'host' | 'ip'>): string => host ?? ip;
 
 /** Whether a name is valid for a server or sentinel. It may not mean another process or a zone. */
-const isName = (name: string): boolean => /^\w[\w.-]{0,39}$/.test(name) && hasSeat(name);
+const isName = (name: string): boolean => /^\w[\w.-]{0,39}$/.test(name) && isNodeName(name);
 const LAST_SLOT = 16_383;
 const BUS_OFFSET = 10_000;
 

@@ -1,4 +1,4 @@
-// Loads the built-in lessons for a page, one language at a time. known.ts has all languages, for Node.
+// Loads the built-in lessons for a page, one language at a time. builtIn.ts has all languages, for Node.
 import type { Language } from '../runs/share/languages';
 import type { Lesson } from './lesson';
 import { lessonNames } from './order';

@@ -5,7 +5,7 @@ import type { Note, Simulation } from '../engine';
 import { describeMistake, isMistake, parseTranscript, runTranscript } from '../runs/transcript';
 import { isTrue } from './play/check';
 import { parseFact } from './format/facts';
-import { builtInLessons } from './known';
+import { builtInLessons } from './builtIn';
 import { plainText } from './format/markdown';
 import { tableIn } from './format/table';
 

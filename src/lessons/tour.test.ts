@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { languageCodes } from '../runs/share/languages';
 import { parseQuery } from '../runs/share/query';
-import { builtInLessons } from './known';
+import { builtInLessons } from './builtIn';
 import { versionsOf } from './versions';
 import { plainText } from './format/markdown';
 import { parseLesson } from './format/parse';

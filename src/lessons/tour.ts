@@ -1,4 +1,4 @@
-// The tour by itself, so that a beginner does not wait for the other lessons. known.ts has them all.
+// The tour by itself, so that a beginner does not wait for the other lessons. builtIn.ts has them all.
 import type { Language } from '../runs/share/languages';
 import type { Lesson } from './lesson';
 import { lessonReader } from './reader';

@@ -2,7 +2,7 @@
 //   1. raise the version in the title of the lesson, in every language: (5 minutes, version 2),
 //   2. run npx vitest run src/lessons/versions -u, which adds it to versions.jsonl. Released lines are never changed or removed.
 import { expect, test } from 'vitest';
-import { builtInLessons } from './known';
+import { builtInLessons } from './builtIn';
 import { recordedVersions } from './versions';
 import { rubricOf, stepsIn } from './rubric';
 

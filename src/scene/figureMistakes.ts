@@ -4,7 +4,7 @@
 import type { Config } from '../engine/config';
 import {
   NAMED_CLIENT,
-  hasSeat,
+  isNodeName,
   isClientName,
   isTerminalName,
   isTrafficName,
@@ -93,7 +93,7 @@ function checkActions(value: string, { config, actions }: FigureWorld): ValueMis
     if (isMistake(parsed)) return { offset: index + parsed.column - 1, message: parsed.message };
     const missing = processesIn(parsed)
       .map(withoutConnection)
-      .find((name) => hasSeat(name) && !isMasterOf(name) && !mayExist(name, { config, actions }, offered));
+      .find((name) => isNodeName(name) && !isMasterOf(name) && !mayExist(name, { config, actions }, offered));
     if (missing === undefined) return [];
     const word = [...text.matchAll(/[^\s|]+/g)].find(([each]) => withoutConnection(each) === missing);
     return { offset: index + (word?.index ?? 0), message: `there is no ${missing}` };

@@ -32,8 +32,8 @@ function connect(sliceNow: () => number = () => 0, engine: CreateSimulation = cr
 
 test('a question about a run that is not open yet is answered, so that later answers keep their order', () => {
   const { heard, send } = connect();
-  send({ type: 'look', question: { kind: 'facts', facts: [] } });
-  expect(heard).toEqual([{ type: 'seen', run: 1, answer: null }]);
+  send({ type: 'query', question: { kind: 'facts', facts: [] } });
+  expect(heard).toEqual([{ type: 'answer', run: 1, answer: null }]);
 });
 
 describe('the host', () => {

@@ -33,9 +33,10 @@ function codeNeededBy(message: ToWorker): readonly LazyCode[] {
   if (isJob(message)) return ['jobs'];
   if (message.type === 'act')
     return [message.action, ...(message.followedBy ?? []), ...(message.later ?? [])].flatMap(partsOfAction);
-  if (message.type === 'look')
+  if (message.type === 'query')
     return ['totals', 'command'].includes(message.question.kind) ? [] : ['queries'];
-  if (message.type === 'want') return message.wanted?.tiles || message.wanted?.placement ? ['queries'] : [];
+  if (message.type === 'subscribe')
+    return message.wanted?.tiles || message.wanted?.placement ? ['queries'] : [];
   if (message.type === 'grow') return partsOfTimeline(message.actions);
   if (message.type === 'replaceTimeline') return partsOfTimeline(message.timeline);
   if (message.type === 'loadParts') return message.isAwaited ? allCode : [];
@@ -50,10 +51,11 @@ function codeNeededBy(message: ToWorker): readonly LazyCode[] {
  * Whether a message can safely be handled again after it has thrown `MissingPart`. That holds for messages
  * that change no open run.
  */
-const isRepeatable = (message: ToWorker): boolean => isJob(message) || message.type === 'look';
+const isRepeatable = (message: ToWorker): boolean => isJob(message) || message.type === 'query';
 
 /** Whether a run can go on without this message. */
-const isSkippable = ({ type }: ToWorker): boolean => type === 'act' || type === 'look' || type === 'want';
+const isSkippable = ({ type }: ToWorker): boolean =>
+  type === 'act' || type === 'query' || type === 'subscribe';
 
 /** Creates a loader that downloads `LazyCode` and remembers what has arrived. */
 function createLoader(downloads: Downloads, post: HostOptions['post']) {
@@ -113,7 +115,7 @@ function createQueue(post: HostOptions['post'], handle: (message: ToWorker) => v
     skipStalled(): void {
       const [stalled, ...later] = waiting;
       if (!isStalled) return;
-      if (stalled?.type === 'look') post({ type: 'seen', run: stalled.run, answer: null });
+      if (stalled?.type === 'query') post({ type: 'answer', run: stalled.run, answer: null });
       if (stalled?.type === 'act') post(refusalOf(stalled, 'partMissing'));
       resume(later);
     },

@@ -11,7 +11,7 @@ import type { Course, Sample } from '../runs/study/series';
 import type { Outcome } from '../runs/study/outcome';
 import type { PrintedBranches } from '../runs/timeline';
 import type { FinishedTranscript, Mistake, Script, Triple } from '../runs/transcript';
-import type { ClientTotals, DataWanted } from '../engine/survey/view';
+import type { ClientTotals, DataSubscription } from '../engine/survey/view';
 import type { Frame } from './frameTypes';
 import type { Trace, TraceQuery } from './trace/types';
 
@@ -93,7 +93,7 @@ export type ToWorker =
    */
   | { readonly type: 'follow'; readonly run: RunNumber; readonly key: string | null }
   /** Sets the optional data that frames include. Changes nothing in the run. */
-  | { readonly type: 'want'; readonly run: RunNumber; readonly wanted: DataWanted | null }
+  | { readonly type: 'subscribe'; readonly run: RunNumber; readonly wanted: DataSubscription | null }
   /**
    * Reports that `elapsed` wall ms have passed on the page since the last tick. The answer is exactly one
    * frame for each run on this run's clock, with its own frame last.
@@ -165,11 +165,11 @@ export type ToWorker =
   /** Finds the messages that led to some notes of a run. It needs no open run. */
   | { readonly type: 'trace'; readonly run: RunNumber; readonly wanted: TraceQuery }
   /**
-   * Queries the run for something that frames do not carry: see engine/insight. The answer is `seen`. Changes
+   * Queries the run for something that frames do not carry: see engine/insight. The reply is `answer`. Changes
    * nothing.
    */
   | {
-      readonly type: 'look';
+      readonly type: 'query';
       readonly run: RunNumber;
       readonly question: Question | { readonly kind: 'totals' };
     };
@@ -225,7 +225,7 @@ export type FromWorker =
    * not exist.
    */
   | {
-      readonly type: 'seen';
+      readonly type: 'answer';
       readonly run: RunNumber;
       readonly answer: Answer | null;
       /** The clients' totals, if the query asked for them. They replace `answer`. */

@@ -33,7 +33,7 @@ function connect() {
     send({ type: 'tick', run: 1, elapsed: 16 });
     send({ type: 'hash', run: 1 });
   };
-  const look = (question: Question): void => send({ type: 'look', run: 1, question });
+  const look = (question: Question): void => send({ type: 'query', run: 1, question });
   const play = (story: Script): void => send({ type: 'script', run: 0, script: story });
   return { heard, open, act, goTo, look, play };
 }
@@ -53,8 +53,8 @@ describe('a look into the run', () => {
     look({ kind: 'report', name: 'nobody', which: 'nodes' });
     look({ kind: 'ledger', count: 2, lostOnly: false });
     goTo(5_000_000);
-    expect(first(heard, 'seen')).toMatchObject({ answer: { kind: 'report', at: 1_000_000 } });
-    const answers = heard.flatMap((message) => (message.type === 'seen' ? [message.answer] : []));
+    expect(first(heard, 'answer')).toMatchObject({ answer: { kind: 'report', at: 1_000_000 } });
+    const answers = heard.flatMap((message) => (message.type === 'answer' ? [message.answer] : []));
     expect(answers).toMatchObject([{ kind: 'report' }, null, { kind: 'ledger', rows: [{}, {}] }]);
     const unseen = create(config, SEED);
     unseen.runUntil(1_000_000 as Instant);

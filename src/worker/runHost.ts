@@ -69,7 +69,7 @@ export function createRunHost(options: HostOptions, jobs: Jobs): Host {
         else if (isAboutDownloads(message)) return;
         else if (hosted) handleRunMessage(host, hosted, message);
         // The page matches answers to queries by their order, so every query must get an answer.
-        else if (message.type === 'look') options.post({ type: 'seen', run: message.run, answer: null });
+        else if (message.type === 'query') options.post({ type: 'answer', run: message.run, answer: null });
         else if (message.type === 'act') options.post(refusalOf(message, 'noRun'));
       } catch (error) {
         if (error instanceof MissingPart) throw error;
@@ -96,7 +96,7 @@ function openRun(host: HostState, message: Extract<ToWorker, { type: 'open' }>):
 
 const hostedRunOf = (clock: PlaybackClock): HostedRun => ({ clock, side: clock.sides[0] });
 
-const answerQuery = (side: OpenRun, { question }: Extract<ToWorker, { type: 'look' }>) =>
+const answerQuery = (side: OpenRun, { question }: Extract<ToWorker, { type: 'query' }>) =>
   question.kind === 'totals'
     ? { answer: null, totals: currentTotalsOf(side) }
     : { answer: queryRun(side, question) };
@@ -118,15 +118,15 @@ function handleRunMessage(
       return handlePress(host, clock, side, message);
     case 'follow':
       return followKey(side.framing, message.key);
-    case 'want':
+    case 'subscribe':
       return wantData(side.framing, message.wanted);
     case 'tick':
       return answerTick(host, clock, message.elapsed);
     case 'hash':
       host.post({ type: 'hash', run, ...hashAndTripleOf(side, host.create) });
       return;
-    case 'look':
-      return host.post({ type: 'seen', run, ...answerQuery(side, message) });
+    case 'query':
+      return host.post({ type: 'answer', run, ...answerQuery(side, message) });
     case 'restart':
     case 'replaceTimeline':
     case 'undo':

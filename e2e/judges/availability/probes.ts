@@ -5,7 +5,7 @@ import type { Instant, Note } from '../../../src/engine';
 import { nodesOf } from '../../../src/engine/checkers/world';
 import type { NoteNumber } from '../../../src/engine/kernel/process';
 import type { RunState } from '../../../src/engine/kernel/state';
-import { holdInput } from '../../../src/engine/kernel/turns';
+import { holdInput } from '../../../src/engine/kernel/inputOrder';
 import type { Finding } from '../claims/checkClaims';
 import { actionOf, randomRun, transcriptOf } from '../runs/randomRun';
 import type { RandomRun } from '../runs/randomRun';

@@ -1,6 +1,6 @@
 // A step of a lesson does not end while its promotion is still unknown to clients.
 import { expect, test } from 'vitest';
-import { builtInLessons } from '../../../src/lessons/known';
+import { builtInLessons } from '../../../src/lessons/builtIn';
 import { runOf } from './judged';
 
 test('no step of a lesson ends at the instant of a promotion, when requests are still refused', () => {

@@ -8,7 +8,7 @@ import { root } from '../../../scripts/install.mjs';
 import { parseConfig } from '../../../src/engine';
 import type { Config, Instant } from '../../../src/engine';
 import { configAtStart } from '../../../src/engine/config';
-import { builtInLessons } from '../../../src/lessons/known';
+import { builtInLessons } from '../../../src/lessons/builtIn';
 import { engineOver } from '../../../src/lessons/play/replay';
 import { scriptOf } from '../../../src/lessons/play/script';
 import { readLink } from '../../../src/runs/share/readLink';

@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { saidAt } from '../../../src/export/figure/moment';
 import { catalogue as en } from '../../../src/i18n/en';
-import { builtInLessons } from '../../../src/lessons/known';
+import { builtInLessons } from '../../../src/lessons/builtIn';
 import type { Part, Step } from '../../../src/lessons/lesson';
 import { isServer } from '../../../src/story/state/servers';
 import type { ServerView } from '../../../src/story/state/run';

@@ -83,7 +83,7 @@ export function openPage(triple: Triple, from: number, { hasShards = false } = {
     const wanted = layout ? shards.wants?.(layout) : null;
     if (!wanted || JSON.stringify(wanted) === asked) return;
     asked = JSON.stringify(wanted);
-    send({ type: 'want', wanted });
+    send({ type: 'subscribe', wanted });
   }
   /** Sends the messages, and ticks until the run has arrived. */
   function press(...messages: readonly WithoutRunNumber<ToWorker>[]): void {

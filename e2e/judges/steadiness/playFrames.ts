@@ -173,7 +173,7 @@ export function playFrames<L extends Layout, S extends Scene<L>>(
     const wanted = scenes[0] && view.wants?.(scenes[0].layout);
     if (wanted && JSON.stringify(wanted) !== lastWanted) {
       lastWanted = JSON.stringify(wanted);
-      send({ type: 'want', run: 1, wanted });
+      send({ type: 'subscribe', run: 1, wanted });
       continue;
     }
     scenes.map(geometryOf).forEach((geometry, index) => {

@@ -30,10 +30,10 @@ function labelAnchors({ nodes, layout }: RingScene): [string, Box][] {
 }
 
 function geometryOf(scene: RingScene): FrameGeometry {
-  const { geometry, seats } = scene.layout;
+  const { geometry, positions } = scene.layout;
   const boxes = new Map([
     ['the ring', boxAround({ ...geometry, r: geometry.ring })],
-    ...[...seats.values()].map((seat): [string, Box] => [seat.name, boxAt(seat)]),
+    ...[...positions.values()].map((position): [string, Box] => [position.name, boxAt(position)]),
     ...labelAnchors(scene),
     ...(scene.data?.stores ?? []).map(({ kind, box }): [string, Box] => [kind, box]),
   ]);

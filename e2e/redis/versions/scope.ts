@@ -5,7 +5,7 @@ import { compareBlocks } from '../compare';
 import type { Comparison } from '../compare';
 import type { Scenario } from '../scenario';
 
-/** The scenarios that are only about data commands and encodings. Single such replies in others are listed in known.ts. */
+/** The scenarios that are only about data commands and encodings. Single such replies in others are listed in knownDifferences.ts. */
 const aboutData: ReadonlySet<string> = new Set(
   `big-numbers bits collection-encodings encodings hashes lists lists-drawn odd-collections odd-expired odd-keys odd-strings payloads
    sets sets-drawn streams-drawn strings zsets zsets-drawn`.split(/\s+/),

@@ -77,7 +77,7 @@ export interface LogFact extends FactDraft {
    * The length of `ProcessRun.facts` when this fact last repeated. Facts from this index on are newer than
    * that repeat.
    */
-  known: number;
+  factCountAtRepeat: number;
 }
 
 /**
@@ -226,7 +226,7 @@ export function addFact(
   let fact = isEcho ? latest.fact : twin && isRepeat(run, twin, at) ? twin : null;
   if (!fact) {
     if (kind === 'promoted' || kind === 'follows' || kind === 'namesMaster') twins.clear();
-    fact = { ...draft, type, at, until: at, count: 0, order: 0, lines: [], known: 0 };
+    fact = { ...draft, type, at, until: at, count: 0, order: 0, lines: [], factCountAtRepeat: 0 };
     facts.push(fact);
     twins.set(key, fact);
   }
@@ -236,15 +236,15 @@ export function addFact(
   fact.votes = draft.votes;
   fact.clusterVotes = undefined;
   fact.order = lines.at(-1)?.order ?? 0;
-  fact.known = facts.length;
+  fact.factCountAtRepeat = facts.length;
   if (fact.lines.length < MAX_QUOTED_LINES) fact.lines.push(...lines);
   run.latest = isEcho ? null : { fact, type };
 }
 
 function isRepeat({ facts }: ProcessRun, twin: LogFact, at: number): boolean {
-  if (twin.known === facts.length) return true;
+  if (twin.factCountAtRepeat === facts.length) return true;
   const gap = at - twin.until;
   if (toneOfEvent(twin.kind) === 'agreed' || gap >= REPEAT_MS) return false;
   const isFlap = gap < FLAP_MS && twin.kind !== 'copyBegins';
-  return isFlap || facts.slice(twin.known).every(({ kind }) => toneOfEvent(kind) !== 'agreed');
+  return isFlap || facts.slice(twin.factCountAtRepeat).every(({ kind }) => toneOfEvent(kind) !== 'agreed');
 }

@@ -107,7 +107,7 @@ export interface VersionSign {
 export interface EarlierPastes {
   readonly sources: readonly SourceName[];
   /** The kinds of output about roles or health that were pasted before a change, and so may be outdated. */
-  readonly doubted: readonly SourceName[];
+  readonly maybeOutdated: readonly SourceName[];
   /** The kinds of output in `doubted` that a later paste has too, from another server. */
   readonly renewed: readonly SourceName[];
   /** Whether a later output has another address for a pod than the pasted `kubectl get pods` does. */
@@ -308,7 +308,7 @@ export interface Sentinel extends Placement {
    * How many sentinels this one knows, itself included. It is set only if a sentinel is down, and the count
    * is known to be this one's own.
    */
-  readonly known?: number;
+  readonly sentinelCount?: number;
   readonly abstains?: Abstention;
   /**
    * Set if this sentinel flags the master as down although it runs. It is set only if each reply with that

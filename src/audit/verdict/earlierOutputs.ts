@@ -10,7 +10,7 @@ import type { AssumptionCollector } from './assumptions';
  */
 export function assumeEarlierOutputsHold({ earlier, watched }: Topology, gaps: AssumptionCollector): void {
   if (!earlier) return;
-  const { sources, doubted, renewed, hasMovedPods, hasRecalledReplicas } = earlier;
+  const { sources, maybeOutdated, renewed, hasMovedPods, hasRecalledReplicas } = earlier;
   const name = watched?.name ?? 'NAME';
   // Only these commands have one output for the whole deployment, so that a new one is sure to replace the
   // old.
@@ -20,12 +20,12 @@ export function assumeEarlierOutputsHold({ earlier, watched }: Topology, gaps: A
     'SENTINEL replicas': `SENTINEL replicas ${name}`,
     'SENTINEL sentinels': `SENTINEL sentinels ${name}`,
   };
-  const stale = doubted.filter((source) => !renewed.includes(source));
+  const stale = maybeOutdated.filter((source) => !renewed.includes(source));
   const [line] = (hasRecalledReplicas ? (['SENTINEL replicas'] as const) : stale).flatMap(
     (source) => commands[source] ?? [],
   );
-  const isGuess = doubted.length > 0;
-  const value = (isGuess ? doubted : sources).join(', ');
+  const isGuess = maybeOutdated.length > 0;
+  const value = (isGuess ? maybeOutdated : sources).join(', ');
   gaps.assume({ key: 'earlier', value, isGuess, ask: line === undefined ? null : commandStep(line) });
   if (hasMovedPods)
     gaps.assume({

@@ -167,7 +167,7 @@ const hideSentinel = (sentinel: Sentinel, name: string, hiding: Hiding): Sentine
   isDown: sentinel.isDown,
   quorum: sentinel.quorum,
   downAfterMs: sentinel.downAfterMs,
-  known: sentinel.known,
+  sentinelCount: sentinel.sentinelCount,
   abstains: sentinel.abstains,
   missesMaster: sentinel.missesMaster,
 });

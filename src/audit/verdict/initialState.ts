@@ -26,10 +26,10 @@ interface InitialStateContext {
 
 export function initialStateOf(
   server: Server,
-  known: InitialStateContext,
+  context: InitialStateContext,
 ): Pick<PlacedServer, 'unlinked' | 'full'> {
-  const { topology, health } = known;
-  const unlinked = unlinkedFor(server, known);
+  const { topology, health } = context;
+  const unlinked = unlinkedFor(server, context);
   const isFull = health.refusing.some(({ name, cause }) => name === server.name && cause === 'outOfMemory');
   const limit = Number(server.settings['maxmemory'] ?? topology.settings['maxmemory']);
   const full = [limit, server.usage?.memory].find((bytes) => Number.isSafeInteger(bytes) && bytes !== 0) ?? 1;

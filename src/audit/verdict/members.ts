@@ -190,7 +190,7 @@ function withEpochs(servers: readonly Server[], gaps: AssumptionCollector): read
  * one that has become a master, or that follows another server now.
  */
 function countMoved({ earlier, read }: Topology, others: readonly Server[], listed: number): number {
-  if (earlier?.doubted.length || read.includes('SENTINEL replicas')) return others.length - listed;
+  if (earlier?.maybeOutdated.length || read.includes('SENTINEL replicas')) return others.length - listed;
   const rivals = new Set(others.filter(({ role }) => role === 'master').map(({ name }) => name));
   return rivals.size + others.filter((one) => rivals.has(one.master ?? '')).length;
 }

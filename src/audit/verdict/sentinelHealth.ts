@@ -59,10 +59,13 @@ export function sentinelsNotCountingDead(
   const voting = up.filter(({ name }) => !dead.has(name));
   // A sentinel without an address is the one whose output has listed the dead.
   const unsure = voting
-    .filter(({ ip, known = 0 }) => ip !== '' && known !== up.length && known < sentinels.length)
+    .filter(
+      ({ ip, sentinelCount = 0 }) =>
+        ip !== '' && sentinelCount !== up.length && sentinelCount < sentinels.length,
+    )
     .map(({ name }) => name);
   return [
-    ...voting.filter(({ known }) => known === up.length).map(({ name }) => name),
+    ...voting.filter(({ sentinelCount }) => sentinelCount === up.length).map(({ name }) => name),
     ...gaps.assumeServers({
       key: 'not-counting',
       names: up.length > 1 ? unsure : [],

@@ -138,12 +138,12 @@ export const isVersionObstacle = (obstacle: SyncObstacle): obstacle is 'version'
 
 /** Returns every reason why a full sync of `replica` from `master` would fail. */
 export function syncObstaclesOf(
-  known: VersionSources,
+  versionSources: VersionSources,
   replica: Server,
   master: Server,
 ): readonly SyncObstacle[] {
-  const { settings } = known.topology;
-  const version = versionObstacle(known, replica, master);
+  const { settings } = versionSources.topology;
+  const version = versionObstacle(versionSources, replica, master);
   const of = (server: Server, name: string): string | undefined => server.settings[name] ?? settings[name];
   const password = of(master, 'requirepass') ?? of(replica, 'requirepass');
   const tls = new Set([replica, master].flatMap((server) => of(server, 'tls-replication') ?? []));

@@ -2,7 +2,7 @@
 // Boundary: reads one server after each of its inputs, so the usual case must cost almost nothing.
 import type { Input } from '../kernel/process';
 import type { ProcessRecord } from '../kernel/state';
-import { EVERYBODY } from '../kernel/turns';
+import { EVERYBODY } from '../kernel/inputOrder';
 import { lacksReplicas } from '../server';
 import type { Request } from '../server/messages';
 import { isOutOfMemory } from '../server/reports/memory';

@@ -32,7 +32,7 @@ export { memoriesIn };
 export type { Memories, PromiseChecks, NoteEmitter, Violation, ObservedWorld };
 
 /** A note about a decision. It is judged when the handler that made it has returned and all states are complete. */
-interface Turn {
+interface Decision {
   readonly type:
     | 'promoted'
     | 'restarted'
@@ -65,7 +65,7 @@ export interface CheckerState {
   readonly ledger: Ledger;
   /** The state of the invariant checks, or null if only the ledger is kept. */
   readonly promises: Promises | null;
-  turns: Turn[];
+  decisions: Decision[];
   /**
    * P7. The indexes of the nodes that were promoted with another shard's data, because they had not yet
    * copied their new master.
@@ -92,7 +92,7 @@ const SWEEP_US = 1_000_000;
 export const createCheckers = (checks: PromiseChecks | null): CheckerState => ({
   ledger: createLedger(),
   promises: checks ? checks.create() : null,
-  turns: [],
+  decisions: [],
   strangers: [],
   ending: false,
   sweepAt: SWEEP_US,
@@ -101,7 +101,7 @@ export const createCheckers = (checks: PromiseChecks | null): CheckerState => ({
 
 export const violationsOf = (state: CheckerState): readonly Violation[] => state.promises?.violations ?? [];
 
-interface TurnBody {
+interface DecisionBody {
   readonly epoch: number;
   readonly by: string;
   readonly to: string;
@@ -163,12 +163,12 @@ export function onNote(state: CheckerState, note: NoteNumber, process: string, b
       state.ledger.past.upheavals.set(process, { note, writes: state.ledger.acknowledged });
       return remember(state, { type: body.type, process, note }, body);
     case 'writeAcknowledged': // by far the most frequent
-      state.turns.push({
+      state.decisions.push({
         type: body.type,
         process,
         note,
         epoch: 0,
-        by: (body as Partial<TurnBody>).by ?? '',
+        by: (body as Partial<DecisionBody>).by ?? '',
         replicas: 0,
         offset: 0,
       });
@@ -193,14 +193,14 @@ export function onNote(state: CheckerState, note: NoteNumber, process: string, b
 }
 
 function remember(
-  { turns }: CheckerState,
-  said: Pick<Turn, 'type' | 'process' | 'note'>,
+  { decisions }: CheckerState,
+  said: Pick<Decision, 'type' | 'process' | 'note'>,
   body: NoteBody,
 ): void {
-  const { epoch = 0, by = '', to = '', for: whom = '' } = body as Partial<TurnBody>;
-  const { copy = false, replicas = 0, offset = 0 } = body as Partial<TurnBody>;
+  const { epoch = 0, by = '', to = '', for: whom = '' } = body as Partial<DecisionBody>;
+  const { copy = false, replicas = 0, offset = 0 } = body as Partial<DecisionBody>;
   const { type, process, note } = said;
-  if (!copy) turns.push({ type, process, note, epoch, by: by || to || whom, replicas, offset });
+  if (!copy) decisions.push({ type, process, note, epoch, by: by || to || whom, replicas, offset });
 }
 
 /** Updates the ledger and runs the checks after a process has handled an input. */
@@ -209,7 +209,7 @@ export function afterInput(state: CheckerState, watch: Watch, index: number, inp
   const { ledger } = state;
   const process = world.processes[index];
   if (state.ending) lookAtEnd(state, watch);
-  if (state.turns.some(isTakeover)) learnHandover(ledger, world, index);
+  if (state.decisions.some(isTakeover)) learnHandover(ledger, world, index);
   if (process && isServer(process.kind)) {
     const { server } = process.state as ServerProcess;
     if (server.evictions) learnEvictions(ledger, process.name, server, world.now);
@@ -220,7 +220,7 @@ export function afterInput(state: CheckerState, watch: Watch, index: number, inp
     const { failed } = process.state as ClientState;
     if (failed.length > 0) addFailures(ledger.failures, world, process, failed);
   }
-  if (state.turns.length > 0) judgeTurns(state, watch, input, index);
+  if (state.decisions.length > 0) judgeDecisions(state, watch, input, index);
   if (world.now >= state.recoveryAt) lookForRecovered(state, world);
   if (state.promises) checks?.checkAfter(state.promises, world, index, say);
   if (world.now >= state.sweepAt) sweep(state, watch);
@@ -233,7 +233,7 @@ function lookForRecovered(state: CheckerState, world: ObservedWorld): void {
   if (ledger.preloaded.lostKeys.size > 0) recoverKeys(ledger.preloaded, servedDataIn(world));
 }
 
-const isTakeover = ({ type }: Turn): boolean => type === 'slotsTakenOver';
+const isTakeover = ({ type }: Decision): boolean => type === 'slotsTakenOver';
 
 /** W14. Records the atomic slot migration that this node has just completed. */
 function learnHandover({ histories }: Ledger, world: ObservedWorld, index: number): void {
@@ -244,7 +244,7 @@ function learnHandover({ histories }: Ledger, world: ObservedWorld, index: numbe
 /** Runs the checkers after a person's action has been carried out. */
 export function afterAction(state: CheckerState, watch: Watch): void {
   lookAtAll(state.ledger, watch);
-  if (state.turns.length > 0) judgeTurns(state, watch, null, -1);
+  if (state.decisions.length > 0) judgeDecisions(state, watch, null, -1);
 }
 
 /**
@@ -276,30 +276,30 @@ interface HandledInput {
   readonly asked: SocketCommand | null;
 }
 
-function judgeTurns(state: CheckerState, watch: Watch, input: Input | null, index: number): void {
-  const { turns } = state;
-  state.turns = [];
+function judgeDecisions(state: CheckerState, watch: Watch, input: Input | null, index: number): void {
+  const { decisions } = state;
+  state.decisions = [];
   const process = watch.world.processes[index];
   const sentAt = process && isClient(process.kind) ? (process.state as ClientState).answeredFrom : null;
   const asked = process?.kind === 'sockets' ? (process.state as SocketsState).answered : null;
-  for (const turn of turns) judge(state, watch, turn, { input, sentAt, asked });
+  for (const decision of decisions) judge(state, watch, decision, { input, sentAt, asked });
 }
 
 function judge(
   { ledger, promises, strangers }: CheckerState,
   watch: Watch,
-  turn: Turn,
+  decision: Decision,
   { input, sentAt, asked }: HandledInput,
 ): void {
   const { world, say, checks } = watch;
-  const { process } = turn;
-  switch (turn.type) {
+  const { process } = decision;
+  switch (decision.type) {
     case 'writeAcknowledged':
-      return judgeAcknowledgement({ ledger, promises }, watch, turn, { input, sentAt, asked });
+      return judgeAcknowledgement({ ledger, promises }, watch, decision, { input, sentAt, asked });
     case 'keyMigrated':
-      return judgeMigration(ledger, world, turn, input, say);
+      return judgeMigration(ledger, world, decision, input, say);
     case 'voted':
-      if (promises) checks?.checkVote(promises, world, process, turn.epoch, say);
+      if (promises) checks?.checkVote(promises, world, process, decision.epoch, say);
       return;
     case 'slotsTakenOver':
     case 'slotsAssigned':
@@ -310,7 +310,7 @@ function judge(
       return;
     case 'replicasCounted': {
       const at = serverNamed(world, process);
-      if (promises && at) checks?.checkCount(promises, ledger.histories, world, { ...turn, at }, say);
+      if (promises && at) checks?.checkCount(promises, ledger.histories, world, { ...decision, at }, say);
       return;
     }
     case 'promoted': {
@@ -324,7 +324,7 @@ function judge(
     case '+switch-master':
     case '+reset-master':
     case '-monitor':
-      if (promises) checks?.checkWatcher(promises, world, { ...turn, type: turn.type }, say);
+      if (promises) checks?.checkWatcher(promises, world, { ...decision, type: decision.type }, say);
       return;
     case 'restarted':
       if (promises) checks?.noteRestart(promises, world, process);
@@ -338,7 +338,7 @@ function judge(
 function judgeAcknowledgement(
   { ledger, promises }: Pick<CheckerState, 'ledger' | 'promises'>,
   { world, say, checks }: Watch,
-  { by, process }: Turn,
+  { by, process }: Decision,
   { input, sentAt, asked }: HandledInput,
 ): void {
   if (input?.type !== 'message' || input.message.kind !== 'reply') return;
@@ -365,7 +365,7 @@ const isClient = (kind: string): boolean => kind === 'workload' || kind === 'cli
 function judgeMigration(
   ledger: Ledger,
   world: ObservedWorld,
-  { by, process }: Turn,
+  { by, process }: Decision,
   input: Input | null,
   say: NoteEmitter,
 ): void {

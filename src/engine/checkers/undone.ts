@@ -67,13 +67,13 @@ export type UndoneRemovalTest = (write: Write, only?: 'drained') => boolean;
 export function undoneIn(ledger: Ledger, nowMs: number, remaining: RemainingCopies): UndoneRemovalTest {
   const { histories } = ledger;
   let pending: ReadonlyMap<string, readonly Write[]> | undefined;
-  const known = new Map<string, Turns>();
+  const removalsByKey = new Map<string, UndoneRemovals>();
   return (write, only) => {
     const dbKey = dbKeyOf(write);
     pending ??= groupByDbKey(ledger.pending);
-    const turns =
-      known.get(dbKey) ??
-      turnsOf(
+    const removals =
+      removalsByKey.get(dbKey) ??
+      findUndoneRemovals(
         histories,
         {
           settled: settledOf(ledger, dbKey),
@@ -83,13 +83,13 @@ export function undoneIn(ledger: Ledger, nowMs: number, remaining: RemainingCopi
         remaining,
         nowMs,
       );
-    known.set(dbKey, turns);
-    if (turns.repeated.has(write)) return true;
+    removalsByKey.set(dbKey, removals);
+    if (removals.repeated.has(write)) return true;
     return remaining.stores.some((store) =>
-      turns.draining.has(write)
+      removals.draining.has(write)
         ? isReplicaWriteMark(write) || areRelated(histories, store.extent, write)
         : !only &&
-          write.number > turns.replacedBy &&
+          write.number > removals.replacedBy &&
           hasRemoved(ledger, store, write, nowMs) &&
           remaining.isRead(store, write),
     );
@@ -97,7 +97,7 @@ export function undoneIn(ledger: Ledger, nowMs: number, remaining: RemainingCopi
 }
 
 /** What the writes to one key say about which of its removals are undone, if only some copies remain. */
-interface Turns {
+interface UndoneRemovals {
   /** The number of the last remaining write that has replaced the value, or 0. What an earlier write removed has not come back. */
   readonly replacedBy: number;
   /**
@@ -139,12 +139,12 @@ function drainingIn(missing: readonly Write[], pending: readonly Write[], nowMs:
   return last?.empties && pending.includes(last) && (first?.expiresAt ?? Infinity) > nowMs ? run : [];
 }
 
-function turnsOf(
+function findUndoneRemovals(
   histories: Histories,
   { settled, pending = [], drained = [] }: WritesOfKey,
   remaining: RemainingCopies,
   nowMs: number,
-): Turns {
+): UndoneRemovals {
   const all = [...settled, ...pending];
   const missing = all.filter((write) => !remaining.holds(write)).sort(byExecution);
   // Several masters may each have emptied the same collection.

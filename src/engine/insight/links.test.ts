@@ -21,11 +21,11 @@ describe('links', () => {
       'bus n4>n1 open',
       'replication n4>n1 open',
     ]);
-    const [peer, copied, back] = between(w, 'n1', 'n4').known;
+    const [peer, copied, back] = between(w, 'n1', 'n4').peerEntries;
     expect(peer).toMatchObject({ as: 'peer', name: 'n1', of: 'n4', flags: 'slave', linked: true });
     expect(copied).toMatchObject({ as: 'replica', name: 'n1', of: 'n4', state: 'online' });
     expect(back).toMatchObject({ as: 'peer', name: 'n4', of: 'n1', flags: 'master' });
-    expect(between(w, 'n1', 'n4').known.at(-1)).toMatchObject({
+    expect(between(w, 'n1', 'n4').peerEntries.at(-1)).toMatchObject({
       as: 'master',
       name: 'n4',
       state: 'connected',
@@ -44,13 +44,13 @@ describe('links', () => {
     const w = world();
     w.act({ type: 'cut', from: ['n1'], to: ['n2'], oneWay: true });
     w.until(1.9);
-    const { ways, known } = between(w, 'n1', 'n2');
+    const { ways, peerEntries } = between(w, 'n1', 'n2');
     expect(ways).toMatchObject([
       { from: 'n1', to: 'n2', cut: true },
       { from: 'n2', to: 'n1', cut: false, held: 0 },
     ]);
     expect(ways[0].held).toBeGreaterThan(0);
-    const waits = known.map((end) => (end.as === 'peer' && end.pingSent !== null ? end.name : ''));
+    const waits = peerEntries.map((end) => (end.as === 'peer' && end.pingSent !== null ? end.name : ''));
     expect(waits, 'whose ping waits: both, since the answer to the other goes the cut way').toContain('n1');
   });
 
@@ -68,11 +68,11 @@ describe('links', () => {
     const w = world({ deployment: 'sentinel', masters: 1, replicas: 2 });
     expect(wired(w, 's1', 'n1')).toEqual(['command s1>n1 open', 'pubsub s1>n1 open']);
     expect(wired(w, 's1', 's2').toSorted()).toEqual(['command s1>s2 open', 'command s2>s1 open']);
-    const [known] = between(w, 's1', 'n1').known;
+    const [known] = between(w, 's1', 'n1').peerEntries;
     expect(known).toMatchObject({ as: 'watched', name: 's1', of: 'n1', sdown: false });
     w.act({ type: 'kill', id: 'n1' });
     w.until(3);
-    expect(between(w, 's1', 'n1').known[0]).toHaveProperty(
+    expect(between(w, 's1', 'n1').peerEntries[0]).toHaveProperty(
       'pongReceived',
       expect.toSatisfy((ms: number) => ms > 1000),
     );

@@ -83,7 +83,7 @@ export interface SeenLink {
   readonly ends: readonly [string, string];
   readonly ways: readonly [SeenWay, SeenWay];
   readonly connections: readonly SeenConnection[];
-  readonly known: readonly SeenEnd[];
+  readonly peerEntries: readonly SeenEnd[];
 }
 
 export interface Links {
@@ -198,7 +198,7 @@ function linkOf(
     ends,
     ways: [way(a, b), way(b, a)],
     connections,
-    known: [...knownBy(run, ...ends), ...knownBy(run, ends[1], ends[0])],
+    peerEntries: [...knownBy(run, ...ends), ...knownBy(run, ends[1], ends[0])],
   };
 }
 

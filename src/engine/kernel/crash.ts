@@ -15,7 +15,7 @@ import { drawBelow } from './random';
 import { intern, processAtIndex, streamOf } from './state';
 import type { RunState } from './state';
 import type { Instant } from './time';
-import { EVERYBODY } from './turns';
+import { EVERYBODY } from './inputOrder';
 
 /**
  * N4, N9. Ends a process. Its behaviour says what survives, and everything under way to it is void. A loss of

@@ -29,7 +29,7 @@ import type { ProcessRecord, RunState } from './state';
 import type { Instant } from './time';
 import { expire } from './timers';
 import type { Timer } from './timers';
-import { ATTENTION, holdInput, holdTimer, isOccupied, nextInTurn, wakeWhenFree } from './turns';
+import { ATTENTION, holdInput, holdTimer, isOccupied, nextInTurn, wakeWhenFree } from './inputOrder';
 import type { Behaviours, RunHolder, Watch } from './watch';
 
 const NONE = -1;

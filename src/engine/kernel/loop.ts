@@ -10,7 +10,7 @@ import type { QueuedEvent } from './queue';
 import { processAtIndex } from './state';
 import type { RunState } from './state';
 import type { Instant } from './time';
-import { wakeWhenFree } from './turns';
+import { wakeWhenFree } from './inputOrder';
 import type { Behaviours, RunHolder, Watch } from './watch';
 
 export interface Loop {

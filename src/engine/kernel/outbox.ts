@@ -14,7 +14,7 @@ import type { RunState } from './state';
 import type { Duration, Instant } from './time';
 import { arm, disarm } from './timers';
 import type { Timer } from './timers';
-import { EVERYBODY, wakeWhenFree } from './turns';
+import { EVERYBODY, wakeWhenFree } from './inputOrder';
 
 /** Gives a note its number. The watcher, if there is one, builds the record. */
 export function makeNote(run: RunState, watch: Watch, process: string, body: NoteBody): NoteNumber {

@@ -36,7 +36,7 @@ export interface ProcessRecord {
   state: unknown;
   /** The current setting of each timer. */
   readonly timers: Timer[];
-  /** Input that waits while the process is frozen or busy, see turns.ts. */
+  /** Input that waits while the process is frozen or busy, see inputOrder.ts. */
   backlog: Input[];
   overdue: { readonly timer: string; readonly key: number }[];
   /** The instant until which the process is busy, in µs. */

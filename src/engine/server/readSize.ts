@@ -1,5 +1,5 @@
 // How many bytes a server reads from one connection in a round of its event loop. Source: SPEC N21; readQueryFromClient.
-// Boundary: sizes only; kernel/turns.ts makes the rounds.
+// Boundary: sizes only; kernel/inputOrder.ts makes the rounds.
 import type { Message } from '../kernel/process';
 import { traitsOf } from '../versions';
 import type { ServerProcess } from './state';

@@ -10,7 +10,7 @@ import { endpoint } from '../kernel/hosts';
 import { endpointAt, listenerAt } from '../kernel/state';
 import type { RunState } from '../kernel/state';
 import { currentAddress } from '../sentinel/addresses';
-import { placesInLab } from '../world/known';
+import { placesInLab } from '../world/clientKnowledge';
 import type { Roles } from './slotless/roles';
 
 const hasClientsIn = ({ processes }: RunState): boolean =>

@@ -25,7 +25,7 @@ import {
 import type { Monitor } from '../availability/monitor';
 import { pastConditions } from '../availability/history';
 import { firstAfter, totalAt } from '../availability/outages';
-import { turns } from '../availability/turns';
+import { serviceNoteTypes } from '../availability/serviceNoteTypes';
 import { followIsolation } from './isolation';
 import { followDeployment } from './redeployment';
 import { followCopies } from './replication/copyLoops';
@@ -171,11 +171,11 @@ export function createObservers(
     },
     onChange(change) {
       const { checkers } = stateOf(held.run);
-      const { turns: pending } = checkers;
-      checkers.turns = [];
+      const { decisions: pending } = checkers;
+      checkers.decisions = [];
       const result = change();
       lookAtAll(true);
-      checkers.turns = pending;
+      checkers.decisions = pending;
       return result;
     },
     onHandled(process, input) {
@@ -231,7 +231,7 @@ function followNote(
   const state = stateOf(run);
   const { writes } = state.monitor;
   if (body.type === 'clientsReconfigured') followDeployment(state, run, process);
-  if (turns.has(body.type)) markChange(state.monitor, run.now);
+  if (serviceNoteTypes.has(body.type)) markChange(state.monitor, run.now);
   updateIncident(run);
   followIncident(state.incident, run, writes, { type: body.type, process });
   followCopies(state.copyLoops, process, body);

@@ -1,4 +1,4 @@
-// The shard of each server, which decides its colour and its seat. Source: the run's notes.
+// The shard of each server, which decides its colour and its position. Source: the run's notes.
 // Boundary: an observer's memory. A shard outlasts a failover, so it cannot be read from the present state.
 import { indexOf } from '../actions/context';
 import { isServer } from '../checkers/world';

@@ -16,7 +16,7 @@ import { NO_NOTE } from '../kernel/process';
 import { createStream, drawBelow } from '../kernel/random';
 import { isServer } from '../checkers/world';
 import { createMachine } from '../machine/state';
-import { knownBy, poolOf } from './known';
+import { initialClientKnowledge, poolOf } from './clientKnowledge';
 import { preload } from './preload';
 import { addSentinels } from './sentinels';
 import { addProcess, addressText, createRunState, intern, processAtIndex, streamOf } from '../kernel/state';
@@ -102,7 +102,7 @@ export function buildWorld(config: Config, seed: number, loopOf: (run: RunState)
   if (config.rate > 0) {
     const { rate, keys, reads, distribution } = config;
     addClient(run, loop, 'w1', {
-      ...knownBy(run, config),
+      ...initialClientKnowledge(run, config),
       kind: 'workload',
       pool: poolOf(config),
       workload: {
@@ -243,7 +243,7 @@ export function clientFor(run: RunState, loop: Loop, config: Config, id: string)
   const target = run.processes.findIndex(({ name, kind }) => name === wanted && kind !== 'workload');
   if (target === -1) {
     if (!isValidClientName(id) || !hasServer(run)) return null;
-    return addClient(run, loop, id, { ...knownBy(run, config), kind: 'cluster' });
+    return addClient(run, loop, id, { ...initialClientKnowledge(run, config), kind: 'cluster' });
   }
   const { kind } = processAtIndex(run, target);
   if (kind === 'removed') return null;
@@ -264,7 +264,7 @@ export function workloadFor(run: RunState, loop: Loop, config: Config): number {
   if (found !== -1) return found;
   const { keys, reads, distribution } = config;
   return addClient(run, loop, 'w1', {
-    ...knownBy(run, config),
+    ...initialClientKnowledge(run, config),
     kind: 'workload',
     pool: poolOf(config),
     workload: {

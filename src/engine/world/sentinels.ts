@@ -11,7 +11,7 @@ import type { RunState } from '../kernel/state';
 import type { SentinelProcess, firstConf, formSentinels, reportOf } from '../sentinel';
 import type { Doubts, SentinelView } from '../survey/view';
 import { placementOf } from './zones';
-import { masterFirst } from './known';
+import { masterFirst } from './clientKnowledge';
 
 export const optionalSentinels = optional<{
   readonly firstConf: typeof firstConf;

@@ -21,7 +21,7 @@ function after(lines: readonly string[], { follow, modulo }: { follow?: string; 
   const end = done.instants.at(-1) ?? 0;
   function* look() {
     const moment = yield* watcher.momentAt(end);
-    const servers = moment.known.nodes.map(({ name }) => name);
+    const servers = moment.facts.nodes.map(({ name }) => name);
     const data = yield* watcher.dataWith({ placement: { servers, modulo } });
     const input = { ...inputFrom(moment, en), data, showsModulo: modulo !== undefined };
     const { scene } = updateStageState(createStageState(size, estimateTextWidth, shards), input, 0);
@@ -82,7 +82,7 @@ describe('a full server', () => {
       'run for=1s',
       'node n1 INFO stats',
     ]);
-    const info = JSON.stringify(moment.known.notes.findLast(({ type }) => type === 'reply'));
+    const info = JSON.stringify(moment.facts.notes.findLast(({ type }) => type === 'reply'));
     const [, evicted, percent] = /^(\d+) keys evicted · (\d+) % of reads/.exec(caption ?? '') ?? [];
     expect(evicted).toBe(/evicted_keys:(\d+)/.exec(info)?.[1] ?? expect.unreachable());
     const lacking = 1 - (scene.cards[0]?.count ?? NaN) / 360;
@@ -150,7 +150,7 @@ describe("a person's keys", () => {
       ],
       { follow: 'name' },
     );
-    const read = moment.known.notes.flatMap((note) =>
+    const read = moment.facts.notes.flatMap((note) =>
       note.type === 'reply' && note.process === 'c2'
         ? [note.reply.type === 'bulk' ? note.reply.value : null]
         : [],

@@ -16,17 +16,17 @@ import type { Moment } from './watch';
  * that the page would leave to its counters.
  */
 export function saidAt(
-  { known, keyView, writesLost }: Moment,
+  { facts, keyView, writesLost }: Moment,
   words: Catalogue,
   isEnd = true,
 ): SentenceWithSubject {
   const say = (of: RunFacts): SentenceWithSubject =>
     chooseSentence(of, words, { keyView, stepHeadline: null });
-  return appendLoss(say(known), isEnd ? findUnmentionedLoss(known, writesLost, say) : null, words);
+  return appendLoss(say(facts), isEnd ? findUnmentionedLoss(facts, writesLost, say) : null, words);
 }
 
-export const versionsAt = ({ nodes, known }: Moment): string =>
-  versionNames(nodes.length > 0 ? nodes : [known.run.config]);
+export const versionsAt = ({ nodes, facts }: Moment): string =>
+  versionNames(nodes.length > 0 ? nodes : [facts.run.config]);
 
 export function inputFrom(
   moment: Moment,
@@ -34,7 +34,7 @@ export function inputFrom(
   subject = saidAt(moment, words, false).subject,
 ): StageInput {
   const { at, nodes, metrics, data, flights, requests, exchanges, clientDetails, keyView } = moment;
-  const { cuts, ring, run } = moment.known;
+  const { cuts, ring, run } = moment.facts;
   const { deployment } = run.config;
   return {
     at,

@@ -27,7 +27,7 @@ function afterFollowing(key: string | null, ...lines: readonly string[]): StageI
   const end = done.instants.at(-1) ?? 0;
   function* look() {
     const moment = yield* watcher.momentAt(end);
-    const servers = moment.known.nodes.map(({ name }) => name);
+    const servers = moment.facts.nodes.map(({ name }) => name);
     return {
       ...inputFrom(moment, en),
       data: yield* watcher.dataWith({ placement: { servers }, evictions: true }),

@@ -58,7 +58,7 @@ function stageHeight(run: FigureRun, last: Moment, { bare, only }: FigureOptions
   const isEmpty = run.timeline.length === 0 && !run.config.rate && !run.config.preload;
   return view.bareHeight({
     nodes,
-    deployment: last.known.run.config.deployment,
+    deployment: last.facts.run.config.deployment,
     data: last.data,
     isParted,
     isEmpty,
@@ -105,7 +105,7 @@ function createStudio(
     const news = saidAt(moment, words, isEnd);
     const said = authored(news, at, options);
     const subject =
-      said === news ? news.subject : subjectOfAuthorText(said.headline, moment.known, news.subject);
+      said === news ? news.subject : subjectOfAuthorText(said.headline, moment.facts, news.subject);
     const versions = versionsAt(moment);
     if (moment.nodes.length === 0)
       return { at, hash, said, versions, layers: [], patterned: () => [], seen: '' }; // an empty lab
@@ -167,9 +167,9 @@ function* stillOf(run: FigureRun, options: FigureOptions, view: StageView): Work
 }
 
 /** The shots at which the headline changes. */
-function turnsIn(shots: readonly Shot[]): readonly Shot[] {
-  const turns = shots.filter(({ said }, i) => said.headline !== shots[i - 1]?.said.headline);
-  return turns.filter((_, i) => i < MAX_DESCRIBED_HEADLINES - 1 || i === turns.length - 1);
+function shotsWithNewHeadline(shots: readonly Shot[]): readonly Shot[] {
+  const changes = shots.filter(({ said }, i) => said.headline !== shots[i - 1]?.said.headline);
+  return changes.filter((_, i) => i < MAX_DESCRIBED_HEADLINES - 1 || i === changes.length - 1);
 }
 
 function* movingOf(
@@ -193,10 +193,10 @@ function* movingOf(
   });
   if (!paced) return { exceeds: 'seconds' };
   const restOf = (at: number): number =>
-    restAfter(at, end.known.notes, [...run.timeline, ...(options.marks ?? [])]);
+    restAfter(at, end.facts.notes, [...run.timeline, ...(options.marks ?? [])]);
   const lastAt = options.at ?? restOf(until);
   const beats = restingOnResults(paced, (at) =>
-    Math.min(lastAt, restAroundRedirect(at, restOf(at), end.known.notes, end.known.run.config)),
+    Math.min(lastAt, restAroundRedirect(at, restOf(at), end.facts.notes, end.facts.run.config)),
   );
   const shots: (Shot & { readonly ms: number })[] = [];
   for (const { at, ms } of beats)
@@ -204,11 +204,11 @@ function* movingOf(
   const last = yield* shoot(view.wants || lastAt > until ? yield* watcher.momentAt(lastAt) : end);
   const { size, texts, file, still } = sheet(Math.max(...shots.map(({ said }) => headHeight(said, options))));
   const book = createFlipbook(beats.map(({ ms }) => ms));
-  const turns = turnsIn(shots);
+  const changes = shotsWithNewHeadline(shots);
   const svg = file(last, {
     stage: book.body(shots.map(({ layers, patterned }) => (hasDots ? layers : patterned()))),
     texts: book.body(shots.map((shot) => [texts(shot)])),
-    told: paragraphOf(...turns.map(stamped)),
+    told: paragraphOf(...changes.map(stamped)),
     css: book.css() + (hasDots ? '' : PATTERN_CSS),
   });
   if (new TextEncoder().encode(svg).length > movingLimits.kilobytes * 1000) return { exceeds: 'kilobytes' };
@@ -216,7 +216,7 @@ function* movingOf(
     ...size,
     svg,
     title: last.said.headline,
-    alt: paragraphOf(...turns.map(({ said }) => said.headline), last.said.line),
+    alt: paragraphOf(...changes.map(({ said }) => said.headline), last.said.line),
     hash: end.hash,
     omittedPlaces: last.omittedPlaces,
     frames: shots.map((shot) => ({ at: shot.at, ms: shot.ms, svg: () => still(shot) })),

@@ -10,7 +10,7 @@ import {
   writesStillLost,
 } from '../../story/state/facts';
 import type { RunFacts } from '../../story/state/facts';
-import type { DataWanted } from '../../story/state/run';
+import type { DataSubscription } from '../../story/state/run';
 import type { KeyView } from '../../worker/key/keyView';
 import type { Frame } from '../../worker/protocol';
 import { formatClients, formatExchanges } from '../../worker/messages/formatRequest';
@@ -31,7 +31,7 @@ export interface Moment extends Pick<
   StageInput,
   'at' | 'nodes' | 'metrics' | 'data' | 'flights' | 'requests' | 'exchanges' | 'clientDetails'
 > {
-  readonly known: RunFacts;
+  readonly facts: RunFacts;
   /** The number of lost writes in the whole run. */
   readonly writesLost: number;
   readonly keyView: KeyView | null;
@@ -44,7 +44,7 @@ export interface Watcher {
   /** Jumps to an instant, and returns its state. `timeline` replaces the run's own from now on. */
   momentAt(at: number, timeline?: readonly TimedAction[]): Work<Moment>;
   /** Returns the last moment's `data` again, with the optional data that a view wants. */
-  dataWith(wanted: DataWanted): Work<Moment['data']>;
+  dataWith(wanted: DataSubscription): Work<Moment['data']>;
   /**
    * Starts playing from `from` to `until` (µs) at the director's speed, and returns the first frame. Each
    * later step of the work gets the next frame.
@@ -88,7 +88,7 @@ export function watch(run: WatchedRun, follow: string | null): Watcher {
       return momentOf(yield* jump(goal, { type: 'pause' }), { ...run, config });
     },
     *dataWith(wanted) {
-      return (yield* jump({ type: 'want', wanted })).data;
+      return (yield* jump({ type: 'subscribe', wanted })).data;
     },
     play: (at, until) => jump({ type: 'replaceTimeline', timeline, at, until }),
     *pressClicker(actions) {
@@ -105,7 +105,7 @@ export function watch(run: WatchedRun, follow: string | null): Watcher {
 function momentOf(frame: Frame, { config, seed, view, presetName: preset }: WatchedRun): Moment {
   const { at, notes, metrics, data, flights, requests, hash } = frame;
   const nodes = frame.nodes.toSorted((a, b) => a.index - b.index);
-  const known: RunFacts = {
+  const facts: RunFacts = {
     run: {
       number: 1,
       preset: preset ?? null,
@@ -129,7 +129,7 @@ function momentOf(frame: Frame, { config, seed, view, presetName: preset }: Watc
   const writesLost = writesStillLost(frame.totals);
   return {
     at,
-    known,
+    facts,
     writesLost,
     nodes,
     metrics,

@@ -17,10 +17,10 @@ import type { Work } from '../figure/work';
 const MAX_PRESSES = 30;
 
 function nextPress(moment: Moment, preset: PresetName, timeline: readonly TimedAction[]): ClickerPress {
-  const { at, known, nodes, keyView, isWaiting } = moment;
-  const context = offerContextOf({ ...known, nodes });
+  const { at, facts, nodes, keyView, isWaiting } = moment;
+  const context = offerContextOf({ ...facts, nodes });
   return nextActions(
-    { context, preset, notes: known.notes, keyView, isWaiting, isServed: false, isOver: false },
+    { context, preset, notes: facts.notes, keyView, isWaiting, isServed: false, isOver: false },
     { place: 'clicker', isRunGoingOn: isRunGoingOn(at, timeline, isWaiting), mayAct: true, mayEnd: true },
   );
 }

@@ -23,7 +23,7 @@ export interface Thumbnails {
 export function* drawPicturesOf({ name, scenario }: Topic): Work<[PictureName, Thumbnail][]> {
   const played = yield* playScenario(scenario);
   const { ending, pauses } = played;
-  const isAboutLoad = hasConnectionPool(ending.known.run.config);
+  const isAboutLoad = hasConnectionPool(ending.facts.run.config);
   const pictures: [PictureName, Thumbnail][] = [[name, yield* drawThumbnail(played, ending, isAboutLoad)]];
   const faultPicture = faultPictures[name];
   if (faultPicture && pauses[0]) pictures.push([faultPicture, yield* drawThumbnail(played, pauses[0], true)]);

@@ -31,14 +31,14 @@ const around = (at: Point | undefined, width: number, height = width): Box | und
 const between = (a: Point | undefined, b: Point | undefined, share: number): Point | undefined =>
   a && b && { x: a.x + (b.x - a.x) * share, y: a.y + (b.y - a.y) * share };
 
-const seat = ({ layout }: Scene, name: string) => layout.seats.get(name);
+const position = ({ layout }: Scene, name: string) => layout.positions.get(name);
 const ringOf = (scene: Scene) => (scene as RingScene).layout.geometry;
 const shardsOf = (scene: Scene) => scene as ShardsScene;
 
 const node =
   (name: string, crown = 0): SceneBoxFinder =>
   (scene) => {
-    const { x = 0, y = 0, r = 0 } = seat(scene, name) ?? {};
+    const { x = 0, y = 0, r = 0 } = position(scene, name) ?? {};
     return around({ x, y: y - (crown * r) / 2 }, 2.3 * r, (2.3 + crown) * r);
   };
 
@@ -47,7 +47,7 @@ const towards =
   (name: string, radius: number, size: number): SceneBoxFinder =>
   (scene) => {
     const ring = ringOf(scene);
-    const to = seat(scene, name);
+    const to = position(scene, name);
     return (
       to && around(between(ring, to, (radius * ring.ring) / Math.hypot(to.x - ring.x, to.y - ring.y)), size)
     );
@@ -83,7 +83,10 @@ export const signPlaces: Readonly<Record<Sign, readonly [PictureName, SceneBoxFi
   replica: ['failover', node('n5')],
   dead: ['loss', node('n1')],
   sentinel: ['sentinel', node('s1')],
-  replication: ['failover', (scene) => around(between(seat(scene, 'n2'), seat(scene, 'n5'), 0.5), 56, 30)],
+  replication: [
+    'failover',
+    (scene) => around(between(position(scene, 'n2'), position(scene, 'n5'), 0.5), 56, 30),
+  ],
   requests: ['outage', towards('n2', 0.5, 36)],
   failures: ['overload', (_, streams) => around(streams[0]?.crosses[0], 16)],
   cut: ['splitBrain', ({ walls }) => around(walls.flatMap(({ signs }) => signs)[0], 22)],

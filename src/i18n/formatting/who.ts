@@ -1,6 +1,6 @@
 // The subject of a note: a process, the reader, or chaos. Boundary: only the name, in a language's words.
 import { isAction } from '../../engine/actions/notes';
-import { hasSeat, shownName } from '../../engine/names';
+import { isNodeName, shownName } from '../../engine/names';
 import type { Note } from '../../engine/record';
 import type { Catalogue } from '../catalogue';
 
@@ -17,7 +17,7 @@ const ofClient: ReadonlySet<Note['type']> = new Set([
 
 export function whoOf(catalogue: Catalogue, note: Note): string {
   if (isAction(note)) return 'by' in note && note.by === 'chaos' ? catalogue.chaos : catalogue.you;
-  return ofClient.has(note.type) && hasSeat(note.process)
+  return ofClient.has(note.type) && isNodeName(note.process)
     ? catalogue.clientOf(note.process)
     : shownName(note.process);
 }

@@ -4,7 +4,7 @@ import { isMistake, parseTranscript, runTranscript } from '../../runs/transcript
 import { crc16, create } from '../../engine';
 import type { Note, Simulation } from '../../engine';
 import { languageCodes } from '../../runs/share/languages';
-import { builtInLessons } from '../known';
+import { builtInLessons } from '../builtIn';
 
 /** The run after so many steps of a lesson's first part. */
 function after(name: string, steps: number): Simulation {

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { bundled } from '../../../scripts/run-ts.mjs';
 import { sweep } from '../../../scripts/seeds';
 import type * as Checks from '../play/check';
-import { builtInLessons } from '../known';
+import { builtInLessons } from '../builtIn';
 
 const seeds = sweep(40, 6);
 

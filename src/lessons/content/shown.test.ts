@@ -2,7 +2,7 @@
 // A hint, a chip and the text of the task itself show nothing.
 import { describe, expect, test } from 'vitest';
 import { languageCodes } from '../../runs/share/languages';
-import { builtInLessons } from '../known';
+import { builtInLessons } from '../builtIn';
 import type { Part, Step } from '../lesson';
 import { typedIn } from '../play/solution';
 

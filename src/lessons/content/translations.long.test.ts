@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { languageCodes } from '../../runs/share/languages';
 import { checkLesson } from '../play/check';
-import { builtInLessons } from '../known';
+import { builtInLessons } from '../builtIn';
 import type { Lesson } from '../lesson';
 import { lessonNames } from '../order';
 import { answerOrder } from '../play/shuffle';

@@ -5,7 +5,7 @@ import type { Simulation } from '../../engine';
 import { isMistake, runTranscript } from '../../runs/transcript';
 import { isTrue } from '../play/check';
 import { parseFact } from '../format/facts';
-import { builtInLessons } from '../known';
+import { builtInLessons } from '../builtIn';
 import { scriptOf } from '../play/script';
 
 test.each([

@@ -4,7 +4,7 @@ import { answer, create } from '../../engine';
 import type { Simulation } from '../../engine';
 import type { Note } from '../../engine/record';
 import { isMistake, runTranscript } from '../../runs/transcript';
-import { builtInLessons } from '../known';
+import { builtInLessons } from '../builtIn';
 import { lengthOf, scriptOf } from '../play/script';
 
 const SHORT_RUN = 'run for=250ms';

@@ -1,7 +1,7 @@
 // The page says that no solution of a puzzle is shorter than the written one. translations.long.test.ts checks that the written one works.
 import { expect, test } from 'vitest';
 import { findSolution, shortcutsIn } from './fewest';
-import { builtInLessons } from '../known';
+import { builtInLessons } from '../builtIn';
 import { puzzleOf } from '../format/puzzle';
 
 test.for([...builtInLessons('en')].filter(([, lesson]) => puzzleOf(lesson)))(

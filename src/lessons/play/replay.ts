@@ -51,7 +51,7 @@ export function engineOver(remote: EngineConnection): Engine {
       remote.send({ type: 'pause', run });
       await arrive(run, at);
       const { hash } = await ask({ type: 'hash', run }, 'hash');
-      const { answer } = await ask({ type: 'look', run, question: { kind: 'facts', facts } }, 'seen');
+      const { answer } = await ask({ type: 'query', run, question: { kind: 'facts', facts } }, 'answer');
       if (answer?.kind !== 'facts') throw new Error('the engine did not answer with facts');
       return { hash, holds: answer.facts.map(({ holds }) => holds) };
     },

@@ -4,7 +4,7 @@ import { create } from '../../engine';
 import type { Instant } from '../../engine';
 import { isMistake, printTimed, runTranscript } from '../../runs/transcript';
 import { checkLesson } from './check';
-import { builtInLessons } from '../known';
+import { builtInLessons } from '../builtIn';
 import type { Lesson } from '../lesson';
 import { isMissedForGood } from './missed';
 import { parseFact } from '../format/facts';

@@ -15,7 +15,7 @@ import {
 import type { Table } from '../../export/classTable';
 import { classTexts as texts } from '../../i18n/en/class';
 import { readStudents } from '../../lessons/class/classList';
-import { builtInLessons } from '../../lessons/known';
+import { builtInLessons } from '../../lessons/builtIn';
 import { versionsOf } from '../../lessons/versions';
 import type { Lesson } from '../../lessons/lesson';
 import { ownLessonsIn } from '../../lessons/class/ownLessons';

@@ -1,5 +1,5 @@
 // Repeats the settings that were sent to all servers or sentinels for those that restart or join later. Pure.
-import { ALL_SERVERS, hasSeat, isSentinelName, isZoneName, isForSentinels } from '../../engine/names';
+import { ALL_SERVERS, isNodeName, isSentinelName, isZoneName, isForSentinels } from '../../engine/names';
 import type { Action } from '../../engine/record';
 
 /** Builds the action that sends one command to all servers. */
@@ -55,7 +55,7 @@ function overridesOf(names: readonly string[], past: readonly Action[]): Action[
     return since.filter(
       (each, at) =>
         sets(each, name) &&
-        hasSeat(each.id) &&
+        isNodeName(each.id) &&
         !since
           .slice(at)
           .some((later) => (later.type === 'kill' || later.type === 'unplug') && later.id === each.id),

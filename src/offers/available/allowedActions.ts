@@ -9,7 +9,7 @@ import { isMistake } from '../../runs/transcript/script';
 import { parseActionLine } from '../../runs/transcript/timed';
 import type { Offer, OfferContext } from '../actions/offer';
 import { offersForNode, offersForWorld } from './offers';
-import { hasSeat, withoutConnection } from '../../engine/names';
+import { isNodeName, withoutConnection } from '../../engine/names';
 
 /** An action that a figure's author lets the reader take with a button. */
 export interface AllowedAction {
@@ -36,7 +36,7 @@ export function parseAllowedActions(
 }
 
 function buttonNodeOf(action: Action): string | null {
-  if ('id' in action && hasSeat(action.id)) return withoutConnection(action.id);
+  if ('id' in action && isNodeName(action.id)) return withoutConnection(action.id);
   return action.type === 'cut' && action.from.length === 1 ? (action.from[0] ?? null) : null;
 }
 

@@ -16,7 +16,7 @@ export interface Observer {
 }
 
 /** Note types after which, as after a loss, a process may have changed its view of who serves what. */
-const turns: ReadonlySet<string> = new Set([
+const turningPointTypes: ReadonlySet<string> = new Set([
   'thawed',
   'restarted',
   'healed',
@@ -79,7 +79,7 @@ export function observe(simulation: Simulation, isGossipOnly: boolean): Observer
   };
   return {
     hear({ type, process, at }) {
-      if (!isProcessOrLinkLoss({ type }) && !turns.has(type)) return;
+      if (!isProcessOrLinkLoss({ type }) && !turningPointTypes.has(type)) return;
       turned = true;
       for (const side of sides) side.delete(process);
       if (type === promotionIn(simulation)) elected.push(process);

@@ -3,7 +3,7 @@
 import {
   BESIDE_WORKLOAD,
   NAMED_CLIENT,
-  hasSeat,
+  isNodeName,
   isNamedClient,
   isPortName,
   isValidClientName,
@@ -29,7 +29,8 @@ const isLikeCommand = (name: string): boolean => /^[A-Z]{3,}$/.test(name);
 
 /** Returns the process of a client with this name, or null if the name is not free. */
 export function namedClient(name: string, servers: readonly string[]): string | null {
-  const isTaken = !hasSeat(name) || servers.includes(name) || /^[ns]\d+$/.test(name) || isLikeCommand(name);
+  const isTaken =
+    !isNodeName(name) || servers.includes(name) || /^[ns]\d+$/.test(name) || isLikeCommand(name);
   return !isTaken && isNamedClient(NAMED_CLIENT + name) ? NAMED_CLIENT + name : null;
 }
 
@@ -56,7 +57,7 @@ export function processName(
   const letters = kinds.replace(/\W|o/g, '');
   const isServer = kinds.includes('n');
   const example =
-    (isServer && listed.find(hasSeat)) || letters.replace(/\w/g, ' or $&1').slice(' or '.length);
+    (isServer && listed.find(isNodeName)) || letters.replace(/\w/g, ' or $&1').slice(' or '.length);
   if (!token) throw new TranscriptSyntaxError(end, `expected a process such as ${example}`);
   const { text } = token;
   if (text === EVERYBODY && kinds.includes(EVERYBODY)) return text;
@@ -66,7 +67,7 @@ export function processName(
   const isParty = (PARTIES.includes(text) && kinds.includes('w')) || (text === 'op' && kinds.includes('o'));
   const another = kinds.includes('#') ? '(?:#(?:[2-9]|[1-9]\\d{1,3}))?' : '';
   const own = kinds.includes('#') ? text.replace(/#(?:[2-9]|[1-9]\d{1,3})$/, '') : text;
-  if (isServer && hasSeat(own) && (listed.includes(own) || isPortName(own))) return text;
+  if (isServer && isNodeName(own) && (listed.includes(own) || isPortName(own))) return text;
   if (kinds.includes('c') && isNamedClient(text)) return text;
   const client = kinds.includes('c') ? namedClient(text, listed) : null;
   if (client && (kinds === 'c' || listed.includes(client))) return client;
@@ -77,7 +78,7 @@ export function processName(
   if (kinds === 't' && !isValidTerminalName(text))
     throw new TranscriptSyntaxError(token.column, `expected a terminal from t1 to t99, not ${text}`);
   const [, server] = (kinds.includes('#') && /^(.+)#\d+$/.exec(own)) || [];
-  if (server !== undefined && hasSeat(server))
+  if (server !== undefined && isNodeName(server))
     throw new TranscriptSyntaxError(
       token.column,
       `expected a connection from ${server}#2 to ${server}#9999, not ${text}`,

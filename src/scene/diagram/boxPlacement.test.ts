@@ -10,7 +10,7 @@ const stage: PlacementLayout = {
   width: 1000,
   height: 760,
   geometry: { x: 500, y: 390, road: 260, client: 60 },
-  seats: new Map([
+  positions: new Map([
     ['n1', { x: 720, y: 150, r: 32 }],
     ['n4', { x: 812, y: 314, r: 24 }],
     ['n2', { x: 600, y: 690, r: 32 }],
@@ -25,7 +25,7 @@ const phone: PlacementLayout = {
   width: 390,
   height: 430,
   geometry: { x: 195, y: 215, road: 130, client: 40 },
-  seats: new Map([
+  positions: new Map([
     ['n1', { x: 310, y: 92, r: 17 }],
     ['n2', { x: 245, y: 378, r: 17 }],
   ]),
@@ -49,7 +49,7 @@ test('a label that ends at its node has the button under its end', () => {
   const labels = new Map([
     ['n3', { anchor: 'end' as const, box: { left: 40, right: 156, top: 284, bottom: 320 } }],
   ]);
-  expect(placeBesideNode({ ...stage, seats: left, labels }, 'n3', button)).toEqual({
+  expect(placeBesideNode({ ...stage, positions: left, labels }, 'n3', button)).toEqual({
     left: 156 - 74,
     top: 328,
   });
@@ -61,9 +61,9 @@ test.each([
   ['a button on a phone', phone, button],
   ['a broad menu on a phone', phone, { width: 378, height: 84 }],
 ])('%s covers neither its node nor the label, and stays on the stage', (_, places, size) => {
-  for (const [name, seat] of places.seats) {
+  for (const [name, position] of places.positions) {
     const box = boxOf(places, name, size);
-    expect(overlaps(box, boxAround(seat)), name).toBe(false);
+    expect(overlaps(box, boxAround(position)), name).toBe(false);
     const label = places.labels.get(name);
     if (label) expect(overlaps(box, label.box), name).toBe(false);
     expect(Math.min(box.left, box.top, places.width - box.right, places.height - box.bottom)).toBeGreaterThan(
@@ -73,10 +73,10 @@ test.each([
 });
 
 test('a menu leaves the other nodes in sight', () => {
-  for (const name of stage.seats.keys()) {
-    const others = [...stage.seats].filter(([other]) => other !== name);
-    for (const [other, seat] of others)
-      expect(overlaps(boxOf(stage, name, menu), boxAround(seat)), `${name} over ${other}`).toBe(false);
+  for (const name of stage.positions.keys()) {
+    const others = [...stage.positions].filter(([other]) => other !== name);
+    for (const [other, position] of others)
+      expect(overlaps(boxOf(stage, name, menu), boxAround(position)), `${name} over ${other}`).toBe(false);
   }
 });
 
@@ -91,7 +91,7 @@ test('on half a phone, a button leaves the way of the replies free', () => {
     width: 195,
     height: 234,
     geometry: { x: 97, y: 145, road: 84, client: 32 },
-    seats: new Map([['n1', { x: 97, y: 30, r: 13 }]]),
+    positions: new Map([['n1', { x: 97, y: 30, r: 13 }]]),
     labels: new Map([['n1', { anchor: 'start', box: { left: 122, right: 158, top: 22, bottom: 38 } }]]),
   };
   const way = { left: 90, right: 104, top: 43, bottom: 177 };

@@ -14,7 +14,7 @@ export interface PlacementLayout {
   readonly width: number;
   readonly height: number;
   readonly geometry?: Point & { readonly road: number; readonly client: number };
-  readonly seats: ReadonlyMap<string, Circle>;
+  readonly positions: ReadonlyMap<string, Circle>;
   readonly labels: ReadonlyMap<string, { readonly box: Box; readonly anchor: 'start' | 'middle' | 'end' }>;
   /**
    * Other shapes that must stay visible: the followed key's values (each with its node), counts of writes,
@@ -73,9 +73,9 @@ const OFF_LABEL_COST = 4000;
 /** The extra cost of a position that hides the node's replies or data, in px² of covered ring. */
 const HIDDEN_REPLY_COST = 8000;
 
-const boxWithCrown = (seat: Circle): Box => {
-  const box = boxAround(seat);
-  return { ...box, top: box.top - seat.r * CROWN_HEIGHT_RADII };
+const boxWithCrown = (position: Circle): Box => {
+  const box = boxAround(position);
+  return { ...box, top: box.top - position.r * CROWN_HEIGHT_RADII };
 };
 
 export const boxAt = ({ left, top }: BoxPosition, { width, height }: Size): Box => ({
@@ -112,8 +112,8 @@ const clientBox = ({ geometry }: PlacementLayout): Box[] =>
 function coverCostOf(box: Box, name: string, layout: PlacementLayout): number {
   let sum = areaOnRing(box, layout) * coverCosts.ring;
   for (const client of clientBox(layout)) sum += overlapArea(box, client) * coverCosts.label;
-  for (const [other, seat] of layout.seats)
-    if (other !== name) sum += overlapArea(box, boxWithCrown(seat)) * coverCosts.node;
+  for (const [other, position] of layout.positions)
+    if (other !== name) sum += overlapArea(box, boxWithCrown(position)) * coverCosts.node;
   for (const [other, label] of layout.labels) {
     const area = other === name ? 0 : overlapArea(box, label.box);
     if (area > 0) sum += OFF_LABEL_COST + area * coverCosts.label; // one covered letter is worth another place
@@ -124,13 +124,13 @@ function coverCostOf(box: Box, name: string, layout: PlacementLayout): number {
 }
 
 /** Whether the box lies between the client and the node, where requests and replies are drawn. */
-function hidesRequests(box: Box, seat: Circle, { geometry }: PlacementLayout): boolean {
+function hidesRequests(box: Box, position: Circle, { geometry }: PlacementLayout): boolean {
   if (!geometry) return false;
-  const length = distance(seat, geometry);
+  const length = distance(position, geometry);
   return sampleFractions.some((share) => {
-    const along = (geometry.client + share * (length - seat.r - geometry.client)) / length;
-    const x = geometry.x + along * (seat.x - geometry.x);
-    const y = geometry.y + along * (seat.y - geometry.y);
+    const along = (geometry.client + share * (length - position.r - geometry.client)) / length;
+    const x = geometry.x + along * (position.x - geometry.x);
+    const y = geometry.y + along * (position.y - geometry.y);
     return overlaps(box, boxAround({ x, y, r: BOX_GAP_PX }));
   });
 }
@@ -188,17 +188,17 @@ const SEARCH_STEP_PX = 8;
 
 /**
  * Returns a position at which a box of this size covers nothing: `at` if it is free, else the free position
- * that is nearest to the node at `seat`. Returns `at` if no position is free.
+ * that is nearest to the node at `position`. Returns `at` if no position is free.
  */
 function nearestFreePosition(
   at: BoxPosition,
   size: Size,
-  seat: Circle,
+  position: Circle,
   layout: PlacementLayout,
 ): BoxPosition {
-  const { seats, labels, shown = [], width, height } = layout;
+  const { positions, labels, shown = [], width, height } = layout;
   const taken = [
-    ...[...seats.values()].map(boxWithCrown),
+    ...[...positions.values()].map(boxWithCrown),
     ...[...labels.values(), ...shown].map(({ box }) => box),
     ...clientBox(layout),
   ];
@@ -208,9 +208,9 @@ function nearestFreePosition(
   for (let top = STAGE_MARGIN_PX; top + size.height <= height - STAGE_MARGIN_PX; top += SEARCH_STEP_PX)
     for (let left = STAGE_MARGIN_PX; left + size.width <= width - STAGE_MARGIN_PX; left += SEARCH_STEP_PX) {
       const box = boxAt({ left, top }, size);
-      const gapToNode = gapToCircle(box, seat);
+      const gapToNode = gapToCircle(box, position);
       if (gapToNode >= best.cost || !isClear(padBox(box, 2))) continue;
-      const cost = gapToNode + (hidesRequests(box, seat, layout) ? size.width : 0);
+      const cost = gapToNode + (hidesRequests(box, position, layout) ? size.width : 0);
       if (cost < best.cost) best = { at: { left, top }, cost };
     }
   return best.at;
@@ -219,9 +219,9 @@ function nearestFreePosition(
 /** Returns the top left corner for a box of this size beside the named node, in px of the stage. */
 export function placeBesideNode(layout: PlacementLayout, name: string, size: Size): BoxPosition {
   const at = cheapestPosition(layout, name, size);
-  const seat = layout.seats.get(name);
+  const position = layout.positions.get(name);
   const isButton = size.height <= MAX_BUTTON_HEIGHT_PX && size.width <= layout.width * MAX_WIDTH_SHARE;
-  return seat && isButton ? nearestFreePosition(at, size, seat, layout) : at;
+  return position && isButton ? nearestFreePosition(at, size, position, layout) : at;
 }
 
 /**
@@ -229,15 +229,15 @@ export function placeBesideNode(layout: PlacementLayout, name: string, size: Siz
  * back to the top or bottom edge of the stage.
  */
 function cheapestPosition(layout: PlacementLayout, name: string, size: Size): BoxPosition {
-  const seat = layout.seats.get(name);
+  const position = layout.positions.get(name);
   const label = layout.labels.get(name);
   const nodeBoxes = [
-    ...(seat ? [padBox(boxWithCrown(seat), SELECTION_RING_PX)] : []),
+    ...(position ? [padBox(boxWithCrown(position), SELECTION_RING_PX)] : []),
     ...(label ? [label.box] : []),
     ...(layout.shown ?? []).flatMap(({ node, box }) => (node === name ? box : [])),
   ]; // the first choice is under the last of them
   const anchorBox = nodeBoxes.at(-1);
-  if (!seat || !anchorBox || size.width > layout.width * MAX_WIDTH_SHARE)
+  if (!position || !anchorBox || size.width > layout.width * MAX_WIDTH_SHARE)
     return placeAtStageEdge(size, nodeBoxes, layout);
   const isCentred = !label || label.anchor === 'middle';
   const flushLeft = label?.anchor === 'end' ? anchorBox.right - size.width : anchorBox.left;
@@ -253,12 +253,13 @@ function cheapestPosition(layout: PlacementLayout, name: string, size: Size): Bo
     const price =
       coverCostOf(box, name, layout) +
       (at === under ? 0 : OFF_LABEL_COST) +
-      (hidesRequests(box, seat, layout) ? HIDDEN_REPLY_COST : 0);
+      (hidesRequests(box, position, layout) ? HIDDEN_REPLY_COST : 0);
     if (!best || price < best.cost) best = { at, cost: price };
   }
   if (!best) return atEdge;
   const edgeBox = boxAt(atEdge, size);
-  const isFree = !hidesRequests(edgeBox, seat, layout) && !nodeBoxes.some((each) => overlaps(edgeBox, each));
+  const isFree =
+    !hidesRequests(edgeBox, position, layout) && !nodeBoxes.some((each) => overlaps(edgeBox, each));
   const isBetter = isFree && coverCostOf(edgeBox, name, layout) + OFF_LABEL_COST < best.cost;
-  return isBetter && hidesRequests(boxAt(best.at, size), seat, layout) ? atEdge : best.at;
+  return isBetter && hidesRequests(boxAt(best.at, size), position, layout) ? atEdge : best.at;
 }

@@ -29,7 +29,7 @@ const costs = { outside: 60, node: 40, client: 6, slots: 4, nearSlots: 1, label:
  * Returns the circle at which an arrow starts or ends: a little larger than the node, to clear its suspicion
  * arcs.
  */
-const arrowRimOf = (seat: NodePosition) => ({ ...seat, r: seat.r * 1.25 + 2 });
+const arrowRimOf = (position: NodePosition) => ({ ...position, r: position.r * 1.25 + 2 });
 
 function cubicCurve(from: NodePosition, to: NodePosition, startOffset: number, endOffset: number): Path {
   const length = distance(from, to) || 1;
@@ -88,9 +88,9 @@ const GRAZING_RADIUS = 1.07;
 
 /** Returns a function that gives the cost of a path between two nodes. */
 function createPathCost(ends: readonly NodePosition[], layout: Layout): (path: Path) => number {
-  const { width, height, seats, labels, taken = [], geometry } = layout;
-  const otherNodes = [...seats.values()].flatMap((seat) =>
-    ends.includes(seat) ? [] : nodeFootprint(seat, seat.front),
+  const { width, height, positions, labels, taken = [], geometry } = layout;
+  const otherNodes = [...positions.values()].flatMap((position) =>
+    ends.includes(position) ? [] : nodeFootprint(position, position.front),
   );
   const labelBoxes = [...labels.values()].map(({ box }) => box);
   return (path) => {

@@ -38,7 +38,7 @@ interface NodeTarget {
 export interface Layout {
   readonly width: number;
   readonly height: number;
-  readonly seats: ReadonlyMap<string, NodePosition>;
+  readonly positions: ReadonlyMap<string, NodePosition>;
   readonly labels: ReadonlyMap<string, LabelPosition>;
   readonly detail: DetailLevel;
   /** The font sizes of a small drawing that is enlarged. They replace those for the stage's width. */
@@ -122,7 +122,7 @@ export const nodeFootprint = ({ x, y, r }: Circle, isCrowned: boolean): Circle[]
 ];
 
 const serializeLayout = (layout: Layout): string =>
-  JSON.stringify([layout, [...layout.seats], [...layout.labels]]);
+  JSON.stringify([layout, [...layout.positions], [...layout.labels]]);
 
 /**
  * Returns the previous layout if the new one equals it, so that callers can compare layouts by identity.
@@ -135,5 +135,6 @@ const MAX_NARROW_STAGE_PX = 560;
 const MAX_UNCROWDED_NODES_ON_NARROW_STAGE = 8;
 
 /** Whether a stage has too many nodes to say the same thing at each of them. */
-export const isCrowdedStage = ({ seats, width }: Layout): boolean =>
-  seats.size > (width < MAX_NARROW_STAGE_PX ? MAX_UNCROWDED_NODES_ON_NARROW_STAGE : MAX_NODES_WITH_MESSAGES);
+export const isCrowdedStage = ({ positions, width }: Layout): boolean =>
+  positions.size >
+  (width < MAX_NARROW_STAGE_PX ? MAX_UNCROWDED_NODES_ON_NARROW_STAGE : MAX_NODES_WITH_MESSAGES);

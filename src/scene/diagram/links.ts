@@ -66,15 +66,15 @@ export function linkShapes(
   signShareOn: (path: Path) => number = () => 0.5,
 ): LinkShape[] {
   const { nodes, cuts, metrics, selection, texts } = input;
-  const { seats, head } = layout;
+  const { positions, head } = layout;
   const isCut = createCutTest(cuts);
   const running = new Set(nodes.filter(({ process }) => process !== 'dead').map(({ name }) => name));
   const byName = new Map(nodes.map((node) => [node.name, node]));
   return nodes.flatMap((node) => {
     if (node.role !== 'replica' || node.master === null) return [];
     const { name, master, shard } = node;
-    const from = seats.get(master);
-    const to = seats.get(name);
+    const from = positions.get(master);
+    const to = positions.get(name);
     if (!from || !to) return [];
     if (!running.has(name) || !running.has(master)) return [];
     const path = layout.route(from, to, layout);

@@ -35,14 +35,14 @@ export function meshPath(from: NodePosition, to: NodePosition, { geometry }: Lay
 }
 
 export function meshLines(input: StageInput, layout: Layout): MeshLine[] {
-  const { seats } = layout;
+  const { positions } = layout;
   const { nodes, cuts } = input;
   if (!showsMesh(input) || !nodes.some(({ peers }) => peers)) return [];
   const isCut = createCutTest(cuts);
   return nodes.flatMap((a, index) =>
     nodes.slice(index + 1).flatMap((b): MeshLine | [] => {
-      const from = seats.get(a.name);
-      const to = seats.get(b.name);
+      const from = positions.get(a.name);
+      const to = positions.get(b.name);
       if (!from || !to || !(a.peers?.includes(b.name) || b.peers?.includes(a.name))) return [];
       return {
         names: [a.name, b.name],

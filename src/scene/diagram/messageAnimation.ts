@@ -104,9 +104,9 @@ export const createMessageAnimation = (): MessageAnimation => ({
  * one.
  */
 export function messagePath(from: string, to: string, kind: MessageDotKind, layout: Layout): Path | null {
-  const { seats, track } = layout;
-  const a = seats.get(from);
-  const b = seats.get(to);
+  const { positions, track } = layout;
+  const a = positions.get(from);
+  const b = positions.get(to);
   if (!a || !b) return null;
   if (messageGroupOf(kind) === 'data') return layout.route(a, b, layout);
   if (track) return track.path(a, b, layout);
@@ -202,7 +202,7 @@ function createDot(
   );
   return {
     ...record,
-    shard: layout.seats.get(from)?.shard ?? 0,
+    shard: layout.positions.get(from)?.shard ?? 0,
     path,
     progress: 0,
     trackExit: trackExitOf(to, path, layout),
@@ -223,8 +223,8 @@ function createDot(
 }
 
 function trackExitOf(to: string, path: Path, layout: Layout): number {
-  const seat = layout.seats.get(to);
-  return (seat && layout.track?.exit(seat, path, layout)) ?? 1;
+  const position = layout.positions.get(to);
+  return (position && layout.track?.exit(position, path, layout)) ?? 1;
 }
 
 /**
@@ -232,8 +232,8 @@ function trackExitOf(to: string, path: Path, layout: Layout): number {
  * known.
  */
 function lossPointOf(from: string, to: string, path: Path, layout: Layout, walls: TrackCrossings): number {
-  const a = layout.seats.get(from);
-  const b = layout.seats.get(to);
+  const a = layout.positions.get(from);
+  const b = layout.positions.get(to);
   return (a && b && layout.track?.cut([a, b], path, layout, walls)) ?? 0.5;
 }
 
@@ -241,12 +241,12 @@ function lossPointOf(from: string, to: string, path: Path, layout: Layout, walls
  * Merges the messages that one node sends to many at once into one dot for each direction of the track. They
  * split off one by one.
  */
-function mergeBroadcasts(newDots: readonly MessageDot[], { seats, track }: Layout): void {
+function mergeBroadcasts(newDots: readonly MessageDot[], { positions, track }: Layout): void {
   if (!track) return;
   const leads = new Map<string, MessageDot>();
   const broadcastKey = ({ kind, from, to }: MessageDot): string => {
-    const a = seats.get(from);
-    const b = seats.get(to);
+    const a = positions.get(from);
+    const b = positions.get(to);
     return `${kind} ${from} ${a && b && track.isForward(a, b)}`;
   };
   const decisive = newDots.filter(

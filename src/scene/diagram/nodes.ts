@@ -81,13 +81,13 @@ interface LabelText {
  * fit inside the node.
  */
 function titlesOf(
-  seat: NodePosition,
+  position: NodePosition,
   roles: readonly string[],
   request: MarkedNodesRequest,
 ): readonly string[] {
-  const { name } = seat;
+  const { name } = position;
   if (isLongName(name)) return [displayName(name)];
-  return captionOf(seat, request) ? roles : [...roles.map((role) => `${name} · ${role}`), name];
+  return captionOf(position, request) ? roles : [...roles.map((role) => `${name} · ${role}`), name];
 }
 
 /** The minimum radius of an important node, so that it stays visible in a large cluster, px. */
@@ -259,17 +259,18 @@ function completeTexts(
 /** Returns -1 if a node's ballots go above it, because its label or the stage's edge is below. Otherwise 1. */
 function ballotSideOf(
   name: string,
-  seat: NodePosition,
+  position: NodePosition,
   { layout }: MarkedNodesRequest,
 ): NodeShape['ballots'] {
   const label = layout.labels.get(name);
-  const isBlockedBelow = label?.beside === false ? label.y > seat.y : seat.y + 2.1 * seat.r > layout.height;
+  const isBlockedBelow =
+    label?.beside === false ? label.y > position.y : position.y + 2.1 * position.r > layout.height;
   return isBlockedBelow ? -1 : 1;
 }
 
 function nodeWithTexts(
   node: NodeView,
-  seat: NodePosition,
+  position: NodePosition,
   context: StatusContext,
   request: MarkedNodesRequest,
 ): NodeWithTexts {
@@ -283,7 +284,7 @@ function nodeWithTexts(
   const lost = input.whatIf?.names.includes(name) ?? false;
   const seats = context.shortages.get(name);
   const { text, spoken } = completeTexts(node, [fields, labelText], context, request);
-  const caption = captionOf(seat, request);
+  const caption = captionOf(position, request);
   const minRadius =
     layout.labels.has(name) || layout.detail === 'bands' || isAlwaysLabelled(name, input)
       ? MIN_NOTABLE_RADIUS_PX
@@ -300,9 +301,9 @@ function nodeWithTexts(
     process,
     state,
     needed,
-    x: seat.x,
-    y: seat.y,
-    r: Math.max(seat.r, caption ? radiusForMark(caption, request.type.least) : minRadius),
+    x: position.x,
+    y: position.y,
+    r: Math.max(position.r, caption ? radiusForMark(caption, request.type.least) : minRadius),
     shard: layout.detail === 'bands' ? bandHue(shard) : shard,
     suspectedBy: suspectedBy.length,
     votes: votesOf(node),
@@ -311,7 +312,7 @@ function nodeWithTexts(
     timer: countdownOf(node, context),
     ...(isServer(node) && { usage: usageOf(node, input.metrics) }),
     condition: input.hidesConditions ? null : conditionOf(node),
-    ballots: ballotSideOf(name, seat, request),
+    ballots: ballotSideOf(name, position, request),
     cutOff,
     isPromoted: layout.detail !== 'bands' && isPromoted(node, input.nodes),
     selected: input.selection === name,
@@ -323,7 +324,7 @@ function nodeWithTexts(
     label: null,
   };
   const { role: roles, state: states, brief = roles.slice(-1), ...rest } = text;
-  return { ...rest, shape, titles: titlesOf(seat, roles, request), roles: brief, states };
+  return { ...rest, shape, titles: titlesOf(position, roles, request), roles: brief, states };
 }
 
 /**
@@ -351,9 +352,9 @@ export function nodesWithTexts(request: NodesRequest, context: StatusContext): N
   const names = input.nodes.length < MIN_NODES_FOR_DOTS ? input.nodes.map(({ name }) => name) : [];
   const marked = { ...request, marks: abbreviateNames(names) };
   return input.nodes.flatMap((node) => {
-    const seat = layout.seats.get(node.name);
+    const position = layout.positions.get(node.name);
     const isShown = layout.detail !== 'bands' || isNotable(node, input);
-    return seat && isShown ? [nodeWithTexts(node, seat, context, marked)] : [];
+    return position && isShown ? [nodeWithTexts(node, position, context, marked)] : [];
   });
 }
 

@@ -45,9 +45,9 @@ function placeInRows(
  * the bottom of the stage. The room above the cards stays free for requests.
  */
 function placeOnCard(places: PlacementLayout, card: Box, name: string, size: Size): BoxPosition {
-  const { width, height, seats, labels, shown = [] } = places;
+  const { width, height, positions, labels, shown = [] } = places;
   const taken = [
-    ...[...seats.values()].map(boxAround),
+    ...[...positions.values()].map(boxAround),
     ...[...labels.values(), ...shown].map(({ box }) => box),
   ];
   const label = labels.get(name);
@@ -89,12 +89,12 @@ function shiftOffArrows(
   size: Size,
   layout: Layout & Pick<PlacementLayout, 'shown'>,
 ): BoxPosition {
-  const { arrows = [], seats, labels, shown = [], width } = layout;
+  const { arrows = [], positions, labels, shown = [], width } = layout;
   const isFree = (box: Box): boolean =>
     box.left > 0 &&
     box.right < width &&
     !arrows.some((dot) => touchesCircle(padBox(box, ARROW_GAP_PX), dot)) &&
-    ![...seats.values()].some((seat) => touchesCircle(padBox(box, GRID_STEP_PX), seat)) &&
+    ![...positions.values()].some((position) => touchesCircle(padBox(box, GRID_STEP_PX), position)) &&
     ![...labels.values(), ...shown].some((other) => overlaps(box, other.box));
   const candidates =
     arrows.length > 0 ? [0, 16, -16, 32, -32, 48, -48].map((by) => ({ ...at, left: at.left + by })) : [];
@@ -114,23 +114,25 @@ export function placePrompt(
   const card = layout.nodeTargets?.find((each) => each.name === name);
   if (card) return placeOnCard(layout, card.box, name, size);
   const beside = shiftOffArrows(placeBesideNode(layout, name, size), size, layout);
-  const { geometry, seats, labels, shown = [] } = layout;
-  const seat = seats.get(name);
-  if (!seat) return beside;
+  const { geometry, positions, labels, shown = [] } = layout;
+  const position = positions.get(name);
+  if (!position) return beside;
   if (!geometry) return placeInRows(beside, layout, name, size);
   const { ring, ringInner, client, road, lane } = geometry;
   const touches = (box: Box, r: number): boolean => touchesCircle(box, { ...geometry, r });
   // The nearest nodes are tested first, since they rule out most positions.
-  const others = [...seats.values()].toSorted((a, b) => distance(a, seat) - distance(b, seat));
+  const others = [...positions.values()].toSorted((a, b) => distance(a, position) - distance(b, position));
   const isNearestToOwnNode = (at: BoxPosition): boolean => {
     const box = boxAt(at, size);
-    const ownGap = gapToCircle(box, seat);
+    const ownGap = gapToCircle(box, position);
     return others.every((other) => gapToCircle(box, other) >= ownGap);
   };
   if (!touches(boxAt(beside, size), ring) && isNearestToOwnNode(beside)) return beside;
   const isTiny = layout.height < TINY_STAGE_HEIGHT_PX; // it has no room for gaps
   const circles = [
-    ...[...seats.values()].flatMap((each) => nodeFootprint(each, seats.size < MIN_NODES_FOR_FEW_LABELS)),
+    ...[...positions.values()].flatMap((each) =>
+      nodeFootprint(each, positions.size < MIN_NODES_FOR_FEW_LABELS),
+    ),
     ...(layout.arrows ?? []).map((dot) => ({ ...dot, r: dot.r + (isTiny ? 0 : ARROW_GAP_PX) })),
     addButtonOn(layout),
   ];
@@ -138,9 +140,9 @@ export function placePrompt(
   const isFree = (box: Box): boolean =>
     !touches(box, ring) &&
     !circles.some((circle) => touchesCircle(box, circle)) &&
-    ![padBox(boxAround(seat), GRID_STEP_PX), ...boxes].some((other) => overlaps(box, other));
+    ![padBox(boxAround(position), GRID_STEP_PX), ...boxes].some((other) => overlaps(box, other));
   const distanceToNode = ({ left, top }: BoxPosition): number =>
-    distance(seat, { x: left + size.width / 2, y: top + size.height / 2 });
+    distance(position, { x: left + size.width / 2, y: top + size.height / 2 });
   const candidates = gridStepsUpTo(layout.height - size.height)
     .flatMap((top) => gridStepsUpTo(layout.width - size.width).map((left) => ({ left, top })))
     .map((at) => ({ at, far: distanceToNode(at) }))
@@ -148,14 +150,14 @@ export function placePrompt(
     .map(({ at }) => at);
   const findNearest = (accepts: (box: Box) => boolean): BoxPosition | undefined =>
     candidates.find((at) => isNearestToOwnNode(at) && accepts(boxAt(at, size)));
-  const nodes = [...seats.values()].map((each) => padBox(boxAround(each), GRID_STEP_PX));
+  const nodes = [...positions.values()].map((each) => padBox(boxAround(each), GRID_STEP_PX));
   /**
    * Finds a position that covers the ring, but stays outside radius `r`, since replies are shown inside the
    * ring.
    */
   const findOnRing = (r: number): BoxPosition | undefined =>
     findNearest((box) => !touches(box, r) && ![...nodes, ...boxes].some((other) => overlaps(box, other)));
-  const gapToOwn = (at: BoxPosition): number => gapToCircle(boxAt(at, size), seat);
+  const gapToOwn = (at: BoxPosition): number => gapToCircle(boxAt(at, size), position);
   const findClosestFree = (): BoxPosition | undefined =>
     candidates
       .filter((at) => gapToOwn(at) <= 2 * size.height && isFree(boxAt(at, size)))
@@ -176,13 +178,13 @@ export function placePrompt(
  * help. The position comes from the prerendered first screen, which is a scaled picture.
  */
 export function nudgeOffLabels(
-  { seats, labels, shown = [] }: PlacementLayout,
+  { positions, labels, shown = [] }: PlacementLayout,
   { left, top }: BoxPosition,
   size: Size,
 ): BoxPosition | undefined {
   const words = [...labels.values(), ...shown];
   return [0, 1, -1, 2, -2, 3, 4, 5]
     .map((steps) => ({ left, top: top + steps * GRID_STEP_PX }))
-    .filter((at) => ![...seats.values()].some((seat) => touchesCircle(boxAt(at, size), seat)))
+    .filter((at) => ![...positions.values()].some((position) => touchesCircle(boxAt(at, size), position)))
     .find((at) => !words.some(({ box }) => overlaps(box, boxAt(at, size))));
 }

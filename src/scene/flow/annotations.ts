@@ -17,7 +17,7 @@ function sharedRowLines({ names, label }: PlacedRow, request: FlowSceneRequest):
   const { input, layout, type, measure } = request;
   const members = input.nodes.filter(({ name }) => names.includes(name));
   const { flow } = input.texts;
-  const drawnCount = names.filter((name) => layout.seats.has(name)).length;
+  const drawnCount = names.filter((name) => layout.positions.has(name)).length;
   const areMasters = members.every(({ role }) => role === 'master');
   const title = flow.others(names.length, areMasters);
   if (measure(title, 'strong', type.title) > label.right - label.left)

@@ -144,8 +144,8 @@ export function flowArrows(
     !drawn.some((arrow) => runsThrough(arrow, box));
   const routeOn = (bundle: readonly ArrowMessage[], track: number): RoutedMessage[] =>
     bundle.flatMap((message) => {
-      const from = layout.seats.get(message.from);
-      const to = layout.seats.get(message.to);
+      const from = layout.positions.get(message.from);
+      const to = layout.positions.get(message.to);
       const path = from && to && routeMessage(from, to, layout, track);
       return path ? { message, path, dots: dotsAlong(path) } : [];
     });

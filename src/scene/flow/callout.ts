@@ -35,9 +35,9 @@ function besideCard(
  * Returns the x up to which a callout may reach. An ordinary reply ends before the labels and buttons of the
  * servers, since the line under the headline quotes it too.
  */
-function rightLimitOf({ ray }: RayCallout, { seats, sizes }: FlowLayout): number {
+function rightLimitOf({ ray }: RayCallout, { positions, sizes }: FlowLayout): number {
   const isOrdinary = ray.kind === 'again' || ray.kind === 'request';
-  return Math.min(sizes.outer[1], ...(isOrdinary ? [...seats.values()].map(({ x }) => x) : []));
+  return Math.min(sizes.outer[1], ...(isOrdinary ? [...positions.values()].map(({ x }) => x) : []));
 }
 
 /** Returns the pill with the fullest wording of a callout that fits, or an empty list if none does. */

@@ -98,11 +98,14 @@ export function placeClientBoxes(
 }
 
 /** Returns the two ends of the arrow from the clients' box to the left edge of a node. */
-export function clientArrowEnds({ right, top, bottom }: Box, seat: NodePosition): readonly [Point, Point] {
-  const from = { x: right + 5, y: Math.max(top + 6, Math.min(bottom - 6, seat.y)) };
-  const isLevel = seat.y > top && seat.y < bottom;
-  const edge = { x: seat.x - seat.r * 1.25 - 2, y: seat.y };
-  return isLevel ? [{ ...from, y: seat.y }, edge] : [from, pointTowards(edge, from, 2)];
+export function clientArrowEnds(
+  { right, top, bottom }: Box,
+  position: NodePosition,
+): readonly [Point, Point] {
+  const from = { x: right + 5, y: Math.max(top + 6, Math.min(bottom - 6, position.y)) };
+  const isLevel = position.y > top && position.y < bottom;
+  const edge = { x: position.x - position.r * 1.25 - 2, y: position.y };
+  return isLevel ? [{ ...from, y: position.y }, edge] : [from, pointTowards(edge, from, 2)];
 }
 
 function steadyRayKind(
@@ -146,18 +149,21 @@ function isRoutine({ client, key, hops }: Exchange, { input, layout }: FlowScene
 function arrowToServer(
   server: string,
   { box }: Pick<PlacedClients, 'box'>,
-  { seats, sizes, clients }: FlowLayout,
+  { positions, sizes, clients }: FlowLayout,
 ) {
-  const seat = seats.get(server);
-  if (!seat || seat.shard < 0) return undefined;
-  if (seat.x === sizes.node) {
-    const [from, to] = clientArrowEnds(box, seat);
+  const position = positions.get(server);
+  if (!position || position.shard < 0) return undefined;
+  if (position.x === sizes.node) {
+    const [from, to] = clientArrowEnds(box, position);
     // A steep arrow would run along the replication arrows, so it begins below the box if no other card is there.
     const isSteep = to.y - from.y > MAX_ARROW_SLOPE * (to.x - from.x);
     const isOnlyCard = clients.every(({ names }) => names.length <= 1);
     return [isSteep && isOnlyCard ? { x: (box.left + box.right) / 2, y: box.bottom + 6 } : from, to] as const;
   }
-  return [clientArrowEnds(box, seat)[0], { x: seat.x - seat.r * 0.6, y: seat.y - seat.r * 1.2 }] as const; // above the others in its row
+  return [
+    clientArrowEnds(box, position)[0],
+    { x: position.x - position.r * 0.6, y: position.y - position.r * 1.2 },
+  ] as const; // above the others in its row
 }
 
 /**
@@ -224,17 +230,23 @@ function steadyRays(
  * right of the rows, so the arrow passes above them.
  */
 function pathToSentinel(name: string, box: Box, { layout, type }: FlowSceneRequest): Point[] {
-  const seat = layout.seats.get(name);
+  const position = layout.positions.get(name);
   const island = layout.islands.find(({ sentinels }) => sentinels.includes(name));
-  if (!seat || !island) return [];
+  if (!position || !island) return [];
   const x = (box.left + box.right) / 2;
   const laneBottom = island === layout.islands[0] ? island.box.top : island.box.top + type.line + 4;
   const y = Math.max(type.line / 2 + 1.5, Math.min(laneBottom, box.top) - type.line / 2);
   const turn = {
-    x: Math.min(layout.sizes.watch.left, seat.x - seat.r - type.line),
-    y: Math.max(y, seat.y - seat.r * 1.4),
+    x: Math.min(layout.sizes.watch.left, position.x - position.r - type.line),
+    y: Math.max(y, position.y - position.r * 1.4),
   };
-  return [{ x, y: box.top - 2 }, { x, y }, { x: turn.x, y }, turn, pointTowards(seat, turn, seat.r + 3)];
+  return [
+    { x, y: box.top - 2 },
+    { x, y },
+    { x: turn.x, y },
+    turn,
+    pointTowards(position, turn, position.r + 3),
+  ];
 }
 
 function raysFrom(
@@ -344,7 +356,7 @@ function cardsOn(placed: PlacedClients, exchange: Exchange | null, request: Flow
  */
 export function flowClientShapes(request: FlowSceneRequest) {
   const { input, layout, exchange, quiet } = request;
-  const asked = exchange?.hops.findLast(({ to }) => layout.seats.has(to))?.to ?? '';
+  const asked = exchange?.hops.findLast(({ to }) => layout.positions.has(to))?.to ?? '';
   const sender = layout.clients.find(({ nodes }) => nodes.includes(asked));
   const perIsland = layout.clients.map((placed) => {
     const shown = exchange && placed === sender && !quiet && !isRoutine(exchange, request) ? exchange : null;

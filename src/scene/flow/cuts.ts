@@ -93,14 +93,14 @@ function cutLinkShapes(request: FlowSceneRequest, arrows: readonly LinkShape[]):
   const { links, borders } = networkPartitionOf(input.cuts, input.nodes);
   const isCut = createCutTest(input.cuts);
   const dead = new Set(input.nodes.flatMap(({ name, process }) => (process === 'dead' ? name : [])));
-  const drawnNames = [...layout.seats.keys()];
+  const drawnNames = [...layout.positions.keys()];
   const partial = borders
     .filter((border) => !isPartition(border))
     .flatMap(({ inside }) => drawnNames.filter((name) => inside.includes(name)))
     .flatMap((a) => drawnNames.flatMap((b) => (isCut(a, b) || isCut(b, a) ? [[a, b] as const] : [])));
   const lines = cutLinksOf([...links, ...partial], arrows, input.cuts)
     .flatMap(([a, b]) => {
-      const [from, to] = [a, b].map((name) => layout.seats.get(name));
+      const [from, to] = [a, b].map((name) => layout.positions.get(name));
       if (!from || !to || dead.has(a) || dead.has(b)) return [];
       const path = routeCutLink(from, to, layout);
       return cutLinkShape([a, b], path, signShareOn(path, from, to, request), input.cuts);
@@ -131,7 +131,7 @@ export function withoutSharedTrack(
   watching: readonly WatchLine[],
   layout: FlowLayout,
 ): CutShape {
-  const ends = wall.kind === 'link' ? wall.names.flatMap((name) => layout.seats.get(name) ?? []) : [];
+  const ends = wall.kind === 'link' ? wall.names.flatMap((name) => layout.positions.get(name) ?? []) : [];
   const server = ends.find(({ name }) => watching.some(({ to }) => to === name));
   const sentinel = ends.find(({ shard }) => shard < 0);
   return server && sentinel

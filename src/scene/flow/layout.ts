@@ -91,12 +91,12 @@ function placeRow(row: FlowRow, middle: number, sizes: FlowSizes, request: ViewL
   const isShared = row.kind === 'others';
   const captionLine = sizes.caption === null ? type.line + CAPTION_GAP_PX : 0;
   const y = isWide || isShared ? middle : middle + (labelHeight + lift - captionLine) / 2;
-  const seats = positionsInRow(row, captionLine > 0 ? y : middle, sizes, request);
+  const positions = positionsInRow(row, captionLine > 0 ? y : middle, sizes, request);
   const button = addButtonOn(size);
   const hasFreeCorner = input.isBare || input.isPlayground;
   const endAt = (level: number): number =>
     Math.min(sizes.right, !hasFreeCorner && level > button.y - button.r ? button.x - button.r - 4 : Infinity);
-  const last = seats.at(-1);
+  const last = positions.at(-1);
   const left = isShared && last ? last.x + last.r * 1.2 + type.facts : sizes.label;
   const bottom = isWide || isShared ? y + labelHeight / 2 : y - tile / 2 - lift;
   const right = isWide && !isShared ? (sizes.chip ?? sizes.strip) - 6 : endAt(bottom);
@@ -116,7 +116,7 @@ function placeRow(row: FlowRow, middle: number, sizes: FlowSizes, request: ViewL
   const names = row.nodes.map(({ name }) => name);
   const contents = isShared ? { strip: null, caption: null } : { strip, caption };
   const placed: PlacedRow = { kind: row.kind, names, y, label, ...contents };
-  return { placed, seats };
+  return { placed, positions };
 }
 
 const placeRows = (bands: StackedIsland['bands'], sizes: FlowSizes, request: ViewLayoutRequest) =>
@@ -262,9 +262,9 @@ export function computeFlowLayout(request: ViewLayoutRequest): FlowLayout {
   const all = rowsByIsland.flat();
   const rows = all.map(({ placed }) => placed);
   const neighbours = (at: number): string[] => [at - 1, at + 1].flatMap((i) => rows[i]?.names ?? []);
-  const seats = [
-    ...all.flatMap((row, at) => row.seats.map((seat) => ({ ...seat, beside: neighbours(at) }))),
-    ...sentinelColumns.flatMap((column) => column.seats),
+  const positions = [
+    ...all.flatMap((row, at) => row.positions.map((position) => ({ ...position, beside: neighbours(at) }))),
+    ...sentinelColumns.flatMap((column) => column.positions),
   ];
   const islands = stacked.map(({ top, bottom, border, bands }, at): PlacedIsland => {
     const islandRows = (rowsByIsland[at] ?? []).map(({ placed }) => placed);
@@ -282,7 +282,7 @@ export function computeFlowLayout(request: ViewLayoutRequest): FlowLayout {
   return {
     ...size,
     ...arrowAndDotSizes(sizes.master),
-    seats: new Map(seats.map((seat) => [seat.name, seat])),
+    positions: new Map(positions.map((position) => [position.name, position])),
     labels: new Map([...rowLabels(rows), ...sentinelColumns.flatMap(({ labels }) => labels)]),
     zones,
     more: sentinelColumns.flatMap(({ more }) => more),

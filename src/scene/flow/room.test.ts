@@ -133,6 +133,6 @@ test.each(['1) "bg:1734678" 2) "bg:64769193" 3) "bg…', '"1767225601432-0"'])(
     const exchange = { client: 'c1', number: 1, text: 'KEYS *', key: null, slot: null, done: true, hops };
     const input = { ...inputAfter('replication replicas=2 seed=7'), processes: ['c1'] };
     for (const { pills, layout } of scenesOf(input, exchange))
-      expect(pills.filter((pill) => pillBox(pill).right > (layout.seats.get('n1')?.x ?? 0))).toEqual([]);
+      expect(pills.filter((pill) => pillBox(pill).right > (layout.positions.get('n1')?.x ?? 0))).toEqual([]);
   },
 );

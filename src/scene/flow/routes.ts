@@ -27,10 +27,10 @@ function rowEntryPoint({ name, y, r }: NodePosition, { sizes, labels }: FlowLayo
 }
 
 /** Returns a curve from a server's rim up to the height at which the sentinels' lines enter its row. */
-function curveToRowEntry(seat: NodePosition, entry: Point): Point[] {
-  const rim = { x: seat.x + seat.r * 0.85, y: seat.y - seat.r * 1.02 };
-  const corner = { x: rim.x + Math.min(seat.r * 0.2, rim.y - entry.y), y: entry.y };
-  return curve(rim, corner, { x: corner.x + seat.r * 0.5, y: entry.y });
+function curveToRowEntry(position: NodePosition, entry: Point): Point[] {
+  const rim = { x: position.x + position.r * 0.85, y: position.y - position.r * 1.02 };
+  const corner = { x: rim.x + Math.min(position.r * 0.2, rim.y - entry.y), y: entry.y };
+  return curve(rim, corner, { x: corner.x + position.r * 0.5, y: entry.y });
 }
 
 /**
@@ -112,20 +112,25 @@ export function routeInFlow(from: NodePosition, to: NodePosition, layout: FlowLa
  * clients' stream. A server in a shared row is left below its neighbours.
  */
 function stubToLane(
-  seat: NodePosition,
+  position: NodePosition,
   other: NodePosition,
   x: number,
   track: number,
   { sizes, height }: FlowLayout,
 ): Point[] {
-  if (seat.x === sizes.node) {
+  if (position.x === sizes.node) {
     const [left, aside] = track === 0 ? [1.05, 0.8] : [1.22, 0.45];
-    return [{ x: seat.x - seat.r * left - 2, y: seat.y + Math.sign(other.y - seat.y) * aside * seat.r }];
+    return [
+      {
+        x: position.x - position.r * left - 2,
+        y: position.y + Math.sign(other.y - position.y) * aside * position.r,
+      },
+    ];
   }
-  const y = Math.min(height - 3, seat.y + seat.r * (track === 0 ? 1.5 : 1.85));
+  const y = Math.min(height - 3, position.y + position.r * (track === 0 ? 1.5 : 1.85));
   return [
-    { x: seat.x, y: seat.y + seat.r + 2 },
-    ...curve({ x: seat.x, y: y - 5 }, { x: seat.x, y }, { x: Math.max(x, seat.x - 5), y }),
+    { x: position.x, y: position.y + position.r + 2 },
+    ...curve({ x: position.x, y: y - 5 }, { x: position.x, y }, { x: Math.max(x, position.x - 5), y }),
   ];
 }
 
@@ -154,11 +159,11 @@ export function routeBetweenServers(
   to: NodePosition,
   withBallots: readonly string[] = [],
 ): Path {
-  function withClearance(seat: NodePosition, other: NodePosition): NodePosition {
-    const isCrownInWay = seat.front && other.y < seat.y;
-    const areBallotsInWay = withBallots.includes(seat.name) && other.y > seat.y;
+  function withClearance(position: NodePosition, other: NodePosition): NodePosition {
+    const isCrownInWay = position.front && other.y < position.y;
+    const areBallotsInWay = withBallots.includes(position.name) && other.y > position.y;
     const reach = isCrownInWay ? REACH_IN_RADII.crown : areBallotsInWay ? REACH_IN_RADII.ballots : 1;
-    return { ...seat, r: seat.r * reach + Math.min(5, seat.r / 4) };
+    return { ...position, r: position.r * reach + Math.min(5, position.r / 4) };
   }
   const start = withClearance(from, to);
   const end = withClearance(to, from);

@@ -63,7 +63,7 @@ function valueChipOf(
 function shardSeparators({ input, layout }: FlowSceneRequest): StrokeShape[] {
   if (input.deployment !== 'cluster' || layout.zones.length > 0) return [];
   const { label, right, isWide, rowHeight } = layout.sizes;
-  const shardOf = ({ names: [name = ''] }: PlacedRow) => layout.seats.get(name)?.shard;
+  const shardOf = ({ names: [name = ''] }: PlacedRow) => layout.positions.get(name)?.shard;
   return layout.islands.flatMap(({ rows }) =>
     rows.flatMap((row, at): StrokeShape[] => {
       const above = rows[at - 1];
@@ -91,7 +91,8 @@ function withCrown(node: NodeShape, { input, layout }: FlowSceneRequest): NodeSh
   const top = { x: node.x, y: node.y - node.r * 1.55 };
   return {
     ...node,
-    crowned: isActing && [...layout.seats.values()].every((seat) => distance(seat, top) > seat.r),
+    crowned:
+      isActing && [...layout.positions.values()].every((position) => distance(position, top) > position.r),
   };
 }
 

@@ -11,7 +11,7 @@ import { mostImportantNodes } from './rows';
 import type { SentinelColumn } from './sizes';
 
 export interface PlacedSentinels {
-  readonly seats: readonly NodePosition[];
+  readonly positions: readonly NodePosition[];
   readonly labels: readonly (readonly [string, LabelPosition])[];
   /** The position and count of the "+n" note for sentinels that have no room. */
   readonly more: readonly (Point & { readonly count: number })[];
@@ -64,14 +64,14 @@ function placeLabelledSentinel(
   const lines = isBeside || height >= radii[0] * 3.2 + 2 * line ? 2 : 1;
   const labelHeight = lines * line;
   const r = Math.max(radii[0], Math.min(radii[1], isBeside ? height / 4 : (height - labelHeight) / 3.2));
-  const seat = isBeside
+  const position = isBeside
     ? sentinelPosition(node, left + r, middle, r)
     : sentinelPosition(node, (left + right) / 2, middle - labelHeight / 2, r);
-  const top = isBeside ? middle - labelHeight / 2 : seat.y + r * 1.2;
-  const box = { left: isBeside ? seat.x + r * 1.5 : left, right, top, bottom: top + labelHeight };
+  const top = isBeside ? middle - labelHeight / 2 : position.y + r * 1.2;
+  const box = { left: isBeside ? position.x + r * 1.5 : left, right, top, bottom: top + labelHeight };
   const at = isBeside
     ? ({ anchor: 'start', x: box.left } as const)
-    : ({ anchor: 'middle', x: seat.x } as const);
+    : ({ anchor: 'middle', x: position.x } as const);
   const label: LabelPosition = {
     ...at,
     y: top + labelHeight / 2,
@@ -80,7 +80,7 @@ function placeLabelledSentinel(
     lines,
     box,
   };
-  return { seat, label };
+  return { position, label };
 }
 
 export function placeSentinels(
@@ -113,11 +113,11 @@ export function placeSentinels(
     y: bottom - (lines - Math.floor(at / perLine) - 0.5) * step,
   });
   return {
-    seats: [
-      ...placed.map(({ seat }) => seat),
+    positions: [
+      ...placed.map(({ position }) => position),
       ...packed.map((node, at) => sentinelPosition(node, packedAt(at).x, packedAt(at).y, r)),
     ],
-    labels: placed.map(({ seat, label }) => [seat.name, label]),
+    labels: placed.map(({ position, label }) => [position.name, label]),
     more:
       packed.length < rest.length ? [{ ...packedAt(packed.length), count: rest.length - packed.length }] : [],
   };

@@ -201,7 +201,7 @@ export function stripShape(
   const isDead = node.process === 'dead' && !isDisk;
   const context = { ...request, row, strip: tileArea(box, scale, request), view, scale, isDead };
   const clients = layout.clients.find(({ masters }) => masters.includes(server));
-  const seat = layout.seats.get(server);
+  const position = layout.positions.get(server);
   const key = isDisk ? `${server} disk` : server;
   const picked = input.pickedTile?.strip === key ? input.pickedTile.told : [];
   return {
@@ -218,7 +218,10 @@ export function stripShape(
     backlog: backlogOutline(grid, context),
     catchUp: row.catchUp?.kind ?? null,
     source: isDisk ? null : node.master,
-    inlet: clients && seat && node.role === 'master' && !isDisk ? clientArrowEnds(clients.box, seat) : null,
+    inlet:
+      clients && position && node.role === 'master' && !isDisk
+        ? clientArrowEnds(clients.box, position)
+        : null,
   };
 }
 

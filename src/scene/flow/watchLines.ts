@@ -29,8 +29,8 @@ export function watchLines(
     .filter((tie) => !hasCutLine(tie, walls) && !noAnswerArrows.some(({ to }) => to === tie.to))
     .toSorted((a, b) => a.kind.localeCompare(b.kind))
     .flatMap((tie) => {
-      const from = layout.seats.get(tie.from);
-      const to = layout.seats.get(tie.to);
+      const from = layout.positions.get(tie.from);
+      const to = layout.positions.get(tie.to);
       if (!from || !to) return [];
       // Each path starts at its arrowhead, so that the dots of overlapping lines coincide.
       const path = routeInFlow(to, from, layout);

@@ -45,7 +45,7 @@ export function fitsPlainLayout({ nodes, cuts }: StageInput): boolean {
   return servers <= 2 && sentinels <= (cuts.length > 0 ? 0 : 3);
 }
 
-function seatOf(node: NodeView, sizes: FlowSizes, y: number, beside: readonly string[]): NodePosition {
+function positionOf(node: NodeView, sizes: FlowSizes, y: number, beside: readonly string[]): NodePosition {
   const front = isDrawnAsMaster(node);
   return {
     name: node.name,
@@ -103,9 +103,9 @@ export function plainLayout(request: ViewLayoutRequest): PlainLayout {
     },
     request,
   );
-  const seats = [
-    ...servers.map((node, index) => seatOf(node, sizes, rowY(index), names)),
-    ...placedSentinels.seats,
+  const positions = [
+    ...servers.map((node, index) => positionOf(node, sizes, rowY(index), names)),
+    ...placedSentinels.positions,
   ];
   const rows = names.map((name, index): PlacedRow => {
     const y = rowY(index);
@@ -120,7 +120,7 @@ export function plainLayout(request: ViewLayoutRequest): PlainLayout {
     ...size,
     app: { left: appLeft, right: appLeft + APP.width, top: appTop, bottom: appTop + APP.height },
     ...arrowAndDotSizes(own.master),
-    seats: new Map(seats.map((seat) => [seat.name, seat])),
+    positions: new Map(positions.map((position) => [position.name, position])),
     labels: new Map([...rowLabels(rows), ...placedSentinels.labels]),
     zones: [],
     more: [],

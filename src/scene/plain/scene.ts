@@ -42,9 +42,11 @@ function appArrows({ input, layout }: PlainSceneRequest): AppArrow[] {
   const [segment] = input.ring;
   const intended = servers.filter(({ name }) => name === (segment?.blocker?.node ?? segment?.owner));
   return (writtenTo.length > 0 ? writtenTo : intended).flatMap(({ name, process }) => {
-    const seat = layout.seats.get(name);
+    const position = layout.positions.get(name);
     const isServed = process === 'up' && !segment?.blocker;
-    return seat ? { path: appArrowPath(seat, layout, isServed), tone: isServed ? 'agreed' : 'failed' } : [];
+    return position
+      ? { path: appArrowPath(position, layout, isServed), tone: isServed ? 'agreed' : 'failed' }
+      : [];
   });
 }
 
@@ -83,7 +85,7 @@ export function plainScene(original: PlainSceneRequest): PlainScene {
   const card = { ...fitCard(sharedClientCard(null, [input.texts.flow.clients]), room, request), ...room };
   return {
     ...scene,
-    nodes: scene.nodes.map((node) => (layout.seats.size > 1 ? node : { ...node, crowned: false })),
+    nodes: scene.nodes.map((node) => (layout.positions.size > 1 ? node : { ...node, crowned: false })),
     clients: [placeCard(card, { x: app.left + room.width / 2, y: app.top + room.height / 2 }, request)],
     walls: [], // the labels and the arrow between the rows show a cut
     pills: commandPills(request),

@@ -65,8 +65,8 @@ export function ringCaptionOf(
   const isCalm = !subject?.nodes.length && !subject?.message && !whatIf && cuts.length === 0 && !data?.hot;
   if (deployment !== 'cluster' || !isCalm || nodes.some(({ sent }) => sent?.length)) return null;
   const lines = context.texts.ringCaption;
-  const { geometry, seats } = context.layout;
-  const masters = [...seats.values()].filter(({ front }) => front);
+  const { geometry, positions } = context.layout;
+  const masters = [...positions.values()].filter(({ front }) => front);
   const lanes = hasWorkload(input) ? masters.map((to) => ({ from: geometry, to })) : [];
   const box = captionBoxes(lines, masters, context).find(
     (each) => !lanes.some((lane) => crossesBox(lane, each)),

@@ -132,8 +132,8 @@ describe.each([
   [390, 280],
 ])('the pill at %i × %i', (width, height) => {
   const here = drawnAt(width, height);
-  const { geometry, seats } = here.layout;
-  test.each([...seats.keys()])('covers no client, node or number when %s answers', (to) => {
+  const { geometry, positions } = here.layout;
+  test.each([...positions.keys()])('covers no client, node or number when %s answers', (to) => {
     const exchange = answer('moved', 'MOVED 12182 127.0.0.1:7002');
     const hops = exchange?.hops.map((hop) => ({ ...hop, to })) ?? [];
     const { pills, rays, clients } = ringClientShapes(
@@ -146,7 +146,7 @@ describe.each([
     for (const { x, y, width: wide, height: high } of pills) {
       const box = { left: x - wide / 2, right: x + wide / 2, top: y - high / 2, bottom: y + high / 2 };
       expect(clients.some((client) => overlaps(box, client.box))).toBe(false);
-      expect([...seats.values()].some((seat) => overlaps(box, boxAround(seat)))).toBe(false);
+      expect([...positions.values()].some((position) => overlaps(box, boxAround(position)))).toBe(false);
       expect(rays.some((ray) => touchesCircle(box, stepBadge(ray, here.type)))).toBe(false);
       expect(distance({ x, y }, geometry)).toBeLessThan(geometry.ring);
     }

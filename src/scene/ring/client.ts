@@ -46,12 +46,12 @@ function isRequestAlone(exchange: Exchange | null, input: StageInput): boolean {
  * no arrow crosses a card.
  */
 function stackedCards(exchange: Exchange | null, context: RingContext, input: StageInput) {
-  const { geometry, seats } = context.layout;
+  const { geometry, positions } = context.layout;
   const { client, ringInner } = geometry;
   const em = context.type.mono;
   const maxCards = Math.max(1, Math.min(MAX_CLIENT_CARDS, Math.floor((ringInner * 1.3) / (em * 3))));
   const serverYOf = ({ delivery, command }: ClientContent): number =>
-    seats.get(delivery?.from ?? command?.hops.at(-1)?.to ?? '')?.y ?? geometry.y;
+    positions.get(delivery?.from ?? command?.hops.at(-1)?.to ?? '')?.y ?? geometry.y;
   const contents = chooseClients(input, exchange, maxCards).toSorted((a, b) => serverYOf(a) - serverYOf(b));
   const height =
     contents.length > 1
@@ -183,15 +183,15 @@ function raysFrom(
   { layout }: RingContext,
   { cuts }: StageInput,
 ): RayShape[] {
-  const { geometry, seats } = layout;
+  const { geometry, positions } = layout;
   const last = exchange.hops.at(-1);
   const unreachableNode =
-    last?.answer === '' && createCutTest(cuts)(exchange.client, last.to) && seats.get(last.to);
+    last?.answer === '' && createCutTest(cuts)(exchange.client, last.to) && positions.get(last.to);
   return clientRays(content, exchange, (server) => {
-    const seat = seats.get(server);
-    if (!seat) return undefined;
-    const start = startTowards(seat);
-    return [start, pointTowards(seat, start, reachTowards(seat, start) + 5)];
+    const position = positions.get(server);
+    if (!position) return undefined;
+    const start = startTowards(position);
+    return [start, pointTowards(position, start, reachTowards(position, start) + 5)];
   }).map((ray, at, all) =>
     unreachableNode && at === all.length - 1 && isOutgoingRay(ray.kind)
       ? { ...ray, to: pointTowards(geometry, unreachableNode, fenceRadius(geometry) - 3) }

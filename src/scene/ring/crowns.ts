@@ -23,7 +23,7 @@ export function reachTowards({ x, y, r, front }: RingNodePosition, point: Point)
   return front && isFromAbove ? r * CROWN_TOP : r;
 }
 
-export const withCrownInSight = (node: NodeShape, { seats, geometry }: RingLayout): NodeShape =>
-  node.crowned && isCrownHidden(node, [...seats.values()])
+export const withCrownInSight = (node: NodeShape, { positions, geometry }: RingLayout): NodeShape =>
+  node.crowned && isCrownHidden(node, [...positions.values()])
     ? { ...node, crownTurn: node.x > geometry.x ? 90 : -90 }
     : node;

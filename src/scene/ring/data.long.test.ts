@@ -134,8 +134,8 @@ test.each([150, 180, 215, 330])('on a phone, %i px high, an arrow keeps clear of
     { ...inputAfter('sentinel seed=7', 'run for=1s'), texts: texts.stage },
     { width: 390, height },
   );
-  const [from, to, passed] = ['n1', 'n2', 's1'].map((name) => layout.seats.get(name));
-  if (!from || !to || !passed) throw new Error('a seat is missing');
+  const [from, to, passed] = ['n1', 'n2', 's1'].map((name) => layout.positions.get(name));
+  if (!from || !to || !passed) throw new Error('a position is missing');
   const gaps = ringLinkPath(from, to, layout.geometry).points.map(
     (point) => distance(point, passed) - passed.r,
   );

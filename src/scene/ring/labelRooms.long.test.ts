@@ -145,10 +145,10 @@ test('on a slide with eighteen nodes, the labels of a failover stand outside the
     subject: { nodes: ['n7', 'n1', 'n8'] },
     settings: { ...input.settings, theme: 'slide' as const },
   };
-  const { labels, seats, geometry } = sceneOn(slide, { width: 1280, height: 540 }).layout;
+  const { labels, positions, geometry } = sceneOn(slide, { width: 1280, height: 540 }).layout;
   for (const name of slide.subject.nodes) {
     const { room } = labels.get(name) ?? expect.unreachable();
-    const [nearest] = [...seats.values()].toSorted((a, b) => gapToCircle(room, a) - gapToCircle(room, b));
+    const [nearest] = [...positions.values()].toSorted((a, b) => gapToCircle(room, a) - gapToCircle(room, b));
     expect(nearest?.name).toBe(name);
     expect(touchesCircle(room, { ...geometry, r: geometry.road })).toBe(false);
   }

@@ -19,7 +19,7 @@ export interface RoomSurroundings {
   readonly height: number;
   readonly type: FontSizes;
   /** All nodes, each as large as a master, so that a promotion moves no label. */
-  readonly seats: readonly RingNodePosition[];
+  readonly positions: readonly RingNodePosition[];
   readonly hasCrowns: boolean;
   readonly isUpright: boolean;
   /**
@@ -63,7 +63,7 @@ const labelGapFor = (r: number): number => 4 + r * 0.4;
  */
 function isRoomFree(
   room: Box,
-  seat: RingNodePosition,
+  position: RingNodePosition,
   others: LabelRooms,
   around: RoomSurroundings,
 ): boolean {
@@ -71,13 +71,14 @@ function isRoomFree(
   if (margin < STAGE_MARGIN_PX - 0.01) return false;
   const padded = padBox(room, ROOM_GAP_PX);
   // In a crowd, a label has the name of its node, so it may be as near to another.
-  const minGap = around.hasCrowns ? gapToCircle(room, seat) + 1 : 2;
+  const minGap = around.hasCrowns ? gapToCircle(room, position) + 1 : 2;
   const touchesRoom = (circle: Circle): boolean => touchesCircle(room, circle);
   if (around.circles.some(touchesRoom) || around.zoneAreas.some(touchesRoom)) return false;
-  for (const [name, other] of others) if (name !== seat.name && overlaps(padded, other.room)) return false;
+  for (const [name, other] of others)
+    if (name !== position.name && overlaps(padded, other.room)) return false;
   return (
     !around.boxes.some((box) => overlaps(room, box)) &&
-    around.seats.every((other) => gapToCircle(room, other) >= (other.name === seat.name ? 2 : minGap))
+    around.positions.every((other) => gapToCircle(room, other) >= (other.name === position.name ? 2 : minGap))
   );
 }
 
@@ -112,12 +113,12 @@ export const anchorShares: Readonly<Record<TextAnchor, number>> = { start: 0, mi
  * above, and on the side towards the ring. With `isUpright`, the side away from the ring is above or below.
  */
 function placesAround(
-  seat: RingNodePosition,
+  position: RingNodePosition,
   { width, height }: RoomSize,
   gap: number,
   around: RoomSurroundings,
 ) {
-  const { x, y, r, angle } = seat;
+  const { x, y, r, angle } = position;
   const { line } = around.type;
   const place = (anchor: TextAnchor, left: number, top: number, verticalAnchor = 0): RoomPlace => ({
     anchor,
@@ -128,7 +129,7 @@ function placesAround(
     const anchor = isRight ? 'start' : 'end';
     const left = isRight ? x + r + gap : x - r - gap - width;
     // In the lower half of a dense ring, a first line above the node's middle is nearer to the neighbour above.
-    const isUnderNeighbour = around.seats.length > MAX_SPARSE_NODES && Math.cos(angle) < 0;
+    const isUnderNeighbour = around.positions.length > MAX_SPARSE_NODES && Math.cos(angle) < 0;
     return [
       place(anchor, left, y - Math.min(height / 2, line * (isUnderNeighbour ? 0.5 : 0.85))),
       place(anchor, left, y - height / 2, 0.5),
@@ -161,13 +162,13 @@ function placesAround(
     ...below,
     ...above,
     ...beside(!isOnRight),
-    ...(around.seats.length > MAX_NODES_WITH_MESSAGES ? [corner] : []),
+    ...(around.positions.length > MAX_NODES_WITH_MESSAGES ? [corner] : []),
   ];
 }
 
 /** Returns a label box of this size at the first free side of a node, or null if it fits on no side. */
 export function roomBeside(
-  seat: RingNodePosition,
+  position: RingNodePosition,
   size: RoomSize,
   others: LabelRooms,
   around: RoomSurroundings,
@@ -176,11 +177,13 @@ export function roomBeside(
   const extraGaps = around.hasCrowns && around.zoneAreas.length === 0 ? [0] : [0, 0.75, 1.5];
   // A crown that a neighbour would hide is turned sideways, between the node and its label.
   const hasTurnedCrown =
-    around.hasCrowns && around.seats.length > MAX_NODES_WITH_MESSAGES && isCrownHidden(seat, around.seats);
-  const gap = hasTurnedCrown ? (CROWN_TOP - 1) * seat.r + 4 : labelGapFor(seat.r);
+    around.hasCrowns &&
+    around.positions.length > MAX_NODES_WITH_MESSAGES &&
+    isCrownHidden(position, around.positions);
+  const gap = hasTurnedCrown ? (CROWN_TOP - 1) * position.r + 4 : labelGapFor(position.r);
   for (const lines of extraGaps) {
-    const places = placesAround(seat, size, gap + lines * around.type.line, around);
-    const place = places.find(({ room }) => isRoomFree(room, seat, others, around));
+    const places = placesAround(position, size, gap + lines * around.type.line, around);
+    const place = places.find(({ room }) => isRoomFree(room, position, others, around));
     if (place) return labelRoomAt(place, around.type);
   }
   return null;
@@ -227,23 +230,23 @@ function nextRoom({ room, anchor, verticalAnchor }: LabelRoom, size: RoomSize, s
 export function growRooms(reserved: LabelRooms, around: RoomSurroundings): LabelRooms {
   const { facts, line } = around.type;
   const rooms = new Map(reserved);
-  const seats = around.seats.filter(({ name }) => rooms.has(name));
+  const positions = around.positions.filter(({ name }) => rooms.has(name));
   const steps = [
     { width: facts * GROWTH_STEP * 2, height: 0 },
     { width: 0, height: line * GROWTH_STEP },
   ];
-  function grow(seat: RingNodePosition, size: RoomSize, step: RoomSize): boolean {
-    const current = rooms.get(seat.name);
+  function grow(position: RingNodePosition, size: RoomSize, step: RoomSize): boolean {
+    const current = rooms.get(position.name);
     const room = current && nextRoom(current, size, step);
-    if (!room || !isRoomFree(room, seat, rooms, around)) return false;
-    rooms.set(seat.name, labelRoomAt({ ...current, room }, around.type));
+    if (!room || !isRoomFree(room, position, rooms, around)) return false;
+    rooms.set(position.name, labelRoomAt({ ...current, room }, around.type));
     return true;
   }
   for (const stage of growthStages) {
     const size = { width: stage.width * facts, height: stage.lines * line };
     for (const step of steps)
-      for (let growing = seats; growing.length > 0;)
-        growing = growing.filter((seat) => grow(seat, size, step));
+      for (let growing = positions; growing.length > 0;)
+        growing = growing.filter((position) => grow(position, size, step));
   }
   return rooms;
 }

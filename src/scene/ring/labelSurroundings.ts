@@ -27,13 +27,13 @@ export const hasTrack = ({ nodes, deployment }: RingLayoutRequest): boolean =>
   nodes.length > MAX_NODES_WITH_MESSAGES && (deployment === 'cluster' || deployment === 'sentinel');
 
 /** Returns rows of dots wherever a replication arrow can run: between successive servers of a shard. */
-export function arrowDots(seats: readonly RingNodePosition[], geometry: RingGeometry): Circle[] {
-  if (seats.length >= MIN_NODES_FOR_FEW_LABELS) return [];
-  const clockwise = seats.filter(({ shard }) => shard >= 0).toSorted((a, b) => a.angle - b.angle);
-  return clockwise.flatMap((seat, place) => {
-    const next = clockwise[(place + 1) % clockwise.length] ?? seat;
-    if (next === seat || next.shard !== seat.shard) return [];
-    const path = ringLinkPath(seat, next, geometry);
+export function arrowDots(positions: readonly RingNodePosition[], geometry: RingGeometry): Circle[] {
+  if (positions.length >= MIN_NODES_FOR_FEW_LABELS) return [];
+  const clockwise = positions.filter(({ shard }) => shard >= 0).toSorted((a, b) => a.angle - b.angle);
+  return clockwise.flatMap((position, place) => {
+    const next = clockwise[(place + 1) % clockwise.length] ?? position;
+    if (next === position || next.shard !== position.shard) return [];
+    const path = ringLinkPath(position, next, geometry);
     const count = Math.ceil(pathLength(path) / ARROW_DOT_SPACING_PX);
     return Array.from({ length: count }, (_, dot) => {
       const { x, y } = pointAt(path, (dot + 0.5) / count);
@@ -47,27 +47,27 @@ export function labelSurroundingsOf(request: RingLayoutRequest, geometry: RingGe
   const { x, y, ring, road, lane, masterRadius } = geometry;
   const hasCrowns = nodes.length < MIN_NODES_FOR_FEW_LABELS;
   const r = Math.max(masterRadius, hasCrowns ? 0 : ring * MIN_NODE_REACH);
-  const seats = ringNodePositions(nodes, angles, { ...geometry, masterRadius: r, replicaRadius: r });
+  const positions = ringNodePositions(nodes, angles, { ...geometry, masterRadius: r, replicaRadius: r });
   const hasTags = hasCrowns && hasPlaceTags(nodes);
   const tags = hasTags
-    ? seats.map(({ angle }) => ({ ...polarPoint(geometry, angle, road), r: type.mono }))
+    ? positions.map(({ angle }) => ({ ...polarPoint(geometry, angle, road), r: type.mono }))
     : [];
   return {
     width,
     height,
     type,
-    seats,
+    positions,
     hasCrowns,
     isUpright: request.isUpright === true,
-    zoneAreas: hasCrowns ? zoneAreaCircles(request, seats, geometry) : [],
+    zoneAreas: hasCrowns ? zoneAreaCircles(request, positions, geometry) : [],
     circles: [
       { x, y, r: hasTrack(request) ? road + lane + 2 : ring * RING_CLEARANCE + 2 },
       ...(request.hasAddButton ? [addButtonOn(request)] : []),
-      ...(hasCrowns ? seats.flatMap((seat) => nodeFootprint(seat, true)) : []),
-      ...arrowDots(seats, geometry),
+      ...(hasCrowns ? positions.flatMap((position) => nodeFootprint(position, true)) : []),
+      ...arrowDots(positions, geometry),
       ...tags,
     ],
-    boxes: [...zoneTitleBoxes(request, seats, geometry).values()],
+    boxes: [...zoneTitleBoxes(request, positions, geometry).values()],
   };
 }
 

@@ -14,8 +14,8 @@ import type { RingLayout } from './shapes';
 const laid = (input: StageInput, width = 1060, height = 690): RingLayout =>
   cachedRingLayout(createLayoutCache(), { ...input, hasField: true }, { width, height }, estimateTextWidth);
 
-function collisions({ seats, labels, geometry, width, height }: RingLayout): string[] {
-  const all = [...seats.values()];
+function collisions({ positions, labels, geometry, width, height }: RingLayout): string[] {
+  const all = [...positions.values()];
   const found: string[] = [];
   const { x, y, ring, road, lane } = geometry;
   if (Math.min(x, y, width - x, height - y) < ring) found.push('the ring leaves the stage');
@@ -33,7 +33,8 @@ function collisions({ seats, labels, geometry, width, height }: RingLayout): str
   [...labels].forEach(([name, { room: box }], index, both) => {
     if (box.left < 0 || box.right > width || box.top < 0 || box.bottom > height)
       found.push(`label ${name} leaves the stage`);
-    for (const seat of all) if (touchesCircle(box, seat)) found.push(`label ${name} covers ${seat.name}`);
+    for (const position of all)
+      if (touchesCircle(box, position)) found.push(`label ${name} covers ${position.name}`);
     for (const [other, { room: second }] of both.slice(index + 1))
       if (overlaps(box, second)) found.push(`labels ${name} and ${other} touch`);
   });
@@ -96,11 +97,11 @@ describe('places', () => {
   });
 
   test.each([50, 150, 500])('of %i masters with a replica each do not touch', (masters) => {
-    const { seats } = laid(stageInputWith({ nodes: clusterOf({ masters, replicas: 1 }) }));
-    const round = [...seats.values()].toSorted((a, b) => a.angle - b.angle);
-    round.forEach((seat, index) => {
-      const next = round[(index + 1) % round.length] ?? seat;
-      expect(distance(seat, next)).toBeGreaterThan(seat.r + next.r);
+    const { positions } = laid(stageInputWith({ nodes: clusterOf({ masters, replicas: 1 }) }));
+    const round = [...positions.values()].toSorted((a, b) => a.angle - b.angle);
+    round.forEach((position, index) => {
+      const next = round[(index + 1) % round.length] ?? position;
+      expect(distance(position, next)).toBeGreaterThan(position.r + next.r);
     });
   });
 });
@@ -118,7 +119,8 @@ describe('the ring', () => {
     const input = { ...stageInputWith({ nodes: promoted, ring: ringOf(promoted) }), selection: 'n2' };
     const after = cachedRingLayout(placing, input, size, estimateTextWidth);
     expect(after.geometry).toEqual(before.geometry);
-    for (const [name, { x, y }] of before.seats) expect(after.seats.get(name)).toMatchObject({ x, y });
+    for (const [name, { x, y }] of before.positions)
+      expect(after.positions.get(name)).toMatchObject({ x, y });
     expect(laid(input).geometry, 'also for those who come later').toEqual(before.geometry);
   });
   test('is in sight on the smallest stage, with names in all nodes', () => {
@@ -141,7 +143,8 @@ describe('the ring', () => {
       size,
       estimateTextWidth,
     );
-    for (const [name, { x, y }] of before.seats) expect(after.seats.get(name)).toMatchObject({ x, y });
+    for (const [name, { x, y }] of before.positions)
+      expect(after.positions.get(name)).toMatchObject({ x, y });
   });
 });
 
@@ -192,27 +195,27 @@ describe('without slots', () => {
   });
 
   test('the first server stands on top, sentinels between the servers', () => {
-    const { seats } = laidOut([...servers(3), ...sentinelFixtures(3, 3)], 'sentinel');
-    const round = [...seats.values()].toSorted((a, b) => a.angle - b.angle);
+    const { positions } = laidOut([...servers(3), ...sentinelFixtures(3, 3)], 'sentinel');
+    const round = [...positions.values()].toSorted((a, b) => a.angle - b.angle);
     expect(round.map(({ name }) => name)).toEqual(['n1', 's1', 'n2', 's2', 'n3', 's3']);
-    expect(seats.get('n1')?.angle).toBe(0);
+    expect(positions.get('n1')?.angle).toBe(0);
   });
 
   test('an arrow runs past those who stand between', () => {
-    const { seats, geometry } = laidOut(servers(6, { n3: 'n2' }), 'replication');
-    const from = seats.get('n1');
-    const to = seats.get('n3');
-    if (!from || !to) throw new Error('somebody has no seat');
-    for (const seat of seats.values())
+    const { positions, geometry } = laidOut(servers(6, { n3: 'n2' }), 'replication');
+    const from = positions.get('n1');
+    const to = positions.get('n3');
+    if (!from || !to) throw new Error('somebody has no position');
+    for (const position of positions.values())
       for (const point of ringLinkPath(from, to, geometry).points)
-        expect(distance(point, seat)).toBeGreaterThan(seat.r);
+        expect(distance(point, position)).toBeGreaterThan(position.r);
   });
 
   test.each([2, 3, 6])('of %i servers the line is the same in both directions', (count) => {
-    const { seats, geometry } = laidOut(servers(count), 'replication');
-    const from = seats.get('n1');
-    const to = seats.get('n2');
-    if (!from || !to) throw new Error('somebody has no seat');
+    const { positions, geometry } = laidOut(servers(count), 'replication');
+    const from = positions.get('n1');
+    const to = positions.get('n2');
+    if (!from || !to) throw new Error('somebody has no position');
     const back = ringLinkPath(to, from, geometry).points.toReversed();
     ringLinkPath(from, to, geometry).points.forEach((point, index) =>
       expect(distance(point, back[index] ?? from)).toBeLessThan(1),
@@ -230,10 +233,10 @@ test.each([
     for (const sentinels of [1, 2, 3, 5]) {
       const nodes = [...servers(count), ...sentinelFixtures(sentinels, count)];
       const layout = laid({ ...stageInputWith({ nodes }), deployment: 'sentinel' }, width, height);
-      const seats = [...layout.seats.values()].filter(({ name }) => name.startsWith('n'));
-      const hidden = seats
+      const positions = [...layout.positions.values()].filter(({ name }) => name.startsWith('n'));
+      const hidden = positions
         .flatMap((from, at) =>
-          seats.slice(at + 1).flatMap((to) => ringLinkPath(from, to, layout.geometry).points),
+          positions.slice(at + 1).flatMap((to) => ringLinkPath(from, to, layout.geometry).points),
         )
         .filter(({ x, y }) => Math.min(x, y, width - x, height - y) < 2);
       expect.soft(hidden.length, `${count} servers, ${sentinels} sentinels`).toBe(0);

@@ -69,21 +69,21 @@ const MIN_CHIP_WIDTH_EM = 6;
 /** The radius below which the ring does not shrink for a second line of its labels, px. */
 const MIN_SHRUNK_RADIUS_PX = 54;
 
-function roomSizeOf(seat: RingNodePosition, option: RoomOption, request: RingLayoutRequest): RoomSize {
+function roomSizeOf(position: RingNodePosition, option: RoomOption, request: RingLayoutRequest): RoomSize {
   const { type, nameWidths, hasData, chipShards } = request;
-  const hasChip = chipShards.includes(seat.shard);
+  const hasChip = chipShards.includes(position.shard);
   const lines = (hasData ? option.lines : Math.min(2, option.lines)) + (hasChip ? CHIP_LINES : 0);
   const width = Math.max(option.width, hasChip ? MIN_CHIP_WIDTH_EM : 0) * type.facts;
-  return { width: Math.max(width, nameWidths.get(seat.name) ?? 0), height: lines * type.line };
+  return { width: Math.max(width, nameWidths.get(position.name) ?? 0), height: lines * type.line };
 }
 
 /** Reserves a room of one size for every node, or returns null if any node has no space for it. */
 function roomsForAll(option: RoomOption, request: RingLayoutRequest, around: RoomSurroundings) {
   const rooms = new Map<string, LabelRoom>();
-  for (const seat of around.seats) {
-    const room = roomBeside(seat, roomSizeOf(seat, option, request), rooms, around);
+  for (const position of around.positions) {
+    const room = roomBeside(position, roomSizeOf(position, option, request), rooms, around);
     if (!room) return null;
-    rooms.set(seat.name, room);
+    rooms.set(position.name, room);
   }
   return rooms;
 }
@@ -113,9 +113,9 @@ function roomsForNotable(request: RingLayoutRequest, geometry: RingGeometry, aro
     : triesIn([...usualRooms, smallestRoom], around);
   const rooms = new Map<string, LabelRoom>();
   [...notable, ...others.map(({ name }) => name)].forEach((name) => {
-    const seat = around.seats.find((each) => each.name === name);
+    const position = around.positions.find((each) => each.name === name);
     for (const { area, option } of alwaysLabelled.includes(name) ? triesForFirst : triesForOthers) {
-      const room = seat && roomBeside(seat, roomSizeOf(seat, option, request), rooms, area);
+      const room = position && roomBeside(position, roomSizeOf(position, option, request), rooms, area);
       if (!room) continue;
       rooms.set(name, room);
       break;
@@ -137,7 +137,9 @@ function shrunkRings(request: RingLayoutRequest, pad: number, step: number) {
     const geometry = { ...centred, y: centred.y + shift };
     const around = labelSurroundingsOf(request, geometry);
     const corners = [...around.boxes, boxAround(addButtonOn(request))];
-    const isUnderControl = around.seats.some((seat) => corners.some((box) => touchesCircle(box, seat)));
+    const isUnderControl = around.positions.some((position) =>
+      corners.some((box) => touchesCircle(box, position)),
+    );
     return shift !== 0 && isUnderControl ? [] : { geometry, around };
   });
 }
@@ -194,29 +196,29 @@ export function chooseUprightRing(round: RingLayoutRequest, minRadius: number): 
 
 /** Moves a server that is not a member outwards from the circle with its room, if the stage has the space. */
 function moveOutsiderOut(
-  seat: RingNodePosition,
+  position: RingNodePosition,
   distance: number,
   rooms: Map<string, LabelRoom>,
   around: RoomSurroundings,
 ): RingNodePosition {
-  const { room } = rooms.get(seat.name) ?? {};
+  const { room } = rooms.get(position.name) ?? {};
   const size = room && { width: room.right - room.left, height: room.bottom - room.top };
-  const others = [...rooms].flatMap(([name, other]) => (name === seat.name ? [] : other.room));
+  const others = [...rooms].flatMap(([name, other]) => (name === position.name ? [] : other.room));
   for (const share of [1, 0.66, 0.33]) {
-    const moved = { ...seat, ...polarPoint(seat, seat.angle, share * distance) };
+    const moved = { ...position, ...polarPoint(position, position.angle, share * distance) };
     const box = padBox(boxAround(moved), 4);
     const isOnStage = Math.min(box.left, box.top, around.width - box.right, around.height - box.bottom) >= 0;
     if (!isOnStage || [...others, ...around.boxes].some((other) => overlaps(box, other))) continue;
-    const movedRoom = size && roomBeside(moved, size, rooms, withSeat(around, moved));
-    if (movedRoom) rooms.set(seat.name, movedRoom);
+    const movedRoom = size && roomBeside(moved, size, rooms, withPosition(around, moved));
+    if (movedRoom) rooms.set(position.name, movedRoom);
     if (movedRoom || !size) return moved;
   }
-  return seat;
+  return position;
 }
 
-const withSeat = (around: RoomSurroundings, seat: RingNodePosition): RoomSurroundings => ({
+const withPosition = (around: RoomSurroundings, position: RingNodePosition): RoomSurroundings => ({
   ...around,
-  seats: around.seats.map((other) => (other.name === seat.name ? seat : other)),
+  positions: around.positions.map((other) => (other.name === position.name ? position : other)),
 });
 
 /** The distance by which a server that is not a member stands apart, in ring radii. */
@@ -232,17 +234,17 @@ function placeNodes(request: RingLayoutRequest, geometry: RingGeometry) {
   for (const option of around.hasCrowns ? options : []) forAll ??= roomsForAll(option, request, around);
   const rooms = forAll ?? roomsForNotable(request, geometry, around);
   const outsiders = nonMemberNames(nodes, deployment);
-  const seats = ringNodePositions(nodes, angles, geometry).map((seat) => {
-    if (!outsiders.has(seat.name)) return seat;
-    const small = { ...seat, front: false, r: geometry.replicaRadius };
+  const positions = ringNodePositions(nodes, angles, geometry).map((position) => {
+    if (!outsiders.has(position.name)) return position;
+    const small = { ...position, front: false, r: geometry.replicaRadius };
     const moved = moveOutsiderOut(small, OUTSIDER_DISTANCE * geometry.ring, rooms, around);
-    around = withSeat(around, moved);
+    around = withPosition(around, moved);
     return moved;
   });
-  const seatsByName = new Map(seats.map((seat) => [seat.name, seat]));
+  const positionsByName = new Map(positions.map((position) => [position.name, position]));
   const labels: LabelRooms = growRooms(rooms, around);
-  const zoneTitles = zoneTitleBoxes(request, around.seats, geometry);
-  return { seats: seatsByName, labels, labelsAll: forAll !== null, zoneTitles };
+  const zoneTitles = zoneTitleBoxes(request, around.positions, geometry);
+  return { positions: positionsByName, labels, labelsAll: forAll !== null, zoneTitles };
 }
 
 /** Computes the positions of nodes and labels, for a ring with a radius of at most `maxRadius` px. */
@@ -264,7 +266,7 @@ export function computeRingLayout(
     dotScale: geometry.ring / 220,
     route: routeOnRing,
     ...(hasTrack(request) && { track: ringTrack }),
-    arrows: arrowDots([...places.seats.values()], geometry),
+    arrows: arrowDots([...places.positions.values()], geometry),
     ...places,
     detail:
       nodes.length >= MIN_NODES_FOR_BANDS

@@ -9,13 +9,13 @@ function createOrder() {
   const cache = createLayoutCache();
   return (masters: Record<string, string>, playing = true): string => {
     const input = stageInputWith({ nodes: servers(4, masters) });
-    const { seats } = cachedRingLayout(
+    const { positions } = cachedRingLayout(
       cache,
       { ...input, deployment: 'sentinel', playing },
       { width: 985, height: 538 },
       estimateTextWidth,
     );
-    const clockwise = [...seats.values()].toSorted((a, b) => a.angle - b.angle);
+    const clockwise = [...positions.values()].toSorted((a, b) => a.angle - b.angle);
     return clockwise.map(({ name }) => name).join(' ');
   };
 }

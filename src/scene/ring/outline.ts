@@ -18,11 +18,11 @@ export interface NodeRow {
  */
 export function adjacentRows(
   names: readonly string[],
-  { seats }: Pick<RingLayout, 'seats'>,
+  { positions }: Pick<RingLayout, 'positions'>,
   margin: number,
 ): NodeRow[] {
   const members = new Set(names);
-  const clockwise = [...seats.values()].toSorted((a, b) => a.angle - b.angle);
+  const clockwise = [...positions.values()].toSorted((a, b) => a.angle - b.angle);
   const start = clockwise.findIndex(({ name }) => !members.has(name));
   if (start < 0) return [{ names, from: 0, to: TURN }];
   const angleAt = (position: number) => clockwise[position % clockwise.length]?.angle ?? 0;
@@ -89,7 +89,7 @@ export function outlineAround(
   layout: RingLayout,
   { lane, lanes }: { lane: number; lanes: number },
 ): Point[] {
-  const { geometry, seats, detail } = layout;
+  const { geometry, positions, detail } = layout;
   const { ring, nodes } = geometry;
   const width = (ring * 0.12) / lanes;
   const corridorInner = ring * 1.04 + width * lane;
@@ -102,7 +102,9 @@ export function outlineAround(
     { x: to * nodes, y: index === rows.length - 1 ? corridorInner : corridorOuter, r: margin / 3 },
   ]);
   const members =
-    detail === 'labels' ? rows.flatMap(({ names }) => names.flatMap((name) => seats.get(name) ?? [])) : [];
+    detail === 'labels'
+      ? rows.flatMap(({ names }) => names.flatMap((name) => positions.get(name) ?? []))
+      : [];
   const crowned = members.filter(({ front }) => front);
   return roundCorners(corners).map((unrolled) => {
     const { x, y } = crowned.reduce(pushPastCrown, polarPoint(geometry, unrolled.x / nodes, unrolled.y));

@@ -82,7 +82,7 @@ function shardCells(
         outer: nodes,
       };
     const replicaWidth = (2 * half) / replicas.length;
-    const from = middle - half + replicaWidth * replicas.findIndex((seat) => seat.name === name);
+    const from = middle - half + replicaWidth * replicas.findIndex((position) => position.name === name);
     return {
       name,
       shard,
@@ -95,14 +95,14 @@ function shardCells(
   });
 }
 
-function allCells({ seats, geometry }: RingLayout): BandCell[] {
+function allCells({ positions, geometry }: RingLayout): BandCell[] {
   const byShard = new Map<number, RingNodePosition[]>();
-  for (const seat of seats.values()) {
-    const positions = byShard.get(seat.shard);
-    if (positions) positions.push(seat);
-    else byShard.set(seat.shard, [seat]);
+  for (const position of positions.values()) {
+    const positions = byShard.get(position.shard);
+    if (positions) positions.push(position);
+    else byShard.set(position.shard, [position]);
   }
-  const width = (2 * Math.PI) / Math.max(1, seats.size);
+  const width = (2 * Math.PI) / Math.max(1, positions.size);
   return [...byShard.values()].flatMap((members) => shardCells(members, width, geometry));
 }
 

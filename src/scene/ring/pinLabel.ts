@@ -61,7 +61,7 @@ export function pinLabelOf(
     ...rays.flatMap((ray) => (ray.step ? stepBadge(ray, type) : [])),
     ...(layout.arrows ?? []),
   ];
-  const masters = [...layout.seats.values()].filter(({ front }) => front);
+  const masters = [...layout.positions.values()].filter(({ front }) => front);
   const isFree = (box: Box): boolean =>
     box.left > 0 &&
     box.right < layout.width &&

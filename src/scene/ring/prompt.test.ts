@@ -21,18 +21,18 @@ test.each([
 ])('on a stage of %i × %i', (width, height) => {
   const input = { ...stageInputWith({ nodes: clusterOf({ masters: 3, replicas: 1 }) }), isPlayground: true };
   const layout = cachedRingLayout(createLayoutCache(), input, { width, height }, estimateTextWidth);
-  const { seats, labels, geometry, arrows = [] } = layout;
-  for (const [name, seat] of [...seats].filter(([, { front }]) => front))
+  const { positions, labels, geometry, arrows = [] } = layout;
+  for (const [name, position] of [...positions].filter(([, { front }]) => front))
     for (const size of buttons) {
       const box = boxAt(placePrompt(layout, name, size) ?? expect.unreachable(), size);
       const circles = [
         ...arrows.map((dot) => ({ ...dot, r: dot.r + MIN_ARROW_GAP_PX })),
-        ...seats.values(),
+        ...positions.values(),
         { ...geometry, r: geometry.ring },
       ];
       const near = padBox(box, MAX_GAP_PX);
       const ownLabel = labels.get(name)?.box ?? expect.unreachable();
-      expect.soft(touchesCircle(near, seat) || overlaps(near, ownLabel), name).toBe(true);
+      expect.soft(touchesCircle(near, position) || overlaps(near, ownLabel), name).toBe(true);
       expect
         .soft(
           circles.filter((circle) => touchesCircle(box, circle)),

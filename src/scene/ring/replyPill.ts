@@ -92,13 +92,13 @@ function bestPlace(
   { card, ray, rays }: ReplySurroundings,
   width: number,
   height: number,
-  { layout: { geometry, seats }, taken = [], covered }: RingContext,
+  { layout: { geometry, positions }, taken = [], covered }: RingContext,
 ): Point | null {
   const obstacles = covered ? [...taken, covered] : taken;
   const places = placesAround(card, width, height).flatMap((at) => {
     const box = boxOf(at, width, height);
     if (obstacles.some((other) => overlaps(box, other))) return [];
-    if ([...seats.values()].some((seat) => touchesCircle(box, seat))) return [];
+    if ([...positions.values()].some((position) => touchesCircle(box, position))) return [];
     const crossed = rays.filter((each) => crossesBox(each, box));
     const cost =
       outsideOf(box, geometry) +

@@ -85,7 +85,7 @@ function arrowBulgeAngles({ nodes, angles }: RingLayoutRequest): number[] {
     [
       clockwise.findLast(({ angle }) => angle < direction),
       clockwise.find(({ angle }) => angle >= direction) ?? clockwise[0],
-    ].every((seat) => seat && isServer(seat.node)),
+    ].every((position) => position && isServer(position.node)),
   );
 }
 

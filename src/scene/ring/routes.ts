@@ -110,8 +110,8 @@ export function routeOnRing(
   });
 }
 
-const stubLength = (seat: RingNodePosition, geometry: RingGeometry): number =>
-  Math.abs(distance(seat, geometry) - geometry.road) - seat.r;
+const stubLength = (position: RingNodePosition, geometry: RingGeometry): number =>
+  Math.abs(distance(position, geometry) - geometry.road) - position.r;
 
 export const ringTrack: Track = {
   path: (from: RingNodePosition, to: RingNodePosition, { geometry }: RingLayout) =>

@@ -25,33 +25,33 @@ type RingSceneRequest = SceneRequest<RingLayout>;
  * Returns the angle at which a master's spoke leaves the ring: the node's own angle, or the nearest one
  * within its largest range of slots.
  */
-function footAngle(seat: RingNodePosition, { slots }: ServerView): number {
+function footAngle(position: RingNodePosition, { slots }: ServerView): number {
   const [first, last] = slots.reduce((a, b) => (b[1] - b[0] > a[1] - a[0] ? b : a), slots[0] ?? [0, 0]);
-  if (last - first > 16_000) return seat.angle; // almost the whole ring
+  if (last - first > 16_000) return position.angle; // almost the whole ring
   const middle = slotAngle((first + last + 1) / 2);
   const half = Math.max(0, slotAngle((last + 1 - first) / 2) - 0.05);
-  return normalizeAngle(middle + Math.max(-half, Math.min(half, turnTo(middle, seat.angle))));
+  return normalizeAngle(middle + Math.max(-half, Math.min(half, turnTo(middle, position.angle))));
 }
 
 function spokeShapes(
   { nodes, deployment }: StageInput,
-  { geometry, seats, detail, track }: RingLayout,
+  { geometry, positions, detail, track }: RingLayout,
 ): SpokeShape[] {
   if (detail === 'bands') return [];
   const outsiders = nonMemberNames(nodes, deployment);
   return nodes.flatMap((node): SpokeShape[] => {
-    const seat = seats.get(node.name);
-    if (!seat || outsiders.has(node.name)) return [];
+    const position = positions.get(node.name);
+    if (!position || outsiders.has(node.name)) return [];
     const key = node.name;
     const shard = shardOf(node);
-    const end = (away: number) => polarPoint(geometry, seat.angle, geometry.nodes - away);
+    const end = (away: number) => polarPoint(geometry, position.angle, geometry.nodes - away);
     if (isServer(node) && node.slots.length > 0 && node.process !== 'dead') {
-      const foot = polarPoint(geometry, footAngle(seat, node), geometry.ring - 1);
-      return [{ key, kind: 'spoke', shard, from: foot, to: end(seat.r * 0.97) }];
+      const foot = polarPoint(geometry, footAngle(position, node), geometry.ring - 1);
+      return [{ key, kind: 'spoke', shard, from: foot, to: end(position.r * 0.97) }];
     }
-    const foot = polarPoint(geometry, seat.angle, geometry.road + geometry.lane);
+    const foot = polarPoint(geometry, position.angle, geometry.road + geometry.lane);
     return track && nodes.length < MIN_NODES_FOR_DOTS
-      ? [{ key, kind: 'stub', shard, from: foot, to: end(seat.r) }]
+      ? [{ key, kind: 'stub', shard, from: foot, to: end(position.r) }]
       : [];
   });
 }

@@ -25,7 +25,7 @@ export type LabelRooms = ReadonlyMap<string, LabelRoom>;
 
 export interface RingLayout extends Layout {
   readonly geometry: RingGeometry;
-  readonly seats: ReadonlyMap<string, RingNodePosition>;
+  readonly positions: ReadonlyMap<string, RingNodePosition>;
   readonly labels: LabelRooms;
   /** Whether every node has a room for its label. If not, the rooms go to the most important nodes. */
   readonly labelsAll: boolean;

@@ -16,13 +16,13 @@ const TOP_MARGIN_PX = 4;
 
 /** Returns the memory and disk bars, one above the other, ending before the server and the ring. */
 export function storageBarShapes(input: StageInput, { layout, type }: RingContext): StoreShape[] {
-  const { geometry, seats } = layout;
-  const seat = seats.get(input.data?.disk?.name ?? '');
-  if (!seat) return [];
+  const { geometry, positions } = layout;
+  const position = positions.get(input.data?.disk?.name ?? '');
+  if (!position) return [];
   const height = 3 * type.line + 8;
   // With an append-only file the memory has no third line, so the disk moves up.
   const firstHeight = input.data?.disk?.file === 'aof' ? height - type.line : height;
-  const firstTop = Math.max(TOP_MARGIN_PX, seat.y - 1.5 * type.line - 4);
+  const firstTop = Math.max(TOP_MARGIN_PX, position.y - 1.5 * type.line - 4);
   const secondTop = firstTop + firstHeight + BAR_GAP_PX / 2;
   const aboveMiddle = Math.max(0, geometry.y - (secondTop + height - type.line));
   const halfChord = Math.sqrt(Math.max(0, geometry.ring ** 2 - aboveMiddle ** 2));

@@ -11,14 +11,14 @@ export function ringStreamTo(
   server: string,
   { layout, walls, hidesWorkload }: RingScene,
 ): StreamCourse | null {
-  const { geometry, seats } = layout;
-  const seat = seats.get(server);
-  if (!seat || hidesWorkload) return null;
+  const { geometry, positions } = layout;
+  const position = positions.get(server);
+  if (!position || hidesWorkload) return null;
   const { client, ring, ringInner, masterRadius } = geometry;
   const start = client * 0.35;
-  const end = distance(geometry, seat) - Math.max(masterRadius * 1.25, reachTowards(seat, geometry));
+  const end = distance(geometry, position) - Math.max(masterRadius * 1.25, reachTowards(position, geometry));
   const at = bandAlong(
-    straightPath(pointTowards(geometry, seat, start), pointTowards(geometry, seat, end)),
+    straightPath(pointTowards(geometry, position, start), pointTowards(geometry, position, end)),
     masterRadius * 0.9,
   );
   const shareAt = (radius: number): number => (radius - start) / (end - start);

@@ -58,7 +58,7 @@ test('only bystanders that are well recede, and no node moves', () => {
   const after = sceneOn(about(election, 'n4'), phone);
   expect(before.nodes.filter(({ recedes }) => recedes)).toEqual([]);
   expect(after.nodes.flatMap(({ name, recedes }) => (recedes ? name : []))).toEqual(['n2', 'n3', 'n5', 'n6']);
-  expect(after.layout.seats).toEqual(before.layout.seats);
+  expect(after.layout.positions).toEqual(before.layout.positions);
 });
 
 test.for(stages)('masters keep their slots, and the subject its keys, at $width px', (size) => {

@@ -110,14 +110,17 @@ function arrangeTags(
   lanes: Lanes,
   context: RingContext,
 ): TagShape[] | null {
-  const { seats, geometry } = context.layout;
-  const angleOf = ({ name }: TagContent): number => seats.get(name)?.angle ?? 0;
+  const { positions, geometry } = context.layout;
+  const angleOf = ({ name }: TagContent): number => positions.get(name)?.angle ?? 0;
   const tags: TagShape[] = [];
   for (const content of contents.toSorted((a, b) => angleOf(a) - angleOf(b))) {
     const { name, text } = content;
     const sized = sizeOf(text, size, context);
     const near = [...tags.slice(0, 6), ...tags.slice(-6)].map(boxOf);
-    const circles = [{ ...geometry, r: geometry.ringInner - 2 }, seats.get(name) ?? { ...geometry, r: 0 }];
+    const circles = [
+      { ...geometry, r: geometry.ringInner - 2 },
+      positions.get(name) ?? { ...geometry, r: 0 },
+    ];
     const at = lanes(content)
       .map((lane) => polarPoint(geometry, angleOf(content), geometry.road + lane * size))
       .find((point) => {
@@ -145,7 +148,7 @@ function legendOf({ text, zone, host }: TagContent, input: StageInput, context: 
     ...[...layout.labels.values()].map(({ box, room, beside }) =>
       beside ? box : { ...box, left: room.left, right: room.right },
     ),
-    ...[...layout.seats.values()].map(boxAround),
+    ...[...layout.positions.values()].map(boxAround),
     ...(input.isPlayground ? [] : [boxAround(addButtonOn(layout))]),
   ];
   const wordings = [

@@ -20,9 +20,9 @@ test.each([
   [4, 0],
   [4, 1],
 ])('%i masters with %i replicas each leave the sides free, and have their labels beyond them', (...size) => {
-  const { geometry, seats, labels } = layoutOf(clusterInput(...size));
+  const { geometry, positions, labels } = layoutOf(clusterInput(...size));
   expect(2 * geometry.ring).toBeGreaterThan(0.6 * phone.width);
-  for (const { name, y, r } of seats.values()) {
+  for (const { name, y, r } of positions.values()) {
     const { room } = labels.get(name) ?? expect.unreachable();
     expect(Math.abs(y - geometry.y), name).toBeGreaterThan(0.75 * geometry.ring);
     expect(y < geometry.y ? room.bottom < y - r : room.top > y + r, name).toBe(true);
@@ -34,7 +34,7 @@ test.each([3, 4, 5, 6])(
   (masters) => {
     for (const replicas of [0, 1, 2]) {
       const input = clusterInput(masters, replicas);
-      for (const { name, x, r, shard, angle, front } of layoutOf(input).seats.values()) {
+      for (const { name, x, r, shard, angle, front } of layoutOf(input).positions.values()) {
         expect(Math.min(x, phone.width - x), name).toBeGreaterThan(r);
         const arc = largestSlotArcs(input.ring).get(shard) ?? expect.unreachable();
         if (front) expect(angleOutsideArc(arc, angle), name).toBe(0);

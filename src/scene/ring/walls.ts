@@ -77,7 +77,7 @@ function borderShapes(
     const ends = [arrow(first, true), arrow(last, true)];
     const isUnderLabel = (sign: Point): boolean =>
       [...layout.labels.values()].some(({ room }) => touchesCircle(room, { ...sign, r: type.facts }));
-    const crowns = [...layout.seats.values()]
+    const crowns = [...layout.positions.values()]
       .filter(({ front }) => front)
       .map(({ x, y, r }) => ({ x, y: y - r }));
     const gapToCrowns = (sign: Point): number =>
@@ -105,13 +105,15 @@ function linkShape(
   { cuts, texts }: StageInput,
   { layout }: RingContext,
 ): UnlabelledWall[] {
-  const [from, to] = names.map((name) => layout.seats.get(name));
+  const [from, to] = names.map((name) => layout.positions.get(name));
   if (!from || !to) return [];
   const path = ringLinkPath({ ...from, beside: [] }, to, layout.geometry); // always beside the track, clear of arrows and labels
   // There may be another node half way, and the sign would seem to belong to it.
   const isClear = (share: number): boolean => {
     const { x, y } = pointAt(path, share);
-    return [...layout.seats.values()].every((seat) => Math.hypot(seat.x - x, seat.y - y) > seat.r * 2.6);
+    return [...layout.positions.values()].every(
+      (position) => Math.hypot(position.x - x, position.y - y) > position.r * 2.6,
+    );
   };
   const share = [0.5, 0.6, 0.4, 0.7, 0.3].find(isClear) ?? 0.5;
   const wall = cutLinkShape(names, path, share, cuts);
@@ -149,7 +151,7 @@ function fenceShapes(
       return [
         { ...polarPoint(geometry, row.from - (type.facts * 0.4) / radius, radius), kind: 'cut', turn: 0 },
       ];
-    const angle = layout.seats.get(name)?.angle ?? 0;
+    const angle = layout.positions.get(name)?.angle ?? 0;
     return [
       {
         ...polarPoint(geometry, angle, radius),
@@ -171,7 +173,7 @@ function placeWallText(
   taken: Box[],
   { layout, type, measure }: RingContext,
 ): Point | null {
-  const { geometry, width, height, seats } = layout;
+  const { geometry, width, height, positions } = layout;
   const halfWidth = measure(text, 'plain', type.facts) / 2 + 4;
   const halfHeight = type.facts * 0.75;
   const reach = (angle: number) =>
@@ -204,7 +206,7 @@ function placeWallText(
     if (taken.some((other) => overlaps(box, other))) continue;
     if (
       [
-        ...seats.values(),
+        ...positions.values(),
         ...signs.map((sign) => ({ ...sign, r: type.facts })),
         { ...geometry, r: geometry.client },
       ].some((each) => touchesCircle(box, each))

@@ -40,11 +40,11 @@ interface TitleStage {
 function titleBoxOf(
   place: string,
   { nodes, width, height, type }: TitleStage,
-  seats: readonly RingNodePosition[],
+  positions: readonly RingNodePosition[],
   geometry: RingGeometry,
 ): Box | null {
   const names = new Set(membersOf(place, nodes).map(({ name }) => name));
-  const clockwise = seats.toSorted((a, b) => a.angle - b.angle);
+  const clockwise = positions.toSorted((a, b) => a.angle - b.angle);
   const gaps = clockwise.flatMap(({ name, angle }, at) => {
     const next = clockwise[(at + 1) % clockwise.length];
     const span = next && names.has(next.name) ? normalizeAngle(next.angle - angle) : 0;
@@ -55,7 +55,10 @@ function titleBoxOf(
     ((TITLE_WORD_EM + displayName(zoneName(place)).length * TITLE_LETTER_EM) * type.facts) / 2;
   const halfHeight = type.line / 2;
   const reach = Math.abs(Math.sin(middle)) * halfWidth + Math.abs(Math.cos(middle)) * halfHeight;
-  const circles = [{ ...geometry, r: geometry.ring }, ...seats.flatMap((seat) => nodeFootprint(seat, true))];
+  const circles = [
+    { ...geometry, r: geometry.ring },
+    ...positions.flatMap((position) => nodeFootprint(position, true)),
+  ];
   const isFree = (box: Box): boolean =>
     Math.min(box.left, box.top, width - box.right, height - box.bottom) > 0 &&
     !circles.some((circle) => touchesCircle(box, circle));
@@ -73,12 +76,12 @@ const borderedZones = (request: RingLayoutRequest): string[] =>
 /** Returns the box of each zone's title. The map is empty unless the nodes of every zone are adjacent. */
 export function zoneTitleBoxes(
   request: RingLayoutRequest,
-  seats: readonly RingNodePosition[],
+  positions: readonly RingNodePosition[],
   geometry: RingGeometry,
 ): Map<string, Box> {
   return new Map(
     borderedZones(request).flatMap((zone) => {
-      const box = titleBoxOf(zone, request, seats, geometry);
+      const box = titleBoxOf(zone, request, positions, geometry);
       return box ? [[zone, box] as const] : [];
     }),
   );
@@ -87,11 +90,11 @@ export function zoneTitleBoxes(
 /** Returns a line along the circle of the nodes through each row of these nodes. */
 function linesThrough(
   members: readonly NodeView[],
-  seats: ReadonlyMap<string, RingNodePosition>,
+  positions: ReadonlyMap<string, RingNodePosition>,
   geometry: RingGeometry,
 ): Point[][] {
   const names = members.map(({ name }) => name);
-  return adjacentRows(names, { seats }, 0).map(({ from, to }) => {
+  return adjacentRows(names, { positions }, 0).map(({ from, to }) => {
     const span = normalizeAngle(to - from);
     const steps = Math.ceil(span / ARC_STEP_ANGLE) || 1;
     return Array.from({ length: steps + 1 }, (_, i) =>
@@ -103,22 +106,22 @@ function linesThrough(
 /** Returns circles that together cover the areas of the zones. The list is empty unless they have borders. */
 export function zoneAreaCircles(
   request: RingLayoutRequest,
-  seats: readonly RingNodePosition[],
+  positions: readonly RingNodePosition[],
   geometry: RingGeometry,
 ): Circle[] {
-  const seatsByName = new Map(seats.map((seat) => [seat.name, seat]));
+  const positionsByName = new Map(positions.map((position) => [position.name, position]));
   const r = ZONE_MARGIN * geometry.masterRadius;
   return borderedZones(request)
-    .flatMap((zone) => linesThrough(membersOf(zone, request.nodes), seatsByName, geometry).flat())
+    .flatMap((zone) => linesThrough(membersOf(zone, request.nodes), positionsByName, geometry).flat())
     .map(({ x, y }) => ({ x, y, r }));
 }
 
 /** Returns a zone's reserved title box. A place that only the headline is about gets one if that is free. */
 function titleBoxIn(place: string, { nodes }: StageInput, { layout, type }: RingContext): Box | null {
-  const { seats, geometry, labels, zoneTitles } = layout;
+  const { positions, geometry, labels, zoneTitles } = layout;
   const reserved = zoneTitles.get(place);
   if (reserved) return reserved;
-  const box = titleBoxOf(place, { ...layout, nodes, type }, [...seats.values()], geometry);
+  const box = titleBoxOf(place, { ...layout, nodes, type }, [...positions.values()], geometry);
   return box && [...labels.values()].every(({ room }) => !overlaps(box, room)) ? box : null;
 }
 
@@ -132,16 +135,16 @@ function zoneShape(zone: string, input: StageInput, context: RingContext): ZoneS
       ? texts.place(displayName(zoneName(zone)), null)
       : texts.place(null, displayName(zone));
   const box = titleBoxIn(zone, input, context);
-  const lines = linesThrough(members, layout.seats, geometry);
+  const lines = linesThrough(members, layout.positions, geometry);
   const isGone = ({ name, process }: NodeView) => process === 'dead' || input.whatIf?.names.includes(name);
   const width = 2 * ZONE_MARGIN * geometry.masterRadius;
   return [{ zone, lines, width, isLost: members.every(isGone), title: box && { text, box } }];
 }
 
 export function ringZoneShapes(input: StageInput, context: RingContext): readonly ZoneShape[] {
-  const { seats, detail } = context.layout;
+  const { positions, detail } = context.layout;
   if (detail !== 'labels') return [];
-  const zones = hasZoneRows(input.nodes, (name) => seats.get(name)?.angle)
+  const zones = hasZoneRows(input.nodes, (name) => positions.get(name)?.angle)
     ? input.nodes.map(({ zone }) => zone)
     : [input.subject?.place];
   return [...new Set(zones)].flatMap((zone) => (zone ? zoneShape(zone, input, context) : []));

@@ -1,6 +1,6 @@
 // Turns a trace into the rows of a sequence diagram, in the order in which things happened: messages, events
 // and the titles of some chapters. Pure.
-import { hasSeat } from '../../engine/names';
+import { isNodeName } from '../../engine/names';
 import type { Catalogue } from '../../i18n';
 import type { SequenceEvent } from '../../i18n/texts/stage/sequence';
 import { OPERATOR, printable } from '../../i18n/formatting/wire';
@@ -167,9 +167,9 @@ function describeNote(note: Note, { sequence }: Catalogue): readonly [text: stri
 function processesConcerned(note: Note): readonly string[] {
   if (note.type === 'cut')
     return [note.from, note.to]
-      .filter((side) => side.filter(hasSeat).length <= 2)
+      .filter((side) => side.filter(isNodeName).length <= 2)
       .flat()
-      .filter(hasSeat);
+      .filter(isNodeName);
   return note.type === 'fail' || note.type === '+odown' ? [note.about] : [];
 }
 

@@ -86,7 +86,7 @@ export function funnelsTo(server: string, pieces: readonly BarPieceShape[], layo
   if (!column) return [];
   const [entry, ...rest] = pathToCard(server, layout);
   const channelStart = rest.length > 0 ? entry : undefined;
-  const shardPieces = pieces.filter(({ shard }) => shard === layout.seats.get(server)?.shard);
+  const shardPieces = pieces.filter(({ shard }) => shard === layout.positions.get(server)?.shard);
   const totalWidth = shardPieces.reduce((sum, { box }) => sum + widthOf(box), 0);
   const scale = Math.min(
     4,

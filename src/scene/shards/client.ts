@@ -256,14 +256,14 @@ export function shardsClientShapes(
 ): Pick<ShardsScene, 'clients' | 'rays' | 'pills'> {
   const { input, layout, quiet } = request;
   const isShownAsDot = layout.isHeavy && isTrafficName(request.exchange?.client ?? '');
-  const isInSight = !isShownAsDot && request.exchange?.hops.some(({ to }) => layout.seats.has(to));
+  const isInSight = !isShownAsDot && request.exchange?.hops.some(({ to }) => layout.positions.has(to));
   const exchange = isInSight ? request.exchange : null;
   const line = layout.client;
   if (!line || input.whatIf || (!exchange && senderNameOf(input.processes, null) === null))
     return { clients: [], rays: [], pills: [] };
   // A request that is drawn without text is not worth a detour around other cards.
   const isDirect = ({ server }: RayShape): boolean =>
-    !quiet && layout.seats.get(server)?.front === true && pathToCard(server, layout).length < 3;
+    !quiet && layout.positions.get(server)?.front === true && pathToCard(server, layout).length < 3;
   const arrange = (isPillInLine: boolean) =>
     placeClientCards(line, exchange, isPillInLine, request).map(({ content, shape, free }) => {
       const plain = raysFrom(shape.box, content, exchange, request, pinLine).map((ray) =>

@@ -13,10 +13,10 @@ import { textBox } from '../diagram/textBounds';
 
 export const shards: StageView<ShardsLayout, ShardsScene> = {
   name: 'shards',
-  wants: ({ seats, cards, modulo }) => ({
+  wants: ({ positions, cards, modulo }) => ({
     ...(cards.some(({ gauges }) => gauges.length > 0) && { evictions: true }),
     placement: {
-      servers: [...seats.values()].flatMap(({ name, shard }) => (shard < 0 ? [] : name)),
+      servers: [...positions.values()].flatMap(({ name, shard }) => (shard < 0 ? [] : name)),
       ...(modulo > 0 && { modulo }),
     },
   }),

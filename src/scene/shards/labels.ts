@@ -129,7 +129,7 @@ export function labelledCardNodes(request: ShardsSceneRequest, statusContext: St
   );
   const losses = lossesByServer(input);
   // Only nodes with a card need a name that fits inside, however large the cluster is.
-  const nodes = input.nodes.filter(({ name }) => layout.seats.has(name));
+  const nodes = input.nodes.filter(({ name }) => layout.positions.has(name));
   return nodesWithTexts({ ...request, input: { ...input, nodes, texts } }, statusContext).map((worded) => {
     const place = layout.labels.get(worded.shape.name);
     const lossLines = losses.has(worded.shape.name) ? 1 : 0;

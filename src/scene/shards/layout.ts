@@ -103,17 +103,17 @@ function nodePositionIn(
 
 function labelIn(
   { box: card, squares }: NodeCard,
-  seat: NodePosition,
+  position: NodePosition,
   head: CardHeader,
   em: number,
 ): LabelPosition {
   const { r, isStacked, lines } = head;
   const half = (lines * LABEL_LINE_EM * em) / 2;
-  const y = seat.y + (isStacked ? r * 1.25 * em + half : 0);
+  const y = position.y + (isStacked ? r * 1.25 * em + half : 0);
   const left = isStacked ? card.left + 1 : card.left + labelInset(head) * em;
   const right = squares && squares.top < y ? squares.left : card.right;
   const box = { left, right: right - 3, top: y - half, bottom: y + half };
-  const [anchor, x] = isStacked ? (['middle', seat.x] as const) : (['start', left] as const);
+  const [anchor, x] = isStacked ? (['middle', position.x] as const) : (['start', left] as const);
   return { anchor, x, y, box, lines, beside: !isStacked, extent: box.right - left };
 }
 
@@ -318,7 +318,7 @@ function computeShardsLayout(request: ViewLayoutRequest): ShardsLayout {
   });
   const positioned = input.nodes.flatMap((node) =>
     cards.flatMap((card) =>
-      card.name === node.name ? { card, seat: nodePositionIn(card, node, head, em) } : [],
+      card.name === node.name ? { card, position: nodePositionIn(card, node, head, em) } : [],
     ),
   );
   const span = { left: x.left, right: x.right };
@@ -331,8 +331,10 @@ function computeShardsLayout(request: ViewLayoutRequest): ShardsLayout {
     route: routeBetweenCards,
     lane: routeInLane,
     ...lanesOf(y, heights, hasZoneNamesAbove, em),
-    seats: new Map(positioned.map(({ seat }) => [seat.name, seat])),
-    labels: new Map(positioned.map(({ card, seat }) => [seat.name, labelIn(card, seat, head, em)])),
+    positions: new Map(positioned.map(({ position }) => [position.name, position])),
+    labels: new Map(
+      positioned.map(({ card, position }) => [position.name, labelIn(card, position, head, em)]),
+    ),
     cards,
     nodeTargets: cards.map(({ name, box }) => ({ name, box })),
     hidesHeartbeats: true,

@@ -17,7 +17,7 @@ type Line = Pick<SentinelTie, 'from' | 'to'> & Pick<CardArrowShape, 'kind'>;
 export function cardArrows({ input, layout }: ShardsSceneRequest): CardArrowShape[] {
   const { nodes, data, subject, hidesConditions } = input;
   const lines = nodes
-    .filter(({ name }) => layout.seats.has(name))
+    .filter(({ name }) => layout.positions.has(name))
     .flatMap((node): Line[] => {
       if (isSentinel(node)) return sentinelTiesOf(node, input);
       const { name, process, movesSlotsTo, migrations = [] } = node;

@@ -132,12 +132,12 @@ export function shardsMessageArrows(
     return route ? [{ ...route, message, wordings: arrowWordings(message, texts) }] : [];
   });
   const shown = withoutCrowdedArrows(routes);
-  const channels = [...layout.seats.values()].flatMap(({ name, front }) =>
+  const channels = [...layout.positions.values()].flatMap(({ name, front }) =>
     front && layout.bar ? [pathToCard(name, layout)] : [],
   );
   const replication = links.flatMap(({ master, key }) => {
-    const from = layout.seats.get(master);
-    const to = layout.seats.get(key);
+    const from = layout.positions.get(master);
+    const to = layout.positions.get(key);
     return from && to ? [layout.route(from, to, layout).points] : [];
   });
   const lines = { arrows: shown.map(({ points }) => points), links: [...replication, ...channels] };

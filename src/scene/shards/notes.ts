@@ -75,7 +75,7 @@ export function shardsCaption(squares: readonly SquaresShape[], request: ShardsS
   const { keysEvicted = 0, missRatio = 0, servers = [] } = input.data?.placement ?? {};
   const scale = squares.find(({ count }) => count > 0);
   const moved = servers
-    .filter(({ name }) => layout.modulo > 0 && layout.seats.get(name)?.front)
+    .filter(({ name }) => layout.modulo > 0 && layout.positions.get(name)?.front)
     .reduce((sum, { movedByModulo = 0 }) => sum + movedByModulo, 0);
   const parts = [
     ...(hidden > 0 ? [[shards.hidden(hidden)]] : []),

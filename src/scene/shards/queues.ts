@@ -26,7 +26,7 @@ function roomAbove(card: NodeCard, { layout, type }: ShardsSceneRequest): Box {
   const { box, row } = card;
   const bottom = box.top - 2;
   if (row > 0 || !isClearTo(card, -1, layout)) {
-    const x = layout.seats.get(card.name)?.x ?? box.left;
+    const x = layout.positions.get(card.name)?.x ?? box.left;
     return { left: x + type.facts, right: box.right, top: box.top - layout.gap.y + 2, bottom };
   }
   return { ...box, top: (layout.bar?.bottom ?? (layout.client?.bottom ?? 0) + type.facts) + 3, bottom };

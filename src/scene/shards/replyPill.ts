@@ -105,7 +105,7 @@ export function pillAtServer(
   const before = Math.min(...own) - gap;
   // In a lane, replication arrives above the node. A wide card has room for the pill beyond that.
   const hasRoomBeyondLink = card.row > 0 && card.box.right - card.box.left >= WIDE_CARD_EM * em;
-  const linkX = hasRoomBeyondLink ? (layout.seats.get(card.name)?.x ?? 0) : 0;
+  const linkX = hasRoomBeyondLink ? (layout.positions.get(card.name)?.x ?? 0) : 0;
   const after = Math.max(linkX, ...own) + gap;
   // The pill may jut out a little, but must not seem to belong to the next card.
   const left = Math.max(2, card.box.left - em, ...others.flatMap((x) => (x < after ? x + gap : [])));

@@ -126,7 +126,7 @@ export function shardsStreamTo(
     : straightCourse(end, channel ? em : Math.min(5 * em, (card.right - card.left) / 2), scene);
   const isCramped = bar !== undefined && end.y - bar.bottom < MIN_HEIGHT_EM.belowBar * em;
   // The funnels and channels lead to the masters, so only a replica that serves reads needs a lane.
-  const hasOwnLane = channel !== null && layout.seats.get(server)?.front === false;
+  const hasOwnLane = channel !== null && layout.positions.get(server)?.front === false;
   const channelFrom = isCramped ? 0 : SHARE_TO_GRID;
   const isFilledByQueue = queue && !channel && isCramped && startsAtBar(scene);
   return {

@@ -215,8 +215,8 @@ function bestArrow(
   room: ArrowSurroundings,
 ): ReturnType<typeof evaluatePath> | undefined {
   const { layout } = room.scene;
-  const from = layout.seats.get(message.from);
-  const to = layout.seats.get(message.to);
+  const from = layout.positions.get(message.from);
+  const to = layout.positions.get(message.to);
   const curves = from && to ? curvesBetween(from, to, layout) : [];
   let best: ReturnType<typeof evaluatePath> | undefined;
   for (const curve of curves) {

@@ -219,11 +219,11 @@ function placeSigns<L extends Layout, S extends Scene<L>>(
     continuesLast && input.settings.reducedMotion ? freezeStreams(staging.streams, streams) : streams,
     { input, scene, ...letters, occupied: () => view.occupied(scene, letters) },
   );
-  const { seats } = scene.layout;
+  const { positions } = scene.layout;
   const messages = [
     ...arrowMessagesIn(input, motion.movers),
     ...publishArrowsIn(input, quiet ? null : exchange),
-  ].filter(({ from, to }) => seats.has(from) && seats.has(to));
+  ].filter(({ from, to }) => positions.has(from) && positions.has(to));
   if (messages.length === 0) staging.arrows = [];
   else if (changed !== 'nothing' || messages.length !== staging.arrows.length) {
     const occupied = view.occupied(scene, letters);

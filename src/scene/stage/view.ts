@@ -4,7 +4,7 @@ import type { StageViewName } from '../../runs/share/query';
 import type { DrawOptions } from '../draw/drawHelpers';
 import type { Layers } from '../draw/layers';
 import type { Palette } from '../draw/palette';
-import type { DataWanted } from '../../story/state/run';
+import type { DataSubscription } from '../../story/state/run';
 import type { Box, Point } from '../diagram/geometry';
 import type { Layout } from '../diagram/layout';
 import type { Scene } from '../diagram/shapes';
@@ -40,7 +40,7 @@ export interface Backdrop<S extends Scene = Scene> {
 export interface StageView<L extends Layout = Layout, S extends Scene<L> = Scene<L>> {
   readonly name: StageViewName;
   /** Returns the extra data that the view needs the worker to add to each frame. */
-  wants?(layout: L): DataWanted;
+  wants?(layout: L): DataSubscription;
   /**
    * Creates the view's layout function. That function returns the same object for as long as nothing moves.
    */

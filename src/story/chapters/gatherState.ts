@@ -1,7 +1,7 @@
 // The state that is kept while notes are grouped into chapters, which decides the chapter of the next note.
 // Boundary: it only sorts notes; no sentence takes a name or a number from here.
 import { isAction, isProcessEnd } from '../../engine/actions/notes';
-import { hasSeat } from '../../engine/names';
+import { isNodeName } from '../../engine/names';
 import type { Note } from '../state/run';
 import type { DraftChapter, NoteChapterType } from './chapter';
 
@@ -23,7 +23,7 @@ export interface GatherState {
    */
   readonly refusing: Set<string>;
   /** The nodes that the story has reported as suspected. */
-  readonly doubted: Set<string>;
+  readonly suspected: Set<string>;
   /** The nodes that were marked FAIL, and have been stopped ever since. */
   readonly declared: Set<string>;
   /** The nodes whose FAIL the story has reported, as long as nothing has cleared it. */
@@ -59,7 +59,7 @@ export const initialGatherState = (scripted: ReadonlySet<number>): GatherState =
   isolated: new Set(),
   outnumbered: new Set(),
   refusing: new Set(),
-  doubted: new Set(),
+  suspected: new Set(),
   declared: new Set(),
   agreed: new Set(),
   past: new Set(),
@@ -111,8 +111,8 @@ export const areAllNodesReachable = ({ stopped, isolated }: GatherState): boolea
 
 function nodesIsolatedBy({ from, to, context }: Note & { readonly type: 'cut' }): readonly string[] {
   const isMajority = (side: readonly string[]): boolean =>
-    2 * side.filter(hasSeat).length > (context?.nodes ?? Infinity);
-  return (isMajority(to) ? from : isMajority(from) ? to : []).filter(hasSeat);
+    2 * side.filter(isNodeName).length > (context?.nodes ?? Infinity);
+  return (isMajority(to) ? from : isMajority(from) ? to : []).filter(isNodeName);
 }
 
 function trackMajority(outnumbered: Set<string>, note: Note): void {
@@ -147,17 +147,17 @@ function trackUserActions({ past, scripted }: GatherState, note: Note): void {
  * Clears `successors` when a new fault happens or a manual failover starts. Otherwise, a client that finds a
  * node from the last failover would seem to be part of the next failover.
  */
-function forgetSuccessors({ successors, doubted, stopped }: GatherState, note: Note): void {
+function forgetSuccessors({ successors, suspected, stopped }: GatherState, note: Note): void {
   const isStop = isProcessEnd(note) || note.type === 'frozen';
   const hit = note.type === 'cut' ? nodesIsolatedBy(note) : isStop ? [note.process] : [];
-  const isNew = hit.some((name) => hasSeat(name) && !doubted.has(name) && !stopped.has(name));
+  const isNew = hit.some((name) => isNodeName(name) && !suspected.has(name) && !stopped.has(name));
   if (isNew || note.type === 'manualFailoverStarted') successors.clear();
   else if (isStop) successors.delete(note.process);
 }
 
 /** Updates the state with the next note. */
 export function updateGatherState(state: GatherState, note: Note): void {
-  const { stopped, isolated, outnumbered, doubted, declared, successors, replaced, asked, byHand } = state;
+  const { stopped, isolated, outnumbered, suspected, declared, successors, replaced, asked, byHand } = state;
   forgetSuccessors(state, note);
   trackMajority(outnumbered, note);
   trackRefusal(state, note);
@@ -169,7 +169,7 @@ export function updateGatherState(state: GatherState, note: Note): void {
     case 'unplugged':
     case 'frozen':
     case 'exited':
-      if (hasSeat(note.process)) stopped.add(note.process);
+      if (isNodeName(note.process)) stopped.add(note.process);
       break;
     case 'restarted':
     case 'thawed':
@@ -188,12 +188,12 @@ export function updateGatherState(state: GatherState, note: Note): void {
       break;
     case 'pfail':
     case '+sdown':
-      if (!isolated.has(note.process)) doubted.add(note.about);
+      if (!isolated.has(note.process)) suspected.add(note.about);
       break;
     case 'pfailCleared':
     case 'failCleared':
     case '-sdown':
-      doubted.delete(note.about);
+      suspected.delete(note.about);
       break;
     case 'command':
     case 'typed':

@@ -52,7 +52,7 @@ function pfailPlace({ process, about, context }: NoteOf<'pfail'>, { isolated }: 
 
 function sdownPlace(
   { about, context }: NoteOf<'+sdown'>,
-  { open, replaced, doubted }: GatherState,
+  { open, replaced, suspected }: GatherState,
 ): PlaceCandidates {
   if (context?.symptom === 'oldAddress') return opens('oldAddress');
   // Only the master matters to a sentinel, so everything else that a cut hides from it shares one chapter. A
@@ -60,18 +60,18 @@ function sdownPlace(
   const isReported = replaced.has(about) && open.has(openChapterKey(joins('missed', about)));
   if (context?.isCutOff && context.quorum === undefined) return (isReported ? joins : opens)('unreached');
   const reportedSymptom = open.get(openChapterKey(joins('missed', about)))?.notes[0].context?.symptom;
-  if (replaced.has(about) && doubted.has(about) && context?.quorum === undefined)
+  if (replaced.has(about) && suspected.has(about) && context?.quorum === undefined)
     return reportedSymptom === context?.symptom ? joins('missed', about) : null;
   return (reportedSymptom === context?.symptom ? opens : begins)('missed', about);
 }
 
 const clearedPlace = (
   { about, type }: Note & { readonly about: string },
-  { doubted }: GatherState,
+  { suspected }: GatherState,
 ): PlaceCandidates => [
   joins('cleared', about),
   joins('replaced', about),
-  type === 'failCleared' || doubted.has(about) ? begins('cleared', about) : null,
+  type === 'failCleared' || suspected.has(about) ? begins('cleared', about) : null,
 ];
 
 /**

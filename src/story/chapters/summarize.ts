@@ -14,7 +14,7 @@ import { isErrorReply } from './errorReplies';
 import { failoverSummarizers } from './failovers';
 import { summarizeSlotClaim } from './slotClaim';
 import { chapterTimeOf } from './time';
-import { CLIENTS, hasSeat, isClientName, isWorkloadName, withoutConnection } from '../../engine/names';
+import { CLIENTS, isNodeName, isClientName, isWorkloadName, withoutConnection } from '../../engine/names';
 import { isVersion, versionName } from '../../engine/versions';
 import { summarizeMigration } from './migration';
 import { actorOf, isScenarioAction } from './scripted';
@@ -38,11 +38,11 @@ const summarizeAction: ChapterSummarizer<'action'> = (chapter, scripted) => {
  * are named only if the side has nothing else.
  */
 function describeCutSide(names: readonly string[], other: readonly string[], { context }: Note): Side {
-  const nodes = distinctNames(names.filter(hasSeat));
+  const nodes = distinctNames(names.filter(isNodeName));
   const clients = context?.hasPrograms
     ? 0
     : names.filter((name) => isClientName(name) || isWorkloadName(name)).length;
-  const opposite = other.filter(hasSeat).length;
+  const opposite = other.filter(isNodeName).length;
   return {
     nodes: nodes.length + clients === 0 ? names : nodes,
     isRest: nodes.length + opposite === context?.nodes && opposite > 0,

@@ -9,7 +9,7 @@ import { failoverProgressOf, redirectOnScreen } from '../../runs/timeline/failov
 import type { RedirectNote } from '../../runs/timeline/failoverRedirect';
 import { isAllServed, isAllWritable } from './run';
 import type { NodeView, Note, SentinelView, ServerView, RunInfo, RunView, Totals } from './run';
-import { hasSeat } from '../../engine/names';
+import { isNodeName } from '../../engine/names';
 
 /** What the page knows about a run at one instant. It is the input of every headline. */
 export type RunFacts = Pick<RunView, 'ring' | 'outlook' | 'cuts' | 'notes'> & {
@@ -139,7 +139,7 @@ export const isCutTowards = (cuts: RunFacts['cuts'], a: string, b: string): bool
  */
 export function findWidestCut({ cuts, ring, nodes, atRisk }: RunFacts): CutLine | null {
   const visibleCuts = cuts
-    .map(({ from, to, oneWay }) => ({ from: from.filter(hasSeat), to: to.filter(hasSeat), oneWay }))
+    .map(({ from, to, oneWay }) => ({ from: from.filter(isNodeName), to: to.filter(isNodeName), oneWay }))
     .filter(({ from, to }) => from.length + to.length > 0);
   const [widest] = visibleCuts.toSorted((a, b) => b.from.length * b.to.length - a.from.length * a.to.length);
   const served = isAllServed({ ring });

@@ -11,7 +11,7 @@ export type {
   ServerCondition,
   Cut,
   DataView,
-  DataWanted,
+  DataSubscription,
   NodeView,
   Outlook,
   PlacedKey,

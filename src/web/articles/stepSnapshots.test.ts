@@ -38,18 +38,18 @@ test('each step has the instants at which it begins and ends, and what people di
     [2_000_000, 3_000_000, 2],
     [3_000_000, expect.any(Number), 3],
   ]);
-  expect(moments.at(-1)?.known.nodes.find(({ name }) => name === 'n4')?.role).toBe('master');
+  expect(moments.at(-1)?.facts.nodes.find(({ name }) => name === 'n4')?.role).toBe('master');
 });
 
 test('the same run, played again, comes to the same moment', () => {
-  for (const { known, triple } of moments) {
+  for (const { facts, triple } of moments) {
     const simulation = create(triple.config, triple.seed);
     for (const { at, action } of triple.timeline) {
       simulation.runUntil(at);
       simulation.act(action);
     }
     simulation.runUntil(triple.end);
-    expect(simulation.survey().nodes).toEqual(known.nodes);
+    expect(simulation.survey().nodes).toEqual(facts.nodes);
   }
 });
 

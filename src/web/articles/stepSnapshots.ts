@@ -46,8 +46,8 @@ export function takeStepSnapshots(part: Part): readonly StepSnapshot[] {
       const observation = yield* watcher.momentAt(step.end, step.timeline);
       const view =
         part.steps[i]?.view ??
-        defaultView({ config: { deployment: observation.known.run.config.deployment } });
-      const servers = observation.known.nodes.map(({ name }) => name);
+        defaultView({ config: { deployment: observation.facts.run.config.deployment } });
+      const servers = observation.facts.nodes.map(({ name }) => name);
       const wanted = { ring: {}, shards: { placement: { servers } }, flow: { tiles: { servers, keys: 1 } } };
       moments.push({
         ...observation,

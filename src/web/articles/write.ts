@@ -4,7 +4,7 @@ import type { Thumbnails } from '../../export/thumbnails';
 import { loadCatalogue } from '../../i18n';
 import type { Catalogue } from '../../i18n';
 import type { Lesson } from '../../lessons/lesson';
-import { builtInLessons } from '../../lessons/known';
+import { builtInLessons } from '../../lessons/builtIn';
 import type { Move } from '../../lessons/play/solution';
 import { solutionMoveText } from '../panels/learn/task/moveText';
 import { languageCodes } from '../../runs/share/languages';

@@ -19,7 +19,7 @@ export function tourScreen(words: Catalogue): string {
   if (!part?.title || !step?.does?.label || !size)
     throw new Error('the tour must begin with a title and a button');
   const moment = momentOfScreen(firstScreenSpecs.tour);
-  const { deployment } = moment.known.run.config;
+  const { deployment } = moment.facts.run.config;
   const texts = tourStageTexts(words.slotless.stage, words.tour, deployment === 'standalone');
   const { svg } = renderScreenStill(
     firstScreenSpecs.tour,

@@ -55,7 +55,7 @@ function pictureTemplate(name: keyof Moments, moment: Moment, size: Size, words:
   const width = Math.round(estimateTextWidth(label, 'plain', BUTTON_FONT_PX)) + BUTTON_PADDING_PX;
   const button = { width, height: BUTTON_HEIGHT_PX };
   const { left = 0, top = 0 } = placePrompt({ ...scene.layout, shown }, KILL_TARGET, button) ?? {};
-  const anchorShare = left + width < (scene.layout.seats.get(KILL_TARGET)?.x ?? 0) ? 1 : 0;
+  const anchorShare = left + width < (scene.layout.positions.get(KILL_TARGET)?.x ?? 0) ? 1 : 0;
   const box = [size.width, size.height, left + anchorShare * width, top, anchorShare]
     .map(Math.round)
     .join(' ');

@@ -1,7 +1,7 @@
 // Describes a lesson, a figure or a scenario as a link target with a title and a summary, for the glossary
 // and the search. Pure.
 import type { Catalogue, PresetName } from '../../i18n';
-import { builtInLessons } from '../../lessons/known';
+import { builtInLessons } from '../../lessons/builtIn';
 import { plainText } from '../../lessons/format/markdown';
 import { hasStaticPage } from '../articles/contents';
 import { lessonFolder } from '../articles/pageTemplate';

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { repository } from '../../../scripts/articles.mjs';
 import { root } from '../../../scripts/install.mjs';
-import { builtInLessons } from '../../lessons/known';
+import { builtInLessons } from '../../lessons/builtIn';
 import { plainText } from '../../lessons/format/markdown';
 import { lessonNames } from '../../lessons/order';
 import { languageCodes } from '../../runs/share/languages';

@@ -3,7 +3,7 @@
 import { slug } from 'github-slugger';
 import { loadCatalogue, termIds } from '../../i18n';
 import type { Catalogue } from '../../i18n';
-import { builtInLessons } from '../../lessons/known';
+import { builtInLessons } from '../../lessons/builtIn';
 import { plainText } from '../../lessons/format/markdown';
 import { tableIn } from '../../lessons/format/table';
 import { languageCodes } from '../../runs/share/languages';

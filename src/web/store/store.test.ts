@@ -253,8 +253,8 @@ describe('a look into the run', () => {
 
   test('is answered in the order of the questions', async () => {
     const answers = [controls.query(front, question), controls.query(front, question)];
-    expect(sent.at(-1)).toEqual({ type: 'look', run: run(), question });
-    for (const at of [1, 2]) say({ type: 'seen', run: run(), answer: page(at) });
+    expect(sent.at(-1)).toEqual({ type: 'query', run: run(), question });
+    for (const at of [1, 2]) say({ type: 'answer', run: run(), answer: page(at) });
     expect((await Promise.all(answers)).map((answer) => answer?.at)).toEqual([1, 2]);
   });
 

@@ -35,7 +35,7 @@ import { createStageElements } from './stageElements';
 import type { StageElements } from './stageElements';
 import { tileAt } from './tiles';
 import { textFaces, fontSizesFor } from '../../scene/diagram/fontSizes';
-import type { DataWanted } from '../../story/state/run';
+import type { DataSubscription } from '../../story/state/run';
 
 interface DiagramOptions {
   readonly view: StageView;
@@ -55,7 +55,7 @@ interface DiagramOptions {
    * boxPlacement.ts).
    */
   readonly onLayout?: (layout: Layout & Pick<PlacementLayout, 'shown'>, input: StageInput) => void;
-  readonly onWanted: (wanted: DataWanted | null) => void;
+  readonly onWanted: (wanted: DataSubscription | null) => void;
 }
 
 interface Diagram {
@@ -339,7 +339,7 @@ export function createDiagram(container: HTMLElement, options: DiagramOptions): 
   const warmUpTimer = setTimeout(warmUp, 0, state);
   surface.root.toggleAttribute('data-looks', options.onMessage !== undefined);
   surface.root.dataset['view'] = options.view.name;
-  registerNodePositions(surface.root, () => [...(state.scene?.layout.seats.values() ?? [])]);
+  registerNodePositions(surface.root, () => [...(state.scene?.layout.positions.values() ?? [])]);
   const observer = new ResizeObserver(() => resize(state));
   observer.observe(surface.root);
   const scheme = matchMedia('(prefers-color-scheme: dark)');

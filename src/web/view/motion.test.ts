@@ -108,8 +108,8 @@ describe('a message', () => {
 
   test('that nothing delivers fades at the cut', () => {
     const input = playing(redirect, [{ from: 'n1', to: 'n2', kind: 'fail', lost: true }]);
-    const seats = [layout.seats.get('n1'), layout.seats.get('n8')];
-    const angle = ((seats[0]?.angle ?? 0) + (seats[1]?.angle ?? 0)) / 2;
+    const positions = [layout.positions.get('n1'), layout.positions.get('n8')];
+    const angle = ((positions[0]?.angle ?? 0) + (positions[1]?.angle ?? 0)) / 2;
     const motion = createMessageAnimation();
     updateMessageAnimation(motion, input, layout, [{ names: ['n1'], crossings: [angle] }]);
     pass(motion, 600);
@@ -239,9 +239,9 @@ test('of a hundred nodes a dozen messages are drawn, and no heartbeat', () => {
 });
 
 test('the track leads outside the ring from every node to every other, never through the middle', () => {
-  const seats = [...layout.seats.values()];
-  for (const from of seats)
-    for (const to of seats) {
+  const positions = [...layout.positions.values()];
+  for (const from of positions)
+    for (const to of positions) {
       if (from === to) continue;
       const path = trackPath(from, to, layout.geometry);
       for (let share = 0; share <= 1; share += 0.05)

@@ -4,7 +4,7 @@ import type { NodePosition } from '../../scene/diagram/layout';
 
 const positionsByStage = new WeakMap<Element, () => readonly NodePosition[]>();
 
-export const registerNodePositions = (root: Element, seats: () => readonly NodePosition[]): unknown =>
-  positionsByStage.set(root, seats);
+export const registerNodePositions = (root: Element, positions: () => readonly NodePosition[]): unknown =>
+  positionsByStage.set(root, positions);
 export const nodePositionsOn = (root: Element): readonly NodePosition[] =>
   positionsByStage.get(root)?.() ?? [];

@@ -79,13 +79,13 @@ export function onDirectorNote(director: Director, note: Note): boolean {
   if (note.type === 'promoted') director.promoted = note.process;
   if (note.type === 'command') director.hasUserCommand = true;
   if (director.tourBudget?.even || !mayCauseHold(director, note)) return false;
-  const turns = isNewTurningPoint(director, note);
+  const isTurningPoint = isNewTurningPoint(director, note);
   const hold = holdMsFor(director, note);
   if (opens || hold > 0) director.changedAt = note.at;
   if (hold <= 0) return false;
   if (bringsHeadline(note, director.promoted) || (!director.hasWorkload && isCommandOrReply(note)))
     director.headlineAgeMs = 0;
-  if (turns && !('isUnnoticed' in director.situation)) director.waitedMs = 0;
+  if (isTurningPoint && !('isUnnoticed' in director.situation)) director.waitedMs = 0;
   if (director.holdLeftMs > 0 && hold <= director.holdWeight) {
     director.holdLeftMs = Math.max(director.holdLeftMs, Math.min(HOLD_EXTENSION_MS, hold));
   } else {
@@ -101,11 +101,13 @@ export function onDirectorNote(director: Director, note: Note): boolean {
 
 /** Whether the note is the first turning point of its type in this story, and so changes the headline. */
 const isNewTurningPoint = ({ heldTopics }: Director, { type }: Note): boolean =>
-  noteWeightOf(type).turns === true && !heldTopics.has(type);
+  noteWeightOf(type).isTurningPoint === true && !heldTopics.has(type);
 
 const isFailoverNote = ({ situation }: Director, note: Note): boolean =>
   note.type !== 'redirected' &&
-  (isProcessOrLinkLoss(note) || noteWeightOf(note.type).turns === true || isTurningPointComing(situation));
+  (isProcessOrLinkLoss(note) ||
+    noteWeightOf(note.type).isTurningPoint === true ||
+    isTurningPointComing(situation));
 
 /**
  * Whether the note may cause a hold now. Some notes matter only in certain stories, such as redirects and

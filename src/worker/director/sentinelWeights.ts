@@ -15,16 +15,16 @@ const shortHold: NoteWeight = { hold: 500, from: 0.05, maxShown: MAX_SHOWN_REPEA
 const longHold: NoteWeight = { hold: 1000, from: 0.05, maxShown: MAX_SHOWN_REPEATS };
 
 export const sentinelWeights: Readonly<Record<SentinelNoteType, NoteWeight>> = {
-  '+sdown': { hold: 1000, from: 0.1, maxShown: MAX_SHOWN_REPEATS, turns: true },
+  '+sdown': { hold: 1000, from: 0.1, maxShown: MAX_SHOWN_REPEATS, isTurningPoint: true },
   '-sdown': shortHold,
   downReported: { hold: 600, from: 0.05, maxShown: 2 },
-  '+odown': { hold: 1000, from: 0.05, maxShown: 2, turns: true },
+  '+odown': { hold: 1000, from: 0.05, maxShown: 2, isTurningPoint: true },
   '-odown': shortHold,
   '+new-epoch': { hold: 0, maxShown: 0 },
   '+try-failover': { hold: 700, from: VOTE_PACE },
   '+vote-for-leader': { hold: 500, from: VOTE_PACE },
   leaderVoteReceived: { hold: 500, from: VOTE_PACE },
-  '+elected-leader': { hold: 1000, from: 0.1, turns: true },
+  '+elected-leader': { hold: 1000, from: 0.1, isTurningPoint: true },
   '+failover-state-select-slave': { hold: 0, maxShown: 0 },
   '+selected-slave': { hold: 700, from: 0.1 },
   '+failover-state-send-slaveof-noone': { hold: 0, maxShown: 0 },

@@ -9,7 +9,7 @@ export interface NoteWeight {
   /** Whether the note is a user's action, which begins a new story. */
   readonly opens?: boolean;
   /** Whether the note is a turning point, which has its own headline. */
-  readonly turns?: boolean;
+  readonly isTurningPoint?: boolean;
   /** Whether virtual time stops during the hold. */
   readonly still?: boolean;
   /**

@@ -4,7 +4,7 @@
 import { requestsIn } from '../../engine';
 import type { Config } from '../../engine/config';
 import type { Note } from '../../engine/record';
-import type { DataWanted, Survey, Totals } from '../../engine/survey/view';
+import type { DataSubscription, Survey, Totals } from '../../engine/survey/view';
 import { followedKeys, lastUsedKey } from '../../runs/share/followedKeys';
 import { redoneOf, nextAt, notesSoFar, print, printRedoStack } from '../../runs/timeline';
 import type { Branches, BranchingState, Player } from '../../runs/timeline';
@@ -108,7 +108,7 @@ export function createFramingState(names: Traffic['names']): FramingState {
   };
 }
 
-export function wantData(framing: FramingState, wanted: DataWanted | null): void {
+export function wantData(framing: FramingState, wanted: DataSubscription | null): void {
   setOptionalData(framing.optionalData, wanted);
   framing.dataAge = Infinity;
 }

@@ -19,7 +19,7 @@ function open(actions: readonly Action[], from: number) {
   });
   const timeline = actions.map((action, at) => ({ at: (10_000 * at) as Instant, action }));
   host.receive({ type: 'open', run: 1, config, seed: 7, timeline, from });
-  host.receive({ type: 'want', run: 1, wanted: { placement: { servers: ['n1', 'n2', 'n3'] } } });
+  host.receive({ type: 'subscribe', run: 1, wanted: { placement: { servers: ['n1', 'n2', 'n3'] } } });
   return (elapsed: number, ...messages: ToWorker[]): Frame => {
     for (const message of [...messages, { type: 'tick', run: 1, elapsed } as const]) host.receive(message);
     return frame;

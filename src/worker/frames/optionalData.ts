@@ -1,11 +1,18 @@
 // Reads the optional data that a view has subscribed to, such as tiles, key placement, evictions or storage.
 // Boundary: only reads the run. frames.ts decides when.
 import { evictionsIn, focusIn, optionalQueries, storageOf } from '../../engine';
-import type { DataView, DataWanted, PlacementReader, Simulation, Survey, TileReader } from '../../engine';
+import type {
+  DataView,
+  DataSubscription,
+  PlacementReader,
+  Simulation,
+  Survey,
+  TileReader,
+} from '../../engine';
 
 /** The optional data that a view wants in frames, with the stateful readers for it. */
 export interface OptionalData {
-  wanted: DataWanted;
+  wanted: DataSubscription;
   /**
    * Each reader is created at its first use, since its code is in a part of the engine that loads on demand.
    */
@@ -22,7 +29,7 @@ export const createOptionalData = (): OptionalData => ({
   elapsedMs: Infinity,
 });
 
-export function setOptionalData(optionalData: OptionalData, wanted: DataWanted | null): void {
+export function setOptionalData(optionalData: OptionalData, wanted: DataSubscription | null): void {
   optionalData.wanted = wanted ?? {};
   optionalData.readTiles = null;
 }
@@ -32,7 +39,7 @@ export function readOptionalData(
   simulation: Pick<Simulation, 'read'>,
   nodes: Survey['nodes'],
   followed: readonly string[],
-): Pick<DataView, keyof DataWanted | 'focus' | 'initialMaxmemory' | 'initialCommandTime'> {
+): Pick<DataView, keyof DataSubscription | 'focus' | 'initialMaxmemory' | 'initialCommandTime'> {
   const { wanted, elapsedMs } = optionalData;
   const { tiles, placement, evictions, storage } = wanted;
   optionalData.elapsedMs = placement ? 0 : Infinity;

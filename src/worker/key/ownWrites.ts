@@ -6,7 +6,7 @@
 import type { Flight, Note, ServerMessage, StoredKeyValue } from '../../engine';
 import { isWriteLost, storedAt } from '../../engine';
 import { isProcessEnd } from '../../engine/actions/notes';
-import { hasSeat, isTrafficName } from '../../engine/names';
+import { isNodeName, isTrafficName } from '../../engine/names';
 import { updateFailedWrite } from './failedScript';
 import { keyMoveOf, atomicKeyMoveOf, withDeliveryTo } from './keyEvents';
 import {
@@ -171,7 +171,7 @@ export function trackWritesInMessage(
   const made = { by, offset, mark: { replid, offset, unheard } };
   const storedIn = (key: string) => run.read((seen) => storedAt(seen.run, flight.from, key));
   const isPerson = !isTrafficName(client);
-  if (isPerson && hasSeat(client)) {
+  if (isPerson && isNodeName(client)) {
     if (write.db === 0 && records.has(write.key))
       recordMigratedWrite(records, write.key, storedIn(write.key), made, run);
     return;

@@ -3,7 +3,7 @@
 // Source: what engine/sentinel sends. SENTINEL IS-MASTER-DOWN-BY-ADDR with a run id asks for a vote. Pure.
 import type { ServerMessage } from '../../engine';
 import type { FlightKind } from '../protocol';
-import { hasSeat, isSentinelName } from '../../engine/names';
+import { isNodeName, isSentinelName } from '../../engine/names';
 
 /**
  * The names of all processes, the indexes of those that are drawn on the stage (`servers`, which includes
@@ -28,7 +28,7 @@ export function updateProcessIndex(places: ProcessIndex, names: readonly string[
   sentinels.clear();
   names.forEach((name, index) => {
     if (isSentinelName(name)) sentinels.add(index);
-    if (hasSeat(name)) servers.add(index);
+    if (isNodeName(name)) servers.add(index);
   });
 }
 

@@ -33,7 +33,7 @@ describe('the remote', () => {
     expect(remote?.place).toBe('worker');
     const heard: FromWorker[] = [];
     remote?.listen((message) => heard.push(message));
-    const answer: FromWorker = { type: 'seen', run: 1, answer: null };
+    const answer: FromWorker = { type: 'answer', run: 1, answer: null };
     worker.dispatchEvent(new MessageEvent('message', { data: answer }));
     remote?.send({ type: 'hash', run: 1 });
     expect(heard).toEqual([answer]);

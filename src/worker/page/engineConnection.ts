@@ -56,12 +56,12 @@ export const whenAnswering = (engine: EngineConnection): Promise<EngineConnectio
   new Promise((resolve) => {
     let isSettled = false;
     engine.listen(({ type }) => {
-      if (isSettled || (type !== 'seen' && type !== 'panic')) return;
+      if (isSettled || (type !== 'answer' && type !== 'panic')) return;
       isSettled = true;
       if (type === 'panic') engine.close();
-      resolve(type === 'seen' ? engine : null);
+      resolve(type === 'answer' ? engine : null);
     });
-    engine.send({ type: 'look', run: 0, question: { kind: 'totals' } });
+    engine.send({ type: 'query', run: 0, question: { kind: 'totals' } });
   });
 
 type ReadyMessage = Extract<FromWorker, { type: 'ready' }>;

@@ -187,7 +187,7 @@ describe('an idle run', () => {
 
   test('stays idle when a panel queries it', () => {
     const { pump, playSecond } = idling();
-    pump.send({ type: 'look', run: 1, question: { kind: 'ledger' } as Question });
+    pump.send({ type: 'query', run: 1, question: { kind: 'ledger' } as Question });
     expect(playSecond(60)).toHaveLength(30);
   });
 });

@@ -51,7 +51,7 @@ const isUrgent = ({ type }: ToWorker, { place }: EngineConnection): boolean =>
  * rest.
  */
 const needsNoFrame = (message: ToWorker): boolean =>
-  message.type === 'grow' || (message.type === 'look' && message.question.kind === 'totals');
+  message.type === 'grow' || (message.type === 'query' && message.question.kind === 'totals');
 
 /**
  * Whether a frame keeps the run from counting as idle: it has a jump, a note or slow motion, the engine is
@@ -133,7 +133,7 @@ export function createTickLoop(
       else if (message.type === 'open') [run, beside] = [message.run, 0];
       remote.send(message);
       if (needsNoFrame(message)) return;
-      if (message.type !== 'look') lastEventAt = clock.now(); // open panels query the run all the time
+      if (message.type !== 'query') lastEventAt = clock.now(); // open panels query the run all the time
       needsAnotherTick = isTickPending;
       schedule(isUrgent(message, remote) ? clock.soon : clock.requestFrame);
     },

@@ -19,7 +19,7 @@ export function trackUnconfirmed(remote: EngineConnection): TrackedConnection {
       return remote.place;
     },
     send(message) {
-      if (!['look', 'hash', 'grow', 'skipStalled', 'cancelPresses'].includes(message.type))
+      if (!['query', 'hash', 'grow', 'skipStalled', 'cancelPresses'].includes(message.type))
         sent.push(message);
       remote.send(message);
     },

@@ -49,8 +49,8 @@ function connect(from = 1_000_000) {
     send({ type: 'act', run: 1, action: { type: 'type', id: 't1', line } });
   /** Everything that terminals have noted. */
   const told = (): readonly string[] => {
-    send({ type: 'look', run: 1, question: { kind: 'screen', after: 0 } });
-    const seen = heard.findLast((message) => message.type === 'seen')?.answer;
+    send({ type: 'query', run: 1, question: { kind: 'screen', after: 0 } });
+    const seen = heard.findLast((message) => message.type === 'answer')?.answer;
     return seen?.kind === 'screen' ? seen.notes.map(({ type: what }) => what) : [];
   };
   return { send, tick, type, told };

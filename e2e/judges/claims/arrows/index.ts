@@ -115,7 +115,7 @@ export const arrows: ClaimJudge = {
     };
     const truth = truthOf(simulation);
     return arrowMessagesIn(input, readFlights(input))
-      .filter(({ to }) => truth.seated.includes(to))
+      .filter(({ to }) => truth.nodeNames.includes(to))
       .map((arrow) => ({
         kind: truth.slotted ? arrow.kind : `sentinel:${arrow.kind}`,
         text: (words) =>

@@ -138,7 +138,7 @@ export const details: ClaimJudge = {
     const one = <T>(all: readonly T[]): T[] => all.filter((_, index) => index === turn % all.length);
     const clients = one(run.simulation.survey().clients.filter(({ name }) => /^[cw]\d/.test(name)));
     return [
-      ...one(truth.seated)
+      ...one(truth.nodeNames)
         .flatMap((name) => ask({ kind: 'links', of: [name] }, screen)?.links ?? [])
         .flatMap((link) => ofLink(link, truth, screen)),
       ...clients.flatMap((client) => ofClient(client, truth, screen)),

@@ -22,7 +22,7 @@ const isKind = (name: string, truth: Truth, ...kinds: string[]): boolean =>
 const purposes: Readonly<
   Record<SeenConnection['what'], (said: SeenConnection, truth: Truth, screen: Screen) => boolean>
 > = {
-  unused: ({ from, state }, truth) => truth.seated.includes(from) && state === 'closing',
+  unused: ({ from, state }, truth) => truth.nodeNames.includes(from) && state === 'closing',
   bus: ({ from, to }, truth) => isKind(from, truth, 'node') && isKind(to, truth, 'node'),
   replication: ({ from, to }, truth) => {
     const { master } = truth.server(from);
@@ -40,7 +40,7 @@ const purposes: Readonly<
     ),
   command: ({ from }, truth) => isKind(from, truth, 'sentinel'),
   pubsub: ({ from, to }, truth) => isKind(from, truth, 'sentinel') && isKind(to, truth, 'server'),
-  client: ({ from }, truth) => !truth.seated.includes(from),
+  client: ({ from }, truth) => !truth.nodeNames.includes(from),
 };
 
 type LinkEndClaim<K> = (said: Extract<SeenEnd, { as: K }>, truth: Truth, screen: Screen) => Clauses;
@@ -107,7 +107,7 @@ export function ofLink(link: SeenLink, truth: Truth, screen: Screen): Statement[
       },
       check: () => firstFalse({ 'that is its purpose': purposes[said.what](said, truth, screen) }),
     })),
-    ...link.known.map((said): Statement => ({
+    ...link.peerEntries.map((said): Statement => ({
       kind: `knows:${said.as}`,
       text: (words) => `${detailsTextsOf(words).link.knows(said.name, said.of)}: ${JSON.stringify(said)}`,
       check: () => firstFalse((knows[said.as] as LinkEndClaim<SeenEnd['as']>)(said, truth, screen)),

@@ -1,7 +1,7 @@
 // The claims of each cause of an outage. That requests fail is the engine's verdict; the cause is checked against the state.
 import type { NodeState } from '../../../../src/engine/cluster/cluster';
 import { ownerOf } from '../../../../src/engine/cluster/slots';
-import { EVERYBODY } from '../../../../src/engine/kernel/turns';
+import { EVERYBODY } from '../../../../src/engine/kernel/inputOrder';
 import { nodesOf } from '../../../../src/engine/checkers/world';
 import { memoryUse } from '../../../../src/engine/server';
 import { pausedNow } from '../../../../src/engine/server/clients/pause';

@@ -1,5 +1,5 @@
 // What claims about headlines read from the engine's state, in any deployment.
-import { hasSeat } from '../../../../src/engine/names';
+import { isNodeName } from '../../../../src/engine/names';
 import { isCut } from '../../../../src/engine/kernel/paths';
 import type { ProcessRecord } from '../../../../src/engine/kernel/state';
 import type { ServerProcess, ServerState } from '../../../../src/engine/server/state';
@@ -45,7 +45,7 @@ export function endedAs(screen: Screen, name: string, away: AbsenceReason | null
 
 /** Cuts have parted it from most of the other servers and sentinels, or it has not run for a while. */
 export function wasAway({ run: { notes, simulation } }: Screen, name: string): boolean {
-  const others = simulation.state.processes.filter((each) => hasSeat(each.name) && each.name !== name);
+  const others = simulation.state.processes.filter((each) => isNodeName(each.name) && each.name !== name);
   const apart = notes.flatMap((note) =>
     note.type !== 'cut' ? [] : note.from.includes(name) ? note.to : note.to.includes(name) ? note.from : [],
   );

@@ -25,7 +25,9 @@ const claims: Readonly<Record<Countdown['kind'], Claim>> = {
     holds: (_, length, truth) => ({
       'that is the node timeout':
         !truth.slotted ||
-        truth.seated.some((name) => truth.server(name).parameters['cluster-node-timeout'] * 1000 === length),
+        truth.nodeNames.some(
+          (name) => truth.server(name).parameters['cluster-node-timeout'] * 1000 === length,
+        ),
     }),
     ends: (note, name, screen) =>
       (note.type === 'pfail' || note.type === '+sdown') &&

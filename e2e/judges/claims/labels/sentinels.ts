@@ -9,8 +9,8 @@ import type { Claim } from './shared';
 
 const watches: Claim<SentinelView, WatchStatus> = ({ name, node: { follows, verdicts } }, truth) => {
   const address = truth.group(name)?.address;
-  const down = truth.seated.filter((other) => accusers(other, truth, false).includes(name));
-  const said = verdicts.map(({ about }) => about).filter((about) => truth.seated.includes(about));
+  const down = truth.nodeNames.filter((other) => accusers(other, truth, false).includes(name));
+  const said = verdicts.map(({ about }) => about).filter((about) => truth.nodeNames.includes(about));
   return {
     'it watches that master':
       address !== undefined && follows === (truth.at(address) ?? `${address.ip}:${address.port}`),

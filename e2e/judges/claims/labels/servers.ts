@@ -2,7 +2,7 @@
 import type { ClientState } from '../../../../src/engine/client/state';
 import { clock } from '../../../../src/engine/cluster/cluster';
 import { FAIL, FAILING, addressOf, hasFlag, knows } from '../../../../src/engine/cluster/table';
-import { EVERYBODY } from '../../../../src/engine/kernel/turns';
+import { EVERYBODY } from '../../../../src/engine/kernel/inputOrder';
 import { memoryUse } from '../../../../src/engine/server';
 import { holdsKey } from '../../../../src/engine/server/keyspace/lookup';
 import { keyCount } from '../../../../src/engine/server/keyspace/slots';
@@ -87,7 +87,7 @@ function owns({ name, node }: LabelFacts, truth: Truth): boolean {
 
 function isSoughtElsewhere(name: string, truth: Truth): boolean {
   const { port, ip } = truth.process(name).addresses.client;
-  return truth.seated
+  return truth.nodeNames
     .filter((by) => by !== name && truth.isUp(by))
     .some((by) => {
       if (truth.slotted) {

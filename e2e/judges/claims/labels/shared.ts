@@ -15,15 +15,15 @@ export interface LabelFacts<Node = ServerView, Told = Status> {
 }
 export type Claim<Node = ServerView, Told = Status> = (said: LabelFacts<Node, Told>, truth: Truth) => Clauses;
 
-function sideOf(name: string, { seated, isApart }: Truth): Set<string> {
+function sideOf(name: string, { nodeNames, isApart }: Truth): Set<string> {
   const side = new Set([name]);
-  for (const member of side) for (const other of seated) if (!isApart(member, other)) side.add(other);
+  for (const member of side) for (const other of nodeNames) if (!isApart(member, other)) side.add(other);
   return side;
 }
 
 export function isCutOff(name: string, truth: Truth): boolean {
   const own = sideOf(name, truth);
-  return truth.seated.some((other) => !own.has(other) && sideOf(other, truth).size >= own.size);
+  return truth.nodeNames.some((other) => !own.has(other) && sideOf(other, truth).size >= own.size);
 }
 
 /** A dead server without a cluster counts as what it was when it died. */

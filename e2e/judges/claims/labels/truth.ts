@@ -51,7 +51,7 @@ export function truthOf({ state, config }: Simulation) {
     at,
     slots,
     masterOf,
-    seated: named('node', 'server', 'sentinel'),
+    nodeNames: named('node', 'server', 'sentinel'),
     isUp: (name: string): boolean => process(name).status === 'up',
     isApart: (a: string, b: string): boolean => cut.has(`${a} ${b}`) || cut.has(`${b} ${a}`),
     group: (name: string) => [...sentinel(name).masters.values()][0],

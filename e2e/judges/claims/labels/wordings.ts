@@ -17,7 +17,7 @@ interface WordingValues {
 const failingOf = ({ name, screen }: WordingValues) =>
   segmentsOf(name, screen).filter(({ blocker }) => blocker);
 const heldDown = (name: string, truth: Truth): string[] =>
-  truth.seated.filter((other) => accusers(other, truth, false).includes(name));
+  truth.nodeNames.filter((other) => accusers(other, truth, false).includes(name));
 
 /** A sentinel may also hold down addresses at which no process is. */
 function countDown(name: string, truth: Truth): number {
@@ -61,14 +61,14 @@ const claims: readonly (readonly [wording: RegExp, holds: (said: WordingValues, 
     [/^master down\?$|^마스터 의심 중$/, ({ name }, truth) => truth.group(name)?.sdown === true],
     [
       /^a link is cut$|^링크 단절$/,
-      ({ name }, truth) => truth.seated.some((other) => truth.isApart(name, other)),
+      ({ name }, truth) => truth.nodeNames.some((other) => truth.isApart(name, other)),
     ],
     [
       /^no master$|^마스터 없음$/,
       ({ name }, truth) =>
         truth.process(name).kind === 'sentinel' ? !truth.group(name) : truth.masterOf(name) === null,
     ],
-    [/ · suspected$/, ({ name }, truth) => truth.seated.some((by) => heldDown(by, truth).includes(name))],
+    [/ · suspected$/, ({ name }, truth) => truth.nodeNames.some((by) => heldDown(by, truth).includes(name))],
     [/^loading$|^로딩 중$/, ({ name }, truth) => truth.server(name).persistence.loading !== null],
     [/^unaware$|^페일오버 미감지$/, ({ name }, truth) => truth.slots(name).length > 0],
     [

@@ -19,9 +19,9 @@ export const menuOutcomes: Readonly<Record<MenuOfferKind, Outcome>> = {
   slowLink: (offer, after) => pathOf(offer, after).latency === offer.amount,
   lossyLink: (offer, after) => pathOf(offer, after).loss === offer.amount / 100,
   cutLink: ({ who, whom }, after) => after.isApart(who, whom),
-  cutClient: ({ who }, after) => after.seated.every((name) => after.isApart(who, name)),
+  cutClient: ({ who }, after) => after.nodeNames.every((name) => after.isApart(who, name)),
   cutShard: ({ who }, after) =>
-    !after.isApart(who, 'w1') && after.seated.every((name) => name === who || after.isApart(who, name)),
+    !after.isApart(who, 'w1') && after.nodeNames.every((name) => name === who || after.isApart(who, name)),
   killShard: ({ who }, after) =>
     serversOf(after).every(
       ({ name, master, process }) => process === 'dead' || (name !== who && master !== who),

@@ -22,11 +22,11 @@ export interface TruthAfterOffer extends Truth {
 }
 export type Outcome = (offer: Offer, after: TruthAfterOffer) => boolean;
 
-const meant = (who: string, { seated, simulation }: TruthAfterOffer): string[] =>
-  seated.filter((name) => who === '*' || name === who || zoneOf(simulation.config, name) === who);
+const meant = (who: string, { nodeNames, simulation }: TruthAfterOffer): string[] =>
+  nodeNames.filter((name) => who === '*' || name === who || zoneOf(simulation.config, name) === who);
 const pairs = (who: string, after: TruthAfterOffer) =>
   meant(who, after).flatMap((a) =>
-    [...after.seated, ...after.named('workload')]
+    [...after.nodeNames, ...after.named('workload')]
       .filter((b) => !meant(who, after).includes(b))
       .map((b) => after.isApart(a, b)),
   );
@@ -191,9 +191,9 @@ export const outcomes: { readonly [Kind in Exclude<OfferKind, MenuOfferKind>]: O
     server(who).serviceTime.command === Math.ceil(before.server(who).serviceTime.command / 2),
   larger: ({ who }, { server, before }) =>
     server(who).parameters.maxmemory === 2 * before.server(who).parameters.maxmemory,
-  readReplicas: ({ who }, { seated, masterOf, state, server }) =>
+  readReplicas: ({ who }, { nodeNames, masterOf, state, server }) =>
     workloadIn(state)?.readFrom === 'any' &&
-    seated.some((name) => masterOf(name) === who && server(name).master?.state === 'connected'),
+    nodeNames.some((name) => masterOf(name) === who && server(name).master?.state === 'connected'),
   scaleOut: ({ whom }, after) => slotCount(whom, after) > 0,
   split: isDone,
   moreTraffic: ({ amount }, { state, before }) =>
@@ -204,5 +204,5 @@ export const outcomes: { readonly [Kind in Exclude<OfferKind, MenuOfferKind>]: O
     server(who).statistics.evictedKeys > 0 || memoryUse(server(who)).total > server(who).parameters.maxmemory,
   moreData: (_, { state, before }) =>
     workloadIn(state)?.workload?.keys === 2 * (workloadIn(before.state)?.workload?.keys ?? 0),
-  add: (_, { seated, before }) => seated.length === before.seated.length + 1,
+  add: (_, { nodeNames, before }) => nodeNames.length === before.nodeNames.length + 1,
 };

@@ -53,7 +53,7 @@ const claims: Readonly<Record<StartKind, Claim>> = {
   replication: copied((count) => count > 1),
   oneReplica: copied((count) => count === 1),
   standalone: {
-    now: ({ seated, isUp }) => ({ 'one server runs': seated.length === 1 && seated.every(isUp) }),
+    now: ({ nodeNames, isUp }) => ({ 'one server runs': nodeNames.length === 1 && nodeNames.every(isUp) }),
   },
 };
 

@@ -96,14 +96,14 @@ export function describeEarlierPastes(
     }),
   );
   const change = lines.findLast(({ text }) => text === CHANGED_PASTE_LINE)?.number ?? 0;
-  const doubted = [...new Set([...between(0, change), ...recalled])].filter(
+  const maybeOutdated = [...new Set([...between(0, change), ...recalled])].filter(
     (source) => !outlastsFailover(source),
   );
   const sources = [...new Set([...between(0, last.number), ...recalled])];
-  const renewed = between(change, Infinity).filter((source) => doubted.includes(source));
+  const renewed = between(change, Infinity).filter((source) => maybeOutdated.includes(source));
   const hasRecalledReplicas = recalled.length > 0;
   return sources.length > 0
-    ? { earlier: { sources, doubted, renewed, hasMovedPods, hasRecalledReplicas } }
+    ? { earlier: { sources, maybeOutdated, renewed, hasMovedPods, hasRecalledReplicas } }
     : {};
 }
 

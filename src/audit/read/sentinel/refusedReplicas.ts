@@ -20,10 +20,10 @@ interface SentinelContext {
 
 export function mergeWithRefusedReplicas(
   sightings: readonly ServerSighting[],
-  known: SentinelContext,
+  context: SentinelContext,
 ): MergedServers {
   const merged = mergeSightings(sightings);
-  const refused = refusedReplicas(known, merged);
+  const refused = refusedReplicas(context, merged);
   return refused.length > 0 ? mergeSightings([...sightings, ...refused]) : merged;
 }
 

@@ -86,13 +86,13 @@ export function withSentinelViews(
     sentinels: sentinels.map((one, index) => {
       const quorum = quorums.all.length > 1 ? quorums.own.get(index) : undefined;
       const downAfterMs = timeouts.all.length > 1 ? timeouts.own.get(index) : undefined;
-      const known = sentinels.some(({ isDown }) => isDown) ? counts.own.get(index) : undefined;
+      const sentinelCount = sentinels.some(({ isDown }) => isDown) ? counts.own.get(index) : undefined;
       const abstains = one.isDown ? undefined : (one.abstains ?? abstentions.get(index));
       return {
         ...one,
         ...(quorum !== undefined && { quorum }),
         ...(downAfterMs !== undefined && { downAfterMs }),
-        ...(known !== undefined && { known }),
+        ...(sentinelCount !== undefined && { sentinelCount }),
         ...(abstains && { abstains }),
         ...(missing.includes(index) && !missing.includes(-1) && { missesMaster: true }),
       };

@@ -62,12 +62,13 @@ export function collectSightings(
  */
 const addressesOfTitledInfos = (
   infos: readonly InfoReply[],
-  known: InfoContext,
+  context: InfoContext,
 ): ReadonlyMap<InfoReply, HostAndPort> =>
   new Map(
     infos.flatMap((info) => {
-      const title = titleAddressOf(info, known);
-      const place = known.placeOf(info) ?? (title && isIp(title.host) && !isLocal(title.host) ? title : null);
+      const title = titleAddressOf(info, context);
+      const place =
+        context.placeOf(info) ?? (title && isIp(title.host) && !isLocal(title.host) ? title : null);
       return place ? [[info, place] as const] : [];
     }),
   );

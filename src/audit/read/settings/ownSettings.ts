@@ -31,13 +31,13 @@ function findServerBySettings({ servers }: Members, { port, bind = '' }: Setting
 }
 
 export function configuredServersIn(
-  known: Members,
+  members: Members,
   found: readonly ScanItem[],
   locate: LocateServer,
 ): readonly ConfiguredServer[] {
   const texts = itemsOfType(found, 'settings').flatMap((text) => {
-    const index = locate(text.owner) ?? findServerBySettings(known, text.settings);
-    return index === undefined && hasSentinelPort(known, text.owner) ? [] : { ...text, index };
+    const index = locate(text.owner) ?? findServerBySettings(members, text.settings);
+    return index === undefined && hasSentinelPort(members, text.owner) ? [] : { ...text, index };
   });
   // A file may be older than what the running server says.
   const placed = new Map<number | undefined, typeof texts>();
@@ -49,7 +49,7 @@ export function configuredServersIn(
   const settingsOf = (index?: number): Settings =>
     Object.fromEntries((placed.get(index) ?? []).flatMap(({ settings }) => Object.entries(settings)));
   const shared = settingsOf();
-  return known.servers.map((server, index) => {
+  return members.servers.map((server, index) => {
     const own = { ...settingsOf(index), ...server.settings };
     const hasFile = placed.get(index)?.some(({ isFile }) => isFile) ?? false;
     const line = (placed.get(index) ?? placed.get(undefined))?.[0]?.line ?? 1;

@@ -4,7 +4,7 @@ import { NO_NOTE } from '../../kernel/process';
 import type { NoteBody, NoteNumber } from '../../kernel/process';
 import { processAtIndex } from '../../kernel/state';
 import type { RunState } from '../../kernel/state';
-import { holdInput } from '../../kernel/turns';
+import { holdInput } from '../../kernel/inputOrder';
 import { valueIn } from '../../machine/conf';
 import type { Settings } from '../../machine/conf';
 import { remove } from '../../machine/files';

@@ -46,11 +46,11 @@ const lookedUp: ReadonlySet<string> = new Set(['cluster', 'trimslots', 'function
  * stream may.
  */
 function commandIn<P extends ServerProcess>(
-  known: Commands<P>,
+  commandTable: Commands<P>,
   server: ServerState,
   argv: readonly string[],
 ): Pick<Command<P>, 'flags' | 'run'> {
-  const found = findCommand(known, server, argv);
+  const found = findCommand(commandTable, server, argv);
   return isReply(found) ? { flags: [], run: () => found } : found.command;
 }
 
@@ -64,7 +64,7 @@ const bytesOf = (commands: readonly (readonly string[])[]): number =>
 export function applyStream<P extends ServerProcess>(
   process: P,
   commands: readonly (readonly string[])[],
-  known: Commands<P>,
+  commandTable: Commands<P>,
   out: Outbox,
 ): void {
   const { server } = process;
@@ -92,7 +92,9 @@ export function applyStream<P extends ServerProcess>(
       continue;
     }
     if (name === 'select') continue;
-    const command = lookedUp.has(name) ? commandIn(known, server, argv) : known.library.get(name);
+    const command = lookedUp.has(name)
+      ? commandIn(commandTable, server, argv)
+      : commandTable.library.get(name);
     if (command === undefined) throw new Error(`the stream carries an unknown command: ${name}`);
     client.db = server.selectedByMaster;
     if (name === 'flushall') server.offset = begins + bytesOf(commands.slice(0, unit));

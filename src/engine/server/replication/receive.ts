@@ -16,7 +16,7 @@ import { countKeys } from '../persistence/rdbFile';
 import type { LoadingState, RdbFile } from '../persistence/shapes';
 import type { ServerState } from '../state';
 import { forgetSecondHistory } from './history';
-import { acknowledge, countAsClient, known, linkOf, loseMaster, masterName, onLinkUp } from './replica';
+import { acknowledge, countAsClient, asCauses, linkOf, loseMaster, masterName, onLinkUp } from './replica';
 import { note } from '../notes';
 import { readsFormat, traitsOf } from '../../versions';
 import { closeChannel } from './rdbChannel';
@@ -122,7 +122,7 @@ function refuseCopy(server: ServerState, format: number, isSwap: boolean, out: O
   if (dropped) emptyDataset(server);
   if (!isSwap) link.hasLostOffset = true;
   const master = masterName(link, out);
-  link.cause = note(out, { type: 'copyUnreadable', causes: known(link.cause), master, format, dropped });
+  link.cause = note(out, { type: 'copyUnreadable', causes: asCauses(link.cause), master, format, dropped });
   loseMaster(server, out);
 }
 

@@ -140,7 +140,7 @@ export function loseMaster(server: ServerState, out: Outbox): void {
   if (before === 'connected') {
     link.downSince = out.now;
     link.attempts = 0;
-    const causes = known(out.blame(link.at));
+    const causes = asCauses(out.blame(link.at));
     link.cause = note(out, { type: 'replicaLinkDown', causes, master: masterName(link, out) });
   }
   if (before === 'connected' || before === 'transfer') connectToMaster(server, out);
@@ -276,7 +276,7 @@ type AnnouncedCopy = Pick<NonNullable<MasterLink['transfer']>, 'replid' | 'offse
 function awaitCopy(link: MasterLink, { replid, offset, bytes }: AnnouncedCopy, out: Outbox): void {
   link.state = 'transfer';
   link.transfer = { replid, offset, bytes, size: -1, read: 0 };
-  const causes = known(link.cause);
+  const causes = asCauses(link.cause);
   link.cause = note(out, { type: 'fullResync', causes, master: masterName(link, out), offset, bytes });
 }
 
@@ -290,7 +290,7 @@ function onContinue(server: ServerState, link: MasterLink, replid: string, out: 
     closeReplicas(server, out);
   }
   const { offset } = server;
-  const causes = known(link.cause);
+  const causes = asCauses(link.cause);
   link.cause = note(out, { type: 'partialResync', causes, master: masterName(link, out), offset });
   onLinkUp(server, link, out);
 }
@@ -317,7 +317,7 @@ export function onLinkUp(server: ServerState, link: MasterLink, out: Outbox): vo
   link.continues = true;
   if (link.hasLostOffset) link.hasLostOffset = false;
   const { offset } = server;
-  note(out, { type: 'replicaLinkUp', causes: known(link.cause), master: masterName(link, out), offset });
+  note(out, { type: 'replicaLinkUp', causes: asCauses(link.cause), master: masterName(link, out), offset });
 }
 
 /** R4, R9. Carries out a part of the stream, and sends it on unchanged to our own replicas. */
@@ -396,4 +396,4 @@ export const isMasterLink = (server: ServerState, connection: ConnectionId): boo
   (server.master.connection === connection || server.master.channel?.connection === connection);
 
 export const masterName = ({ at }: MasterLink, out: Outbox): string => out.peerName(at);
-export const known = (cause: NoteNumber): NoteNumber[] => (cause === NO_NOTE ? [] : [cause]);
+export const asCauses = (cause: NoteNumber): NoteNumber[] => (cause === NO_NOTE ? [] : [cause]);

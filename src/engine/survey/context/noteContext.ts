@@ -11,7 +11,7 @@ import { FAIL, hasFlag, isVoter, knows } from '../../cluster/table';
 import { hasCut, isCut, hasNoCuts } from '../../kernel/paths';
 import { listenerAt } from '../../kernel/state';
 import type { RunState } from '../../kernel/state';
-import { hasSeat } from '../../names';
+import { isNodeName } from '../../names';
 import type { Note, NoteContext, NoteType } from '../../record';
 import { promotedOf } from '../../sentinel/addresses';
 import { holdsKey } from '../../server/keyspace/lookup';
@@ -65,7 +65,7 @@ function isCutFromClients({ processes, paths }: RunState, name: string): boolean
   const isApart = (from: number): boolean => hasCut(paths, from, node) || hasCut(paths, node, from);
   return (
     node >= 0 &&
-    hasSeat(name) &&
+    isNodeName(name) &&
     processes.some(({ kind }, from) => (kind === 'client' || kind === 'workload') && isApart(from))
   );
 }

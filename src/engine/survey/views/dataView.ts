@@ -4,7 +4,7 @@ import type { PlacementView, PlacementWanted } from './placementView';
 import type { StorageView } from './storageView';
 
 /** The optional parts of `DataView` that a view asks for. */
-export interface DataWanted {
+export interface DataSubscription {
   readonly tiles?: TilesWanted;
   readonly placement?: PlacementWanted;
   readonly evictions?: true;

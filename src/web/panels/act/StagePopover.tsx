@@ -43,7 +43,7 @@ export function attachmentToNode(
   layout: Layout,
   node: string,
 ): Pick<PopoverProps, 'anchor' | 'side' | 'opener'> {
-  const circle = layout.seats.get(node) ?? { x: layout.width / 2, y: 0, r: 0 };
+  const circle = layout.positions.get(node) ?? { x: layout.width / 2, y: 0, r: 0 };
   return {
     anchor: (popover) => stageToViewport(padBox(boxAround(circle), NODE_CLEARANCE_PX), popover),
     side: circle.x > layout.width / 2 ? 'left' : 'right',

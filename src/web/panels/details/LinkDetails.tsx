@@ -97,7 +97,7 @@ function EndKnowledge({ link }: { readonly link: SeenLink }) {
   const { link: texts } = detailsTextsOf(useWords());
   const factsOf = useEndFacts();
   return link.ends.map((name) => {
-    const facts = link.known.filter((end) => end.name === name).flatMap(factsOf);
+    const facts = link.peerEntries.filter((end) => end.name === name).flatMap(factsOf);
     const [peer = ''] = link.ends.filter((other) => other !== name);
     return (
       facts.length > 0 && (
@@ -167,7 +167,7 @@ export function LinkDetails({ ends }: { readonly ends: LinkEnds }) {
         <FoldableSection id="link ways" name={texts.ways}>
           {() => <DirectionsTable link={link} />}
         </FoldableSection>
-        {link.known.length > 0 && (
+        {link.peerEntries.length > 0 && (
           <FoldableSection id="link known" name={texts.known}>
             {() => <EndKnowledge link={link} />}
           </FoldableSection>

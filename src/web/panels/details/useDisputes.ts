@@ -4,7 +4,7 @@ import { controls } from '../../store';
 import type { AnswerTo } from '../../store';
 import { useQuery } from '../../ui/useQuery';
 import { useRunStores } from '../../ui/runStores';
-import { hasSeat } from '../../../engine/names';
+import { isNodeName } from '../../../engine/names';
 
 type Disputes = AnswerTo<{ readonly kind: 'disputes' }>;
 
@@ -17,7 +17,7 @@ const DISPUTES_POLL_MS = 300;
 export function useDisputes(): Disputes | null {
   const stores = useRunStores();
   const answer = useQuery({ kind: 'disputes' }, DISPUTES_POLL_MS);
-  const names = [...new Set(answer?.disputes.map(({ about }) => about))].filter(hasSeat);
+  const names = [...new Set(answer?.disputes.map(({ about }) => about))].filter(isNodeName);
   const disputed = names.join(' ');
   useEffect(() => {
     controls.setBeliefs({ disputed: disputed === '' ? [] : disputed.split(' ') }, stores);

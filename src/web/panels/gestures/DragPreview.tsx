@@ -110,9 +110,9 @@ export function BoundaryPreview({ drag: { boundary, by }, layout, band, context 
 /**
  * Returns one SVG path with a ring around each named node, so that many drop targets need only one element.
  */
-const ringsAround = (names: readonly string[], { seats }: Layout): string =>
+const ringsAround = (names: readonly string[], { positions }: Layout): string =>
   names
-    .flatMap((name) => seats.get(name) ?? [])
+    .flatMap((name) => positions.get(name) ?? [])
     .map(({ x, y, r }) => {
       const wide = r + Math.min(7, r / 2);
       return `M${x - wide},${y}a${wide},${wide} 0 1 0 ${2 * wide},0a${wide},${wide} 0 1 0 ${-2 * wide},0`;
@@ -123,13 +123,13 @@ export function HalfRangePreview({ drag: { half, at, over }, layout, band, conte
   const texts = useWords().gestures;
   const refusal = slotDropRefusal(half.from, over, context);
   const to = refusal ? null : over;
-  const { seats } = layout;
+  const { positions } = layout;
   const [first, last] = half.range;
   const start = band.placeOf((first + last) / 2);
   const targets = emptyMastersIn(context).map(({ name }) => name);
   return (
     <>
-      <svg aria-hidden="true" className={hueOf(seats.get(to ?? half.from)?.shard ?? 0, layout)}>
+      <svg aria-hidden="true" className={hueOf(positions.get(to ?? half.from)?.shard ?? 0, layout)}>
         <path className="drag-slots" {...band.slice(first, last + 1)} />
         <path
           className={to === null ? 'drag-targets' : 'drag-target'}
@@ -161,8 +161,8 @@ export function ReplicaPreview({
       ),
     [offers, layout],
   );
-  const seat = layout.seats.get(name);
-  if (!node || !seat) return null;
+  const position = layout.positions.get(name);
+  if (!node || !position) return null;
   const offer = offers.find(({ whom }) => whom === over);
   const target = context.nodes.find((each) => each.name === over && each !== node);
   const { why, node: about, other } = replicaDropRefusal(node, target, context);
@@ -170,11 +170,11 @@ export function ReplicaPreview({
   const undoing = offer && sentinelUndoRisk(offer, context);
   return (
     <>
-      <svg aria-hidden="true" className={hueClass(seat.shard)}>
+      <svg aria-hidden="true" className={hueClass(position.shard)}>
         <path className="drag-targets" d={targets} />
         {offer && <path className="drag-target" d={ringsAround([offer.whom], layout)} />}
-        <line className="drag-line" x1={seat.x} y1={seat.y} x2={at.x} y2={at.y} />
-        <circle className="drag-node" cx={at.x} cy={at.y} r={Math.max(6, seat.r * 0.6)} />
+        <line className="drag-line" x1={position.x} y1={position.y} x2={at.x} y2={at.y} />
+        <circle className="drag-node" cx={at.x} cy={at.y} r={Math.max(6, position.r * 0.6)} />
       </svg>
       <DragCaption layout={layout}>
         {offer ? (

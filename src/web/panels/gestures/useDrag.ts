@@ -63,15 +63,17 @@ const HIT_RADIUS_PX = { mouse: 12, finger: 22 };
 /** The shortest drag that moves a slot boundary. After a shorter one, it snaps back. */
 const SNAP_BACK_PX = 2;
 
-function seatNear(at: Point, { seats }: Layout, minRadius: number): string | null {
-  const near = [...seats.values()].filter((seat) => distance(at, seat) <= Math.max(seat.r, minRadius));
+function nodeNear(at: Point, { positions }: Layout, minRadius: number): string | null {
+  const near = [...positions.values()].filter(
+    (position) => distance(at, position) <= Math.max(position.r, minRadius),
+  );
   return near.toSorted((a, b) => distance(at, a) - distance(at, b))[0]?.name ?? null;
 }
 
 /** Returns the name of the node at a drop point, or null. A drop anywhere on a node's card counts. */
 const dropTargetAt = (at: Point, layout: Layout): string | null =>
   layout.nodeTargets?.find(({ box }) => touchesCircle(box, { ...at, r: 1 }))?.name ??
-  seatNear(at, layout, HIT_RADIUS_PX.finger);
+  nodeNear(at, layout, HIT_RADIUS_PX.finger);
 
 function startBoundaryDrag(
   boundary: SlotBoundary,
@@ -168,7 +170,7 @@ export function useDrag(overlay: RefObject<Element | null>, input: DragInput) {
         if (boundary) return startBoundaryDrag(boundary, getInput, show);
         const half = halfRangeNear(at, getInput(), near);
         if (half) return startHalfRangeDrag(half, getInput, show);
-        const node = serverNamed(context, seatNear(at, layout, near));
+        const node = serverNamed(context, nodeNear(at, layout, near));
         return node && isMovable(node) ? startReplicaDrag(node.name, getInput, show) : null;
       },
       hover(at) {

@@ -1,6 +1,6 @@
 // The context menu of a client, link, key, slot range, disk, zone, cut or the background, and of a lane in
 // Sequence. It opens at the clicked point. The "+" button's menu is here, too.
-import { hasSeat, isClientName, shownName } from '../../../engine/names';
+import { isNodeName, isClientName, shownName } from '../../../engine/names';
 import type { Catalogue } from '../../../i18n';
 import { keyText } from '../../../story/commands/text';
 import { menuOffers } from '../../../offers/menus/entries';
@@ -50,7 +50,7 @@ function titleOf(target: MenuTarget, { menus: { titles }, stage }: Catalogue): s
     case 'slots':
       return titles.slots(`${target.first}–${target.last}`);
     case 'cut': {
-      const names = [...new Set(target.names.map((name) => (hasSeat(name) ? name : stage.idle)))];
+      const names = [...new Set(target.names.map((name) => (isNodeName(name) ? name : stage.idle)))];
       return titles.cut(
         names.slice(0, MAX_NAMES_IN_TITLE).join(', ') + (names.length > MAX_NAMES_IN_TITLE ? ', …' : ''),
       );

@@ -1,6 +1,6 @@
 // The collapsible sections of the Details panel that hold rarely used forms: link, workload, slots, cut and
 // chaos. Shared runs store open sections by their `id`, so the ids must not change.
-import { hasSeat, isClientName, isTrafficName } from '../../../engine/names';
+import { isNodeName, isClientName, isTrafficName } from '../../../engine/names';
 import { useStore } from '../../store';
 import { FoldableSection } from '../../ui/FoldableSection';
 import { useRunState } from '../../ui/runStores';
@@ -64,7 +64,7 @@ export function WorldFormSections() {
   const texts = networkTextsOf(useWords());
   const startsOpen = useIsFormerToolOpen('network', 'steer');
   const processes = useRunState(({ run }) => run?.processes) ?? [];
-  const names = processes.filter((name) => hasSeat(name) || isClientName(name) || isTrafficName(name));
+  const names = processes.filter((name) => isNodeName(name) || isClientName(name) || isTrafficName(name));
   return (
     <>
       <FoldableSection id="network names" name={texts.cut.byName} open={startsOpen}>

@@ -9,7 +9,7 @@ import { noteToJson, printNote } from '../../../runs/transcript/notes';
 import { printTime } from '../../../runs/transcript/quantities';
 import type { Replay } from '../../store/connection/replay';
 
-type QueryableRun = Pick<Replay, 'run' | 'look'>;
+type QueryableRun = Pick<Replay, 'run' | 'query'>;
 
 /**
  * Returns the lines of a run's transcript up to the current instant. Later actions are left out, because
@@ -49,8 +49,8 @@ export async function transcriptInChunks(
   return lines;
 }
 
-export async function printRunNotes({ run, look }: QueryableRun, format: 'text' | 'json'): Promise<string> {
-  const answer = await look({ kind: 'notes' });
+export async function printRunNotes({ run, query }: QueryableRun, format: 'text' | 'json'): Promise<string> {
+  const answer = await query({ kind: 'notes' });
   if (answer?.kind !== 'notes') throw new Error('the run has not sent its notes');
   const lines = answer.notes.flatMap((note) =>
     format === 'text' ? printNote(note) : [noteToJson(note, run.seed)],
@@ -58,8 +58,8 @@ export async function printRunNotes({ run, look }: QueryableRun, format: 'text' 
   return lines.map((line) => `${line}\n`).join('');
 }
 
-export async function queryDeployment({ run, look }: QueryableRun): Promise<ExportedDeployment> {
-  const answer = await look({ kind: 'deployment' });
+export async function queryDeployment({ run, query }: QueryableRun): Promise<ExportedDeployment> {
+  const answer = await query({ kind: 'deployment' });
   if (answer?.kind !== 'deployment') throw new Error('the run has not sent its deployment');
   const past = run.timeline.filter(({ at }) => at <= answer.at).map(({ action }) => action);
   return presentDeployment(answer, past);
@@ -68,8 +68,8 @@ export async function queryDeployment({ run, look }: QueryableRun): Promise<Expo
 /** A row count that is high enough to get the whole ledger. */
 const ALL_LEDGER_ROWS = 1_000_000;
 
-export async function printLedgerCsv({ look }: QueryableRun): Promise<string> {
-  const answer = await look({ kind: 'ledger', count: ALL_LEDGER_ROWS, lostOnly: false });
+export async function printLedgerCsv({ query }: QueryableRun): Promise<string> {
+  const answer = await query({ kind: 'ledger', count: ALL_LEDGER_ROWS, lostOnly: false });
   if (answer?.kind !== 'ledger') throw new Error('the run has not sent its writes');
   return ledgerCsv(answer.rows);
 }

@@ -29,7 +29,7 @@ interface RunToShare {
 const replayOnPage = (run: SharedRun): Replay => ({
   run,
   stores: front,
-  look: (question) => controls.query(front, question),
+  query: (question) => controls.query(front, question),
 });
 
 /**

@@ -71,7 +71,7 @@ function onKeyDown(event: KeyboardEvent): void {
  * leave the track as it is, and the browser need not draw it again.
  */
 function positionPlayhead(
-  { head, known, ahead, reach }: TrackRefs,
+  { head, computedSpan, ahead, reach }: TrackRefs,
   at: number,
   end: number,
   width: number,
@@ -80,7 +80,7 @@ function positionPlayhead(
     Math.round(instantToX(getTrackViewport(), instant, width) * devicePixelRatio) / devicePixelRatio;
   const x = (instant: number): number => Math.min(width, Math.max(0, pixelOf(instant)));
   setAttribute(head.current, 'transform', `translate(${pixelOf(at)} 0)`);
-  setAttributes(known.current, { width: x(Math.max(at, end)) });
+  setAttributes(computedSpan.current, { width: x(Math.max(at, end)) });
   setAttributes(reach.current, { width: x(trackEnd(end)) });
   setAttributes(ahead.current, { x: x(at), width: Math.max(0, x(end) - x(at)) });
 }
@@ -106,7 +106,7 @@ function labelSlider(
 
 const createTrackRefs = (): TrackRefs => ({
   head: createRef(),
-  known: createRef(),
+  computedSpan: createRef(),
   ahead: createRef(),
   reach: createRef(),
 });

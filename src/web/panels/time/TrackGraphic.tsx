@@ -33,7 +33,7 @@ const tones = {
 export interface TrackRefs {
   readonly head: RefObject<SVGGElement | null>;
   /** The rectangle that spans the time computed so far. */
-  readonly known: RefObject<SVGRectElement | null>;
+  readonly computedSpan: RefObject<SVGRectElement | null>;
   /** The rectangle that spans the computed time after the playhead. */
   readonly ahead: RefObject<SVGRectElement | null>;
   /** The rectangle that spans the whole length of the run, including time that is not yet computed. */
@@ -125,12 +125,12 @@ function DivergenceLine({ view, width }: Props) {
 }
 
 export function TrackGraphic({ view, width, moving }: Props & { readonly moving: TrackRefs }) {
-  const { head, known, ahead, reach } = moving;
+  const { head, computedSpan, ahead, reach } = moving;
   const clip = useId();
   return (
     <svg width={width} height={HEIGHT} aria-hidden="true">
       <clipPath id={clip}>
-        <rect ref={known} rx="3" {...BAND} />
+        <rect ref={computedSpan} rx="3" {...BAND} />
       </clipPath>
       <rect className="strip-future" width={width} rx="3" {...BAND} />
       <rect ref={reach} className="strip-reach" rx="3" {...BAND} />

@@ -116,7 +116,7 @@ export async function query<Q extends Question>(stores: RunStores, question: Q):
   const openRun = stores === front ? session.front : session.beside;
   if (!openRun) return null;
   const answer = awaitAnswer(openRun.run);
-  sendToRun({ type: 'look', question }, openRun);
+  sendToRun({ type: 'query', question }, openRun);
   return (await answer) as AnswerTo<Q> | null;
 }
 
@@ -124,7 +124,7 @@ export async function query<Q extends Question>(stores: RunStores, question: Q):
 export async function fetchClientTotals(): Promise<ClientTotals | null> {
   if (!session.front) return null;
   const answer = awaitAnswer(session.front.run);
-  sendToRun({ type: 'look', question: { kind: 'totals' } });
+  sendToRun({ type: 'query', question: { kind: 'totals' } });
   return (await answer) as ClientTotals | null;
 }
 

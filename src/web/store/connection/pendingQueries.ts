@@ -24,7 +24,7 @@ export const awaitAnswer = (run: RunNumber): Promise<QueryResult> =>
   new Promise((resolve) => pendingQueries.set(run, [...(pendingQueries.get(run) ?? []), resolve]));
 
 /** Resolves a run's oldest pending query with the worker's answer. */
-export function resolveNextQuery(message: Extract<FromWorker, { type: 'seen' | 'hash' }>): void {
+export function resolveNextQuery(message: Extract<FromWorker, { type: 'answer' | 'hash' }>): void {
   const { run } = message;
   const [first, ...others] = pendingQueries.get(run) ?? [];
   pendingQueries.set(run, others);

@@ -53,7 +53,7 @@ export function receiveMessage(
     case 'studied':
     case 'charted':
     case 'traced':
-    case 'seen':
+    case 'answer':
       return;
   }
 }

@@ -18,7 +18,7 @@ export interface Replay {
   /** The replayed run, with the hash that the replay computed. */
   readonly run: SharedRun;
   readonly stores: RunStores;
-  look(question: Question): Promise<Answer | null>;
+  query(question: Question): Promise<Answer | null>;
 }
 
 type WithoutRunNumber<M> = M extends unknown ? Omit<M, 'run'> : never;
@@ -123,7 +123,7 @@ export async function replayAnonymized(named: SharedRun, engine: EngineConnectio
   return {
     run: { ...front, ...(beside && { beside: beside.run }) },
     stores,
-    look: async (question) => (await ask({ type: 'look', question }, 'seen')).answer,
+    query: async (question) => (await ask({ type: 'query', question }, 'answer')).answer,
   };
 }
 

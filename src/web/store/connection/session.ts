@@ -117,9 +117,9 @@ const passiveMessageTypes: ReadonlySet<RunMessage['type']> = new Set([
   'speed',
   'director',
   'hash',
-  'look',
+  'query',
   'follow',
-  'want',
+  'subscribe',
   'cancelPresses',
 ] as const);
 

@@ -88,7 +88,7 @@ export function connectEngine(
 function routeMessage(message: FromWorker): void {
   if (message.type === 'ready') return;
   if (message.type === 'panic' && message.missingPart) return; // workerRecovery.ts replaces the worker
-  if (message.type === 'seen' || message.type === 'hash') return resolveNextQuery(message);
+  if (message.type === 'answer' || message.type === 'hash') return resolveNextQuery(message);
   if (message.type === 'acted') return settlePress(message.press, { ...message, refusal: null });
   if (message.type === 'refused') settlePress(message.press, { refusal: message.error });
   if (message.type === 'panic') refusePendingPresses('noRun');

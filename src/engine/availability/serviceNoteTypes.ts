@@ -1,6 +1,6 @@
 // The notes after which service may have been lost or restored. Source: SPEC V4. Boundary: monitor.ts checks whether it was.
 
-export const turns: ReadonlySet<string> = new Set([
+export const serviceNoteTypes: ReadonlySet<string> = new Set([
   'promoted',
   'demoted',
   'becameMaster',

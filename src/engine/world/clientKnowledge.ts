@@ -14,7 +14,7 @@ import type { ProcessRecord, RunState } from '../kernel/state';
  * Returns what a new client knows. Without a cluster that is the first servers, the sentinels if there are
  * any, and no slots.
  */
-export function knownBy(run: RunState, config: Config): Omit<ClientOptions, 'kind'> {
+export function initialClientKnowledge(run: RunState, config: Config): Omit<ClientOptions, 'kind'> {
   if (config.deployment === 'cluster') return knownInCluster(run, config);
   const members = config.masters * (1 + config.replicas);
   const places = config.lab
