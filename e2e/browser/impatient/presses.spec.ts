@@ -84,6 +84,18 @@ test('a Kill on the first screen can be undone while the engine loads', async ({
   expect(await timelineOf(page)).toEqual([]);
 });
 
+test('a terminal that opens late does not take the keys from the field', async ({ page }) => {
+  const arrive = await holdScripts(page, /assets\/TerminalTool-/);
+  await observeRun(page);
+  await openPage(page);
+  await typeInKeyField(page, 'BLPOP jobs 5');
+  await page.keyboard.type('SET a');
+  arrive();
+  await expect(page.locator('.terminal-entry input')).toBeVisible();
+  await page.keyboard.type(' 1\n');
+  await expect.poll(() => timelineOf(page)).toEqual(['redis-cli', 'BLPOP jobs 5', 'SET a 1']);
+});
+
 test('the field takes a long value whole', async ({ page }) => {
   await openPage(page);
   await page.locator('.key-field input').focus();
