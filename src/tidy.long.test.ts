@@ -81,6 +81,7 @@ describe('the house', () => {
     const visible = readdirSync(root).filter((name) => !name.startsWith('.') && !made.includes(name));
     expect(visible.toSorted()).toEqual([
       'ARCHITECTURE.md',
+      'CHANGELOG.md',
       'CONTRIBUTING.md',
       'LICENSE',
       'NOTICE',
