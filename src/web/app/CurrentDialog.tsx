@@ -1,7 +1,7 @@
 // Renders the dialog that is currently open. Each dialog is lazy loaded.
 import type { ComponentType } from 'react';
 import { loadLessons } from '../../lessons/lazyLessons';
-import { useIsPanelWide } from '../store/page/drawer';
+import { usePanelSize } from '../store/page/drawer';
 import { useDialogs } from '../ui/dialogs';
 import type { DialogName } from '../ui/dialogs';
 import { ErrorFallbackDialog } from '../ui/ErrorFallback';
@@ -36,7 +36,7 @@ const logStoryShareDialog = lazyDialog('share', () =>
 
 export function CurrentDialog() {
   const { current } = useDialogs();
-  const showsLogStory = useIsPanelWide();
+  const showsLogStory = usePanelSize(({ isWide }) => isWide);
   const Dialog =
     current === 'share' && showsLogStory ? logStoryShareDialog : current && dialogComponents[current];
   return Dialog && <Dialog key={current} />;

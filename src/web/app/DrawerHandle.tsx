@@ -1,6 +1,6 @@
 // The drag handle of the side panel on a phone, where the panel is a bottom drawer.
 import { useRef } from 'react';
-import { setDrawerTall, useIsDrawerTall } from '../store/page/drawer';
+import { setDrawerTall, usePanelSize } from '../store/page/drawer';
 import { useWords } from '../ui/words';
 
 /** The shortest movement of the handle that counts as a drag. A shorter one is a tap. */
@@ -12,7 +12,7 @@ const MIN_DRAWER_DRAG_PX = 12;
  */
 export function DrawerHandle({ onClose }: { readonly onClose: () => void }) {
   const { labels } = useWords();
-  const isTall = useIsDrawerTall();
+  const { isTall } = usePanelSize();
   const startY = useRef(0);
   const move = (distanceY: number) => (distanceY > 0 && !isTall ? onClose() : setDrawerTall(distanceY < 0));
   const isDrag = (distanceY: number) => Math.abs(distanceY) >= MIN_DRAWER_DRAG_PX;

@@ -7,7 +7,7 @@ import { beside, controls, defaultPanelOf, openPanelOf, useStateOf, useStore } f
 import type { State } from '../store';
 import { DialogProvider, useDialogs } from '../ui/dialogs';
 import { toggleFullScreen } from '../ui/fullScreen';
-import { useIsPanelWide } from '../store/page/drawer';
+import { usePanelSize } from '../store/page/drawer';
 import { openDrawer, useDrawerPosition, useHasGuide, useShownPanel } from './drawerState';
 import { PhoneBar } from './PhoneBar';
 import { useHeightAboveKeyboard } from './useKeyboardViewport';
@@ -116,7 +116,7 @@ function usePageAttributes(isKeyFieldOpen: boolean) {
     'data-programs': useHasRealClients(),
     'data-drawer': drawer ?? undefined,
     'data-guided': useHasGuide(),
-    'data-wide': useIsPanelWide(),
+    'data-wide': usePanelSize(({ isWide }) => isWide),
     'data-presenting': useStore((state) => state.presenting),
     'data-view': useStore((state) => state.view),
     'data-stacked': useIsComparisonStacked(),

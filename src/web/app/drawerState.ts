@@ -2,7 +2,7 @@
 import { flushSync } from 'react-dom';
 import { controls, defaultPanelOf, openPanelOf, useStore } from '../store';
 import type { Panel } from '../store';
-import { setDrawerOpen, setDrawerTall, useIsDrawerOpen, useIsDrawerTall } from '../store/page/drawer';
+import { setDrawerOpen, usePanelSize } from '../store/page/drawer';
 import { useIsPhoneLayout } from '../ui/phoneLayout';
 
 /**
@@ -39,8 +39,7 @@ export function useDrawerPosition(): 'closed' | 'half' | 'tall' | null {
   const isPhone = useIsPhoneLayout();
   const isStory = useShownPanel() === 'story';
   const hasGuide = useHasGuide();
-  const isOpen = useIsDrawerOpen();
-  const isTall = useIsDrawerTall();
+  const { isOpen, isTall } = usePanelSize();
   if (!isPhone) return null;
   if (isStory && hasGuide && !isOpen) return 'closed';
   return isTall ? 'tall' : 'half';
@@ -56,8 +55,7 @@ export function openDrawer(): void {
 export function closeDrawer(home: Panel): void {
   flushSync(() => {
     controls.showPanel(home);
-    setDrawerOpen(false);
-    setDrawerTall(false);
+    usePanelSize.setState({ isOpen: false, isTall: false });
   });
   document.querySelector<HTMLElement>('.drawer-opener')?.focus({ preventScroll: true });
 }

@@ -16,7 +16,7 @@ import {
 import type { LogTexts, QuotedLine, LogDiagramRow, LogStory } from '../../../audit/logs';
 import { lastIncidentLength } from '../../../audit/logs/lastIncident';
 import { useStore } from '../../store';
-import { useIsPanelWide } from '../../store/page/drawer';
+import { usePanelSize } from '../../store/page/drawer';
 import { pause } from '../../store/playback/time';
 import { useDialogs } from '../../ui/dialogs';
 import { useWords } from '../../ui/words';
@@ -171,8 +171,8 @@ export function LogsTab() {
   const progress = useYourCluster((state) => state.progress);
   useEffect(() => {
     pause();
-    useIsPanelWide.setState(true, true);
-    return () => useIsPanelWide.setState(false, true);
+    usePanelSize.setState({ isWide: true });
+    return () => usePanelSize.setState({ isWide: false });
   }, []);
   return (
     <div className="logs">
