@@ -166,6 +166,10 @@ export function cycles(sources: Source[]): string[] {
       importsOf(source).flatMap(({ specifier }) => resolveImport(source.path, specifier, paths) ?? []),
     ]),
   );
+  return cyclesIn(edges);
+}
+
+function cyclesIn(edges: ReadonlyMap<string, readonly string[]>): string[] {
   const done = new Set<string>();
   const found: string[] = [];
   const visit = (path: string, trail: string[]) => {
@@ -174,15 +178,15 @@ export function cycles(sources: Source[]): string[] {
     for (const next of edges.get(path) ?? []) visit(next, [...trail, path]);
     done.add(path);
   };
-  for (const path of paths) visit(path, []);
+  for (const path of edges.keys()) visit(path, []);
   return found;
 }
 
 /**
- * Returns the pairs of folders under `parent` that import each other. Only the first `depth` levels count as
- * folders of their own. A folder and its subfolder are a pair too.
+ * Returns the cycles among the folders under `parent`. Only the first `depth` levels count as folders of their
+ * own. A folder and its subfolder can form a cycle too.
  */
-export function mutualImports(sources: Source[], parent: string, depth = Infinity): string[] {
+export function folderCycles(sources: Source[], parent: string, depth = Infinity): string[] {
   const inside = sources.filter(
     ({ path }) => path.startsWith(parent) && !isTest(path) && !path.includes('/testdata/'),
   );
@@ -194,8 +198,10 @@ export function mutualImports(sources: Source[], parent: string, depth = Infinit
       .flatMap(({ specifier }) => resolveImport(source.path, specifier, paths) ?? [])
       .map((target) => [nameOf(source.path), nameOf(target)] as const),
   );
-  const mutual = arrows.filter(([from, to]) => from < to && arrows.some(([a, b]) => a === to && b === from));
-  return [...new Set(mutual.map((pair) => pair.join(' <-> ')))];
+  const targetsOf = (folder: string) =>
+    arrows.flatMap(([from, to]) => (from === folder && to !== from ? to : []));
+  const folders = new Set(arrows.map(([from]) => from));
+  return cyclesIn(new Map([...folders].map((folder) => [folder, [...new Set(targetsOf(folder))]])));
 }
 
 export function impurities(source: Source): string[] {

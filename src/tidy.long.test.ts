@@ -43,13 +43,13 @@ describe('the house', () => {
   test('no file imports itself by way of others', () => {
     expect(tidy.cycles(sources)).toEqual([]);
   });
-  test('no two panels import each other', () => {
-    expect(tidy.mutualImports(sources, 'src/web/panels/', 1)).toEqual([]);
+  test('no panel imports itself by way of others', () => {
+    expect(tidy.folderCycles(sources, 'src/web/panels/', 1)).toEqual([]);
   });
   test.each(['src/story/', 'src/offers/', 'src/scene/'])(
-    'no two folders in %s import each other',
+    'no folder in %s imports itself by way of others',
     (parent) => {
-      expect(tidy.mutualImports(sources, parent)).toEqual([]);
+      expect(tidy.folderCycles(sources, parent)).toEqual([]);
     },
   );
   test('engine and timeline use no clock, randomness, timer, DOM or async', () => {
@@ -232,10 +232,20 @@ describe('the checks', () => {
 
   test('see two folders that import each other', () => {
     const oneWay = [source('p/a/one.ts', "import '../b/one';"), source('p/b/one.ts', '')];
-    expect(tidy.mutualImports(oneWay, 'p/')).toEqual([]);
-    expect(tidy.mutualImports([...oneWay, source('p/b/two.ts', "import '../a/one';")], 'p/')).toEqual([
-      'a <-> b',
+    expect(tidy.folderCycles(oneWay, 'p/')).toEqual([]);
+    expect(tidy.folderCycles([...oneWay, source('p/b/two.ts', "import '../a/one';")], 'p/')).toEqual([
+      'a -> b -> a',
     ]);
+  });
+
+  test('see a cycle through three folders', () => {
+    const files = [
+      source('p/a/one.ts', "import '../b/one';"),
+      source('p/b/one.ts', "import '../c/one';"),
+      source('p/c/one.ts', "import '../a/two';"),
+      source('p/a/two.ts', ''),
+    ];
+    expect(tidy.folderCycles(files, 'p/')).toEqual(['a -> b -> c -> a']);
   });
 
   test('see a folder and its subfolder that import each other', () => {
@@ -244,8 +254,8 @@ describe('the checks', () => {
       source('p/a/b/one.ts', "import '../two';"),
       source('p/a/two.ts', ''),
     ];
-    expect(tidy.mutualImports(files, 'p/')).toEqual(['a <-> a/b']);
-    expect(tidy.mutualImports(files, 'p/', 1)).toEqual([]);
+    expect(tidy.folderCycles(files, 'p/')).toEqual(['a -> a/b -> a']);
+    expect(tidy.folderCycles(files, 'p/', 1)).toEqual([]);
   });
 
   test('see a cycle, even one of types', () => {
