@@ -198,12 +198,9 @@ function Suggestions({ terminal: { target, type, isLab }, texts }: Props) {
 
 /**
  * Whether the input should take the focus. It does if the user opened the tool, except on a touch screen,
- * where that would open the keyboard. The key field keeps the focus, since the user may be typing on there.
+ * where that would open the keyboard.
  */
-const shouldAutofocus = (): boolean =>
-  isOpenedByUser() &&
-  !matchMedia('(pointer: coarse)').matches &&
-  !document.activeElement?.matches('.key-field input');
+const shouldAutofocus = (): boolean => isOpenedByUser() && !matchMedia('(pointer: coarse)').matches;
 
 interface WindowProps extends Props {
   readonly screen: Screen;
