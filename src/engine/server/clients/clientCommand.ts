@@ -6,13 +6,13 @@ import type { Instant } from '../../kernel/time';
 import { container } from '../commands/container';
 import { readRange } from '../commands/integers';
 import { isEndless, readTimeoutMs } from '../commands/timeout';
-import type { Call, Command } from '../commands/table';
+import type { ServerCall, ServerCommand } from '../commands/table';
 import { crash } from '../diagnosis/crash';
 import { recordUnblocked } from '../diagnosis/recording';
 import { refusal } from '../render';
 import { OK, bulk, error, integer, verbatim } from '../reply';
 import type { Reply } from '../reply';
-import type { ConnectedClient, ServerProcess } from '../state';
+import type { ConnectedClient } from '../state';
 import { endWaiting, endWaitingWith } from './blocking';
 import { listedClients, typeOfClient } from './client';
 import { kill } from './close';
@@ -21,8 +21,6 @@ import { describeClient, describeMaster, masterAsClient, typeNamed } from './lis
 import { isPlainWord, setName } from './name';
 import { pauseClients, unpauseClients } from './pause';
 import { trackingSubcommands } from './trackingCommand';
-
-type ServerCall = Call<ServerProcess>;
 
 const SYNTAX_ERROR = error('ERR syntax error');
 
@@ -178,7 +176,7 @@ function unblockOther(call: ServerCall): Reply | null {
   return integer(1);
 }
 
-export const clientCommand: Command<ServerProcess> = container('client', {
+export const clientCommand: ServerCommand = container('client', {
   id: ({ client }) => integer(client.id),
   getname: ({ client }) => bulk(client.name === '' ? null : client.name),
   setname: ({ client, argv }) => setName(client, argv[2] ?? '') ?? OK,

@@ -3,11 +3,10 @@
 import { traitsOf } from '../../versions';
 import { endpoint } from '../../kernel/hosts';
 import { command } from '../commands/table';
-import type { Call, Command } from '../commands/table';
+import type { ServerCall, ServerCommand } from '../commands/table';
 import { loseMaster } from '../replication/replica';
 import { OK, error, integer, simple } from '../reply';
 import type { Reply } from '../reply';
-import type { ServerProcess } from '../state';
 import { listedClients, typeOfClient } from './client';
 import { readFilter } from './filter';
 import type { Filter } from './filter';
@@ -17,8 +16,6 @@ import { stopMonitoring } from './monitor';
 import { unsubscribeAll } from './pubsub';
 import { stopTracking } from './tracking';
 import { discardTransaction } from './discard';
-
-type ServerCall = Call<ServerProcess>;
 
 /** C55. QUIT: the connection ends once the answer has been sent. */
 function quit({ client }: ServerCall): Reply {
@@ -75,7 +72,4 @@ function killAll({ argv, client: caller, process: { server }, out }: ServerCall,
   return killed + 1;
 }
 
-export const closingCommands: readonly Command<ServerProcess>[] = [
-  command('quit', quit),
-  command('reset', reset),
-];
+export const closingCommands: readonly ServerCommand[] = [command('quit', quit), command('reset', reset)];

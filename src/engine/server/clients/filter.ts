@@ -3,16 +3,14 @@
 import { endpoint } from '../../kernel/hosts';
 import { traitsOf } from '../../versions';
 import { LLONG_MAX, parseLong } from '../commands/integers';
-import type { Call } from '../commands/table';
+import type { ServerCall } from '../commands/table';
 import { SYNTAX_ERROR, refusal } from '../render';
 import { error } from '../reply';
 import type { Reply } from '../reply';
 import { secondsAgo } from '../reports/units';
-import type { ConnectedClient, ServerProcess } from '../state';
+import type { ConnectedClient } from '../state';
 import { isOwn, isSuperuser, typeOfClient } from './client';
 import { flagsOf, typeNamed } from './list';
-
-type ServerCall = Call<ServerProcess>;
 
 export type Filter = (client: ConnectedClient) => boolean;
 type Reader = (value: string, call: ServerCall) => Filter | Reply;

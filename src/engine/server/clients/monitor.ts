@@ -3,7 +3,7 @@ import { endpoint } from '../../kernel/hosts';
 import type { Address, Outbox } from '../../kernel/process';
 import { unixTimeMs } from '../keyspace/expiry';
 import { command } from '../commands/table';
-import type { Call, Command } from '../commands/table';
+import type { Call, ServerCommand } from '../commands/table';
 import { OK, error, simple } from '../reply';
 import type { Reply } from '../reply';
 import type { ConnectedClient, ServerProcess, ServerState } from '../state';
@@ -54,4 +54,4 @@ const escapes: ReadonlyMap<string, string> = new Map([
 const quoted = (text: string): string =>
   `"${text.replaceAll(/[^ !#-[\]-~]/g, (char) => escapes.get(char) ?? `\\x${char.charCodeAt(0).toString(16).padStart(2, '0')}`)}"`;
 
-export const monitorCommand: Command<ServerProcess> = command('monitor', monitor);
+export const monitorCommand: ServerCommand = command('monitor', monitor);

@@ -3,16 +3,13 @@
 import { identityOf, modulesOf } from '../identity';
 import { traitsOf } from '../../versions';
 import { command } from '../commands/table';
-import type { Call, Command } from '../commands/table';
+import type { ServerCall, ServerCommand } from '../commands/table';
 import { isKnown } from '../commands/checks';
 import { parseLong } from '../commands/integers';
 import { refusal } from '../render';
 import { OK, array, bulk, error, integer, map } from '../reply';
 import type { Reply } from '../reply';
-import type { ServerProcess } from '../state';
 import { setName } from './name';
-
-type ServerCall = Call<ServerProcess>;
 
 const WRONGPASS = error('WRONGPASS invalid username-password pair or user is disabled.');
 
@@ -115,7 +112,4 @@ const greeting = ({ client, process: { server }, reports: { mode } }: ServerCall
       .map((zone) => [bulk('availability_zone'), bulk(zone)] as const),
   ]);
 
-export const passwordCommands: readonly Command<ServerProcess>[] = [
-  command('auth', auth),
-  command('hello', hello),
-];
+export const passwordCommands: readonly ServerCommand[] = [command('auth', auth), command('hello', hello)];

@@ -1,17 +1,14 @@
 // SUBSCRIBE and its relatives, PUBLISH, PUBSUB. Source: SPEC C44, C45, C47; pubsub.c. Boundary: the delivery is pubsub.ts.
 import { container } from '../commands/container';
 import { command } from '../commands/table';
-import type { Call, Command } from '../commands/table';
+import type { ServerCall, ServerCommand } from '../commands/table';
 import { matchesGlob } from '../keyspace/glob';
 import { refusal } from '../render';
 import { array, bulk, error, integer } from '../reply';
 import type { Reply } from '../reply';
 import { propagateMessage } from '../replication/stream';
-import type { ServerProcess } from '../state';
 import { deliver, subscribe, unsubscribe } from './pubsub';
 import type { SubscriptionKind } from './pubsub';
-
-type ServerCall = Call<ServerProcess>;
 
 /** C44. Answers with the first confirmation, and sends the others after it. */
 function confirm(call: ServerCall, confirmations: readonly Reply[]): Reply | null {
@@ -77,12 +74,12 @@ const numbers =
     );
 
 /** PUBLISH and SPUBLISH, which a replica also carries out when they come in its master's stream. */
-export const publishCommands: readonly Command<ServerProcess>[] = [
+export const publishCommands: readonly ServerCommand[] = [
   command('publish', (call) => publish(call, false)),
   command('spublish', (call) => publish(call, true)),
 ];
 
-export const pubsubCommands: readonly Command<ServerProcess>[] = [
+export const pubsubCommands: readonly ServerCommand[] = [
   command('subscribe', (call) => subscribeTo(call, 'channels')),
   command('unsubscribe', (call) => unsubscribeFrom(call, 'channels')),
   command('psubscribe', (call) => subscribeTo(call, 'patterns')),

@@ -5,7 +5,7 @@ import { after, seconds } from '../../kernel/time';
 import type { Instant } from '../../kernel/time';
 import { traitsOf } from '../../versions';
 import { command } from '../commands/table';
-import type { Call, Command } from '../commands/table';
+import type { Call, ServerCall, ServerCommand } from '../commands/table';
 import { note } from '../notes';
 import { closeAppendOnlyFile } from '../persistence/aof';
 import { killRewrite, killSave, saveNow } from '../persistence/child';
@@ -19,7 +19,6 @@ import type { Shutdown } from './shapes';
 import { endWaitingWith } from './blocking';
 import { pauseClients, pausedNow, unpauseClients } from './pause';
 
-type ServerCall = Call<ServerProcess>;
 type ShutdownContext<P extends ServerProcess> = Pick<Call<P>, 'process' | 'reports' | 'out'>;
 
 const EVER = Number.MAX_SAFE_INTEGER as Instant;
@@ -166,4 +165,4 @@ function cancel(server: ServerState, out: Outbox, asker: ConnectedClient | null 
   unpauseClients(server, 'shutdown', out);
 }
 
-export const shutdownCommand: Command<ServerProcess> = command('shutdown', shutdown);
+export const shutdownCommand: ServerCommand = command('shutdown', shutdown);

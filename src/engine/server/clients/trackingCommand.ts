@@ -1,14 +1,12 @@
 // CLIENT TRACKING, CACHING, TRACKINGINFO and GETREDIR. Source: SPEC C64; clientCommand, enableTracking, checkPrefixCollisionsOrReply.
-import type { Call, Command } from '../commands/table';
+import type { ServerCall, ServerCommand } from '../commands/table';
 import { LLONG_MAX, LLONG_MIN, NOT_AN_INTEGER, readRange } from '../commands/integers';
 import { refusal } from '../render';
 import { OK, array, bulk, error, integer, map, set } from '../reply';
 import type { Reply } from '../reply';
-import type { ServerProcess } from '../state';
 import type { TrackingState } from './shapes';
 import { stopTracking } from './tracking';
 
-type ServerCall = Call<ServerProcess>;
 const SYNTAX_ERROR = error('ERR syntax error');
 
 interface Options {
@@ -144,7 +142,7 @@ function trackingInfo({ client: { tracking: on } }: ServerCall): Reply {
   ]);
 }
 
-export const trackingSubcommands: Readonly<Record<string, Command<ServerProcess>['run']>> = {
+export const trackingSubcommands: Readonly<Record<string, ServerCommand['run']>> = {
   tracking,
   caching,
   trackinginfo: trackingInfo,

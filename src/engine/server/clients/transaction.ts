@@ -1,17 +1,15 @@
 // Transactions: MULTI and the commands that end it, WATCH. Source: SPEC C40 to C43; multi.c. Boundary: queueing is execute.ts,
 // and what the replicas get is stream.ts.
 import { command } from '../commands/table';
-import type { Call, Command } from '../commands/table';
+import type { ServerCall, ServerCommand } from '../commands/table';
 import { hasRunOut, unixTimeMs } from '../keyspace/expiry';
 import { databaseAt, findEntry } from '../keyspace/dataset';
 import { NULL_ARRAY, OK, error } from '../reply';
 import type { Reply } from '../reply';
-import type { ConnectedClient, ServerProcess } from '../state';
+import type { ConnectedClient } from '../state';
 import { inProtocol } from './answer';
 import { EXECABORT, discardTransaction } from './discard';
 import { join, placeOf, unwatch } from './touch';
-
-type ServerCall = Call<ServerProcess>;
 
 function multi({ client }: ServerCall): Reply {
   if (client.transaction !== null) return error('ERR MULTI calls can not be nested');
@@ -81,7 +79,7 @@ function unwatchAll({ client, process: { server } }: ServerCall): Reply {
   return OK;
 }
 
-export const transactionCommands: readonly Command<ServerProcess>[] = [
+export const transactionCommands: readonly ServerCommand[] = [
   command('multi', multi),
   command('exec', exec),
   command('discard', discard),

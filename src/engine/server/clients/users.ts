@@ -4,7 +4,7 @@ import { modulesOf } from '../identity';
 import { traitsOf } from '../../versions';
 import { container } from '../commands/container';
 import { command } from '../commands/table';
-import type { Call, Command } from '../commands/table';
+import type { ServerCall, ServerCommand } from '../commands/table';
 import { unixTimeMs } from '../keyspace/expiry';
 import { notSimulated, refusal } from '../render';
 import { array, bulk, error } from '../reply';
@@ -12,10 +12,7 @@ import type { Reply } from '../reply';
 import { specsOf } from '../specs/all';
 import { categories } from '../specs/parse';
 import type { CommandSpec } from '../specs/parse';
-import type { ServerProcess } from '../state';
 import { stepsPerMicrosecond } from '../scripts/limits';
-
-type ServerCall = Call<ServerProcess>;
 
 const namesIn = (spec: CommandSpec, category: string): string[] => [
   ...(spec.categories.includes(category) && spec.subcommands.length === 0 ? [spec.name] : []),
@@ -52,7 +49,7 @@ function time({ process: { server }, out, script }: ServerCall): Reply {
   return array([bulk(String(seconds)), bulk(String(now % 1_000_000))]);
 }
 
-export const userCommands: readonly Command<ServerProcess>[] = [
+export const userCommands: readonly ServerCommand[] = [
   container('acl', {
     whoami: () => bulk('default'),
     users: () => array([bulk('default')]),

@@ -1,13 +1,11 @@
 // How much of its sources a union, an intersection or a difference goes through. Source: SPEC C60, J7.
 import { workToSearch } from '../clients/serviceTime';
-import type { Call } from '../commands/table';
+import type { ServerCall } from '../commands/table';
 import { scoreOf, scoredAt } from '../keyspace/sortedSet';
 import { hasMember, memberAt } from '../keyspace/stringSet';
 import { elementCount, valueBytes } from '../keyspace/value';
 import type { SortedSet, StringSet } from '../keyspace/value';
-import type { ServerProcess } from '../state';
 
-type ServerCall = Call<ServerProcess>;
 /** A set that an operation reads, or null for a key that does not exist. */
 export type Source = SortedSet | StringSet | null;
 

@@ -2,18 +2,15 @@
 // blockingPopGenericCommand, blmoveGenericCommand, blockingGenericZpopCommand.
 import { blockForKeys, keysToTry } from '../clients/blocking';
 import { command } from '../commands/table';
-import type { Call, Command } from '../commands/table';
+import type { ServerCall, ServerCommand } from '../commands/table';
 import { readTimeoutSeconds } from '../commands/timeout';
 import { SYNTAX_ERROR } from '../render';
 import { bulk } from '../reply';
 import type { Reply } from '../reply';
-import type { ServerProcess } from '../state';
 import { moveElement, popFirst, popPicked, readMove, readPicking, readSide, rotation } from './listPops';
 import type { Move, MultiPopArguments, Side } from './listPops';
 import { popFirstScored, popPickedScored, readEnd } from './zpops';
 import type { End } from './zpops';
-
-type ServerCall = Call<ServerProcess>;
 
 /** Runs a blocking pop with the arguments `key … timeout`. */
 function popOne(
@@ -55,13 +52,13 @@ function move(call: ServerCall, asked: Move | null, [name, ...ends]: readonly st
   return blockForKeys(call, { keys: [source], awaited: 'list', timeout });
 }
 
-const pop = (name: string, side: Side): Command<ServerProcess> =>
+const pop = (name: string, side: Side): ServerCommand =>
   command(name, (call) => popOne(call, 'list', (keys) => popFirst(call, keys, side)));
 
-const zpop = (name: string, end: End): Command<ServerProcess> =>
+const zpop = (name: string, end: End): ServerCommand =>
   command(name, (call) => popOne(call, 'zset', (keys) => popFirstScored(call, keys, end)));
 
-export const blockingPopCommands: readonly Command<ServerProcess>[] = [
+export const blockingPopCommands: readonly ServerCommand[] = [
   pop('blpop', 'LEFT'),
   pop('brpop', 'RIGHT'),
   command('blmove', (call) => move(call, readMove(call.argv), ['LMOVE', ...call.argv.slice(3, 5)])),

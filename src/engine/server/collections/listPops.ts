@@ -8,13 +8,11 @@ import { SYNTAX_ERROR, wrongArity, WRONGTYPE } from '../render';
 import { NULL_ARRAY, array, bulk } from '../reply';
 import type { Reply } from '../reply';
 import { propagateChange } from '../replication/stream';
-import type { ServerProcess } from '../state';
 import { readCount } from '../commands/integers';
 import { command } from '../commands/table';
-import type { Call, Command } from '../commands/table';
+import type { ServerCall, ServerCommand } from '../commands/table';
 import { storeTyped, writeTyped } from '../commands/typed';
 
-type ServerCall = Call<ServerProcess>;
 export type Side = 'LEFT' | 'RIGHT';
 
 const NIL = bulk(null);
@@ -165,7 +163,7 @@ function lmpop(call: ServerCall): Reply {
   return 'type' in picking ? picking : (popPicked(call, picking) ?? NULL_ARRAY);
 }
 
-export const listPopCommands: readonly Command<ServerProcess>[] = [
+export const listPopCommands: readonly ServerCommand[] = [
   command('lpop', (call) => pop(call, 'LEFT')),
   command('rpop', (call) => pop(call, 'RIGHT')),
   command('lmove', lmove),

@@ -7,16 +7,13 @@ import { SYNTAX_ERROR, WRONGTYPE } from '../render';
 import { OK, array, bulk, error, integer } from '../reply';
 import type { Reply } from '../reply';
 import { propagateChange } from '../replication/stream';
-import type { ServerProcess } from '../state';
 import { readLong, readSigned } from '../commands/integers';
 import { command } from '../commands/table';
-import type { Call, Command } from '../commands/table';
+import type { ServerCall, ServerCommand } from '../commands/table';
 import { clampRange, readTyped, storeTyped, writeTyped } from '../commands/typed';
 import { traitsOf } from '../../versions';
 import { touchKey } from '../clients/touch';
 import { notify } from '../keyspace/events';
-
-type ServerCall = Call<ServerProcess>;
 
 /**
  * K43. LPUSH, RPUSH and their X forms. `atHead` pushes one after the other, so the last argument becomes the
@@ -137,7 +134,7 @@ function ltrim(call: ServerCall): Reply {
   return OK;
 }
 
-export const listCommands: readonly Command<ServerProcess>[] = [
+export const listCommands: readonly ServerCommand[] = [
   command('lpush', (call) => push(call, true, false)),
   command('rpush', (call) => push(call, false, false)),
   command('lpushx', (call) => push(call, true, true)),

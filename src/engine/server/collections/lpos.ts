@@ -7,7 +7,7 @@ import type { Reply } from '../reply';
 import type { ServerProcess, ServerState } from '../state';
 import { LLONG_MIN, readCount, readSigned } from '../commands/integers';
 import { command } from '../commands/table';
-import type { Call, Command } from '../commands/table';
+import type { Call, ServerCommand } from '../commands/table';
 import { readTyped } from '../commands/typed';
 
 interface Options {
@@ -75,4 +75,4 @@ function lpos(call: Call<ServerProcess>): Reply {
   return count === null ? (found[0] ?? bulk(null)) : array(found);
 }
 
-export const lposCommands: readonly Command<ServerProcess>[] = [command('lpos', lpos)];
+export const lposCommands: readonly ServerCommand[] = [command('lpos', lpos)];

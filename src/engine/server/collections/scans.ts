@@ -2,17 +2,14 @@
 import { readCursor, readScanOptions, isRefusal, scanPage, scanReply } from '../commands/scan';
 import type { ScanOptions } from '../commands/scan';
 import { command } from '../commands/table';
-import type { Call, Command } from '../commands/table';
+import type { ServerCall, ServerCommand } from '../commands/table';
 import { readTyped } from '../commands/typed';
 import { cardinality, scoredBetween } from '../keyspace/sortedSet';
 import { membersOf } from '../keyspace/stringSet';
 import type { SortedSet, StringSet } from '../keyspace/value';
 import { WRONGTYPE } from '../render';
 import type { Reply } from '../reply';
-import type { ServerProcess } from '../state';
 import { formatDouble, formatScore } from './doubles';
-
-type ServerCall = Call<ServerProcess>;
 
 function scan(call: ServerCall, type: 'set' | 'zset'): Reply {
   const [, key = '', from] = call.argv;
@@ -42,7 +39,7 @@ function scanSorted(zset: SortedSet, cursor: number, options: ScanOptions): Repl
   );
 }
 
-export const setScanCommands: readonly Command<ServerProcess>[] = [
+export const setScanCommands: readonly ServerCommand[] = [
   command('sscan', (call) => scan(call, 'set')),
   command('zscan', (call) => scan(call, 'zset')),
 ];

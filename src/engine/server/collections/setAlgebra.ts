@@ -6,15 +6,13 @@ import { SYNTAX_ERROR, WRONGTYPE } from '../render';
 import { bulk, error, integer, set as setReply } from '../reply';
 import type { Reply } from '../reply';
 import { propagateChange } from '../replication/stream';
-import type { ServerProcess } from '../state';
 import { readCount } from '../commands/integers';
 import { countSources, intersectionSize } from './algebraWork';
 import { intsetLimit } from './sets';
 import { command } from '../commands/table';
-import type { Call, Command } from '../commands/table';
+import type { ServerCall, ServerCommand } from '../commands/table';
 import { readTyped, storeResult } from '../commands/typed';
 
-type ServerCall = Call<ServerProcess>;
 /**
  * An operation on sets, which yields the members of its result. A set is null for a key that does not exist.
  */
@@ -92,7 +90,7 @@ export function readLimit(argv: readonly string[], from: number): number | Reply
   return limit;
 }
 
-export const setAlgebraCommands: readonly Command<ServerProcess>[] = [
+export const setAlgebraCommands: readonly ServerCommand[] = [
   command('sinter', (call) => show(call, intersect)),
   command('sunion', (call) => show(call, unite)),
   command('sdiff', (call) => show(call, subtract)),

@@ -8,15 +8,12 @@ import { SYNTAX_ERROR, WRONGTYPE } from '../render';
 import { array, bulk, set as setReply } from '../reply';
 import type { Reply } from '../reply';
 import { deletionOf, propagateChange } from '../replication/stream';
-import type { ServerProcess } from '../state';
 import { LLONG_MAX, readCount, readRange } from '../commands/integers';
 import { intsetLimit } from './sets';
 import { command } from '../commands/table';
-import type { Call, Command } from '../commands/table';
+import type { ServerCall, ServerCommand } from '../commands/table';
 import { readTyped, storeTyped, tooManyDrawn, writeTyped } from '../commands/typed';
 import { traitsOf } from '../../versions';
-
-type ServerCall = Call<ServerProcess>;
 
 const FEW = 5; // SPOP_MOVE_STRATEGY_MUL
 
@@ -86,7 +83,7 @@ export function drawDistinct(call: ServerCall, size: number, wanted: number): nu
   });
 }
 
-export const setChanceCommands: readonly Command<ServerProcess>[] = [
+export const setChanceCommands: readonly ServerCommand[] = [
   command('spop', spop),
   command('srandmember', srandmember),
 ];

@@ -6,12 +6,9 @@ import { WRONGTYPE } from '../render';
 import { array, integer, set as setReply } from '../reply';
 import type { Reply } from '../reply';
 import { propagateChange } from '../replication/stream';
-import type { ServerProcess } from '../state';
 import { command } from '../commands/table';
-import type { Call, Command } from '../commands/table';
+import type { ServerCall, ServerCommand } from '../commands/table';
 import { readTyped, storeTyped, writeTyped } from '../commands/typed';
-
-type ServerCall = Call<ServerProcess>;
 
 const flag = (holds: boolean): Reply => integer(holds ? 1 : 0);
 
@@ -90,7 +87,7 @@ function smembers(call: ServerCall): Reply {
     : textsOf('set', set.members, ({ key }) => key);
 }
 
-export const setCommands: readonly Command<ServerProcess>[] = [
+export const setCommands: readonly ServerCommand[] = [
   command('sadd', sadd),
   command('srem', srem),
   command('smove', smove),

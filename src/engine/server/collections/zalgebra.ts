@@ -7,17 +7,15 @@ import { hasMember, membersOf } from '../keyspace/stringSet';
 import { SYNTAX_ERROR, WRONGTYPE } from '../render';
 import { array, bulk, error, integer } from '../reply';
 import type { Reply } from '../reply';
-import type { ServerProcess } from '../state';
 import { parseDouble } from './doubles';
 import { readLong } from '../commands/integers';
 import { countSources, intersectionSize, sizeOfSource } from './algebraWork';
 import type { Source } from './algebraWork';
 import { readLimit } from './setAlgebra';
 import { command } from '../commands/table';
-import type { Call, Command } from '../commands/table';
+import type { ServerCall, ServerCommand } from '../commands/table';
 import { scoredReply, storeScored } from './zranges';
 
-type ServerCall = Call<ServerProcess>;
 type Aggregate = 'SUM' | 'MIN' | 'MAX';
 
 interface Input {
@@ -172,7 +170,7 @@ function zintercard(call: ServerCall): Reply {
   return integer(intersectionSize(call, input.sources, limit));
 }
 
-export const zalgebraCommands: readonly Command<ServerProcess>[] = [
+export const zalgebraCommands: readonly ServerCommand[] = [
   command('zunion', (call) => show(call, unite, AGGREGATION)),
   command('zinter', (call) => show(call, intersect, AGGREGATION)),
   command('zdiff', (call) => show(call, subtract, [])),

@@ -4,14 +4,12 @@ import { WRONGTYPE } from '../render';
 import { integer } from '../reply';
 import type { Reply } from '../reply';
 import { propagateChange } from '../replication/stream';
-import type { ServerProcess } from '../state';
 import { command } from '../commands/table';
-import type { Call, Command } from '../commands/table';
+import type { ServerCall, ServerCommand } from '../commands/table';
 import { readTyped, storeTyped, writeTyped } from '../commands/typed';
 import { memberRange, rankRange, scoreRange } from './zrangeLimits';
 import type { Range } from './zrangeLimits';
 
-type ServerCall = Call<ServerProcess>;
 type ReadRange = (first: string, second: string) => Range | Reply;
 
 function count(call: ServerCall, read: ReadRange): Reply {
@@ -40,7 +38,7 @@ function remove(call: ServerCall, read: ReadRange): Reply {
   return integer(to - from);
 }
 
-export const zcountCommands: readonly Command<ServerProcess>[] = [
+export const zcountCommands: readonly ServerCommand[] = [
   command('zcount', (call) => count(call, scoreRange)),
   command('zlexcount', (call) => count(call, memberRange)),
   command('zremrangebyrank', (call) => remove(call, rankRange)),

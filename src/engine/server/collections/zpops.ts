@@ -6,17 +6,15 @@ import { SYNTAX_ERROR, WRONGTYPE } from '../render';
 import { NULL_ARRAY, array, bulk } from '../reply';
 import type { Reply } from '../reply';
 import { propagateChange } from '../replication/stream';
-import type { ServerProcess } from '../state';
 import { readCount } from '../commands/integers';
 import { readPicking } from './listPops';
 import type { MultiPopArguments } from './listPops';
 import { command } from '../commands/table';
-import type { Call, Command } from '../commands/table';
+import type { ServerCall, ServerCommand } from '../commands/table';
 import { storeTyped, writeTyped } from '../commands/typed';
 import { scoredReply } from './zranges';
 import { scoreReply } from './zsets';
 
-type ServerCall = Call<ServerProcess>;
 export type End = 'MIN' | 'MAX';
 
 export function readEnd(text: string): End | null {
@@ -89,7 +87,7 @@ function zmpop(call: ServerCall): Reply {
   return 'type' in picking ? picking : (popPickedScored(call, picking) ?? NULL_ARRAY);
 }
 
-export const zpopCommands: readonly Command<ServerProcess>[] = [
+export const zpopCommands: readonly ServerCommand[] = [
   command('zpopmin', (call) => zpop(call, 'MIN')),
   command('zpopmax', (call) => zpop(call, 'MAX')),
   command('zmpop', zmpop),

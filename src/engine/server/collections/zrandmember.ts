@@ -5,15 +5,12 @@ import type { SortedSet } from '../keyspace/value';
 import { SYNTAX_ERROR, WRONGTYPE } from '../render';
 import { array, bulk, error } from '../reply';
 import type { Reply } from '../reply';
-import type { ServerProcess } from '../state';
 import { LLONG_MAX, readRange } from '../commands/integers';
 import { drawDistinct } from './setChance';
 import { command } from '../commands/table';
-import type { Call, Command } from '../commands/table';
+import type { ServerCall, ServerCommand } from '../commands/table';
 import { readTyped, tooManyDrawn } from '../commands/typed';
 import { scoredReply } from './zranges';
-
-type ServerCall = Call<ServerProcess>;
 
 function zrandmember(call: ServerCall): Reply {
   const { argv } = call;
@@ -39,4 +36,4 @@ function zrandmember(call: ServerCall): Reply {
 const anyScored = ({ out }: ServerCall, zset: SortedSet): ScoredMember =>
   scoredAt(zset, out.random('members', cardinality(zset)));
 
-export const zrandmemberCommands: readonly Command<ServerProcess>[] = [command('zrandmember', zrandmember)];
+export const zrandmemberCommands: readonly ServerCommand[] = [command('zrandmember', zrandmember)];

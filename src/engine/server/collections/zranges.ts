@@ -6,16 +6,14 @@ import { SYNTAX_ERROR, WRONGTYPE } from '../render';
 import { array, bulk, error, integer } from '../reply';
 import type { Reply } from '../reply';
 import { propagateChange } from '../replication/stream';
-import type { ServerProcess } from '../state';
 import { readLong } from '../commands/integers';
 import { command } from '../commands/table';
-import type { Call, Command } from '../commands/table';
+import type { ServerCall, ServerCommand } from '../commands/table';
 import { readTyped, storeResult } from '../commands/typed';
 import { memberRange, rankRange, scoreRange } from './zrangeLimits';
 import type { Range } from './zrangeLimits';
 import { listpackLimits, scoreReply } from './zsets';
 
-type ServerCall = Call<ServerProcess>;
 type By = 'rank' | 'score' | 'member';
 
 /**
@@ -128,6 +126,6 @@ const zrangeForms: Readonly<Record<string, Form>> = {
   zrevrangebylex: { by: 'member', reverse: true },
 };
 
-export const zrangeCommands: readonly Command<ServerProcess>[] = Object.entries(zrangeForms).map(
-  ([name, form]) => command(name, (call) => zrange(call, form)),
+export const zrangeCommands: readonly ServerCommand[] = Object.entries(zrangeForms).map(([name, form]) =>
+  command(name, (call) => zrange(call, form)),
 );

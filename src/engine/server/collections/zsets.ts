@@ -13,13 +13,10 @@ import { SYNTAX_ERROR, WRONGTYPE, wrongArity } from '../render';
 import { NULL_ARRAY, array, bulk, double, error, integer } from '../reply';
 import type { Reply } from '../reply';
 import { propagateChange } from '../replication/stream';
-import type { ServerProcess } from '../state';
 import { formatDouble, parseDouble } from './doubles';
 import { command } from '../commands/table';
-import type { Call, Command } from '../commands/table';
+import type { ServerCall, ServerCommand } from '../commands/table';
 import { readTyped, storeTyped, writeTyped } from '../commands/typed';
-
-type ServerCall = Call<ServerProcess>;
 
 const NIL = bulk(null);
 const NOT_A_FLOAT = error('ERR value is not a valid float');
@@ -154,7 +151,7 @@ function zrank(call: ServerCall, fromTop: boolean): Reply {
   return option === undefined ? place : array([place, scoreOrNil(zset, member)]);
 }
 
-export const zsetCommands: readonly Command<ServerProcess>[] = [
+export const zsetCommands: readonly ServerCommand[] = [
   command('zadd', (call) => zadd(call)),
   command('zincrby', (call) => zadd(call, true)),
   command('zrem', zrem),

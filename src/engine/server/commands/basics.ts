@@ -12,10 +12,9 @@ import { publishCommands, pubsubCommands } from '../clients/pubsubCommands';
 import { passwordCommands } from '../clients/password';
 import { replicationCommands } from './replication';
 import { copyCommands } from './copies';
-import type { ServerProcess } from '../state';
-import type { Command } from './table';
+import type { ServerCommand } from './table';
 
-export const basicCommands: readonly Command<ServerProcess>[] = [
+export const basicCommands: readonly ServerCommand[] = [
   ...valueCommands,
   ...stringCommands,
   ...counterCommands,

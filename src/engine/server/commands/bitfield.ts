@@ -4,13 +4,10 @@ import { SYNTAX_ERROR, WRONGTYPE } from '../render';
 import { NULL, array, error, long } from '../reply';
 import type { Reply } from '../reply';
 import { countCopy } from '../scripts/limits';
-import type { ServerProcess } from '../state';
 import { bitAt, grownTo, readOffset, storeBits, withBits } from './bits';
 import { NOT_AN_INTEGER, parseLong } from './integers';
 import { command } from './table';
-import type { Call, Command } from './table';
-
-type ServerCall = Call<ServerProcess>;
+import type { ServerCall, ServerCommand } from './table';
 
 interface Step {
   readonly verb: 'GET' | 'SET' | 'INCRBY';
@@ -105,7 +102,7 @@ function bitfield(call: ServerCall, mayWrite: boolean): Reply {
   return array(replies);
 }
 
-export const bitfieldCommands: readonly Command<ServerProcess>[] = [
+export const bitfieldCommands: readonly ServerCommand[] = [
   command('bitfield', (call) => bitfield(call, true)),
   command('bitfield_ro', (call) => bitfield(call, false)),
 ];

@@ -9,14 +9,11 @@ import { error, integer } from '../reply';
 import type { Reply } from '../reply';
 import { propagateChange } from '../replication/stream';
 import { countBytes, countCopy } from '../scripts/limits';
-import type { ServerProcess } from '../state';
 import { NOT_AN_INTEGER, parseLong } from './integers';
 import { BEYOND_LONGEST, LONGEST } from './substrings';
 import { command } from './table';
-import type { Call, Command } from './table';
+import type { ServerCall, ServerCommand } from './table';
 import { traitsOf } from '../../versions';
-
-type ServerCall = Call<ServerProcess>;
 
 /** Parses the offset of a bit. With a `width`, `#2` means the third integer of that width. */
 export function readOffset({ client, process }: ServerCall, text: string, width = 0): number | Reply {
@@ -226,7 +223,7 @@ function bitop(call: ServerCall): Reply {
   return integer(value.length);
 }
 
-export const bitCommands: readonly Command<ServerProcess>[] = [
+export const bitCommands: readonly ServerCommand[] = [
   command('getbit', getbit),
   command('setbit', setbit),
   command('bitcount', bitcount),

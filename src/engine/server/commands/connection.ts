@@ -3,11 +3,9 @@ import { traitsOf } from '../../versions';
 import { OK, array, bulk, error, simple } from '../reply';
 import type { Reply } from '../reply';
 import { wrongArity } from '../render';
-import type { ServerProcess } from '../state';
 import { command } from './table';
-import type { Call, Command } from './table';
+import type { ServerCall, ServerCommand } from './table';
 
-type ServerCall = Call<ServerProcess>;
 const PONG = simple('PONG');
 
 /** C36. PING. For a subscriber in RESP2 the answer looks like a message. */
@@ -28,7 +26,7 @@ function setFlag({ client, process }: ServerCall, flag: 'readonly' | 'asking', v
   return OK;
 }
 
-export const connectionCommands: readonly Command<ServerProcess>[] = [
+export const connectionCommands: readonly ServerCommand[] = [
   command('ping', ping),
   command('echo', ({ argv }) => bulk(argv[1] ?? '')),
   command('readonly', (call) => setFlag(call, 'readonly', true)),

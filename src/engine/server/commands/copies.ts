@@ -10,7 +10,7 @@ import type { ConnectedClient, ServerProcess, ServerState } from '../state';
 import { readRange } from './integers';
 import { replicaCommands, sync } from './replica';
 import { command } from './table';
-import type { Call, Command } from './table';
+import type { Call, ServerCommand } from './table';
 
 /** C84. Handles one option of REPLCONF, including those with which a program asks for an RDB file only. */
 function tellWhatItWants(
@@ -43,7 +43,7 @@ function psync(call: Call<ServerProcess>): Reply | null {
   return objection ?? sync(call);
 }
 
-export const copyCommands: readonly Command<ServerProcess>[] = [
+export const copyCommands: readonly ServerCommand[] = [
   ...replicaCommands,
   command('replconf', ({ process, client, argv, out, room }) =>
     onReplconf(process.server, client, argv, out, { tell: tellWhatItWants, room }),

@@ -6,13 +6,10 @@ import { WRONGTYPE } from '../render';
 import { bulk, error, long } from '../reply';
 import type { Reply } from '../reply';
 import { propagateChange } from '../replication/stream';
-import type { ServerProcess } from '../state';
 import { LLONG_MIN, NOT_AN_INTEGER, fitsLong, parseLong } from './integers';
 import { addLongDoubles, parseLongDouble, printLongDouble } from './longDouble';
 import { command } from './table';
-import type { Call, Command } from './table';
-
-type ServerCall = Call<ServerProcess>;
+import type { ServerCall, ServerCommand } from './table';
 
 /** C11. Adds to the integer in a key, for INCR and its relatives. */
 function add(call: ServerCall, increment: bigint): Reply {
@@ -64,7 +61,7 @@ function incrbyfloat(call: ServerCall): Reply {
   return bulk(sum);
 }
 
-export const counterCommands: readonly Command<ServerProcess>[] = [
+export const counterCommands: readonly ServerCommand[] = [
   command('incr', (call) => add(call, 1n)),
   command('decr', (call) => add(call, -1n)),
   command('incrby', incrby),

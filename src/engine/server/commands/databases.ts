@@ -8,13 +8,11 @@ import { resetRdb } from '../persistence/child';
 import { OK, error, integer } from '../reply';
 import type { Reply } from '../reply';
 import { propagateChange } from '../replication/stream';
-import type { ServerProcess, ServerState } from '../state';
+import type { ServerState } from '../state';
 import { readInt, readRange } from './integers';
 import { command } from './table';
-import type { Call, Command } from './table';
+import type { ServerCall, ServerCommand } from './table';
 import { countHidden } from '../keyspace/imports';
-
-type ServerCall = Call<ServerProcess>;
 
 export const OUT_OF_RANGE = error('ERR DB index is out of range');
 
@@ -74,7 +72,7 @@ const flush =
     return OK;
   };
 
-export const databaseCommands: readonly Command<ServerProcess>[] = [
+export const databaseCommands: readonly ServerCommand[] = [
   command('select', select),
   command('dbsize', (call) => integer(keysIn(databaseOf(call)) - countHidden(call.process.server.dataset))),
   command('swapdb', swapdb),

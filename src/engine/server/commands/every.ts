@@ -1,11 +1,10 @@
 // The simulated commands of a plain server: the basic ones, and those of the optional parts.
 // Boundary: lookup.ts knows which of them a version has, and stands in for the others.
 import { optional } from '../../kernel/optional';
-import type { ServerProcess } from '../state';
 import { basicCommands } from './basics';
-import type { Command, Library } from './table';
+import type { Library, ServerCommand } from './table';
 
-export const byName = (commands: readonly Command<ServerProcess>[]): Library =>
+export const byName = (commands: readonly ServerCommand[]): Library =>
   new Map(commands.map((each) => [each.name, each]));
 
 const basics = byName(basicCommands);

@@ -7,13 +7,10 @@ import { refusal } from '../render';
 import { error, integer, long } from '../reply';
 import type { Reply } from '../reply';
 import { deletionOf, propagateChange } from '../replication/stream';
-import type { ServerProcess } from '../state';
 import { invalidExpire } from './expireOptions';
 import { LLONG_MAX, LLONG_MIN, NOT_AN_INTEGER, parseLong } from './integers';
 import { command } from './table';
-import type { Call, Command } from './table';
-
-type ServerCall = Call<ServerProcess>;
+import type { ServerCall, ServerCommand } from './table';
 
 interface ExpireCommand {
   readonly name: string;
@@ -115,7 +112,7 @@ function persist(call: ServerCall): Reply {
 const expireCommand = (name: string, inSeconds: boolean, fromNow: boolean) =>
   command(name, expire({ name, inSeconds, fromNow }));
 
-export const expireCommands: readonly Command<ServerProcess>[] = [
+export const expireCommands: readonly ServerCommand[] = [
   expireCommand('expire', true, true),
   expireCommand('pexpire', false, true),
   expireCommand('expireat', true, false),

@@ -8,9 +8,7 @@ import { propagateChange } from '../replication/stream';
 import type { ServerProcess } from '../state';
 import { container } from './container';
 import { command } from './table';
-import type { Call, Command } from './table';
-
-type ServerCall = Call<ServerProcess>;
+import type { ServerCall, ServerCommand } from './table';
 
 const tooMany = (argv: readonly string[]): Reply =>
   refusal`ERR unknown subcommand or wrong number of arguments for '${argv[1]}'. Try FUNCTION HELP.`;
@@ -72,7 +70,7 @@ const stats = (): Reply => {
 
 const notFound = (): Reply => error('ERR Function not found');
 
-export const functionCommands: readonly Command<ServerProcess>[] = [
+export const functionCommands: readonly ServerCommand[] = [
   container<ServerProcess>('function', {
     list,
     dump: ({ process }) => bulk(writeFooter('', process.server)),

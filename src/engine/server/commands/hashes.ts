@@ -6,15 +6,12 @@ import { WRONGTYPE, wrongArity } from '../render';
 import { OK, array, bulk, error, integer, long, map } from '../reply';
 import type { Reply } from '../reply';
 import { propagateChange } from '../replication/stream';
-import type { ServerProcess } from '../state';
 import { addFloats } from './counters';
 import { NOT_AN_INTEGER, fitsLong, parseLong } from './integers';
 import { parseLongDouble } from './longDouble';
 import { command } from './table';
-import type { Call, Command } from './table';
+import type { ServerCall, ServerCommand } from './table';
 import { readTyped, storeTyped, writeTyped } from './typed';
-
-type ServerCall = Call<ServerProcess>;
 
 /** Makes a command that only reads a hash. `nothing` is the answer if the key does not exist. */
 const reading =
@@ -121,7 +118,7 @@ const goingThrough =
       return answer(hash);
     })(call);
 
-export const hashCommands: readonly Command<ServerProcess>[] = [
+export const hashCommands: readonly ServerCommand[] = [
   command('hset', hset),
   command('hmset', hset),
   command('hsetnx', hsetnx),

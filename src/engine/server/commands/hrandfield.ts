@@ -6,13 +6,10 @@ import type { Hash } from '../keyspace/value';
 import { SYNTAX_ERROR, WRONGTYPE } from '../render';
 import { array, bulk, error } from '../reply';
 import type { Reply } from '../reply';
-import type { ServerProcess } from '../state';
 import { LLONG_MAX, readRange } from './integers';
 import { command } from './table';
-import type { Call, Command } from './table';
+import type { ServerCall, ServerCommand } from './table';
 import { readTyped, tooManyDrawn } from './typed';
-
-type ServerCall = Call<ServerProcess>;
 
 /** The number of fields above which a hash table is not gone through as a whole. */
 const LARGE = 128;
@@ -61,4 +58,4 @@ function subset(call: ServerCall, hash: Hash, count: number): readonly Pair[] {
   });
 }
 
-export const hrandfieldCommands: readonly Command<ServerProcess>[] = [command('hrandfield', hrandfield)];
+export const hrandfieldCommands: readonly ServerCommand[] = [command('hrandfield', hrandfield)];

@@ -15,15 +15,12 @@ import { OK, array, bulk, error, integer, simple } from '../reply';
 import type { Reply } from '../reply';
 import { propagateChange } from '../replication/stream';
 import { countMatch } from '../scripts/limits';
-import type { ServerProcess } from '../state';
 import { OUT_OF_RANGE, isDatabase, refusesDatabases } from './databases';
 import { readInt } from './integers';
 import { commitFound } from './scan';
 import { command } from './table';
-import type { Call, Command } from './table';
+import type { ServerCall, ServerCommand } from './table';
 import { countHidden, isHidden } from '../keyspace/imports';
-
-type ServerCall = Call<ServerProcess>;
 
 /** C60. DEL and UNLINK. DEL frees every element before it answers, UNLINK leaves that to another thread. */
 const del =
@@ -193,7 +190,7 @@ function transfer(
   return ONE;
 }
 
-export const keyCommands: readonly Command<ServerProcess>[] = [
+export const keyCommands: readonly ServerCommand[] = [
   command('del', del(true)),
   command('unlink', del(false)),
   command('exists', exists),

@@ -6,7 +6,7 @@ import type { Reply } from '../reply';
 import type { ServerProcess } from '../state';
 import { NOT_AN_INTEGER, parseLong } from './integers';
 import { command } from './table';
-import type { Call, Command } from './table';
+import type { Call, ServerCommand } from './table';
 
 interface Options {
   readonly length: boolean;
@@ -109,4 +109,4 @@ function placesReply(text: string, matches: readonly Match[], { lengths, least }
   ]);
 }
 
-export const lcsCommands: readonly Command<ServerProcess>[] = [command('lcs', lcs)];
+export const lcsCommands: readonly ServerCommand[] = [command('lcs', lcs)];

@@ -8,7 +8,7 @@ import type { ServerProcess } from '../state';
 import { commandSpecs, specsOf } from '../specs/all';
 import type { CommandFlag, CommandSpec } from '../specs/parse';
 import { commandOf } from './table';
-import type { Command } from './table';
+import type { Command, ServerCommand } from './table';
 
 /** A command under its full name: `get`, `client|list`. */
 export interface FoundCommand<P extends ServerProcess> {
@@ -91,7 +91,7 @@ export const hasFlag = <P extends ServerProcess>({ command }: FoundCommand<P>, f
 
 /** The arguments that are keys, found by the command's own function or by its positions. */
 export function keysOf(
-  command: Pick<Command<ServerProcess>, 'keys' | 'keysOf'>,
+  command: Pick<ServerCommand, 'keys' | 'keysOf'>,
   argv: readonly string[],
 ): readonly string[] {
   if (command.keysOf !== undefined) return command.keysOf(argv);

@@ -11,9 +11,7 @@ import { memoryUse } from '../reports/memory';
 import type { ServerProcess } from '../state';
 import { container } from './container';
 import { readLong } from './integers';
-import type { Call, Command } from './table';
-
-type ServerCall = Call<ServerProcess>;
+import type { ServerCall, ServerCommand } from './table';
 
 /**
  * K25. MEMORY USAGE. It also works for a key that has expired and is not deleted yet. SAMPLES is parsed and
@@ -89,7 +87,7 @@ const tablesReply = (tables = { main: 0, expires: 0 }): Reply =>
     [bulk('overhead.hashtable.slot-to-keys'), integer(0)],
   ]);
 
-export const memoryCommands: readonly Command<ServerProcess>[] = [
+export const memoryCommands: readonly ServerCommand[] = [
   container<ServerProcess>('memory', {
     usage,
     doctor,

@@ -9,9 +9,7 @@ import type { Reply } from '../reply';
 import { mayEvict } from '../reports/memory';
 import type { ServerProcess } from '../state';
 import { container } from './container';
-import type { Call, Command } from './table';
-
-type ServerCall = Call<ServerProcess>;
+import type { ServerCall, ServerCommand } from './table';
 
 const SWITCHING =
   'Please note that when switching between policies at runtime LRU and LFU data will take some time to adjust.';
@@ -44,7 +42,7 @@ function refcount(entry: Entry, { process: { server } }: ServerCall): Reply {
   return integer(isOwn ? 1 : referencesTo(entry));
 }
 
-export const objectCommands: readonly Command<ServerProcess>[] = [
+export const objectCommands: readonly ServerCommand[] = [
   container<ServerProcess>('object', {
     encoding: asked((entry) => bulk(encodingOf(entry))),
     refcount: asked(refcount),

@@ -5,11 +5,8 @@ import { saveInBackground, saveNow } from '../persistence/child';
 import { SYNTAX_ERROR } from '../render';
 import { OK, error, integer, simple } from '../reply';
 import type { Reply } from '../reply';
-import type { ServerProcess } from '../state';
 import { command } from './table';
-import type { Call, Command } from './table';
-
-type ServerCall = Call<ServerProcess>;
+import type { ServerCall, ServerCommand } from './table';
 
 const IN_PROGRESS = error('ERR Background save already in progress');
 const ANOTHER_CHILD = error(
@@ -52,7 +49,7 @@ function bgrewriteaof({ process: { server }, denyBlocking, out }: ServerCall): R
   return simple('Background append only file rewriting started');
 }
 
-export const persistenceCommands: readonly Command<ServerProcess>[] = [
+export const persistenceCommands: readonly ServerCommand[] = [
   command('save', save),
   command('bgsave', bgsave),
   command('lastsave', ({ process }) => integer(process.server.persistence.lastSave)),

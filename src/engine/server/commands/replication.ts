@@ -11,14 +11,11 @@ import { note } from '../notes';
 import { SYNTAX_ERROR } from '../render';
 import { OK, error, simple } from '../reply';
 import type { Reply } from '../reply';
-import type { ServerProcess } from '../state';
 import { parseLong, readLong, readRange } from './integers';
 import { command } from './table';
-import type { Call, Command } from './table';
+import type { ServerCall, ServerCommand } from './table';
 import { readTimeoutMs } from './timeout';
 import { traitsOf } from '../../versions';
-
-type ServerCall = Call<ServerProcess>;
 
 /**
  * R19. REPLICAOF. NO ONE makes this server a master. With an address it copies that master, unless it does so
@@ -126,7 +123,7 @@ function readFailover(words: readonly string[]): FailoverOrder | Reply {
   return order;
 }
 
-export const replicationCommands: readonly Command<ServerProcess>[] = [
+export const replicationCommands: readonly ServerCommand[] = [
   command('replicaof', replicaof),
   command('slaveof', replicaof),
   command('role', ({ process }) => roleReply(process.server)),

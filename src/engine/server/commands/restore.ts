@@ -12,12 +12,9 @@ import { SYNTAX_ERROR } from '../render';
 import { OK, bulk, error } from '../reply';
 import type { Reply } from '../reply';
 import { deletionOf, propagateChange } from '../replication/stream';
-import type { ServerProcess } from '../state';
 import { NOT_AN_INTEGER, parseLong } from './integers';
 import { command } from './table';
-import type { Call, Command } from './table';
-
-type ServerCall = Call<ServerProcess>;
+import type { ServerCall, ServerCommand } from './table';
 
 function dump(call: ServerCall): Reply {
   const entry = lookupKeyRead(call, call.argv[1] ?? '');
@@ -117,7 +114,7 @@ function setUse(call: ServerCall, key: string, { idle, frequency }: Options): vo
   else if (frequency !== null) setFrequency(database, row, frequency);
 }
 
-export const restoreCommands: readonly Command<ServerProcess>[] = [
+export const restoreCommands: readonly ServerCommand[] = [
   command('dump', dump),
   command('restore', restore),
   command('restore-asking', restore),

@@ -11,14 +11,11 @@ import { SYNTAX_ERROR, WRONGTYPE } from '../render';
 import { array, bulk, error } from '../reply';
 import type { Reply } from '../reply';
 import { countMatch } from '../scripts/limits';
-import type { ServerProcess } from '../state';
 import { readLong } from './integers';
 import { command } from './table';
-import type { Call, Command } from './table';
+import type { ServerCall, ServerCommand } from './table';
 import { readTyped } from './typed';
 import { isHidden } from '../keyspace/imports';
-
-type ServerCall = Call<ServerProcess>;
 
 export interface ScanOptions {
   /** How many elements one call goes through, at least. */
@@ -127,7 +124,4 @@ function hscan(call: ServerCall): Reply {
   return scanReply(0, found.flat());
 }
 
-export const scanCommands: readonly Command<ServerProcess>[] = [
-  command('scan', scan),
-  command('hscan', hscan),
-];
+export const scanCommands: readonly ServerCommand[] = [command('scan', scan), command('hscan', hscan)];

@@ -8,14 +8,12 @@ import { SYNTAX_ERROR, WRONGTYPE, wrongArity } from '../render';
 import { OK, array, bulk, integer } from '../reply';
 import type { Reply } from '../reply';
 import { deletionOf, propagateChange } from '../replication/stream';
-import type { ServerProcess } from '../state';
 import { NO_OPTIONS, expiryInstant, parseGetexOptions } from './expireOptions';
 import type { ExpiryArgument } from './expireOptions';
 import { command } from './table';
-import type { Call, Command } from './table';
+import type { ServerCall, ServerCommand } from './table';
 import { write } from './values';
 
-type ServerCall = Call<ServerProcess>;
 const NIL = bulk(null);
 
 /** SETEX and PSETEX: the expiry comes before the value. */
@@ -114,7 +112,7 @@ function msetAll(call: ServerCall, name: 'mset' | 'msetnx'): Reply | null {
   return null;
 }
 
-export const stringCommands: readonly Command<ServerProcess>[] = [
+export const stringCommands: readonly ServerCommand[] = [
   command('setnx', setnx),
   command('setex', setWithExpiry('setex', 'EX')),
   command('psetex', setWithExpiry('psetex', 'PX')),

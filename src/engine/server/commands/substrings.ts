@@ -7,12 +7,9 @@ import { bulk, error, integer } from '../reply';
 import type { Reply } from '../reply';
 import { propagateChange } from '../replication/stream';
 import { countCopy } from '../scripts/limits';
-import type { ServerProcess } from '../state';
 import { NOT_AN_INTEGER, parseLong } from './integers';
 import { command } from './table';
-import type { Call, Command } from './table';
-
-type ServerCall = Call<ServerProcess>;
+import type { ServerCall, ServerCommand } from './table';
 
 /**
  * The longest string, in bytes: half of proto-max-bulk-len's default. A JavaScript string holds a little less
@@ -87,7 +84,7 @@ function setrange(call: ServerCall): Reply {
   return integer(value.length);
 }
 
-export const substringCommands: readonly Command<ServerProcess>[] = [
+export const substringCommands: readonly ServerCommand[] = [
   command('append', append),
   command('strlen', strlen),
   command('getrange', getrange),

@@ -80,6 +80,9 @@ export interface Call<P extends ServerProcess> {
   further: Reply[];
 }
 
+/** A call of a command that needs nothing of the deployment but its server. */
+export type ServerCall = Call<ServerProcess>;
+
 export interface Command<P extends ServerProcess> {
   readonly name: string;
   /** Number of arguments with the name itself; negative: at least that many. */
@@ -95,6 +98,8 @@ export interface Command<P extends ServerProcess> {
   readonly subcommands?: Readonly<Record<string, Command<P>>>;
   run(this: void, call: Call<P>): Reply | null;
 }
+
+export type ServerCommand = Command<ServerProcess>;
 
 /** What a report may read, and not change. */
 export interface ReportContext {

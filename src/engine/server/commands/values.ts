@@ -9,14 +9,12 @@ import { SYNTAX_ERROR, WRONGTYPE } from '../render';
 import { OK, bulk } from '../reply';
 import type { Reply } from '../reply';
 import { deletionOf, propagateChange } from '../replication/stream';
-import type { ServerProcess } from '../state';
 import { expiryInstant, parseSetOptions } from './expireOptions';
 import type { SetOptions } from './expireOptions';
 import { command } from './table';
-import type { Call, Command } from './table';
+import type { ServerCall, ServerCommand } from './table';
 import { traitsOf } from '../../versions';
 
-type ServerCall = Call<ServerProcess>;
 const NIL = bulk(null);
 
 function get(call: ServerCall): Reply {
@@ -80,4 +78,4 @@ function setForReplicas(
   return get ? argv.filter((argument, i) => i < 3 || argument.toUpperCase() !== 'GET') : argv;
 }
 
-export const valueCommands: readonly Command<ServerProcess>[] = [command('get', get), command('set', set)];
+export const valueCommands: readonly ServerCommand[] = [command('get', get), command('set', set)];

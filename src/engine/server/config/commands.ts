@@ -4,7 +4,7 @@ import { loadingError } from '../identity';
 import { traitsOf } from '../../versions';
 import { createStatistics } from '../clients/shapes';
 import { container } from '../commands/container';
-import type { Call, Command } from '../commands/table';
+import type { ServerCall, ServerCommand } from '../commands/table';
 import { matchesGlob } from '../keyspace/glob';
 import { OK, bulk, error, map } from '../reply';
 import type { Reply } from '../reply';
@@ -35,8 +35,6 @@ import {
   unsimulatedValue,
 } from './unsimulated';
 import { resetTraffic } from '../diagnosis/usage';
-
-type ServerCall = Call<ServerProcess>;
 
 const failed = (name: string, why: string): Reply =>
   error(`ERR CONFIG SET failed (possibly related to argument '${name}') - ${why}`);
@@ -211,6 +209,6 @@ function resetStatistics({ process: { server }, out }: ServerCall): Reply {
   return OK;
 }
 
-export const configCommands: readonly Command<ServerProcess>[] = [
+export const configCommands: readonly ServerCommand[] = [
   container<ServerProcess>('config', { get, set, resetstat: resetStatistics, rewrite }),
 ];

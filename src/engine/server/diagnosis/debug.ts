@@ -3,7 +3,7 @@
 import { traitsOf } from '../../versions';
 import type { ChangeList } from '../../versions';
 import { command } from '../commands/table';
-import type { Call, Command } from '../commands/table';
+import type { ServerCall, ServerCommand } from '../commands/table';
 import { encodingOf, referencesTo } from '../keyspace/encoding';
 import { databaseOf } from '../keyspace/changes';
 import { findEntry } from '../keyspace/dataset';
@@ -11,11 +11,8 @@ import { writePayload } from '../payload/write';
 import { notSimulated, refusal } from '../render';
 import { OK, error, simple } from '../reply';
 import type { Reply } from '../reply';
-import type { ServerProcess } from '../state';
 import { crash } from './crash';
 import { loadAppendOnlyFile, reload } from './reload';
-
-type ServerCall = Call<ServerProcess>;
 
 /** C59. Subcommands by name: how many arguments they take (null: any number), and what they do. */
 const subcommands: ReadonlyMap<
@@ -109,4 +106,4 @@ function describeObject(call: ServerCall): Reply {
   );
 }
 
-export const debugCommand: Command<ServerProcess> = command('debug', debug);
+export const debugCommand: ServerCommand = command('debug', debug);

@@ -3,13 +3,11 @@
 import { traitsOf } from '../../versions';
 import { countOf, reachOf } from '../clients/statistics';
 import { container } from '../commands/container';
-import type { Call, Command } from '../commands/table';
+import type { ServerCall, ServerCommand } from '../commands/table';
 import { refusal } from '../render';
 import { array, bulk, error, integer, map, verbatim } from '../reply';
 import type { Reply } from '../reply';
-import type { ServerProcess, ServerState } from '../state';
-
-type ServerCall = Call<ServerProcess>;
+import type { ServerState } from '../state';
 
 const latest = ({ process: { server } }: ServerCall): Reply =>
   array(
@@ -85,7 +83,7 @@ function histogram({ argv, process: { server } }: ServerCall): Reply {
   );
 }
 
-export const latencyCommand: Command<ServerProcess> = container('latency', {
+export const latencyCommand: ServerCommand = container('latency', {
   latest,
   history,
   reset,

@@ -1,6 +1,6 @@
 // DEBUG RELOAD and LOADAOF: everything is dropped and read back from a file. Source: SPEC D16; debugCommand in debug.c.
 // Boundary: a file of another state than the present one is not simulated; nobody is served meanwhile (ours).
-import type { Call } from '../commands/table';
+import type { ServerCall } from '../commands/table';
 import { dropKeys } from '../keyspace/changes';
 import { databaseAt, eachEntry, removeEntry, thawDataset } from '../keyspace/dataset';
 import { hasRunOut, unixTimeMs } from '../keyspace/expiry';
@@ -12,9 +12,6 @@ import { countKeys, takeBase } from '../persistence/rdbFile';
 import { notSimulated } from '../render';
 import { OK, error } from '../reply';
 import type { Reply } from '../reply';
-import type { ServerProcess } from '../state';
-
-type ServerCall = Call<ServerProcess>;
 
 const WRONG_OPTION = error('ERR DEBUG RELOAD only supports the MERGE, NOFLUSH and NOSAVE options.');
 

@@ -1,7 +1,7 @@
 // SLOWLOG: commands that took long. Source: SPEC C63; slowlog.c. Boundary: slow.ts adds to the log.
 import { container } from '../commands/container';
 import { parseLong } from '../commands/integers';
-import type { Call, Command } from '../commands/table';
+import type { Call, ServerCommand } from '../commands/table';
 import { refusal } from '../render';
 import { OK, array, bulk, error, integer } from '../reply';
 import type { Reply } from '../reply';
@@ -21,7 +21,7 @@ function get({ argv, process: { server } }: Call<ServerProcess>): Reply {
   );
 }
 
-export const slowlogCommand: Command<ServerProcess> = container('slowlog', {
+export const slowlogCommand: ServerCommand = container('slowlog', {
   get,
   len: ({ process: { server } }) => integer(server.slowlog.entries.length),
   reset({ process: { server } }) {

@@ -2,8 +2,8 @@
 // Source: SPEC R13, K5; lookupKey, expireIfNeeded in db.c.
 import type { Instant } from '../../kernel/time';
 import { pausedNow } from '../clients/pause';
-import type { Call } from '../commands/table';
-import type { ServerProcess, ServerState } from '../state';
+import type { ServerCall } from '../commands/table';
+import type { ServerState } from '../state';
 import { noteAccess } from './access';
 import { databaseOf } from './changes';
 import { databaseAt, findEntry } from './dataset';
@@ -16,8 +16,6 @@ export function holdsKey(server: ServerState, key: string, now: Instant): boolea
   const entry = findEntry(databaseAt(server.dataset, 0), key);
   return entry !== null && !hasRunOut(entry, unixTimeMs(server, now));
 }
-
-type ServerCall = Call<ServerProcess>;
 
 /** Looks a key up for a command that reads the value. Counts as a hit or a miss. */
 export const lookupKeyRead = (call: ServerCall, key: string): Entry | null =>

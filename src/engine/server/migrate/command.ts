@@ -3,7 +3,7 @@
 import { isIp } from '../../kernel/hosts';
 import { NOT_AN_INTEGER, parseLong } from '../commands/integers';
 import { command } from '../commands/table';
-import type { Call, Command } from '../commands/table';
+import type { Call, ServerCommand } from '../commands/table';
 import { lookupKeyRead } from '../keyspace/lookup';
 import { error, simple } from '../reply';
 import type { Reply } from '../reply';
@@ -87,4 +87,4 @@ function migrate(call: Call<ServerProcess>): Reply | null {
   return null;
 }
 
-export const migrateCommands: readonly Command<ServerProcess>[] = [command('migrate', migrate)];
+export const migrateCommands: readonly ServerCommand[] = [command('migrate', migrate)];

@@ -3,10 +3,9 @@
 import { traitsOf } from '../../versions';
 import type { ChangeList } from '../../versions';
 import { command } from '../commands/table';
-import type { Call, Command, ReportContext } from '../commands/table';
+import type { ReportContext, ServerCall, ServerCommand } from '../commands/table';
 import { verbatim } from '../reply';
 import type { Reply } from '../reply';
-import type { ServerProcess } from '../state';
 import { memoryLines } from './memorySection';
 import { inOwnVersion } from './newerFields';
 import { engineLines, keySizeLines, moduleLines, threadLines, tlsLines } from './newerSections';
@@ -15,8 +14,6 @@ import { replicationLines } from './replication';
 import { clientLines, keyspaceLines, serverLines } from './sections';
 import { commandStatsLines, errorStatsLines, latencyStatsLines, statsLines } from './stats';
 import { cpuLines, measuredBytes } from './usage';
-
-type ServerCall = Call<ServerProcess>;
 
 interface Section {
   readonly name: string;
@@ -98,4 +95,4 @@ export const infoText = (reported: ReportContext, words: readonly string[]): str
     )
     .join('\r\n');
 
-export const reportCommands: readonly Command<ServerProcess>[] = [command('info', info)];
+export const reportCommands: readonly ServerCommand[] = [command('info', info)];

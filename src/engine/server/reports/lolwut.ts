@@ -3,7 +3,7 @@
 import { identityOf } from '../identity';
 import { NOT_AN_INTEGER, parseLong } from '../commands/integers';
 import { command } from '../commands/table';
-import type { Call, Command } from '../commands/table';
+import type { Call, ServerCommand } from '../commands/table';
 import { notSimulated } from '../render';
 import { verbatim } from '../reply';
 import type { Reply } from '../reply';
@@ -22,4 +22,4 @@ function lolwut({ argv, process }: Call<ServerProcess>): Reply {
   return verbatim(`${product} ver. ${release}\n`);
 }
 
-export const lolwutCommand: Command<ServerProcess> = command('lolwut', lolwut);
+export const lolwutCommand: ServerCommand = command('lolwut', lolwut);

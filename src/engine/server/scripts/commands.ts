@@ -4,7 +4,7 @@ import { feedMonitors } from '../clients/monitor';
 import { container } from '../commands/container';
 import { readLong } from '../commands/integers';
 import { command } from '../commands/table';
-import type { Call, Command } from '../commands/table';
+import type { ServerCall, ServerCommand } from '../commands/table';
 import { notSimulated, refusal } from '../render';
 import { OK, array, bulk, error, integer } from '../reply';
 import type { Reply } from '../reply';
@@ -13,8 +13,6 @@ import { findScript, loadScript, markUsed } from './cache';
 import { refuseScript } from './checks';
 import { runScript } from './run';
 import { traitsOf } from '../../versions';
-
-type ServerCall = Call<ServerProcess>;
 
 const noScript = (server: ServerState): Reply => error(traitsOf(server).scriptErrors.noScript);
 const SHA_LENGTH = 40;
@@ -76,7 +74,7 @@ function debug({ argv: [, , mode = '', engine = 'lua'] }: ServerCall): Reply {
   return mode.toLowerCase() === 'no' ? OK : error('ERR Use SCRIPT DEBUG YES/SYNC/NO');
 }
 
-export const scriptCommands: readonly Command<ServerProcess>[] = [
+export const scriptCommands: readonly ServerCommand[] = [
   ...['eval', 'evalsha', 'eval_ro', 'evalsha_ro'].map((name) =>
     command<ServerProcess>(name, (call) => evaluate(call, name)),
   ),

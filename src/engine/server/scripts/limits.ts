@@ -1,10 +1,10 @@
 // What the server's work for a script counts against the limits of lua/limits.ts. Source: SPEC J7; measured here, so that a
 // step takes about as long whatever it is spent on. Boundary: none of this is simulated time.
-import type { Call } from '../commands/table';
+import type { ServerCall } from '../commands/table';
 import { databaseAt, findEntry, keysIn } from '../keyspace/dataset';
 import { valueBytes } from '../keyspace/value';
 import type { Value } from '../keyspace/value';
-import type { ServerProcess, ServerState } from '../state';
+import type { ServerState } from '../state';
 
 /** What the server's work costs a script: in steps, unless the name says bytes. */
 export const costs = {
@@ -30,7 +30,6 @@ export const longestError = 1024 * 1024;
 /** J7. How fast a real server runs Lua. */
 export const stepsPerMicrosecond = 200;
 
-type ServerCall = Call<ServerProcess>;
 type Cost = (values: readonly Value[], call: ServerCall) => number;
 
 const bytesOf: Cost = (values) => values.reduce((sum, value) => sum + valueBytes(value), 0);

@@ -5,9 +5,8 @@ import { Lua, Table } from '../../lua';
 import type { Outcome, Program } from '../../lua';
 import { createClient } from '../clients/client';
 import { countOf, countOwnError } from '../clients/statistics';
-import type { Call } from '../commands/table';
+import type { ServerCall } from '../commands/table';
 import type { Reply } from '../reply';
-import type { ServerProcess } from '../state';
 import { openRedis } from './api';
 import { programOf, scriptsOf } from './cache';
 import { Answer, failureOf, untilZero } from './convert';
@@ -17,8 +16,6 @@ import type { RunningScript } from './running';
 import type { Script } from './shapes';
 import { traitsOf } from '../../versions';
 import { formatDouble, formatShortest } from '../collections/doubles';
-
-type ServerCall = Call<ServerProcess>;
 
 interface Order {
   readonly name: string;

@@ -1,7 +1,7 @@
 // COMMAND: describes the commands of the server. Source: SPEC C70 to C72; commandCommand and its relatives in server.c.
 // Boundary: the texts of DOCS are not in the engine.
 import { container } from '../commands/container';
-import type { Call, Command } from '../commands/table';
+import type { ServerCall, ServerCommand } from '../commands/table';
 import { matchesGlob } from '../keyspace/glob';
 import { SYNTAX_ERROR } from '../render';
 import { array, bulk, documents, error, integer, map, set, simple } from '../reply';
@@ -13,8 +13,6 @@ import { specsOf } from './all';
 import type { Specs } from './all';
 import { findSpec } from './parse';
 import type { CommandSpec, KeySpec } from './parse';
-
-type ServerCall = Call<ServerProcess>;
 
 const words = (texts: readonly string[]): Reply => set(texts.map(simple));
 
@@ -156,4 +154,4 @@ const subcommands = container<ServerProcess>('command', {
   getkeysandflags: (call) => keysOfRest(call, (key, { flags }) => array([bulk(key), words(flags)])),
 });
 
-export const commandCommands: readonly Command<ServerProcess>[] = [{ ...subcommands, run: info }];
+export const commandCommands: readonly ServerCommand[] = [{ ...subcommands, run: info }];

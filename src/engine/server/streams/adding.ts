@@ -1,7 +1,7 @@
 // XADD and XTRIM. Source: SPEC K60, K61, K66; xaddCommand, xtrimCommand, streamParseAddOrTrimArgsOrReply.
 import { readLong } from '../commands/integers';
 import { command } from '../commands/table';
-import type { Command } from '../commands/table';
+import type { ServerCall, ServerCommand } from '../commands/table';
 import { writeTyped } from '../commands/typed';
 import { storeValue } from '../keyspace/changes';
 import { notify } from '../keyspace/events';
@@ -14,9 +14,7 @@ import { SYNTAX_ERROR, WRONGTYPE, notSimulated, wrongArity } from '../render';
 import { propagateChange } from '../replication/stream';
 import { bulk, error, integer } from '../reply';
 import type { Reply } from '../reply';
-import type { ServerProcess } from '../state';
 import { INVALID_ID, idReply, nowOf } from './common';
-import type { ServerCall } from './common';
 import { traitsOf } from '../../versions';
 
 const BOTH = error('ERR syntax error, MAXLEN and MINID options at the same time are not compatible');
@@ -189,7 +187,4 @@ function xtrim(call: ServerCall): Reply {
   return integer(removed);
 }
 
-export const streamAddCommands: readonly Command<ServerProcess>[] = [
-  command('xadd', xadd),
-  command('xtrim', xtrim),
-];
+export const streamAddCommands: readonly ServerCommand[] = [command('xadd', xadd), command('xtrim', xtrim)];

@@ -1,7 +1,7 @@
 // XCLAIM and XAUTOCLAIM. Source: SPEC K65; xclaimCommand, xautoclaimCommand.
 import { LLONG_MAX, LLONG_MIN, readRange } from '../commands/integers';
 import { command } from '../commands/table';
-import type { Command } from '../commands/table';
+import type { ServerCall, ServerCommand } from '../commands/table';
 import { itemAt } from '../keyspace/sequence';
 import { entryOf } from '../keyspace/stream';
 import { findKeyed, indexOfKey, withPending, withoutPending } from '../keyspace/streamGroups';
@@ -11,9 +11,7 @@ import type { StreamId } from '../keyspace/streamId';
 import { SYNTAX_ERROR, refusal } from '../render';
 import { array } from '../reply';
 import type { Reply } from '../reply';
-import type { ServerProcess } from '../state';
 import { INVALID_ID, entryReply, idReply, nowOf, readEnd } from './common';
-import type { ServerCall } from './common';
 import { closeGroup, meetConsumer, openGroup, tellClaim, tellPosition } from './delivery';
 import type { OpenGroup } from './delivery';
 import { traitsOf } from '../../versions';
@@ -171,7 +169,7 @@ function xautoclaim(call: ServerCall): Reply {
   return array([idReply(itemAt(pending, at)?.key ?? MIN_ID), array(claimed), array(deleted)]);
 }
 
-export const streamClaimCommands: readonly Command<ServerProcess>[] = [
+export const streamClaimCommands: readonly ServerCommand[] = [
   command('xclaim', xclaim),
   command('xautoclaim', xautoclaim),
 ];

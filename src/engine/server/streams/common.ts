@@ -1,6 +1,6 @@
 // What the stream commands share: ids as arguments, entries as replies. Source: SPEC K60; t_stream.c.
 import { readLong } from '../commands/integers';
-import type { Call } from '../commands/table';
+import type { ServerCall } from '../commands/table';
 import { databaseOf } from '../keyspace/changes';
 import { putEntry } from '../keyspace/dataset';
 import { unixTimeMs } from '../keyspace/expiry';
@@ -10,9 +10,6 @@ import type { StreamId } from '../keyspace/streamId';
 import { refusal } from '../render';
 import { array, bulk, error } from '../reply';
 import type { Reply } from '../reply';
-import type { ServerProcess } from '../state';
-
-export type ServerCall = Call<ServerProcess>;
 
 export const INVALID_ID = error('ERR Invalid stream ID specified as stream command argument');
 export const NO_SUCH_KEY = error('ERR no such key');

@@ -1,5 +1,6 @@
 // One command's work on a consumer group, and what the replicas are told of it.
 // Source: SPEC K63, K66; streamPropagateXCLAIM, streamPropagateGroupID, streamCreateConsumer.
+import type { ServerCall } from '../commands/table';
 import { readTyped } from '../commands/typed';
 import { notify } from '../keyspace/events';
 import type { ConsumerGroup, PendingEntry, Stream } from '../keyspace/stream';
@@ -9,7 +10,6 @@ import { WRONGTYPE, refusal } from '../render';
 import { propagate } from '../replication/stream';
 import type { Reply } from '../reply';
 import { nowOf, storeUnnoticed } from './common';
-import type { ServerCall } from './common';
 
 export interface OpenGroup {
   readonly call: ServerCall;

@@ -1,7 +1,7 @@
 // XLEN, XRANGE, XREVRANGE, XDEL and XSETID. Source: SPEC K60; xrangeGenericCommand, xdelCommand, xsetidCommand.
 import { readLong } from '../commands/integers';
 import { command } from '../commands/table';
-import type { Command } from '../commands/table';
+import type { ServerCall, ServerCommand } from '../commands/table';
 import { readTyped, writeTyped } from '../commands/typed';
 import { storeValue } from '../keyspace/changes';
 import { notify } from '../keyspace/events';
@@ -12,7 +12,6 @@ import { SYNTAX_ERROR, WRONGTYPE } from '../render';
 import { propagateChange } from '../replication/stream';
 import { NULL_ARRAY, OK, array, error, integer } from '../reply';
 import type { Reply } from '../reply';
-import type { ServerProcess } from '../state';
 import {
   INVALID_ID,
   NO_SUCH_KEY,
@@ -22,7 +21,6 @@ import {
   readIdRange,
   storeUnnoticed,
 } from './common';
-import type { ServerCall } from './common';
 import { traitsOf } from '../../versions';
 
 function xlen(call: ServerCall): Reply {
@@ -113,7 +111,7 @@ function xsetid(call: ServerCall): Reply {
   return OK;
 }
 
-export const streamEntryCommands: readonly Command<ServerProcess>[] = [
+export const streamEntryCommands: readonly ServerCommand[] = [
   command('xlen', xlen),
   command('xrange', (call) => xrange(call, false)),
   command('xrevrange', (call) => xrange(call, true)),

@@ -1,7 +1,7 @@
 // XGROUP. Source: SPEC K63; xgroupCommand.
 import { markReady } from '../clients/touch';
 import { container } from '../commands/container';
-import type { Command } from '../commands/table';
+import type { ServerCall, ServerCommand } from '../commands/table';
 import { writeTyped } from '../commands/typed';
 import { storeValue } from '../keyspace/changes';
 import { notify } from '../keyspace/events';
@@ -23,7 +23,6 @@ import { OK, error, integer } from '../reply';
 import type { Reply } from '../reply';
 import type { ServerProcess } from '../state';
 import { INVALID_ID, badSubcommand, nowOf, parseBound, readCounter, storeUnnoticed } from './common';
-import type { ServerCall } from './common';
 import { traitsOf } from '../../versions';
 
 const NO_KEY = error(
@@ -136,6 +135,6 @@ const delconsumer = (call: ServerCall): Reply =>
     return integer(consumer.pending.length);
   });
 
-export const streamGroupCommands: readonly Command<ServerProcess>[] = [
+export const streamGroupCommands: readonly ServerCommand[] = [
   container<ServerProcess>('xgroup', { create, setid, destroy, createconsumer, delconsumer }),
 ];

@@ -1,7 +1,7 @@
 // XINFO. Source: SPEC K63; xinfoCommand, xinfoReplyWithStreamInfo.
 import { readLong } from '../commands/integers';
 import { container } from '../commands/container';
-import type { Command } from '../commands/table';
+import type { ServerCall, ServerCommand } from '../commands/table';
 import { readTyped } from '../commands/typed';
 import { itemsOf, slice } from '../keyspace/sequence';
 import type { Sequence } from '../keyspace/sequence';
@@ -13,7 +13,6 @@ import { array, bulk, integer, map } from '../reply';
 import type { Reply } from '../reply';
 import type { ServerProcess, ServerState } from '../state';
 import { NO_SUCH_KEY, badSubcommand, entryReply, idReply, nowOf } from './common';
-import type { ServerCall } from './common';
 import { noGroup } from './groups';
 import { traitsOf } from '../../versions';
 
@@ -148,7 +147,7 @@ const asked =
     return stream === null ? NO_SUCH_KEY : answer(stream, call);
   };
 
-export const streamInfoCommands: readonly Command<ServerProcess>[] = [
+export const streamInfoCommands: readonly ServerCommand[] = [
   container<ServerProcess>('xinfo', {
     stream: asked(describe),
     groups: asked(groups),

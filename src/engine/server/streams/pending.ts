@@ -1,7 +1,7 @@
 // XACK and XPENDING. Source: SPEC K64; xackCommand, xpendingCommand.
 import { readLong } from '../commands/integers';
 import { command } from '../commands/table';
-import type { Command } from '../commands/table';
+import type { ServerCall, ServerCommand } from '../commands/table';
 import { EMPTY, itemAt, itemsOf } from '../keyspace/sequence';
 import type { ConsumerGroup, IdRange } from '../keyspace/stream';
 import { findKeyed, indexOfKey, withoutPending } from '../keyspace/streamGroups';
@@ -9,9 +9,7 @@ import { SYNTAX_ERROR, WRONGTYPE } from '../render';
 import { propagateChange } from '../replication/stream';
 import { NULL_ARRAY, array, bulk, integer } from '../reply';
 import type { Reply } from '../reply';
-import type { ServerProcess } from '../state';
 import { INVALID_ID, idReply, nowOf, parseIds, readIdRange } from './common';
-import type { ServerCall } from './common';
 import { closeGroup, openGroup } from './delivery';
 
 function xack(call: ServerCall): Reply {
@@ -91,7 +89,7 @@ function xpending(call: ServerCall): Reply {
   return summaryOf(open.group);
 }
 
-export const streamPendingCommands: readonly Command<ServerProcess>[] = [
+export const streamPendingCommands: readonly ServerCommand[] = [
   command('xack', xack),
   command('xpending', xpending),
 ];

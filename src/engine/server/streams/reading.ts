@@ -2,7 +2,7 @@
 import { blockForKeys } from '../clients/blocking';
 import { readLong } from '../commands/integers';
 import { command } from '../commands/table';
-import type { Command } from '../commands/table';
+import type { ServerCall, ServerCommand } from '../commands/table';
 import { readTimeoutMs } from '../commands/timeout';
 import { readTyped, writeTyped } from '../commands/typed';
 import { EMPTY, slice } from '../keyspace/sequence';
@@ -14,9 +14,7 @@ import type { StreamId } from '../keyspace/streamId';
 import { SYNTAX_ERROR, WRONGTYPE, notSimulated, refusal } from '../render';
 import { NULL_ARRAY, array, bulk, error, map } from '../reply';
 import type { Reply } from '../reply';
-import type { ServerProcess } from '../state';
 import { INVALID_ID, entryReply, idReply, nowOf } from './common';
-import type { ServerCall } from './common';
 import { closeGroup, meetConsumer, tell, tellClaim, tellPosition } from './delivery';
 import type { OpenGroup } from './delivery';
 import { traitsOf } from '../../versions';
@@ -234,7 +232,7 @@ function xread(call: ServerCall, inGroup: boolean): Reply | null {
   return blockForKeys({ ...call, argv }, { keys, awaited: 'stream', timeout, added });
 }
 
-export const streamReadCommands: readonly Command<ServerProcess>[] = [
+export const streamReadCommands: readonly ServerCommand[] = [
   command('xread', (call) => xread(call, false)),
   command('xreadgroup', (call) => xread(call, true)),
 ];
