@@ -35,7 +35,7 @@ import { profileOf, setProfile } from './profiles';
 export function resetNode(node: NodeState, how: 'soft' | 'hard', cause: NoteNumber, out: Outbox): void {
   const { cluster, server } = node;
   const reset = note(out, { type: 'nodeReset', how, causes: [cause] });
-  if (!iAmMaster(cluster)) becomeEmptyMaster(node, reset, out);
+  if (!iAmMaster(cluster)) becomeEmptyMaster(node, out);
   if (traitsOf(server).spreadsForget) cluster.forgotten.clear();
   if (traitsOf(server).dropsForeignChannels) leaveSlots(server, () => true, reset, out);
   cluster.unlisted = noEntries();
@@ -48,9 +48,9 @@ export function resetNode(node: NodeState, how: 'soft' | 'hard', cause: NoteNumb
 }
 
 /** S21, S23. Makes a replica leave its master and drop its data. */
-export function becomeEmptyMaster({ cluster, server }: NodeState, cause: NoteNumber, out: Outbox): void {
+export function becomeEmptyMaster({ cluster, server }: NodeState, out: Outbox): void {
   markMaster(cluster, cluster.id);
-  stopReplicating(server, cause, out);
+  stopReplicating(server, out);
   emptyDataset(server);
   if (traitsOf(server).resetLeavesShard) setShardId(cluster.table, [cluster.id], drawShardId(out));
 }

@@ -47,7 +47,7 @@ export function takeOver(node: NodeState, causes: readonly NoteNumber[], out: Ou
   cluster.why.relief = promoted;
   setOwner(cluster, slots, id, promoted);
   cluster.todo.save = true;
-  stopReplicating(server, promoted, out);
+  stopReplicating(server, out);
   updateState(node, out);
   broadcastPong(node, out, () => true);
   resetManualFailover(node, out);

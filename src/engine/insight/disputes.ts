@@ -46,7 +46,7 @@ export interface Disputes {
   readonly disputes: readonly Dispute[];
 }
 
-export function readDisputes(_: DisputesQuestion, { run, config }: QueriedRun): Disputes {
+export function readDisputes({ run, config }: QueriedRun): Disputes {
   const all = { kind: 'disputes', at: run.now } as const;
   if (config.deployment === 'sentinel') return { ...all, ...amongSentinels({ run, config }) };
   const nodes = nodesOf(run);

@@ -146,7 +146,7 @@ export function answer(question: Question, looked: QueriedRun): Answer | null {
     case 'deployment':
       return readDeployment(looked);
     case 'disputes':
-      return readDisputes(question, looked);
+      return readDisputes(looked);
     case 'disk':
       return readDisk(question, looked);
     case 'facts':
@@ -180,7 +180,7 @@ export function answer(question: Question, looked: QueriedRun): Answer | null {
     case 'settings':
       return readSettings(question, looked);
     case 'slots':
-      return readSlots(question, looked);
+      return readSlots(looked);
     case 'value':
       return readValue(question, looked);
     case 'watched':

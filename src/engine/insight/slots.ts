@@ -31,7 +31,7 @@ export interface OpenSlot {
   readonly peer: string;
 }
 
-export function readSlots(_: SlotsQuestion, { run }: QueriedRun): SlotMap {
+export function readSlots({ run }: QueriedRun): SlotMap {
   const nodes = nodesOf(run);
   const byId = new Map(nodes.map((seen) => [seen.cluster.id, seen]));
   const { runs } = highestClaims(nodes);

@@ -12,7 +12,6 @@ export const microseconds = (n: number): Duration => Math.round(n) as Duration;
 export const milliseconds = (n: number): Duration => Math.round(n * 1000) as Duration;
 export const seconds = (n: number): Duration => Math.round(n * 1_000_000) as Duration;
 
-export const instant = (us: number): Instant => us as Instant;
 export const after = (at: Instant, wait: Duration): Instant => (at + wait) as Instant;
 export const since = (earlier: Instant, later: Instant): Duration => (later - earlier) as Duration;
 

@@ -9,8 +9,6 @@ export const noRelations: Relations = {
   unawarePeers: [],
   slowTo: [],
   resendsTo: [],
-  stalledConnections: 0,
-  refusedConnections: 0,
   operated: false,
   scripted: false,
   lacksAuthPass: false,

@@ -107,7 +107,8 @@ function replicateNoOne({ argv, process, out, cause }: NodeCall): Reply {
     return wrongArguments(argv);
   if (iAmMaster(cluster)) return OK;
   const master = out.ownerName(myMaster(cluster));
-  becomeEmptyMaster(process, note(out, { type: 'leftShard', master, causes: [cause] }), out);
+  note(out, { type: 'leftShard', master, causes: [cause] });
+  becomeEmptyMaster(process, out);
   closeAllSlots(cluster);
   resetManualFailover(process, out);
   cluster.todo.broadcast = true;

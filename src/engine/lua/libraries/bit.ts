@@ -5,8 +5,8 @@ import type { Arguments, HostFunction, Library } from '../arguments';
  * Reads an argument as a 32-bit integer. Adding 2^52 + 2^51 rounds to a whole number, which is then in the
  * low bits of the sum.
  */
-function bitsOf(args: Arguments, at: number, fallback?: number): number {
-  const value = args.number(at, fallback);
+function bitsOf(args: Arguments, at: number): number {
+  const value = args.number(at);
   if (value === (value | 0)) return value | 0;
   const view = new DataView(new ArrayBuffer(8));
   args.machine.meter.step(10);

@@ -13,13 +13,13 @@ import { command } from './table';
 import type { ServerCall, ServerCommand } from './table';
 import { readTyped, storeTyped, writeTyped } from './typed';
 
-/** Makes a command that only reads a hash. `nothing` is the answer if the key does not exist. */
+/** Makes a command that only reads a hash. A missing key counts as an empty hash. */
 const reading =
-  (answer: (hash: Hash, argv: readonly string[]) => Reply, nothing?: Reply) =>
+  (answer: (hash: Hash, argv: readonly string[]) => Reply) =>
   (call: ServerCall): Reply => {
     const hash = readTyped(call, call.argv[1] ?? '', 'hash');
     if (hash === 'wrongtype') return WRONGTYPE;
-    return hash === null && nothing !== undefined ? nothing : answer(hash ?? EMPTY_HASH, call.argv);
+    return answer(hash ?? EMPTY_HASH, call.argv);
   };
 
 const valueOf = (hash: Hash, field = ''): Reply => bulk(fieldValue(hash, field));

@@ -31,8 +31,8 @@ function replicaof({
   if (server.parameters['cluster-enabled']) return error('ERR REPLICAOF not allowed in cluster mode.');
   if (server.failover !== null) return error('ERR REPLICAOF not allowed while failing over.');
   if (host.toLowerCase() === 'no' && port.toLowerCase() === 'one') {
-    if (server.master !== null)
-      stopReplicating(server, note(out, { type: 'becameMaster', causes: [cause] }), out);
+    if (server.master !== null) note(out, { type: 'becameMaster', causes: [cause] });
+    stopReplicating(server, out);
     return OK;
   }
   if (isAttached(client)) return error('ERR Command is not valid when client is a replica.');

@@ -46,7 +46,6 @@ export function saveInBackground(server: ServerState, out: Outbox): RdbFile {
   const { persistence } = server;
   const file = { ...takeRdb(server, savedHistory(server)), takenAt: out.now };
   persistence.saves += 1;
-  persistence.lastSaveTry = unixTime(server, out.now);
   fork(server, { type: 'rdb', target: 'disk', file }, out);
   return file;
 }

@@ -228,7 +228,6 @@ export interface Persistence {
   savePoints: SavePoints;
   /** When the server last saved dump.rdb, or else started, in whole seconds since 1970. */
   lastSave: number;
-  lastSaveTry: number;
   /** How many seconds the last background save took; -1 = none so far. */
   lastSaveTook: number;
   /** How many seconds the last rewrite of the append-only file took; -1 = none so far. */
@@ -290,7 +289,6 @@ export const createPersistence = (disk: Disk, startedAt: number): Persistence =>
   loading: null,
   savePoints: NO_SAVE_POINTS,
   lastSave: startedAt,
-  lastSaveTry: 0,
   lastSaveTook: -1,
   lastRewriteTook: -1,
   forks: 0,

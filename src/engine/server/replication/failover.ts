@@ -90,8 +90,8 @@ export function abortFailover(server: ServerState, out: Outbox): void {
   const { failover } = server;
   if (failover === null) return;
   server.failover = null;
-  const aborted = note(out, { type: 'failoverAborted', causes: [failover.cause] });
-  if (failover.state === 'in-progress') stopReplicating(server, aborted, out);
+  note(out, { type: 'failoverAborted', causes: [failover.cause] });
+  if (failover.state === 'in-progress') stopReplicating(server, out);
   unpauseClients(server, 'failover', out);
 }
 
@@ -116,6 +116,7 @@ export function onFailoverAnswer(server: ServerState, accepted: boolean, out: Ou
 export function takeOver(server: ServerState, replid: string, cause: NoteNumber, out: Outbox): Reply | null {
   if (server.master === null) return error("ERR PSYNC FAILOVER can't be sent to a master.");
   if (replid.toLowerCase() !== server.replid) return error('ERR PSYNC FAILOVER replid must match my replid.');
-  stopReplicating(server, note(out, { type: 'becameMaster', causes: [cause] }), out);
+  note(out, { type: 'becameMaster', causes: [cause] });
+  stopReplicating(server, out);
   return null;
 }

@@ -82,7 +82,7 @@ export function forgetOldMaster({ master }: ServerState): void {
 }
 
 /** R7. Makes this server a master. It begins a new history, and replicas can continue the old one up to here. */
-export function stopReplicating(server: ServerState, _cause: NoteNumber, out: Outbox): void {
+export function stopReplicating(server: ServerState, out: Outbox): void {
   if (server.master === null) return;
   dropLink(server, out);
   server.master = null;

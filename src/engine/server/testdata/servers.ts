@@ -68,7 +68,7 @@ const deployment: Deployment<Shard> = {
     if (input.type !== 'action') return;
     const order = input.action as Order;
     if (order.type === 'follow') replicateFrom(server, order.address, input.cause, out);
-    else stopReplicating(server, input.cause, out);
+    else stopReplicating(server, out);
   },
 };
 
