@@ -1,15 +1,12 @@
 // The main entry of the engine. Code outside src/engine may also import a few files directly, such as config.ts and names.ts,
 // so that a page can use them without loading the simulation. `publicFiles` in scripts/importTable.ts lists them.
-export { allowed, configFields, isConfigError, MAX_NODES, MAX_SEED, parseConfig, versionOf } from './config';
+export { configFields, isConfigError, parseConfig, versionOf } from './config';
 export type { Config, ConfigError } from './config';
-export type { Distribution } from './client/distribution';
 export { chaosActions } from './actions/fields';
-export { distributions } from './actions/ranges';
 export { converged, subReplicas } from './checkers/converged';
 export { whoCopiesWhom } from './checkers/world';
 export { promises } from './checkers/promises';
 export { historyOf, whatIsWrongAtRest } from './survey/observers';
-export { service } from './survey/service';
 export type { Service } from './survey/service';
 export { ConfigRefusal, create } from './create';
 export type { Checkpoint, CreateOptions, ReadableRun, Simulation } from './simulation';
@@ -18,8 +15,7 @@ export { selfWatchers } from './checkers/watchers';
 export { overLiveConnection } from './actions/connection';
 export { refusalText } from './actions/refusals';
 export { isStranger, limitsAt, waitingAt } from './actions/socket';
-export type { SocketLimits } from './actions/socket';
-export type { ActionRefusal, Refusal, RefusalReason } from './actions/refusals';
+export type { Refusal } from './actions/refusals';
 export type * from './survey/facts';
 export type * from './survey/view';
 export { answer } from './insight';
@@ -37,9 +33,8 @@ export {
   wrongDirective,
   wrongInWorld,
 } from './directives';
-export { DEFAULT_VERSION, canShareCluster, isVersion, traitsOf, versionName, versions } from './versions';
-export { canCopy, canStartOn } from './versions';
-export type { Traits, Version } from './versions';
+export { DEFAULT_VERSION, isVersion, traitsOf, versionName, versions } from './versions';
+export type { Version } from './versions';
 export type { BusMessage } from './cluster/messages';
 export type { ServerMessage } from './server/messages';
 export { crc16, hashedRange, keySlot } from './server/keyspace/slot';
@@ -71,7 +66,7 @@ export { waitTotalsOf } from './survey/commandWaits';
 export type { OpeningRequest, SlotSync, SyncStep } from './cluster/migration/link';
 export { strainsIn } from './survey/load/shortage';
 export { slotTableOf } from './survey/slotTables';
-export type { BelievedRange, SlotTableView } from './survey/slotTables';
+export type { SlotTableView } from './survey/slotTables';
 export { focusIn } from './survey/data';
 export { storageOf } from './survey/storage';
 export { evictionsIn, requestsIn } from './survey/load/traffic';

@@ -3,6 +3,4 @@ import { createJobs } from './jobs';
 import { createRunHost } from './runHost';
 import type { Host, HostOptions } from './runHost';
 
-export type { Host, HostOptions } from './runHost';
-
 export const createHost = (options: HostOptions): Host => createRunHost(options, createJobs(options.post));

@@ -2,4 +2,3 @@
 export { clusterClient, plainClient, workloadClient } from './behaviours';
 export { createClient, follow } from './state';
 export type { ClientOptions, ClientState, KnownNode } from './state';
-export { keyName } from './distribution';

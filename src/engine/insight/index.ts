@@ -117,24 +117,20 @@ export type AnswerTo<Q extends Question> = Extract<Answer, { readonly kind: Q['k
 export type { QueriedRun } from './queriedRun';
 export type { Beliefs } from './beliefs';
 export type { DeploymentSnapshot } from './deployment';
-export type { Dispute, Disputes, HealthOpinion } from './disputes';
-export type { SeenFacts } from './facts';
+export type { Dispute, HealthOpinion } from './disputes';
 export type { KeysPage, SeenKey } from './keys';
 export type { LedgerPage } from './ledger';
-export type { SeenConnection, SeenEnd, SeenLink, SeenWay } from './links';
+export type { SeenConnection, SeenEnd, SeenLink } from './links';
 export type { DroppedHistory } from './replaced';
 export type { Report } from './report';
-export type { SaidLine, SaidPage } from './said';
-export type { ScreenPage } from './screen';
+export type { SaidLine } from './said';
 export type { SeenDisk } from './disk';
 export type { ServerSettings } from './serverSettings';
 export type { SeenSetting } from './settings';
-export type { OpenSlot, SlotMap } from './slots';
-export type { SeenMessage, Wire } from './wire';
+export type { SlotMap } from './slots';
+export type { SeenMessage } from './wire';
 export type { StreamTail } from './stream';
-export type { Cause, SeenWhy } from './why';
-export type { Condition, Voter } from './conditions';
-export type { SeenWhyNot } from './whyNot';
+export type { Condition } from './conditions';
 
 /** Answers a question about a run. Null if there is no process or thing of that name. */
 export function answer(question: Question, looked: QueriedRun): Answer | null {

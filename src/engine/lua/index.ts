@@ -25,8 +25,8 @@ export { Halt } from './limits';
 export type { Limits, Meter } from './limits';
 export type { Program } from './machine';
 export { printNumber, toLong } from './numbers';
-export { Table, typeOf } from './values';
-export type { Position, Value } from './values';
+export { Table } from './values';
+export type { Value } from './values';
 
 /**
  * The state that lasts from one script's run to the next: the random generator and cjson's settings. It is

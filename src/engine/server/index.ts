@@ -1,7 +1,6 @@
 // What deployments and worlds do with a server. Other folders also import types and helpers from the files themselves.
 export { handleServer } from './handle';
 export { readSize } from './readSize';
-export { execute } from './commands/execute';
 export { keysOf } from './commands/lookup';
 export {
   attachClient,
@@ -16,7 +15,7 @@ export {
   randomId,
   settledServer,
 } from './lifecycle';
-export type { FreshServerOptions, ServerOptions } from './lifecycle';
+export type { FreshServerOptions } from './lifecycle';
 export {
   isReplica,
   replicaLink,
@@ -25,7 +24,6 @@ export {
   replicationOffset,
   stopReplicating,
 } from './replication/link';
-export type { LinkReport } from './replication/link';
 export { lacksReplicas } from './replication/attached';
 export { copyProgress } from './replication/receive';
 export { countKeysInSlot, deleteKeysInSlots, emptyDataset, keyCount, keysInSlot } from './keyspace/slots';
@@ -35,8 +33,7 @@ export { pauseClients, unpauseClients } from './clients/pause';
 export { deliver, leaveSlots } from './clients/pubsub';
 export type { PublishedMessage } from './clients/pubsub';
 export { memoryUse } from './reports/memory';
-export { renderVerdict } from './render';
-export { createPush, createReply, createRequest, replyBytes, respBytes } from './resp';
+export { createRequest, respBytes } from './resp';
 export { badLineOf, whyUnreadable } from './config/file';
 export {
   defaultParameters,

@@ -11,7 +11,7 @@ import type { MessagesView } from './views/messageView';
 import type { Blocker, ExitActivity, PastCondition, ServerCondition } from './views/serviceView';
 import type { Countdown, ElectionView, VoteShortage } from './views/timerView';
 
-export type { SentinelObstacle, SentinelOutlook, SentinelStep } from '../checkers/sentinelOutlook';
+export type { SentinelObstacle, SentinelOutlook } from '../checkers/sentinelOutlook';
 export type { UnsuitableReplicaReason } from '../checkers/sentinelReach';
 export type { LedgerRow, RowsWanted } from '../checkers/row';
 export type { ClientTotals, WaitTotals } from './views/clientView';

@@ -1,9 +1,8 @@
 // The triple as a value, and playing it: record, checkpoint, seek, branch.
-export type { Timeline } from './timeline';
-export type { Audience, CreateSimulation, PlayedSimulation, Player } from './player';
+export type { CreateSimulation, Player } from './player';
 export { createPlayer, isInPast, jumpBefore, nextAt, runUntil, seek, stepUntil, timelineOf } from './player';
 export { notesSoFar } from './notes';
-export type { Branch, Branches, PrintedBranch, PrintedBranches } from './branches';
+export type { Branches, PrintedBranch, PrintedBranches } from './branches';
 export { currentOf, print, printRedoStack, redoneOf, revive, rootOf } from './branches';
 export type { BranchingState, OutlastTest } from './branching';
 export {
