@@ -1,5 +1,6 @@
 // Settled writes that are not the last of their key, but can still be lost: later ones have added to them, or were made
 // without them. Source: SPEC W5. Boundary: keeps and folds them; ledger.ts decides which write supersedes which.
+import { bisect } from '../kernel/bisect';
 import type { Extent } from '../server/persistence/shapes';
 import { allFilesOf, extentsOf } from './copies';
 import { holds } from './histories';
@@ -46,16 +47,8 @@ export function findEarlier(earlier: EarlierWrites, row: Write): Write | undefin
 }
 
 /** How many of the writes have a lower number. */
-function positionOf(writes: readonly Write[], number: number): number {
-  let low = 0;
-  let high = writes.length;
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if ((writes[middle] as Write).number < number) low = middle + 1;
-    else high = middle;
-  }
-  return low;
-}
+const positionOf = (writes: readonly Write[], number: number): number =>
+  bisect(writes.length, (i) => (writes[i] as Write).number < number);
 
 /**
  * W5. How many writes must be added before `foldEarlier` merges them again. With more keys than that, it

@@ -1,6 +1,7 @@
 // The ledger's rows: every acknowledged write, in blocks that all checkpoints share. The oldest rows are replaced by counts,
 // except those of lost writes.
 // Source: SPEC W7, W8. Boundary: losses.ts decides what is lost. Where a write is gets looked up on request.
+import { bisect } from '../kernel/bisect';
 import type { Extent, Mark } from '../server/persistence/shapes';
 import type { ServerState } from '../server/state';
 import { packBlock, unpackWrite } from './block';
@@ -323,14 +324,8 @@ export function rowsOfKey(kept: RowsLedger, world: ObservedWorld, key: string): 
 
 /** Whether the write with that mark, acknowledged at that instant, is lost. */
 export function isRowLost(rows: Rows, { offset, unheard }: Mark, at: number): boolean {
-  let low = 0;
-  let high = rowCount(rows);
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if ((rowAt(rows, middle) as Write).at < at) low = middle + 1;
-    else high = middle;
-  }
-  for (let row = rowAt(rows, low); row?.at === at; row = rowAt(rows, ++low))
+  let position = bisect(rowCount(rows), (i) => (rowAt(rows, i) as Write).at < at);
+  for (let row = rowAt(rows, position); row?.at === at; row = rowAt(rows, ++position))
     if (row.offset === offset && row.unheard === unheard) return rows.losses.has(row.number);
   return false;
 }

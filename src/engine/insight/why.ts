@@ -1,6 +1,7 @@
 // Why something happened: the notes that led to a note, back to a person's action. Source: the causes that notes carry.
 // Boundary: reads the log; a cause that is no longer in it ends its line.
 import { isFromOutside } from '../actions/notes';
+import { bisect } from '../kernel/bisect';
 import type { Note } from '../record';
 import type { QueriedRun } from './queriedRun';
 
@@ -43,14 +44,7 @@ type NoteLookup = (n: number) => Note | null;
  */
 function notesByNumber(notes: readonly Note[]): NoteLookup {
   return (n) => {
-    let low = 0;
-    let high = notes.length;
-    while (low < high) {
-      const middle = (low + high) >> 1;
-      if ((notes[middle] as Note).n < n) low = middle + 1;
-      else high = middle;
-    }
-    const found = notes[low];
+    const found = notes[bisect(notes.length, (i) => (notes[i] as Note).n < n)];
     return found?.n === n ? found : null;
   };
 }

@@ -1,5 +1,6 @@
 // An ordered list as a tree whose nodes are replaced instead of changed. A change copies the few nodes above its place, however
 // long the list is, and checkpoints share the rest. Source: B+ trees; quicklist. Boundary: no Redis rules.
+import { bisect } from '../../kernel/bisect';
 
 /** A node of the tree, and so also a whole list. Its leaves are all equally deep. */
 export interface Sequence<T> {
@@ -218,16 +219,4 @@ function cut<T>(items: readonly T[], size: number, remainderFirst = false): T[][
     to += size;
   }
   return pieces;
-}
-
-/** The first of 0 … length - 1 for which `holds` is false. */
-function bisect(length: number, holds: (i: number) => boolean): number {
-  let low = 0;
-  let high = length;
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if (holds(middle)) low = middle + 1;
-    else high = middle;
-  }
-  return low;
 }

@@ -6,6 +6,7 @@ import { areRelated, reaches } from '../../checkers/histories';
 import type { Ledger } from '../../checkers/ledger';
 import type { Rows } from '../../checkers/rows';
 import type { Write } from '../../checkers/write';
+import { bisect } from '../../kernel/bisect';
 
 /** The writes of one replid, in the order of their execution. */
 export type Sequence = readonly [Write, ...Write[]];
@@ -43,16 +44,8 @@ export function sequencesOf(all: readonly Write[]): Sequence[] {
 }
 
 /** Counts the writes that pass the test, by binary search. They must all come before those that fail it. */
-export function countWhile(writes: Sequence, test: (write: Write) => boolean): number {
-  let low = 0;
-  let high = writes.length;
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if (test(writes[middle] as Write)) low = middle + 1;
-    else high = middle;
-  }
-  return low;
-}
+export const countWhile = (writes: Sequence, test: (write: Write) => boolean): number =>
+  bisect(writes.length, (i) => test(writes[i] as Write));
 
 /**
  * Gives each sequence the place at which it starts. A history without a relative, such as that of a server
