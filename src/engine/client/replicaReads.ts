@@ -2,6 +2,7 @@
 // Source: SPEC C74, C91; scaleReads of ioredis, the periodic topology refresh of Lettuce. Boundary: group.ts chooses without a cluster.
 import type { Outbox } from '../kernel/process';
 import { after, seconds } from '../kernel/time';
+import { itemsOf, textOf } from '../server/reply';
 import type { Reply } from '../server/reply';
 import type { ClientGroup } from './groupState';
 import { isRead } from './keys';
@@ -36,10 +37,6 @@ export function refreshTopology(client: ClientState, out: Outbox): void {
   else if (group.master >= 0 && !linkAt(client, group.master).waiting.includes(MEMBERS_ANSWER))
     transmit(client, group.master, MEMBERS_ANSWER, roleRequest(), out);
 }
-
-const itemsOf = (reply: Reply | undefined): readonly Reply[] =>
-  reply?.type === 'array' ? (reply.items ?? []) : [];
-const textOf = (reply: Reply | undefined): string => (reply?.type === 'bulk' ? (reply.value ?? '') : '');
 
 /**
  * C91. Learns the replicas from a master's reply to ROLE, which has [ip, port, offset] for each one that is

@@ -3,6 +3,7 @@
 import { NO_NOTE } from '../kernel/process';
 import type { NoteNumber, Outbox } from '../kernel/process';
 import { after, milliseconds, seconds } from '../kernel/time';
+import { itemsOf, textOf } from '../server/reply';
 import type { Reply } from '../server/reply';
 import { createRequest } from '../server/resp';
 import type { ClientGroup } from './groupState';
@@ -58,9 +59,6 @@ function askSentinel(
 function openTo(client: ClientState, index: number, sentinel: KnownNode | undefined): void {
   if (sentinel && !client.sessions.has(index)) client.sessions.set(index, createLink(sentinel));
 }
-
-const textOf = (reply: Reply | undefined): string => (reply?.type === 'bulk' ? (reply.value ?? '') : '');
-const itemsOf = (reply: Reply): readonly Reply[] => (reply.type === 'array' ? (reply.items ?? []) : []);
 
 /**
  * C75. Handles a sentinel's reply with the master's address. That is only a hint, so the client asks that

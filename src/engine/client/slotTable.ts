@@ -3,6 +3,7 @@
 import type { NoteNumber, Outbox } from '../kernel/process';
 import { after, milliseconds, seconds } from '../kernel/time';
 import type { Duration, Instant } from '../kernel/time';
+import { integerOf, itemsOf, textOf } from '../server/reply';
 import type { Reply } from '../server/reply';
 import { unblockedConnection } from './blocked';
 import { SLOTS_ANSWER, learnNode, randomNode, slotsRequest, transmit } from './links';
@@ -70,20 +71,16 @@ function learnRange(client: ClientState, from: Link, range: Reply, out: Outbox):
     master,
     items.slice(3).map((item) => learnItem(client, from, item, out)),
   );
-  client.table.fill(master, numberOf(items[0]), numberOf(items[1]) + 1);
+  client.table.fill(master, integerOf(items[0]), integerOf(items[1]) + 1);
 }
 
 function learnItem(client: ClientState, from: Link, node: Reply, out: Outbox): number {
   const items = itemsOf(node);
   const ip = textOf(items[0]) || from.ip;
-  const port = numberOf(items[1]);
+  const port = integerOf(items[1]);
   if (items.length < 3) return learnNode(client, { ip, port });
   return learnNode(client, { ip, port, name: out.ownerName(out.intern(textOf(items[2]))) });
 }
-
-const itemsOf = (reply: Reply): readonly Reply[] => (reply.type === 'array' ? (reply.items ?? []) : []);
-const textOf = (reply: Reply | undefined): string => (reply?.type === 'bulk' ? (reply.value ?? '') : '');
-const numberOf = (reply: Reply | undefined): number => (reply?.type === 'integer' ? reply.value : 0);
 
 const MAX_DRAWN_RANGES = 16;
 

@@ -1,5 +1,6 @@
 // `call` and `set-timeout`: the same command at every node. Source: clusterManagerCommandCall, clusterManagerCommandSetTimeout.
 import type { Address } from '../kernel/process';
+import { formatRaw } from '../server/rawReply';
 import type { Reply } from '../server/reply';
 import { loadCluster } from './load';
 import type { LoadedCluster } from './load';
@@ -19,36 +20,10 @@ export function* call({ nodes }: LoadedCluster, options: Options, argv: readonly
   return true;
 }
 
-/** Formats a reply as redis-cli does without a terminal: no quotes, no types. */
+/** Formats a reply as redis-cli does without a terminal: no quotes, no types. Help and documents are only named. */
 function rawText(reply: Reply): string {
-  switch (reply.type) {
-    case 'simple':
-    case 'verbatim':
-    case 'double':
-    case 'bigNumber':
-      return reply.text;
-    case 'error':
-      return `${reply.text}\n`;
-    case 'integer':
-      return reply.digits ?? String(reply.value);
-    case 'boolean':
-      return reply.value ? '(true)' : '(false)';
-    case 'bulk':
-      return reply.value ?? '';
-    case 'null':
-      return '';
-    case 'array':
-      return (reply.items ?? []).map(rawText).join('\n');
-    case 'documents':
-      return reply.names.join('\n');
-    case 'help':
-      return reply.command;
-    case 'set':
-    case 'push':
-      return reply.items.map(rawText).join('\n');
-    case 'map':
-      return reply.pairs.map(([key, value]) => `${rawText(key)} ${rawText(value)}`).join('\n');
-  }
+  if (reply.type === 'documents') return reply.names.join('\n');
+  return reply.type === 'help' ? reply.command : formatRaw(reply);
 }
 
 const SHORTEST_MS = 100;

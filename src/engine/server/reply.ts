@@ -66,6 +66,14 @@ export const verbatim = (text: string): Reply => ({ type: 'verbatim', format: 't
 export const documents = (names: readonly string[]): Reply => ({ type: 'documents', names, resp3: true });
 export const push = (items: readonly Reply[]): Reply => ({ type: 'push', items });
 
+/** The items of an array reply. Any other reply has none. */
+export const itemsOf = (reply?: Reply | null): readonly Reply[] =>
+  reply?.type === 'array' ? (reply.items ?? []) : [];
+/** The text of a bulk reply. Empty for any other reply. */
+export const textOf = (reply?: Reply): string => (reply?.type === 'bulk' ? (reply.value ?? '') : '');
+/** The value of an integer reply. 0 for any other reply. */
+export const integerOf = (reply?: Reply): number => (reply?.type === 'integer' ? reply.value : 0);
+
 /** Converts each item of a reply. If no item changes, as in most lists of texts, the list is not copied. */
 function converted(items: readonly Reply[], convert: (item: Reply) => Reply): readonly Reply[] {
   let copy: Reply[] | undefined;

@@ -1,7 +1,8 @@
 // A reply as redis-cli prints it in a terminal. Source: cliFormatReplyTTY, cliFormatReplyRaw and cliSendCommand.
 // Boundary: byte strings; the last line has no line end.
 import { represent } from '../server/quoting';
-import { formatAs, formatRaw, toldElsewhere } from './outputs';
+import { formatRaw, toldElsewhere } from '../server/rawReply';
+import { formatAs } from './outputs';
 import type { Output } from './outputs';
 import type { Reply } from '../server/reply';
 

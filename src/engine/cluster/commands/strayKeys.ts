@@ -3,7 +3,7 @@
 import { countKeysInSlot, keyCount, keySlot } from '../../server';
 import { everyCommand } from '../../server/commands/every';
 import { command } from '../../server/commands/table';
-import { array, bulk, integer } from '../../server/reply';
+import { array, bulk, integer, itemsOf } from '../../server/reply';
 import type { Reply } from '../../server/reply';
 import { traitsOf } from '../../versions';
 import type { NodeState } from '../cluster';
@@ -25,9 +25,6 @@ function countStrays(node: NodeState): number {
   }
   return count;
 }
-
-const itemsOf = (reply: Reply | null | undefined): readonly Reply[] =>
-  reply?.type === 'array' ? (reply.items ?? []) : [];
 
 const shown = (node: NodeState, keys: Reply | null | undefined): Reply[] =>
   itemsOf(keys).filter((key) => key.type !== 'bulk' || !isSlotStray(node, keySlot(key.value ?? '')));

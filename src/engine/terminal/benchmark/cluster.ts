@@ -2,6 +2,7 @@
 import type { Address } from '../../kernel/process';
 import { textOf } from '../../operator/load';
 import { isMaster, nameOf, parseLine } from '../../operator/nodes';
+import { integerOf, itemsOf } from '../../server/reply';
 import type { Reply } from '../../server/reply';
 import { traitsOf } from '../../versions';
 import type { BenchmarkOptions } from './options';
@@ -21,9 +22,6 @@ function mastersInNodes(reply: Reply): Target[] {
     .filter(isMaster)
     .map(({ id, ip, port, slots }) => ({ to: { ip, port }, id, slots, settings: new Map() }));
 }
-
-const itemsOf = (reply?: Reply): readonly Reply[] => (reply?.type === 'array' ? (reply.items ?? []) : []);
-const integerOf = (reply?: Reply): number => (reply?.type === 'integer' ? reply.value : 0);
 
 function mastersInSlots(reply: Reply): Target[] {
   const masters = new Map<string, Target>();
