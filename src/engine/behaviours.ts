@@ -1,5 +1,5 @@
 // What each kind of process does. Some kinds come with an optional part.
-import { clusterClient, plainClient, workloadClient } from './client';
+import { clientBehaviour } from './client';
 import { clusterNode } from './cluster/node';
 import { optional } from './kernel/optional';
 import type { Behaviour } from './kernel/process';
@@ -17,9 +17,9 @@ export const optionalBehaviours = {
 export const behaviours: Behaviours = {
   node: clusterNode,
   server: standaloneServer,
-  client: clusterClient,
-  plain: plainClient,
-  workload: workloadClient,
+  client: clientBehaviour,
+  plain: clientBehaviour,
+  workload: clientBehaviour,
   get sentinel() {
     return optionalBehaviours.sentinel.get();
   },

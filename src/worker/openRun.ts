@@ -28,6 +28,7 @@ import {
   undoOn,
 } from '../runs/timeline';
 import type { BranchingState, CreateSimulation, OutlastTest, Player } from '../runs/timeline';
+import type { RunSoFar } from '../runs/timeline/timeline';
 import {
   createFramingState,
   addNoteToFrame,
@@ -36,7 +37,7 @@ import {
   invalidateSurvey,
 } from './frames/frames';
 import type { FramingState } from './frames/frames';
-import type { RunSoFar, ToWorker } from './protocol';
+import type { ToWorker } from './protocol';
 import { scheduledActionFilter } from './time/scheduledActions';
 import { createServedRun, isServedNoteKept } from './servedRun';
 import type { ServedRun } from './servedRun';

@@ -4,12 +4,13 @@
 // when the page is slow or hidden.
 import type { AuthoredFields } from '../runs/share/authored';
 import type { ActionRefusal } from '../engine/actions/refusals';
-import type { Action, Instant, TimedAction } from '../engine/record';
+import type { Action, TimedAction } from '../engine/record';
 import type { Config } from '../engine/config';
 import type { Answer, Question } from '../engine';
-import type { Course, Sample } from '../runs/study/series';
+import type { Sample } from '../runs/study/series';
 import type { Outcome } from '../runs/study/outcome';
 import type { PrintedBranches } from '../runs/timeline';
+import type { RunSoFar } from '../runs/timeline/timeline';
 import type { FinishedTranscript, Mistake, Script, Triple } from '../runs/transcript';
 import type { ClientTotals, DataSubscription } from '../engine/survey/view';
 import type { Frame } from './frameTypes';
@@ -161,7 +162,7 @@ export type ToWorker =
       readonly seeds: readonly number[];
     }
   /** Computes a run from its start, and takes the samples for its charts. It needs no open run. */
-  | { readonly type: 'chart'; readonly run: RunNumber; readonly course: Course }
+  | { readonly type: 'chart'; readonly run: RunNumber; readonly course: RunSoFar }
   /** Finds the messages that led to some notes of a run. It needs no open run. */
   | { readonly type: 'trace'; readonly run: RunNumber; readonly wanted: TraceQuery }
   /**
@@ -256,12 +257,5 @@ export type TranscriptResult =
     >)
   | { readonly mistake: Mistake };
 
-/** Everything that is needed to compute a run again up to an instant, or to print it as a transcript. */
-export interface RunSoFar {
-  readonly config: Config;
-  readonly seed: number;
-  readonly timeline: readonly TimedAction[];
-  readonly end: Instant;
-}
 
 export type StepUnit = 'event' | 'note' | 'message' | 'cron';

@@ -1,6 +1,7 @@
 // A page without a browser: the real host, store and stage, with wall time counted by hand.
 import { create } from '../../../src/engine';
 import { catalogue } from '../../../src/i18n/en';
+import type { RunSoFar } from '../../../src/runs/timeline/timeline';
 import { advanceMessageAnimation, isMergedWithLead } from '../../../src/scene/diagram/messageAnimation';
 import { pointAt } from '../../../src/scene/diagram/paths';
 import { createStageState, updateStageState } from '../../../src/scene/stage/stageState';
@@ -12,7 +13,7 @@ import { defaultSettings } from '../../../src/web/store/state';
 import { createRunStores } from '../../../src/web/store/stores';
 import type { RunStores } from '../../../src/web/store/stores';
 import { createHost } from '../../../src/worker/host';
-import type { FromWorker, RunSoFar, ToWorker } from '../../../src/worker/protocol';
+import type { FromWorker, ToWorker } from '../../../src/worker/protocol';
 import type { RingScene } from '../../../src/scene/ring/shapes';
 import { ring } from '../../../src/scene/ring';
 import { shards } from '../../../src/scene/shards';

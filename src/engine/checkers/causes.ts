@@ -3,6 +3,7 @@
 import type { NoteNumber } from '../kernel/process';
 import { NO_NOTE } from '../kernel/process';
 import { isCut, hasNoCuts } from '../kernel/paths';
+import { extentOf } from '../server/persistence/rdbFile';
 import { allFilesOf, forsakenFile } from './copies';
 import type { Departure } from './copies';
 import { hasDeleted, holds } from './histories';
@@ -42,13 +43,7 @@ export function rememberDeparture(past: CauseHistory, { index, way, note, had }:
     index,
     way,
     note,
-    had: had.map(({ replid, offset, unheard, erased, local }) => ({
-      replid,
-      offset,
-      unheard,
-      erased,
-      local,
-    })),
+    had: had.map(extentOf),
   } as const;
   past.departures = [...past.departures, latest].slice(-MAX_DEPARTURES);
 }

@@ -6,8 +6,4 @@ import { handleClient } from './handle';
 import type { ClientState } from './state';
 
 /** How a client handles its inputs. A client is never killed, so `crash` is never called. */
-const client: Behaviour<ClientState> = { handle: handleClient, crash: (state) => state };
-
-export const clusterClient: Behaviour<ClientState> = client;
-export const plainClient: Behaviour<ClientState> = client;
-export const workloadClient: Behaviour<ClientState> = client;
+export const clientBehaviour: Behaviour<ClientState> = { handle: handleClient, crash: (state) => state };

@@ -1,5 +1,6 @@
 // What a client remembers: the nodes that it knows, its slot table, and the requests that wait for a reply. Plain data.
 // Source: the design that ioredis and node-redis share (a pool of nodes, a slot table, commands in flight).
+import { addressText } from '../kernel/state';
 import type { Distribution, KeyNaming } from './distribution';
 import { createGroup } from './groupState';
 import type { ClientGroup, GroupOptions } from './groupState';
@@ -252,12 +253,10 @@ export interface ClientOptions {
     Partial<Pick<Workload, 'distribution' | 'naming' | 'valueSize'>>;
 }
 
-const nameOfAddress = ({ ip, port }: Address): string => `${ip}:${port}`;
-
 export const createLink = ({ ip, port, name }: KnownNode): Link => ({
   ip,
   port,
-  name: name ?? nameOfAddress({ ip, port }),
+  name: name ?? addressText({ ip, port }),
   connection: null,
   waiting: [],
   heardAt: ZERO,

@@ -1,6 +1,7 @@
 // What a node believes about every node it knows, itself included: one row per interned id in packed arrays that grow.
 // Source: SPEC G1; struct clusterNode and clusterLink. Boundary: keeps facts and their bookkeeping, decides nothing.
 import type { NoteNumber } from '../kernel/process';
+import { widen } from '../kernel/queue';
 import { BLOCK_BITS, createColumns, widenColumns } from './columns';
 import type { Columns } from './columns';
 import { NO_HOSTNAMES, setHostname } from './hostnames';
@@ -235,7 +236,7 @@ export function addRow(table: PeerTable, id: number, flags: number, address: num
   table.facts[id] = (flags & WIRE_FLAGS) | KNOWN;
   table.replicaCount = null;
   const before = table.members.ids;
-  const ids = widened(before, new Int32Array(before.length + 1));
+  const ids = widen(before, new Int32Array(before.length + 1));
   ids[before.length] = id;
   table.members = { immutable: true, ids };
   table.unlinked.push(id);
@@ -277,7 +278,7 @@ export const addressOf = (table: Pick<PeerTable, 'addresses'>, id: number): numb
   table.addresses.of[id] ?? 0;
 
 export function setAddress(table: PeerTable, id: number, address: number): void {
-  const of = widened(table.addresses.of, new Int32Array(Math.max(table.addresses.of.length, id + 1)));
+  const of = widen(table.addresses.of, new Int32Array(Math.max(table.addresses.of.length, id + 1)));
   of[id] = address;
   table.addresses = { immutable: true, of };
 }
@@ -376,8 +377,3 @@ export const busConnections = ({ members }: PeerTable): number => 2 * (members.i
 
 const grow = (table: PeerTable, id: number): void =>
   widenColumns(table, Math.max(id + 1, Math.ceil(table.facts.length * 1.5)));
-
-function widened<T extends Uint16Array | Int32Array | Float64Array>(old: T, larger: T): T {
-  larger.set(old);
-  return larger;
-}

@@ -6,6 +6,7 @@ import { after, seconds } from '../kernel/time';
 import type { ReplyMessage } from '../server/messages';
 import { createRequest } from '../server/resp';
 import type { ConversionOrder, Host } from './host';
+import { nameOf } from './nodes';
 import { note } from './notes';
 import type { Ending, ProgramName, Step } from './program';
 import { start } from './programs';
@@ -205,8 +206,6 @@ function putQuestion(state: OperatorState): 'wait' {
   state.line = '';
   return 'wait';
 }
-
-const nameOf = ({ ip, port }: Address): string => `${ip}:${port}`;
 
 function connect(state: OperatorState, to: Address, out: Outbox): { readonly outcome: string } | 'wait' {
   const before = state.connections.get(nameOf(to));

@@ -84,4 +84,4 @@ export const notSimulated = (name: string, reason?: string): Reply =>
 const shown = (argument = '', length = Infinity): string => argument.slice(0, length).split('\0', 1)[0] ?? '';
 
 /** Replaces line ends with blanks, since an error is one line on the wire. */
-const oneLine = (text: string): string => text.replaceAll(/[\r\n]/g, ' ');
+export const oneLine = (text: string): string => text.replaceAll(/[\r\n]/g, ' ');

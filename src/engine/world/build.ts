@@ -99,22 +99,7 @@ export function buildWorld(config: Config, seed: number, loopOf: (run: RunState)
   if (config.deployment === 'sentinel') addSentinels(run, config, random);
   const loop = loopOf(run);
   run.processes.forEach((_, index) => loop.give(index, { type: 'boot', cause: NO_NOTE }));
-  if (config.rate > 0) {
-    const { rate, keys, reads, distribution } = config;
-    addClient(run, loop, 'w1', {
-      ...initialClientKnowledge(run, config),
-      kind: 'workload',
-      pool: poolOf(config),
-      workload: {
-        rate,
-        keys,
-        reads,
-        distribution,
-        naming: config['key-names'],
-        valueSize: config['value-size'],
-      },
-    });
-  }
+  if (config.rate > 0) addWorkload(run, loop, config, config.rate);
   return run;
 }
 
@@ -261,14 +246,17 @@ export const hasServer = (run: RunState): boolean => run.processes.some(({ kind 
 /** Finds or makes w1. If the world began without a workload, w1 is created when it is first mentioned, with a rate of 0. */
 export function workloadFor(run: RunState, loop: Loop, config: Config): number {
   const found = run.processes.findIndex(({ kind }) => kind === 'workload');
-  if (found !== -1) return found;
+  return found === -1 ? addWorkload(run, loop, config, 0) : found;
+}
+
+function addWorkload(run: RunState, loop: Loop, config: Config, rate: number): number {
   const { keys, reads, distribution } = config;
   return addClient(run, loop, 'w1', {
     ...initialClientKnowledge(run, config),
     kind: 'workload',
     pool: poolOf(config),
     workload: {
-      rate: 0,
+      rate,
       keys,
       reads,
       distribution,

@@ -50,7 +50,7 @@ const sharedSettings = [
   'repl-ping-replica-period',
 ] as const;
 /** The name of each deployment's setting for how long a process may be silent before it counts as down. */
-const patience = { cluster: 'cluster-node-timeout', sentinel: 'down-after-milliseconds' } as const;
+export const patience = { cluster: 'cluster-node-timeout', sentinel: 'down-after-milliseconds' } as const;
 const isPatient = (deployment: Config['deployment']): deployment is keyof typeof patience =>
   Object.hasOwn(patience, deployment);
 

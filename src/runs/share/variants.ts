@@ -2,9 +2,8 @@
 // Boundary: pure; i18n has their names.
 import type { Config } from '../../engine/config';
 import type { Duration } from '../../engine/record';
-import { guard } from './compared';
+import { guard, patience } from './compared';
 
-const patience = { cluster: 'cluster-node-timeout', sentinel: 'down-after-milliseconds' } as const;
 
 const patient =
   (ms: number) =>

@@ -1,16 +1,10 @@
 // How a run went over time: requests, errors, response time, load and lag between one instant and the next. Boundary: runs it again; a reader draws it.
 import { create } from '../../engine';
-import type { Config } from '../../engine/config';
-import type { Instant, TimedAction } from '../../engine/record';
+import type { Instant } from '../../engine/record';
 import type { ServerView } from '../../engine/survey/view';
 import { loadTotalsOf } from '../share/totals';
+import type { RunSoFar } from '../timeline/timeline';
 
-export interface Course {
-  readonly config: Config;
-  readonly seed: number;
-  readonly timeline: readonly TimedAction[];
-  readonly end: Instant;
-}
 
 export interface Sample {
   /** The end of the interval that the sample covers, µs. */
@@ -46,7 +40,7 @@ const measuredLag = ({ unmeasured, linkUp, keys, behind }: ServerView): number |
  * Replays a run, and yields a sample every `step` µs and at its end. Counts are those of the last second, so
  * they are never scaled up.
  */
-function* readings({ config, seed, timeline, end }: Course, step: number): Generator<Sample> {
+function* readings({ config, seed, timeline, end }: RunSoFar, step: number): Generator<Sample> {
   const simulation = create(config, seed);
   const nothing = { requests: 0, errors: 0 };
   const earlier = Array.from({ length: SECOND / step }, () => nothing);
@@ -74,7 +68,7 @@ function* readings({ config, seed, timeline, end }: Course, step: number): Gener
   }
 }
 
-export function sample(course: Course): readonly Sample[] {
+export function sample(course: RunSoFar): readonly Sample[] {
   const least = course.end / STRETCHES;
   const step = STEPS.find((each) => each >= least) ?? SECOND;
   const every = step * Math.ceil(least / step);

@@ -1,7 +1,8 @@
 // Starts background jobs from the page, and returns their results as promises. jobs.ts runs them. A job may
 // take long, so it gets its own engine and the page's run keeps playing.
 import type { AuthoredFields } from '../../runs/share/authored';
-import type { Course, Sample } from '../../runs/study/series';
+import type { Sample } from '../../runs/study/series';
+import type { RunSoFar } from '../../runs/timeline/timeline';
 import type { Script, Triple } from '../../runs/transcript';
 import type { TranscriptResult, FromWorker, Job } from '../protocol';
 import type { EngineConnection } from './engineConnection';
@@ -53,5 +54,5 @@ export const editableTranscriptOf = (triple: Triple & AuthoredFields): Promise<s
  * Returns the samples for a run's charts. Samples are not stored, so a background engine computes the run
  * again.
  */
-export const computeChartSamples = (course: Course): Promise<readonly Sample[]> =>
+export const computeChartSamples = (course: RunSoFar): Promise<readonly Sample[]> =>
   inBackground({ type: 'chart', run: 0, course }, (message) => message.type === 'charted' && message.samples);

@@ -1,7 +1,7 @@
 // The machine by its system calls, without a shell.
 import { expect, test } from 'vitest';
 import { promises } from '../../checkers/promises';
-import { plainClient } from '../../client';
+import { clientBehaviour } from '../../client';
 import { clusterNode } from '../../cluster/node';
 import { parseConfig } from '../../config';
 import type { Config } from '../../config';
@@ -37,7 +37,7 @@ function openLab() {
   const kinds = {
     node: clusterNode,
     server: standaloneServer,
-    plain: plainClient,
+    plain: clientBehaviour,
     sentinel,
     operator,
     terminal,

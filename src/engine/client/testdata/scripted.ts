@@ -12,7 +12,7 @@ import type { ReplyMessage, Request } from '../../server/messages';
 import type { Reply } from '../../server/reply';
 import { array, bulk, integer } from '../../server/reply';
 import { createPush, createReply } from '../../server/resp';
-import { clusterClient } from '../behaviours';
+import { clientBehaviour } from '../behaviours';
 import type { ClientState } from '../state';
 
 /** A node's reply to a command, with ledger data for a write, or with pushes; null for none. */
@@ -80,7 +80,7 @@ export function scripted(nodes: number, clientState: ClientState, script: Script
     sent: null,
     handled: null,
   };
-  const loop = createLoop(held, { node, client: clusterClient }, watch);
+  const loop = createLoop(held, { node, client: clientBehaviour }, watch);
   const add = (name: string, kind: string, address: Address, state: unknown): number =>
     addProcess(held.run, {
       name,

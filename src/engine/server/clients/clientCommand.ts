@@ -9,7 +9,7 @@ import { isEndless, readTimeoutMs } from '../commands/timeout';
 import type { ServerCall, ServerCommand } from '../commands/table';
 import { crash } from '../diagnosis/crash';
 import { recordUnblocked } from '../diagnosis/recording';
-import { refusal } from '../render';
+import { SYNTAX_ERROR, refusal } from '../render';
 import { OK, bulk, error, integer, verbatim } from '../reply';
 import type { Reply } from '../reply';
 import type { ConnectedClient } from '../state';
@@ -21,8 +21,6 @@ import { describeClient, describeMaster, masterAsClient, typeNamed } from './lis
 import { isPlainWord, setName } from './name';
 import { pauseClients, unpauseClients } from './pause';
 import { trackingSubcommands } from './trackingCommand';
-
-const SYNTAX_ERROR = error('ERR syntax error');
 
 const wrongForm = (argv: readonly string[]): Reply =>
   refusal`ERR unknown subcommand or wrong number of arguments for '${argv[1]}'. Try CLIENT HELP.`;

@@ -10,6 +10,7 @@ import { note } from '../notes';
 import { closeAppendOnlyFile } from '../persistence/aof';
 import { killRewrite, killSave, saveNow } from '../persistence/child';
 import { isLoading } from '../persistence/loading';
+import { SYNTAX_ERROR } from '../render';
 import { askForAcknowledgements } from '../replication/stream';
 import { createRequest } from '../resp';
 import { OK, error } from '../reply';
@@ -22,7 +23,6 @@ import { pauseClients, pausedNow, unpauseClients } from './pause';
 type ShutdownContext<P extends ServerProcess> = Pick<Call<P>, 'process' | 'reports' | 'out'>;
 
 const EVER = Number.MAX_SAFE_INTEGER as Instant;
-const SYNTAX_ERROR = error('ERR syntax error');
 
 /** C59. SHUTDOWN, with its options. */
 function shutdown(call: ServerCall): Reply | null {

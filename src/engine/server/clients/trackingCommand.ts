@@ -1,13 +1,11 @@
 // CLIENT TRACKING, CACHING, TRACKINGINFO and GETREDIR. Source: SPEC C64; clientCommand, enableTracking, checkPrefixCollisionsOrReply.
 import type { ServerCall, ServerCommand } from '../commands/table';
 import { LLONG_MAX, LLONG_MIN, NOT_AN_INTEGER, readRange } from '../commands/integers';
-import { refusal } from '../render';
+import { SYNTAX_ERROR, refusal } from '../render';
 import { OK, array, bulk, error, integer, map, set } from '../reply';
 import type { Reply } from '../reply';
 import type { TrackingState } from './shapes';
 import { stopTracking } from './tracking';
-
-const SYNTAX_ERROR = error('ERR syntax error');
 
 interface Options {
   redirect: number;

@@ -166,8 +166,8 @@ const toMaster: Check = (asked) => {
   return master && { reply: redirectTo(master), cause: NO_NOTE, redirected: true };
 };
 
-/** Commands that get out of a transaction, or that are no part of it. */
-const notQueued: ReadonlySet<string> = new Set(['exec', 'discard', 'multi', 'watch', 'quit', 'reset']);
+/** C41. The commands that run at once after MULTI: they end the transaction, or are no part of it. */
+export const notQueued: ReadonlySet<string> = new Set(['exec', 'discard', 'multi', 'watch', 'quit', 'reset']);
 
 /**
  * K25, K26. Evicts keys, and refuses a command that needs memory if there is still none. A transaction that

@@ -40,7 +40,7 @@ import type { ConnectedClient, ServerProcess, ServerState } from '../state';
 import { waitForDisk } from '../persistence/stall';
 import { commitCall } from '../replication/stream';
 import { adopt, createCall } from './call';
-import { NOAUTH, awaitsNewMaster, isKnown, isPaused, queuedOf, refuse } from './checks';
+import { NOAUTH, awaitsNewMaster, isKnown, isPaused, notQueued, queuedOf, refuse } from './checks';
 import type { CommandRefusal } from './checks';
 import { findCommand, hasFlag, isReply, keysOf, wrongNumber } from './lookup';
 import type { FoundCommand } from './lookup';
@@ -161,13 +161,10 @@ function processCommand<P extends ServerProcess>(
   if (refused !== null) return reject(process.server, client, { ...refused, exchange, found }, out);
   if (isPaused(context)) return postpone(process.server, client, request);
   const endMeasuring = measureSlot(call);
-  if (client.transaction === null || unqueuedCommands.has(found.name)) runAndReply(call, found, deployment);
+  if (client.transaction === null || notQueued.has(found.name)) runAndReply(call, found, deployment);
   else queue(client, client.transaction, request, out);
   endMeasuring?.();
 }
-
-/** C41. The commands that run at once after MULTI. All others are queued for EXEC. */
-const unqueuedCommands: ReadonlySet<string> = new Set(['exec', 'discard', 'multi', 'watch', 'quit', 'reset']);
 
 /**
  * C41. Queues a command for EXEC, and answers QUEUED. A transaction that will fail anyway keeps no more

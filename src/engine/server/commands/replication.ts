@@ -31,7 +31,8 @@ function replicaof({
   if (server.parameters['cluster-enabled']) return error('ERR REPLICAOF not allowed in cluster mode.');
   if (server.failover !== null) return error('ERR REPLICAOF not allowed while failing over.');
   if (host.toLowerCase() === 'no' && port.toLowerCase() === 'one') {
-    if (server.master !== null) note(out, { type: 'becameMaster', causes: [cause] });
+    if (server.master === null) return OK;
+    note(out, { type: 'becameMaster', causes: [cause] });
     stopReplicating(server, out);
     return OK;
   }

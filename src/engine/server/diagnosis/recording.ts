@@ -4,18 +4,10 @@ import { traitsOf } from '../../versions';
 import type { Instant } from '../../kernel/time';
 import type { CommandCount, SlowCount } from '../clients/shapes';
 import { bucketOf, countOf } from '../clients/statistics';
-import type { CommandFlag } from '../specs/parse';
 import type { ConnectedClient, ServerState } from '../state';
 import { logIfSlow, sampleIfSlow } from './slow';
+import type { FinishedCall } from './slow';
 
-/** A command that was carried out. */
-export interface FinishedCall {
-  readonly name: string;
-  readonly flags: readonly CommandFlag[];
-  readonly argv: readonly string[];
-  readonly client: ConnectedClient;
-  readonly usec: number;
-}
 
 /**
  * C61, C63. Records a call. It has failed if there are more errors than before it. If its client has to wait, its time is

@@ -27,17 +27,20 @@ function shortened(argv: readonly string[]): readonly string[] {
   return kept === shown ? words : [...words, `... (${argv.length - kept.length} more arguments)`];
 }
 
-interface TimedCommand {
+
+/** A command that was carried out. */
+export interface FinishedCall {
+  readonly name: string;
+  readonly flags: readonly CommandFlag[];
   readonly argv: readonly string[];
   readonly client: ConnectedClient;
-  readonly flags: readonly CommandFlag[];
   readonly usec: number;
 }
 
 /** C63. Logs a command if it was slow, and says whether it did. A fast one only cuts the log to its maximum length. */
 export function logIfSlow(
   server: ServerState,
-  { argv, client, flags, usec }: TimedCommand,
+  { argv, client, flags, usec }: FinishedCall,
   now: Instant,
 ): boolean {
   const { slowlog } = server;

@@ -5,6 +5,7 @@ import { NOT_AN_INTEGER, parseLong } from '../commands/integers';
 import { command } from '../commands/table';
 import type { Call, ServerCommand } from '../commands/table';
 import { lookupKeyRead } from '../keyspace/lookup';
+import { SYNTAX_ERROR } from '../render';
 import { error, simple } from '../reply';
 import type { Reply } from '../reply';
 import type { ServerProcess } from '../state';
@@ -12,7 +13,6 @@ import type { Order } from './shapes';
 import { targetOf } from './sockets';
 import { CONNECT_ERROR, startTransfer } from './transfer';
 
-const SYNTAX_ERROR = error('ERR syntax error');
 const NAMED_TWICE = error(
   'ERR When using MIGRATE KEYS option, the key argument must be set to the empty string',
 );

@@ -55,7 +55,7 @@ export const markOf = ({ replid, offset, unheard }: ServerState): Mark => ({ rep
  * Returns how much of its history a server's data set holds. It is an object literal, so that all extents
  * share a hidden class.
  */
-export const extentOf = ({ replid, offset, unheard, erased, local }: ServerState): Extent => ({
+export const extentOf = ({ replid, offset, unheard, erased, local }: Extent): Extent => ({
   replid,
   offset,
   unheard,

@@ -3,6 +3,7 @@
 import { Halt, Table, toLong } from '../../lua';
 import type { Lua, Value } from '../../lua';
 import { parseDouble } from '../collections/doubles';
+import { oneLine } from '../render';
 import { NULL, array, boolean, bulk, double, error, integer, long, map, set, simple } from '../reply';
 import type { Reply } from '../reply';
 import { costs, deepestReply } from './limits';
@@ -12,8 +13,6 @@ const COUNTED = 'ignore_error_stats_update';
 
 /** A text as C reads it: up to the first zero byte. */
 export const untilZero = (text: string): string => text.split('\0', 1)[0] ?? '';
-
-const oneLine = (text: string): string => text.replaceAll(/[\r\n]/g, ' ');
 
 export function withoutLineEnds(text: string): string {
   let from = 0;
