@@ -30,7 +30,6 @@ export const why = (roleNoun: RoleNoun): WhyTexts => ({
     }
   },
   forgotten: 'What came before is no longer recorded.',
-  nothing: 'Nothing more is known about it.',
   met: 'met:',
   unmet: 'not met:',
   replica: (name) => `Why does ${name} not take over?`,

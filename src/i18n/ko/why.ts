@@ -31,7 +31,6 @@ export const why = (roleNoun: RoleNoun): WhyTexts => ({
     }
   },
   forgotten: '그 이전 기록은 남아 있지 않습니다.',
-  nothing: '추가 정보가 없습니다.',
   met: '충족:',
   unmet: '미충족:',
   replica: (name) => `${josa(name, '은/는')} 왜 승격되지 않나요?`,

@@ -106,7 +106,6 @@ export interface DetailsTexts {
     readonly fixed: string;
     readonly usual: (value: string) => string;
     readonly inFile: (value: string) => string;
-    readonly set: (parameter: string) => string;
     readonly sent: (command: string) => string;
     readonly empty: string;
   };
@@ -145,7 +144,6 @@ export interface DetailsTexts {
     readonly byHand: string;
     /** Says that TCP can only delay a message, and that later messages wait for it. */
     readonly tcp: string;
-    readonly message: string;
     /** Describes a heartbeat whose gossip flags nodes as PFAIL or FAIL. */
     readonly suspects: (nodes: readonly string[]) => string;
     readonly notYet: (at: string) => string;
@@ -155,7 +153,6 @@ export interface DetailsTexts {
     readonly flags: string;
   };
   readonly link: {
-    readonly link: string;
     readonly open: (a: string, b: string) => string;
     readonly ways: string;
     readonly cut: string;
@@ -169,7 +166,6 @@ export interface DetailsTexts {
     readonly held: string;
     readonly doCut: string;
     readonly heal: string;
-    readonly connections: string;
     readonly nothing: string;
     readonly nobody: string;
     readonly known: string;
@@ -209,7 +205,6 @@ export interface DetailsTexts {
     readonly writesTo: string;
   };
   readonly slots: {
-    readonly owner: string;
     readonly replicas: string;
     readonly keys: string;
     readonly share: string;

@@ -21,7 +21,6 @@ export interface WhyTexts {
    */
   readonly nobodyBut: (note: Note) => string | null;
   readonly forgotten: string;
-  readonly nothing: string;
   readonly met: string;
   readonly unmet: string;
   /** The question about a replica: "Why does n4 not take over?" */
