@@ -8,17 +8,15 @@ import type { ByTerms, Terminology } from './terminology';
 
 export type { Language };
 export type { ArticleTexts } from './texts/pages/articles';
-export type { Catalogue, SituationTexts } from './catalogue';
-export type { Deployment, FormField, SlotlessLabels, SlotlessTexts } from './texts/stage/slotless';
+export type { Catalogue } from './catalogue';
+export type { Deployment, FormField, SlotlessLabels } from './texts/stage/slotless';
 export type { ClassTexts } from './texts/panels/class';
 export type { CompareTexts } from './texts/panels/compare';
 export type { DetailsSection, DetailsTexts } from './texts/panels/details';
-export type { Labels } from './texts/panels/labels';
 export type { PresetName } from '../runs/share/scenarios';
-export type { OfferGroup, OfferKind, OfferTexts, OfferValues } from './texts/stage/offers';
+export type { OfferKind } from './texts/stage/offers';
 export { offerGroups } from './texts/stage/offers';
 export { deployments } from './texts/stage/slotless';
-export type { LearnTexts } from './texts/panels/learn';
 export type { ShareTexts } from './texts/panels/share';
 export type { NetworkTexts } from './texts/panels/network';
 export type { Outage } from './texts/story/outage';
@@ -27,17 +25,16 @@ export type {
   Cost,
   CutLine,
   RefusedRequests,
-  ReturnPhase,
   HeadlineText,
   Situation,
 } from './texts/story/situation';
-export type { SlotlessSituation, SlotlessSituationTexts } from './texts/story/slotlessSituation';
+export type { SlotlessSituation } from './texts/story/slotlessSituation';
 export type { SlotTexts } from './texts/panels/slots';
 export type { StageTexts } from './texts/stage/stage';
 export type { TermId } from './glossary/terms';
 export type { TerminalTexts } from './texts/panels/terminal';
 export type { TimeTexts } from './texts/panels/time';
-export type { Term, Text } from './formatting/text';
+export type { Text } from './formatting/text';
 export type { WhyTexts } from './texts/story/why';
 export type { WritesTexts } from './texts/panels/writes';
 export type { ChartTexts } from './texts/panels/charts';

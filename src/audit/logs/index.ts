@@ -3,7 +3,7 @@
 // Boundary: it reports only what the lines say. It gives no advice, and runs no simulation.
 export { withLoggedReasons } from './loggedReasons';
 export { buildLogDiagram, splitLaneName } from './diagram';
-export type { LogDiagram, LogDiagramRow } from './diagram';
+export type { LogDiagramRow } from './diagram';
 export { scanLogs, separateLogsFromOutput } from './scan';
 export type { ScannedLog } from './scan';
 export { buildLogStory } from './buildStory';
@@ -18,4 +18,4 @@ export {
 } from './texts';
 export type { LogTexts } from './texts/types';
 export { addWatchedNodesToModel, addWatchedNodesToStory } from './watchedNodes';
-export type { LogOutcome, QuotedLine, LogStory, StoryEvent } from './types';
+export type { QuotedLine, LogStory } from './types';

@@ -17,7 +17,7 @@ export { listensAt } from './sentinel/watchedNodes';
 export { withoutSecrets } from './text/secrets';
 export { minMastersWithoutReplica, isClusterFailing } from './cluster/clusterCounts';
 export { readTopology } from './readTopology';
-export { emptyServer, sourceNames } from './topology';
+export { emptyServer } from './topology';
 export type * from './noTopology';
 export type * from './symptomTypes';
 export type * from './topology';

@@ -1,7 +1,7 @@
 // The exports of the verdict: the model of a pasted deployment, the verdict on it, and the trials of its
 // losses.
 export { splitNames } from './assumptions';
-export type { Answers, Assumption, AssumptionKey, AnswerInput, WrongAnswer } from './assumptions';
+export type { Answers, Assumption, AssumptionKey } from './assumptions';
 export { auditOf, verdictOf } from './audit';
 export type { Audit, AuditVerdict } from './audit';
 export { faultLinesOf } from './faultLines';
@@ -11,9 +11,9 @@ export type { PromotionBarrier, Ruling } from './judgeLoss';
 export { deploymentLayoutOf } from './layout';
 export type { DeploymentLayout } from './layout';
 export { chosenLoss, domainsOf, lossesOf, roleOf } from './losses';
-export type { Loss, LossCase, Role } from './losses';
+export type { Loss } from './losses';
 export { assumedSettingsOf, modelOf } from './model';
-export type { DeploymentState, Model, ModelRefusal } from './model';
+export type { Model, ModelRefusal } from './model';
 export {
   crashScenario,
   faults,

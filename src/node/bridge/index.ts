@@ -3,6 +3,6 @@ export { startBridge } from './bridge';
 export type { Site } from './control';
 export { openBridge } from './open';
 export type { OpenedBridge } from './open';
-export type { Bridge, BridgeOptions, StateOfProcess } from './bridge';
+export type { Bridge } from './bridge';
 export type { FixtureOptions } from './world';
 export { WrongWorld, worldOf } from './world';

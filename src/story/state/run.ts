@@ -15,7 +15,6 @@ export type {
   NodeView,
   Outlook,
   PlacedKey,
-  Places,
   Range,
   Segment,
   SentinelView,
