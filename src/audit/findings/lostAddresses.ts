@@ -1,6 +1,7 @@
 // The finding rule about a master whose node id no process has any more, with the commands that return its
 // slots to a server that has their keys.
 // Source: cluster.c 7.0.15. The repair was tried on Redis 7.0 and 8.8 and on Valkey 9.1.
+import { slotsIn } from '../../runs/share/slotRanges';
 import { versionThatFailsOldIds, isIdGone, keyHoldersOf, unelectableReplicasOf } from '../verdict/keyHolders';
 import type { Finding, CommandStep } from './types';
 import { slotsToRanges } from '../read/cluster/ranges';
@@ -59,9 +60,6 @@ function withoutReplica(
   };
   return { type: 'lostAddress', severity: 'down', ...found };
 }
-
-const slotsIn = (ranges: readonly SlotRange[]): readonly number[] =>
-  ranges.flatMap(([first, last]) => Array.from({ length: last - first + 1 }, (_, i) => first + i));
 
 /**
  * Returns the commands that give a lost master's slots to the one server that has their keys, or none if that

@@ -1,6 +1,7 @@
 // Finds masters that have no keys while a stopped server may have them, because an empty replica may have
 // taken over (R27).
 // Boundary: the pasted output cannot distinguish that from a shard that never had keys.
+import { countSlots } from '../../runs/share/slotRanges';
 import type { Server } from '../read';
 import type { DeploymentLayout } from './layout';
 import type { Model } from './model';
@@ -12,7 +13,7 @@ import type { Model } from './model';
 const NEARLY_EMPTY_FACTOR = 20;
 
 function keysPerSlot({ usage, slots }: Server): number | undefined {
-  const width = slots.reduce((sum, [first, last]) => sum + last - first + 1, 0);
+  const width = countSlots(slots);
   return usage?.keys === undefined ? undefined : usage.keys / Math.max(width, 1);
 }
 

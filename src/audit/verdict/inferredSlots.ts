@@ -2,15 +2,13 @@
 // its replicas still name it.
 // Boundary: divides the seemingly unowned slots among such masters. That is a guess, which members.ts
 // records.
+import { countSlots } from '../../runs/share/slotRanges';
 import type { Server, SourceName, Topology } from '../read';
 import { slotsToRanges } from '../read/cluster/ranges';
 import { SLOT_COUNT } from '../read/cluster/slotOwners';
 
 const listsDeadMasters = (source: SourceName): boolean =>
   /^(?:CLUSTER (?:NODES|SHARDS|SLOTS)|nodes\.conf)$/.test(source);
-
-const slotCountOf = ({ slots }: Server): number =>
-  slots.reduce((sum, [first, last]) => sum + last - first + 1, 0);
 
 export function withInferredSlots({ servers, read, ignored }: Topology): readonly Server[] {
   const isListed = read.some(listsDeadMasters);
@@ -45,7 +43,7 @@ export function withInferredSlots({ servers, read, ignored }: Topology): readonl
 export function areSlotsGuessed({ topology }: { readonly topology: Topology }, name: string): boolean {
   const all = withInferredSlots(topology);
   const inferred = all.filter((server, index) => server !== topology.servers[index]);
-  const owned = all.reduce((sum, server) => sum + slotCountOf(server), 0);
+  const owned = countSlots(all.flatMap(({ slots }) => slots));
   return inferred.some((server) => server.name === name) && (inferred.length > 1 || owned < SLOT_COUNT);
 }
 
@@ -56,9 +54,11 @@ export function areSlotsGuessed({ topology }: { readonly topology: Topology }, n
 export function mayMissMasters(topology: Topology): boolean {
   if (topology.read.some(listsDeadMasters)) return false;
   const all = withInferredSlots(topology);
-  const most = Math.max(...all.filter(({ state }) => state !== 'unreachable').map(slotCountOf));
-  const owned = all.reduce((sum, server) => sum + slotCountOf(server), 0);
-  return owned < SLOT_COUNT || all.some((server) => slotCountOf(server) > 1.25 * most);
+  const most = Math.max(
+    ...all.filter(({ state }) => state !== 'unreachable').map(({ slots }) => countSlots(slots)),
+  );
+  const owned = countSlots(all.flatMap(({ slots }) => slots));
+  return owned < SLOT_COUNT || all.some((server) => countSlots(server.slots) > 1.25 * most);
 }
 
 /**

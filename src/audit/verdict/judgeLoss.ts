@@ -3,10 +3,11 @@
 // Source: SPEC F5, E1 (a majority of masters with slots), Q6 (a majority of sentinels), R17.
 // Boundary: runs no simulation.
 import type { PlacedServer } from '../../engine/servers';
+import { countSlots } from '../../runs/share/slotRanges';
 import type { Names } from '../read/topology';
 import { emptyHeirsAmong, emptyWinnersAmong, promotionCandidates, judgeHeirs } from './heirs';
 import type { RefusalRuling } from './heirs';
-import { canTakeOver, directiveOf, minReplicasOf, countSlots } from './layout';
+import { canTakeOver, directiveOf, minReplicasOf } from './layout';
 import type { DeploymentLayout } from './layout';
 import { lostTargetsIn, stuckMoveIn } from './openSlots';
 
@@ -191,7 +192,7 @@ function judgeFailover(layout: DeploymentLayout, lost: ReadonlySet<string>, name
   const left = ({ name }: PlacedServer) => survivingReplicasOf(layout, lost, name);
   const affected = (servers: readonly PlacedServer[]) => ({
     masters: servers.map(({ name }) => name),
-    slots: servers.reduce((sum, master) => sum + countSlots(master), 0),
+    slots: countSlots(servers.flatMap(({ slots }) => slots)),
   });
   if (gone.length === 0) {
     const masters = [...new Set(names.flatMap((name) => serving.get(masterOf.get(name) ?? '') ?? []))];

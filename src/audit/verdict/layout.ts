@@ -7,15 +7,13 @@ import { isSentinelName } from '../../engine/names';
 import type { PlacedServer } from '../../engine/servers';
 import { traitsOf } from '../../engine/versions';
 import type { Traits } from '../../engine/versions';
+import { countSlots } from '../../runs/share/slotRanges';
 import type { DeploymentState } from './model';
 import { directiveOf, minReplicasOf } from '../../runs/study/settings';
 import type { Names } from '../read/topology';
 import { SLOT_COUNT } from '../read/cluster/slotOwners';
 
 export { directiveOf, minReplicasOf };
-
-export const countSlots = ({ slots }: PlacedServer): number =>
-  slots.reduce((sum, [first, last]) => sum + last - first + 1, 0);
 
 export const traitsIn = (config: Config, name: string): Traits =>
   traitsOf({ version: versionOf(config, name) });
@@ -103,7 +101,7 @@ export function deploymentLayoutOf(deployment: DeploymentState): DeploymentLayou
     masterOf: new Map(
       config.servers.flatMap(({ name, master }) => (master === null ? [] : [[name, master]])),
     ),
-    unowned: isCluster ? serving.reduce((left, server) => left - countSlots(server), SLOT_COUNT) : 0,
+    unowned: isCluster ? serving.reduce((left, server) => left - countSlots(server.slots), SLOT_COUNT) : 0,
     needsSeveral: config.servers.some((one) => minReplicasOf(one, config) > 1),
     short: written.filter((one) => inSync(one) < minReplicasOf(one, config)).map(({ name }) => name),
   };

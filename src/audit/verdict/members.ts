@@ -2,6 +2,7 @@
 // those that the output only counts.
 // Boundary: covers names, roles, addresses, slots and epochs. Health, settings and placement have their own
 // files.
+import { countSlots } from '../../runs/share/slotRanges';
 import { emptyServer } from '../read';
 import type { IgnoredFact, OpenSlot, SlotRange, Sentinel, Server, Topology } from '../read';
 import { commandStep } from './assumptions';
@@ -67,9 +68,7 @@ function assumeNodeListComplete({ servers, read }: Topology, gaps: AssumptionCol
   if (read.includes('nodes.conf'))
     return void gaps.assume({ key: 'saved', value: '', ask: commandStep('CLUSTER NODES') });
   const names = servers.filter(({ state }) => state === 'unreachable').map(({ name }) => name);
-  const owned = servers
-    .flatMap(({ slots }) => slots)
-    .reduce((sum, [first, last]) => sum + last - first + 1, 0);
+  const owned = countSlots(servers.flatMap(({ slots }) => slots));
   const isGuess = !read.includes('CLUSTER SLOTS') && (names.length > 0 || owned <= LAST_SLOT);
   gaps.assume({ key: 'unlisted', value: '', names, isGuess, ask: commandStep('CLUSTER NODES') });
 }

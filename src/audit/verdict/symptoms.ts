@@ -1,6 +1,7 @@
 // Decides how symptoms affect the verdict. A symptom is a sign of trouble that the model does not explain.
 // Depending on its kind, it becomes the verdict or makes the verdict a guess.
 // Boundary: audit/read finds the symptoms.
+import { countSlots } from '../../runs/share/slotRanges';
 import type { Symptom, Topology } from '../read';
 import { commandStep } from './assumptions';
 import type { AssumptionCollector } from './assumptions';
@@ -130,9 +131,7 @@ export function assumeComplete(topology: Topology, gaps: AssumptionCollector): v
 function mayBeTruncated({ servers, read, clusterState }: Topology): boolean {
   const isList = read.includes('CLUSTER NODES') || read.includes('CLUSTER SHARDS');
   if (!isList || clusterState === 'fail' || read.includes('cluster check')) return false;
-  const counts = servers
-    .map(({ slots }) => slots.reduce((sum, [first, last]) => sum + last - first + 1, 0))
-    .filter((count) => count > 0);
+  const counts = servers.map(({ slots }) => countSlots(slots)).filter((count) => count > 0);
   const unowned = 16_384 - counts.reduce((sum, count) => sum + count, 0);
   return unowned >= Math.min(...counts) / 2;
 }
@@ -143,6 +142,6 @@ function mayBeTruncated({ servers, read, clusterState }: Topology): boolean {
  */
 export function replicaWithMissingMaster({ symptoms, servers }: Topology): string | undefined {
   const ranges = servers.flatMap(({ slots }) => slots);
-  const isCovered = ranges.reduce((sum, [first, last]) => sum + last - first + 1, 0) >= 16_384;
+  const isCovered = countSlots(ranges) >= 16_384;
   return isCovered ? undefined : symptoms.find(({ kind }) => kind === 'missingMaster')?.name;
 }

@@ -1,5 +1,6 @@
 // What stands in the picture, in English; and a node in words for those who do not see it.
 import type { NodeView, ServerView, VoteRefusal } from '../../engine/survey/view';
+import { countSlots } from '../../runs/share/slotRanges';
 import { rangesText } from '../formatting/format';
 import type {
   BlockerLabels,
@@ -13,7 +14,6 @@ import type {
   TimerTexts,
 } from '../texts/stage/stage';
 import {
-  countSlots,
   percentOf,
   placeText,
   seconds,
@@ -116,8 +116,7 @@ const serverName =
 
 const slotsLine = (node: ServerView): string => namedSlots(slotsOf(node));
 
-const slotsCounted = (node: ServerView): string =>
-  countSlots(node) === 1 ? '1 slot' : `${number(countSlots(node))} slots`;
+const slotsCounted = (node: ServerView): string => count(countSlots(node.slots), 'slot', 'slots');
 
 export const inZone = ({ zone }: NodeView, role: string): string =>
   zone === null ? role : `zone ${zoneName(zone)} · ${role}`;

@@ -1,5 +1,6 @@
 // What stands in the picture, in Korean; and a node in words for those who do not see it.
 import type { NodeView, ServerView, VoteRefusal } from '../../engine/survey/view';
+import { countSlots } from '../../runs/share/slotRanges';
 import { rangesText } from '../formatting/format';
 import { josa } from '../formatting/josa';
 import type {
@@ -14,7 +15,6 @@ import type {
   TimerTexts,
 } from '../texts/stage/stage';
 import {
-  countSlots,
   percentOf,
   placeText,
   seconds,
@@ -220,7 +220,7 @@ export const states = (roleNoun: RoleNoun): Readonly<Record<StateKind, StateText
       return ['클라이언트가 아직 찾지 못함', '클라이언트 대기'];
     return [...((blocker?.node === node.name && blockers[blocker.cause]) || []), ...failing];
   },
-  serves: (node) => [slotsLine(node), `슬롯 ${number(countSlots(node))}개`],
+  serves: (node) => [slotsLine(node), `슬롯 ${number(countSlots(node.slots))}개`],
   empty: () => ['슬롯 없음'],
   stranger: () => ['클러스터 미참여', '미참여'],
   waitingVotes: ({ election }) => {

@@ -1,5 +1,6 @@
 // The offers that change a cluster's members, roles and slots, by commands to nodes and by redis-cli
 // --cluster. Pure.
+import { countSlots } from '../../runs/share/slotRanges';
 import { isUp } from '../../story/state/run';
 import type { ServerView } from '../../story/state/run';
 import { hasSlots, isResponsive } from '../../story/state/servers';
@@ -296,14 +297,12 @@ export function clusterRoleOffers(node: ServerView, context: OfferContext): read
   ];
 }
 
-const countOwnedSlots = ({ slots }: ServerView): number =>
-  slots.reduce((sum, [first, last]) => sum + last - first + 1, 0);
 const REBALANCE_THRESHOLD = 0.02; // of a master's share: redis-cli does not move fewer
 
 function isUneven(context: OfferContext): boolean {
   const masters = context.servers.filter((node) => isMaster(node) && isUp(node) && !knowsNoOtherNode(node));
   const share = 16_384 / masters.length;
-  return masters.some((node) => Math.abs(countOwnedSlots(node) - share) > share * REBALANCE_THRESHOLD);
+  return masters.some((node) => Math.abs(countSlots(node.slots) - share) > share * REBALANCE_THRESHOLD);
 }
 
 /**

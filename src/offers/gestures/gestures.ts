@@ -3,6 +3,7 @@
 // Boundary: i18n/texts/stage/gestures.ts has the words.
 import type { Action } from '../../engine/record';
 import type { GestureRefusal } from '../../i18n/texts/stage/gestures';
+import { countSlots } from '../../runs/share/slotRanges';
 import type { SlotMove } from '../actions/boundaries';
 import { hasSlots, isResponsive, isServer } from '../../story/state/servers';
 import { isUp } from '../../story/state/run';
@@ -27,9 +28,6 @@ const refusal = (why: GestureRefusal['why'], node = '', other = ''): GestureRefu
 
 const isOperatorRunning = ({ servers }: OfferContext): boolean =>
   servers.some(({ relations }) => relations.operated);
-
-const countSlotsInRanges = (ranges: readonly Range[]): number =>
-  ranges.reduce((sum, [first, last]) => sum + last - first + 1, 0);
 
 /** Returns why no slots can move between the named masters now, or null if they can. */
 export function slotMoveRefusal(names: readonly string[], context: OfferContext): GestureRefusal | null {
@@ -85,7 +83,7 @@ export function findOpenSlot({
 
 /** Whether the move takes all slots of its source. */
 export const takesAllSlots = ({ from, count }: SlotMove, context: OfferContext): boolean =>
-  count === countSlotsInRanges(serverNamed(context, from)?.slots ?? []);
+  count === countSlots(serverNamed(context, from)?.slots ?? []);
 
 /**
  * Returns the action for a slot move. `redis-cli --cluster reshard` takes the source's lowest slots, so any
@@ -97,7 +95,7 @@ export function reshardActionFor({ from, to, count, ranges }: SlotMove, context:
     .filter(([first]) => first <= highest)
     .map(([first, last]): Range => [first, Math.min(last, highest)]);
   const ends = ['--cluster-from', from, '--cluster-to', to];
-  return countSlotsInRanges(below) === count
+  return countSlots(below) === count
     ? operatorAction('reshard', from, ...ends, '--cluster-slots', `${count}`, '--cluster-yes')
     : operatorAction(MOVE_SLOTS, from, ranges.map((range) => range.join('-')).join(), ...ends);
 }

@@ -3,6 +3,7 @@
 import { migrationOrder } from '../../engine/versions';
 import type { NoteOf } from '../../i18n/catalogue';
 import { OPERATOR } from '../../i18n/formatting/wire';
+import { countSlots } from '../../runs/share/slotRanges';
 import type { Note } from '../../story/state/run';
 import { serverNamed } from '../actions/offer';
 import type { OfferContext } from '../actions/offer';
@@ -91,7 +92,7 @@ export function latestMigrationResult(notes: readonly Note[]): AtomicMigrationRe
     n: last.n,
     state: done.length === moves.length ? 'done' : 'failed',
     endedAt: Math.max(...moves.map(({ endedAt }) => endedAt)),
-    slots: sum(done.flatMap(({ ranges }) => ranges.map(([first, end]) => end - first + 1))),
+    slots: countSlots(done.flatMap(({ ranges }) => ranges)),
     keys: sum(done.map(({ keys }) => keys)),
     moves,
   };

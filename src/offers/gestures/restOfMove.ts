@@ -2,6 +2,7 @@
 // Boundary: repairs.ts offers to close a slot that was left open. Until then, no move can begin.
 import type { Action, AnswerTo } from '../../engine';
 import { SLOTS } from '../../engine/server/keyspace/slot';
+import { countSlots, slotsIn } from '../../runs/share/slotRanges';
 import { SCALE_IN } from '../../runs/timeline/growth';
 import type { SlotMove } from '../actions/boundaries';
 import { hasSlots } from '../../story/state/servers';
@@ -31,9 +32,6 @@ function masterFor(word: string, { servers }: OfferContext): ServerView | undefi
   return masters.find(hasSlots) ?? masters[0];
 }
 
-const expandSlotRanges = (ranges: readonly Range[]): number[] =>
-  ranges.flatMap(([first, last]) => Array.from({ length: last - first + 1 }, (_, i) => first + i));
-
 function groupSlotsIntoRanges(slots: readonly number[]): Range[] {
   const lasts = slots.filter((slot, i) => slots[i + 1] !== slot + 1);
   return slots.filter((slot, i) => slots[i - 1] !== slot - 1).map((first, i) => [first, lasts[i] ?? first]);
@@ -50,7 +48,7 @@ export function restOfMove(status: ReshardState, context: OfferContext): SlotMov
   const [source, target] = ['--cluster-from', '--cluster-to'].map((name) => masterFor(option(name), context));
   if (!source || !target || source === target || slotMoveRefusal([source.name, target.name], context))
     return null;
-  const owned = expandSlotRanges(source.slots);
+  const owned = slotsIn(source.slots);
   const named = (argv[2] ?? '').split(',').map((range) => range.split('-').map(Number));
   // redis-cli takes the lowest slots of the source.
   const rest =
@@ -91,7 +89,5 @@ function restOfScaleOut(status: ReshardState, context: OfferContext): Action | n
   if (!target || !isMaster(target) || !isResumableMove(status) || slotMoveRefusal([target.name], context))
     return null;
   const masters = context.servers.filter((node) => node === target || hasSlots(node)).length;
-  return expandSlotRanges(target.slots).length < SLOTS / masters - masters
-    ? operatorAction(...status.argv)
-    : null;
+  return countSlots(target.slots) < SLOTS / masters - masters ? operatorAction(...status.argv) : null;
 }

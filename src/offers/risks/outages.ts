@@ -2,6 +2,7 @@
 // Boundary: a fault needs no warning, and safety.ts is about lost data.
 import type { OfferKind } from '../../i18n/texts/stage/offers';
 import { SLOTS } from '../../engine/server/keyspace/slot';
+import { countSlots } from '../../runs/share/slotRanges';
 import { isUp } from '../../story/state/run';
 import type { ServerView } from '../../story/state/run';
 import { hasSlots } from '../../story/state/servers';
@@ -46,13 +47,10 @@ const awaitsReplicas: OutageCheck = (node, context) => {
 export const memberMastersIn = ({ servers }: OfferContext): readonly ServerView[] =>
   servers.filter((node) => isUp(node) && isMaster(node) && !knowsNoOtherNode(node));
 
-const countSlots = ({ slots }: ServerView): number =>
-  slots.reduce((sum, [first, last]) => sum + last - first + 1, 0);
-
 /** Whether the keys of `count` slots of `from` may take `to` to a memory limit at which it refuses writes. */
 const mayOverfill = (from: ServerView, to: ServerView, count: number): boolean =>
   to.refusesWhenFull === true &&
-  to.memory + (from.memory * count) / Math.max(1, countSlots(from)) > to.maxmemory;
+  to.memory + (from.memory * count) / Math.max(1, countSlots(from.slots)) > to.maxmemory;
 
 /** Whether a move of slots may fill its target so that it refuses writes. */
 export function overfillsTarget(move: Omit<SlotMove, 'ranges'>, context: OfferContext): boolean {
@@ -63,7 +61,9 @@ export function overfillsTarget(move: Omit<SlotMove, 'ranges'>, context: OfferCo
 /** Whether the other masters may be unable to hold the node's keys. Those with the fewest slots get the most. */
 const overfillsOthers: OutageCheck = (node, context) => {
   const others = memberMastersIn(context).filter((one) => one !== node && hasSlots(one));
-  return others.some((one) => mayOverfill(node, one, Math.max(0, SLOTS / others.length - countSlots(one))));
+  return others.some((one) =>
+    mayOverfill(node, one, Math.max(0, SLOTS / others.length - countSlots(one.slots))),
+  );
 };
 
 const CHECKS: Readonly<Partial<Record<OfferKind, OutageCheck>>> = {

@@ -2,6 +2,7 @@
 // Requests are computed from the workload's settings, so a figure is steady, and is right before any request
 // has been sent.
 import type { MasterDemand, MemoryUse } from '../../i18n/texts/story/actionOutcomes';
+import { countSlots } from '../../runs/share/slotRanges';
 import { memoryPercentOf } from '../../worker/frames/statedFigures';
 import type { WorkloadSettings } from './facts';
 import { isUp } from './run';
@@ -16,8 +17,7 @@ const SECOND = 1_000_000;
 const MIN_KEYS_PER_MASTER = 100;
 
 /** Returns the share of all slots that a server owns, 0…1. */
-export const slotShareOf = ({ slots }: ServerView): number =>
-  slots.reduce((sum, [first, last]) => sum + last - first + 1, 0) / SLOTS;
+export const slotShareOf = ({ slots }: ServerView): number => countSlots(slots) / SLOTS;
 
 const ownsKey = ({ slots }: ServerView, key: string): boolean =>
   slots.some(([first, last]) => first <= keySlot(key) && keySlot(key) <= last);

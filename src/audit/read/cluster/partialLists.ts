@@ -1,6 +1,7 @@
 // Detects a list of nodes that lacks running masters: it was cut off, or it is the CLUSTER SHARDS of a Valkey
 // node among masters of Redis 7.0.
 // Boundary: it only names that output. verdict/model.ts then asks for CLUSTER NODES instead of judging.
+import { countSlots } from '../../../runs/share/slotRanges';
 import { toCount } from '../scanItems';
 import type { InfoReply } from '../scanItems';
 import { SLOT_COUNT } from './slotOwners';
@@ -17,9 +18,7 @@ export function detectPartialList(
   infos: readonly InfoReply[],
 ) {
   const partial = (['CLUSTER NODES', 'CLUSTER SHARDS'] as const).find((source) => read.includes(source));
-  const listed = servers
-    .flatMap(({ slots }) => slots)
-    .reduce((sum, [first, last]) => sum + last - first + 1, 0);
+  const listed = countSlots(servers.flatMap(({ slots }) => slots));
   if (!partial || listed >= SLOT_COUNT || clusterState === 'fail') return {};
   const counts = (name: string) => infos.flatMap(({ fields }) => toCount(fields.get(name)) ?? []);
   const exceeds = (name: string, count: number): boolean =>

@@ -3,6 +3,7 @@
 // Source: clusterUpdateSlotsConfigWith, which skips a slot that the node imports, and clusterUpdateState, by
 // which each node decides from its own table whether it serves.
 // Boundary: verdict/symptoms.ts decides what that means for the verdict.
+import { slotsIn } from '../../../runs/share/slotRanges';
 import { clusterViewsIn } from './clusterViews';
 import type { ClusterView } from './clusterViews';
 import type { PastedLine } from '../text/cleanLines';
@@ -55,9 +56,7 @@ function guessedImports({ own, nodes }: ClusterView, owners: Int32Array): readon
   const imported = new Set(own.importing.map(({ slot }) => slot));
   return nodes.flatMap(({ id, state, slots, epoch }): readonly StaleSlot[] => {
     if (state !== 'fail' || !slots) return [];
-    const left = slots.flatMap(([first, last]) =>
-      Array.from({ length: last - first + 1 }, (_, i) => first + i),
-    );
+    const left = slotsIn(slots);
     const isFollowed = nodes.some(
       ({ master, state }) => state === 'ok' && master && 'id' in master && master.id === id,
     );

@@ -1,11 +1,12 @@
 // Finds a second deployment in a text, which must not be merged with the first.
 // Boundary: it reports only servers that nothing links to the first. A lone second master may be a former
 // one, and is left for the verdict.
+import { countSlots } from '../../../runs/share/slotRanges';
 import { replicasInInfo } from '../parsers/info';
 import type { MergedServers } from '../servers/merge';
 import { processKeyOf } from '../servers/infoSightings';
 import { itemsOfType } from '../scanItems';
-import type { ScanItem, InfoReply, ServerSighting } from '../scanItems';
+import type { ScanItem, InfoReply } from '../scanItems';
 import type { LocateServer } from '../servers/locateServer';
 import { SLOT_COUNT } from '../cluster/slotOwners';
 import type { NoTopology } from '../noTopology';
@@ -52,9 +53,6 @@ function standaloneLine(found: readonly ScanItem[], locate: LocateServer): numbe
   )?.info.line;
 }
 
-const slotCountOf = ({ slots }: ServerSighting): number =>
-  (slots ?? []).reduce((sum, [first, last]) => sum + last - first + 1, 0);
-
 /**
  * Returns the number of the line where a second cluster begins, in any format and even with nothing between
  * the two. Two clusters are recognised because each assigns all slots, and they have no node in common.
@@ -66,9 +64,9 @@ function secondClusterLine(found: readonly ScanItem[]): number | undefined {
   // Views of one cluster repeat their nodes. If there are only `myself` lines, two may claim the same slots.
   if (ids.size < nodes.length || addresses.size < nodes.length || nodes.every(({ isOwn }) => isOwn))
     return undefined;
-  const owners = nodes.filter((seen) => seen.state === 'ok' && slotCountOf(seen) > 0);
+  const owners = nodes.filter((seen) => seen.state === 'ok' && countSlots(seen.slots ?? []) > 0);
   let sum = 0;
-  const sums = owners.map((seen) => (sum += slotCountOf(seen)));
+  const sums = owners.map((seen) => (sum += countSlots(seen.slots ?? [])));
   const outputs = Math.max(nodes.filter(({ isOwn }) => isOwn).length, itemsOfType(found, 'source').length);
   return outputs > 1 && sum >= 2 * SLOT_COUNT
     ? owners[sums.findIndex((each) => each > SLOT_COUNT)]?.line

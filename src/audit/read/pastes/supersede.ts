@@ -2,6 +2,7 @@
 // supersedes.
 // Boundary: it takes and returns text. The order of outputs within one paste says little, but that of two
 // pastes is known.
+import { countSlots } from '../../../runs/share/slotRanges';
 import { detectChanges } from './changes';
 import { clusterViewsIn } from '../cluster/clusterViews';
 import type { ClusterView } from '../cluster/clusterViews';
@@ -74,10 +75,7 @@ const textOf = (outputs: readonly PastedOutput[]): string =>
     .join('\n');
 
 const slotCountIn = (found: readonly ScanItem[]): number =>
-  [...new Map(itemsOfType(found, 'server').flatMap(({ seen }) => seen.slots ?? []))].reduce(
-    (sum, [first, last]) => sum + last - first + 1,
-    0,
-  );
+  countSlots([...new Map(itemsOfType(found, 'server').flatMap(({ seen }) => seen.slots ?? []))]);
 
 /**
  * The time between the latest pings in two CLUSTER NODES outputs below which they count as simultaneous. A

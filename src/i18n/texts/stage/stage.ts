@@ -306,7 +306,3 @@ export const zoneName = (zone: string): string => zone.replace(/^z(?:one-)?/, ''
 /** Joins each word with its value, and leaves out those without one: "zone a · host 10.0.0.1". */
 export const placeText = (...parts: readonly (readonly [word: string, value: string | null])[]): string =>
   parts.flatMap(([word, value]) => (value === null ? [] : `${word} ${value}`.trim())).join(' · ');
-
-/** Counts a server's slots, for a label that has no room for the ranges. */
-export const countSlots = ({ slots }: ServerView): number =>
-  slots.reduce((sum, [first, last]) => sum + last - first + 1, 0);
