@@ -1,9 +1,9 @@
 // Proposes fix plans for a cluster.
 // Boundary: planFix.ts has each plan judged, and chooses one.
+import { groupBy } from '../../runs/share/lists';
 import type { DeploymentLayout } from '../verdict/layout';
 import type { Model } from '../verdict/model';
 import { clusterSteps } from './clusterSteps';
-import { groupBy } from './domains';
 import type { FailureDomains, FailureDomain } from './domains';
 import type { FixStep } from './fix';
 import { draftOf } from './draft';

@@ -1,9 +1,10 @@
 // Lists the servers that a cluster lacks to survive any one loss, and where to put them.
 // Boundary: it moves no replica, so the list holds for the cluster as it is. planFix.ts chooses the commands
 // that come before.
+import { groupBy } from '../../runs/share/lists';
 import type { DeploymentLayout } from '../verdict/layout';
 import type { Model } from '../verdict/model';
-import { groupBy, hostsAndZonesIn, placeOf } from './domains';
+import { hostsAndZonesIn, placeOf } from './domains';
 import type { FailureDomain, FailureDomains } from './domains';
 import { draftOf, shortfall } from './draft';
 import type { DraftShard, FixDraft } from './draft';

@@ -2,6 +2,7 @@
 // Boundary: judgeLoss.ts judges each loss.
 import { hostOf } from '../../engine/servers';
 import type { PlacedServer } from '../../engine/servers';
+import { groupBy } from '../../runs/share/lists';
 import { judgeLoss, isFatalRuling } from '../verdict/judgeLoss';
 import { deploymentLayoutOf } from '../verdict/layout';
 import type { DeploymentState, Model } from '../verdict/model';
@@ -69,14 +70,3 @@ export function placeOf({ config, topology }: Model, { of, name }: Domain): Plac
  */
 export const hostsAndZonesIn = (model: Model, domains: readonly Domain[]): readonly Domain[] =>
   domains.every(({ of }) => of === 'server') ? [] : domains.flatMap((domain) => placeOf(model, domain) ?? []);
-
-export function groupBy<Item, Key>(items: Iterable<Item>, keyOf: (item: Item) => Key): Map<Key, Item[]> {
-  const groups = new Map<Key, Item[]>();
-  for (const item of items) {
-    const key = keyOf(item);
-    const group = groups.get(key);
-    if (group) group.push(item);
-    else groups.set(key, [item]);
-  }
-  return groups;
-}

@@ -2,7 +2,7 @@
 // min-replicas-to-write leaves no spare server, and one or two moves do not help.
 // A shard survives any one loss if it has `maxPerPlace + survivors` servers, with at most `maxPerPlace` in
 // each domain.
-import { groupBy } from './domains';
+import { groupBy } from '../../runs/share/lists';
 import type { FailureDomain } from './domains';
 import { moveReplica } from './draft';
 import type { FixDraft, DraftNode, DraftShard } from './draft';

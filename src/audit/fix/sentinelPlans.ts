@@ -3,6 +3,7 @@
 // Source: SPEC Q6, and sentinelSelectSlave of 7.0.15, which takes the lowest priority above 0.
 // Boundary: planFix.ts chooses a plan.
 import type { PlacedServer } from '../../engine/servers';
+import { groupBy } from '../../runs/share/lists';
 import { canTakeOver, directiveOf, minReplicasOf } from '../verdict/layout';
 import type { DeploymentLayout } from '../verdict/layout';
 import { sentinelAddress, sentinelName } from '../verdict/members';
@@ -10,7 +11,7 @@ import type { Model } from '../verdict/model';
 import { failoverInProgressSymptom } from '../verdict/symptoms';
 import { allowPromotionStep } from './applySteps';
 import { countNewServers } from './countNewServers';
-import { failureDomains, groupBy, hostsAndZonesIn } from './domains';
+import { failureDomains, hostsAndZonesIn } from './domains';
 import type { FailureDomains, FailureDomain } from './domains';
 import type { FixStep, FixShortage } from './fix';
 import { unusableServersIn } from './draft';

@@ -1,5 +1,6 @@
 // An index of the facts from all logs, with process names in place of ids and addresses, and helpers that
 // compare and merge facts.
+import { groupBy } from '../../runs/share/lists';
 import type { EventCause, StoryEventKind } from './kinds';
 import type { ElectionResult, KeyCount } from './processRun';
 import type { StoryProcess, QuotedLine, EventSummary, LoggedWarning } from './types';
@@ -73,15 +74,6 @@ export const latestFact = (facts: readonly ResolvedFact[]): ResolvedFact | undef
 export const factsSince = (facts: readonly ResolvedFact[], start: ResolvedFact | undefined): ResolvedFact[] =>
   facts.filter((fact) => isLater(fact, start));
 
-export function groupByKey<T>(all: readonly T[], keyOf: (one: T) => string | null): Map<string | null, T[]> {
-  const groups = new Map<string | null, T[]>();
-  for (const one of all) {
-    const key = keyOf(one);
-    if (!groups.get(key)?.push(one)) groups.set(key, [one]);
-  }
-  return groups;
-}
-
 export const factKeyOf = ({ kind, about, cause, detail }: ResolvedFact): string =>
   [kind, about, cause, detail].join('\n');
 
@@ -93,9 +85,9 @@ export function mergeFacts(facts: readonly ResolvedFact[]): EventSummary {
   const { kind, about, cause, detail } = facts[0] as ResolvedFact;
   const sumOf = (some: readonly ResolvedFact[]): number => some.reduce((sum, { count }) => sum + count, 0);
   const countOf = (own: readonly ResolvedFact[]): number =>
-    largest([...groupByKey(own, ({ writer }) => writer).values()].map(sumOf));
+    largest([...groupBy(own, ({ writer }) => writer).values()].map(sumOf));
   const counts =
-    kind === 'givesUp' ? [sumOf(facts)] : [...groupByKey(facts, ({ by }) => by).values()].map(countOf);
+    kind === 'givesUp' ? [sumOf(facts)] : [...groupBy(facts, ({ by }) => by).values()].map(countOf);
   const by = [...new Set(facts.map((fact) => fact.by))];
   return { kind, by, about, cause, detail, count: largest(counts), isUneven: new Set(counts).size > 1 };
 }
@@ -110,7 +102,7 @@ const MAX_EVIDENCE_SENTENCES = 6;
  */
 export function evidenceOf(facts: readonly (ResolvedFact | undefined)[]): EventSummary[] {
   const given = [...new Set(facts)].filter((fact) => fact !== undefined).toSorted((a, b) => a.at - b.at);
-  return [...groupByKey(given, factKeyOf).values()].slice(-MAX_EVIDENCE_SENTENCES).map(mergeFacts);
+  return [...groupBy(given, factKeyOf).values()].slice(-MAX_EVIDENCE_SENTENCES).map(mergeFacts);
 }
 
 /**
@@ -119,9 +111,9 @@ export function evidenceOf(facts: readonly (ResolvedFact | undefined)[]): EventS
  */
 export function createFactIndex(read: FactIndexInput) {
   const { facts, processes } = read;
-  const byKind = groupByKey(facts, ({ kind }) => kind);
-  const byActor = groupByKey(facts, ({ kind, by }) => `${kind} ${by}`);
-  const bySubject = groupByKey(facts, ({ kind, about }) => `${kind} ${about}`);
+  const byKind = groupBy(facts, ({ kind }) => kind);
+  const byActor = groupBy(facts, ({ kind, by }) => `${kind} ${by}`);
+  const bySubject = groupBy(facts, ({ kind, about }) => `${kind} ${about}`);
   const byName = new Map(processes.map((one) => [one.name, one]));
   return {
     ...read,

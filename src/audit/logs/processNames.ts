@@ -1,5 +1,6 @@
 // Chooses a display name for each process: a short one that the user will recognise, and that fits no other
 // process.
+import { countEach } from '../../runs/share/lists';
 import { NO_PID } from './parseLine';
 import type { ProcessIdentity } from './identifyProcesses';
 import { hostOfRef, isAddress } from './processRun';
@@ -30,8 +31,7 @@ function candidateNamesOf({ runs, refs, port, role }: ProcessIdentity, isOneHost
 export function chooseProcessNames(all: readonly ProcessIdentity[]): ReadonlyMap<ProcessIdentity, string> {
   const isOneHost = new Set(all.flatMap(({ refs }) => refs.filter(isAddress).map(hostOfRef))).size <= 1;
   const candidates = new Map(all.map((one) => [one, candidateNamesOf(one, isOneHost)]));
-  const uses = new Map<string, number>();
-  for (const name of [...candidates.values()].flat()) uses.set(name, (uses.get(name) ?? 0) + 1);
+  const uses = countEach([...candidates.values()].flat());
   return new Map(
     [...candidates].map(([one, names], index) => [
       one,

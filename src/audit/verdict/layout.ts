@@ -7,6 +7,7 @@ import { isSentinelName } from '../../engine/names';
 import type { PlacedServer } from '../../engine/servers';
 import { traitsOf } from '../../engine/versions';
 import type { Traits } from '../../engine/versions';
+import { groupBy } from '../../runs/share/lists';
 import { countSlots } from '../../runs/share/slotRanges';
 import type { DeploymentState } from './model';
 import { directiveOf, minReplicasOf } from '../../runs/study/settings';
@@ -52,7 +53,7 @@ export interface DeploymentLayout extends DeploymentState {
    */
   readonly written: ReadonlyMap<string, PlacedServer>;
   /** Replicas by the name of their master. */
-  readonly replicas: ReadonlyMap<string, readonly PlacedServer[]>;
+  readonly replicas: ReadonlyMap<string | null, readonly PlacedServer[]>;
   readonly masterOf: ReadonlyMap<string, string>;
   readonly unowned: number;
   /**
@@ -79,9 +80,7 @@ export function deploymentLayoutOf(deployment: DeploymentState): DeploymentLayou
   const voters = isCluster ? serving : config.servers.filter(({ name }) => isSentinelName(name));
   const targets = new Set(deployment.moves.flatMap(({ to, isMigrating }) => (isMigrating ? to : [])));
   const written = [...new Set([...serving, ...masters.filter(({ name }) => targets.has(name))])];
-  const replicas = new Map<string, PlacedServer[]>();
-  for (const server of config.servers)
-    if (server.master !== null) replicas.set(server.master, [...(replicas.get(server.master) ?? []), server]);
+  const replicas = groupBy(config.servers, ({ master }) => master);
   const inSync = ({ name }: PlacedServer): number =>
     (replicas.get(name) ?? []).filter((replica) => !unsynced.includes(replica.name)).length;
   const { quorums, notCounting } = deployment;

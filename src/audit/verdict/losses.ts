@@ -4,6 +4,7 @@
 import { isSentinelName } from '../../engine/names';
 import { hostOf } from '../../engine/servers';
 import type { PlacedServer } from '../../engine/servers';
+import { groupBy } from '../../runs/share/lists';
 import type { Names } from '../read/topology';
 import type { Health } from './health';
 import { replicaDonorsIn, judgeLoss, isFatalRuling } from './judgeLoss';
@@ -145,9 +146,7 @@ function riskyPairs(layout: DeploymentLayout, servers: readonly PlacedServer[]):
   const { config, voters, need, dead, serving, masterOf } = layout;
   const have = voters.size - dead.filter((name) => voters.has(name)).length;
   const topOf = (name: string): string => (masterOf.has(name) ? topOf(masterOf.get(name) ?? '') : name);
-  const shards = new Map<string, PlacedServer[]>();
-  for (const server of servers)
-    shards.set(topOf(server.name), [...(shards.get(topOf(server.name)) ?? []), server]);
+  const shards = groupBy(servers, ({ name }) => topOf(name));
   const needsReplicas = (shard: readonly PlacedServer[]): boolean =>
     shard.some((server) => minReplicasOf(server, config) > 0);
   const groups = [...shards.values()];

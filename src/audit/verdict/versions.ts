@@ -11,6 +11,7 @@ import {
   versions,
 } from '../../engine/versions';
 import type { Version } from '../../engine/versions';
+import { countEach } from '../../runs/share/lists';
 import type { Topology } from '../read';
 import { commandStep } from './assumptions';
 import type { Answers, Assumption, AssumptionCollector } from './assumptions';
@@ -38,9 +39,7 @@ function nameOf(answer: string): string {
 }
 
 function mostCommon<Value>(values: readonly Value[]): Value | undefined {
-  const counts = new Map<Value, number>();
-  for (const value of values) counts.set(value, (counts.get(value) ?? 0) + 1);
-  return [...counts].toSorted(
+  return [...countEach(values)].toSorted(
     ([a, many], [b, more]) => more - many || String(a).localeCompare(String(b)),
   )[0]?.[0];
 }

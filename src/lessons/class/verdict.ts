@@ -1,5 +1,6 @@
 // Judges what a class has handed in: replays each run, and compares it with the lesson and with the runs before it. The page and the
 // command line call the same function. Boundary: verdicts are data; src/i18n has the words.
+import { countEach } from '../../runs/share/lists';
 import { readLink } from '../../runs/share/readLink';
 import type { ShareRefusal } from '../../runs/share/refusal';
 import { isRefusal } from '../../runs/share/refusal';
@@ -177,9 +178,7 @@ interface LocatedRubric {
 
 /** Returns the name that occurs most often; the first one in a tie. */
 function mostFrequent(names: readonly string[]): string | undefined {
-  const counts = new Map<string, number>();
-  for (const name of names) counts.set(name, (counts.get(name) ?? 0) + 1);
-  return [...counts].toSorted(([, a], [, b]) => b - a)[0]?.[0];
+  return [...countEach(names)].toSorted(([, a], [, b]) => b - a)[0]?.[0];
 }
 
 /**

@@ -1,6 +1,7 @@
 // The offers by which a deployment scales out and in: join, take slots or become a replica, drain, leave,
 // shut down. Pure.
 // Boundary: most steps are chosen from the offers of clusterOffers.ts and slotlessOffers.ts.
+import { countEach } from '../../runs/share/lists';
 import { hasSlots, isDispensable, isRetired } from '../../story/state/servers';
 import { isUp } from '../../story/state/run';
 import type { ServerView } from '../../story/state/run';
@@ -106,8 +107,7 @@ export const scalingOffers = (node: ServerView, context: OfferContext): readonly
 
 /** Picks, from offers to become a replica, the one for the master with the fewest running replicas. */
 function forLeastReplicatedMaster(offers: readonly Offer[], { servers }: OfferContext): readonly Offer[] {
-  const counts = new Map<string | null, number>();
-  for (const { master } of servers.filter(isUp)) counts.set(master, (counts.get(master) ?? 0) + 1);
+  const counts = countEach(servers.filter(isUp).map(({ master }) => master));
   return offers.toSorted((a, b) => (counts.get(a.whom) ?? 0) - (counts.get(b.whom) ?? 0)).slice(0, 1);
 }
 

@@ -1,5 +1,6 @@
 // Decides whether restarting, thawing or reconnecting processes keeps all acknowledged writes. Pure.
 // Boundary: safety.ts says which kinds of offer need this check.
+import { groupBy } from '../../runs/share/lists';
 import { hasSlots } from '../../story/state/servers';
 import { isUp } from '../../story/state/run';
 import type { ServerView } from '../../story/state/run';
@@ -166,9 +167,7 @@ export function mayReplaceRunningMaster(
   if (!hasAutomaticFailover(context)) return false;
   const touched = context.nodes.filter(touches);
   const isDisputed = createDisputeTest(wakes, context);
-  const mayStand = new Map<string | null, ServerView[]>();
-  for (const one of context.servers.filter(runs))
-    mayStand.set(one.master, [...(mayStand.get(one.master) ?? []), one]);
+  const mayStand = groupBy(context.servers.filter(runs), ({ master }) => master);
   return context.servers.some((master) => {
     if (!hasSlots(master) || !runs(master) || master.shard === butShard) return false;
     // A master gives no vote to its own replicas.
@@ -234,8 +233,7 @@ export function isSafeToReconnect(offer: Offer, context: OfferContext): boolean 
     isExposed(node) ||
     (effects.runs(node) && node.relations.manualFailover) ||
     (isLastOrphan(node) && (!isWaking || effects.wakes(node)));
-  const shards = new Map<number, ServerView[]>();
-  for (const node of context.servers) shards.set(node.shard, [...(shards.get(node.shard) ?? []), node]);
+  const shards = groupBy(context.servers, ({ shard }) => shard);
   return [...shards.values()].every(
     (shard) =>
       !shard.some(isConcerned) ||

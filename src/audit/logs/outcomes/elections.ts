@@ -1,7 +1,8 @@
 // Explains failovers that were given up: the election was lost, or the chosen replica was not promoted.
 // Source: src/engine/SPEC.md (Q6, Q7). Boundary: a reason rests only on the votes that the log shows, and
 // says so.
-import { groupByKey, latestFact, factsSince } from '../factIndex';
+import { groupBy } from '../../../runs/share/lists';
+import { latestFact, factsSince } from '../factIndex';
 import type { ResolvedFact } from '../factIndex';
 import type { LogFinding, LogOutcome } from '../types';
 import type { VoteTally } from '../votes';
@@ -20,7 +21,7 @@ export function abortedFailoverOutcomes(ending: EndState, found: readonly LogOut
       ),
     );
   const untold = ending.all('givesUp').filter((attempt) => !isTold(attempt));
-  return [...groupByKey(untold, ({ about }) => about)].map(([master, attempts]) => {
+  return [...groupBy(untold, ({ about }) => about)].map(([master, attempts]) => {
     const isLasting = master !== null && isStillFailed(ending, master, attempts);
     const findings = explainAbortedFailovers(ending, attempts);
     if (isLasting) findings.push({ kind: 'noSuccessor' });
@@ -47,7 +48,7 @@ function isStillFailed(ending: EndState, master: string, attempts: readonly Reso
 
 /** Explains the last lost election among these attempts, and names each replica that was chosen and not promoted. */
 export function explainAbortedFailovers(ending: EndState, attempts: readonly ResolvedFact[]): LogFinding[] {
-  const unpromoted = [...groupByKey(attempts, ({ chosen }) => chosen)].flatMap(
+  const unpromoted = [...groupBy(attempts, ({ chosen }) => chosen)].flatMap(
     ([name, timeouts]): LogFinding[] =>
       name === null ? [] : [{ kind: 'notPromoted', name, names: [...new Set(timeouts.map(({ by }) => by))] }],
   );

@@ -1,7 +1,7 @@
 // Finds the outcomes about lost data: a master that restarted with no keys, and replicas that copied an empty
 // data set.
 // Boundary: a log counts keys only when they are loaded or saved, so no outcome says how many were lost.
-import { groupByKey } from '../factIndex';
+import { groupBy } from '../../../runs/share/lists';
 import type { ResolvedKeyCount } from '../factIndex';
 import type { LogFinding, LogOutcome } from '../types';
 import { SAME_TROUBLE_MS, createOutcome } from './endState';
@@ -25,7 +25,7 @@ export function emptyDataOutcomes(ending: EndState): LogOutcome[] {
     const had = start && hadBefore(start);
     if (!start || (start.source === 'file' && !had)) return [];
     const later = copies.filter(({ master, at }) => master === name && at >= start.at);
-    const copied = [...groupByKey(later, (one) => one.name).values()].flatMap((own) => own.slice(0, 1));
+    const copied = [...groupBy(later, (one) => one.name).values()].flatMap((own) => own.slice(0, 1));
     const isRefilled = around(name).some(({ at, keys }) => at > start.at && keys > 0);
     const isCopied = got(name, 'copyDone').some(({ until }) => until >= start.at);
     const findings = keyCountFindings([had, start, ...copied]);

@@ -1,6 +1,7 @@
 // Finds the outcomes about completed failovers: how many there were, the steps of each one that still holds,
 // and the steps of the last one that followed a failure.
-import { groupByKey, isLater, latestFact, factsSince } from '../factIndex';
+import { groupBy } from '../../../runs/share/lists';
+import { isLater, latestFact, factsSince } from '../factIndex';
 import type { ResolvedFact } from '../factIndex';
 import type { LogFinding, LogOutcome } from '../types';
 import {
@@ -41,7 +42,7 @@ const isAfterFailure = ({ evidence, findings }: LogOutcome): boolean =>
  * for one new master, so it counts those in a single log, or the servers' own promotions, whichever is more.
  */
 function failoverCountOutcomes({ facts, all }: EndState): LogOutcome[] {
-  const [most = []] = [all('promoted'), ...groupByKey(facts, ({ writer }) => writer).values()]
+  const [most = []] = [all('promoted'), ...groupBy(facts, ({ writer }) => writer).values()]
     .map((some) => failoversIn(some).failovers)
     .toSorted((a, b) => b.length - a.length);
   const from = most[0]?.first.at ?? 0;

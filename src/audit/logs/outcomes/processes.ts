@@ -1,7 +1,8 @@
 // Finds the outcomes about single processes: one has stopped, fallen silent or come back, or has local
 // trouble such as a failed save.
+import { groupBy } from '../../../runs/share/lists';
 import type { OutcomeKind } from '../kinds';
-import { groupByKey, latestFact, factsSince } from '../factIndex';
+import { latestFact, factsSince } from '../factIndex';
 import type { ResolvedFact } from '../factIndex';
 import type { LogFinding, LogOutcome, StoryProcess, LoggedWarning } from '../types';
 import { latestWarnings } from '../warnings';
@@ -21,31 +22,31 @@ import type { Absence, EndState } from './endState';
 /** Returns the outcomes for the processes that have ended or are marked as failed at the end of the logs. */
 export function absenceOutcomes(ending: EndState): LogOutcome[] {
   const { absent, life } = ending;
-  return [
-    ...groupByKey([...absent], ([name, absence]) => outcomeKindOfAbsence(ending, name, absence)),
-  ].flatMap(([key, group]) => {
-    const kind = key as OutcomeKind | null;
-    if (kind === null) return [];
-    if (kind === 'masterDown' || kind === 'masterSilent' || kind === 'ended')
-      return group.map(([name, absence]) => downOutcome(ending, kind, name, absence));
-    const names = group.map(([name]) => name);
-    const facts = group.flatMap(([name, { ends, marks }]) =>
-      ends.length > 0 ? withStopSignal(ending, name, ends) : strongestMarks(marks),
-    );
-    const findings =
-      kind === 'marked'
-        ? names.map((name): LogFinding => ({ kind: 'stillWrites', name, from: life(name).wroteAt }))
-        : [];
-    // The title already mentions a shutdown.
-    return [
-      createOutcome(
-        kind,
-        names,
-        facts.filter((fact) => fact.kind !== 'stopped'),
-        { findings },
-      ),
-    ];
-  });
+  return [...groupBy([...absent], ([name, absence]) => outcomeKindOfAbsence(ending, name, absence))].flatMap(
+    ([key, group]) => {
+      const kind = key as OutcomeKind | null;
+      if (kind === null) return [];
+      if (kind === 'masterDown' || kind === 'masterSilent' || kind === 'ended')
+        return group.map(([name, absence]) => downOutcome(ending, kind, name, absence));
+      const names = group.map(([name]) => name);
+      const facts = group.flatMap(([name, { ends, marks }]) =>
+        ends.length > 0 ? withStopSignal(ending, name, ends) : strongestMarks(marks),
+      );
+      const findings =
+        kind === 'marked'
+          ? names.map((name): LogFinding => ({ kind: 'stillWrites', name, from: life(name).wroteAt }))
+          : [];
+      // The title already mentions a shutdown.
+      return [
+        createOutcome(
+          kind,
+          names,
+          facts.filter((fact) => fact.kind !== 'stopped'),
+          { findings },
+        ),
+      ];
+    },
+  );
 }
 
 /**

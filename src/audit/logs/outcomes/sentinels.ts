@@ -1,8 +1,9 @@
 // Finds the outcomes that only sentinels report: timeouts after a promotion, failed scripts and connections,
 // and clashing sentinel entries.
 // Boundary: no line says that such trouble has ended, so none of it counts as lasting.
+import { groupBy } from '../../../runs/share/lists';
 import type { OutcomeKind } from '../kinds';
-import { groupByKey, latestFact, factsSince } from '../factIndex';
+import { latestFact, factsSince } from '../factIndex';
 import type { ResolvedFact } from '../factIndex';
 import type { LogOutcome } from '../types';
 import { failureMarksOf, createOutcome, outcomeIfAny } from './endState';
@@ -25,7 +26,7 @@ export function sentinelTroubleOutcomes(ending: EndState): LogOutcome[] {
   return [
     ...passThroughKinds.flatMap((kind) => outcomeIfAny(kind, all(kind))),
     ...outcomeIfAny('cannotConnect', unreached),
-    ...[...groupByKey(all('reconfTimedOut'), ({ about }) => about)].flatMap(([replica, timeouts]) =>
+    ...[...groupBy(all('reconfTimedOut'), ({ about }) => about)].flatMap(([replica, timeouts]) =>
       replica === null ? [] : overdueReplicaOutcome(ending, replica, timeouts),
     ),
   ];

@@ -1,8 +1,8 @@
 // Finds the outcomes about keys that a cluster node had in slots that it does not own, and what it did with
 // them.
 // Boundary: the log has one line for each slot, and does not count the keys.
+import { groupBy } from '../../../runs/share/lists';
 import type { StoryEventKind, OutcomeKind } from '../kinds';
-import { groupByKey } from '../factIndex';
 import type { ResolvedFact } from '../factIndex';
 import type { LogFinding, LogOutcome } from '../types';
 import { createOutcome } from './endState';
@@ -18,7 +18,7 @@ const strayKeyFindings = [
 
 export function strayKeyOutcomes(ending: EndState): LogOutcome[] {
   return strayKeyFindings.flatMap(([kind, meaning]) =>
-    [...groupByKey(ending.all(kind), ({ by }) => by).values()].map((facts) => {
+    [...groupBy(ending.all(kind), ({ by }) => by).values()].map((facts) => {
       // Each start from the same file finds the same slots again, so the counts of several starts do not add up.
       const largest = facts.reduce((most, fact) => (fact.count >= most.count ? fact : most));
       const findings = [...loadedKeysBefore(ending, largest), ...(meaning ? [{ kind: meaning }] : [])];

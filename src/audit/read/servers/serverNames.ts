@@ -2,6 +2,7 @@
 // or ports.
 // Boundary: a name is unique, has at most 40 characters of [A-Za-z0-9._-], and is not one that the simulation
 // uses for something else.
+import { countEach } from '../../../runs/share/lists';
 import { isIp } from '../scanItems';
 import type { Pod, ServerSighting } from '../scanItems';
 
@@ -116,8 +117,7 @@ function addressSuffixesOf(host: string): readonly string[] {
 
 /** Maps each IP address to its shortest suffix that no other address has. */
 function shortestUniqueSuffixes(hosts: readonly string[]): ReadonlyMap<string, string> {
-  const uses = new Map<string, number>();
-  for (const end of hosts.flatMap(addressSuffixesOf)) uses.set(end, (uses.get(end) ?? 0) + 1);
+  const uses = countEach(hosts.flatMap(addressSuffixesOf));
   return new Map(
     hosts.map((host) => [host, addressSuffixesOf(host).find((end) => uses.get(end) === 1) ?? host]),
   );
