@@ -13,7 +13,7 @@ import { totalsOf } from '../../runs/share/totals';
 import { changesDeployment } from '../../runs/timeline/growth';
 import { copyRun, printTimed } from '../../runs/transcript';
 import { EVERYBODY } from '../../runs/transcript/processes';
-import { closeBus, createBuses, onBusNote, openBus, shutBuses } from './bus';
+import { createBuses, onBusNote, openBus, shutBuses } from './bus';
 import type { Buses } from './bus';
 import { actNow, catchUp, overdue, startClock, stopClock } from './clock';
 import type { WallClock } from './clock';
@@ -23,9 +23,10 @@ import { createFeed } from './feed';
 import type { Feed } from './feed';
 import { createPorts } from './lines';
 import type { Ports } from './lines';
+import { closePort } from './listening';
 import { createMemoryGuard } from './maxmemory';
 import { flush } from './output';
-import { closePort, onNote, openPort, closePorts } from './ports';
+import { onNote, openPort, closePorts } from './ports';
 import { createNotes } from './notes';
 import { unixMs } from './realTime';
 import { skip, skipToNote } from './skip';
@@ -214,7 +215,7 @@ function followProcess(parts: BridgeComponents, note: Note): void {
     case 'unplugged':
     case 'exited':
       closePort(parts.ports, note.process);
-      if (parts.buses) closeBus(parts.buses, note.process);
+      if (parts.buses) closePort(parts.buses, note.process);
       return;
     case 'restarted':
     case 'added':

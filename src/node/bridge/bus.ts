@@ -3,11 +3,13 @@
 // engine/cluster/wire turns packets into the messages that nodes exchange, and back, so no rule knows which node is real.
 // Source: SPEC N15, N16, G14; clusterReadHandler for how a stream becomes packets. Boundary: cuts packets, reads nothing in them.
 import { Buffer } from 'node:buffer';
-import { connect, createServer, isIP } from 'node:net';
-import type { Server, Socket } from 'node:net';
+import { connect, isIP } from 'node:net';
+import type { Socket } from 'node:net';
 import type { Action, Note } from '../../engine/record';
 import { actNow, catchUp } from './clock';
 import type { WallClock } from './clock';
+import { listen, stopListening } from './listening';
+import type { Listening } from './listening';
 import { cutPackets } from './packets';
 import { setImmediate } from './realTime';
 
@@ -23,11 +25,9 @@ interface Wire {
   rest: Buffer;
 }
 
-export interface Buses {
-  readonly host: string;
+export interface Buses extends Listening {
   /** The clock that drives the run. It is null only at first, and set before a connection is accepted. */
   clock: WallClock | null;
-  readonly servers: Map<string, Server>;
   readonly wires: Map<number, Wire>;
   /** The number of the last connection that a real server has opened. These numbers are odd. */
   opened: number;
@@ -41,33 +41,14 @@ export const createBuses = (host: string): Buses => ({
   opened: -1,
 });
 
-/** Listens for a node; resolves once it does, rejects when the port is taken. */
-export function openBus(buses: Buses, name: string, port: number): Promise<void> {
-  return new Promise((done, failed) => {
-    const server = createServer((socket) => admit(buses, name, socket));
-    buses.servers.set(name, server);
-    server.once('error', failed);
-    server.listen({ host: buses.host, port, backlog: 511 }, () => {
-      server.off('error', failed);
-      server.on('error', () => {}); // a connection that could not be accepted: the other server sees it
-      done();
-    });
-  });
-}
-
-/** Closes the port of a node that does not run. */
-export function closeBus({ servers }: Buses, name: string): void {
-  servers.get(name)?.close();
-  servers.delete(name);
-}
+export const openBus = (buses: Buses, name: string, port: number): Promise<void> =>
+  listen(buses, name, port, (socket) => admit(buses, name, socket));
 
 /** Ends every connection and closes every port. */
-export async function shutBuses({ servers, wires }: Buses): Promise<void> {
-  for (const { socket } of wires.values()) socket.destroy();
-  wires.clear();
-  const closed = [...servers.values()].map((server) => new Promise((done) => server.close(done)));
-  servers.clear();
-  await Promise.all(closed);
+export async function shutBuses(buses: Buses): Promise<void> {
+  for (const { socket } of buses.wires.values()) socket.destroy();
+  buses.wires.clear();
+  await stopListening(buses);
 }
 
 /** Carries out an action in the run at once. Returns why it was refused, or null. */

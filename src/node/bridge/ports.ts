@@ -3,7 +3,6 @@
 // and replies on.
 // Source: networking.c for what ends a connection. Boundary: bytes here, commands there; clock.ts keeps time.
 import type { Buffer } from 'node:buffer';
-import { createServer } from 'node:net';
 import type { Socket } from 'node:net';
 import { isStranger, limitsAt } from '../../engine';
 import type { Note } from '../../engine/record';
@@ -13,6 +12,7 @@ import type { DecodedCommand } from './decode';
 import type { Reply } from './encode';
 import { clockOf, drop, isAhead } from './lines';
 import type { Line, Ports } from './lines';
+import { listen, stopListening } from './listening';
 import { carry, isNobodyThere, readOrder } from './migrate';
 import type { Order } from './migrate';
 import { OUTPUT_LIMIT, flush, put, putBytes, writeRest } from './output';
@@ -24,36 +24,17 @@ const COPY_LIMIT = 256 * 1024 * 1024;
 
 const BURST = 16 * 1024; // bytes in one read
 
-/** Listens for a process; resolves once it does, rejects when the port is taken. */
-export function openPort(ports: Ports, name: string, port: number): Promise<void> {
-  return new Promise((done, failed) => {
-    const server = createServer((socket) => admit(ports, name, socket));
-    ports.servers.set(name, server);
-    server.once('error', failed);
-    server.listen({ host: ports.host, port, backlog: 511 }, () => {
-      server.off('error', failed);
-      server.on('error', () => {}); // a connection that could not be accepted: the client sees it
-      done();
-    });
-  });
-}
-
-/** Closes the port of a process that does not run. */
-export function closePort({ servers }: Ports, name: string): void {
-  servers.get(name)?.close();
-  servers.delete(name);
-}
+export const openPort = (ports: Ports, name: string, port: number): Promise<void> =>
+  listen(ports, name, port, (socket) => admit(ports, name, socket));
 
 /** Ends every connection and closes every port. */
-export async function closePorts({ servers, lines }: Ports): Promise<void> {
-  for (const { socket, asker } of lines.values()) {
+export async function closePorts(ports: Ports): Promise<void> {
+  for (const { socket, asker } of ports.lines.values()) {
     socket.destroy();
     asker?.done(null);
   }
-  lines.clear();
-  const closed = [...servers.values()].map((server) => new Promise((done) => server.close(done)));
-  servers.clear();
-  await Promise.all(closed);
+  ports.lines.clear();
+  await stopListening(ports);
 }
 
 function admit(ports: Ports, name: string, socket: Socket): void {
