@@ -1,10 +1,8 @@
 // What a bridge with 1.2 million keys makes others wait: the cost of a new key, and PINGs beside each long request.
 // Boundary: the client is a process of its own, so that only the bridge's time is measured.
-import { spawn } from 'node:child_process';
-import { once } from 'node:events';
-import { startBridge, worldOf } from '../../bridge';
 import { freePorts } from '../../bridge/testdata/testing';
 import type { Measurement } from './external';
+import { resultOfScript, startMeasuredBridge } from './programs';
 
 const KEYS = 1_200_000;
 const FEW = 200_000;
@@ -14,15 +12,7 @@ const NOTED = 15_000; // writes, of three notes each
 const PAUSE_MS = 2; // between two PINGs
 
 /** Runs a program that prints one JSON value. Its source sees the functions of `client`. */
-async function program<T>(source: string): Promise<T> {
-  const child = spawn(process.execPath, ['--eval', `${client}${source}`], {
-    stdio: ['ignore', 'pipe', 'inherit'],
-  });
-  let out = '';
-  child.stdout.on('data', (bytes: Buffer) => (out += bytes.toString()));
-  await once(child, 'close');
-  return JSON.parse(out) as T;
-}
+const program = <T>(source: string): Promise<T> => resultOfScript(`${client}${source}`);
 
 const client = `
   const { connect } = require('node:net');
@@ -93,8 +83,7 @@ async function beside(name: string, at: number, question: string): Promise<Measu
 /** Measures PING latency while a reader asks for all notes of a run that has nearly as many as are kept. */
 export async function measureNotesFromStart(): Promise<Measurement[]> {
   const port = await freePorts();
-  const world = worldOf({ deployment: 'standalone', port, seed: 7 });
-  const bridge = await startBridge({ ...world, host: '127.0.0.1', control: 0 });
+  const bridge = await startMeasuredBridge({ deployment: 'standalone', port }, 0);
   try {
     await program(`tell(sayAll(${port}, ${NOTED}, (i) => command(['SET', 'key:' + i, 'value:' + i])))`);
     return await beside(
@@ -113,8 +102,7 @@ export async function measureNotesFromStart(): Promise<Measurement[]> {
  */
 export async function measureBridgeLatency(): Promise<Measurement[]> {
   const port = await freePorts();
-  const world = worldOf({ masters: 1, replicas: 0, spares: 1, port, seed: 7 });
-  const bridge = await startBridge({ ...world, host: '127.0.0.1', control: 0 });
+  const bridge = await startMeasuredBridge({ masters: 1, replicas: 0, spares: 1, port }, 0);
   const control = Number(bridge.control?.split(':')[1]);
   const write = (from: number, to: number): Promise<null> =>
     program(

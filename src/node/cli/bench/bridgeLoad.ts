@@ -2,28 +2,17 @@
 // and the figures of bridgeResources.ts. Source: redis-benchmark, 50 clients, pipelines of 16. Boundary: a program of its
 // own, since a bridge needs the event loop.
 import { spawn, spawnSync } from 'node:child_process';
-import { once } from 'node:events';
-import { createServer } from 'node:net';
-import type { AddressInfo } from 'node:net';
-import { startBridge, worldOf } from '../../bridge';
+import { text } from 'node:stream/consumers';
 import type { FixtureOptions } from '../../bridge';
+import { freePorts } from '../../bridge/testdata/testing';
 import { measureBridgeLatency, measureNotesFromStart } from './bridgeLatency';
 import { deafProgram, hundredNodes, thousandConnections } from './bridgeResources';
 import type { Measurement } from './external';
+import { startMeasuredBridge, startRedis } from './programs';
 import { roundTrips } from './roundTrips';
 
 const REQUESTS = 300_000;
 const WARM_UP = 100_000; // code is slow until it has been compiled
-
-async function freePort(): Promise<number> {
-  const server = createServer();
-  server.listen({ host: '127.0.0.1', port: 0 });
-  await once(server, 'listening');
-  const { port } = server.address() as AddressInfo;
-  server.close();
-  await once(server, 'close');
-  return port;
-}
 
 /**
  * Runs redis-benchmark, and returns the commands a second for SET and GET. Rejects if that program is
@@ -44,33 +33,27 @@ async function load(port: number, requests = REQUESTS): Promise<ReadonlyMap<stri
     '--csv',
   ];
   const program = spawn('redis-benchmark', words, { stdio: ['ignore', 'pipe', 'ignore'] });
-  let out = '';
-  program.stdout.on('data', (bytes: Buffer) => (out += bytes.toString()));
-  await once(program, 'close');
+  const out = await text(program.stdout);
   return new Map(
     [...out.matchAll(/^"(SET|GET)","([\d.]+)"/gm)].map(([, test = '', rate]) => [test, Number(rate)]),
   );
 }
 
 async function bridged(options: FixtureOptions = {}): Promise<ReadonlyMap<string, number>> {
-  const port = Math.min(await freePort(), 54_000);
-  const world = worldOf({ ...options, deployment: 'standalone', port, seed: 7 });
-  const bridge = await startBridge({ ...world, host: '127.0.0.1', control: null });
+  const port = await freePorts();
+  const bridge = await startMeasuredBridge({ ...options, deployment: 'standalone', port });
   try {
-    await load(world.config.port, WARM_UP);
-    return await load(world.config.port);
+    await load(port, WARM_UP);
+    return await load(port);
   } finally {
     await bridge.close();
   }
 }
 
 async function real(): Promise<ReadonlyMap<string, number>> {
-  const port = await freePort();
-  const server = spawn('redis-server', ['--port', String(port), '--save', ''], {
-    stdio: ['ignore', 'pipe', 'ignore'],
-  });
+  const port = await freePorts();
+  const server = await startRedis(port);
   try {
-    for await (const text of server.stdout) if (String(text).includes('Ready to accept')) break;
     return await load(port);
   } finally {
     server.kill('SIGKILL');

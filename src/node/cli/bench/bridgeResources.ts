@@ -1,17 +1,15 @@
 // What a bridge needs: for a hundred nodes in real time, for a thousand connections, and for a client that never reads.
 // Boundary: clients are processes of their own, so that only the bridge's time and memory are measured.
-import { spawn } from 'node:child_process';
 import type { ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
-import { startBridge, worldOf } from '../../bridge';
 import { create } from '../../../engine';
 import type { Instant } from '../../../engine/record';
-import type { Bridge, FixtureOptions } from '../../bridge';
 import { freePorts } from '../../bridge/testdata/testing';
 import type { Measurement } from './external';
+import { startMeasuredBridge, startScript } from './programs';
 
 const SETTLE_MS = 5000;
 const MEASURE_MS = 10_000;
@@ -21,9 +19,6 @@ const CONNECTIONS = 1000;
 const VALUE = 60_000; // bytes of a reply that the client does not read
 const ASKED = 20; // requests at a time: the memory must grow slowly enough to be sampled
 const ASKED_EVERY_MS = 20;
-
-const start = (options: FixtureOptions, port: number): Promise<Bridge> =>
-  startBridge({ ...worldOf({ ...options, port, seed: 7 }), host: '127.0.0.1', control: null });
 
 setFlagsFromString('--expose-gc');
 const collectGarbage = runInNewContext('gc') as () => void;
@@ -64,7 +59,7 @@ function hundredNodesAlone(): number {
  * Measures a bridge with a hundred nodes: its share of a core, and the 99th percentile of the run's lateness.
  */
 export async function hundredNodes(): Promise<Measurement[]> {
-  const bridge = await start(HUNDRED, await freePorts(100));
+  const bridge = await startMeasuredBridge({ ...HUNDRED, port: await freePorts(100) });
   try {
     await sleep(SETTLE_MS);
     const before = process.cpuUsage();
@@ -89,7 +84,7 @@ export async function hundredNodes(): Promise<Measurement[]> {
 
 /** Starts a program with this source; resolves when it prints something. */
 async function program(text: string): Promise<ChildProcess> {
-  const child = spawn(process.execPath, ['--eval', text], { stdio: ['ignore', 'pipe', 'inherit'] });
+  const child = startScript(text);
   await once(child.stdout, 'data');
   return child;
 }
@@ -97,7 +92,7 @@ async function program(text: string): Promise<ChildProcess> {
 /** Memory for each of a thousand connections that have sent a request and stay open. */
 export async function thousandConnections(): Promise<Measurement[]> {
   const port = await freePorts();
-  const bridge = await start({ deployment: 'standalone' }, port);
+  const bridge = await startMeasuredBridge({ deployment: 'standalone', port });
   try {
     const before = await settled();
     const child = await program(`
@@ -120,7 +115,7 @@ export async function thousandConnections(): Promise<Measurement[]> {
  */
 export async function deafProgram(): Promise<Measurement[]> {
   const port = await freePorts();
-  const bridge = await start({ deployment: 'standalone' }, port);
+  const bridge = await startMeasuredBridge({ deployment: 'standalone', port });
   try {
     const before = await settled();
     const dropped = new Promise<void>((done) => {

@@ -1,10 +1,9 @@
 // How long one client waits for a GET, at a simulated server and at a real one, in turns, so that a busy machine delays both.
 // Boundary: the client is a process of its own.
-import { spawn, spawnSync } from 'node:child_process';
-import { once } from 'node:events';
-import { startBridge, worldOf } from '../../bridge';
+import { spawnSync } from 'node:child_process';
 import { freePorts } from '../../bridge/testdata/testing';
 import type { Measurement } from './external';
+import { resultOfScript, startMeasuredBridge, startRedis } from './programs';
 
 const ROUNDS = 40; // for each server
 const ASKED = 500; // GETs in a round
@@ -42,20 +41,10 @@ export async function roundTrips(): Promise<Measurement[]> {
   if (spawnSync('redis-server', ['--version']).status !== 0) return [];
   const port = await freePorts();
   const real = port + 1;
-  const world = worldOf({ deployment: 'standalone', port, seed: 7 });
-  const bridge = await startBridge({ ...world, host: '127.0.0.1', control: null });
-  const server = spawn('redis-server', ['--port', String(real), '--bind', '127.0.0.1', '--save', ''], {
-    stdio: ['ignore', 'pipe', 'ignore'],
-  });
+  const bridge = await startMeasuredBridge({ deployment: 'standalone', port });
+  const server = await startRedis(real);
   try {
-    for await (const text of server.stdout) if (String(text).includes('Ready to accept')) break;
-    const child = spawn(process.execPath, ['--eval', client([port, real])], {
-      stdio: ['ignore', 'pipe', 'inherit'],
-    });
-    let out = '';
-    child.stdout.on('data', (bytes: Buffer) => (out += bytes.toString()));
-    await once(child, 'close');
-    const [simulated = NaN, theirs = NaN] = JSON.parse(out) as number[];
+    const [simulated = NaN, theirs = NaN] = await resultOfScript<number[]>(client([port, real]));
     return [
       { name: 'bridge-round-trip', value: simulated, unit: 'us' },
       { name: 'redis-server-round-trip', value: theirs, unit: 'us' },
