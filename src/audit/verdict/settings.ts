@@ -3,6 +3,7 @@
 // Source: redis.conf and sentinel.conf 7.0. Boundary: the engine says which values it can simulate.
 import { configFields, isIdleDirective, isParameter, wrongDirective } from '../../engine';
 import type { Version } from '../../engine/versions';
+import { groupBy, mostCommon } from '../../runs/share/lists';
 import type { IgnoredFact, Server, Settings, Topology } from '../read';
 import { commandStep } from './assumptions';
 import type { AssumptionCollector, AnswerInput, SettingKey } from './assumptions';
@@ -99,8 +100,8 @@ export function settingsOf(
   const present = [...new Set([versions.usual, ...versions.own.values()])];
   const fitsAll = ([name, value]: readonly [string, string]): boolean => isSimulated(name, value, present);
   const shared: Record<string, string> = {
-    ...Object.fromEntries(Object.entries(mostCommon(printed)).filter(fitsAll)),
-    ...mostCommon([usable(topology.settings, present)]),
+    ...Object.fromEntries(Object.entries(commonSettings(printed)).filter(fitsAll)),
+    ...commonSettings([usable(topology.settings, present)]),
   };
   const hasPrinted = (own: Settings): boolean =>
     Object.keys(own).some((name) => !perServerSettings.has(name));
@@ -132,18 +133,13 @@ export function settingsOf(
  * Returns the value that most servers printed for each setting. A tie does not depend on the order of the
  * outputs.
  */
-function mostCommon(printed: readonly Settings[]): Settings {
-  const counts = new Map<string, Map<string, number>>();
-  for (const [name, value] of printed.flatMap((settings) => Object.entries(settings))) {
-    if (perServerSettings.has(name)) continue;
-    const values = counts.get(name) ?? new Map<string, number>();
-    counts.set(name, values.set(value, (values.get(value) ?? 0) + 1));
-  }
+function commonSettings(printed: readonly Settings[]): Settings {
+  const pairs = printed
+    .flatMap((one) => Object.entries(one))
+    .filter(([name]) => !perServerSettings.has(name));
+  const byName = groupBy(pairs, ([name]) => name);
   return Object.fromEntries(
-    [...counts].map(([name, values]) => {
-      const [best] = [...values].toSorted(([a, many], [b, more]) => more - many || a.localeCompare(b));
-      return [name, best?.[0] ?? ''];
-    }),
+    [...byName].map(([name, all]) => [name, mostCommon(all.map(([, value]) => value)) ?? '']),
   );
 }
 

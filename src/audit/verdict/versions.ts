@@ -11,7 +11,7 @@ import {
   versions,
 } from '../../engine/versions';
 import type { Version } from '../../engine/versions';
-import { countEach } from '../../runs/share/lists';
+import { mostCommon } from '../../runs/share/lists';
 import type { Topology } from '../read';
 import { commandStep } from './assumptions';
 import type { Answers, Assumption, AssumptionCollector } from './assumptions';
@@ -36,12 +36,6 @@ const isNumbered = (text: string | null): boolean =>
 function nameOf(answer: string): string {
   const { product = 'Redis', number = 0 } = parseRelease(answer) ?? {};
   return `${product} ${Math.floor(number / 100)}.${number % 100}`;
-}
-
-function mostCommon<Value>(values: readonly Value[]): Value | undefined {
-  return [...countEach(values)].toSorted(
-    ([a, many], [b, more]) => more - many || String(a).localeCompare(String(b)),
-  )[0]?.[0];
 }
 
 /**

@@ -18,3 +18,10 @@ export function countEach<Value>(values: Iterable<Value>): Map<Value, number> {
   for (const value of values) counts.set(value, (counts.get(value) ?? 0) + 1);
   return counts;
 }
+
+/** Returns the value that occurs most often. In a tie it is the first by the alphabet, whatever their order. */
+export function mostCommon<Value>(values: Iterable<Value>): Value | undefined {
+  return [...countEach(values)].toSorted(
+    ([a, many], [b, more]) => more - many || String(a).localeCompare(String(b)),
+  )[0]?.[0];
+}
