@@ -4,9 +4,10 @@
 // `+set` is kept.
 import type { Instance } from '../../engine/log/fields';
 import type { LogEvent, LogEventType } from '../../engine/log/table';
+import type { HostAndPort } from '../read/scanItems';
 import type { EventCause, StoryEventKind } from './kinds';
 import { addFact, parseAddressRef, hostOfRef, isAddress, addressRefOf, WRITER_REF } from './processRun';
-import type { FactDraft, HostAndPort, ProcessRun } from './processRun';
+import type { FactDraft, ProcessRun } from './processRun';
 import type { QuotedLine } from './types';
 import { tallyLostElection } from './votes';
 

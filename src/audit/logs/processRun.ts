@@ -1,6 +1,7 @@
 // The state that is collected from the log of one process, from its start to its end: a process run. Repeated
 // facts are merged while the lines are read.
 // Boundary: other processes are only ids and addresses here. identifyProcesses.ts identifies them.
+import type { HostAndPort } from '../read/scanItems';
 import { toneOfEvent } from './kinds';
 import type { EventCause, StoryEventKind } from './kinds';
 import type { QuotedLine, ProcessRole, LoggedWarning } from './types';
@@ -18,11 +19,6 @@ export const isAddress = (ref: ProcessRef): boolean => ref.includes(':');
  */
 export const parseAddressRef = (text = ''): ProcessRef | null =>
   /^\S{1,260}:\d{1,5}$/.test(text) ? text.replace(/^localhost:/, '127.0.0.1:') : null;
-
-export interface HostAndPort {
-  readonly host: string;
-  readonly port: number;
-}
 
 export const addressRefOf = ({ host, port }: HostAndPort): ProcessRef | null =>
   parseAddressRef(`${host}:${port}`);

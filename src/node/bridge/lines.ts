@@ -1,9 +1,10 @@
 // The ports of a bridge and the connections of real clients, as data. Boundary: ports.ts reads from them, and output.ts writes.
-import type { Server, Socket } from 'node:net';
+import type { Socket } from 'node:net';
 import { isSlipping } from './clock';
 import type { WallClock } from './clock';
 import type { DecodedCommand, Decoder } from './decode';
 import type { Reply } from './encode';
+import type { Listening } from './listening';
 import type { Restore } from './migrate';
 import type { Intake } from './unread';
 
@@ -58,15 +59,13 @@ export interface Line {
   asker: { left: number; readonly done: (reply: Reply | null) => void } | null;
 }
 
-export interface Ports {
-  readonly host: string;
+export interface Ports extends Listening {
   /** Whether an address belongs to the run: MIGRATE may name one of its servers. */
   isInside: (host: string, port: number) => boolean;
   /** The command that gives keys to a server outside. */
   readonly restore: Restore;
   /** The clock that drives the run. It is null only at first, and set before a connection is accepted. */
   clock: WallClock | null;
-  readonly servers: Map<string, Server>;
   readonly lines: Map<number, Line>;
   /** The connections with replies to send after this turn. */
   readonly written: Set<Line>;

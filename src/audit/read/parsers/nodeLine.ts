@@ -51,13 +51,7 @@ export function mayBeginNodeField(place: number, word: string): boolean {
   return (fieldPrefixPatterns[place] ?? /^(?:\d{1,5}-?\d{0,5}|\[[\d<>a-f-]{0,60}\]?)$/).test(word);
 }
 
-interface ParsedAddress {
-  readonly host: string;
-  readonly port: number;
-  readonly busPort: number | null;
-  readonly hostname: string | null;
-  readonly zone: string | null;
-}
+type ParsedAddress = Pick<ServerSighting, 'host' | 'port' | 'busPort' | 'hostname' | 'zone'>;
 
 /**
  * Parses an address of the form `ip:port@busPort,hostname,name=value…`, or returns null. Redis 3 has no bus
