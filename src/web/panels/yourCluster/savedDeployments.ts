@@ -1,7 +1,7 @@
 // Stores the deployments that this tab has audited, so that a reload finds them: the pasted texts without
 // passwords, and the user's answers.
 import type { Answers } from '../../../audit/verdict';
-import { readSessionJson, writeSessionItem } from '../../store/saving/auditHistory';
+import { readJsonItem, replaceSessionItem } from '../../store/browserStorage';
 
 const STORAGE_KEY = 'hashslot.yours';
 const MAX_SAVED_DEPLOYMENTS = 10;
@@ -25,13 +25,13 @@ export function saveDeployment(deployment: SavedDeployment): boolean {
     MAX_SAVED_DEPLOYMENTS,
   );
   return (
-    writeSessionItem(STORAGE_KEY, JSON.stringify(cache.all)) ||
-    writeSessionItem(STORAGE_KEY, JSON.stringify([deployment]))
+    replaceSessionItem(STORAGE_KEY, JSON.stringify(cache.all)) ||
+    replaceSessionItem(STORAGE_KEY, JSON.stringify([deployment]))
   );
 }
 
 export const loadSavedDeployments = (): readonly SavedDeployment[] =>
-  cache.all ?? [readSessionJson(STORAGE_KEY)].flat().flatMap(parseSavedDeployment);
+  cache.all ?? [readJsonItem('sessionStorage', STORAGE_KEY)].flat().flatMap(parseSavedDeployment);
 
 function parseSavedDeployment(stored: unknown): readonly SavedDeployment[] {
   const { key, text, answers } = (stored ?? {}) as Record<string, unknown>;

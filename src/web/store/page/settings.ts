@@ -2,6 +2,7 @@
 // count as "nothing saved".
 import type { Settings } from '../state';
 import { languageCodes } from '../../../runs/share/languages';
+import { readJsonItem, writeItem } from '../browserStorage';
 
 const KEY = 'hashslot.settings';
 
@@ -25,20 +26,12 @@ const settingValidators: { readonly [K in keyof Settings]: (value: unknown) => b
 };
 
 export function loadSettings(): Partial<Settings> {
-  try {
-    const saved: unknown = JSON.parse(localStorage.getItem(KEY) ?? '{}');
-    if (!isObject(saved)) return {};
-    const valid = Object.entries(settingValidators).filter(([name, isAllowed]) => isAllowed(saved[name]));
-    return Object.fromEntries(valid.map(([name]) => [name, saved[name]]));
-  } catch {
-    return {};
-  }
+  const saved = readJsonItem('localStorage', KEY);
+  if (!isObject(saved)) return {};
+  const valid = Object.entries(settingValidators).filter(([name, isAllowed]) => isAllowed(saved[name]));
+  return Object.fromEntries(valid.map(([name]) => [name, saved[name]]));
 }
 
 export function saveSettings(settings: Partial<Settings>): void {
-  try {
-    localStorage.setItem(KEY, JSON.stringify(settings));
-  } catch {
-    // Without storage, the page starts with the defaults next time.
-  }
+  writeItem('localStorage', KEY, JSON.stringify(settings));
 }

@@ -2,6 +2,7 @@
 // with copies, and closing the tab removes them. The run in which a person acted last is stored once more for
 // the tab, and in localStorage for new tabs.
 // Boundary: takes and returns strings. If storage is full or forbidden, nothing is saved and nothing throws.
+import { readItem, writeItem } from '../browserStorage';
 
 const KEY = 'hashslot.run';
 
@@ -11,31 +12,10 @@ const KEY = 'hashslot.run';
  */
 const DISCARDED = '';
 
-type StorageName = 'sessionStorage' | 'localStorage';
-
-function read(storage: StorageName, key = KEY): string | null {
-  try {
-    return globalThis[storage].getItem(key);
-  } catch {
-    return null;
-  }
-}
-
-/** Writes an item, or removes it if `text` is null. Returns false if the browser refused. */
-function write(storage: StorageName, text: string | null, key = KEY): boolean {
-  try {
-    if (text === null) globalThis[storage].removeItem(key);
-    else globalThis[storage].setItem(key, text);
-    return true;
-  } catch {
-    return false;
-  }
-}
-
 /** Returns the saved runs that this tab may offer to resume: its own first, then the latest of any tab. */
 export function savedRunTexts(): readonly string[] {
-  const tabRun = read('sessionStorage');
-  return tabRun === DISCARDED ? [] : [tabRun, read('localStorage')].filter((text) => text !== null);
+  const tabRun = readItem('sessionStorage', KEY);
+  return tabRun === DISCARDED ? [] : [tabRun, readItem('localStorage', KEY)].filter((text) => text !== null);
 }
 
 /** Reads `actedAt` from a stored run without parsing all its actions. It is 0 if the run has none. */
@@ -46,7 +26,8 @@ const actionTimeOf = (text: string | null): number =>
  * Returns the wall-clock time (ms) to record for a new action. It is later than the `actedAt` of the run in
  * localStorage, even if the clock was set back.
  */
-export const nextActionTime = (): number => Math.max(Date.now(), actionTimeOf(read('localStorage')) + 1);
+export const nextActionTime = (): number =>
+  Math.max(Date.now(), actionTimeOf(readItem('localStorage', KEY)) + 1);
 
 /**
  * Whether the run `text` should replace the run in localStorage. It should if the user acted in it later. If
@@ -54,7 +35,7 @@ export const nextActionTime = (): number => Math.max(Date.now(), actionTimeOf(re
  * empty storage.
  */
 function replacesLatest(text: string, hasChanged: boolean): boolean {
-  const latest = read('localStorage');
+  const latest = readItem('localStorage', KEY);
   if (latest === null) return hasChanged;
   const actedAt = actionTimeOf(text);
   const latestActedAt = actionTimeOf(latest);
@@ -63,10 +44,10 @@ function replacesLatest(text: string, hasChanged: boolean): boolean {
 
 /** Saves this tab's run. Returns false if the browser refused to save it for a later visit. */
 export function saveRunText(text: string): boolean {
-  const hasChanged = text !== read('sessionStorage');
-  const isSavedInTab = !hasChanged || write('sessionStorage', text);
-  const isRefused = replacesLatest(text, hasChanged) && !write('localStorage', text);
-  if (!isSavedInTab && !isRefused) write('sessionStorage', null); // the tab's older run is out of date
+  const hasChanged = text !== readItem('sessionStorage', KEY);
+  const isSavedInTab = !hasChanged || writeItem('sessionStorage', KEY, text);
+  const isRefused = replacesLatest(text, hasChanged) && !writeItem('localStorage', KEY, text);
+  if (!isSavedInTab && !isRefused) writeItem('sessionStorage', KEY, null); // the tab's older run is out of date
   return !isRefused;
 }
 
@@ -75,12 +56,12 @@ export function saveRunText(text: string): boolean {
  * run since the page offered to reopen one.
  */
 export function discardLatestRun(isDiscarded: (text: string) => boolean): void {
-  if (isDiscarded(read('localStorage') ?? '')) write('localStorage', null);
+  if (isDiscarded(readItem('localStorage', KEY) ?? '')) writeItem('localStorage', KEY, null);
 }
 
 /** Removes this tab's saved run. After a reload, no run is offered. */
 export function discardTabRun(): void {
-  if (!write('sessionStorage', DISCARDED)) write('sessionStorage', null);
+  if (!writeItem('sessionStorage', KEY, DISCARDED)) writeItem('sessionStorage', KEY, null);
 }
 
 /** How many runs a tab keeps besides the one that it shows. Those with the latest actions stay. */
@@ -89,10 +70,10 @@ export const MAX_TAB_RUNS = 20;
 /** The key of the ids of this tab's runs, in the order in which they were saved. */
 const IDS_KEY = 'hashslot.runs';
 
-const tabRunIds = (): readonly string[] => read('sessionStorage', IDS_KEY)?.match(/\S+/g) ?? [];
-const readTabRun = (id: string): string | null => read('sessionStorage', `${KEY}.${id}`);
+const tabRunIds = (): readonly string[] => readItem('sessionStorage', IDS_KEY)?.match(/\S+/g) ?? [];
+const readTabRun = (id: string): string | null => readItem('sessionStorage', `${KEY}.${id}`);
 const writeTabRun = (id: string, text: string | null): boolean =>
-  write('sessionStorage', text, `${KEY}.${id}`);
+  writeItem('sessionStorage', `${KEY}.${id}`, text);
 
 export const tabRunTexts = (): readonly string[] => tabRunIds().flatMap((id) => readTabRun(id) ?? []);
 
@@ -109,10 +90,10 @@ export function saveTabRunText(id: string, text: string): void {
     .toSorted((a, b) => actionTimeOf(a.text) - actionTimeOf(b.text));
   for (const other of others.splice(0, others.length - MAX_TAB_RUNS)) writeTabRun(other.id, null);
   const saveIds = (): boolean =>
-    write(
+    writeItem(
       'sessionStorage',
-      [...ids.filter((other) => other !== id && readTabRun(other)), id].join(' '),
       IDS_KEY,
+      [...ids.filter((other) => other !== id && readTabRun(other)), id].join(' '),
     );
   const attempt = (): boolean => writeTabRun(id, text) && saveIds();
   if (attempt()) return;
@@ -130,11 +111,11 @@ const MAX_ADDRESSES = 10;
 
 /** The present URL, shortened. A link begins with its length and its checksum, so its start identifies it. */
 const shortAddress = (): string => location.href.slice(0, 500);
-const addressLines = (): readonly string[] => read('sessionStorage', ADDRESSES_KEY)?.split('\n') ?? [];
+const addressLines = (): readonly string[] => readItem('sessionStorage', ADDRESSES_KEY)?.split('\n') ?? [];
 
 export function saveRunAddress(id: string): void {
   const lines = [...addressLines(), `${id} ${shortAddress()}`].slice(-MAX_ADDRESSES);
-  write('sessionStorage', lines.join('\n'), ADDRESSES_KEY);
+  writeItem('sessionStorage', ADDRESSES_KEY, lines.join('\n'));
 }
 
 /**
@@ -148,7 +129,7 @@ export const runIdAtAddress = (): string =>
 
 /** Whether release 1.1 showed the tab's run at the present URL. Only the first call can return true. */
 export function wasShownByOlderPage(): boolean {
-  const address = read('sessionStorage', 'hashslot.shownAt');
-  write('sessionStorage', null, 'hashslot.shownAt');
+  const address = readItem('sessionStorage', 'hashslot.shownAt');
+  writeItem('sessionStorage', 'hashslot.shownAt', null);
   return address === location.href;
 }

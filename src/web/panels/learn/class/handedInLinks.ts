@@ -2,6 +2,7 @@
 // them without a network. A new student does not erase them.
 // Source: docs/class.md.
 // Boundary: if storage is full or blocked, nothing is stored and nothing is thrown.
+import { readJsonItem, writeItem } from '../../../store/browserStorage';
 
 const STORAGE_KEY = 'hashslot.handedIn';
 /** The most links that are stored. The oldest ones are dropped first. */
@@ -19,22 +20,13 @@ const isHandedInLink = (value: unknown): value is HandedInLink =>
   ['key', 'address', 'lesson'].every((name) => typeof Reflect.get(Object(value), name) === 'string');
 
 export function loadHandedInLinks(): readonly HandedInLink[] {
-  try {
-    const stored: unknown = JSON.parse(localStorage.getItem(STORAGE_KEY) ?? '[]');
-    return Array.isArray(stored) ? stored.filter(isHandedInLink) : [];
-  } catch {
-    return [];
-  }
+  const stored = readJsonItem('localStorage', STORAGE_KEY);
+  return Array.isArray(stored) ? stored.filter(isHandedInLink) : [];
 }
 
 /** Writes the links to localStorage, and returns whether that worked. */
 function save(entries: readonly HandedInLink[]): boolean {
-  try {
-    localStorage.setItem(STORAGE_KEY, JSON.stringify(entries.slice(-MAX_STORED_LINKS)));
-    return true;
-  } catch {
-    return false;
-  }
+  return writeItem('localStorage', STORAGE_KEY, JSON.stringify(entries.slice(-MAX_STORED_LINKS)));
 }
 
 /**

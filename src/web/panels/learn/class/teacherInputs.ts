@@ -14,6 +14,7 @@ import { isMistake, isNotText, readText } from '../../../../runs/transcript';
 import type { Mistake } from '../../../../runs/transcript';
 import { useStore } from '../../../store';
 import { useLazyImport } from '../../../ui/lazyComponent';
+import { readItem, replaceSessionItem } from '../../../store/browserStorage';
 
 /** An in-memory copy of the fields, for when sessionStorage is full or blocked. */
 const fallbackTexts = new Map<string, string>();
@@ -24,22 +25,11 @@ const fallbackTexts = new Map<string, string>();
  */
 export function useSessionText(name: string) {
   const key = `hashslot.class.${name}`;
-  const state = useState(() => {
-    try {
-      return fallbackTexts.get(key) ?? sessionStorage.getItem(key) ?? '';
-    } catch {
-      return '';
-    }
-  });
+  const state = useState(() => fallbackTexts.get(key) ?? readItem('sessionStorage', key) ?? '');
   const [text] = state;
   useEffect(() => {
     fallbackTexts.set(key, text);
-    try {
-      sessionStorage.removeItem(key);
-      sessionStorage.setItem(key, text);
-    } catch {
-      // The text then lasts only until the page is closed.
-    }
+    replaceSessionItem(key, text);
   }, [key, text]);
   return state;
 }

@@ -4,6 +4,7 @@ import { createStore, useStore } from 'zustand';
 import { versionsOf } from '../../../../lessons/versions';
 import { doneUpTo } from '../../../../lessons/places';
 import type { DoneSteps } from '../../../../lessons/places';
+import { readItem, writeItem } from '../../../store/browserStorage';
 
 const STORAGE_KEY = 'hashslot.lessons';
 
@@ -23,24 +24,14 @@ export function readProgress(text: string | null): LessonProgress {
   }
 }
 
-function load(): LessonProgress {
-  try {
-    return readProgress(localStorage.getItem(STORAGE_KEY));
-  } catch {
-    return {};
-  }
-}
+const load = (): LessonProgress => readProgress(readItem('localStorage', STORAGE_KEY));
 
 const progress = createStore<LessonProgress>(() => load());
 export const useLessonProgress = (): LessonProgress => useStore(progress);
 
 export function eraseProgress(): void {
   progress.setState({}, true);
-  try {
-    localStorage.removeItem(STORAGE_KEY);
-  } catch {
-    // Storage is blocked, so there is nothing to erase.
-  }
+  writeItem('localStorage', STORAGE_KEY, null);
 }
 
 /**
@@ -51,9 +42,5 @@ export function saveStepsDone(lesson: string, steps: number): void {
   const merged = { ...progress.getState(), ...load() };
   const updated = { ...merged, [lesson]: doneUpTo(versionsOf(lesson), merged[lesson] ?? 0, steps) };
   progress.setState(updated, true);
-  try {
-    localStorage.setItem(STORAGE_KEY, JSON.stringify(updated));
-  } catch {
-    // The progress then lasts only until the page is closed.
-  }
+  writeItem('localStorage', STORAGE_KEY, JSON.stringify(updated));
 }

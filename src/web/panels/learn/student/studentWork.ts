@@ -9,6 +9,7 @@ import type { StoredStep } from '../../../../lessons/places';
 import { stepsIn } from '../../../../lessons/rubric';
 import { isLessonLink } from '../../../../runs/share/query';
 import type { LessonPlace } from '../../../store';
+import { writeItem } from '../../../store/browserStorage';
 
 const STORAGE_KEY = 'hashslot.work';
 
@@ -87,12 +88,7 @@ const storage = { isBehind: false };
 const latestWork = (): StudentWork => (storage.isBehind ? null : load()) ?? studentWorkStore.getState();
 
 function save(next: StudentWork): void {
-  try {
-    localStorage.setItem(STORAGE_KEY, JSON.stringify(next));
-    storage.isBehind = false;
-  } catch {
-    storage.isBehind = true;
-  }
+  storage.isBehind = !writeItem('localStorage', STORAGE_KEY, JSON.stringify(next));
   studentWorkStore.setState(next, true);
 }
 

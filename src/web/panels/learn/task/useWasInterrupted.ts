@@ -2,28 +2,12 @@
 // is detected and nothing is thrown.
 import { useEffect } from 'react';
 import type { LessonPlace } from '../../../store';
+import { readItem, writeItem } from '../../../store/browserStorage';
 
 /** The sessionStorage key for the task that has an unfinished attempt in this tab. */
 const STORAGE_KEY = 'hashslot.task';
 
-function saveActiveTask(task: string | null): void {
-  try {
-    if (task === null) sessionStorage.removeItem(STORAGE_KEY);
-    else sessionStorage.setItem(STORAGE_KEY, task);
-  } catch {
-    // The page then cannot explain a reload.
-  }
-}
-
-function loadActiveTask(): string | null {
-  try {
-    return sessionStorage.getItem(STORAGE_KEY);
-  } catch {
-    return null;
-  }
-}
-
-let interruptedTask = loadActiveTask();
+let interruptedTask = readItem('sessionStorage', STORAGE_KEY);
 
 /**
  * Whether a reload has interrupted an attempt at this task. It stays true until the student acts again. While
@@ -33,8 +17,8 @@ export function useWasInterrupted({ id, step }: LessonPlace, isUnderWay: boolean
   const task = `${id} ${step}`;
   useEffect(() => {
     if (isUnderWay) interruptedTask = null;
-    saveActiveTask(isUnderWay ? task : null);
-    return () => saveActiveTask(null);
+    writeItem('sessionStorage', STORAGE_KEY, isUnderWay ? task : null);
+    return () => void writeItem('sessionStorage', STORAGE_KEY, null);
   }, [task, isUnderWay]);
   return interruptedTask === task;
 }
