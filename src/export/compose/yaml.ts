@@ -20,7 +20,5 @@ export const comment = (text: string): string =>
     .replaceAll(/\p{Control}/gu, ' ')
     .replaceAll(unprintable, ' ')}`;
 
-export const list = (items: readonly string[]): string => `[${items.join(', ')}]`;
-
 /** Prints a name as a YAML key. It is quoted if YAML could take it for a number or for `no`. */
 export const key = (name: string): string => (/^[a-z]+[-_]?\d+$/.test(name) ? name : quoted(name));

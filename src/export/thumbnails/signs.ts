@@ -7,6 +7,7 @@ import type { FlowScene, TileShape } from '../../scene/flow/shapes';
 import type { RingScene } from '../../scene/ring/shapes';
 import type { ShardsScene } from '../../scene/shards/shapes';
 import type { StageState } from '../../scene/stage/stageState';
+import { centredBox, pointBetween } from '../../scene/diagram/geometry';
 
 /** A topic's card, or one of the pictures that only the legend uses. */
 export type PictureName = TopicName | 'outage' | 'overload' | 'gap';
@@ -21,15 +22,10 @@ export const faultPictures: Readonly<Partial<Record<TopicName, PictureName>>> = 
 type SceneBoxFinder = (scene: Scene, streams: StageState['streams']) => Box | undefined;
 
 const around = (at: Point | undefined, width: number, height = width): Box | undefined =>
-  at && {
-    left: at.x - width / 2,
-    right: at.x + width / 2,
-    top: at.y - height / 2,
-    bottom: at.y + height / 2,
-  };
+  at && centredBox(at, width, height);
 
 const between = (a: Point | undefined, b: Point | undefined, share: number): Point | undefined =>
-  a && b && { x: a.x + (b.x - a.x) * share, y: a.y + (b.y - a.y) * share };
+  a && b && pointBetween(a, b, share);
 
 const position = ({ layout }: Scene, name: string) => layout.positions.get(name);
 const ringOf = (scene: Scene) => (scene as RingScene).layout.geometry;

@@ -10,6 +10,7 @@ import type { Typography } from '../diagram/fontSizes';
 import { valueText } from '../../story/commands/text';
 import type { ClientContent } from './chooseClients';
 import { commandWordings, masterNamedInReply } from './commandWordings';
+import { centredBox } from '../diagram/geometry';
 
 export interface CardRequest extends Typography {
   readonly input: StageInput;
@@ -228,12 +229,7 @@ export function placeCard(
     spoken: texts.client(shownName(name ?? '')),
     described: playing ? (spokenTexts[0] ?? '') : spokenTexts.join(', '),
     selected: name !== null && selection === name,
-    box: {
-      left: middle.x - width / 2,
-      right: middle.x + width / 2,
-      top: middle.y - height / 2,
-      bottom: middle.y + height / 2,
-    },
+    box: centredBox(middle, width, height),
     lines,
     table,
   };

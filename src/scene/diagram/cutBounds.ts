@@ -1,5 +1,5 @@
 // The bounding boxes of the icons and texts of network cuts, so that nothing is placed over them. Pure.
-import { boxAround } from './geometry';
+import { boxAround, centredBox } from './geometry';
 import type { Box } from './geometry';
 import type { CutShape } from './shapes';
 import type { Typography } from './fontSizes';
@@ -8,16 +8,6 @@ export function cutBounds(walls: readonly CutShape[], { type, measure }: Typogra
   return walls.flatMap(({ signs, words }) => {
     const boxes = signs.map(({ x, y }) => boxAround({ x, y, r: (10 * type.facts) / 14 }));
     if (!words) return boxes;
-    const halfWidth = measure(words.text, 'strong', type.facts) / 2;
-    const halfHeight = type.line / 2;
-    return [
-      ...boxes,
-      {
-        left: words.x - halfWidth,
-        right: words.x + halfWidth,
-        top: words.y - halfHeight,
-        bottom: words.y + halfHeight,
-      },
-    ];
+    return [...boxes, centredBox(words, measure(words.text, 'strong', type.facts), type.line)];
   });
 }

@@ -88,6 +88,13 @@ export const boxAround = ({ x, y, r }: Circle): Box => ({
   bottom: y + r,
 });
 
+export const centredBox = ({ x, y }: Point, width: number, height: number): Box => ({
+  left: x - width / 2,
+  right: x + width / 2,
+  top: y - height / 2,
+  bottom: y + height / 2,
+});
+
 export function touchesCircle(box: Box, { x, y, r }: Circle): boolean {
   const dx = Math.max(box.left - x, 0, x - box.right);
   const dy = Math.max(box.top - y, 0, y - box.bottom);

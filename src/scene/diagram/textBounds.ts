@@ -1,5 +1,5 @@
 // The bounding boxes of labels, pills and texts, and an SVG path that leaves gaps for such boxes. Pure.
-import { pathThrough, touchesCircle } from './geometry';
+import { pathThrough, touchesCircle, centredBox } from './geometry';
 import type { Box, Point } from './geometry';
 import type { NodeLabel, PillShape, TextShape } from './shapes';
 import type { Typography } from './fontSizes';
@@ -32,12 +32,8 @@ export function pathWithGaps(points: readonly Point[], boxes: readonly Box[]): s
   return pieces.map(pathThrough).join('');
 }
 
-export const pillBox = ({ x, y, width, height }: PillShape): Box => ({
-  left: x - width / 2,
-  right: x + width / 2,
-  top: y - height / 2,
-  bottom: y + height / 2,
-});
+export const pillBox = (pill: Pick<PillShape, 'x' | 'y' | 'width' | 'height'>): Box =>
+  centredBox(pill, pill.width, pill.height);
 
 export function textBox(
   { text, isStrong, isMono, size, anchor, x, y }: TextShape,

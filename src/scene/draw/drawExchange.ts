@@ -8,7 +8,7 @@ import type { PillShape, RayShape, Scene } from '../diagram/shapes';
 import { RAY_GROW_MS } from '../diagram/featuredRequest';
 import { redrawChanged, setAttribute, setLine, setTextContent } from './drawHelpers';
 import type { DrawOptions, Layer } from './drawHelpers';
-import { easeOut, fadeTo, stopTween, tween } from './tween';
+import { easeOut, fadeIn, stopTween, tween } from './tween';
 import type { Layers } from './layers';
 
 /** Draws a ray up to the fraction `share` of its length, with the arrowhead at that end. */
@@ -147,8 +147,7 @@ export function drawPills(layer: Layer, { pills }: Pick<Scene, 'pills'>, brush: 
       writePill(element, pill, brush);
       stopTween(element, 'appear');
       group.attr('opacity', brush.still || wasDrawn ? 1 : 0);
-      if (!brush.still && !wasDrawn)
-        fadeTo(element, 'appear', { delay: RAY_GROW_MS * 0.5, duration: 200 }, 1);
+      if (!brush.still && !wasDrawn) fadeIn(element, { delay: RAY_GROW_MS * 0.5, duration: 200 });
     },
   );
 }

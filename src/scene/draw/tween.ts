@@ -57,16 +57,10 @@ export function tween(
   runningTweens.set(element, stopByName.set(name, stop));
 }
 
-/** Fades an element from its present opacity to `opacity`. */
-export function fadeTo(
-  element: Element,
-  name: string,
-  timing: TweenTiming,
-  opacity: number,
-  done?: () => void,
-): void {
-  const step = interpolateString(element.getAttribute('opacity') ?? '1', String(opacity));
-  tween(element, name, timing, (share) => element.setAttribute('opacity', step(share)), done);
+/** Fades an element from its present opacity to full opacity. */
+export function fadeIn(element: Element, timing: TweenTiming): void {
+  const step = interpolateString(element.getAttribute('opacity') ?? '1', '1');
+  tween(element, 'appear', timing, (share) => element.setAttribute('opacity', step(share)));
 }
 
 const numberPattern = /-?\d+(?:\.\d+)?(?:e[-+]?\d+)?/g;

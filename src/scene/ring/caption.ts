@@ -1,6 +1,6 @@
 // Places the caption that says what the ring is. It stands inside the ring, between the lanes of the requests,
 // and only while the headline is about the whole cluster. Pure.
-import { TURN, overlaps, padBox, polarPoint } from '../diagram/geometry';
+import { TURN, overlaps, padBox, polarPoint, centredBox } from '../diagram/geometry';
 import type { Box } from '../diagram/geometry';
 import type { StageInput } from '../diagram/input';
 import { hasWorkload } from '../diagram/requests';
@@ -44,12 +44,7 @@ function captionBoxes(
     .flatMap(({ middle }) =>
       gapOffsets.map((offset) => polarPoint(geometry, middle + offset, Math.max(0, radius))),
     )
-    .map(({ x, y }) => ({
-      left: x - halfWidth,
-      right: x + halfWidth,
-      top: y - halfHeight,
-      bottom: y + halfHeight,
-    }));
+    .map((centre) => centredBox(centre, 2 * halfWidth, 2 * halfHeight));
 }
 
 /**

@@ -128,10 +128,10 @@ export function ringClientShapes(
 }
 
 /** Returns the mark at the slots of a request's keys. There are several if the request gets CROSSSLOT. */
-function slotMarkOf({ key, slot, keys = [] }: Exchange): RingScene['mark'] {
+function slotMarkOf({ slot, keys = [] }: Exchange): RingScene['mark'] {
   if (slot === null) return null;
   const slots = new Set([slot, ...keys.map(keySlot)]);
-  return { key: key ?? '', angles: [...slots].map((each) => slotAngle(each + 0.5)) };
+  return { angles: [...slots].map((each) => slotAngle(each + 0.5)) };
 }
 
 /**

@@ -13,7 +13,7 @@ import {
   animateAttributes,
 } from '../draw/drawHelpers';
 import type { DrawOptions, Layer } from '../draw/drawHelpers';
-import { fadeTo } from '../draw/tween';
+import { fadeIn } from '../draw/tween';
 import type { RingLayout, RingScene, SpokeShape, ZoneShape } from './shapes';
 
 /**
@@ -240,7 +240,7 @@ export function drawSlotMark(layer: Layer, { mark, layout }: RingScene, brush: D
       if (brush.still) return line;
       line.attr('opacity', 0);
       return line.each(function appear() {
-        fadeTo(this, 'appear', { duration: 260 }, 1);
+        fadeIn(this, { duration: 260 });
       });
     });
   marks.each(function put(angle) {

@@ -2,7 +2,7 @@
 // the client that got it.
 // Boundary: pure; exchange.ts chooses the reply and its tone.
 import { rayTones } from '../diagram/requestRays';
-import { pointBetween, distance, overlaps, padBox, touchesCircle } from '../diagram/geometry';
+import { pointBetween, distance, overlaps, padBox, touchesCircle, centredBox } from '../diagram/geometry';
 import type { Box, RingGeometry, Point } from '../diagram/geometry';
 import type { PillShape, RayShape } from '../diagram/shapes';
 import type { StageTexts } from '../diagram/input';
@@ -21,13 +21,6 @@ export interface RingContext {
   readonly taken?: readonly Box[];
   readonly covered?: Box | null;
 }
-
-const boxOf = ({ x, y }: Point, width: number, height: number): Box => ({
-  left: x - width / 2,
-  right: x + width / 2,
-  top: y - height / 2,
-  bottom: y + height / 2,
-});
 
 /** The distance from a box within which a ray counts as crossing it, px. */
 const RAY_CLEARANCE_PX = 3;
@@ -96,7 +89,7 @@ function bestPlace(
 ): Point | null {
   const obstacles = covered ? [...taken, covered] : taken;
   const places = placesAround(card, width, height).flatMap((at) => {
-    const box = boxOf(at, width, height);
+    const box = centredBox(at, width, height);
     if (obstacles.some((other) => overlaps(box, other))) return [];
     if ([...positions.values()].some((position) => touchesCircle(box, position))) return [];
     const crossed = rays.filter((each) => crossesBox(each, box));

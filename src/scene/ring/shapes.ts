@@ -105,8 +105,8 @@ export interface RingScene extends Scene<RingLayout> {
   readonly spokes: readonly SpokeShape[];
   readonly tags: readonly TagShape[];
   readonly data: DataShapes | null;
-  /** The first key of the current request, and the angles of the slots of all its keys. */
-  readonly mark: { readonly key: string; readonly angles: readonly number[] } | null;
+  /** The angles of the slots of the current request's keys. */
+  readonly mark: { readonly angles: readonly number[] } | null;
   /** The angle of the slot of the followed key, or of the key that is being typed. */
   readonly pin: number | null;
   /** The text about a hypothetical ("what if") failure, which replaces the clients in the middle. */

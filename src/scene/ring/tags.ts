@@ -3,12 +3,13 @@
 // Boundary: pure. Tags say only what the labels do not, and they move nothing else.
 import { zoneName } from '../../i18n/texts/stage/stage';
 import { boxAround, overlaps, polarPoint, touchesCircle } from '../diagram/geometry';
-import type { Box, Point } from '../diagram/geometry';
+import type { Box } from '../diagram/geometry';
 import { addButtonOn } from '../diagram/layout';
 import { abbreviateNames, displayName } from '../diagram/abbreviations';
 import type { NodeView, StageInput } from '../diagram/input';
 import type { RingContext } from './replyPill';
 import type { RingLayout, TagShape } from './shapes';
+import { pillBox } from '../diagram/textBounds';
 
 /** The content of one node's tag. `zone` or `host` is null if the tag leaves it out. */
 interface TagContent extends Pick<NodeView, 'name' | 'zone' | 'host'> {
@@ -60,13 +61,6 @@ function tagAlternatives(
 
 type TagSize = Pick<TagShape, 'width' | 'height'>;
 
-const boxOf = ({ x, y, width, height }: Point & TagSize): Box => ({
-  left: x - width / 2,
-  right: x + width / 2,
-  top: y - height / 2,
-  bottom: y + height / 2,
-});
-
 /** Measures a tag. In a crowded ring, tags are plain text without a border. */
 function sizeOf(
   text: string,
@@ -116,7 +110,7 @@ function arrangeTags(
   for (const content of contents.toSorted((a, b) => angleOf(a) - angleOf(b))) {
     const { name, text } = content;
     const sized = sizeOf(text, size, context);
-    const near = [...tags.slice(0, 6), ...tags.slice(-6)].map(boxOf);
+    const near = [...tags.slice(0, 6), ...tags.slice(-6)].map(pillBox);
     const circles = [
       { ...geometry, r: geometry.ringInner - 2 },
       positions.get(name) ?? { ...geometry, r: 0 },
@@ -124,7 +118,7 @@ function arrangeTags(
     const at = lanes(content)
       .map((lane) => polarPoint(geometry, angleOf(content), geometry.road + lane * size))
       .find((point) => {
-        const box = boxOf({ ...point, ...sized });
+        const box = pillBox({ ...point, ...sized });
         return (
           !circles.some((circle) => touchesCircle(box, circle)) && !near.some((other) => overlaps(box, other))
         );
@@ -160,7 +154,7 @@ function legendOf({ text, zone, host }: TagContent, input: StageInput, context: 
     const width = sized.width + size / 2 + measure(legend, 'plain', size);
     for (const y of [layout.height - margin - size / 2, margin + size / 2])
       for (const left of [margin, layout.width - margin - width]) {
-        const box = boxOf({ x: left + width / 2, y, width, height: sized.height });
+        const box = pillBox({ x: left + width / 2, y, width, height: sized.height });
         if (taken.some((other) => overlaps(box, other))) continue;
         if (touchesCircle(box, { ...layout.geometry, r: layout.geometry.nodes })) continue;
         return [{ name: '', text, size, x: left + sized.width / 2, y, ...sized, lost: false, legend }];
@@ -215,7 +209,7 @@ export function tagShapes(
 
 /** Returns a tag's bounding box, including the text of the legend if it has one. */
 export function tagBox(tag: TagShape, { measure }: RingContext): Box {
-  const box = boxOf(tag);
+  const box = pillBox(tag);
   return tag.legend
     ? { ...box, right: box.right + tag.size / 2 + measure(tag.legend, 'plain', tag.size) }
     : box;

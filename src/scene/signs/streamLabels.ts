@@ -1,6 +1,6 @@
 // Labels the streams of requests with "reads" and "writes", while replicas serve reads. Pure.
 import { labelLineBoxes, pillBox } from '../diagram/textBounds';
-import { boxAround, overlaps } from '../diagram/geometry';
+import { boxAround, overlaps, centredBox } from '../diagram/geometry';
 import type { Box } from '../diagram/geometry';
 import { requestsByServer } from '../diagram/requests';
 import type { Scene } from '../diagram/shapes';
@@ -53,17 +53,12 @@ export function withStreamLabels(original: StreamShape[], request: StreamLabelRe
   ];
   return classified.map(({ stream, kind }) => {
     const text = input.texts.clients.streams[kind];
-    const halfWidth = measure(text, 'plain', type.facts) / 2 + 1;
+    const width = measure(text, 'plain', type.facts) + 2;
     for (const share of stream.isStopped || stream.course.isUnlabelled ? [] : labelPositions) {
       const { x, y: streamY } = stream.course.at(share, 0);
       const isHorizontal = Math.abs(stream.course.at(0, 0).y - streamY) < 1;
       const y = isHorizontal ? streamY - type.line : streamY;
-      const box = {
-        left: x - halfWidth,
-        right: x + halfWidth,
-        top: y - type.line / 2,
-        bottom: y + type.line / 2,
-      };
+      const box = centredBox({ x, y }, width, type.line);
       if (box.left < 0 || box.right > scene.layout.width || taken.some((other) => overlaps(box, other)))
         continue;
       taken.push(box);
