@@ -23,6 +23,7 @@ import { isMotionReduced } from '../panels/stage/Stage';
 import { useWords } from '../ui/words';
 import { parseTypedNumber } from '../ui/parseTypedNumber';
 import type { Language } from '../../i18n';
+import { Select } from '../ui/inputs';
 
 function EditorLink() {
   const { share, language } = useWords();
@@ -65,13 +66,7 @@ function SelectSetting<Value extends string>({ label, value, choices, onChoose }
   return (
     <label>
       {label}
-      <select value={value} onChange={(event) => onChoose(event.target.value as Value)}>
-        {(Object.entries(choices) as [Value, string][]).map(([each, name]) => (
-          <option key={each} value={each}>
-            {name}
-          </option>
-        ))}
-      </select>
+      <Select options={Object.entries(choices) as [Value, string][]} value={value} onChange={onChoose} />
     </label>
   );
 }

@@ -22,6 +22,7 @@ import { compareWithCurrent } from '../time/branchComparison';
 import { ComparisonMetrics } from './ComparisonMetrics';
 import { openBeside } from '../worlds/openBeside';
 import { checkWorld } from '../../store/runs/worldCheck';
+import { Select } from '../../ui/inputs';
 
 const pairNames = Object.keys(pairs) as PairName[];
 
@@ -72,13 +73,11 @@ function OtherPresetForm({ texts, run }: Props) {
     <form className="compare-other" onSubmit={submit}>
       <label className="field">
         {texts.world}
-        <select value={choice} onChange={(event) => setChoice(event.target.value as PresetName)}>
-          {names.map((name) => (
-            <option key={name} value={name}>
-              {scenarios[name].title}
-            </option>
-          ))}
-        </select>
+        <Select
+          options={names.map((name) => [name, scenarios[name].title])}
+          value={choice}
+          onChange={setChoice}
+        />
       </label>
       <button type="submit">{texts.start}</button>
     </form>

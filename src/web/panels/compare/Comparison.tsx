@@ -13,6 +13,7 @@ import { MitigationResult } from './MitigationResult';
 import { WorldLetter, useComparedWorldName } from './worldNames';
 import { WhyDifferent } from './WhyDifferent';
 import { terminalTextsOf } from '../../../i18n/lazy/terminal';
+import { TableHead } from '../../ui/TableHead';
 
 const bothStores = [front, beside] as const;
 
@@ -51,18 +52,14 @@ export function ComparisonSummary() {
   return (
     <div className="both">
       <table aria-label={texts.metrics}>
-        <thead>
-          <tr>
-            <th scope="col">
-              <span className="unseen">{texts.world}</span>
-            </th>
-            {shown.map((of) => (
-              <th key={of} scope="col">
-                {labels[of]}
-              </th>
-            ))}
-          </tr>
-        </thead>
+        <TableHead
+          names={[
+            <span key="name" className="unseen">
+              {texts.world}
+            </span>,
+            ...shown.map((of) => labels[of]),
+          ]}
+        />
         <tbody>
           {bothStores.map((stores, at) => (
             <tr key={at}>

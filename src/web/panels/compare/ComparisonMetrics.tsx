@@ -16,6 +16,7 @@ import { pauseAt } from '../time/seeking';
 import { comparedFailoverTime } from './comparedFailoverTime';
 import { WorldLetter, useComparedWorldName } from './worldNames';
 import { WhyDifferent } from './WhyDifferent';
+import { TableHead } from '../../ui/TableHead';
 
 const bothStores = [front, beside] as const;
 
@@ -120,18 +121,16 @@ export function ComparisonMetrics({ texts }: { readonly texts: CompareTexts }) {
       </ul>
       <WhyDifferent />
       <table className="compare-figures" data-branches={Boolean(pair)} aria-label={texts.metrics}>
-        <thead>
-          <tr>
-            <th scope="col">
-              <span className="unseen">{texts.metric}</span>
-            </th>
-            {bothStores.map((stores, at) => (
-              <th key={at} scope="col" className="figure">
-                <WorldLetter of={stores} />
-              </th>
-            ))}
-          </tr>
-        </thead>
+        <TableHead
+          names={[
+            <span key="name" className="unseen">
+              {texts.metric}
+            </span>,
+          ]}
+          figures={bothStores.map((stores, at) => (
+            <WorldLetter key={at} of={stores} />
+          ))}
+        />
         <tbody>
           <tr data-figure="failover">
             <th scope="row">{time.failover}</th>

@@ -6,6 +6,7 @@ import type { Dispute, HealthOpinion } from '../../store';
 import { useWords } from '../../ui/words';
 import { useDisputes } from './useDisputes';
 import { ScrollRegion } from './ScrollRegion';
+import { TableHead } from '../../ui/TableHead';
 
 /** The most columns that fit in the matrix. With more nodes, only the suspected ones get a column. */
 const MAX_MATRIX_COLUMNS = 8;
@@ -30,16 +31,7 @@ function SuspicionMatrix({
   return (
     <ScrollRegion className="details-table details-matrix" label={texts.matrix}>
       <table>
-        <thead>
-          <tr>
-            <th scope="col">{texts.who}</th>
-            {columns.map(([name]) => (
-              <th key={name} scope="col">
-                {name}
-              </th>
-            ))}
-          </tr>
-        </thead>
+        <TableHead names={[texts.who, ...columns.map(([name]) => name)]} />
         <tbody>
           {rows.map(({ by, holds }) => (
             <tr key={by}>

@@ -6,6 +6,7 @@ import { useQuery } from '../../ui/useQuery';
 import { useWords } from '../../ui/words';
 import { ChangeHighlight } from './ChangeHighlight';
 import { ReportLines } from './ReportSection';
+import { FactList } from './FactList';
 
 export function DiskSection({ name, slotted }: { readonly name: string; readonly slotted: boolean }) {
   const { number } = useWords();
@@ -30,16 +31,7 @@ export function DiskSection({ name, slotted }: { readonly name: string; readonly
   ];
   return (
     <>
-      <dl className="facts">
-        {pairs.map(([term, value]) => (
-          <div key={term}>
-            <dt>{term}</dt>
-            <dd>
-              <ChangeHighlight value={value} />
-            </dd>
-          </div>
-        ))}
-      </dl>
+      <FactList facts={pairs.map(([term, value]) => [term, <ChangeHighlight key={term} value={value} />])} />
       {slotted && (
         <>
           <h4>{texts.nodesConf}</h4>

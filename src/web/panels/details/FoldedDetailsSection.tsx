@@ -7,7 +7,6 @@ import { useWords } from '../../ui/words';
 
 interface Props {
   readonly name: DetailsSection;
-  readonly open?: boolean;
   readonly children: () => ReactNode;
 }
 
@@ -15,8 +14,8 @@ interface Props {
  * A collapsible section with a translated title. Shared runs store open sections by their `id`, so it must
  * not change.
  */
-export const FoldedDetailsSection = ({ name, open = false, children }: Props) => (
-  <FoldableSection id={`inspect ${name}`} name={detailsTextsOf(useWords()).sections[name]} open={open}>
+export const FoldedDetailsSection = ({ name, children }: Props) => (
+  <FoldableSection id={`inspect ${name}`} name={detailsTextsOf(useWords()).sections[name]}>
     {children}
   </FoldableSection>
 );

@@ -8,6 +8,7 @@ import { useQuery } from '../../ui/useQuery';
 import { useWords } from '../../ui/words';
 import { ScrollRegion } from './ScrollRegion';
 import { detailsTextsOf } from '../../../i18n/lazy/details';
+import { Select } from '../../ui/inputs';
 
 interface TableProps {
   readonly rows: readonly SeenKey[];
@@ -110,11 +111,7 @@ export function KeysSection({ name, slotted }: { readonly name: string; readonly
         {databases.length > 1 && (
           <label>
             {texts.database}{' '}
-            <select value={db} onChange={(event) => setDb(Number(event.target.value))}>
-              {databases.map((number) => (
-                <option key={number}>{number}</option>
-              ))}
-            </select>
+            <Select options={databases.map((each) => [each, `${each}`])} value={db} onChange={setDb} />
           </label>
         )}
         {keysPage && <span>{texts.count(words.number(keysPage.count))}</span>}

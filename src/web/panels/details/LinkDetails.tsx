@@ -10,6 +10,8 @@ import { useQuery } from '../../ui/useQuery';
 import { useWords } from '../../ui/words';
 import { WireSection } from './WireSection';
 import { detailsTextsOf } from '../../../i18n/lazy/details';
+import { TableHead } from '../../ui/TableHead';
+import { FactList } from './FactList';
 
 type LinkEnds = readonly [string, string];
 const isCutNow = ({ ways }: SeenLink): boolean => ways.some(({ cut }) => cut);
@@ -30,16 +32,7 @@ function DirectionsTable({ link: { ways } }: { readonly link: SeenLink }) {
   ];
   return (
     <table className="details-ways" aria-label={texts.ways}>
-      <thead>
-        <tr>
-          <th scope="col">{texts.ways}</th>
-          {ways.map(({ from, to }) => (
-            <th key={from} scope="col" className="figure">
-              {from} → {to}
-            </th>
-          ))}
-        </tr>
-      </thead>
+      <TableHead names={[texts.ways]} figures={ways.map(({ from, to }) => `${from} → ${to}`)} />
       <tbody>
         {rows.map(([name, read]) => (
           <tr key={name}>
@@ -103,14 +96,7 @@ function EndKnowledge({ link }: { readonly link: SeenLink }) {
       facts.length > 0 && (
         <section key={name}>
           <h4>{texts.knows(name, peer)}</h4>
-          <dl className="facts">
-            {facts.map(([term, value]) => (
-              <div key={term}>
-                <dt>{term}</dt>
-                <dd>{value}</dd>
-              </div>
-            ))}
-          </dl>
+          <FactList facts={facts} />
         </section>
       )
     );

@@ -7,6 +7,8 @@ import { controls } from '../../store';
 import type { SeenMessage } from '../../store';
 import { parseTypedNumber } from '../../ui/parseTypedNumber';
 import { useWords } from '../../ui/words';
+import { TableHead } from '../../ui/TableHead';
+import { FactList } from './FactList';
 
 const US_PER_MS = 1000;
 /** The shortest delay of a message that the engine accepts. */
@@ -91,24 +93,10 @@ export function MessageFields({ message: { says, gossip } }: Props) {
   const { wire: texts } = detailsTextsOf(useWords());
   return (
     <>
-      <dl className="facts">
-        {says.map(([name, value]) => (
-          <div key={name}>
-            <dt>{name}</dt>
-            <dd>
-              <code>{readable(value)}</code>
-            </dd>
-          </div>
-        ))}
-      </dl>
+      <FactList facts={says.map(([name, value]) => [name, <code key={name}>{readable(value)}</code>])} />
       {gossip.length > 0 && (
         <table aria-label={texts.gossip}>
-          <thead>
-            <tr>
-              <th scope="col">{texts.gossip}</th>
-              <th scope="col">{texts.flags}</th>
-            </tr>
-          </thead>
+          <TableHead names={[texts.gossip, texts.flags]} />
           <tbody>
             {gossip.map(({ about, flags }) => (
               <tr key={about}>

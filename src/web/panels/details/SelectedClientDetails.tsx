@@ -10,6 +10,7 @@ import { FoldedDetailsSection } from './FoldedDetailsSection';
 import { SeeAsButton } from './SeeAsButton';
 import { WireSection } from './WireSection';
 import { detailsTextsOf } from '../../../i18n/lazy/details';
+import { FactList } from './FactList';
 
 function SlotTable({ name }: { readonly name: string }) {
   const { client: texts } = detailsTextsOf(useWords());
@@ -17,14 +18,9 @@ function SlotTable({ name }: { readonly name: string }) {
   return (
     <section>
       <h3>{texts.slotTable}</h3>
-      <dl className="facts">
-        {[...slotTableOf(ring)].map(([owner, ranges]) => (
-          <div key={owner}>
-            <dt>{owner ?? texts.unknown}</dt>
-            <dd>{rangesText(ranges)}</dd>
-          </div>
-        ))}
-      </dl>
+      <FactList
+        facts={[...slotTableOf(ring)].map(([owner, ranges]) => [owner ?? texts.unknown, rangesText(ranges)])}
+      />
     </section>
   );
 }
@@ -45,14 +41,7 @@ export function SelectedClientDetails({ name }: { readonly name: string }) {
   return (
     <>
       <h2>{says.client(shownName(name), requests, errors)}</h2>
-      <dl className="facts">
-        {facts.map(([term, value]) => (
-          <div key={term}>
-            <dt>{term}</dt>
-            <dd>{value}</dd>
-          </div>
-        ))}
-      </dl>
+      <FactList facts={facts} />
       {slotted && <SlotTable name={name} />}
       {slotted && <SeeAsButton name={name} />}
       <div>

@@ -6,6 +6,7 @@ import { useQuery } from '../../ui/useQuery';
 import { useRunState } from '../../ui/runStores';
 import { useWords } from '../../ui/words';
 import { detailsTextsOf } from '../../../i18n/lazy/details';
+import { FactList } from './FactList';
 
 const SLOTS = 16_384;
 
@@ -34,20 +35,13 @@ export function SlotRangeDetails({ slots }: { readonly slots: readonly [first: n
           </button>
         )}
       </div>
-      <dl className="facts">
-        <div>
-          <dt>{texts.replicas}</dt>
-          <dd>{replicas.join(', ') || '–'}</dd>
-        </div>
-        <div>
-          <dt>{texts.keys}</dt>
-          <dd>{keys === null ? '–' : number(keys)}</dd>
-        </div>
-        <div>
-          <dt>{texts.share}</dt>
-          <dd>{number(((last - first + 1) / SLOTS) * 100)} %</dd>
-        </div>
-      </dl>
+      <FactList
+        facts={[
+          [texts.replicas, replicas.join(', ') || '–'],
+          [texts.keys, keys === null ? '–' : number(keys)],
+          [texts.share, `${number(((last - first + 1) / SLOTS) * 100)} %`],
+        ]}
+      />
       <SlotsFormSection />
     </>
   );

@@ -4,6 +4,7 @@ import { useWords } from '../../ui/words';
 import { ChangeHighlight } from './ChangeHighlight';
 import { ScrollRegion } from './ScrollRegion';
 import { detailsTextsOf } from '../../../i18n/lazy/details';
+import { TableHead } from '../../ui/TableHead';
 
 export function WatchedSection({ name }: { readonly name: string }) {
   const words = useWords();
@@ -14,12 +15,7 @@ export function WatchedSection({ name }: { readonly name: string }) {
   return (
     <ScrollRegion className="details-table" label={texts.caption(name)}>
       <table>
-        <thead>
-          <tr>
-            <th scope="col">{texts.who}</th>
-            <th scope="col">{texts.holds}</th>
-          </tr>
-        </thead>
+        <TableHead names={[texts.who, texts.holds]} />
         <tbody>
           {answer.rows.map(({ name: instance, role, flags, okPing, replica, vote }) => {
             const detailLines = [

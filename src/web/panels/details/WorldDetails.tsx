@@ -13,6 +13,7 @@ import { NodeTable } from './NodeTable';
 import { FoldedDetailsSection } from './FoldedDetailsSection';
 import { WireSection } from './WireSection';
 import { detailsTextsOf } from '../../../i18n/lazy/details';
+import { TableHead } from '../../ui/TableHead';
 
 function ClientTable() {
   const { number, labels } = useWords();
@@ -26,17 +27,7 @@ function ClientTable() {
   if (clients.length === 0) return null;
   return (
     <table aria-label={texts.clients}>
-      <thead>
-        <tr>
-          <th scope="col">{texts.client.client}</th>
-          <th scope="col" className="figure">
-            {labels.counters.requests}
-          </th>
-          <th scope="col" className="figure">
-            {labels.counters.errors}
-          </th>
-        </tr>
-      </thead>
+      <TableHead names={[texts.client.client]} figures={[labels.counters.requests, labels.counters.errors]} />
       <tbody>
         {clients.map(({ name, requests, errors }) => (
           <tr key={name} className="details-row">

@@ -5,10 +5,11 @@ import { languageCodes, languages } from '../../../runs/share/languages';
 import { NO_HEADLINE } from '../../../runs/share/query';
 import { PopoverButton } from '../../ui/menu/PopoverButton';
 import { useWords } from '../../ui/words';
-import { Checkbox, OptionField, Select } from './fields';
+import { OptionCheckbox, OptionField } from './fields';
 import { serverNamesOf, figureWidths, headlineVisibilityChange } from './options';
 import type { OptionsChange, FigureDesign } from './options';
 import { useFigureTexts } from './texts';
+import { Select } from '../../ui/inputs';
 
 export interface ChoiceProps {
   readonly design: FigureDesign;
@@ -49,11 +50,11 @@ function ServersMenu({ design: { run, options, choices }, onChange }: ChoiceProp
         <fieldset className="figure-servers">
           <legend>{choices.view === 'ring' ? texts.serversInRing : texts.servers}</legend>
           {all.map((name) => (
-            <Checkbox
+            <OptionCheckbox
               key={name}
               label={name}
-              isOn={shown.includes(name)}
-              isFixed={shown.length === 1 && shown[0] === name}
+              checked={shown.includes(name)}
+              disabled={shown.length === 1 && shown[0] === name}
               onChange={(isOn) => toggle(name, isOn)}
             />
           ))}
@@ -80,26 +81,26 @@ function TextOptionsMenu({ design: { options, choices }, onChange }: ChoiceProps
         value={options['hiddenHeadline'] ?? options['headline'] ?? ''}
         onChange={(headline) => onChange({ headline: headline || null, hiddenHeadline: null })}
       />
-      <Checkbox
+      <OptionCheckbox
         label={texts.noHeadline}
-        isOn={isHidden}
+        checked={isHidden}
         onChange={(isOn) => onChange(headlineVisibilityChange(options, isOn))}
       />
-      <Checkbox
+      <OptionCheckbox
         label={texts.bare}
-        isOn={choices.bare}
+        checked={choices.bare}
         onChange={(isOn) => onChange({ bare: isOn ? 'yes' : null })}
       />
       {choices.view === 'ring' && (
-        <Checkbox
+        <OptionCheckbox
           label={texts.mesh}
-          isOn={choices.mesh}
+          checked={choices.mesh}
           onChange={(isOn) => onChange({ mesh: isOn ? 'yes' : null })}
         />
       )}
-      <Checkbox
+      <OptionCheckbox
         label={texts.primary}
-        isOn={choices.terms === 'primary'}
+        checked={choices.terms === 'primary'}
         onChange={(isOn) => onChange({ terms: isOn ? 'primary' : null })}
       />
       <label>
@@ -125,13 +126,13 @@ export function ChoiceBar(props: ChoiceProps) {
         <ServersMenu {...props} />
         <TextOptionsMenu {...props} />
         <Select
-          name={texts.width}
+          aria-label={texts.width}
           options={allWidths.map((each) => [String(each), `${each} px`])}
           value={String(width)}
           onChange={(value) => props.onChange({ width: value })}
         />
         <Select
-          name={texts.theme}
+          aria-label={texts.theme}
           options={figureThemes.map((each) => [each, texts.themes[each]])}
           value={theme}
           onChange={(value) => props.onChange({ theme: value })}

@@ -9,7 +9,7 @@ import { useWords } from '../../ui/words';
 import type { ChoiceProps } from './ChoiceBar';
 import { codeForms, embedCodeOf, isAnimated } from './embedCode';
 import type { CodeForm } from './embedCode';
-import { Checkbox, OptionField } from './fields';
+import { OptionCheckbox, OptionField } from './fields';
 import { serverNamesOf } from './options';
 import { useFigureTexts } from './texts';
 import { startAbortable } from './useEngine';
@@ -51,20 +51,20 @@ function LiveChoices({ form, design, onChange }: ChoiceProps & { readonly form: 
   const wrong = figureMistakes(values, world).find(({ field }) => field === 'actions');
   return (
     <div className="figure-group figure-live">
-      <Checkbox
+      <OptionCheckbox
         label={texts.plays}
-        isOn={autoplay !== false}
+        checked={autoplay !== false}
         onChange={(isOn) => onChange({ autoplay: isOn ? null : 'no' })}
       />
-      <Checkbox
+      <OptionCheckbox
         label={texts.loops}
-        isOn={loop === true}
+        checked={loop === true}
         onChange={(isOn) => onChange({ loop: isOn ? 'yes' : null })}
       />
       {moves !== null && (
-        <Checkbox
+        <OptionCheckbox
           label={texts.animates}
-          isOn={moves}
+          checked={moves}
           onChange={(isOn) => onChange({ animate: isOn ? null : 'no' })}
         />
       )}

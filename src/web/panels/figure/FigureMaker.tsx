@@ -15,7 +15,7 @@ import type { ChoiceProps } from './ChoiceBar';
 import { CodeButtons, CodePanel } from './CodePanel';
 import { embedCodeOf } from './embedCode';
 import type { CodeForm } from './embedCode';
-import { Checkbox } from './fields';
+import { OptionCheckbox } from './fields';
 import { createDesign } from './options';
 import type { OptionsChange, FigureDesign, Options, FigureInput } from './options';
 import { PictureButtons } from './PictureButtons';
@@ -117,9 +117,9 @@ function NamesChoice({ design: { transcript, options }, onChange }: ChoiceProps)
   const hasNames = useMemo(() => transcript !== null && namelessFigure(transcript) !== null, [transcript]);
   if (!hasNames) return null;
   return (
-    <Checkbox
+    <OptionCheckbox
       label={texts.keepsNames}
-      isOn={isOn(options['names'] ?? 'no')}
+      checked={isOn(options['names'] ?? 'no')}
       onChange={(keeps) => onChange({ names: keeps ? 'yes' : null })}
     />
   );

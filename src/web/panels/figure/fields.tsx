@@ -1,26 +1,9 @@
-// The form controls for a figure's options: a checkbox, a text field and a select.
+// The form controls for a figure's options: a checkbox and a text field.
 import { useId } from 'react';
+import { Checkbox } from '../../ui/inputs';
+import type { CheckboxProps } from '../../ui/inputs';
 
-interface CheckboxProps {
-  readonly label: string;
-  readonly isOn: boolean;
-  readonly isFixed?: boolean;
-  readonly onChange: (isOn: boolean) => void;
-}
-
-export function Checkbox({ label, isOn, isFixed = false, onChange }: CheckboxProps) {
-  return (
-    <label className="figure-check">
-      <input
-        type="checkbox"
-        checked={isOn}
-        disabled={isFixed}
-        onChange={({ target }) => onChange(target.checked)}
-      />
-      {label}
-    </label>
-  );
-}
+export const OptionCheckbox = (props: CheckboxProps) => <Checkbox className="figure-check" {...props} />;
 
 interface OptionFieldProps {
   readonly label: string;
@@ -53,25 +36,5 @@ export function OptionField({ label, value, placeholder, hint, mistake = null, o
         {mistake ?? hint}
       </p>
     </div>
-  );
-}
-
-interface SelectProps {
-  /** The accessible name, for a select without a visible label. */
-  readonly name?: string;
-  readonly options: readonly (readonly [value: string, label: string])[];
-  readonly value: string;
-  readonly onChange: (value: string) => void;
-}
-
-export function Select({ name, options, value, onChange }: SelectProps) {
-  return (
-    <select aria-label={name} value={value} onChange={({ target }) => onChange(target.value)}>
-      {options.map(([each, label]) => (
-        <option key={each} value={each}>
-          {label}
-        </option>
-      ))}
-    </select>
   );
 }

@@ -5,6 +5,7 @@ import { fidelity as ko } from '../../../i18n/ko/fidelity';
 import { readingTextsOf } from '../../../i18n/lazy/reading';
 import { ModalDialog } from '../../ui/ModalDialog';
 import { useWords } from '../../ui/words';
+import { TableHead } from '../../ui/TableHead';
 
 export function ShortcutsDialog() {
   const { labels } = useWords();
@@ -33,18 +34,14 @@ function TimingTables({ title, text, head, groups }: Fidelity['times']) {
       {groups.map(({ caption, rows }) => (
         <table key={caption} className="times">
           <caption>{caption}</caption>
-          <thead>
-            <tr>
-              <th scope="col">
-                <span className="unseen">{firstHeading}</span>
-              </th>
-              {columnHeadings.map((each) => (
-                <th key={each} scope="col" className="figure">
-                  {each}
-                </th>
-              ))}
-            </tr>
-          </thead>
+          <TableHead
+            names={[
+              <span key="name" className="unseen">
+                {firstHeading}
+              </span>,
+            ]}
+            figures={columnHeadings}
+          />
           <tbody>
             {rows.map(([name, ...metrics]) => (
               <tr key={name}>

@@ -3,7 +3,8 @@ import { useState } from 'react';
 import { actionTable, chaosActions } from '../../../engine/actions/fields';
 import type { ChaosAction } from '../../../engine/record';
 import type { NetworkTexts } from '../../../i18n';
-import { CheckboxField, NumberField, ActionButton, parseFieldValue, toggleInList } from './formControls';
+import { NumberField, ActionButton, parseFieldValue, toggleInList } from './formControls';
+import { Checkbox } from '../../ui/inputs';
 
 const { rate: rateRule } = actionTable.chaos.takes;
 
@@ -22,11 +23,11 @@ export function ChaosForm({ texts }: { readonly texts: NetworkTexts }) {
       <fieldset className="network-names">
         <legend>{chaos.may}</legend>
         {chaosActions.map((action) => (
-          <CheckboxField
+          <Checkbox
             key={action}
-            name={chaos.actions[action]}
+            label={chaos.actions[action]}
             checked={allowed.includes(action)}
-            toggle={() => setAllowed(toggleInList(allowed, action))}
+            onChange={() => setAllowed(toggleInList(allowed, action))}
           />
         ))}
       </fieldset>

@@ -4,7 +4,8 @@ import type { NetworkTexts } from '../../../i18n/texts/panels/network';
 import { useRunState } from '../../ui/runStores';
 import { toCutAction, withSideMembers, toHealAction } from './cuts';
 import type { CutSides } from './cuts';
-import { CheckboxField, SelectField, ActionButton, toggleInList } from './formControls';
+import { SelectField, ActionButton, toggleInList } from './formControls';
+import { Checkbox } from '../../ui/inputs';
 
 type Texts = NetworkTexts['cut'];
 const noSides: CutSides = { a: [], b: [], way: 'both' };
@@ -21,12 +22,12 @@ function SideCheckboxes({ name, names, members, choose }: SideProps) {
     <fieldset className="network-names">
       <legend>{name}</legend>
       {names.map((each) => (
-        <CheckboxField
+        <Checkbox
           key={each}
-          name={each}
-          label={`${name}: ${each}`}
+          label={each}
+          aria-label={`${name}: ${each}`}
           checked={members.includes(each)}
-          toggle={() => choose(toggleInList(members, each))}
+          onChange={() => choose(toggleInList(members, each))}
         />
       ))}
     </fieldset>

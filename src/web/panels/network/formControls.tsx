@@ -1,4 +1,4 @@
-// The controls that the network forms share: select, number field, checkbox, and a submit button that
+// The controls that the network forms share: select, number field, and a submit button that
 // previews its actions.
 import { parseTypedNumber } from '../../ui/parseTypedNumber';
 import { useId } from 'react';
@@ -7,6 +7,7 @@ import type { Action } from '../../../engine/record';
 import type { NetworkTexts } from '../../../i18n';
 import { printAction } from '../../../runs/transcript/actions';
 import { performOffer } from '../act/performOffer';
+import { Select } from '../../ui/inputs';
 
 interface ActionButtonProps {
   readonly name: string;
@@ -51,13 +52,7 @@ export function SelectField<T extends string>({ name, value, options, choose }: 
   return (
     <label className="field">
       <span>{name}</span>
-      <select value={value} onChange={(event) => choose(event.target.value as T)}>
-        {options.map(([each, text]) => (
-          <option key={each} value={each}>
-            {text}
-          </option>
-        ))}
-      </select>
+      <Select options={options} value={value} onChange={choose} />
     </label>
   );
 }
@@ -110,22 +105,6 @@ export function NumberField({ name, value, rule, texts, choose }: NumberProps) {
           {texts.range(formatFieldValue(rule, min), formatFieldValue(rule, max))}
         </span>
       )}
-    </label>
-  );
-}
-
-interface CheckboxFieldProps {
-  readonly name: string;
-  readonly label?: string;
-  readonly checked: boolean;
-  readonly toggle: () => void;
-}
-
-export function CheckboxField({ name, label, checked, toggle }: CheckboxFieldProps) {
-  return (
-    <label className="check">
-      <input type="checkbox" checked={checked} aria-label={label} onChange={toggle} />
-      {name}
     </label>
   );
 }

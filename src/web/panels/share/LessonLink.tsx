@@ -6,6 +6,7 @@ import { limits } from '../../../runs/share/refusal';
 import { isLocal } from '../../../runs/share/snippet';
 import { useWords } from '../../ui/words';
 import type { CopyState } from '../../ui/copyFeedback';
+import { Checkbox } from '../../ui/inputs';
 
 export function LessonLink({ id, copying }: { readonly id: string; readonly copying: CopyState }) {
   const { link, lesson, local } = useWords().share;
@@ -26,14 +27,7 @@ export function LessonLink({ id, copying }: { readonly id: string; readonly copy
         </button>
       </div>
       <div className="share-about">
-        <label>
-          <input
-            type="checkbox"
-            checked={isNumbered}
-            onChange={(event) => setNumbered(event.target.checked)}
-          />
-          {lesson.numbered}
-        </label>
+        <Checkbox label={lesson.numbered} checked={isNumbered} onChange={setNumbered} />
         <span className="muted">{link.length(address.length)}</span>
       </div>
       <p className="muted">{lesson.withoutRun}</p>

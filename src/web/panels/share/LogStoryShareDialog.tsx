@@ -9,6 +9,7 @@ import { saveBlob } from '../../ui/saveFile';
 import { useWords } from '../../ui/words';
 import { useLogStory } from '../yourCluster/useLogStory';
 import { svgDataUrl } from '../figure/raster';
+import { Checkbox } from '../../ui/inputs';
 
 export function LogStoryShareDialog() {
   const { share, language } = useWords();
@@ -26,10 +27,7 @@ export function LogStoryShareDialog() {
   }, [story, isNamed, language, texts]);
   return (
     <ModalDialog title={texts.page.share}>
-      <label className="check">
-        <input type="checkbox" checked={isNamed} onChange={(event) => setNamed(event.target.checked)} />
-        {share.names}
-      </label>
+      <Checkbox label={share.names} checked={isNamed} onChange={setNamed} />
       {picture ? (
         <section className="share-part">
           <div className="actions">

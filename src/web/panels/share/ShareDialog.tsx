@@ -24,6 +24,7 @@ import type { SavedAs } from './exportRun';
 import { sharedRunTranscript } from './runAsText';
 import { useRunToShare } from './useRunToShare';
 import { VerdictLink } from './VerdictLink';
+import { Checkbox } from '../../ui/inputs';
 
 interface SectionProps {
   readonly run: SharedRun;
@@ -224,12 +225,7 @@ export function ShareDialog() {
     <ModalDialog title={texts.title}>
       {isRecorded && <ServedCopyWarning run={run} {...servedProps} />}
       {!run && !isServed && <p>{texts.computing}</p>}
-      {hasRealNames && (
-        <label className="check">
-          <input type="checkbox" checked={isNamed} onChange={(event) => setNamed(event.target.checked)} />
-          {texts.names}
-        </label>
-      )}
+      {hasRealNames && <Checkbox label={texts.names} checked={isNamed} onChange={setNamed} />}
       {/* The key remounts the sections, so nothing with names stays while it is anonymized. */}
       {sectionProps && (
         <ShareSections

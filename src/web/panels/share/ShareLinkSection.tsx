@@ -9,6 +9,7 @@ import { useIsServed } from '../../ui/runStatus';
 import { useWords } from '../../ui/words';
 import type { CopyState } from '../../ui/copyFeedback';
 import { shareUrlOf } from './exportRun';
+import { Checkbox } from '../../ui/inputs';
 
 interface Props {
   readonly run: SharedRun;
@@ -70,10 +71,7 @@ export function ShareLinkSection({ run, texts: { link, computing, local }, copyi
             </button>
           </div>
           <div className="share-about">
-            <label>
-              <input type="checkbox" checked={plays} onChange={(event) => setPlays(event.target.checked)} />
-              {link.plays}
-            </label>
+            <Checkbox label={link.plays} checked={plays} onChange={setPlays} />
             <span className="muted">{length > 0 && link.length(length)}</span>
           </div>
           {branchCount > 1 && <p className="muted">{link.oneBranch(branchCount)}</p>}

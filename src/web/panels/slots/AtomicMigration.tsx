@@ -5,6 +5,7 @@ import type { SlotTexts } from '../../../i18n';
 import type { ServerView } from '../../../story/state/run';
 import { useAtomicMoves } from '../../store/actions/atomicMoves';
 import { performAndFocus } from '../act/performOffer';
+import { Checkbox } from '../../ui/inputs';
 
 interface Props {
   readonly servers: readonly ServerView[];
@@ -29,14 +30,11 @@ export function AtomicMigrationCheckbox({ servers, texts }: Props) {
   const isChosen = useAtomicMoves((state) => state.isChosen);
   if (servers.filter((node) => migratesAtomically(node, node)).length < 2) return null;
   return (
-    <label className="check">
-      <input
-        type="checkbox"
-        checked={isChosen}
-        onChange={({ target }) => useAtomicMoves.setState({ isChosen: target.checked })}
-      />
-      {texts.atomically}
-    </label>
+    <Checkbox
+      label={texts.atomically}
+      checked={isChosen}
+      onChange={(checked) => useAtomicMoves.setState({ isChosen: checked })}
+    />
   );
 }
 

@@ -18,6 +18,7 @@ import type { ServerView } from '../../../story/state/run';
 import { useAtomicMoves } from '../../store/actions/atomicMoves';
 import { AtomicMigrationCheckbox, CancelMigrationButtons } from './AtomicMigration';
 import { performAndFocus } from '../act/performOffer';
+import { TableHead } from '../../ui/TableHead';
 
 const rangeText = ([first, last]: readonly [number, number]): string =>
   first === last ? `${first}` : `${first}-${last}`;
@@ -34,19 +35,10 @@ function SlotOwnersTable({ map: { owners, unowned }, open, texts }: TableProps) 
   return (
     <>
       <table className="slots-table" aria-label={texts.table}>
-        <thead>
-          <tr>
-            {(['owner', 'slots', 'count', 'keys'] as const).map((column) => (
-              <th
-                key={column}
-                scope="col"
-                className={column === 'count' || column === 'keys' ? 'figure' : undefined}
-              >
-                {texts.columns[column]}
-              </th>
-            ))}
-          </tr>
-        </thead>
+        <TableHead
+          names={[texts.columns.owner, texts.columns.slots]}
+          figures={[texts.columns.count, texts.columns.keys]}
+        />
         <tbody>
           {owners.map(({ name, shard, ranges, count, keys }) => (
             <tr key={name} data-owner={name}>

@@ -15,6 +15,7 @@ import { useTerminalWindows } from './useTerminalWindows';
 import { isClientName, isSentinelName, shownName } from '../../../engine/names';
 import { traitsOf } from '../../../engine/versions';
 import { useWords } from '../../ui/words';
+import { Select, Checkbox } from '../../ui/inputs';
 
 type WindowsState = ReturnType<typeof useTerminalWindows>;
 
@@ -87,23 +88,22 @@ function ConnectionOptions({ terminal: { targets, target, wish, setWish }, texts
     <>
       <label>
         <span className="unseen">{texts.to}</span>
-        <select value={target.name} onChange={(event) => setWish({ ...wish, target: event.target.value })}>
-          {targets.map(({ name, address }) => (
-            <option key={name} value={name}>
-              {address === '' ? texts.client(shownName(name)) : name}
-            </option>
-          ))}
-        </select>
+        <Select
+          options={targets.map(({ name, address }) => [
+            name,
+            address === '' ? texts.client(shownName(name)) : name,
+          ])}
+          value={target.name}
+          onChange={(name) => setWish({ ...wish, target: name })}
+        />
       </label>
       {slotted && target.address !== '' && (
-        <label className="terminal-follow">
-          <input
-            type="checkbox"
-            checked={wish.follows}
-            onChange={(event) => setWish({ ...wish, follows: event.target.checked })}
-          />
-          {texts.follow}
-        </label>
+        <Checkbox
+          className="terminal-follow"
+          label={texts.follow}
+          checked={wish.follows}
+          onChange={(follows) => setWish({ ...wish, follows })}
+        />
       )}
     </>
   );

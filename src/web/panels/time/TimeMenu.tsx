@@ -17,6 +17,7 @@ import { useBarSize } from './barSize';
 import { tryAnotherSeed, restart } from './restart';
 import { isZoomable } from './viewport';
 import { useTrackViewport, zoomTrack } from './viewportStore';
+import { Select } from '../../ui/inputs';
 
 const Versions = lazyComponent(() => import('./Versions').then((module) => module.Versions));
 
@@ -92,17 +93,12 @@ function StepControls() {
       </legend>
       <Row
         name={
-          <select
+          <Select
             aria-label={texts.steps}
+            options={units.map((each) => [each, texts.units[each]])}
             value={unit}
-            onChange={({ target }) => setUnit(units[target.selectedIndex] ?? 'note')}
-          >
-            {units.map((each) => (
-              <option key={each} value={each}>
-                {texts.units[each]}
-              </option>
-            ))}
-          </select>
+            onChange={setUnit}
+          />
         }
       >
         <IconButton sign="‹" label={texts.previous(unit)} onClick={() => stepTo(unit, true)} />

@@ -17,6 +17,7 @@ import { LostWriteTallies } from './LostWriteTallies';
 import { WriteTotals } from './WriteTotals';
 import { WritesTable } from './WritesTable';
 import { otherWriteCounts, countWritesByPlace, summarizeWrites } from './summary';
+import { Checkbox } from '../../ui/inputs';
 
 const ROWS_PER_PAGE = 100;
 /**
@@ -130,10 +131,7 @@ function FilterableWriteList({ page, texts }: Props) {
       only={lostOnly ? 'lost' : null}
       initialCount={hasLost ? INITIAL_LOST_ROWS : ROWS_PER_PAGE}
     >
-      <label className="check">
-        <input type="checkbox" checked={lostOnly} onChange={(event) => setLostOnly(event.target.checked)} />
-        {texts.lostOnly}
-      </label>
+      <Checkbox label={texts.lostOnly} checked={lostOnly} onChange={setLostOnly} />
     </WriteList>
   );
 }

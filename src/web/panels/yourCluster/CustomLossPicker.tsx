@@ -5,6 +5,7 @@ import { changeQuestion } from './controls';
 import { useYourCluster } from './state';
 import { FoldableSection } from '../../ui/FoldableSection';
 import { useAuditWords } from './words';
+import { Checkbox } from '../../ui/inputs';
 
 interface ServerCheckboxesProps {
   readonly names: readonly string[];
@@ -16,16 +17,14 @@ export function ServerCheckboxes({ names, ticked, onChange }: ServerCheckboxesPr
   return (
     <div className="yours-choose">
       {names.map((name) => (
-        <label key={name} className="check">
-          <input
-            type="checkbox"
-            checked={ticked.includes(name)}
-            onChange={({ target }) =>
-              onChange(names.filter((one) => (one === name ? target.checked : ticked.includes(one))))
-            }
-          />
-          {name}
-        </label>
+        <Checkbox
+          key={name}
+          label={name}
+          checked={ticked.includes(name)}
+          onChange={(checked) =>
+            onChange(names.filter((one) => (one === name ? checked : ticked.includes(one))))
+          }
+        />
       ))}
     </div>
   );

@@ -3,6 +3,7 @@ import { useYourCluster } from './state';
 import { useRetry } from '../../ui/ErrorFallback';
 import { useAuditWords } from './words';
 import { saveCompose, saveReport, saveTranscript } from './auditExports';
+import { Checkbox } from '../../ui/inputs';
 
 export function ExportTab() {
   const words = useAuditWords();
@@ -12,14 +13,11 @@ export function ExportTab() {
   return (
     <ul className="yours-home">
       <li>
-        <label className="check">
-          <input
-            type="checkbox"
-            checked={hasNames}
-            onChange={({ target }) => useYourCluster.setState({ hasNames: target.checked })}
-          />
-          {words.share.names}
-        </label>
+        <Checkbox
+          label={words.share.names}
+          checked={hasNames}
+          onChange={(checked) => useYourCluster.setState({ hasNames: checked })}
+        />
         {!hasNames && <p className="muted yours-small">{home.hidden}</p>}
         {failure}
       </li>

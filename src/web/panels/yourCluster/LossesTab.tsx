@@ -13,6 +13,7 @@ import { PasteNotice } from './PasteNotice';
 import { RestartItem } from './RestartItem';
 import { TryChange } from './TryChange';
 import { YourVersion } from './YourVersion';
+import { Select } from '../../ui/inputs';
 
 interface Props {
   readonly audit: Audit;
@@ -45,16 +46,11 @@ function FaultSelect() {
     <div className="yours-fault muted">
       <label>
         {texts.how}{' '}
-        <select
+        <Select
+          options={faults.map((one) => [one, texts.faults[one]])}
           value={fault}
-          onChange={({ target }) => changeQuestion({ fault: faults[target.selectedIndex] ?? 'crash' })}
-        >
-          {faults.map((one) => (
-            <option key={one} value={one}>
-              {texts.faults[one]}
-            </option>
-          ))}
-        </select>
+          onChange={(chosen) => changeQuestion({ fault: chosen })}
+        />
       </label>
       <TrialProgress />
       {texts.faultHelp[fault] && <p className="yours-small">{texts.faultHelp[fault]}</p>}

@@ -5,6 +5,7 @@ import { zonesByPattern } from '../../../audit/read/hosts/zones';
 import { answerAssumption } from './controls';
 import { useAuditWords } from './words';
 import { CommitInput } from './CommitInput';
+import { TableHead } from '../../ui/TableHead';
 
 export function PlacementForm({ model: { config, topology, assumptions } }: { readonly model: Model }) {
   const texts = useAuditWords().yours;
@@ -27,13 +28,7 @@ export function PlacementForm({ model: { config, topology, assumptions } }: { re
         {texts.patternHelp}
       </p>
       <table className="yours-places">
-        <thead>
-          <tr>
-            <th scope="col">{texts.server}</th>
-            <th scope="col">{texts.host}</th>
-            <th scope="col">{texts.zone}</th>
-          </tr>
-        </thead>
+        <TableHead names={[texts.server, texts.host, texts.zone]} />
         <tbody>
           {config.servers.map((server) => (
             <tr key={server.name}>

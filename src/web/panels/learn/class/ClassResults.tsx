@@ -23,18 +23,7 @@ import type { JudgedWork, Row } from '../../../../lessons/class/verdict';
 import { copyToClipboard } from '../../../ui/clipboard';
 import { useWords } from '../../../ui/words';
 import { classTextsOf } from '../../../../i18n/lazy/class';
-
-const TableHead = ({ names }: { readonly names: readonly string[] }) => (
-  <thead>
-    <tr>
-      {names.map((name) => (
-        <th key={name} scope="col">
-          {name}
-        </th>
-      ))}
-    </tr>
-  </thead>
-);
+import { TableHead } from '../../../ui/TableHead';
 
 interface ResultRowProps {
   readonly cells: Cells;

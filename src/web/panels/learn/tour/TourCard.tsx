@@ -4,6 +4,7 @@ import { parseBlocks, parseLines } from '../../../../lessons/format/markdown';
 import { tableIn } from '../../../../lessons/format/table';
 import { useWords } from '../../../ui/words';
 import { renderLessonMarkup } from '../step/Prose';
+import { TableHead } from '../../../ui/TableHead';
 
 const marks: Readonly<Record<string, 'yes' | 'no'>> = { '✓': 'yes', '–': 'no' };
 
@@ -24,15 +25,7 @@ function Paragraph({ text, lesson }: { readonly text: string; readonly lesson: L
   const cell = (each: string) => <Cell text={each} lesson={lesson} />;
   return (
     <table>
-      <thead>
-        <tr>
-          {table.head.map((each, at) => (
-            <th key={at} scope="col">
-              {cell(each)}
-            </th>
-          ))}
-        </tr>
-      </thead>
+      <TableHead names={table.head.map((each) => cell(each))} />
       <tbody>
         {table.rows.map(([name = '', ...rest], row) => (
           <tr key={row}>
