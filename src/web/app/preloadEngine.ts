@@ -2,22 +2,13 @@
 // Boundary: only the playground does this. A figure fetches a part when its run needs it.
 import type { EngineConnection } from '../../worker/page/engineConnection';
 import { savesData, whenIdle } from '../offline/idle';
-import { controls, useStore } from '../store';
+import { controls, waitForState } from '../store';
 
 /**
  * The longest wait for the worker to report that the downloads have ended. A worker that has been replaced
  * never answers.
  */
 const MAX_WAIT_MS = 20_000;
-
-const whenOpened = (): Promise<void> =>
-  new Promise((resolve) => {
-    const unsubscribe = useStore.subscribe(({ run }) => {
-      if (!run) return;
-      unsubscribe();
-      resolve();
-    });
-  });
 
 /**
  * Has the worker download the engine's optional modules, once the first run has loaded and the page is idle.
@@ -26,7 +17,7 @@ const whenOpened = (): Promise<void> =>
  */
 export async function preloadEngineParts(engine: EngineConnection): Promise<void> {
   if (savesData() || engine.place === 'page') return;
-  await whenOpened();
+  await waitForState(({ run }) => run !== null);
   await controls.whenRunLoaded();
   await whenIdle();
   await new Promise<void>((resolve) => {

@@ -7,7 +7,7 @@ import { inSeconds, printTotals } from '../../runs/share/totals';
 import { describeMistake } from '../../runs/transcript/script';
 import { MAX_MESSAGE_TEXT_LENGTH, parseMessageToIframe } from '../player/messages';
 import type { MessageToIframe, MessageToHost } from '../player/messages';
-import { controls, frames, useLive, useStore } from '../store';
+import { controls, frames, useLive, useStore, waitForState } from '../store';
 import type { State } from '../store';
 import { useAuthorOptions } from '../store/figure/authorOptions';
 import { figureEndStore } from '../store/figure/figureEndStore';
@@ -129,16 +129,6 @@ const describeRefusal = (refusal: ShareRefusal): string =>
   refusal.why === 'wrongLine'
     ? describeMistake({ ...refusal, message: refusal.expected })
     : `the run is refused: ${refusal.why}`;
-
-const waitForState = (predicate: (state: State) => boolean): Promise<void> =>
-  new Promise((resolve) => {
-    if (predicate(useStore.getState())) return resolve();
-    const stop = useStore.subscribe((state) => {
-      if (!predicate(state)) return;
-      stop();
-      resolve();
-    });
-  });
 
 type HostRequest = Exclude<MessageToIframe, { type: 'show' | 'restore' | 'unusedKey' }>;
 

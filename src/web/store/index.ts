@@ -60,6 +60,6 @@ export type { RunRecord } from './connection/pendingQueries';
 export { defaultPanelOf, openPanelOf, tools } from './page/panel';
 export type { Panel, Tool } from './page/panel';
 export { MAX_NOTES } from './state';
-export { beside, front, frames, useLive, useLiveOf, useStateOf, useStore } from './stores';
+export { beside, front, frames, useLive, useLiveOf, useStateOf, useStore, waitForState } from './stores';
 export * as controls from './controls';
 export { nodeByName, noteByNumber } from './selectors';

@@ -76,6 +76,17 @@ export const useStateOf = <T>(stores: RunStores, select: (state: State) => T): T
 export const useLiveOf = <T>(stores: RunStores, select: (live: LiveValues) => T): T =>
   useZustand(stores.live, select);
 
+/** Resolves when the main run's state meets a condition, at once if it already does. */
+export const waitForState = (predicate: (state: State) => boolean): Promise<void> =>
+  new Promise((resolve) => {
+    if (predicate(useStore.getState())) return resolve();
+    const stop = useStore.subscribe((state) => {
+      if (!predicate(state)) return;
+      stop();
+      resolve();
+    });
+  });
+
 // Both runs share the selection and the settings.
 useStore.subscribe(({ settings, selection }) => {
   const other = beside.state.getState();

@@ -4,7 +4,7 @@ import { create } from 'zustand';
 import { enableOfflineUse } from '../../offline/register';
 import type { OfflineState } from '../../offline/register';
 import { whenRunLoaded } from '../runs/opening';
-import { useStore } from '../stores';
+import { waitForState } from '../stores';
 
 export const useOffline = create<OfflineState>(() => ({ status: null, hasUpdate: false }));
 
@@ -13,13 +13,7 @@ export const useOffline = create<OfflineState>(() => ({ status: null, hasUpdate:
  * `preloaded`: files that are still on their way would be downloaded twice.
  */
 export function startOffline(preloaded: Promise<void>): void {
-  const opened = new Promise<void>((resolve) => {
-    const stop = useStore.subscribe(({ run }) => {
-      if (!run) return;
-      stop();
-      resolve();
-    });
-  });
+  const opened = waitForState(({ run }) => run !== null);
   const started = opened.then(whenRunLoaded).then(() => preloaded);
   enableOfflineUse(started, useOffline.setState).catch(() => null); // a browser may forbid all storage
 }

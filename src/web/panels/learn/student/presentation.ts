@@ -1,6 +1,6 @@
 // Keeps Present mode apart from the student's work. What is answered or solved there is not stored, and leaving
 // it shows the step as the student had it.
-import { useStore } from '../../../store';
+import { useStore, waitForState } from '../../../store';
 import type { LessonPlace } from '../../../store';
 import { hasActed } from '../../time/hasActed';
 import { currentLessonPlace, goToStep, resumeStep, stopWaitingForRange } from '../navigation/navigation';
@@ -12,15 +12,11 @@ const hasSameRun = (a: StepState, b: StepState): boolean =>
   a.phase === b.phase && a.isReached === b.isReached && a.moves.join() === b.moves.join();
 
 /** Restarts a step, and resolves when its run has none of the user's actions any more. */
-const clearActions = (place: LessonPlace): Promise<void> =>
-  new Promise((resolve) => {
-    const stop = useStore.subscribe((state) => {
-      if (hasActed(state)) return;
-      stop();
-      resolve();
-    });
-    void goToStep(place);
-  });
+function clearActions(place: LessonPlace): Promise<void> {
+  const cleared = waitForState((state) => !hasActed(state));
+  void goToStep(place);
+  return cleared;
+}
 
 async function returnToStudent(place: LessonPlace | null): Promise<void> {
   if (!place || place.isFree || hasSameRun(stepStateAt(place), studentStateAt(place)))
