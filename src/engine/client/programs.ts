@@ -18,6 +18,8 @@ export interface Caller extends Counts {
   hasTransactions: boolean;
   /** The value of `errors` when the program's last transaction began. */
   errorsAtMulti: number;
+  /** Whether the program has got a READONLY error, and has had no write acknowledged since. */
+  isRefused: boolean;
 }
 
 export const noCounts = (): Counts => ({ requests: 0, redirects: 0, errors: 0 });
@@ -27,6 +29,7 @@ export const newCaller = (): Caller => ({
   library: '',
   hasTransactions: false,
   errorsAtMulti: 0,
+  isRefused: false,
 });
 export const nameOf = ({ name, library }: Caller): string => name || library;
 

@@ -230,6 +230,7 @@ function onAnswer(
   if (reply.type === 'error') countError(state, caller, reply);
   else if (kind === 'reply' && aside.write) {
     state.writesAcknowledged += 1;
+    caller.isRefused = false;
     const { key, offset } = aside.write;
     tell({ type: 'writeAcknowledged', by: to, key, offset, causes }, out);
   }
@@ -253,6 +254,7 @@ function countError(state: SocketsState, caller: Caller, reply: Reply): void {
   for (const counts of [state, caller]) counts.errors += 1;
   const { errorsBy } = state;
   const [word = 'ERR'] = /^[!-~]{1,30}(?= )/.exec(reply.text) ?? [];
+  caller.isRefused ||= word === 'READONLY';
   const kind = errorsBy.has(word) || errorsBy.size < MAX_COUNTED_NAMES ? word : 'ERR';
   errorsBy.set(kind, (errorsBy.get(kind) ?? 0) + 1);
 }

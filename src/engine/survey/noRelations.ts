@@ -9,6 +9,8 @@ export const noRelations: Relations = {
   unawarePeers: [],
   slowTo: [],
   resendsTo: [],
+  stalledConnections: 0,
+  refusedConnections: 0,
   operated: false,
   scripted: false,
   lacksAuthPass: false,

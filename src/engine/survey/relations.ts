@@ -4,6 +4,7 @@ import { LONG_WAIT, serverOf } from '../availability/condition';
 import { compareWrites, hasLastCopy } from '../checkers/lastCopy';
 import { lacksPassword, watchersIn } from '../checkers/sentinelReach';
 import { serversOf } from '../checkers/world';
+import type { SocketsState } from '../client/sockets';
 import type { ClientState } from '../client/state';
 import type { NodeState } from '../cluster/cluster';
 import { busConnections } from '../cluster/table';
@@ -67,15 +68,37 @@ function resending({ connections, paths, processes }: RunState): Map<number, str
   return held;
 }
 
+/** Counts the connections of real programs that wait in vain for an answer, by the name of the server. */
+function stalledIn({ processes, paths, connections }: RunState): Map<string, number> {
+  const stalled = new Map<string, number>();
+  const from = processes.findIndex(({ kind }) => kind === 'sockets');
+  const sockets = (processes[from]?.state as SocketsState | undefined)?.sockets.values() ?? [];
+  for (const { to: name, unanswered, connection } of sockets) {
+    if (unanswered.length === 0) continue;
+    const to = processes.findIndex((process) => process.name === name);
+    const isResent = [CLIENT, SERVER].some((end) => connections.held.has(connection * 2 + end));
+    if (isResent || processes[to]?.status === 'frozen' || isCut(paths, from, to) || isCut(paths, to, from))
+      stalled.set(name, (stalled.get(name) ?? 0) + 1);
+  }
+  return stalled;
+}
+
 function refusalsOf(run: RunState, process: ProcessRecord) {
-  const { parameters } = serverOf(process);
+  const { master, parameters } = serverOf(process);
   const password = missingPassword(run, process);
   return {
     locked: isLocked(process),
+    refusedConnections: master === null ? 0 : refusedAt(run, process.name),
     hasPassword: parameters.requirepass !== '',
     wrongPassword: password !== null,
     masterPassword: password ?? '',
   };
+}
+
+function refusedAt({ processes }: RunState, name: string): number {
+  const state = processes.find(({ kind }) => kind === 'sockets')?.state as SocketsState | undefined;
+  return [...(state?.sockets.values() ?? [])].filter(({ to, caller }) => to === name && caller.isRefused)
+    .length;
 }
 
 function isLocked(process: ProcessRecord): boolean {
@@ -235,6 +258,7 @@ export function withRelations(run: RunState, survey: Survey): Survey {
   const { replaced, outlived, firstAddresses } = pastOf(run);
   const slow = slowLinks(run);
   const held = resending(run);
+  const stalled = stalledIn(run);
   const own = new Map(
     run.processes.flatMap(({ kind, alias, state }) =>
       kind === 'plain' ? [[alias, state as ClientState]] : [],
@@ -260,6 +284,7 @@ export function withRelations(run: RunState, survey: Survey): Survey {
       movedFrom,
       ...slowRelations(slow.get(view.index)),
       resendsTo: held.get(view.index) ?? noRelations.resendsTo,
+      stalledConnections: stalled.get(view.name) ?? 0,
       operated: survey.operating,
       scripted,
       lacksAuthPass: shutOut.has(view.index),

@@ -31,6 +31,13 @@ export interface Relations {
    * data.
    */
   readonly resendsTo: readonly string[];
+  /** How many connections of real programs wait for its answer, while it is frozen or cut off from them, or TCP has yet to resend. */
+  readonly stalledConnections: number;
+  /**
+   * How many open connections of real programs have had their last write answered with READONLY by this
+   * replica.
+   */
+  readonly refusedConnections: number;
   /** Whether a `redis-cli --cluster` is running anywhere in the world. */
   readonly operated: boolean;
   /** Whether a shell has yet to run a command that stops, starts or promotes some server. */
