@@ -1,5 +1,6 @@
 // Measures the box around printed SVG elements, without a browser. Pure.
 // Boundary: knows the shapes that scene/draw prints. Strokes and the widths of texts are not measured.
+import { centredBox, unionBox } from '../../scene/diagram/geometry';
 import type { Box, Point } from '../../scene/diagram/geometry';
 
 type Transform = (point: Point) => Point;
@@ -99,7 +100,7 @@ function shapePoints(name: string, attribute: (name: string) => string, hasText:
 /** Returns the box around everything that this markup draws, or null if it draws nothing. */
 export function drawnBounds(markup: string): Box | null {
   const transforms: Transform[] = [];
-  let box: Box | null = null;
+  const boxes: Box[] = [];
   for (const [, tag = '', slash, name = '', text] of markup.matchAll(/(<(\/?)(\w+)[^>]*>)([^<]*)/g)) {
     if (slash) {
       transforms.pop();
@@ -108,15 +109,8 @@ export function drawnBounds(markup: string): Box | null {
     const attribute = (key: string): string => new RegExp(` ${key}="([^"]*)"`).exec(tag)?.[1] ?? '';
     const transform = parseTransform(attribute('transform'), transforms.at(-1) ?? ((point) => point));
     if (!tag.endsWith('/>')) transforms.push(transform);
-    for (const { x, y } of shapePoints(name, attribute, text !== '').map(transform)) {
-      const { left, right, top, bottom }: Box = box ?? { left: x, right: x, top: y, bottom: y };
-      box = {
-        left: Math.min(left, x),
-        right: Math.max(right, x),
-        top: Math.min(top, y),
-        bottom: Math.max(bottom, y),
-      };
-    }
+    for (const point of shapePoints(name, attribute, text !== ''))
+      boxes.push(centredBox(transform(point), 0, 0));
   }
-  return box;
+  return boxes.length > 0 ? boxes.reduce(unionBox) : null;
 }

@@ -95,6 +95,19 @@ export const centredBox = ({ x, y }: Point, width: number, height: number): Box 
   bottom: y + height / 2,
 });
 
+export const centreOf = ({ left, right, top, bottom }: Box): Point => ({
+  x: (left + right) / 2,
+  y: (top + bottom) / 2,
+});
+
+/** Returns the smallest box that encloses both. */
+export const unionBox = (a: Box, b: Box): Box => ({
+  left: Math.min(a.left, b.left),
+  right: Math.max(a.right, b.right),
+  top: Math.min(a.top, b.top),
+  bottom: Math.max(a.bottom, b.bottom),
+});
+
 export function touchesCircle(box: Box, { x, y, r }: Circle): boolean {
   const dx = Math.max(box.left - x, 0, x - box.right);
   const dy = Math.max(box.top - y, 0, y - box.bottom);

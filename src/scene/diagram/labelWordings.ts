@@ -8,11 +8,12 @@ import type { NodeView, StageTexts } from './input';
 import { isUsualStatus, statusToneOf } from './status';
 
 /**
- * Returns the stage texts adapted for such labels. With `isBoxed`, roles omit the zone, which a box around
- * the nodes names. A sentinel's state speaks only of the master that it watches, as its line does.
+ * Returns the stage texts adapted for such labels. If the layout has a box for each zone, roles omit
+ * the zone. A sentinel's state speaks only of the master that it watches, as its line does.
  */
-export function labelTexts(texts: StageTexts, isBoxed: boolean): StageTexts {
+export function labelTexts(texts: StageTexts, zones: readonly { readonly kind: string }[]): StageTexts {
   const { sentinel } = texts;
+  const isBoxed = zones.some(({ kind }) => kind === 'zone');
   const withoutZone = <N extends NodeView>(node: N): N => (isBoxed ? { ...node, zone: null } : node);
   return {
     ...texts,

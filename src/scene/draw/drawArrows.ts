@@ -1,5 +1,5 @@
 // Draws messages as labelled arrows in SVG. A new arrow grows from its sender.
-import { pathThrough } from '../diagram/geometry';
+import { centreOf, pathThrough } from '../diagram/geometry';
 import { arrowHead, pathLength, pointAt, subpathPoints } from '../diagram/paths';
 import type { Tone } from '../diagram/shapes';
 import type { ArrowKind } from '../diagram/input';
@@ -29,11 +29,8 @@ function drawArrowUpTo(group: Element, { path }: ArrowShape, share: number, head
   const line = pathThrough(subpathPoints(path, 0, shaftEnd));
   setAttribute(group.querySelector('.hs-casing'), 'd', line);
   setAttribute(group.querySelector('.hs-shaft'), 'd', line);
-  setAttribute(
-    group.querySelector('.hs-head'),
-    'd',
-    arrowHead(pointAt(path, share), pointAt(path, shaftEnd), headSize),
-  );
+  const head = arrowHead(pointAt(path, share), pointAt(path, shaftEnd), headSize);
+  setAttribute(group.querySelector('.hs-head'), 'd', head);
   for (const part of ['rect', 'text'])
     setAttribute(group.querySelector(part), 'opacity', share < LABEL_FROM_SHARE ? '0' : null);
 }
@@ -68,11 +65,9 @@ export function drawArrows(
       setAttributes(group.append('path').node(), { class: 'hs-shaft', 'stroke-width': em * 0.18 });
       group.append('path').attr('class', 'hs-head');
       if (words) {
-        const { left, right, top, bottom } = words.box;
         setAttributes(group.append('rect').node(), rectAttributes(words.box, em));
         setAttributes(group.append('text').text(words.text).node(), {
-          x: (left + right) / 2,
-          y: (top + bottom) / 2,
+          ...centreOf(words.box),
           'font-size': em,
         });
       }

@@ -1,9 +1,9 @@
 // Draws the cards of clients as SVG, in every view.
 // Boundary: clients/card.ts has decided their text and layout.
-import { padBox } from '../diagram/geometry';
+import { centreOf, padBox } from '../diagram/geometry';
 import { hueClass } from '../diagram/hues';
 import type { ClientLine, ClientShape } from '../diagram/shapes';
-import { redrawChanged, rectAttributes, setAttributes, setAttribute, setTextContent } from './drawHelpers';
+import { redrawChanged, rectAttributes, setAttributes, setTextContent } from './drawHelpers';
 import type { DrawOptions } from './drawHelpers';
 import type { Layers } from './layers';
 
@@ -21,7 +21,7 @@ function placeCell(
     'data-belief': state,
   });
   setAttributes(rect, rectAttributes(box, size * 0.3));
-  setAttributes(label, { 'font-size': size, x: (box.left + box.right) / 2, y: (box.top + box.bottom) / 2 });
+  setAttributes(label, { 'font-size': size, ...centreOf(box) });
   setTextContent(label, text);
 }
 
@@ -89,7 +89,7 @@ function drawButtons(layers: Layers, clients: readonly ClientShape[], corner: nu
         'aria-label': spoken,
         'aria-pressed': `${selected}`,
         ...rectAttributes(padBox(box, 3), corner + 3),
+        'aria-description': described,
       });
-      setAttribute(this, 'aria-description', described);
     });
 }

@@ -1,5 +1,5 @@
 // Draws network cuts as SVG: borders, cut links and the client's fence, with their icons and texts.
-import { redrawChanged } from './drawHelpers';
+import { setAttributes, translateTo, redrawChanged } from './drawHelpers';
 import type { DrawOptions, Layer } from './drawHelpers';
 import { roundToTenth } from '../diagram/geometry';
 import type { Scene, CutShape, CutIcon } from '../diagram/shapes';
@@ -28,24 +28,18 @@ export function drawCuts(layer: Layer, { walls }: Scene, { type }: DrawOptions):
       group.text('').attr('data-wall', kind).attr('data-names', names.join(' ')).attr('data-fine', `${fine}`);
       if (area) group.append('path').attr('class', 'hs-wall-area').attr('d', area);
       group.append('path').attr('class', 'hs-wall-line').attr('d', path);
-      for (const { x, y, turn, kind: glyph } of signs) {
+      for (const icon of signs) {
+        const turn = icon.kind === 'passes' ? roundToTenth(icon.turn) : 0;
         const sign = group
           .append('g')
           .attr('class', 'hs-wall-sign')
-          .attr(
-            'transform',
-            `translate(${roundToTenth(x)},${roundToTenth(y)}) rotate(${glyph === 'passes' ? roundToTenth(turn) : 0}) scale(${roundToTenth(type.facts / 14)})`,
-          );
+          .attr('transform', `${translateTo(icon)} rotate(${turn}) scale(${roundToTenth(type.facts / 14)})`);
         sign.append('circle').attr('r', 10);
-        sign.append('path').attr('d', glyphs[glyph]);
+        sign.append('path').attr('d', glyphs[icon.kind]);
       }
-      if (words)
-        group
-          .append('text')
-          .attr('x', roundToTenth(words.x))
-          .attr('y', roundToTenth(words.y))
-          .attr('font-size', type.facts)
-          .text(words.text);
+      if (!words) return;
+      const { text, x, y } = words;
+      setAttributes(group.append('text').text(text).node(), { x, y, 'font-size': `${type.facts}` });
     },
   );
 }

@@ -92,12 +92,13 @@ export function setLine(line: Element | null, from: Point, to: Point): void {
   setAttribute(line, 'y2', to.y.toFixed(1));
 }
 
+/** Sets several attributes. A number is rounded to a tenth, and null removes the attribute. */
 export function setAttributes(
   element: Element | null,
-  attributes: Readonly<Record<string, string | number>>,
+  attributes: Readonly<Record<string, string | number | null>>,
 ): void {
   for (const [name, value] of Object.entries(attributes))
-    setAttribute(element, name, `${typeof value === 'number' ? roundToTenth(value) : value}`);
+    setAttribute(element, name, typeof value === 'number' ? `${roundToTenth(value)}` : value);
 }
 
 export const rectAttributes = ({ left, top, right, bottom }: Box, cornerRadius: number) => ({
@@ -107,3 +108,6 @@ export const rectAttributes = ({ left, top, right, bottom }: Box, cornerRadius: 
   height: bottom - top,
   rx: Math.min(cornerRadius, (bottom - top) / 2),
 });
+
+/** Returns the SVG transform that moves an element to a point. */
+export const translateTo = ({ x, y }: Point): string => `translate(${roundToTenth(x)},${roundToTenth(y)})`;

@@ -3,7 +3,7 @@
 // A body is drawn at a radius of 30 and then scaled, so that a promotion is a single animation.
 import type { Selection } from 'd3';
 import { nodeAttributes } from './nodeAttributes';
-import { redrawChanged, setAttribute, animateAttributes, setTextContent } from './drawHelpers';
+import { setAttributes, redrawChanged, animateAttributes, setTextContent } from './drawHelpers';
 import type { DrawOptions, Layer } from './drawHelpers';
 import { conditionIcons } from './conditionIcons';
 import { polarPoint, TURN } from '../diagram/geometry';
@@ -188,7 +188,7 @@ type NodeElement = SVGGElement & { hsBody?: string };
 
 function updateNodeElement(group: Group, shape: NodeShape, minFontSize?: number): void {
   const element: NodeElement | null = group.node();
-  for (const [name, value] of Object.entries(nodeAttributes(shape))) setAttribute(element, name, value);
+  setAttributes(element, nodeAttributes(shape));
   const body = bodyCacheKey(shape);
   if (!element || element.hsBody === body) return;
   element.hsBody = body;

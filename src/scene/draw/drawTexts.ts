@@ -1,6 +1,6 @@
 // Draws free-standing texts, such as captions and titles, as SVG.
 import type { TextShape } from '../diagram/shapes';
-import { setAttribute, setAttributes, setTextContent } from './drawHelpers';
+import { setAttributes, setTextContent } from './drawHelpers';
 import type { Layer } from './drawHelpers';
 
 export function drawTexts(layer: Layer, texts: readonly TextShape[]): void {
@@ -24,9 +24,9 @@ export function drawTexts(layer: Layer, texts: readonly TextShape[]): void {
         'font-size': size,
         x,
         y,
+        'data-caption-of': shape.captionOf ?? null,
+        'data-label-of': shape.labelOf?.join(' ') ?? null,
       });
-      setAttribute(this, 'data-caption-of', shape.captionOf ?? null);
-      setAttribute(this, 'data-label-of', shape.labelOf?.join(' ') ?? null);
       setTextContent(this, text);
     });
 }

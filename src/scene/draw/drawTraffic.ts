@@ -102,15 +102,13 @@ export function drawTraffic(
       const [lane = null, casing = null, requests = null, reads = null, stop = null, failures = null] =
         this.children;
       const dots = groupStreams.flatMap((stream) => stream.dots);
+      const overSlots = dots.filter(({ isOverSlots }) => isOverSlots);
       const coloured = dots.filter(({ isOverSlots }) => !isOverSlots);
-      const barred = groupStreams.filter(({ isStopped, crosses }) => isStopped && crosses.length === 0);
+      const barred = groupStreams.filter((stream) => stream.isStopped && stream.crosses.length === 0);
       setAttribute(this, 'class', `hs-stream ${hueClass(groupStreams[0]?.shard ?? 0)}`);
       setAttribute(this, 'data-stream', mergesByColour ? null : key);
       setAttribute(lane, 'd', mergesByColour ? '' : groupStreams.map(cachedLanePath).join(''));
-      setAttributes(casing, {
-        d: dotsPath(dots.filter(({ isOverSlots }) => isOverSlots)),
-        'stroke-width': em * REQUEST_DOT_EM,
-      });
+      setAttributes(casing, { d: dotsPath(overSlots), 'stroke-width': em * REQUEST_DOT_EM });
       setAttributes(requests, { d: dotsPath(coloured), 'stroke-width': em * REQUEST_DOT_EM });
       setAttributes(reads, {
         d: dotsPath(coloured.filter(({ isRead }) => isRead)),
@@ -120,13 +118,8 @@ export function drawTraffic(
         d: mergesByColour ? '' : barred.map((stream) => barPath(stream, em)).join(''),
         'stroke-width': em * 0.26,
       });
-      setAttributes(failures, {
-        d: crossesPath(
-          groupStreams.flatMap(({ crosses }) => crosses),
-          em,
-        ),
-        'stroke-width': em * 0.16,
-      });
+      const crosses = groupStreams.flatMap((stream) => stream.crosses);
+      setAttributes(failures, { d: crossesPath(crosses, em), 'stroke-width': em * 0.16 });
     });
   drawStreamLabels(layer, streams, em);
 }

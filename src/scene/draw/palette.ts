@@ -1,31 +1,14 @@
 // The colours of colors.css as values, for what is painted on a canvas and so cannot be styled by a class.
 
-export interface Palette {
-  readonly paper: string;
-  readonly ink: string;
-  readonly quiet: string;
-  readonly heartbeat: string;
-  readonly failed: string;
-  readonly suspected: string;
-  readonly asking: string;
-  readonly agreed: string;
-  readonly redirected: string;
+const toneNames = ['paper', 'ink', 'quiet', 'heartbeat', 'failed', 'suspected', 'asking', 'agreed'] as const;
+type ToneColors = Readonly<Record<(typeof toneNames)[number], string>>;
+
+export interface Palette extends ToneColors {
   readonly shards: readonly string[];
   /** The factor for the thickness of strokes and dots; 1 is normal. */
   readonly weight: number;
 }
 
-const toneNames = [
-  'paper',
-  'ink',
-  'quiet',
-  'heartbeat',
-  'failed',
-  'suspected',
-  'asking',
-  'agreed',
-  'redirected',
-] as const;
 const shardColorNames = Array.from({ length: 8 }, (_, shard) => `shard-${shard}`);
 
 export const colorNames: readonly string[] = [...toneNames, ...shardColorNames];
@@ -39,10 +22,7 @@ export const shardColor = ({ shards, quiet }: Palette, shard: number): string =>
  * `--hs-`.
  */
 export const createPalette = (colorOf: (name: string) => string, weight: number): Palette => ({
-  ...(Object.fromEntries(toneNames.map((name) => [name, colorOf(name)])) as Record<
-    (typeof toneNames)[number],
-    string
-  >),
+  ...(Object.fromEntries(toneNames.map((name) => [name, colorOf(name)])) as ToneColors),
   shards: shardColorNames.map(colorOf),
   weight,
 });

@@ -2,10 +2,16 @@
 // clients to its master, or from the master's strip to a replica's.
 // Boundary: only draws the given shapes.
 import type { Selection } from 'd3';
-import { pointBetween, roundToTenth } from '../diagram/geometry';
+import { padBox, pointBetween, roundToTenth } from '../diagram/geometry';
 import type { Point } from '../diagram/geometry';
 import { hueClass } from '../diagram/hues';
-import { redrawChanged, setAttribute, setTextContent } from '../draw/drawHelpers';
+import {
+  rectAttributes,
+  setAttributes,
+  translateTo,
+  redrawChanged,
+  setTextContent,
+} from '../draw/drawHelpers';
 import type { DrawOptions, Layer } from '../draw/drawHelpers';
 import { easeOut, stopTween, tween } from '../draw/tween';
 import type { StripShape, TileShape } from './shapes';
@@ -22,11 +28,8 @@ const AT_NODE_SHARE = 0.7;
 type TileElement = SVGGElement & { hsAt?: TileShape; hsIsDescending?: boolean };
 type StripElement = SVGGElement & { hsHeld?: number; hsIsSent?: boolean };
 
-function setTransform(element: Element, { x, y }: Point, scale = 1): void {
-  element.setAttribute(
-    'transform',
-    `translate(${roundToTenth(x)},${roundToTenth(y)})${scale === 1 ? '' : ` scale(${scale})`}`,
-  );
+function setTransform(element: Element, to: Point, scale = 1): void {
+  element.setAttribute('transform', `${translateTo(to)}${scale === 1 ? '' : ` scale(${scale})`}`);
 }
 
 function renderTile(
@@ -46,12 +49,8 @@ function renderTile(
     .attr('data-chip', tile.valueOn ?? null)
     .attr('data-named', isNamed ? 'true' : null)
     .attr('data-picked', isPicked ? 'true' : null);
-  group
-    .select('rect')
-    .attr('width', w)
-    .attr('height', h)
-    .attr('rx', roundToTenth(Math.min(w, h) * 0.16));
   const inset = roundToTenth(Math.min(w, h) * 0.16);
+  group.select('rect').attr('width', w).attr('height', h).attr('rx', inset);
   const strike = `M${inset},${h - inset}L${w - inset},${inset}`;
   const r = roundToTenth(Math.min(w, h) * (isNamed ? 0.07 : 0.11));
   const [x, y] = isNamed ? [w - 3 * r, 2.6 * r] : [w / 2, h / 2];
@@ -208,22 +207,13 @@ export function drawStrips(layer: Layer, strips: readonly StripShape[], { type, 
       return group;
     })
     .each(function describe({ key, shard, isDead, spoken, box }) {
-      const attributes = {
+      setAttributes(this, {
         class: `hs-strip ${hueClass(shard)}`,
         'data-strip': key,
         'data-dead': `${isDead}`,
         'aria-label': spoken,
-      };
-      for (const [name, value] of Object.entries(attributes)) setAttribute(this, name, value);
-      const focusBox = {
-        x: box.left - 4,
-        y: box.top - 4,
-        width: box.right - box.left + 8,
-        height: box.bottom - box.top + 8,
-        rx: 8,
-      };
-      for (const [name, value] of Object.entries(focusBox))
-        setAttribute(this.querySelector('rect'), name, `${roundToTenth(value)}`);
+      });
+      setAttributes(this.querySelector('rect'), rectAttributes(padBox(box, 4), 8));
     });
   const fresh = new Set<TileShape>();
   const tiles = groups

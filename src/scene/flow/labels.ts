@@ -52,10 +52,7 @@ export function labelledNodes(
   chips: readonly ChipShape[],
 ): NodeShape[] {
   const { input, layout } = request;
-  const texts = labelTexts(
-    input.texts,
-    layout.zones.some(({ kind }) => kind === 'zone'),
-  );
+  const texts = labelTexts(input.texts, layout.zones);
   return nodesWithTexts({ ...request, input: { ...input, texts } }, statusContext).map((worded) => {
     const { shape } = worded;
     const place = layout.labels.get(shape.name);

@@ -4,6 +4,7 @@
 import { TURN, pointBetween, distance, normalizeAngle, polarPoint, pointTowards } from '../diagram/geometry';
 import type { Circle, RingGeometry, Point } from '../diagram/geometry';
 import type { RingLayout } from './shapes';
+import { quadraticCurvePoints } from '../diagram/paths';
 
 /** A row of adjacent nodes, with the angles (radians) before its first and after its last node. */
 export interface NodeRow {
@@ -72,9 +73,7 @@ function roundCorners(corners: readonly Corner[]): Point[] {
     const bends = Math.min(10, Math.ceil(Math.abs(begin.x - end.x) / 2) + 1);
     const steps = Math.ceil(distance(corner, next) / stepPx);
     return [
-      ...Array.from({ length: bends + 1 }, (_, i) =>
-        pointBetween(pointBetween(begin, corner, i / bends), pointBetween(corner, end, i / bends), i / bends),
-      ),
+      ...quadraticCurvePoints(begin, corner, end, bends),
       ...Array.from({ length: steps }, (_, i) => pointBetween(end, near(next, corner), (i + 1) / steps)),
     ];
   });

@@ -1,5 +1,5 @@
 // Fits the ring to the stage: its middle, its radius, and the radii of its track, its nodes and the client.
-import { TURN, polarPoint } from '../diagram/geometry';
+import { centredBox, centreOf, unionBox, TURN, polarPoint } from '../diagram/geometry';
 import type { RingGeometry, Point } from '../diagram/geometry';
 import { MIN_NODES_FOR_DOTS } from '../diagram/layout';
 import { abbreviateNames, radiusForMark } from '../diagram/abbreviations';
@@ -101,18 +101,14 @@ function fitRingToStage(request: RingLayoutRequest, master: number, pad: number)
   const edge = hasZoneBorders(request)
     ? defaultSizes.nodes + master * ZONE_MARGIN
     : minDrawingRadius[deployment];
-  const box = { left: -edge, top: -edge, right: edge, bottom: edge };
+  let box = { left: -edge, top: -edge, right: edge, bottom: edge };
   for (const angle of angles.values()) {
     const { x, y } = polarPoint({ x: 0, y: 0 }, angle, defaultSizes.nodes);
-    box.left = Math.min(box.left, x - master);
-    box.right = Math.max(box.right, x + master);
-    box.top = Math.min(box.top, y - master * 1.6);
-    box.bottom = Math.max(box.bottom, y + master);
+    box = unionBox(box, { left: x - master, right: x + master, top: y - master * 1.6, bottom: y + master });
   }
   for (const angle of deployment === 'sentinel' ? arrowBulgeAngles(request) : []) {
-    const { x, y } = polarPoint({ x: 0, y: 0 }, angle, minDrawingRadius.replication);
-    [box.left, box.right] = [Math.min(box.left, x), Math.max(box.right, x)];
-    [box.top, box.bottom] = [Math.min(box.top, y), Math.max(box.bottom, y)];
+    const bulge = polarPoint({ x: 0, y: 0 }, angle, minDrawingRadius.replication);
+    box = unionBox(box, centredBox(bulge, 0, 0));
   }
   const usableWidth = width - 2 * pad;
   const usableHeight = height - 2 * pad;
@@ -122,7 +118,7 @@ function fitRingToStage(request: RingLayoutRequest, master: number, pad: number)
     usableHeight * MAX_RADIUS_OF_HEIGHT,
     MAX_RING_RADIUS_PX,
   );
-  return { ring, shift: { x: (box.left + box.right) / 2, y: (box.top + box.bottom) / 2 } };
+  return { ring, shift: centreOf(box) };
 }
 
 export const hasPlaceTags = (nodes: readonly NodeView[]): boolean =>

@@ -1,9 +1,10 @@
 // Draws keys as SVG: as chips in their servers' cards, and as pins on the slot bar. A key that has just
 // migrated is animated from its old place.
-import { pathThrough, roundToTenth } from '../diagram/geometry';
+import { centredBox, centreOf, pathThrough } from '../diagram/geometry';
 import type { Box, Point } from '../diagram/geometry';
 import { hueClass } from '../diagram/hues';
 import {
+  translateTo,
   redrawChanged,
   rectAttributes,
   setAttributes,
@@ -15,14 +16,10 @@ import { wholeKeyText } from '../../story/commands/text';
 import { arrowAlong } from './routes';
 import type { KeyShape, PinShape, ShardsScene } from './shapes';
 
-const translateToCentre = ({ left, right, top, bottom }: Box): string =>
-  `translate(${roundToTenth((left + right) / 2)},${roundToTenth((top + bottom) / 2)})`;
+const translateToCentre = (box: Box): string => translateTo(centreOf(box));
 
-function centredRect({ left, right, top, bottom }: Box, em: number) {
-  const x = (right - left) / 2;
-  const y = (bottom - top) / 2;
-  return rectAttributes({ left: -x, right: x, top: -y, bottom: y }, em * 0.35);
-}
+const centredRect = ({ left, right, top, bottom }: Box, em: number) =>
+  rectAttributes(centredBox({ x: 0, y: 0 }, right - left, bottom - top), em * 0.35);
 
 export function drawKeys(layer: Layer, { cards }: ShardsScene, brush: DrawOptions): void {
   const em = brush.type.facts;

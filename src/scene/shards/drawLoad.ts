@@ -1,5 +1,5 @@
 // Draws the signs of load in the Shards view as SVG: gauges, request queues, and evicted keys.
-import { padBox, pathThrough } from '../diagram/geometry';
+import { centreOf, padBox, pathThrough } from '../diagram/geometry';
 import type { Point } from '../diagram/geometry';
 import { hueClass } from '../diagram/hues';
 import {
@@ -110,7 +110,7 @@ export function drawEvicted(
       setAttributes(this, { opacity });
       setAttributes(this.querySelector('rect'), rectAttributes(box, em * 0.35));
       const words = this.querySelector('text');
-      setAttributes(words, { x: (box.left + box.right) / 2, y: (box.top + box.bottom) / 2, 'font-size': em });
+      setAttributes(words, { ...centreOf(box), 'font-size': em });
       setTextContent(words, text);
       setLine(this.querySelector('line'), { x: box.left, y: box.bottom }, { x: box.right, y: box.top });
     });

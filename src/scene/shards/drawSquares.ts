@@ -3,15 +3,19 @@
 import { pointBetween, roundToTenth } from '../diagram/geometry';
 import type { Point } from '../diagram/geometry';
 import { hueClass } from '../diagram/hues';
-import { MOVE_DURATION_MS, setAttributes, setAttribute, animateAttributes } from '../draw/drawHelpers';
+import {
+  translateTo,
+  MOVE_DURATION_MS,
+  setAttributes,
+  setAttribute,
+  animateAttributes,
+} from '../draw/drawHelpers';
 import type { DrawOptions, Layer } from '../draw/drawHelpers';
 import { tween } from '../draw/tween';
 import type { ShardsScene, SquaresShape } from './shapes';
 
 /** The side of a square, as a share of the distance between two squares. */
 const SQUARE_SIDE_SHARE = 0.78;
-
-const moveTo = ({ x, y }: Point): string => `translate(${roundToTenth(x)},${roundToTenth(y)})`;
 
 /**
  * Returns the SVG attributes that draw the squares from index `first` on, each smaller by `inset` px on all
@@ -45,9 +49,9 @@ function flySquares(
 ): void {
   const path = layer.append('path').node();
   if (!path) return;
-  setAttributes(path, { ...attributesOf(shape, first), transform: moveTo(from) });
+  setAttributes(path, { ...attributesOf(shape, first), transform: translateTo(from) });
   const place = (share: number): void =>
-    setAttribute(path, 'transform', moveTo(pointBetween(from, to, share)));
+    setAttribute(path, 'transform', translateTo(pointBetween(from, to, share)));
   tween(path, 'arrive', { duration: 2 * MOVE_DURATION_MS }, place, () => path.remove());
 }
 
@@ -65,7 +69,7 @@ function drawHollowSquares(layer: Layer, squares: readonly SquaresShape[]): void
     .join('path')
     .each(function place(shape) {
       const holes = attributesOf(shape, shape.count - shape.hollow, 1.2);
-      setAttributes(this, { ...holes, class: 'hs-squares hs-holes', transform: moveTo(shape) });
+      setAttributes(this, { ...holes, class: 'hs-squares hs-holes', transform: translateTo(shape) });
     });
 }
 
@@ -75,11 +79,11 @@ function drawHollowSquares(layer: Layer, squares: readonly SquaresShape[]): void
 function shrinkOldSquares(layer: Layer, before: SquaresShape, now: SquaresShape): void {
   const path = layer.append('path').node();
   if (!path) return;
-  setAttributes(path, { ...attributesOf(before), transform: moveTo(now) });
+  setAttributes(path, { ...attributesOf(before), transform: translateTo(now) });
   const lastSize = Math.sqrt(before.keysEach / now.keysEach);
   const shrink = (share: number): void =>
     setAttributes(path, {
-      transform: `${moveTo(now)} scale(${1 + (lastSize - 1) * share})`,
+      transform: `${translateTo(now)} scale(${1 + (lastSize - 1) * share})`,
       opacity: 1 - share,
     });
   tween(path, 'shrink', { duration: 3 * MOVE_DURATION_MS }, shrink, () => path.remove());
@@ -111,6 +115,6 @@ export function drawSquares(layer: Layer, { squares }: ShardsScene, brush: DrawO
       if (before?.hollow === 0 && shape.hollow > 0 && !brush.still)
         scatterMovedSquares(layer, shape, squares);
     })
-    .call(animateAttributes, brush, (shape: SquaresShape) => ({ transform: moveTo(shape) }));
+    .call(animateAttributes, brush, (shape: SquaresShape) => ({ transform: translateTo(shape) }));
   drawHollowSquares(layer, squares);
 }

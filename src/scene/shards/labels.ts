@@ -123,10 +123,7 @@ function labelOf(worded: NodeWithTexts, place: LabelPosition, request: ShardsSce
 
 export function labelledCardNodes(request: ShardsSceneRequest, statusContext: StatusContext): NodeShape[] {
   const { input, layout } = request;
-  const texts = labelTexts(
-    input.texts,
-    layout.zones.some(({ kind }) => kind === 'zone'),
-  );
+  const texts = labelTexts(input.texts, layout.zones);
   const losses = lossesByServer(input);
   // Only nodes with a card need a name that fits inside, however large the cluster is.
   const nodes = input.nodes.filter(({ name }) => layout.positions.has(name));

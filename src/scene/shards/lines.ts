@@ -1,7 +1,7 @@
 // Computes the lines between the cards of the Shards view, other than replication: migrating keys, what
 // sentinels watch, and network cuts. Pure.
 import { createCutTest, networkPartitionOf } from '../../story/state/cuts';
-import { padBox, overlaps } from '../diagram/geometry';
+import { unionBox, padBox, overlaps } from '../diagram/geometry';
 import type { Box } from '../diagram/geometry';
 import { messagePath } from '../diagram/messageAnimation';
 import { isSentinel } from '../../story/state/servers';
@@ -51,15 +51,9 @@ export function cardArrows({ input, layout }: ShardsSceneRequest): CardArrowShap
  */
 function boxesAround(names: readonly string[], { layout: { cards, gap } }: ShardsSceneRequest): Box[] {
   const boxes = cards.flatMap(({ name, box }) => (names.includes(name) ? padBox(box, gap.x * 0.25) : []));
-  const all = {
-    left: Math.min(...boxes.map(({ left }) => left)),
-    right: Math.max(...boxes.map(({ right }) => right)),
-    top: Math.min(...boxes.map(({ top }) => top)),
-    bottom: Math.max(...boxes.map(({ bottom }) => bottom)),
-  };
-  return boxes.length > 0 && cards.filter(({ box }) => overlaps(box, all)).length === boxes.length
-    ? [all]
-    : boxes;
+  if (boxes.length === 0) return [];
+  const all = boxes.reduce(unionBox);
+  return cards.filter(({ box }) => overlaps(box, all)).length === boxes.length ? [all] : boxes;
 }
 
 /**

@@ -38,8 +38,6 @@ export interface StillDrawing<S = Scene> {
   /** Returns the same layers for an animated SVG, with streams that move by CSS. */
   readonly patterned: () => StillDrawing['layers'];
   readonly scene: S;
-  readonly streams: StageState['streams'];
-  readonly arrows: StageState['arrows'];
 }
 
 /** Creates an SVG serializer with the stage's style sheets, in the order in which the page loads them. */
@@ -59,7 +57,7 @@ export function createStillRenderer<L extends Layout, S extends Scene<L>>(
   let frozen: { layout: Layout | null; streams: StageState['streams'] } = { layout: null, streams: [] };
   return (input) => {
     const { root, scene } = drawVirtualSvg(staging, input);
-    const { streams, arrows } = staging;
+    const { streams } = staging;
     const layers = root.children.map((layer) => printer.children(layer, [root]));
     function patterned(): StillDrawing['layers'] {
       const { layout } = scene;
@@ -69,7 +67,7 @@ export function createStillRenderer<L extends Layout, S extends Scene<L>>(
       const index = root.children.findIndex((layer) => layer.getAttribute('class') === 'hs-layer-traffic');
       return layers.with(index, printer.children(sheet.firstChild ?? sheet, [root]));
     }
-    return { scene, streams, arrows, layers, patterned };
+    return { scene, layers, patterned };
   };
 }
 
