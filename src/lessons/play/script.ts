@@ -2,6 +2,7 @@
 import { isMistake, parseTranscript, printTime } from '../../runs/transcript';
 import type { Mistake, Script } from '../../runs/transcript';
 import type { Block, Part, Puzzle } from '../lesson';
+import { sum } from '../../runs/share/lists';
 
 export interface ScriptExtent {
   /** How many of the part's steps the transcript includes. */
@@ -79,5 +80,3 @@ export function beginnings(part: Part): readonly number[] {
   const lengths = part.steps.map(({ does }) => does?.lines.length ?? 0);
   return [0, ...lengths].map((_, i) => part.world.lines.length + sum(lengths.slice(0, i)));
 }
-
-const sum = (numbers: readonly number[]): number => numbers.reduce((total, number) => total + number, 0);

@@ -6,6 +6,7 @@ import type { Version } from '../../engine/versions';
 import type { Note, ServerView } from '../../story/state/run';
 import { operatorAction } from './offer';
 import { MOVE_SLOTS } from './shellLines';
+import { hasSlot } from '../../runs/share/slotRanges';
 
 /** The state of one of two compared clusters, as far as translating an action between them needs it. */
 export interface ComparedCluster {
@@ -38,9 +39,7 @@ function parseMigrationCommand({ id, argv }: Command, own: ComparedCluster, at: 
     const past = migrationsAt(id, own).find(
       (note) => note.at >= at && Number.parseInt(note.slots, 10) === slot,
     );
-    const owner = own.servers.find(({ slots }) =>
-      slots.some(([first, last]) => first <= slot && slot <= last),
-    );
+    const owner = own.servers.find(({ slots }) => hasSlot(slots, slot));
     return { from: past?.from ?? owner?.name, to: id, ranges };
   }
   if (!/^CLUSTER (MIGRATION CANCEL ALL|CANCELSLOTMIGRATIONS)$/i.test(line)) return null;

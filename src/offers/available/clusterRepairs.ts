@@ -17,6 +17,7 @@ import {
 import type { Offer, OfferContext } from '../actions/offer';
 import { unlockOffers } from './serverRepairs';
 import { MOVE_SLOTS } from '../actions/shellLines';
+import { hasSlot } from '../../runs/share/slotRanges';
 
 /**
  * Offers one CLUSTER MEET for each node that has forgotten another, was reset or has moved. Gossip does the
@@ -138,7 +139,7 @@ function riskyImport(node: ServerView, { servers }: OfferContext) {
   const slot = source?.relations.migrating.find((one) => importing.includes(one));
   if (!source || slot === undefined || !servers.some(({ relations }) => relations.mayLoseKeysToFix))
     return null;
-  const isOwner = source.slots.some(([first, last]) => first <= slot && slot <= last);
+  const isOwner = hasSlot(source.slots, slot);
   return isOwner && isMaster(node) ? { slot, owner: source.name } : null;
 }
 

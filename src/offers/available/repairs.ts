@@ -46,6 +46,7 @@ import {
 import { unreadableMoves } from './versionOffers';
 import { followOffers, sentinelFailoverOffers } from './slotlessOffers';
 import { strayServerOffers, isCutFromClientsAndReplicas, replaceMasterOffers } from './replicationRepairs';
+import { hasSlot } from '../../runs/share/slotRanges';
 
 const MAX_REPAIR_CANDIDATES = 8;
 
@@ -298,10 +299,7 @@ export const staleImportOffers = (context: OfferContext): readonly Offer[] =>
     .filter(({ downBecause }) => downBecause === 'openImport')
     .filter(({ relations }) =>
       relations.importing.every((slot) =>
-        context.servers.some(
-          (one) =>
-            isUp(one) && !one.failed && one.slots.some(([first, last]) => first <= slot && slot <= last),
-        ),
+        context.servers.some((one) => isUp(one) && !one.failed && hasSlot(one.slots, slot)),
       ),
     )
     .flatMap((node) => [...finishMoveOffers(node, context), ...closeSlotsOffers(node)].slice(0, 1));

@@ -3,11 +3,12 @@
 import { migrationOrder } from '../../engine/versions';
 import type { NoteOf } from '../../i18n/catalogue';
 import { OPERATOR } from '../../i18n/formatting/wire';
-import { countSlots } from '../../runs/share/slotRanges';
+import { parseSlotRanges, countSlots } from '../../runs/share/slotRanges';
 import type { Note } from '../../story/state/run';
 import { serverNamed } from '../actions/offer';
 import type { OfferContext } from '../actions/offer';
 import { actionShellLine } from '../actions/shellLines';
+import { sum } from '../../runs/share/lists';
 
 type MigrationStartNote = NoteOf<'slotMigrationStarted'>;
 type MigrationStepNote = NoteOf<'slotSnapshotBegun' | 'slotsTakenOver' | 'slotMigrationFailed'>;
@@ -45,12 +46,6 @@ const isMigrationStart = (note: Note): note is MigrationStartNote => note.type =
 const isMigrationStep = (note: Note): note is MigrationStepNote =>
   note.type === 'slotSnapshotBegun' || note.type === 'slotsTakenOver' || note.type === 'slotMigrationFailed';
 
-/** Parses `100-200` or `100` into the first and the last slot of a range. */
-export function parseSlotRangeWord(word: string): FinishedMigration['ranges'][number] {
-  const [first = 0, last = first] = word.split('-').map(Number);
-  return [first, last];
-}
-
 /**
  * Returns how one migration ended, or null until the target has the slots or has given up. After a failure,
  * the target may try again, even with another source.
@@ -68,11 +63,9 @@ function finishedMigrationOf(start: MigrationStartNote, notes: readonly Note[]):
   if (!end) return null;
   const snapshots = steps.filter((note) => note.type === 'slotSnapshotBegun');
   const keys = snapshots.findLast((note) => note.n < end.n)?.keys ?? 0;
-  const ranges = slots.split(',').map(parseSlotRangeWord);
+  const ranges = parseSlotRanges(slots);
   return { from: end.from, to, ranges, keys, endedAt: end.at, isDone: end === handover };
 }
-
-const sum = (numbers: readonly number[]): number => numbers.reduce((all, one) => all + one, 0);
 
 /**
  * Returns the combined result of the latest migration command, or null until all its migrations have ended.

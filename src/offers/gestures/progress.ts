@@ -6,11 +6,12 @@ import type { GestureTexts } from '../../i18n/texts/stage/gestures';
 import { MAKE_CLUSTER, SCALE_IN } from '../../runs/timeline/growth';
 import type { ServerView } from '../../story/state/run';
 import { findOpenSlot } from './gestures';
-import { migrationLines, parseSlotRangeWord } from './migrationResult';
+import { migrationLines } from './migrationResult';
 import type { OfferContext } from '../actions/offer';
 import { MOVE_SLOTS, isAtomicMove, actionShellLine, moveShellLines } from '../actions/shellLines';
 import type { MoveShellLines } from '../actions/shellLines';
 import { unreadableMoves } from '../available/versionOffers';
+import { parseSlotRanges } from '../../runs/share/slotRanges';
 
 type ReshardStatus = AnswerTo<{ readonly kind: 'reshard' }>;
 
@@ -85,11 +86,7 @@ export function reshardCommands(
     ),
   );
   const moves = sent.moves.flatMap(({ from, to, slots, isAtomic }) => {
-    if (isAtomic)
-      return migrationLines(
-        { moves: [{ from, to, ranges: slots.split(',').map(parseSlotRangeWord) }] },
-        context,
-      );
+    if (isAtomic) return migrationLines({ moves: [{ from, to, ranges: parseSlotRanges(slots) }] }, context);
     const byHand = [MOVE_SLOTS, from, slots, '--cluster-from', from, '--cluster-to', to];
     return [...moveShellLines({ argv: byHand, migrated }, context, texts).lines, '…'];
   });

@@ -2,7 +2,7 @@
 // Boundary: repairs.ts offers to close a slot that was left open. Until then, no move can begin.
 import type { Action, AnswerTo } from '../../engine';
 import { SLOTS } from '../../engine/server/keyspace/slot';
-import { countSlots, slotsIn } from '../../runs/share/slotRanges';
+import { hasSlot, parseSlotRanges, countSlots, slotsIn } from '../../runs/share/slotRanges';
 import { SCALE_IN } from '../../runs/timeline/growth';
 import type { SlotMove } from '../actions/boundaries';
 import { hasSlots } from '../../story/state/servers';
@@ -49,11 +49,11 @@ export function restOfMove(status: ReshardState, context: OfferContext): SlotMov
   if (!source || !target || source === target || slotMoveRefusal([source.name, target.name], context))
     return null;
   const owned = slotsIn(source.slots);
-  const named = (argv[2] ?? '').split(',').map((range) => range.split('-').map(Number));
+  const named = parseSlotRanges(argv[2] ?? '');
   // redis-cli takes the lowest slots of the source.
   const rest =
     argv[0] === MOVE_SLOTS
-      ? owned.filter((slot) => named.some(([first = 0, last = first]) => first <= slot && slot <= last))
+      ? owned.filter((slot) => hasSlot(named, slot))
       : owned.slice(0, Math.max(0, Number(option('--cluster-slots')) - status.slots));
   return rest.length > 0
     ? { from: source.name, to: target.name, count: rest.length, ranges: groupSlotsIntoRanges(rest) }

@@ -1,4 +1,4 @@
-// Groups and counts the items of a list.
+// Groups, counts and adds up the items of a list.
 
 /** Like `Map.groupBy`, which Node 20 lacks. */
 export function groupBy<Item, Key>(items: Iterable<Item>, keyOf: (item: Item) => Key): Map<Key, Item[]> {
@@ -25,3 +25,5 @@ export function mostCommon<Value>(values: Iterable<Value>): Value | undefined {
     ([a, many], [b, more]) => more - many || String(a).localeCompare(String(b)),
   )[0]?.[0];
 }
+
+export const sum = (numbers: readonly number[]): number => numbers.reduce((all, each) => all + each, 0);

@@ -11,6 +11,7 @@ import { valueText } from '../../story/commands/text';
 import type { ClientContent } from './chooseClients';
 import { commandWordings, masterNamedInReply } from './commandWordings';
 import { centredBox } from '../diagram/geometry';
+import { sum } from '../../runs/share/lists';
 
 export interface CardRequest extends Typography {
   readonly input: StageInput;
@@ -45,7 +46,6 @@ export interface ClientCard {
 const spacing = { line: 1.3, table: 1.7, gap: 0.75, side: 0.8, above: 0.35, cell: 0.6 } as const;
 const facesByKind = { name: 'strong', command: 'mono', reply: 'mono', detail: 'plain' } as const;
 
-const sum = (numbers: readonly number[]): number => numbers.reduce((all, each) => all + each, 0);
 const cardTexts = (kind: CardText['kind'], tone: Tone, ...texts: readonly string[]): CardText[] =>
   texts.flatMap((text) => (text ? { kind, text, tone } : []));
 

@@ -5,6 +5,7 @@ import { bandHue } from './hues';
 import { slotsName } from '../../story/state/selectionNames';
 import { isPromoted, isServer } from '../../story/state/servers';
 import type { NodeView, Segment, StageInput } from './input';
+import { countSlots } from '../../runs/share/slotRanges';
 
 type Service = SegmentShape['service'];
 
@@ -118,7 +119,7 @@ export function migrationShapes({ nodes }: StageInput, isBand: boolean): Migrati
     migrations.flatMap(({ end, peer, slots, share }) => {
       const target = servers.find((node) => node.name === peer);
       if (end !== 'source' || process === 'dead' || !target) return [];
-      let slotsToMark = share * slots.reduce((sum, [first, last]) => sum + last - first + 1, 0);
+      let slotsToMark = share * countSlots(slots);
       return slots.map(([first, last]) => {
         const sent = Math.min(slotsToMark, last - first + 1);
         slotsToMark -= sent;

@@ -8,6 +8,7 @@ import { MAX_SERVER_ROWS, groupIntoIslands, shownServers } from './rows';
 import type { FlowBand, Island, FlowRow } from './rows';
 import { sentinelColumnHeight } from './sentinels';
 import { rowHeightRange, sentinelColumnOn } from './sizes';
+import { sum } from '../../runs/share/lists';
 
 const BOTTOM_MARGIN_PX = 4;
 /** The height of a sentinel with room to spare, relative to a server's row. */
@@ -18,7 +19,6 @@ const MIN_ROW_HEIGHT_PX = 12;
 /** How much taller rows may be on the upright stage of a phone. */
 const TALL_STAGE_ROW_SCALE = 1.25;
 
-const sum = (numbers: readonly number[]): number => numbers.reduce((all, each) => all + each, 0);
 export const relativeRowHeight = ({ kind }: Pick<FlowRow, 'kind'>): number =>
   ({ server: 1, others: 1, disk: 1.9 })[kind];
 

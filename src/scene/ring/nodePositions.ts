@@ -8,6 +8,7 @@ import { MIN_NODES_FOR_FEW_LABELS } from '../diagram/layout';
 import { hasSlots, isSentinel, isServer, ownedShards, shardOf } from '../../story/state/servers';
 import type { NodeView, Segment, ServerView } from '../diagram/input';
 import type { RingNodePosition } from './shapes';
+import { sum } from '../../runs/share/lists';
 
 export type NodeAngles = ReadonlyMap<string, number>;
 
@@ -97,8 +98,6 @@ function packAngles(wanted: readonly number[], minGaps: readonly number[]): numb
   const turn = (sum(wanted) - sum(angles)) / angles.length;
   return angles.map((angle) => angle + turn);
 }
-
-const sum = (numbers: readonly number[]): number => numbers.reduce((all, number) => all + number, 0);
 
 /**
  * Returns the distance between the middles of two neighbouring shards with `members` and `next` nodes. The

@@ -4,6 +4,7 @@
 import type { KeyCopy, Note } from '../../engine';
 import { keySlot } from '../../engine';
 import type { ShortValue } from './values';
+import { hasSlot, parseSlotRanges } from '../../runs/share/slotRanges';
 
 /**
  * The running replicas of a write's master, split by whether the write had been sent to them when the reply
@@ -85,10 +86,7 @@ export function atomicKeyMoveOf(
   copies: readonly KeyCopy[],
 ): KeyMove | null {
   const slot = keySlot(key);
-  const isAmong = slots.split(',').some((range) => {
-    const [first = 0, last = first] = range.split('-').map(Number);
-    return first <= slot && slot <= last;
-  });
+  const isAmong = hasSlot(parseSlotRanges(slots), slot);
   const isHeld = copies.some(({ name, stored }) => name === from && stored !== null);
   return isAmong && isHeld ? { type: 'moved', from, node: to, slot, isAtomic: true, n, at } : null;
 }
