@@ -18,7 +18,6 @@ import {
   jumpBefore,
   notesSoFar,
   redoOn,
-  renameOn,
   restartOn,
   replaceTimelineOn,
   revive,
@@ -204,9 +203,6 @@ function switchPlayerBranch({ player, branching, outlasts }: OpenRun, message: B
       return switchOn(player, branching, message.branch);
   }
 }
-
-export const nameBranch = ({ branching }: OpenRun, branch: number, name: string): void =>
-  renameOn(branching, branch, name);
 
 /**
  * Prepares a seek to `at`: restores an earlier checkpoint if that helps, and makes the next frame replace what

@@ -11,16 +11,10 @@ import { followKey, wantData } from './frames/frames';
 import type { FromWorker, Job, RunNumber, ToWorker } from './protocol';
 import { handlePress, refusalOf } from './press';
 import { extendServedRun } from './servedRun';
-import {
-  queryRun,
-  nameBranch,
-  openedMessageFields,
-  hashAndTripleOf,
-  currentTotalsOf,
-  tripleOf,
-} from './openRun';
+import { queryRun, openedMessageFields, hashAndTripleOf, currentTotalsOf, tripleOf } from './openRun';
 import type { OpenRun } from './openRun';
 import { handlePlaybackMessage, switchBranchAndSeek } from './time/playbackControls';
+import { renameOn } from '../runs/timeline';
 
 export interface HostOptions {
   readonly post: (message: FromWorker, transfer?: Transferable[]) => void;
@@ -134,7 +128,7 @@ function handleRunMessage(
     case 'switchTo':
       return switchBranchAndSeek(clock, side, message);
     case 'nameBranch':
-      return nameBranch(side, message.branch, message.name);
+      return renameOn(side.branching, message.branch, message.name);
     case 'close':
       return closeRun(host, hosted, run);
     default:

@@ -54,7 +54,6 @@ export function inputFrom(
     texts: deployment === 'cluster' ? words.stage : words.slotless.stage,
     playing: false,
     speed: 1,
-    holding: 0,
     generation: 1,
     selection: null,
     highlight: [],

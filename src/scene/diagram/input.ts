@@ -43,8 +43,6 @@ export interface StageInput {
   readonly isLive?: boolean;
   /** Virtual seconds per wall second. */
   readonly speed: number;
-  /** The number of the note at which the director has paused playback for a moment, or 0 if it has not. */
-  readonly holding: number;
   /** A counter that grows with every jump to another run or instant, so that earlier messages are dropped. */
   readonly generation: number;
   readonly deployment: Deployment;

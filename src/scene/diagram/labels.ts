@@ -20,3 +20,6 @@ export interface LabelPosition {
   readonly lines: number;
   readonly box: Box;
 }
+
+/** The position of each anchor within a line, as a share of its width. */
+export const anchorShares: Readonly<Record<TextAnchor, number>> = { start: 0, middle: 0.5, end: 1 };

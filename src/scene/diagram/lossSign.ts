@@ -8,6 +8,7 @@ import type { Box } from './geometry';
 import type { StageInput } from './input';
 import type { TextAnchor } from './labels';
 import type { LossShape } from './shapes';
+import { anchorShares } from './labels';
 
 const MAX_TILES = 3;
 const TILE_SIZE_EM = 0.95;
@@ -68,8 +69,6 @@ function variantsOf({ writes, keys, captions }: ServerLoss, typography: Typograp
   const caption = captions.at(-1) ?? '';
   return [...withTiles, { tiles: 0, caption, isStacked: false, width: signWidth(0, caption, typography) }];
 }
-
-const anchorShares: Readonly<Record<TextAnchor, number>> = { start: 0, middle: 0.5, end: 1 };
 
 /**
  * Fits a loss's sign into the room that a view has reserved for it, centred vertically. A room of two lines

@@ -18,12 +18,7 @@ import type { Path } from './paths';
 import type { StageInput } from './input';
 
 /** One message on its way across the stage. */
-export interface MessageDot {
-  readonly key: string;
-  readonly from: string;
-  readonly to: string;
-  readonly kind: MessageDotKind;
-  readonly about: string | null;
+export interface MessageDot extends FlightRecord {
   readonly shard: number;
   path: Path;
   /** The fraction of its path that the dot has covered, 0…1. */
@@ -38,8 +33,6 @@ export interface MessageDot {
   shownMs: number;
   /** The wall ms since a lost message stopped and began to fade. */
   fading: number;
-  readonly sentAt: number;
-  readonly arrivesAt: number;
   /**
    * The dot of the same broadcast that travels furthest. This dot is drawn as part of its lead until it
    * reaches its own `trackExit`.

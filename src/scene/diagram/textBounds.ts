@@ -3,6 +3,7 @@ import { pathThrough, touchesCircle, centredBox } from './geometry';
 import type { Box, Point } from './geometry';
 import type { NodeLabel, PillShape, TextShape } from './shapes';
 import type { Typography } from './fontSizes';
+import { anchorShares } from './labels';
 
 /** Returns the bounding box of each line of a label, measured from its current text. */
 export const labelLineBoxes = ({ anchor, x, y, lines }: NodeLabel, { type, measure }: Typography): Box[] =>
@@ -10,7 +11,7 @@ export const labelLineBoxes = ({ anchor, x, y, lines }: NodeLabel, { type, measu
     const [strong, plain] =
       (index === 0 && !isPlain) || isStrong ? [text.replace(aside, ''), aside] : ['', text];
     const width = measure(strong, 'strong', type.title) + measure(plain, 'plain', type.facts);
-    const left = x - (anchor === 'start' ? 0 : anchor === 'end' ? width : width / 2);
+    const left = x - width * anchorShares[anchor];
     const top = y + (index - lines.length / 2) * type.line;
     return { left, right: left + width, top, bottom: top + type.line };
   });
@@ -40,6 +41,6 @@ export function textBox(
   { measure }: Typography,
 ): Box {
   const width = measure(text, isMono ? 'mono' : isStrong ? 'strong' : 'plain', size);
-  const left = x - (anchor === 'start' ? 0 : anchor === 'end' ? width : width / 2);
+  const left = x - width * anchorShares[anchor];
   return { left, right: left + width, top: y - size * 0.45, bottom: y + size * 0.45 };
 }

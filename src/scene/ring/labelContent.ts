@@ -6,7 +6,7 @@ import type { Box } from '../diagram/geometry';
 import { fitLossSign } from '../diagram/lossSign';
 import type { ServerLoss } from '../diagram/lossSign';
 import type { LabelLine, LossShape, NodeLabel } from '../diagram/shapes';
-import { anchorShares } from './labelRooms';
+import { anchorShares } from '../diagram/labels';
 import type { LabelRoom } from './shapes';
 
 /** The parts of a label, from top to bottom. */

@@ -8,6 +8,7 @@ import type { FontSizes } from '../diagram/fontSizes';
 import type { TextAnchor } from '../diagram/labels';
 import { CROWN_TOP, isCrownHidden } from './crowns';
 import type { LabelRoom, LabelRooms, RingNodePosition } from './shapes';
+import { anchorShares } from '../diagram/labels';
 
 export interface RoomSize {
   readonly width: number;
@@ -104,9 +105,6 @@ function labelRoomAt({ room, anchor, verticalAnchor }: RoomPlace, { facts, line 
     box,
   };
 }
-
-/** The position of each anchor within a line, as a share of its width. */
-export const anchorShares: Readonly<Record<TextAnchor, number>> = { start: 0, middle: 0.5, end: 1 };
 
 /**
  * Lists the candidate boxes for a node's label, the best first: on the side away from the ring, below or

@@ -4,7 +4,7 @@
 import type { MeasureText } from '../diagram/fontSizes';
 import type { Lane } from './lanes';
 
-interface ColumnSpace {
+export interface ColumnSpace {
   readonly width: number;
   readonly fontSize: number;
   readonly measure: MeasureText;

@@ -5,20 +5,18 @@ import type { ProcessState } from '../../engine';
 import type { Catalogue } from '../../i18n';
 import type { ProcessStateChange } from '../../worker/trace/types';
 import { truncateToWidth } from '../diagram/fontSizes';
-import type { TextFace, MeasureText } from '../diagram/fontSizes';
+import type { TextFace } from '../diagram/fontSizes';
 import { wrapText } from '../diagram/wrap';
 import { MAX_LANE_PITCH_PX, layOutColumns } from './columns';
 import type { Lane } from './lanes';
 import type { ArrowRow, SequenceRow } from './rows';
 import { lateDelayOf, arrowLabelOf, rowSentenceOf, formatRowTime } from './sequence';
 import type { Sequence } from './sequence';
+import type { ColumnSpace } from './columns';
 
-export interface SequenceSpace {
-  readonly width: number;
+export interface SequenceSpace extends ColumnSpace {
   /** The available height, px. Infinity means no limit. */
   readonly height: number;
-  readonly fontSize: number;
-  readonly measure: MeasureText;
 }
 
 export interface LaneShape {

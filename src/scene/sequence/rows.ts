@@ -15,18 +15,11 @@ import type { Note } from '../../story/state/run';
 import type { Chapter } from '../../story/chapters';
 import { chapterText } from '../../story/chapters/text';
 import { titledChapterTypes } from './anchors';
+import type { Tone } from '../diagram/shapes';
 
 const exitEvents = { crash: 'crashed', shutdown: 'shutDown', unreadable: 'didNotStart' } as const;
 
-export type RowTone =
-  | 'ink'
-  | 'quiet'
-  | 'failed'
-  | 'suspected'
-  | 'asking'
-  | 'agreed'
-  | 'redirected'
-  | 'frozen';
+export type RowTone = Exclude<Tone, 'shard'>;
 
 interface RowBase {
   readonly at: number;

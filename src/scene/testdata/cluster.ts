@@ -234,7 +234,6 @@ export function stageInputWith({
     deployment: 'cluster',
     playing: false,
     speed: 0.02,
-    holding: 0,
     generation: 1,
     processes,
     nodes,
