@@ -19,10 +19,6 @@ import { survey } from '../survey/survey';
 import type { Survey } from '../survey/view';
 import type { QueriedRun } from './queriedRun';
 
-export interface DeploymentQuestion {
-  readonly kind: 'deployment';
-}
-
 export interface DeploymentSnapshot {
   readonly kind: 'deployment';
   readonly at: number;

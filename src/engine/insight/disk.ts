@@ -15,7 +15,6 @@ export interface DiskQuestion {
 
 export interface SeenDisk {
   readonly kind: 'disk';
-  readonly at: number;
   readonly save: string;
   readonly appendonly: boolean;
   readonly appendfsync: string;
@@ -52,7 +51,6 @@ export function readDisk({ name }: DiskQuestion, { run }: QueriedRun): SeenDisk 
   const kept = (found: Disk): number => keysKept(found, server.configFile.parameters.appendonly);
   return {
     kind: 'disk',
-    at: run.now,
     save: parameters.save,
     appendonly: parameters.appendonly,
     appendfsync: parameters.appendfsync,

@@ -9,10 +9,6 @@ import { sentinelViews } from '../world/sentinels';
 import { nameOfId } from '../survey/survey';
 import type { QueriedRun } from './queriedRun';
 
-export interface DisputesQuestion {
-  readonly kind: 'disputes';
-}
-
 /**
  * One process's verdict on another. `myself`: the process itself. `none`: an unknown process. `sdown` and
  * `odown` are a sentinel's.
@@ -40,25 +36,23 @@ export interface Dispute {
 
 export interface Disputes {
   readonly kind: 'disputes';
-  readonly at: number;
   readonly about: readonly string[];
   readonly suspicions: readonly Suspicions[];
   readonly disputes: readonly Dispute[];
 }
 
 export function readDisputes({ run, config }: QueriedRun): Disputes {
-  const all = { kind: 'disputes', at: run.now } as const;
-  if (config.deployment === 'sentinel') return { ...all, ...amongSentinels({ run, config }) };
+  if (config.deployment === 'sentinel') return { kind: 'disputes', ...amongSentinels({ run, config }) };
   const nodes = nodesOf(run);
   const running = nodes.filter(({ status }) => status === 'up');
   return {
-    ...all,
+    kind: 'disputes',
     about: nodes.map(({ name }) => name),
     suspicions: running.map((seen) => ({ by: seen.name, holds: nodes.map((other) => held(seen, other)) })),
     disputes: [
       ...slotDisputes(run, running),
       ...nodes.flatMap((about) => [
-        ...dispute('state', about.name, running, (seen) => (seen === about ? null : stateOf(seen, about))),
+        ...dispute('state', about.name, running, (seen) => (seen === about ? null : held(seen, about))),
         ...dispute('role', about.name, running, (seen) => roleOf(run, seen, about)),
       ]),
       ...dispute('clusterState', '', running, ({ cluster }) => cluster.state),
@@ -73,8 +67,6 @@ function held(seen: SeenNode, { cluster: { id } }: SeenNode): HealthOpinion {
   if (!knows(table, id) || hasFlag(table, id, HANDSHAKE)) return 'none';
   return hasFlag(table, id, FAIL) ? 'fail' : hasFlag(table, id, PFAIL) ? 'pfail' : 'ok';
 }
-
-const stateOf = (seen: SeenNode, about: SeenNode): string | null => held(seen, about);
 
 /** Returns the role that one node's table gives another, or null if it does not know that node. */
 function roleOf(

@@ -33,7 +33,6 @@ export interface SeenKey {
 
 export interface KeysPage {
   readonly kind: 'keys';
-  readonly at: number;
   /** How many keys match. */
   readonly count: number;
   /** The page shown. If the question names a page after the last one, this is the last one. */
@@ -57,7 +56,6 @@ export function readKeys({ name, db, match, page }: KeysQuestion, { run }: Queri
   const now = server.startTimeMs + Math.floor(run.now / 1000);
   return {
     kind: 'keys',
-    at: run.now,
     count: found.length,
     page: shown,
     pages,

@@ -88,7 +88,6 @@ export interface SeenLink {
 
 export interface Links {
   readonly kind: 'links';
-  readonly at: number;
   readonly links: readonly SeenLink[];
 }
 
@@ -106,7 +105,6 @@ export function readLinks({ of }: LinksQuestion, { run }: QueriedRun): Links | n
   const links = [...found].sort(([first], [second]) => first - second);
   return {
     kind: 'links',
-    at: run.now,
     links: links.map(([other, connections]) => linkOf(run, [a, other], connections, counted)),
   };
 }

@@ -10,7 +10,6 @@ export interface LogQuestion {
 
 export interface SeenLog {
   readonly kind: 'log';
-  readonly at: number;
   readonly lines: readonly string[];
   /** How many lines the process has logged in all, including those that are no longer in `lines`. */
   readonly total: number;
@@ -21,7 +20,6 @@ export function readLog({ name }: LogQuestion, { run }: QueriedRun): SeenLog | n
   if (index === -1) return null;
   return {
     kind: 'log',
-    at: run.now,
     lines: entriesAfter(run, index, 0).map(lineOf),
     total: totalLogged(run, index),
   };

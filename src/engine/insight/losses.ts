@@ -6,10 +6,6 @@ import type { Write } from '../checkers/write';
 import { ledgerOf } from '../survey/observers';
 import type { QueriedRun } from './queriedRun';
 
-export interface LossesQuestion {
-  readonly kind: 'losses';
-}
-
 interface Share {
   readonly name: string;
   /** The key's database if `name` is a key, or 0 if it is a client. */

@@ -2,10 +2,6 @@
 import type { Note } from '../record';
 import type { QueriedRun } from './queriedRun';
 
-export interface NotesQuestion {
-  readonly kind: 'notes';
-}
-
 export interface AllNotes {
   readonly kind: 'notes';
   readonly at: number;

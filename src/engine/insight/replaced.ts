@@ -8,10 +8,6 @@ import type { Extent } from '../server/persistence/shapes';
 import { ledgerOf } from '../survey/observers';
 import type { QueriedRun } from './queriedRun';
 
-export interface ReplacedQuestion {
-  readonly kind: 'replaced';
-}
-
 export interface DroppedHistory {
   /** The name of the server that had the last copies of these writes. */
   readonly node: string;

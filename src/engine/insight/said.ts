@@ -27,7 +27,6 @@ export type SaidLine = { readonly n: number; readonly at: number } & (
 
 export interface SaidPage {
   readonly kind: 'said';
-  readonly at: number;
   readonly lines: readonly SaidLine[];
   /** How many remembered lines there are in all. */
   readonly all: number;
@@ -39,7 +38,6 @@ export function readSaid({ count }: SaidQuestion, { notes, run }: QueriedRun): S
   const lines = linesOf(notes);
   return {
     kind: 'said',
-    at: run.now,
     lines: count > 0 ? lines.slice(-count) : [],
     all: lines.length,
     busy: canInterrupt(run),

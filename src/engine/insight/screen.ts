@@ -14,7 +14,6 @@ export interface ScreenQuestion {
 
 export interface ScreenPage {
   readonly kind: 'screen';
-  readonly at: number;
   /** Whether `notes` replaces all earlier answers. False if they continue where the previous answer ended. */
   readonly whole: boolean;
   /** Number of the run's latest note. */
@@ -34,7 +33,7 @@ const ofClients: ReadonlySet<NoteType> = new Set<NoteType>([
 const isShown = ({ process, type }: Note): boolean =>
   process.startsWith('t') || (process.startsWith('c') && ofClients.has(type));
 
-export function readScreen({ after }: ScreenQuestion, { run, notes }: QueriedRun): ScreenPage {
+export function readScreen({ after }: ScreenQuestion, { notes }: QueriedRun): ScreenPage {
   const last = notes.at(-1)?.n ?? 0;
   const whole = after === 0 || after > last;
   const found: Note[] = [];
@@ -43,5 +42,5 @@ export function readScreen({ after }: ScreenQuestion, { run, notes }: QueriedRun
     if (!whole && note.n <= after) break;
     if (isShown(note)) found.push(note);
   }
-  return { kind: 'screen', at: run.now, whole, last, notes: found.toReversed() };
+  return { kind: 'screen', whole, last, notes: found.toReversed() };
 }

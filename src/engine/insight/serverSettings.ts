@@ -27,7 +27,6 @@ export interface ServerSettings {
 
 export interface ServerSettingsPage {
   readonly kind: 'serverSettings';
-  readonly at: number;
   readonly servers: readonly ServerSettings[];
   /** Each sentinel's quorum and down-after-milliseconds, for the first group that it watches. */
   readonly sentinels: readonly ServerSettings[];
@@ -52,5 +51,5 @@ export function readServerSettings(
     // A sentinel rewrites its file after each change.
     return { name, values, inFile: values, hasKeysOnDisk: false };
   });
-  return { kind: 'serverSettings', at: run.now, servers, sentinels };
+  return { kind: 'serverSettings', servers, sentinels };
 }

@@ -25,7 +25,6 @@ export interface SeenSetting {
 
 export interface SettingsPage {
   readonly kind: 'settings';
-  readonly at: number;
   /** False if the server does not run. Then the values are those that the next start reads. */
   readonly runs: boolean;
   readonly rows: readonly SeenSetting[];
@@ -52,7 +51,7 @@ export function readSettings({ name }: SettingsQuestion, { run }: QueriedRun): S
       },
     ];
   });
-  return { kind: 'settings', at: run.now, runs: seen.status !== 'dead', rows };
+  return { kind: 'settings', runs: seen.status !== 'dead', rows };
 }
 
 export interface ObjectionQuestion {
@@ -64,7 +63,6 @@ export interface ObjectionQuestion {
 
 export interface SeenObjection {
   readonly kind: 'objection';
-  readonly at: number;
   /** The error that CONFIG SET would return, or null if it would accept the value. */
   readonly error: string | null;
 }
@@ -77,7 +75,6 @@ export function readObjection(
   if (!seen) return null;
   return {
     kind: 'objection',
-    at: run.now,
     error: objectionTo(seen.server, ['CONFIG', 'SET', parameter, value]),
   };
 }

@@ -8,10 +8,6 @@ import { databaseAt, slotEntries } from '../server/keyspace/dataset';
 import { nameOfId } from '../survey/survey';
 import type { QueriedRun } from './queriedRun';
 
-export interface SlotsQuestion {
-  readonly kind: 'slots';
-}
-
 export interface SlotMap {
   readonly kind: 'slots';
   readonly at: number;

@@ -16,7 +16,6 @@ export interface StreamQuestion {
 
 export interface StreamTail {
   readonly kind: 'stream';
-  readonly at: number;
   readonly replid: string;
   readonly offset: number;
   /** Offset of the backlog's first byte; null without a backlog. */
@@ -38,7 +37,6 @@ export function readStream({ name, count }: StreamQuestion, { run }: QueriedRun)
   const { backlog, offset, replid } = server;
   return {
     kind: 'stream',
-    at: run.now,
     replid,
     offset,
     firstByte: backlog?.firstByte ?? null,

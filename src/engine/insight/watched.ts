@@ -25,7 +25,6 @@ interface WatchedRow {
 
 export interface WatchedAnswer {
   readonly kind: 'watched';
-  readonly at: number;
   /** A row for each instance, or null if the sentinel does not run. */
   readonly rows: readonly WatchedRow[] | null;
 }
@@ -35,7 +34,7 @@ export function readWatched({ name }: WatchedQuestion, { run }: QueriedRun): Wat
   if (!process) return null;
   const state = process.state as SentinelProcess;
   const rows = process.status === 'dead' ? null : rowsOf(run, state);
-  return { kind: 'watched', at: run.now, rows };
+  return { kind: 'watched', rows };
 }
 
 function rowsOf(run: RunState, { sentinel, server }: SentinelProcess): WatchedRow[] {

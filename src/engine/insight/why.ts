@@ -21,19 +21,18 @@ export interface Cause {
 
 export interface SeenWhy {
   readonly kind: 'why';
-  readonly at: number;
   readonly cause: Cause;
   /** Where the main line ends: with a person's action, at the beginning of the log, or with a note without causes. */
   readonly end: 'action' | 'forgotten' | 'nobody';
 }
 
-export function readWhy({ note }: WhyQuestion, { run, notes }: QueriedRun): SeenWhy | null {
+export function readWhy({ note }: WhyQuestion, { notes }: QueriedRun): SeenWhy | null {
   const asked = notesByNumber(notes)(note);
   if (!asked) return null;
   const cause = causeOf(asked, notes);
   const last = mainLine(cause).at(-1) ?? asked;
   const end = isFromOutside(last) ? 'action' : last.causes.some((n) => n > 0) ? 'forgotten' : 'nobody';
-  return { kind: 'why', at: run.now, cause, end };
+  return { kind: 'why', cause, end };
 }
 
 type NoteLookup = (n: number) => Note | null;
