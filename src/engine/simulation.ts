@@ -182,34 +182,20 @@ export function begin(first: Config, seed: number, kinds: Behaviours, options: C
   };
 }
 
-type Readers = Pick<
-  Simulation,
-  | 'survey'
-  | 'data'
-  | 'flights'
-  | 'isServed'
-  | 'service'
-  | 'read'
-  | 'ledger'
-  | 'ledgerRows'
-  | 'wholeLedger'
-  | 'violations'
-  | 'hash'
->;
-
-const readersOf = (held: RunHolder, config: () => Config): Readers => ({
-  survey: () => survey(held.run, config()),
-  data: (servers) => dataOf(held.run, servers),
-  flights: () => flightsIn(held.run),
-  isServed: () => monitorOf(held.run).blocker === null,
-  service: () => service(held),
-  read: (reader) => reader({ run: held.run, config: config() }),
-  ledger: () => ledgerTotals(held.run),
-  ledgerRows: (wanted) => ledgerRows(held.run, wanted),
-  wholeLedger: () => wholeLedger(held.run),
-  violations: () => violations(held.run),
-  hash: () => hash(held.run),
-});
+const readersOf = (held: RunHolder, config: () => Config) =>
+  ({
+    survey: () => survey(held.run, config()),
+    data: (servers) => dataOf(held.run, servers),
+    flights: () => flightsIn(held.run),
+    isServed: () => monitorOf(held.run).blocker === null,
+    service: () => service(held),
+    read: (reader) => reader({ run: held.run, config: config() }),
+    ledger: () => ledgerTotals(held.run),
+    ledgerRows: (wanted) => ledgerRows(held.run, wanted),
+    wholeLedger: () => wholeLedger(held.run),
+    violations: () => violations(held.run),
+    hash: () => hash(held.run),
+  }) satisfies Partial<Simulation>;
 
 function labOn(held: RunHolder, watch: Watch, host: LabHost): Lab {
   const lab = optionalLab.get()(held, host);

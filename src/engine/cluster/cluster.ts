@@ -214,16 +214,10 @@ export const noElection = (): Election => ({
   started: NO_NOTE,
 });
 
-interface ClusterOptions {
-  readonly id: number;
-  readonly address: number;
-  readonly table: PeerTable;
-  readonly ownership: Ownership;
-  readonly currentEpoch: number;
-  readonly lastVoteEpoch: number;
-  readonly state: 'ok' | 'fail';
-  readonly size: number;
-}
+type ClusterOptions = Pick<
+  ClusterState,
+  'id' | 'address' | 'table' | 'ownership' | 'currentEpoch' | 'lastVoteEpoch' | 'state' | 'size'
+>;
 
 /**
  * Creates a node's cluster state. It is written field by field: an object that is spread and then grows gets

@@ -66,7 +66,6 @@ import { withoutSlots } from './slotless/withoutSlots';
 import type { ServerAlone } from './slotless/withoutSlots';
 import { writeLimitsOf } from './writeLimits';
 import { memoryLimitViewOf } from './load/memoryLimit';
-import type { MemoryLimitView } from './load/memoryLimit';
 import { inEffect } from '../availability/condition';
 import { withRelations } from './relations';
 import { withCountdowns } from './failover/countdowns';
@@ -162,48 +161,10 @@ function serverViews(run: RunState, config: Config, master: number): ServerAlone
   }));
 }
 
-type OwnView = Pick<
-  ServerView,
-  | 'index'
-  | 'name'
-  | 'address'
-  | 'process'
-  | 'version'
-  | 'role'
-  | 'master'
-  | 'offset'
-  | 'lag'
-  | 'behind'
-  | 'unmeasured'
-  | 'linkUp'
-  | 'refusesWrites'
-  | keyof ReturnType<typeof writeLimitsOf>
-  | keyof MemoryLimitView
-  | 'condition'
-  | 'busyWith'
-  | 'hotKey'
-  | 'pausedBy'
-  | 'history'
-  | 'keyLosses'
-  | 'recoveries'
-  | 'diskStalled'
-  | 'awaitsCopy'
-  | 'connects'
-  | 'copying'
-  | 'copyLoop'
-  | 'scaling'
-  | 'keys'
-  | 'maxmemory'
-  | 'commandTime'
-  | 'load'
-  | 'isEvicting'
-  | 'strains'
->;
-
 const settling = (run: RunState) => run.now < strainsOf(run).settlesAt && { isSettling: true };
 
 /** What a server shows about itself, in a cluster or not. */
-function ownView(run: RunState, seen: SeenServer, master: SeenServer | null, leaders: Leaders): OwnView {
+function ownView(run: RunState, seen: SeenServer, master: SeenServer | null, leaders: Leaders) {
   const { index, name, status, server, cluster } = seen;
   const episode = status === 'up' ? inEffect(monitorOf(run).episodes[index], run.now) : null;
   const lag = lagOf(seen, master);
@@ -249,7 +210,7 @@ function ownView(run: RunState, seen: SeenServer, master: SeenServer | null, lea
     load,
     isEvicting: load.evicted > 0 && isNearlyFull(server),
     ...(strains && { strains }),
-  };
+  } satisfies Partial<ServerView>;
 }
 
 /** The running nodes that flag one node PFAIL or FAIL. `voters` counts the masters with slots among them. */

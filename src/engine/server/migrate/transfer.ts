@@ -28,34 +28,24 @@ import { closeSocket, markDead, openSocket, socketTo } from './sockets';
 
 const TIMER = 'attention'; // the only timer that fires while the server is blocked on one connection
 
+const noProgress = () => ({
+  asked: false,
+  preface: [],
+  refused: null,
+  answered: 0,
+  copied: 0,
+  freed: 0,
+  moved: [],
+  objection: null,
+  mayRetry: true,
+});
+
 /** The fields of a transfer that the command supplies. The others track its progress. */
-type TransferRequest = Omit<
-  Transfer,
-  | 'connection'
-  | 'asked'
-  | 'preface'
-  | 'refused'
-  | 'answered'
-  | 'moved'
-  | 'objection'
-  | 'mayRetry'
-  | 'copied'
-  | 'freed'
->;
+type TransferRequest = Omit<Transfer, 'connection' | keyof ReturnType<typeof noProgress>>;
 
 /** M6. Starts a transfer. From here on the server handles nothing but the target's answers. */
 export function startTransfer(server: ServerState, start: TransferRequest, out: Outbox): void {
-  const progress = {
-    asked: false,
-    preface: [],
-    refused: null,
-    answered: 0,
-    copied: 0,
-    freed: 0,
-    moved: [],
-    objection: null,
-    mayRetry: true,
-  };
+  const progress = noProgress();
   const cached = socketTo(server, start.order);
   if (cached?.dead === true) {
     closeSocket(server, start.order, out);
