@@ -6,6 +6,7 @@ import { listenerAt } from '../kernel/state';
 import type { RunState } from '../kernel/state';
 import type { SentinelProcess, SentinelState } from '../sentinel';
 import { linkOf } from '../sentinel/links';
+import { instancesOf } from '../sentinel/state';
 import type { Master, Replica } from '../sentinel/state';
 import type { ServerProcess } from '../server';
 import { countClients } from '../server/clients/client';
@@ -63,9 +64,7 @@ export function answerOf(run: RunState, watcher: Watcher, at: number): 'prompt' 
   if (process?.status !== 'up' || isCut(paths, index, at) || isCut(paths, at, index)) return 'none';
   const { latency, loss } = pathBetween(paths, index, at);
   const { server } = process.state as ServerProcess;
-  const instance = [group, ...group.replicas.values(), ...group.sentinels.values()].find(
-    ({ address }) => listenerAt(run, address) === at,
-  );
+  const instance = instancesOf(group).find(({ address }) => listenerAt(run, address) === at);
   const connection = instance ? linkOf(sentinel, instance).command : null;
   const client = connection === null ? undefined : server.clients.get(connection);
   const { maxclients } = server.parameters;

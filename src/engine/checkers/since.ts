@@ -7,7 +7,7 @@ import { lookup, rememberedIn } from './rows';
 import { hasKey } from './undone';
 import { unixMsIn } from './world';
 import type { ObservedWorld, SeenServer } from './world';
-import { isDeletion, dbKeyOf } from './write';
+import { dbKeyOf, groupByDbKey, isDeletion } from './write';
 import type { Write } from './write';
 
 /**
@@ -66,12 +66,5 @@ export function outdatedIn(
 }
 
 /** By key, the latest first: the writes that have replaced or deleted its whole value. */
-function replacingIn(writes: readonly Write[]): ReadonlyMap<string, readonly Write[]> {
-  const places = new Map<string, Write[]>();
-  for (const write of writes.filter(({ adds }) => !adds).sort((a, b) => b.number - a.number)) {
-    const known = places.get(dbKeyOf(write));
-    if (known) known.push(write);
-    else places.set(dbKeyOf(write), [write]);
-  }
-  return places;
-}
+const replacingIn = (writes: readonly Write[]): ReadonlyMap<string, readonly Write[]> =>
+  groupByDbKey(writes.filter(({ adds }) => !adds).sort((a, b) => b.number - a.number));

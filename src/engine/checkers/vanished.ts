@@ -1,7 +1,7 @@
 // Forgets keys that have expired, or were evicted or flushed, so that the ledger does not grow with every key that there ever was.
 // Source: SPEC W5. Boundary: undone.ts forgets deletions, and earlier.ts folds the writes of a key that stays.
-import { eachEntry, keysIn } from '../server/keyspace/dataset';
-import type { Dataset } from '../server/keyspace/dataset';
+import { eachEntry } from '../server/keyspace/dataset';
+import { countKeys } from '../server/persistence/rdbFile';
 import { storesToComeIn } from './copies';
 import { allDrained } from './drained';
 import { dropEarlier } from './earlier';
@@ -16,8 +16,6 @@ const FEW_ENTRIES = 10_000;
 
 const entriesIn = ({ last, earlier, evicted, handed, rows }: Ledger): number =>
   last.size + earlier.writes.size + evicted.size + handed.size + rows.losses.size;
-
-const countKeys = ({ databases }: Dataset): number => databases.reduce((sum, each) => sum + keysIn(each), 0);
 
 /**
  * W5. Forgets the ledger's entries for keys that no copy has. It searches again when the entries have grown

@@ -3,6 +3,7 @@
 import type { SentinelProcess, SentinelState } from '../sentinel';
 import { serversOf } from './world';
 import type { ObservedWorld } from './world';
+import { instancesOf } from '../sentinel/state';
 
 interface SeenSentinel {
   readonly index: number;
@@ -37,8 +38,7 @@ export function unwatched(world: ObservedWorld): string | null {
       if (master?.server.address.ip !== ip || master.server.address.port !== port)
         return `${name} takes ${ip}:${port} for the master`;
       if (group.failover !== 'none') return `${name} is in a failover`;
-      const instances = [group, ...group.replicas.values(), ...group.sentinels.values()];
-      if (instances.some(({ sdown }) => sdown)) return `${name} holds somebody to be down`;
+      if (instancesOf(group).some(({ sdown }) => sdown)) return `${name} holds somebody to be down`;
       if (group.replicas.size !== servers.length - 1) return `${name} knows ${group.replicas.size} replicas`;
       if (group.sentinels.size !== seen.length - 1) return `${name} knows ${group.sentinels.size} sentinels`;
       epochs.add(Number(group.configEpoch));

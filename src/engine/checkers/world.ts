@@ -90,11 +90,11 @@ export function serversOf(world: ObservedWorld): SeenServer[] {
   return servers;
 }
 
+const indexOf = ({ processes }: ObservedWorld, name: string): number =>
+  processes.findIndex((process) => process.name === name);
+
 export const serverNamed = (world: ObservedWorld, name: string): SeenServer | null =>
-  serverAt(
-    world,
-    world.processes.findIndex((process) => process.name === name),
-  );
+  serverAt(world, indexOf(world, name));
 
 /**
  * W1. Returns the name of the master that acknowledged a write. A client that a redirect has sent to a new
@@ -108,10 +108,7 @@ export function writerOf(world: ObservedWorld, by: string, replid: string): stri
 }
 
 export const nodeNamed = (world: ObservedWorld, name: string): SeenNode | null =>
-  nodeAt(
-    world,
-    world.processes.findIndex((process) => process.name === name),
-  );
+  nodeAt(world, indexOf(world, name));
 
 /**
  * Returns a function that finds a server's master: for a node by its own table, for any other server by the

@@ -1,6 +1,7 @@
 // What a master's keys mean for its slots, and what becomes of keys without their slot. Source: SPEC S6, S26; verifyClusterConfigWithData.
 import type { NoteNumber, Outbox } from '../kernel/process';
 import { countKeysInSlot, deleteKeysInSlots, keyCount } from '../server';
+import type { ServerState } from '../server';
 import type { NodeState } from './cluster';
 import { iAmMaster } from './cluster';
 import { note } from './notes';
@@ -46,16 +47,17 @@ export function verifyData({ cluster, server }: NodeState, out: Outbox): void {
   }
 }
 
-export function deleteLostKeys(
-  server: NodeState['server'],
-  lost: SlotSet,
-  cause: NoteNumber,
-  out: Outbox,
-): void {
-  const dirty: number[] = [];
-  eachRange(lost, (first, last) => {
-    for (let slot = first; slot <= last; slot++) if (countKeysInSlot(server, slot) > 0) dirty.push(slot);
+/** Returns those of the slots in which the server has keys. */
+export function filledAmong(server: ServerState, slots: SlotSet): number[] {
+  const filled: number[] = [];
+  eachRange(slots, (first, last) => {
+    for (let slot = first; slot <= last; slot++) if (countKeysInSlot(server, slot) > 0) filled.push(slot);
   });
+  return filled;
+}
+
+export function deleteLostKeys(server: ServerState, lost: SlotSet, cause: NoteNumber, out: Outbox): void {
+  const dirty = filledAmong(server, lost);
   if (dirty.length === 0) return;
   const keys = deleteKeysInSlots(server, dirty);
   note(out, { type: 'keysDeleted', slots: slotsText(lost), keys, causes: [cause] });

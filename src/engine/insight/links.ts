@@ -15,10 +15,12 @@ import {
   statusOf,
 } from '../kernel/connections';
 import { hasCut, pathBetween } from '../kernel/paths';
+import type { Path } from '../kernel/paths';
 import type { ConnectionId } from '../kernel/process';
 import type { RunState } from '../kernel/state';
 import { messagesUnderWay } from '../kernel/tamper';
 import type { Instant } from '../kernel/time';
+import { instancesOf } from '../sentinel/state';
 import type { SentinelProcess } from '../sentinel/state';
 import { addressOf, replicasOf } from '../server/replication/attached';
 import type { QueriedRun } from './queriedRun';
@@ -33,13 +35,9 @@ export interface LinksQuestion {
 }
 
 /** How the network treats messages in one direction. Times are µs. */
-export interface SeenWay {
+export interface SeenWay extends Path {
   readonly from: string;
   readonly to: string;
-  readonly latency: number;
-  readonly jitter: number;
-  readonly loss: number;
-  readonly duplicate: number;
   readonly cut: boolean;
   readonly underWay: number;
   /** The number of messages that are held back, as behind a cut, until TCP resends them. */
@@ -274,7 +272,7 @@ function asSentinel(run: RunState, name: string, of: string): readonly SeenEnd[]
   const { ip, port } = other.addresses.client;
   const now = server.startTimeMs + Math.floor(run.now / 1000);
   for (const master of sentinel.masters.values())
-    for (const instance of [master, ...master.replicas.values(), ...master.sentinels.values()]) {
+    for (const instance of instancesOf(master)) {
       const link = sentinel.links.get(instance.link);
       if (instance.address.ip !== ip || instance.address.port !== port || !link) continue;
       const pingSent = ago(now, link.waitingSince);

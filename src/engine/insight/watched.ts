@@ -2,6 +2,7 @@
 // decisions depend. Source: SPEC Q1 to Q5, Q7; addReplySentinelRedisInstance. Boundary: its own view; a dead sentinel has none.
 import { listenerAt } from '../kernel/state';
 import type { RunState } from '../kernel/state';
+import { instancesOf } from '../sentinel/state';
 import type { AnyInstance, Master, SentinelProcess } from '../sentinel/state';
 import type { QueriedRun } from './queriedRun';
 
@@ -62,9 +63,7 @@ function rowsOf(run: RunState, { sentinel, server }: SentinelProcess): WatchedRo
         : null,
   });
   return [...sentinel.masters.values()].flatMap((master) =>
-    [master, ...master.replicas.values(), ...master.sentinels.values()].map((instance) =>
-      row(instance, master),
-    ),
+    instancesOf(master).map((instance) => row(instance, master)),
   );
 }
 

@@ -2,30 +2,9 @@
 import type { Address } from '../kernel/process';
 import { currentAddress, promotedOf } from './addresses';
 import { linkOf } from './links';
-import { isFailingOver } from './state';
-import type { AnyInstance, Master, SentinelState } from './state';
+import { instancesOf, isFailingOver } from './state';
+import type { Master, SentinelState } from './state';
 import { votesFor, votesNeeded } from './tally';
-
-export interface SentinelReport {
-  readonly id: string;
-  readonly currentEpoch: number;
-  readonly configEpoch: number;
-  readonly tilt: boolean;
-  readonly follows: string | null;
-  readonly isUnanswered?: boolean;
-  readonly verdicts: readonly { readonly about: string; readonly sdown: boolean; readonly odown: boolean }[];
-  readonly quorum: number;
-  readonly knownReplicas: number;
-  readonly knownSentinels: number;
-  readonly vote: { readonly for: string; readonly epoch: number } | null;
-  readonly failover: {
-    readonly state: string;
-    readonly epoch: number;
-    readonly votes: number;
-    readonly needed: number;
-    readonly promoted: string | null;
-  } | null;
-}
 
 /** The observer's name for a process by its address, and for a sentinel by its id. */
 export interface Names {
@@ -33,8 +12,8 @@ export interface Names {
   ofId(id: string): string;
 }
 
-/** Reports on the first group that the sentinel watches. */
-export function reportOf(sentinel: SentinelState, names: Names): SentinelReport {
+/** Reports on the first group that the sentinel watches. `SentinelView` explains the fields. */
+export function reportOf(sentinel: SentinelState, names: Names) {
   const [master] = sentinel.masters.values();
   const { myId: id, tilt } = sentinel;
   const currentEpoch = Number(sentinel.currentEpoch);
@@ -69,16 +48,16 @@ function isUnanswered(sentinel: SentinelState, master: Master): boolean {
   return waitingSince !== 0 && sentinel.previousAt - waitingSince > PATIENCE;
 }
 
-const verdictsOf = (master: Master, names: Names): SentinelReport['verdicts'] =>
-  [master, ...master.replicas.values(), ...master.sentinels.values()]
+const verdictsOf = (master: Master, names: Names) =>
+  instancesOf(master)
     .filter(({ sdown }) => sdown)
-    .map((instance: AnyInstance) => ({
+    .map((instance) => ({
       about: names.at(instance.address),
       sdown: true,
       odown: instance.role === 'master' && instance.odown,
     }));
 
-function failoverOf(sentinel: SentinelState, master: Master, names: Names): SentinelReport['failover'] {
+function failoverOf(sentinel: SentinelState, master: Master, names: Names) {
   if (!isFailingOver(master)) return null;
   const promoted = promotedOf(master);
   return {

@@ -268,3 +268,10 @@ export const NO_FAILOVER = {
 
 /** Whether this sentinel leads a failover, or wants to. */
 export const isFailingOver = ({ failover }: Master): boolean => failover !== 'none';
+
+/** Returns a group's master, its replicas and its other sentinels. */
+export const instancesOf = (master: Master): AnyInstance[] => [
+  master,
+  ...master.replicas.values(),
+  ...master.sentinels.values(),
+];

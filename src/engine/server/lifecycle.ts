@@ -24,9 +24,8 @@ import { createStream } from './resp';
 import type { MasterLink, ServerState } from './state';
 import { countGoodReplicas, createAttachedReplica } from './replication/attached';
 import { PING } from './replication/stream';
-import { DEFAULT_VERSION } from '../versions';
+import { DEFAULT_VERSION, traitsOf } from '../versions';
 import type { Version } from '../versions';
-import { traitsOf } from '../versions';
 import { createTimes, createTraffic } from './diagnosis/shapes';
 
 export interface ServerOptions {

@@ -93,3 +93,13 @@ export function cutAtLetter(bytes: string, most: number): string {
   while (end > most - 3 && (bytes.charCodeAt(end) & 0xc0) === 0x80) end -= 1;
   return bytes.slice(0, end);
 }
+
+const PIECE = 1024; // as many arguments as every engine takes
+
+/** Returns a text with one character for each byte. */
+export function byteString(bytes: Uint8Array): string {
+  let text = '';
+  for (let at = 0; at < bytes.length; at += PIECE)
+    text += String.fromCharCode(...bytes.subarray(at, at + PIECE));
+  return text;
+}

@@ -59,9 +59,10 @@ export function mustBeWritable(file: string): void {
   }
 }
 
-export function save(file: string, content: string | Uint8Array): void {
+/** Writes a file, or appends to it with the flag `a`. */
+export function save(file: string, content: string | Uint8Array, flag: 'w' | 'a' = 'w'): void {
   try {
-    writeFileSync(file, content);
+    writeFileSync(file, content, { flag });
   } catch (error) {
     throw new UsageError(`cannot write ${file}: ${codeOf(error)}`);
   }

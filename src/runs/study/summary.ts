@@ -1,5 +1,6 @@
 // The summary of many runs: median, 10th and 90th percentile, and the seed of the worst run. Source: docs/study.md.
 // Boundary: numbers only. The order of the runs changes nothing.
+import { countEach } from '../share/lists';
 import type { Outcome } from './outcome';
 
 /**
@@ -78,9 +79,7 @@ export function summarise(outcomes: readonly Outcome[]): Summary | null {
 }
 
 function electedIn(outcomes: readonly Outcome[]): Summary['elected'] {
-  const counts = new Map<string, number>();
-  for (const { elected } of outcomes)
-    for (const name of new Set(elected)) counts.set(name, (counts.get(name) ?? 0) + 1);
+  const counts = countEach(outcomes.flatMap(({ elected }) => [...new Set(elected)]));
   const names = [...counts.keys()].toSorted((a, b) => a.localeCompare(b, 'en', { numeric: true }));
   return Object.fromEntries(names.map((name) => [name, counts.get(name) ?? 0]));
 }

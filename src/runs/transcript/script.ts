@@ -79,6 +79,16 @@ export class TranscriptSyntaxError extends Error {
   }
 }
 
+/** Runs the parser of a single line, and returns its syntax error as a `Mistake`. */
+export function orMistake<T>(read: () => T): T | Mistake {
+  try {
+    return read();
+  } catch (wrong) {
+    if (!(wrong instanceof TranscriptSyntaxError)) throw wrong;
+    return { line: 1, column: wrong.column, message: wrong.message };
+  }
+}
+
 /** A word of a line, and its column (from 1). */
 export interface Token {
   readonly text: string;

@@ -3,7 +3,7 @@
 import type { GivenServer, PlacedServer } from '../../engine/servers';
 import { parseDirective } from './directives';
 import { parseInteger } from './quantities';
-import { TranscriptSyntaxError } from './script';
+import { TranscriptSyntaxError, orMistake } from './script';
 import type { Mistake, Token } from './script';
 import { settingsOf } from './settings';
 
@@ -60,13 +60,10 @@ function readSlots(value: string, column: number): PlacedServer['slots'] {
 
 /** Parses a single `server` line outside a transcript. */
 export function readServer(text: string): GivenServer | Mistake {
-  try {
+  return orMistake(() => {
     const [head, ...rest] = settingsOf(text);
     if (head?.text !== 'server')
       throw new TranscriptSyntaxError(1, 'expected a line such as server cache-0 10.0.0.1:6379');
     return parseServer(rest, text.length + 1);
-  } catch (wrong) {
-    if (!(wrong instanceof TranscriptSyntaxError)) throw wrong;
-    return { line: 1, column: wrong.column, message: wrong.message };
-  }
+  });
 }

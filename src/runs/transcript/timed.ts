@@ -5,19 +5,10 @@ import { parseAction, printAction } from './actions';
 import { processesIn } from './masterOf';
 import { isMasterOf } from './processes';
 import { parseTime, printTime, TIME_EXAMPLE } from './quantities';
-import { tokensOf, TranscriptSyntaxError } from './script';
+import { TranscriptSyntaxError, orMistake, tokensOf } from './script';
 import type { Mistake } from './script';
 
 export const printTimed = ({ at, action }: TimedAction): string => `${printTime(at)} ${printAction(action)}`;
-
-function orMistake<T>(read: () => T): T | Mistake {
-  try {
-    return read();
-  } catch (wrong) {
-    if (!(wrong instanceof TranscriptSyntaxError)) throw wrong;
-    return { line: 1, column: wrong.column, message: wrong.message };
-  }
-}
 
 /**
  * Parses a time and an action, such as `2s kill n1`. `listed` are the names of servers that the world lists.

@@ -2,6 +2,7 @@
 // sentinels.
 // Boundary: servers/facts.ts gives the model its settings. Unlike there, a file without a title is also
 // matched by its `port` and `bind`.
+import { groupBy } from '../../../runs/share/lists';
 import type { LocateServer } from '../servers/locateServer';
 import { itemsOfType, toPort } from '../scanItems';
 import type { ConfigDirective, ScanItem, OutputOwner } from '../scanItems';
@@ -40,12 +41,8 @@ export function configuredServersIn(
     return index === undefined && hasSentinelPort(members, text.owner) ? [] : { ...text, index };
   });
   // A file may be older than what the running server says.
-  const placed = new Map<number | undefined, typeof texts>();
-  for (const text of texts.toSorted((a, b) => Number(b.isFile) - Number(a.isFile))) {
-    const earlier = placed.get(text.index);
-    if (earlier) earlier.push(text);
-    else placed.set(text.index, [text]);
-  }
+  const filesFirst = texts.toSorted((a, b) => Number(b.isFile) - Number(a.isFile));
+  const placed = groupBy(filesFirst, ({ index }) => index);
   const settingsOf = (index?: number): Settings =>
     Object.fromEntries((placed.get(index) ?? []).flatMap(({ settings }) => Object.entries(settings)));
   const shared = settingsOf();

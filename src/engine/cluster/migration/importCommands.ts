@@ -16,11 +16,12 @@ import type { NodeCall, NodeCommand } from '../commands/subcommand';
 import { INVALID_SLOT, parseSlot, subcommand } from '../commands/subcommand';
 import { intersection, slotsIn, slotsOf } from '../slots';
 import { fail } from './ending';
-import { filledAmong, trim } from './imports';
+import { trim } from './imports';
 import { sourceOf, startTask } from './opening';
 import { rangesOf, rangesText, tasksOf } from './task';
 import type { Task } from './shapes';
 import { stateText } from './words';
+import { filledAmong } from '../verify';
 
 const WRONG_ARITY = wrongArity('cluster|migration');
 const UNKNOWN = error('ERR unknown argument');

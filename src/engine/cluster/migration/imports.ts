@@ -1,7 +1,7 @@
 // What a shard's stream says about atomic slot migrations: an import begins, an import ends, the keys of slots are dropped.
 // Source: SPEC A4 to A6; asmNotifyReplicasStateChange, propagateSyncSlotsFinish. Boundary: the keys themselves travel as commands.
 import type { NoteNumber, Outbox } from '../../kernel/process';
-import { countKeysInSlot, deleteKeysInSlots } from '../../server';
+import { deleteKeysInSlots } from '../../server';
 import type { ServerState } from '../../server';
 import type { Range } from '../../server/keyspace/dataset';
 import { relay } from '../../server/replication/stream';
@@ -13,6 +13,7 @@ import type { SlotSet } from '../slots';
 import { syncSlots } from './rewrite';
 import { addTask, enter, rangesText, tasksOf } from './task';
 import type { Task } from './shapes';
+import { filledAmong } from '../verify';
 
 const isPulled = (server: ServerState): boolean => traitsOf(server).migrationStarter === 'target';
 
@@ -76,15 +77,6 @@ function reveal({ dataset }: ServerState, id: string): void {
   const others = dataset.imports?.filter((each) => each.id !== id) ?? [];
   if (others.length > 0) dataset.imports = others;
   else delete dataset.imports;
-}
-
-/** Returns those of the slots in which the server has keys. */
-export function filledAmong(server: ServerState, slots: SlotSet): number[] {
-  const filled: number[] = [];
-  eachRange(slots, (first, last) => {
-    for (let slot = first; slot <= last; slot++) if (countKeysInSlot(server, slot) > 0) filled.push(slot);
-  });
-  return filled;
 }
 
 function trimCommand(slots: SlotSet): string[] {

@@ -17,12 +17,13 @@ import { NOBODY, eachPiece, intersection, sameSlots, slotRange, slotsIn } from '
 import { isMaster, knows } from '../table';
 import { listAccepted } from './clients';
 import { about, fail } from './ending';
-import { announce, filledAmong, trim } from './imports';
+import { announce, trim } from './imports';
 import { createFlow } from './limits';
 import { connect, tell } from './link';
 import type { OpeningRequest } from './link';
 import { addTask, enter, ownersOf, tasksOf } from './task';
 import type { Task } from './shapes';
+import { filledAmong } from '../verify';
 
 /** A1. The owner of the slots that a target may ask for, or why it may not. The source checks the same. */
 export function sourceOf(cluster: ClusterState, ranges: readonly Range[], asking?: Task): number | string {

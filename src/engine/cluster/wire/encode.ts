@@ -30,6 +30,7 @@ import {
   VERSION,
 } from './layout';
 import { extensionsOf } from './extensions';
+import { byteString } from '../../server/quoting';
 
 export interface Wire {
   readonly names: Pick<Outbox, 'intern' | 'textOf'>;
@@ -147,13 +148,4 @@ function putSlots(view: DataView, at: number, slots: SlotSet): void {
 
 function putText(view: DataView, at: number, text: string): void {
   for (let i = 0; i < text.length; i++) view.setUint8(at + i, text.charCodeAt(i));
-}
-
-const PIECE = 1024; // as many arguments as every engine takes
-
-function byteString(bytes: Uint8Array): string {
-  let text = '';
-  for (let at = 0; at < bytes.length; at += PIECE)
-    text += String.fromCharCode(...bytes.subarray(at, at + PIECE));
-  return text;
 }

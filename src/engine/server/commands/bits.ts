@@ -14,6 +14,7 @@ import { BEYOND_LONGEST, LONGEST } from './substrings';
 import { command } from './table';
 import type { ServerCall, ServerCommand } from './table';
 import { traitsOf } from '../../versions';
+import { byteString } from '../quoting';
 
 /** Parses the offset of a bit. With a `width`, `#2` means the third integer of that width. */
 export function readOffset({ client, process }: ServerCall, text: string, width = 0): number | Reply {
@@ -185,8 +186,6 @@ const operations: ReadonlyMap<string, (a: number, b: number) => number> = new Ma
   ['NOT', (a: number) => a ^ 0xff],
 ]);
 
-const CHUNK = 4096; // bytes that become a text at once
-
 /**
  * K17. BITOP: combines strings bit by bit. Shorter ones count as filled with zeros. An empty result deletes
  * the key.
@@ -210,9 +209,7 @@ function bitop(call: ServerCall): Reply {
       bytes[at] = i === 0 ? byte : operation(bytes[at] ?? 0, byte);
     }
   });
-  let value = '';
-  for (let at = 0; at < bytes.length; at += CHUNK)
-    value += String.fromCharCode(...bytes.subarray(at, at + CHUNK));
+  const value = byteString(bytes);
   if (value !== '') {
     lookupKeyWrite(call, key);
     putKey(call, key, { value, expiresAt: null, encoding: 'raw' });

@@ -6,6 +6,7 @@ import type { Note, NoteContext, UnfitReplica } from '../../record';
 import type { SentinelProcess } from '../../sentinel';
 import { linkOf } from '../../sentinel/links';
 import { unfitness } from '../../sentinel/select';
+import { instancesOf } from '../../sentinel/state';
 import type { AnyInstance, Master } from '../../sentinel/state';
 import { whySilent } from '../failover/silence';
 import { stateOf } from './reader';
@@ -20,12 +21,6 @@ export function watcher(run: RunState, { process, about, at }: Note & { readonly
   const master = [...sentinel.masters.values()].find((each) => nameAt(run, each) === about);
   return { sentinel, master, now: server.startTimeMs + toMs(at) };
 }
-
-const instancesOf = (master: Master): AnyInstance[] => [
-  master,
-  ...master.replicas.values(),
-  ...master.sentinels.values(),
-];
 
 export function quorums({ processes }: RunState, master: Master | undefined): NoteContext {
   const differs = ({ sentinel }: SentinelProcess): boolean =>

@@ -8,6 +8,7 @@ import type { NodeView, Survey, VoteRefusal } from '../view';
 import { openElections, suspicionsOf, votesIn } from './clusterMessages';
 import type { Message } from './clusterMessages';
 import { nameAt, sentinelMessages } from './sentinelMessages';
+import { instancesOf } from '../../sentinel/state';
 
 interface FailoverMessages {
   readonly messages: readonly Message[];
@@ -40,7 +41,7 @@ function inCluster(run: RunState, survey: Survey): FailoverMessages {
 function amongSentinels(run: RunState, { sentinels }: Survey): FailoverMessages {
   const watchers = watchersIn(run);
   const peersOf = ({ group }: (typeof watchers)[number]) =>
-    [group, ...group.replicas.values(), ...group.sentinels.values()].map((peer) => nameAt(run, peer));
+    instancesOf(group).map((peer) => nameAt(run, peer));
   return {
     messages: sentinelMessages(run, watchers, sentinels),
     peers: new Map(watchers.map((watcher) => [watcher.name, peersOf(watcher)])),

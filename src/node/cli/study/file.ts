@@ -1,6 +1,6 @@
 // Studies as files of JSON lines: what is studied in the first one, then one for each run. --keep appends to them, --shard prints
 // them, --merge reads them. Boundary: a line that an interruption has cut short is left out, so that its run is done again.
-import { appendFileSync, existsSync, readFileSync, renameSync } from 'node:fs';
+import { existsSync, readFileSync, renameSync } from 'node:fs';
 import { readText } from '../../../runs/transcript';
 import { codeOf, UsageError } from '../options';
 import { wrongInHead, wrongInRun } from './fileSchema';
@@ -81,14 +81,6 @@ function doneOf({
   const reads = readOutage !== undefined && { readOutage };
   const keys = keysLost !== undefined && { keysLost };
   return { block, seed, outage, ...reads, writesLost: lost, ...keys, agreement, elected };
-}
-
-export function append(file: string, lines: string): void {
-  try {
-    appendFileSync(file, lines);
-  } catch (error) {
-    throw new UsageError(`cannot write ${file}: ${codeOf(error)}`);
-  }
 }
 
 /** Renames a file, and returns its new name. `*.jsonl` does not match it any more. */

@@ -2,9 +2,9 @@
 // them to the file of --keep, from which an interrupted study resumes.
 // Boundary: lines of JSON; file.ts knows their form.
 import { UsageError } from '../options';
-import { warn } from '../output';
+import { save, warn } from '../output';
 import type { KeptStudyMatch } from './earlier';
-import { append, headLine, readSaved, runLine, setAside } from './file';
+import { headLine, readSaved, runLine, setAside } from './file';
 import { wantedIn } from './merge';
 import type { MergedStudy } from './merge';
 import { differenceOf, inOrder, keyOf, otherSettings, tasksOf, hasSameRules } from './plan';
@@ -62,7 +62,7 @@ export function openJournal(wanted: Study, shard: Shard, options: JournalOptions
     all: tasks.length,
     add(one) {
       done.set(keyOf(one), one);
-      if (file !== null) append(file, runLine(study, one));
+      if (file !== null) save(file, runLine(study, one), 'a');
       printNext();
     },
     done: () => inOrder([...done.values()]),
@@ -79,7 +79,7 @@ const namesVersion = ({ blocks }: Study): boolean =>
 /** The runs that an earlier command has left in the file. It may have been asked for fewer seeds, or for more. */
 function resume(file: string, study: Study, shard: Shard, { compareKept }: JournalOptions): MergedStudy {
   const saved = readSaved(file, { isAppendedTo: true });
-  const begin = (before: string): void => append(file, before + headLine(study, shard));
+  const begin = (before: string): void => save(file, before + headLine(study, shard), 'a');
   if (!saved) {
     begin('');
     return { study, done: [] };
