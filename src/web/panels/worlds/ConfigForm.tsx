@@ -161,7 +161,7 @@ export function ConfigDialog() {
   );
   return (
     <ModalDialog title={slotless.labels.own}>
-      <form className="config config-wide" onSubmit={submit} noValidate>
+      <form className="config" onSubmit={submit} noValidate>
         <RadioGroup
           name="deployment"
           legend={slotless.labels.deployment}
@@ -185,7 +185,7 @@ export function ConfigDialog() {
           ref={(fold) => void (isRefusedInFold && fold?.setAttribute('open', ''))}
         >
           <summary>{slotless.labels.moreSettings}</summary>
-          <div className="config config-wide">
+          <div className="config">
             {fields.slice(VISIBLE_FIELD_COUNT).map(renderField)}
             <DistributionSelect chosen={base.distribution} />
           </div>
