@@ -80,7 +80,7 @@ function StartRow({ lessons, next }: LessonsProps & { readonly next: LessonWithP
   const tour = lessons.find(({ lesson }) => lesson.isTour);
   const upNext = next !== tour && next;
   return (
-    <div className="catalogue-start">
+    <div className="control-row catalogue-start">
       {upNext && (
         <LessonEntryLink entry={upNext} className="button primary">
           {learn.upNext(plainText(upNext.lesson.title))}

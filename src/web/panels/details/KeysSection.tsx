@@ -72,7 +72,7 @@ interface PaginationProps {
 function Pagination({ keysPage: { page, pages }, onPage }: PaginationProps) {
   const { keys: texts } = detailsTextsOf(useWords());
   return (
-    <div className="details-tools">
+    <div className="control-row details-tools">
       <button type="button" disabled={page === 0} aria-label={texts.before} onClick={() => onPage(page - 1)}>
         ‹
       </button>
@@ -103,7 +103,7 @@ export function KeysSection({ name, slotted }: { readonly name: string; readonly
   };
   return (
     <>
-      <div className="details-tools">
+      <div className="control-row details-tools">
         <label>
           {texts.match}{' '}
           <input value={match} size={10} onChange={(event) => changePattern(event.target.value)} />

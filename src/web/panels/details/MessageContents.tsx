@@ -38,7 +38,7 @@ function DelayForm({ message: { number, arrivesAt }, onDelay }: Props) {
     onDelay?.(arrivesAt + delayUs);
   };
   return (
-    <form className="details-delay" onSubmit={submit}>
+    <form className="control-row details-delay" onSubmit={submit}>
       <label htmlFor={id}>{texts.by}</label>
       <input
         id={id}

@@ -45,7 +45,7 @@ const Row = memo(function Row({ node }: { readonly node: NodeView }) {
   return (
     <tr className="details-row" data-table-node={node.name} data-role={node.role} data-state={node.state}>
       <th scope="row">
-        <button type="button" onClick={() => controls.select(node.name)}>
+        <button type="button" className="bare" onClick={() => controls.select(node.name)}>
           {node.name}
         </button>
       </th>

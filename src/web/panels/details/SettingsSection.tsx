@@ -130,7 +130,7 @@ export function SettingsSection({ name }: { readonly name: string }) {
   );
   return (
     <>
-      <div className="details-tools">
+      <div className="control-row details-tools">
         <label>
           {texts.find}{' '}
           <input type="search" value={filter} size={12} onChange={(event) => setFilter(event.target.value)} />

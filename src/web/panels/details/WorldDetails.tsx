@@ -32,7 +32,7 @@ function ClientTable() {
         {clients.map(({ name, requests, errors }) => (
           <tr key={name} className="details-row">
             <th scope="row">
-              <button type="button" onClick={() => controls.select(name)}>
+              <button type="button" className="bare" onClick={() => controls.select(name)}>
                 {name}
               </button>
             </th>

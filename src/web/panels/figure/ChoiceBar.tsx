@@ -20,7 +20,7 @@ function ViewPicker({ design, onChange }: ChoiceProps) {
   const { views } = useWords().sequence;
   const name = useId();
   return (
-    <div className="segmented figure-views" role="radiogroup" aria-label={views.name}>
+    <div className="segmented" role="radiogroup" aria-label={views.name}>
       {viewNames.map((view) => (
         <label key={view} data-checked={view === design.choices.view}>
           <input

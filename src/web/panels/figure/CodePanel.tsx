@@ -102,7 +102,7 @@ export function CodePanel({ form, drawn, site, copying, ...choice }: Props) {
   );
   if (code === null)
     return (
-      <p className="figure-code figure-mistake" role="alert">
+      <p className="figure-code refused" role="alert">
         {drawn.design.choices.isRangeWrong ? time.emptyRange : texts.tooLarge}
       </p>
     );

@@ -32,7 +32,7 @@ export function OptionField({ label, value, placeholder, hint, mistake = null, o
         aria-describedby={`${id}-hint`}
         onChange={({ target }) => onChange(target.value)}
       />
-      <p id={`${id}-hint`} className={mistake ? 'figure-mistake' : 'muted'}>
+      <p id={`${id}-hint`} className={mistake ? 'refused' : 'muted'}>
         {mistake ?? hint}
       </p>
     </div>

@@ -26,7 +26,7 @@ export function ActionButton({ name, actions, tone, onSent }: ActionButtonProps)
   };
   const lines = actions.map(printAction);
   return (
-    <div className="network-send">
+    <div className="control-row network-send">
       <button type="button" className={tone} aria-disabled={actions.length === 0} onClick={send}>
         {name}
       </button>

@@ -26,7 +26,7 @@ export function LessonLink({ id, copying }: { readonly id: string; readonly copy
           {link.copy}
         </button>
       </div>
-      <div className="share-about">
+      <div className="control-row share-about">
         <Checkbox label={lesson.numbered} checked={isNumbered} onChange={setNumbered} />
         <span className="muted">{link.length(address.length)}</span>
       </div>

@@ -30,7 +30,7 @@ export function LogStoryShareDialog() {
       <Checkbox label={share.names} checked={isNamed} onChange={setNamed} />
       {picture ? (
         <section className="share-part">
-          <div className="actions">
+          <div className="control-row">
             <button
               type="button"
               className="primary"

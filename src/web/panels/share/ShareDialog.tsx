@@ -72,7 +72,7 @@ function FileSection({
       .finally(() => setProgress(null));
   const content = (
     <>
-      <div className="actions">
+      <div className="control-row">
         <button
           type="button"
           className={isFirst ? 'primary' : undefined}
@@ -108,7 +108,7 @@ function TextSection({
   const omissionsId = useId();
   return (
     <ShareSection heading={text.heading} onOpen={setOpen}>
-      <div className="actions">
+      <div className="control-row">
         <button
           type="button"
           onClick={() => attempt(() => copying.copyText(sharedRunTranscript(run), text.transcriptCopied))}

@@ -70,7 +70,7 @@ export function ShareLinkSection({ run, texts: { link, computing, local }, copyi
               {link.copy}
             </button>
           </div>
-          <div className="share-about">
+          <div className="control-row share-about">
             <Checkbox label={link.plays} checked={plays} onChange={setPlays} />
             <span className="muted">{length > 0 && link.length(length)}</span>
           </div>

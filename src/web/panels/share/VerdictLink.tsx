@@ -68,7 +68,7 @@ export function VerdictLink({ run, isNamed, copying }: Props) {
       <ShareLinkSection run={linked.run} texts={texts} copying={copying} />
       <section className="share-part">
         <p>{linked.hasLoss ? texts.verdict.loss : texts.verdict.servers}</p>
-        <div className="actions">
+        <div className="control-row">
           <button type="button" onClick={() => attempt(save)}>
             {texts.verdict.report}
           </button>

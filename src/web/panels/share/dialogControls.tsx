@@ -35,7 +35,7 @@ interface ShareRadioGroupProps<T> {
 export function ShareRadioGroup<T>({ legend, options, value, onChange }: ShareRadioGroupProps<T>) {
   const name = useId();
   return (
-    <fieldset className="share-choice">
+    <fieldset className="control-row share-choice">
       <legend>{legend}</legend>
       {options.map(([each, label]) => (
         <label key={label}>

@@ -119,7 +119,7 @@ function WritesCounter({ fate }: { readonly fate: 'atRisk' | 'lost' }) {
   return (
     <Counter of={fate} isBad={isStillLost && fate === 'lost'}>
       {hasTools && (hasLost || fate === 'atRisk') ? (
-        <button type="button" onClick={() => controls.showPanel('writes')}>
+        <button type="button" className="bare" onClick={() => controls.showPanel('writes')}>
           <CounterLabel of={fate} />
         </button>
       ) : (

@@ -29,7 +29,7 @@ export function KeyEventItem(props: {
   return (
     <li className={`chapter hs-tone-${tone}`} data-fate={fate.type} data-last={isLast}>
       <strong className="chapter-title">{title}</strong>
-      <button type="button" className="chapter-time" onClick={() => pauseAt(fate.at)}>
+      <button type="button" className="bare chapter-time" onClick={() => pauseAt(fate.at)}>
         {words.chapters.at(fate.at)}
       </button>
       <p>{line}</p>

@@ -34,7 +34,7 @@ export const NoteRow = memo(function NoteRow({
     <li className="note" data-chosen={chosen}>
       <button
         type="button"
-        className="note-button"
+        className="bare note-button"
         aria-pressed={chosen}
         aria-label={`${stamp(note.at)} ${whole}`}
         title={words.labels.story.whoTookPart}
@@ -49,7 +49,7 @@ export const NoteRow = memo(function NoteRow({
         {(note.causes.length > 0 || isRefusalNote(note) || isUncausedNote(note)) && (
           <button
             type="button"
-            className="why-door"
+            className="bare why-door"
             aria-label={`${why} ${whole}`}
             aria-expanded={asked}
             aria-controls={answer}

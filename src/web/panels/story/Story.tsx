@@ -97,7 +97,7 @@ function ChapterItem({ chapter, entry, isLast, explains, dropped, onOpen }: Chap
       ) : (
         <button
           type="button"
-          className="chapter-title"
+          className="bare chapter-title"
           aria-expanded={open}
           onClick={() => {
             setOpen(!open);
@@ -107,7 +107,7 @@ function ChapterItem({ chapter, entry, isLast, explains, dropped, onOpen }: Chap
           {title}
         </button>
       )}
-      <button type="button" className="chapter-time" onClick={() => pauseAt(at)}>
+      <button type="button" className="bare chapter-time" onClick={() => pauseAt(at)}>
         {words.chapters.at(at)}
       </button>
       {text.line !== '' && <p>{text.line}</p>}

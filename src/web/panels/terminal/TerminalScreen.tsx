@@ -229,6 +229,7 @@ function InputLine({ screen, isNew, placeholder, input, typeAll, interrupt, clea
     <span className="terminal-field">
       <input
         ref={field}
+        className="bare"
         value={line.text}
         onChange={(event) => setLine(lineWithText(event.target.value))}
         onFocus={scrollWindowIntoView}

@@ -114,7 +114,7 @@ function WindowHeader({ terminal, texts }: Props) {
   const choosesServer = isWaiting && !isLab;
   if (!choosesServer && windows.length > 1) return null;
   return (
-    <div className="terminal-head">
+    <div className="control-row terminal-head">
       {choosesServer ? (
         <ConnectionOptions terminal={terminal} texts={texts} />
       ) : (

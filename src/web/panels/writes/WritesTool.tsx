@@ -102,7 +102,7 @@ function WriteList({ page, texts, only, initialCount, children }: WriteListProps
   const total = only ? totals[only] : totals.acknowledged + totals.failed;
   return (
     <div>
-      <div className="writes-list">
+      <div className="control-row writes-list">
         <span className="muted">{last && texts.shown(number(rows.length), number(total))}</span>
         {children}
       </div>

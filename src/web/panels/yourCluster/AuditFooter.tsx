@@ -18,7 +18,7 @@ export function AuditFooter({ audit, withReport }: { readonly audit: Audit; read
   const { row, seed = 1 } = shownRunOf(state) ?? {};
   const play = () => row && watchScenario(scenarioOfRow(audit.model, row), seed);
   return (
-    <div className="yours-foot yours-buttons" data-judged={showsVerdict}>
+    <div className="yours-foot control-row" data-judged={showsVerdict}>
       {(row || !showsVerdict) && (
         <button type="button" className="primary" onClick={showsVerdict ? play : showVerdict}>
           {row && showsVerdict ? texts.watchLoss(row.loss) : texts.back}

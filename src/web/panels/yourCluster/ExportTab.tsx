@@ -23,7 +23,7 @@ export function ExportTab() {
       </li>
       <li>
         <p>{home.report}</p>
-        <div className="yours-buttons">
+        <div className="control-row">
           <button type="button" onClick={() => attempt(() => saveReport('html', words))}>
             {home.html}
           </button>
@@ -34,7 +34,7 @@ export function ExportTab() {
       </li>
       <li>
         <p>{home.compose}</p>
-        <div className="yours-buttons">
+        <div className="control-row">
           <button type="button" onClick={() => attempt(() => saveCompose(words))}>
             compose.yaml
           </button>
@@ -42,7 +42,7 @@ export function ExportTab() {
       </li>
       <li>
         <p>{home.transcript}</p>
-        <div className="yours-buttons">
+        <div className="control-row">
           <button type="button" onClick={() => attempt(saveTranscript)}>
             {home.save}
           </button>

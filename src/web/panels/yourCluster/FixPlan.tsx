@@ -56,7 +56,7 @@ function FixDetails({ audit, loss }: Props) {
         <p key={text}>{text}</p>
       ))}
       {after && (
-        <div className="yours-buttons">
+        <div className="control-row">
           <button type="button" onClick={() => saveTextFile('fix.sh', 'text/x-shellscript', script())}>
             {texts.script}
           </button>

@@ -119,7 +119,7 @@ function EventTimeline({ story, texts }: Props) {
 function LogButtons({ texts }: Pick<Props, 'texts'>) {
   const dialogs = useDialogs();
   return (
-    <div className="yours-buttons">
+    <div className="control-row">
       <button type="button" onClick={() => setPasteMode('more')}>
         {texts.page.add}
       </button>

@@ -43,7 +43,7 @@ function FaultSelect() {
   const texts = useAuditWords().yours;
   const fault = useYourCluster(({ question }) => question.fault);
   return (
-    <div className="yours-fault muted">
+    <div className="control-row yours-fault muted">
       <label>
         {texts.how}{' '}
         <Select

@@ -46,7 +46,7 @@ function PasteButtons({ texts, isMore, isEmpty, submitText }: ButtonsProps) {
     if (files.length > 0) await importLogs(files, submitText);
   };
   return (
-    <div className="yours-buttons">
+    <div className="control-row">
       <button type="submit" className="primary" disabled={isEmpty}>
         {isMore ? texts.add : texts.read}
       </button>

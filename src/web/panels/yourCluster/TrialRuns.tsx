@@ -29,7 +29,7 @@ export function TrialRuns({ scenario, transcript, summary, children }: Props) {
           open={(seed) => watchScenario(scenario, seed)}
         />
       )}
-      <div className="yours-buttons">
+      <div className="control-row">
         <button type="button" onClick={() => watchScenario(scenario, summary?.typical ?? 1)}>
           {hasWorst ? texts.typical : texts.watch}
         </button>

@@ -29,7 +29,7 @@ export function YourVersion({ audit: { model } }: { readonly audit: Audit }) {
     <>
       {nearestRelease && <p className="muted yours-small">{texts.assumption(nearestRelease)}</p>}
       {versionAssumption?.names.length === 0 && (
-        <label className="yours-version muted yours-small">
+        <label className="control-row yours-version muted yours-small">
           {texts.whichVersion}{' '}
           <VersionSelect assumptionKey={versionAssumption.key} value={versionFor(versionAssumption.value)} />
         </label>

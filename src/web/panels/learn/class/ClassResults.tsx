@@ -96,7 +96,7 @@ function CopyTableButton({ table }: { readonly table: Table }) {
   const text = printTable(table, '\t');
   const copyAll = async () => setCopied((await copyToClipboard(text)) ? text : null);
   return (
-    <div className="handed-bar">
+    <div className="control-row handed-bar">
       <button type="button" onClick={() => void copyAll()}>
         {handed.copy}
       </button>

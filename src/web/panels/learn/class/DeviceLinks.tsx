@@ -29,7 +29,7 @@ export function DeviceLinks({
   };
   return (
     <ShareSection heading={texts.heading(links.length)}>
-      <div className="handed-bar">
+      <div className="control-row handed-bar">
         <button type="button" onClick={() => add(links, ownLessons)}>
           {texts.add}
         </button>

@@ -110,7 +110,7 @@ function GradingForm() {
     <div className="handed" onInput={() => setAdded(false)}>
       <p>{handed.lead}</p>
       <TeacherField label={handed.links} text={[text, setText]} rows={5} />
-      <div className="handed-bar">
+      <div className="control-row handed-bar">
         <FileImport setList={setText} setLesson={setLessonText} setNames={setNames} />
         <ImportStatus own={own} students={roster.students.length} />
       </div>

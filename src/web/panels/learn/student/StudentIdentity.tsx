@@ -82,8 +82,8 @@ export function StudentNumberForm({
     setNumber(place, number, lesson != null && 'rotation' in lesson);
   };
   return (
-    <form className="student-number" onSubmit={submit}>
-      <label>
+    <form className="control-row student-number" onSubmit={submit}>
+      <label className="control-row">
         {label}
         <input
           ref={hasFocus ? focus : undefined}
@@ -124,7 +124,7 @@ export function NewStudentButton({ place, onBegun }: Props & { readonly onBegun?
     void goToStep(firstStepPlace(place.id, place.seed));
   };
   return (
-    <div className="student-anew">
+    <div className="control-row student-anew">
       <p role="alert">{isConfirming && texts.anewWarning}</p>
       <button type="button" onClick={() => setConfirming(!isConfirming)}>
         {isConfirming ? texts.cancel : texts.anew}
@@ -169,7 +169,7 @@ export function WorkOwnerPrompt({
     claimWork(place.seed);
   };
   return (
-    <div className="student-whose">
+    <div className="control-row student-whose">
       <p role="status">{number === 'none' ? texts.noNumber : texts.otherNumber(number, currentNumber)}</p>
       {hasHandedIn(currentNumber) && <p>{texts.hasHandedIn(currentNumber)}</p>}
       {number !== 'none' && (

@@ -150,7 +150,7 @@ export function StepTerminal(props: Props) {
       data-used={!isReadOnly && screen.lines.length > 2 && acted}
     >
       {!isReadOnly && (
-        <div className="terminal-head">
+        <div className="control-row terminal-head">
           {isShell && !isLab && <TargetSelect {...target} />}
           {screen.prompt !== '$ ' && <InterruptButton onPress={interrupt} />}
           <SkipAheadButton />

@@ -11,7 +11,7 @@ export function ReplicaWhyNot({ name }: { readonly name: string }) {
     <div className="why-replica">
       <button
         type="button"
-        className="why-door"
+        className="bare why-door"
         aria-expanded={isOpen}
         aria-controls={id}
         onClick={() => setOpen(!isOpen)}
