@@ -24,7 +24,7 @@ import { PageNotices } from './Offline';
 import type { StartupResult } from './startup';
 import { SidePanel } from './SidePanel';
 import { Scene } from '../panels/stage/Scene';
-import { TrafficRow, useHasTraffic } from '../panels/stage/TrafficRow';
+import { TrafficRow } from '../panels/stage/TrafficRow';
 import { Transport } from '../panels/time/Transport';
 import { AddressSync } from '../panels/share/AddressSync';
 import { Announcer } from './Announcer';
@@ -129,7 +129,6 @@ function Playground({ fallen }: { readonly fallen: readonly QueryProblem[] }) {
   const comparing = useStore((state) => state.comparing);
   const presenting = useStore((state) => state.presenting);
   const drawer = useDrawerPosition();
-  const hasTraffic = useHasTraffic();
   const hasViews = useHasViews();
   const [isKeyFieldOpen, setKeyFieldOpen] = useState(false);
   usePageKeys();
@@ -139,12 +138,7 @@ function Playground({ fallen }: { readonly fallen: readonly QueryProblem[] }) {
         {labels.page.skipToStory}
       </a>
       <PageNotices />
-      <main
-        className="main"
-        aria-label={labels.stage.name}
-        data-comparing={comparing}
-        data-traffic={hasTraffic}
-      >
+      <main className="main" aria-label={labels.stage.name} data-comparing={comparing}>
         <Scene fallen={fallen} name={comparing ? <MainWorldHeading /> : <ServedRow />} />
         {comparing && <ComparedScene />}
         <TrafficRow />

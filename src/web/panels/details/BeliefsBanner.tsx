@@ -35,7 +35,7 @@ function BannerContent({ as }: { readonly as: string }) {
   useBeliefsInStore(as, stores);
   const disputes = useDisputes();
   return (
-    <div className="eyes" data-as={as}>
+    <div className="eyes">
       <p role="status">
         <strong>{texts.asSeen(as)}</strong>
         {disputes && disputes.disputes.length > 0 && <span> · {texts.differ(disputes.disputes.length)}</span>}

@@ -70,7 +70,7 @@ function DisputeItem({ dispute: { topic, about, says } }: { readonly dispute: Di
       ? `${by.slice(0, MAX_LISTED_NAMES).join(', ')} +${by.length - MAX_LISTED_NAMES}`
       : by.join(', ');
   return (
-    <li data-topic={topic} data-about={about}>
+    <li data-topic={topic}>
       <strong>{texts.topics[topic](topic === 'slots' ? slotsText(about) : about)}</strong>
       <ul>
         {says.map(({ what, by }) => (

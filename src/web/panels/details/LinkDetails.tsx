@@ -31,7 +31,7 @@ function DirectionsTable({ link: { ways } }: { readonly link: SeenLink }) {
     [texts.held, ({ held }) => words.number(held)],
   ];
   return (
-    <table className="details-ways" aria-label={texts.ways}>
+    <table aria-label={texts.ways}>
       <TableHead names={[texts.ways]} figures={ways.map(({ from, to }) => `${from} → ${to}`)} />
       <tbody>
         {rows.map(([name, read]) => (
@@ -129,7 +129,7 @@ function Connections({ link: { connections } }: { readonly link: SeenLink }) {
   const { link: texts } = detailsTextsOf(useWords());
   if (connections.length === 0) return <p className="muted">{texts.nothing}</p>;
   return (
-    <ul className="details-list">
+    <ul>
       {connections.map(({ from, to, what, state }, at) => (
         <li key={`${at} ${what} ${from}`}>
           {`${texts.what[what]} · ${from} → ${to} · ${texts.state[state]}`}

@@ -228,7 +228,7 @@ export function MoreNodeFacts({ node }: { readonly node: NodeView }) {
         node.process !== 'dead' && <SentinelFacts watch={node} />
       )}
       <Fact name={labels.id}>
-        <code className="node-id">{node.id}</code>
+        <code>{node.id}</code>
       </Fact>
     </dl>
   );

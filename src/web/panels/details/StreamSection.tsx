@@ -4,6 +4,7 @@ import { commandText } from '../../../i18n/formatting/wire';
 import { detailsTextsOf } from '../../../i18n/lazy/details';
 import { useQuery } from '../../ui/useQuery';
 import { useWords } from '../../ui/words';
+import { FactList } from './FactList';
 import { ScrollRegion } from './ScrollRegion';
 
 const MAX_STREAM_COMMANDS = 20;
@@ -16,18 +17,11 @@ export function StreamSection({ name }: { readonly name: string }) {
   const { replid, offset, firstByte, commands, replicas } = stream;
   return (
     <>
-      <dl className="facts">
-        <div>
-          <dt>{texts.history}</dt>
-          <dd>
-            <code>{replid}</code>
-          </dd>
-        </div>
-      </dl>
+      <FactList facts={[[texts.history, <code key="id">{replid}</code>]]} />
       <p className="muted">
         {firstByte === null ? texts.nothing : texts.kept(words.number(firstByte), words.number(offset))}
       </p>
-      <ul className="details-list">
+      <ul>
         {replicas.map((replica) => (
           <li key={replica.name}>
             {texts.replica(replica.name, replica.state, words.number(replica.offset))}

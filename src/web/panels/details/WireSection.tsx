@@ -18,9 +18,9 @@ interface RowProps {
 function MessageRow({ message, now, isOpen, toggle }: RowProps) {
   const words = useWords();
   const { wire: texts } = detailsTextsOf(words);
-  const { from, to, what, arrivesAt, number } = message;
+  const { from, to, what, arrivesAt } = message;
   return (
-    <li data-message={number}>
+    <li>
       <button type="button" aria-expanded={isOpen} onClick={toggle}>
         <strong>{what}</strong> {from} → {to}{' '}
         <span className="muted">{texts.arrives(words.length(Math.max(0, arrivesAt - now)))}</span>

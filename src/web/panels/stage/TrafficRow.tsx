@@ -18,7 +18,7 @@ interface Props extends TrafficSliderProps {
   readonly isShown?: boolean | null;
 }
 
-export const useHasTraffic = (): boolean =>
+const useHasTraffic = (): boolean =>
   useStore(
     ({ opened, verdict, run }) =>
       opened !== null &&

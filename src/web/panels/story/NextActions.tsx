@@ -191,7 +191,6 @@ export function SuggestionButton({ of, className }: { readonly of: Suggestion; r
       type="button"
       className={`${className} ${of.emphasis ?? ''}`}
       title={of.title}
-      data-suggestion={of.id}
       data-length={isLongText(of.text) ? 'long' : undefined}
       onClick={({ currentTarget }) => {
         const staysInGroup = isKeyboardFocus() && currentTarget.closest('.next-steps') !== null;

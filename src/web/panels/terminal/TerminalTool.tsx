@@ -218,7 +218,7 @@ function TerminalWindow({ terminal, screen, isNew, texts }: WindowProps) {
   const [hasEdited, setEdited] = useState(false);
   const { editor } = screen;
   return (
-    <div className="terminal-panel" id="terminal-panel" data-terminal={name}>
+    <div className="terminal-panel" id="terminal-panel">
       {editor && (
         <TerminalFileEditor
           key={editor.file + editor.text}

@@ -87,7 +87,7 @@ export function KeptRunBanner() {
   return (
     <Banner onOpen={() => reopenOfferedRun(kept)} onDiscard={() => void discardOfferedRun()}>
       <span>{serverVersionsText(kept)}</span>
-      <span className="kept-run" title={run}>{` · ${run}`}</span>
+      <span title={run}>{` · ${run}`}</span>
     </Banner>
   );
 }

@@ -20,7 +20,7 @@ export function SpeedSelect() {
   const speeds = [...new Set([...listedSpeeds, ...(directed ? [] : [chosen])])].toSorted((a, b) => a - b);
   return (
     <span className="speed">
-      <PerFrameText read={read} className="speed-text" /> <span aria-hidden="true">▾</span>
+      <PerFrameText read={read} /> <span aria-hidden="true">▾</span>
       <select
         aria-label={transport.speed}
         value={directed ? '' : String(chosen)}

@@ -55,7 +55,7 @@ export function Transport({ children }: { readonly children?: ReactNode }) {
   const isServed = useIsServed();
   const isLive = useStore((state) => state.isLive);
   return (
-    <section className="transport" aria-label={transport.name} data-served={isServed} data-live={isLive}>
+    <section className="transport" aria-label={transport.name} data-live={isLive}>
       <PlayButton />
       {size !== 'small' && <EventButtons />}
       <PerFrameText read={clockOf} className="clock" />

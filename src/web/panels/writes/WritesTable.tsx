@@ -121,7 +121,7 @@ function Body({ rows, texts, hasCopies }: Props & { readonly hasCopies: boolean 
   return lines.map(({ row, fate }, at) => (
     <Fragment key={row.number ?? `${row.client} ${row.sentAt} ${row.at} ${row.key}`}>
       {!hasCopies && !isSameFate(fate, lines[at - 1]?.fate) && (
-        <tr className="writes-shared" data-bad={row.lost !== null}>
+        <tr data-bad={row.lost !== null}>
           <td colSpan={2}>
             <FateLines {...fate} />
           </td>

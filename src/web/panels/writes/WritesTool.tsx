@@ -67,7 +67,7 @@ function Counts({ title, counts }: CountsProps) {
       <h3>{title}</h3>
       <dl className="writes-places">
         {counts.map(([place, count]) => (
-          <div key={place} data-place={place}>
+          <div key={place}>
             <dt>{writes.place[place]}</dt>
             <dd>{number(count)}</dd>
           </div>

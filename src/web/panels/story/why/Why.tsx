@@ -54,7 +54,7 @@ function Chain({ seen, texts }: { readonly seen: WhyAnswer; readonly texts: WhyT
         </>
       )}
       {first && <h4>{texts.chain}</h4>}
-      <ol className="why-chain" aria-label={texts.chain} hidden={!first}>
+      <ol aria-label={texts.chain} hidden={!first}>
         {besides.map((other) => (
           <li key={other.note.n}>
             <ol className="why-beside">
