@@ -44,11 +44,15 @@ const publicFiles = [
 /** What is said, in import order. */
 const story = [
   'state',
+  'history',
   'commands',
   'chapters',
-  'headline/subjects/subject',
-  'headline',
-  'outcome',
+  'compare',
+  'subjects/subject',
+  'subjects',
+  'situations',
+  'answer',
+  'facts',
   'sentence',
 ].map((name) => `story/${name}`);
 /** What can be done, in import order. */
@@ -73,7 +77,7 @@ const sceneInputs = [
   ...beforeStory,
   'story/state',
   'story/commands',
-  'story/headline/subjects/subject',
+  'story/subjects/subject',
   'type:offers/actions',
 ];
 /** Outside the engine, a folder imports only those before it in this list. */

@@ -201,9 +201,9 @@ describe('the checks', () => {
     ['offers/menus', 'scene/diagram'],
     ['story/sentence', 'offers/actions'],
     ['offers/actions', 'offers/available'],
-    ['story/commands', 'story/headline'],
-    ['scene/diagram', 'story/headline'],
-    ['scene/ring', 'story/headline'],
+    ['story/commands', 'story/situations'],
+    ['scene/diagram', 'story/situations'],
+    ['scene/ring', 'story/situations'],
     ['scene/shards', 'offers/menus'],
     ['scene/diagram', 'scene/signs'],
     ['scene/draw', 'scene/ring'],
@@ -216,13 +216,8 @@ describe('the checks', () => {
   });
 
   test("let a view import the headline's subject", () => {
-    const view = source(
-      'src/scene/ring/a.ts',
-      "import { wholeWorld } from '../../story/headline/subjects/subject';",
-    );
-    expect(
-      tidy.forbiddenImports([view, source('src/story/headline/subjects/subject.ts', '')], table),
-    ).toEqual([]);
+    const view = source('src/scene/ring/a.ts', "import { wholeWorld } from '../../story/subjects/subject';");
+    expect(tidy.forbiddenImports([view, source('src/story/subjects/subject.ts', '')], table)).toEqual([]);
   });
 
   test('let types pass where only types may', () => {

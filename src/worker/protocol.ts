@@ -257,5 +257,4 @@ export type TranscriptResult =
     >)
   | { readonly mistake: Mistake };
 
-
 export type StepUnit = 'event' | 'note' | 'message' | 'cron';

@@ -2,8 +2,8 @@
 import { totals } from '../../../src/engine/survey/observers';
 import { catalogue as en } from '../../../src/i18n/en';
 import type { RunFacts } from '../../../src/story/state/facts';
-import { headlineOf } from '../../../src/story/headline/headline';
-import { findUnmentionedLoss, appendLoss } from '../../../src/story/headline/unmentionedLoss';
+import { headlineOf } from '../../../src/story/situations/headline';
+import { findUnmentionedLoss, appendLoss } from '../../../src/story/situations/unmentionedLoss';
 import type { ClaimJudge } from './claim';
 
 const say = (known: RunFacts) => headlineOf(known, en);

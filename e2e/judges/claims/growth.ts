@@ -3,7 +3,7 @@ import { isOperating } from '../../../src/engine/actions/operator';
 import { serversOf } from '../../../src/engine/checkers/world';
 import type { ClientState } from '../../../src/engine/client/state';
 import type { GrowthSummary } from '../../../src/i18n/texts/story/growth';
-import { growthSituationOf, keyPlacesAfterGrowth } from '../../../src/story/headline/growth';
+import { growthSituationOf, keyPlacesAfterGrowth } from '../../../src/story/situations/growth';
 import type { KeyView } from '../../../src/worker/key/keyView';
 import type { Screen } from '../runs/screens';
 import type { ClaimJudge, Statement } from './claim';

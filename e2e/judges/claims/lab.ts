@@ -6,7 +6,7 @@ import type { SentinelProcess } from '../../../src/engine/sentinel';
 import type { ServerProcess } from '../../../src/engine/server';
 import type { HeadlineText } from '../../../src/i18n';
 import type { LabSituation } from '../../../src/i18n/texts/story/lab';
-import { labSituationOf } from '../../../src/story/headline/lab';
+import { labSituationOf } from '../../../src/story/situations/lab';
 import type { Screen } from '../runs/screens';
 import type { ClaimJudge } from './claim';
 import { firstFalse, isAllServed, processOf } from './headlines/truth';

@@ -1,7 +1,7 @@
 // What later events have overtaken is no longer said as if it held.
 import { expect, test } from 'vitest';
 import { catalogue as en } from '../../../src/i18n/en';
-import { headlineOf } from '../../../src/story/headline/headline';
+import { headlineOf } from '../../../src/story/situations/headline';
 import { checkClaims } from './checkClaims';
 import { clusterJudge } from './cluster';
 import { cluster, judged, runOf } from './judged';

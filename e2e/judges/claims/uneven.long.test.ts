@@ -5,7 +5,7 @@ import { claimJudges } from '.';
 import { cluster, judged, runOf } from './judged';
 import { screenAfter } from './labels/screenAfter';
 import { english } from '../../../src/i18n';
-import { headlineOf } from '../../../src/story/headline/headline';
+import { headlineOf } from '../../../src/story/situations/headline';
 
 const sentinel =
   'sentinel replicas=2 sentinels=3 quorum=2 down-after-milliseconds=5000 rate=10 seed=7\nrun until=2s';

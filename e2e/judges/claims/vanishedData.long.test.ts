@@ -7,7 +7,7 @@ import { catalogue as en } from '../../../src/i18n/en';
 import { catalogue as ko } from '../../../src/i18n/ko';
 import { keyEventText } from '../../../src/story/chapters/keyChapters';
 import { chapterText } from '../../../src/story/chapters/text';
-import { headlineOf } from '../../../src/story/headline/headline';
+import { headlineOf } from '../../../src/story/situations/headline';
 import { checkClaims } from './checkClaims';
 import { openPage } from '../picture/page';
 import { planOf, replay } from '../runs/replay';

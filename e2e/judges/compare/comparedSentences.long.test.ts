@@ -6,7 +6,7 @@ import { catalogue as ko } from '../../../src/i18n/ko';
 import { rankOffers } from '../../../src/offers/suggestions/ranking';
 import { MOVE_SLOTS } from '../../../src/offers/actions/shellLines';
 import { forecastSentinels } from '../../../src/story/chapters/slotlessForecast';
-import { explainVersionDifference, isSameFailover } from '../../../src/story/headline/versionDifference';
+import { explainVersionDifference, isSameFailover } from '../../../src/story/compare/versionDifference';
 import { chooseSentence } from '../../../src/story/sentence/sentence';
 import { contextOf } from '../claims/offers/press';
 import { comparedOf, emptied, kill, order, scenarioAfter } from './comparedWorlds';

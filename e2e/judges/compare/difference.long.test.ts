@@ -6,7 +6,7 @@ import type { Traits, Version } from '../../../src/engine/versions';
 import type { Difference } from '../../../src/i18n/texts/panels/compare';
 import { catalogue as en } from '../../../src/i18n/en';
 import { catalogue as ko } from '../../../src/i18n/ko';
-import { explainVersionDifference, isSameFailover } from '../../../src/story/headline/versionDifference';
+import { explainVersionDifference, isSameFailover } from '../../../src/story/compare/versionDifference';
 import { shouldShowNote } from '../../../src/worker/frames/noteFilter';
 import { screenAfter } from '../claims/labels/screenAfter';
 import { comparedOf } from './comparedWorlds';

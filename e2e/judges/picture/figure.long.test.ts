@@ -23,7 +23,7 @@ import {
 } from '../../../src/story/state/facts';
 import { chooseSentence } from '../../../src/story/sentence/sentence';
 import type { RunFacts } from '../../../src/story/state/facts';
-import { findUnmentionedLoss, appendLoss } from '../../../src/story/headline/unmentionedLoss';
+import { findUnmentionedLoss, appendLoss } from '../../../src/story/situations/unmentionedLoss';
 import { randomRun } from '../runs/randomRun';
 import { oneOf } from '../runs/randomWorld';
 import { openPage } from './page';

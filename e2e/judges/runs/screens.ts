@@ -2,8 +2,8 @@
 import { configAtStart } from '../../../src/engine/config';
 import { create } from '../../../src/engine';
 import type { Instant, Note, Simulation } from '../../../src/engine';
-import { createStateReader } from '../../../src/story/headline/headlessState';
-import type { HeadlessState } from '../../../src/story/headline/headlessState';
+import { createStateReader } from '../../../src/story/state/headlessState';
+import type { HeadlessState } from '../../../src/story/state/headlessState';
 import { shouldShowNote } from '../../../src/worker/frames/noteFilter';
 import { createStrip, markNote } from '../../../src/worker/frames/strip';
 import type { RandomRun } from './randomRun';

@@ -7,8 +7,8 @@ import type { StageInput } from '../../scene/diagram/input';
 import { stageKeyOf } from '../../scene/diagram/stageKey';
 import type { RunFacts } from '../../story/state/facts';
 import { chooseSentence } from '../../story/sentence/sentence';
-import type { SentenceWithSubject } from '../../story/headline/subjects/shared';
-import { findUnmentionedLoss, appendLoss } from '../../story/headline/unmentionedLoss';
+import type { SentenceWithSubject } from '../../story/subjects/shared';
+import { findUnmentionedLoss, appendLoss } from '../../story/situations/unmentionedLoss';
 import type { Moment } from './watch';
 
 /**

@@ -6,7 +6,7 @@ import { isKeylessRun } from '../../scene/diagram/keyCounts';
 import type { StageView } from '../../scene/stage/view';
 import { createStillRenderer, stagePrinter } from '../../scene/stage/still';
 import type { StillDrawing } from '../../scene/stage/still';
-import { subjectOfAuthorText } from '../../story/headline/subjects/authored';
+import { subjectOfAuthorText } from '../../story/subjects/authored';
 import { drawnBounds } from './drawnBounds';
 import { movingLimits } from './figure';
 import type { Figure, FigureOptions, FigureRun, FigureTheme, MovingFigure, ExceededLimit } from './figure';

@@ -11,7 +11,7 @@ import { lifecycleOffers } from '../available/offers';
 import { nextScalingSteps } from '../available/scaling';
 import { isAllServed } from '../../story/state/run';
 import type { Note } from '../../story/state/run';
-import { masterCopyOf } from '../../story/headline/keyNews';
+import { masterCopyOf } from '../../story/situations/keyNews';
 import { commandToReadKey } from '../../worker/readCommand';
 
 /** The value that the page offers for a key that does not exist. */

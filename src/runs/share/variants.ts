@@ -4,7 +4,6 @@ import type { Config } from '../../engine/config';
 import type { Duration } from '../../engine/record';
 import { guard, patience } from './compared';
 
-
 const patient =
   (ms: number) =>
   ({ deployment }: Config): Partial<Config> | null =>

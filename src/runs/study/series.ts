@@ -5,7 +5,6 @@ import type { ServerView } from '../../engine/survey/view';
 import { loadTotalsOf } from '../share/totals';
 import type { RunSoFar } from '../timeline/timeline';
 
-
 export interface Sample {
   /** The end of the interval that the sample covers, µs. */
   readonly at: number;

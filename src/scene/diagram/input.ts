@@ -7,7 +7,7 @@ import type { StageTexts } from '../../i18n/texts/stage/stage';
 import type { Cut, DataView, Exchange, NodeView, Segment, RunInfo } from '../../story/state/run';
 import type { LostKey, OwnKey } from '../../worker/key/ownKeys';
 import type { FormattedClient } from '../../worker/messages/formatRequest';
-import type { Subject } from '../../story/headline/subjects/subject';
+import type { Subject } from '../../story/subjects/subject';
 import type { Box } from './geometry';
 
 export type { VoteShortage } from '../../engine/survey/view';

@@ -2,8 +2,8 @@
 // and one back if the reply is a redirect, an error or a stale value. Also words the reply.
 // Boundary: pure; featuredRequest.ts decides how much of the request is shown.
 import { isClientName, isTrafficName, isWorkloadName } from '../../engine/names';
-import { WHOLE_WORLD_SUBJECT } from '../../story/headline/subjects/subject';
-import type { Subject } from '../../story/headline/subjects/subject';
+import { WHOLE_WORLD_SUBJECT } from '../../story/subjects/subject';
+import type { Subject } from '../../story/subjects/subject';
 import type { Circle, Point } from './geometry';
 import { displayName } from './abbreviations';
 import { pointAt, straightPath } from './paths';

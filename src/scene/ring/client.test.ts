@@ -6,8 +6,8 @@ import type { Exchange, Hop } from '../diagram/input';
 import { answered, redirect, suspicion } from '../testdata/moments';
 import { plainTexts } from '../testdata/texts';
 import { estimateTextWidth, fontSizesFor } from '../diagram/fontSizes';
-import { WHOLE_WORLD_SUBJECT } from '../../story/headline/subjects/subject';
-import type { Subject } from '../../story/headline/subjects/subject';
+import { WHOLE_WORLD_SUBJECT } from '../../story/subjects/subject';
+import type { Subject } from '../../story/subjects/subject';
 import { ringClientShapes } from './client';
 import { createLayoutCache, cachedRingLayout } from './layoutCache';
 

@@ -12,7 +12,7 @@ import { gatherChapters } from './gather';
 import { strainChapters, withRemedies } from './load';
 import { withNewClient, withVersionChanges } from './presses';
 import { withPlannedRemoval } from './removal';
-import { scriptedInstants } from './scripted';
+import { scriptedInstants } from '../history/scripted';
 import { summarizeChapter } from './summarize';
 import { chapterTimeOf } from './time';
 import { withUnsavedAof } from './unsavedAof';

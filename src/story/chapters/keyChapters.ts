@@ -11,7 +11,7 @@ import type { Note } from '../state/run';
 import type { Chapter } from '.';
 import { distinctNames } from './chapter';
 import type { ChapterText } from './text';
-import { withTerminalCommands } from '../commands/terminalCommands';
+import { withTerminalCommands } from '../history/terminalCommands';
 import { keyText, valueFormatterFor, valueText } from '../commands/text';
 
 /** Whether the chapter is about a user's command on the followed key. */

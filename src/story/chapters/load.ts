@@ -7,7 +7,7 @@ import type { Note, RunInfo, ServerView } from '../state/run';
 import { remedyAttemptOf } from './remedies';
 import { distinctNames } from './chapter';
 import type { Chapter } from './chapter';
-import { actorOf } from './scripted';
+import { actorOf } from '../history/scripted';
 
 interface LoadChapterInput {
   readonly notes: readonly Note[];

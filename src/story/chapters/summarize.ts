@@ -17,7 +17,7 @@ import { chapterTimeOf } from './time';
 import { CLIENTS, isNodeName, isClientName, isWorkloadName, withoutConnection } from '../../engine/names';
 import { isVersion, versionName } from '../../engine/versions';
 import { summarizeMigration } from './migration';
-import { actorOf, isScenarioAction } from './scripted';
+import { actorOf, isScenarioAction } from '../history/scripted';
 
 const summarizeAction: ChapterSummarizer<'action'> = (chapter, scripted) => {
   const [note] = notesOfType(chapter, 'killed', 'unplugged', 'frozen', 'thawed', 'restarted');

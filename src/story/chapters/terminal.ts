@@ -3,7 +3,7 @@ import { commandText, replyText } from '../../i18n/formatting/wire';
 import type { Note } from '../state/run';
 import type { Chapter } from './chapter';
 import { isErrorReply } from './errorReplies';
-import { actorOf } from './scripted';
+import { actorOf } from '../history/scripted';
 
 /**
  * Returns a chapter for each terminal line that has been answered. Only the answer says which command a line

@@ -1,5 +1,5 @@
 // Finds out whether writes were lost because the AOF was turned on without a CONFIG REWRITE. Pure.
-import { withTerminalCommands } from '../commands/terminalCommands';
+import { withTerminalCommands } from '../history/terminalCommands';
 import type { Note } from '../state/run';
 import type { Chapter } from './chapter';
 

@@ -3,7 +3,7 @@ import { isAction } from '../../engine/actions/notes';
 import { isPromotion } from '../state/facts';
 import type { Note } from '../state/run';
 import { guessFirstKey } from './firstKey';
-import { withTerminalCommands } from './terminalCommands';
+import { withTerminalCommands } from '../history/terminalCommands';
 
 export type CommandNote = Extract<Note, { readonly type: 'command' }>;
 

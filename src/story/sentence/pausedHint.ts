@@ -2,10 +2,10 @@
 import { isClientName } from '../../engine/names';
 import type { Catalogue } from '../../i18n';
 import { sentences } from '../../i18n/formatting/sentences';
-import { actionText } from '../outcome/generalOutcome';
-import { hasEventAfter } from '../outcome/laterEvents';
-import { findLatestAction } from '../outcome/latestAction';
-import { userCommandOf } from '../outcome/userCommand';
+import { actionText } from '../facts/actions/generalOutcome';
+import { hasEventAfter } from '../history/laterEvents';
+import { findLatestAction } from '../history/latestAction';
+import { userCommandOf } from '../answer/userCommand';
 import type { RunFacts } from '../state/facts';
 import type { ChosenSentence } from './sentence';
 

@@ -4,9 +4,9 @@ import type { Action, Instant, Note } from '../../engine';
 import type { Catalogue } from '../../i18n';
 import { shouldShowNote } from '../../worker/frames/noteFilter';
 import { createStrip, markNote } from '../../worker/frames/strip';
-import { createStateReader } from '../headline/headlessState';
-import type { HeadlessState } from '../headline/headlessState';
-import { headlineOf } from '../headline/headline';
+import { createStateReader } from '../state/headlessState';
+import type { HeadlessState } from '../state/headlessState';
+import { headlineOf } from '../situations/headline';
 
 export interface SnapshotScript {
   readonly config?: object;

@@ -4,7 +4,7 @@ import { useEffect, useRef } from 'react';
 import { isAllServed } from '../../story/state/run';
 import type { Chapter } from '../../story/chapters';
 import { chapterText } from '../../story/chapters/text';
-import { headlineTraitsOf, headlineOf } from '../../story/headline/headline';
+import { headlineTraitsOf, headlineOf } from '../../story/situations/headline';
 import { useChapters, useUpcomingSteps } from '../panels/story/useChapters';
 import { useHeadlineInput } from '../panels/story/useHeadlineInput';
 import { useStore } from '../store';

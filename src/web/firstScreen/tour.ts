@@ -7,7 +7,7 @@ import { blocksHtml } from '../../lessons/format/markupHtml';
 import { tourIn } from '../../lessons/tour';
 import { escapeHtml } from '../../runs/share/escapeHtml';
 import { tourStageTexts } from '../../scene/plain/tourTexts';
-import { WHOLE_WORLD_SUBJECT } from '../../story/headline/subjects/subject';
+import { WHOLE_WORLD_SUBJECT } from '../../story/subjects/subject';
 import { firstScreenSpecs } from './screens';
 import { momentOfScreen, renderScreenStill } from './still';
 

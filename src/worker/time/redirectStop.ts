@@ -1,5 +1,5 @@
 // Decides whether a clicker stops at the redirect that follows a failover. It does if the headline will be
-// about that redirect: see `preferFailoverRedirect` in story/headline/cluster/calm.ts.
+// about that redirect: see `preferFailoverRedirect` in story/situations/cluster/calm.ts.
 import { awaitsRedirect, redirectStepEnd } from '../../runs/timeline/failoverRedirect';
 import type { OpenRun } from '../openRun';
 

@@ -9,7 +9,7 @@ import { chapterText } from '../../../../src/story/chapters/text';
 import { chooseSentence } from '../../../../src/story/sentence/sentence';
 import { withPausedHint } from '../../../../src/story/sentence/pausedHint';
 import { missingStepOffer } from '../../../../src/offers/suggestions/missingStep';
-import { createStateReader } from '../../../../src/story/headline/headlessState';
+import { createStateReader } from '../../../../src/story/state/headlessState';
 import { createStrip } from '../../../../src/worker/frames/strip';
 import { checkClaims } from '../checkClaims';
 import { following } from '../../runs/keyRun';

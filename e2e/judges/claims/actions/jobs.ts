@@ -1,7 +1,7 @@
 // The claims about a job, checked against what its program printed and what the nodes noted.
 import { isOperating } from '../../../../src/engine/actions/operator';
 import type { Note } from '../../../../src/engine/record';
-import type { JobOutcome } from '../../../../src/story/outcome/jobOutcome';
+import type { JobOutcome } from '../../../../src/story/facts/actions/jobOutcome';
 import type { Screen } from '../../runs/screens';
 import { hasSlots, nodeOf } from '../cluster/nodes';
 import { processOf } from '../headlines/truth';

@@ -1,7 +1,7 @@
 // What must be true of the sentence after a press, as clauses that read its words.
 import type { Note, Simulation } from '../../../../src/engine';
 import { chaptersOf } from '../../../../src/story/chapters';
-import { toneOfSummary } from '../../../../src/story/headline/situations/tone';
+import { toneOfSummary } from '../../../../src/story/chapters/tone';
 import type { ChosenSentence } from '../../../../src/story/sentence/sentence';
 import type { Screen } from '../../runs/screens';
 import type { Clauses } from '../headlines/truth';

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { catalogue as en } from '../../../../src/i18n/en';
 import { catalogue as ko } from '../../../../src/i18n/ko';
-import { failoverTime } from '../../../../src/story/headline/failoverTime';
+import { failoverTime } from '../../../../src/story/compare/failoverTime';
 import { chapterJudge, chaptersOn } from '.';
 import { judged } from '../judged';
 import { screenAfter, watched } from '../labels/screenAfter';

@@ -1,8 +1,8 @@
 // The judge of headlines and quiet lines in clusters.
-import { growthSituationOf } from '../../../../src/story/headline/growth';
-import { labSituationOf } from '../../../../src/story/headline/lab';
+import { growthSituationOf } from '../../../../src/story/situations/growth';
+import { labSituationOf } from '../../../../src/story/situations/lab';
 import type { HeadlineText, Situation } from '../../../../src/i18n';
-import { clusterSituationOf } from '../../../../src/story/headline/situation';
+import { clusterSituationOf } from '../../../../src/story/situations/cluster';
 import type { Screen } from '../../runs/screens';
 import type { ClaimJudge, Statement } from '../claim';
 import { rememberService } from '../headlines/otherOutages';

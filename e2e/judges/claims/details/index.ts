@@ -12,8 +12,8 @@ import {
   slotTableOf,
   slotRangeInfoOf,
   detailsTargetOf,
-} from '../../../../src/story/headline/details';
-import type { SlotRangeInfo } from '../../../../src/story/headline/details';
+} from '../../../../src/story/state/details';
+import type { SlotRangeInfo } from '../../../../src/story/state/details';
 import type { Screen } from '../../runs/screens';
 import type { ClaimJudge, Statement } from '../claim';
 import { endingOf } from '../headlines/ending';

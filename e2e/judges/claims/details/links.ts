@@ -2,8 +2,8 @@
 import type { ServerMessage } from '../../../../src/engine';
 import type { SeenConnection, SeenEnd, SeenLink } from '../../../../src/engine/insight';
 import { eachCut } from '../../../../src/engine/kernel/paths';
-import { linkCutOf } from '../../../../src/story/headline/details';
-import type { LinkCut } from '../../../../src/story/headline/details';
+import { linkCutOf } from '../../../../src/story/state/details';
+import type { LinkCut } from '../../../../src/story/state/details';
 import type { Screen } from '../../runs/screens';
 import type { Statement } from '../claim';
 import { firstFalse, indexOf } from '../headlines/truth';

@@ -1,8 +1,8 @@
 // A failover is not charged with another outage, and the claim refuses a headline that does so.
 import { expect, test } from 'vitest';
 import { catalogue as en } from '../../../../src/i18n/en';
-import { clusterSituationOf } from '../../../../src/story/headline/situation';
-import { slotlessSituationOf } from '../../../../src/story/headline/slotlessSituation';
+import { clusterSituationOf } from '../../../../src/story/situations/cluster';
+import { slotlessSituationOf } from '../../../../src/story/situations/slotless';
 import { checkClaims } from '../checkClaims';
 import type { Screen } from '../../runs/screens';
 import { clusterJudge } from '../cluster';

@@ -1,7 +1,7 @@
 // The headlines of a run from its first screen to its last. The judge checks each of them.
 import { expect, test } from 'vitest';
 import { catalogue as en } from '../../../../src/i18n/en';
-import { headlineOf } from '../../../../src/story/headline/headline';
+import { headlineOf } from '../../../../src/story/situations/headline';
 import { checkClaims } from '../checkClaims';
 import type { ClaimJudge } from '../claim';
 import { clusterJudge } from '../cluster';

@@ -1,10 +1,10 @@
 // Headlines of ordinary moments with their subjects, and the chapters of a replica that catches up.
 import { expect, test } from 'vitest';
 import { catalogue as en } from '../../../../src/i18n/en';
-import { headlineOf } from '../../../../src/story/headline/headline';
+import { headlineOf } from '../../../../src/story/situations/headline';
 import { chooseSentence } from '../../../../src/story/sentence/sentence';
-import { subjectOfAuthorText } from '../../../../src/story/headline/subjects/authored';
-import { WHOLE_WORLD_SUBJECT } from '../../../../src/story/headline/subjects/subject';
+import { subjectOfAuthorText } from '../../../../src/story/subjects/authored';
+import { WHOLE_WORLD_SUBJECT } from '../../../../src/story/subjects/subject';
 import { checkClaims } from '../checkClaims';
 import { chapterJudge } from '../chapters';
 import { clusterJudge } from '../cluster';

@@ -5,7 +5,7 @@ import type { Catalogue } from '../../../../src/i18n';
 import { catalogue as en } from '../../../../src/i18n/en';
 import { pileText, writePilesIn } from '../../../../src/scene/diagram/dataTexts';
 import { chapterText } from '../../../../src/story/chapters/text';
-import { headlineOf } from '../../../../src/story/headline/headline';
+import { headlineOf } from '../../../../src/story/situations/headline';
 import type { Screen } from '../../runs/screens';
 import { needsSign } from '../../signs/judgeSigns';
 import { chaptersOn } from '../chapters';

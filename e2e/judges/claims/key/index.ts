@@ -9,7 +9,7 @@ import type {
   KeyNewsType,
   ValueHolders,
 } from '../../../../src/i18n/texts/story/key';
-import { keyHeadlineOf, keyNewsOf, keyNewsText } from '../../../../src/story/headline/keyNews';
+import { keyHeadlineOf, keyNewsOf, keyNewsText } from '../../../../src/story/situations/keyNews';
 import {
   SUGGESTED_VALUE,
   keyMasterKillOffer,

@@ -1,7 +1,7 @@
 // Commands that overlap with a fault, with a start, or with each other.
 import { expect, test } from 'vitest';
 import { catalogue as en } from '../../../../src/i18n/en';
-import { keyNewsOf } from '../../../../src/story/headline/keyNews';
+import { keyNewsOf } from '../../../../src/story/situations/keyNews';
 import { valueFormatterFor } from '../../../../src/story/commands/text';
 import { checkClaims } from '../checkClaims';
 import { following } from '../../runs/keyRun';

@@ -2,7 +2,7 @@
 import { create } from '../../../../src/engine';
 import type { Note, Simulation } from '../../../../src/engine';
 import { describeMistake, isMistake, parseTranscript, runTranscript } from '../../../../src/runs/transcript';
-import { createStateReader } from '../../../../src/story/headline/headlessState';
+import { createStateReader } from '../../../../src/story/state/headlessState';
 import { createStrip } from '../../../../src/worker/frames/strip';
 import type { Screen } from '../../runs/screens';
 

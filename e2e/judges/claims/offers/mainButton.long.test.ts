@@ -6,7 +6,7 @@ import { catalogue as en } from '../../../../src/i18n/en';
 import { reshardActionFor } from '../../../../src/offers/gestures/gestures';
 import { rankOffers } from '../../../../src/offers/suggestions/ranking';
 import { restOfMove, restOfRebalance } from '../../../../src/offers/gestures/restOfMove';
-import { headlineOf } from '../../../../src/story/headline/headline';
+import { headlineOf } from '../../../../src/story/situations/headline';
 import { screenAfter } from '../labels/screenAfter';
 import { contextOf, textOf } from './press';
 

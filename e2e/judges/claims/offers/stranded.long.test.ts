@@ -5,7 +5,7 @@ import { countKeysInSlot } from '../../../../src/engine/server';
 import { catalogue as en } from '../../../../src/i18n/en';
 import { rankOffers } from '../../../../src/offers/suggestions/ranking';
 import { offerText } from '../../../../src/offers/warnings/offerText';
-import { headlineOf } from '../../../../src/story/headline/headline';
+import { headlineOf } from '../../../../src/story/situations/headline';
 import { cluster, screenAfter } from '../labels/screenAfter';
 import { truthOf } from '../labels/truth';
 import { contextOf } from './press';

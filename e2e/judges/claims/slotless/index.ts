@@ -1,9 +1,9 @@
 // The judge of headlines and quiet lines in worlds without a cluster.
-import { growthSituationOf } from '../../../../src/story/headline/growth';
-import { labSituationOf } from '../../../../src/story/headline/lab';
+import { growthSituationOf } from '../../../../src/story/situations/growth';
+import { labSituationOf } from '../../../../src/story/situations/lab';
 import { catalogue as en } from '../../../../src/i18n/en';
 import type { Catalogue, HeadlineText, SlotlessSituation } from '../../../../src/i18n';
-import { slotlessSituationOf } from '../../../../src/story/headline/slotlessSituation';
+import { slotlessSituationOf } from '../../../../src/story/situations/slotless';
 import type { Screen } from '../../runs/screens';
 import type { ClaimJudge, Statement } from '../claim';
 import { rememberService } from '../headlines/otherOutages';

@@ -8,7 +8,6 @@ import type { ConnectedClient, ServerState } from '../state';
 import { logIfSlow, sampleIfSlow } from './slow';
 import type { FinishedCall } from './slow';
 
-
 /**
  * C61, C63. Records a call. It has failed if there are more errors than before it. If its client has to wait, its time is
  * recorded when the waiting is over.

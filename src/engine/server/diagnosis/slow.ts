@@ -27,7 +27,6 @@ function shortened(argv: readonly string[]): readonly string[] {
   return kept === shown ? words : [...words, `... (${argv.length - kept.length} more arguments)`];
 }
 
-
 /** A command that was carried out. */
 export interface FinishedCall {
   readonly name: string;

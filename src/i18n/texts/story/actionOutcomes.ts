@@ -1,5 +1,5 @@
 // What the headline says of an action that is no typed command: a setting, a change of load, a job of
-// redis-cli. Boundary: types only; story/outcome finds out what holds.
+// redis-cli. Boundary: types only; story/facts/actions finds out what holds.
 import type { HeadlineText } from './situation';
 
 /** The load that the background clients put on one master. */

@@ -1,5 +1,5 @@
 // Everything that can be going on in a cluster, as data. The page says it in a short sentence, with a quieter line below it.
-// Boundary: types only; story/headline finds out which one holds.
+// Boundary: types only; story/situations finds out which one holds.
 import type { CopyLoop, Range } from '../../../engine/survey/view';
 import type { AbsenceReason, Outage } from './outage';
 import type { LoadSituation } from './load';

@@ -1,5 +1,5 @@
 // Everything that can be going on in a world without slots, as data. Each kind has a claim in e2e/judges/claims/slotless.
-// Boundary: types only; story/headline finds out which one holds.
+// Boundary: types only; story/situations finds out which one holds.
 import type { Prospects, SentinelObstacle, UnsuitableReplicaReason } from '../../../engine/survey/view';
 import type { LoadSituation } from './load';
 import type { Outage } from './outage';

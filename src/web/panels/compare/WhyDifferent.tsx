@@ -1,7 +1,7 @@
 // One sentence that explains which rule made two Redis versions end differently, or why two worlds do not
 // differ.
 import { useMemo } from 'react';
-import { explainVersionDifference, isSameFailover } from '../../../story/headline/versionDifference';
+import { explainVersionDifference, isSameFailover } from '../../../story/compare/versionDifference';
 import { beside, front, useLiveOf, useStateOf } from '../../store';
 import type { LiveValues, RunInfo, RunStores } from '../../store';
 import { useWords } from '../../ui/words';

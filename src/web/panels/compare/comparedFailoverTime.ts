@@ -1,5 +1,5 @@
 // Chooses the failover whose duration a comparison shows. Pure.
-import { failoverTime } from '../../../story/headline/failoverTime';
+import { failoverTime } from '../../../story/compare/failoverTime';
 import type { Note } from '../../../story/state/run';
 
 const isPromotion = ({ type }: Note): boolean => type === 'promoted' || type === 'becameMaster';

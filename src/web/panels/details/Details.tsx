@@ -4,7 +4,7 @@ import { isClientName, isWorkloadName } from '../../../engine/names';
 import type { ReactNode } from 'react';
 import { nodeByName } from '../../store';
 import { parseLinkOrMessage, parseSlotSelection } from '../../../story/state/selectionNames';
-import { detailsTargetOf } from '../../../story/headline/details';
+import { detailsTargetOf } from '../../../story/state/details';
 import { useRunState } from '../../ui/runStores';
 import { WorldDetails } from './WorldDetails';
 import { DetailsBackButton } from './DetailsBackButton';

@@ -4,7 +4,7 @@ import { LinkFormSection } from '../network/formSections';
 import { controls } from '../../store';
 import type { SeenEnd, SeenLink } from '../../store';
 import { linkName } from '../../../story/state/selectionNames';
-import { linkCutOf } from '../../../story/headline/details';
+import { linkCutOf } from '../../../story/state/details';
 import { FoldableSection } from '../../ui/FoldableSection';
 import { useQuery } from '../../ui/useQuery';
 import { useWords } from '../../ui/words';

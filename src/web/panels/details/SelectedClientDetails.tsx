@@ -1,7 +1,7 @@
 // The details of a client: its counts of requests, redirects and errors, and its own slot table.
 import { shownName } from '../../../engine/names';
 import { WorkloadFormSection } from '../network/formSections';
-import { rangesText, slotTableOf } from '../../../story/headline/details';
+import { rangesText, slotTableOf } from '../../../story/state/details';
 import { useQuery } from '../../ui/useQuery';
 import { useRunState, useRunLive } from '../../ui/runStores';
 import { useWords } from '../../ui/words';

@@ -1,6 +1,6 @@
 // The details of a slot range: its master, replicas and key count, and the form that moves slots.
 import { SlotsFormSection } from '../network/formSections';
-import { rangesText, slotRangeInfoOf } from '../../../story/headline/details';
+import { rangesText, slotRangeInfoOf } from '../../../story/state/details';
 import { controls } from '../../store';
 import { useQuery } from '../../ui/useQuery';
 import { useRunState } from '../../ui/runStores';

@@ -2,8 +2,8 @@
 // on the page. The headline component writes it, and the stage reads it.
 import { useLayoutEffect } from 'react';
 import { createStore } from 'zustand';
-import { WHOLE_WORLD_SUBJECT } from '../../../story/headline/subjects/subject';
-import type { Subject } from '../../../story/headline/subjects/subject';
+import { WHOLE_WORLD_SUBJECT } from '../../../story/subjects/subject';
+import type { Subject } from '../../../story/subjects/subject';
 import type { RunStores } from '../../store';
 
 export const subjects = createStore<ReadonlyMap<RunStores, Subject>>()(() => new Map());

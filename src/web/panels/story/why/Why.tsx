@@ -6,7 +6,7 @@ import type { NoteOf } from '../../../../i18n/catalogue';
 import { controls } from '../../../store';
 import type { AnswerTo, Note } from '../../../store';
 import { useRunStores } from '../../../ui/runStores';
-import { findReplicationObstacles } from '../../../../story/headline/replicationObstacles';
+import { findReplicationObstacles } from '../../../../story/situations/replicationObstacles';
 import { rootActionOfLoss, causeChainOf } from '../../../../story/chapters/retries';
 import { isRefusalNote } from '../../../../story/chapters/rows';
 import { Conditions } from './Conditions';

@@ -1,0 +1,115 @@
+// Collects from the notes what has happened to a command of the user: its redirect, its reply, or that its
+// client gave up. Pure.
+import { isProcessOrLinkLoss } from '../../engine/actions/notes';
+import { splitText } from '../../runs/transcript/words';
+import { guessFirstKey } from '../commands/firstKey';
+import { withTerminalCommands } from '../history/terminalCommands';
+import type { RunFacts } from '../state/facts';
+import type { Note } from '../state/run';
+
+export type Reply = Extract<Note, { readonly type: 'reply' }>['reply'];
+
+export interface UserCommand {
+  readonly note: Note;
+  readonly argv: readonly string[];
+  /** The command's name in upper case. */
+  readonly name: string;
+  /** The command's distinct keys, as byte strings. */
+  readonly keys: readonly string[];
+  /** The final reply, or the latest error while the client still tries. */
+  readonly reply: Reply | null;
+  /** The server or sentinel that gave `reply`, or lost the connection. Null if the client answered by itself. */
+  readonly node: string | null;
+  readonly hasEnded: boolean;
+  /** Why a terminal's line has ended without a reply, if that is known. */
+  readonly noReplyCause?: 'serverDead' | 'connectionClosed' | 'badQuotes';
+  /** The server that the client tried first, if it could not reach it. */
+  readonly unreached?: string | undefined;
+  readonly redirect: Extract<Note, { readonly type: 'redirected' }> | null;
+}
+
+/** Matches the lines that redis-cli handles by itself, and those that begin with a repeat count. */
+const LOCAL_LINE = /^(?:help|\?|clear|quit|exit|connect|restart|:.*|\d+|)$/i;
+
+/** Returns the keys of a command. Its note may list none or only the first few, so some are read from `argv`. */
+function keysOf({ context }: Note, name: string, argv: readonly string[]): readonly string[] {
+  if (context?.isKeyless) return [];
+  const values = argv.slice(1);
+  if (/^(?:DEL|UNLINK|MGET|EXISTS|WATCH)$/.test(name)) return [...new Set(values)];
+  if (/^MSET(?:NX)?$/.test(name)) return [...new Set(values.filter((_, at) => at % 2 === 0))];
+  return context?.keys ?? [guessFirstKey(argv) ?? []].flat();
+}
+
+/** Returns the command that was typed at redis-cli's prompt and has no answer, or null for any other line. */
+function unansweredLine(note: Note, facts: RunFacts): UserCommand | null {
+  const server = note.context?.promptOf;
+  if (note.type !== 'typed' || server === undefined) return null;
+  const parsed = splitText(note.line);
+  const argv = parsed ?? note.line.trim().split(/\s+/);
+  const [first = ''] = argv;
+  const line = { note, argv, name: first.toUpperCase(), keys: [], reply: null, redirect: null };
+  if (!parsed) return { ...line, node: null, hasEnded: true, noReplyCause: 'badQuotes' };
+  if (LOCAL_LINE.test(first)) return null;
+  const effects = facts.notes.filter(({ causes }) => causes.includes(note.n));
+  const prompt = effects.find((each) => each.type === 'prompted')?.prompt;
+  const hasEnded = prompt !== undefined;
+  const node = [...facts.nodes, ...facts.sentinels].find(({ name }) => name === server);
+  const isClosed = prompt?.startsWith('not connected');
+  // After a redirect, redis-cli was no longer talking to the server of its prompt.
+  const isAtNode = hasEnded && node && !effects.some(({ type }) => type === 'redirected');
+  const loss = isAtNode && (node.process === 'dead' ? 'serverDead' : isClosed && 'connectionClosed');
+  return { ...line, node: loss ? node.name : null, hasEnded, ...(loss && { noReplyCause: loss }) };
+}
+
+const isEnd = ({ type }: Note): boolean => type === 'reply' || type === 'gaveUp';
+
+/** Returns the server that a client has failed to reach, if the note records such a failure. */
+const failedServerOf = (note: Note): string | undefined =>
+  note.type === 'clientRefused' || note.type === 'clientTimeout' ? note.to : undefined;
+
+/**
+ * Returns the server that the command's client failed to reach, if that failure was the first thing to happen
+ * after the command was sent.
+ */
+function unreachedServer(
+  { n, process }: Note,
+  effects: readonly Note[],
+  { notes }: RunFacts,
+): string | undefined {
+  const next = notes.find((each) => each.n > n && each.process === process);
+  const server = next && failedServerOf(next);
+  if (!next || server === undefined) return undefined;
+  // The page gets no note of a repeated failure, so the client may have tried another failing server first.
+  const fault = notes.findLast((each) => each.n < n && isProcessOrLinkLoss(each))?.n ?? 0;
+  if (notes.some((each) => each.n > fault && each.n < next.n && (failedServerOf(each) ?? server) !== server))
+    return undefined;
+  // While an earlier command is under way, the failure may be its own.
+  const earlier = notes.findLast((each) => each.n < n && each.type === 'command' && each.process === process);
+  if (earlier && !notes.some((each) => each.n < n && isEnd(each) && each.causes.includes(earlier.n)))
+    return undefined;
+  return next.n <= (effects[0]?.n ?? Infinity) ? server : undefined;
+}
+
+/** Returns what has happened so far to the command of a `command` or `typed` note. Null if it has none. */
+export function userCommandOf(note: Note, facts: RunFacts): UserCommand | null {
+  if (note.type !== 'command') return unansweredLine(note, facts);
+  const { argv } = note;
+  const name = argv[0]?.toUpperCase() ?? '';
+  const effects = withTerminalCommands(facts.notes).filter(({ causes }) => causes.includes(note.n));
+  const hasEnded = effects.some(isEnd);
+  const answer =
+    effects.findLast((each) => each.type === 'reply') ??
+    (hasEnded ? undefined : effects.findLast((each) => each.type === 'clientError'));
+  const isOnStage = [...facts.nodes, ...facts.sentinels].some((node) => node.name === answer?.from);
+  return {
+    note,
+    argv,
+    name,
+    keys: keysOf(note, name, argv),
+    reply: answer?.type === 'clientError' ? { type: 'error', text: answer.error } : (answer?.reply ?? null),
+    node: answer && isOnStage ? answer.from : null,
+    hasEnded,
+    unreached: unreachedServer(note, effects, facts),
+    redirect: effects.findLast((each) => each.type === 'redirected') ?? null,
+  };
+}

@@ -1,0 +1,94 @@
+// The outcome of an action that needs no explanation. Its sentence is the story's own for the action, and says
+// that the service goes on. Pure.
+import type { Catalogue } from '../../../i18n';
+import type { ChapterSummary } from '../../../i18n/texts/story/chapters';
+import type { KeyView } from '../../../worker/key/keyView';
+import { chapterText } from '../../chapters/text';
+import { headlineTraitsOf } from '../../situations/headline';
+import type { Headline } from '../../situations/headline';
+import { nodesSubject } from '../../subjects/shared';
+import type { RunFacts } from '../../state/facts';
+import { isAllServed } from '../../state/run';
+import type { Note } from '../../state/run';
+import { isLoadDescribed } from './loadOutcome';
+import { serviceLine } from './serviceLine';
+import type { OutcomeBase, OutcomeFinder } from '../../history/outcomeShapes';
+
+export interface GeneralOutcome extends OutcomeBase {
+  readonly kind: 'general';
+  readonly note: Note;
+}
+
+/**
+ * How long after a disk stall ends, or a server is added, events still count as part of that action. The
+ * server may be working off its queue, or applying its settings.
+ */
+const AFTERMATH_US = 1_000_000;
+
+/** Whether the situation already describes what the action has done. */
+function isDescribedBySituation(note: Note, facts: RunFacts, keyView: KeyView | null): boolean {
+  const { phase } = headlineTraitsOf(facts);
+  switch (note.type) {
+    case 'chaosChanged':
+    case 'diskStalled':
+      return false;
+    case 'workloadChanged':
+    case 'cpuChanged':
+      return isLoadDescribed(note, facts, keyView);
+    case 'added':
+      return isAllServed(facts) || facts.run.config.lab === true;
+    case 'linkChanged':
+      return phase === 'lagging';
+    default:
+      return phase !== 'calm';
+  }
+}
+
+export const findGeneralOutcome: OutcomeFinder<GeneralOutcome> = ({ note }, facts, keyView) => {
+  if (isDescribedBySituation(note, facts, keyView)) return null;
+  if (note.type !== 'diskStalled' && note.type !== 'added') return { kind: 'general', note };
+  const stall = note.type === 'diskStalled' ? note.stall : 0;
+  return { kind: 'general', note, through: { n: note.n, at: note.at + stall + AFTERMATH_US } };
+};
+
+/** Matches the line with which a terminal window starts redis-cli. */
+const OPENING_LINE = /^\w+-cli(?: -c)?(?: -h \S+)? -p \d+$/;
+
+/**
+ * Finds the outcome for a terminal that has just started redis-cli and has no prompt yet. The terminal reads
+ * the user's input only once it has a prompt.
+ */
+export const findConnectingTerminal: OutcomeFinder<GeneralOutcome> = ({ note }, { notes, justFrom }) =>
+  note.type === 'typed' &&
+  note.n >= justFrom &&
+  OPENING_LINE.test(note.line) &&
+  !notes.some(({ n, type, process }) => n > note.n && type === 'prompted' && process === note.process)
+    ? { kind: 'general', note }
+    : null;
+
+/** Returns the title of an action's chapter as a headline. The subject is the nodes that the title names. */
+export function actionText(
+  note: Note,
+  facts: RunFacts,
+  words: Catalogue,
+): Pick<Headline, 'headline' | 'subject'> {
+  const summary: ChapterSummary =
+    note.type === 'added' ? { type: 'added', node: note.process } : { type: 'did', outcome: null };
+  const { title } = chapterText({ key: '', at: note.at, notes: [note], summary }, words);
+  const isNode = (word: string): boolean =>
+    [...facts.nodes, ...facts.sentinels].some(({ name }) => name === word);
+  return { headline: title, subject: nodesSubject(title.split(/[^\w-]+/).filter(isNode)) };
+}
+
+export function describeGeneralOutcome(
+  { note }: GeneralOutcome,
+  facts: RunFacts,
+  words: Catalogue,
+): Headline {
+  const { chaos, connecting } = words.actionOutcomes;
+  if (note.type === 'typed')
+    return { headline: connecting, line: note.line, subject: nodesSubject(), tone: 'ink' };
+  return note.type === 'chaosChanged'
+    ? { ...chaos(note.rate), subject: nodesSubject(), tone: 'ink' }
+    : { ...actionText(note, facts, words), line: serviceLine(facts, words), tone: 'ink' };
+}

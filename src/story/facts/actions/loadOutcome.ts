@@ -1,0 +1,139 @@
+// Finds what came of a change of the workload or of a server's speed: how far the masters now are from
+// overload or from their memory limit. Pure.
+import { ALL_SERVERS } from '../../../engine/names';
+import type { Catalogue } from '../../../i18n';
+import type { MasterDemand, MemoryUse } from '../../../i18n/texts/story/actionOutcomes';
+import type { KeyView } from '../../../worker/key/keyView';
+import { remedyAttemptOf } from '../../chapters/remedies';
+import { headlineTraitsOf } from '../../situations/headline';
+import type { Headline } from '../../situations/headline';
+import { isMereValue, keyHeadlineOf } from '../../situations/keyNews';
+import { isStrained } from '../../situations/shared/load';
+import { nodesSubject } from '../../subjects/shared';
+import { keyText, valueText } from '../../commands/text';
+import { demandOnMasters, memoryUseOf } from '../../state/demand';
+import { latestNoteOfType } from '../../state/facts';
+import type { RunFacts } from '../../state/facts';
+import { hasConnectionPool } from '../../state/run';
+import type { Note } from '../../state/run';
+import { serviceLine } from './serviceLine';
+import type { OutcomeFinder } from '../../history/outcomeShapes';
+
+const SECOND = 1_000_000;
+
+type LoadChange =
+  | { readonly change: 'more' | 'less' | 'keys' | 'valueSize'; readonly amount: number }
+  | { readonly change: 'hot'; readonly key: string }
+  | { readonly change: 'even' }
+  | { readonly change: 'readFrom'; readonly source: NonNullable<RunFacts['readFrom']> }
+  /** `node` is null if all servers were changed. */
+  | { readonly change: 'speed'; readonly node: string | null; readonly amount: number };
+
+export type LoadOutcome = LoadChange & {
+  readonly kind: 'load';
+  /** The demand on the hot key's master, on the changed master, or else on the busiest one. */
+  readonly demand: MasterDemand | null;
+  readonly memory: MemoryUse | null;
+};
+
+/**
+ * Whether the note records an attempt to relieve an overload or eviction that still goes on. The headline
+ * about the overload or eviction then says whether the attempt can help.
+ */
+export const isRemedyPending = (note: Note, facts: RunFacts): boolean =>
+  isStrained(facts) && remedyAttemptOf(note, facts.notes, facts.run.config) !== null;
+
+/**
+ * Returns the change of workload or server speed that a note records. Null if the note changes several
+ * settings, or one for which there is no sentence.
+ */
+function loadChangeOf(note: Note, { notes, run, hotKey }: RunFacts): LoadChange | null {
+  if (note.type === 'cpuChanged') {
+    const node = note.process === ALL_SERVERS ? null : note.process;
+    const amount = Math.round(SECOND / note.commandTime);
+    return amount > 0 && amount < Infinity ? { change: 'speed', node, amount } : null;
+  }
+  if (note.type !== 'workloadChanged') return null;
+  const { rate, keys, reads, distribution, readFrom, valueSize } = note;
+  if (valueSize !== undefined) return { change: 'valueSize', amount: valueSize };
+  if ([rate, keys, reads, distribution, readFrom].filter((value) => value !== undefined).length > 1)
+    return null;
+  if (keys !== undefined) return { change: 'keys', amount: keys };
+  if (readFrom) return { change: 'readFrom', source: readFrom };
+  if (distribution === 'uniform') return { change: 'even' };
+  if (distribution === 'hot' && hotKey !== undefined) return { change: 'hot', key: keyText(hotKey) };
+  if (rate === undefined) return null;
+  const earlier = notes.findLast((each) => each.n < note.n && each.type === note.type && 'rate' in each);
+  const before = (earlier?.type === 'workloadChanged' ? earlier.rate : run.config.rate) ?? 0;
+  return { change: rate < before ? 'less' : 'more', amount: rate };
+}
+
+/**
+ * Whether the headline says who shares the load. It does so in a calm world with a connection pool, unless
+ * news of the followed key replaces it.
+ */
+function isSharingDescribed(facts: RunFacts, keyView: KeyView | null): boolean {
+  if (!hasConnectionPool(facts.run.config) || headlineTraitsOf(facts).phase !== 'calm') return false;
+  const keyHeadline = keyView && keyHeadlineOf(keyView, facts, (value) => valueText(value));
+  return !keyHeadline || isMereValue(keyHeadline.news);
+}
+
+/** Whether the situation tells more about reads from replicas: who shares the load, or a stale read. */
+const isReadingDescribed = (note: Note, facts: RunFacts, keyView: KeyView | null): boolean =>
+  isSharingDescribed(facts, keyView) ||
+  (latestNoteOfType(facts.notes, 'staleRead')?.n ?? 0) >= Math.max(note.n, facts.justFrom);
+
+/**
+ * Whether the headline should describe the situation, such as an overload that goes on, instead of this
+ * change of load.
+ */
+export const isLoadDescribed = (note: Note, facts: RunFacts, keyView: KeyView | null): boolean =>
+  isStrained(facts) ||
+  (note.type === 'workloadChanged' &&
+    (note.readFrom ?? 'master') !== 'master' &&
+    isReadingDescribed(note, facts, keyView));
+
+export const findLoadOutcome: OutcomeFinder<LoadOutcome> = ({ note }, facts, keyView) => {
+  const change = isLoadDescribed(note, facts, keyView) ? null : loadChangeOf(note, facts);
+  if (!change) return null;
+  const demands = demandOnMasters(facts.nodes, facts);
+  const demand =
+    change.change === 'hot'
+      ? demands.find(({ hasHotKey }) => hasHotKey)
+      : (demands.find(({ node }) => node === note.process) ?? demands[0]);
+  return { kind: 'load', ...change, demand: demand ?? null, memory: memoryUseOf(facts.nodes) };
+};
+
+function loadHeadline(outcome: LoadOutcome, { actionOutcomes: { load }, chapters }: Catalogue): string {
+  const { title } = chapters.summaries.traffic;
+  const chapter = { type: 'traffic', by: 'you' } as const;
+  switch (outcome.change) {
+    case 'more':
+    case 'less':
+    case 'keys':
+      return title({ ...chapter, change: outcome.change, amount: outcome.amount });
+    case 'hot':
+      return outcome.demand ? load.hotKey(outcome.key, outcome.demand) : title({ ...chapter, change: 'hot' });
+    case 'even':
+      return load.evenKeys;
+    case 'readFrom':
+      return load.readsFrom[outcome.source];
+    case 'valueSize':
+      return load.valueSize(outcome.amount);
+    case 'speed':
+      return load.speed(outcome.node, outcome.amount);
+  }
+}
+
+export function describeLoadOutcome(outcome: LoadOutcome, facts: RunFacts, words: Catalogue): Headline {
+  const { change, demand, memory } = outcome;
+  const { load } = words.actionOutcomes;
+  const isAboutMemory = change === 'valueSize' || (change === 'keys' && memory !== null);
+  const named = change === 'speed' ? outcome.node : change === 'hot' ? demand?.node : null;
+  return {
+    headline: loadHeadline(outcome, words),
+    line: isAboutMemory ? load.memory(memory) : demand ? load.demand(demand) : serviceLine(facts, words),
+    subject: nodesSubject(named),
+    tone: 'ink',
+  };
+}

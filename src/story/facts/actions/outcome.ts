@@ -1,0 +1,108 @@
+// The two tables by which the headline answers an action: from the kind of action to its outcome, and from
+// the kind of outcome to its sentence. Pure.
+// Boundary: sentence/sentence.ts decides whether that sentence is shown.
+import type { Catalogue } from '../../../i18n';
+import type { KeyView } from '../../../worker/key/keyView';
+import type { Headline } from '../../situations/headline';
+import type { RunFacts } from '../../state/facts';
+import { findCommandOutcome } from '../../answer/commandOutcome';
+import type { CommandOutcome } from '../../answer/commandOutcome';
+import { describeCommandOutcome } from '../../answer/commandSentence';
+import { describeGeneralOutcome, findConnectingTerminal, findGeneralOutcome } from './generalOutcome';
+import type { GeneralOutcome } from './generalOutcome';
+import { findJobOutcome, findMigrationOutcome, findStoppedJob } from './jobOutcome';
+import type { JobOutcome } from './jobOutcome';
+import { describeJobOutcome } from './jobSentence';
+import { hasEventAfter } from '../../history/laterEvents';
+import { findLatestAction } from '../../history/latestAction';
+import type { ActionKind } from '../../history/latestAction';
+import { describeLoadOutcome, findLoadOutcome } from './loadOutcome';
+import type { LoadOutcome } from './loadOutcome';
+import {
+  describeMemberOutcome,
+  findHandoverOutcome,
+  findNewClientOutcome,
+  findReplicaOutcome,
+  findUpgradeOutcome,
+} from './memberOutcome';
+import type { MemberOutcome } from './memberOutcome';
+import { describeSettingOutcome, findSettingOutcome } from './settingOutcome';
+import type { SettingOutcome } from './settingOutcome';
+import type { FollowedKeyOptions, OutcomeBase, OutcomeFinder } from '../../history/outcomeShapes';
+
+export type Outcome =
+  | SettingOutcome
+  | LoadOutcome
+  | JobOutcome
+  | MemberOutcome
+  | GeneralOutcome
+  | CommandOutcome;
+
+/**
+ * The functions that find the outcome of each kind of action. The first that returns an outcome wins. A
+ * fault, such as the kill of a server, has no outcome: the situation describes its effects.
+ */
+const outcomeFinders: Partial<Record<ActionKind, readonly OutcomeFinder<Outcome>[]>> = {
+  broadcast: [findSettingOutcome, findGeneralOutcome],
+  job: [findJobOutcome],
+  typed: [findJobOutcome, findCommandOutcome, findConnectingTerminal],
+  added: [findGeneralOutcome],
+  killed: [findStoppedJob],
+  restarted: [findUpgradeOutcome],
+  workloadChanged: [findLoadOutcome, findGeneralOutcome],
+  cpuChanged: [findLoadOutcome, findGeneralOutcome],
+  chaosChanged: [findGeneralOutcome],
+  linkChanged: [findGeneralOutcome],
+  diskStalled: [findGeneralOutcome],
+  erased: [findGeneralOutcome],
+  tampered: [findGeneralOutcome],
+  repointed: [findGeneralOutcome],
+  command: [
+    findSettingOutcome,
+    findMigrationOutcome,
+    findReplicaOutcome,
+    findHandoverOutcome,
+    findNewClientOutcome,
+    findCommandOutcome,
+  ],
+};
+
+type OutcomeDescriber<O> = (
+  outcome: O,
+  facts: RunFacts,
+  words: Catalogue,
+  options: FollowedKeyOptions,
+) => Headline;
+
+const outcomeDescribers: {
+  readonly [K in Outcome['kind']]: OutcomeDescriber<Extract<Outcome, { readonly kind: K }>>;
+} = {
+  setting: describeSettingOutcome,
+  load: describeLoadOutcome,
+  job: describeJobOutcome,
+  member: describeMemberOutcome,
+  general: describeGeneralOutcome,
+  command: describeCommandOutcome,
+};
+
+/**
+ * Returns the outcome of the user's latest action. Null if it has none, or if a failure, a promotion, a
+ * recovery or a loss is newer.
+ */
+export function findCurrentOutcome(facts: RunFacts, keyView: KeyView | null): Outcome | null {
+  const action = findLatestAction(facts);
+  if (!action) return null;
+  for (const find of outcomeFinders[action.kind] ?? []) {
+    const outcome: (Outcome & OutcomeBase) | null = find(action, facts, keyView);
+    if (outcome) return hasEventAfter(outcome.through ?? action.note, facts, keyView) ? null : outcome;
+  }
+  return null;
+}
+
+/** Returns the sentence for an outcome, with its subject and tone. */
+export const describeOutcome = (
+  outcome: Outcome,
+  facts: RunFacts,
+  words: Catalogue,
+  options: FollowedKeyOptions = { keyView: null },
+): Headline => (outcomeDescribers[outcome.kind] as OutcomeDescriber<Outcome>)(outcome, facts, words, options);

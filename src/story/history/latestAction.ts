@@ -1,0 +1,67 @@
+// Finds the user's latest action among the notes of a run. Pure.
+import { isAction } from '../../engine/actions/notes';
+import { ALL_SERVERS } from '../../engine/names';
+import { OPERATOR } from '../../i18n/formatting/wire';
+import { presetNamed } from '../../runs/share/presets';
+import { scriptedInstants } from './scripted';
+import { withTerminalCommands } from './terminalCommands';
+import type { RunFacts } from '../state/facts';
+import type { Note } from '../state/run';
+
+/**
+ * The kind of an action, which is the type of its note with these exceptions. A command to all servers, such
+ * as a setting, is a `broadcast`, and a run of redis-cli --cluster is a `job`. A terminal's line is a
+ * `command` once a server has answered it, and otherwise `typed`.
+ */
+export type ActionKind = Note['type'] | 'broadcast' | 'job';
+
+export interface UserAction {
+  readonly kind: ActionKind;
+  readonly note: Note;
+  /** Set for a command from a scenario's script. Its outcome only describes how it was routed. */
+  readonly isScripted?: true;
+}
+
+function kindOf({ type, process }: Note): ActionKind {
+  if (type !== 'command') return type;
+  return process === OPERATOR ? 'job' : process === ALL_SERVERS ? 'broadcast' : 'command';
+}
+
+/**
+ * Whether the action was made by chaos (random faults), the scenario's script or the setup of a pasted
+ * deployment. A scripted command on a key in a cluster counts as the user's from the instant at which the
+ * scenario opens, since the user is meant to watch it.
+ */
+function isAutomatic(note: Note, run: RunFacts['run']): boolean {
+  if ('by' in note && note.by === 'chaos') return true;
+  if (!scriptedInstants(run).has(note.at)) return false;
+  const opensAt = (run.preset === null ? null : presetNamed(run.preset)?.from) ?? Infinity;
+  return note.context?.slot === undefined || note.at < opensAt;
+}
+
+/**
+ * Returns the user's latest action, or null if there is none or an automatic one has followed it. A run of
+ * redis-cli --cluster becomes the latest action again when it succeeds, even if other actions came in
+ * between.
+ */
+export function findLatestAction({ notes, run }: Pick<RunFacts, 'notes' | 'run'>): UserAction | null {
+  const all = withTerminalCommands(notes);
+  const last = all.findLast((note) => (isAction(note) && note.type !== 'hungUp') || isJobEnd(note));
+  const note = last && actionBehind(last, all);
+  if (!note || isAutomatic(note, run)) return null;
+  return { kind: kindOf(note), note, ...(scriptedInstants(run).has(note.at) && { isScripted: true }) };
+}
+
+/**
+ * Returns the note of the action that a note belongs to. For the end of a run of redis-cli --cluster, that is
+ * the command that started the run. For the settings that the page repeats for a new server, it is the note
+ * that added the server.
+ */
+function actionBehind(note: Note, notes: readonly Note[]): Note | undefined {
+  if (isJobEnd(note)) return notes.findLast((each) => kindOf(each) === 'job');
+  if (kindOf(note) !== 'broadcast') return note;
+  return notes.findLast(({ type, at }) => type === 'added' && at === note.at) ?? note;
+}
+
+const isJobEnd = (note: Note): boolean =>
+  note.type === 'operatorDone' && note.process === OPERATOR && note.ok;

@@ -1,0 +1,15 @@
+// Finds the subject of a text that an author has written: the headline of a lesson or a figure, or a
+// question. Pure.
+import type { Subject } from './subject';
+import type { RunFacts } from '../state/facts';
+import { nodesSubject } from './shared';
+
+/**
+ * Returns the subject of an author's text: the servers and sentinels that it names, in its order, followed by
+ * `current`, the subject of what is happening meanwhile.
+ */
+export function subjectOfAuthorText(text: string, { nodes, sentinels }: RunFacts, current: Subject): Subject {
+  const all = new Set([...nodes, ...sentinels].map(({ name }) => name));
+  const named = (text.match(/\w+(?:[-.:]\w+)*/g) ?? []).filter((word) => all.has(word));
+  return named.length > 0 ? { ...current, ...nodesSubject(named, current.nodes) } : current;
+}
