@@ -3,7 +3,7 @@
 import { isProcessOrLinkLoss } from '../../engine/actions/notes';
 import { splitText } from '../../runs/transcript/words';
 import { guessFirstKey } from '../commands/firstKey';
-import { withTerminalCommands } from '../history/terminalCommands';
+import { resultsOf } from '../history/history';
 import type { RunFacts } from '../state/facts';
 import type { Note } from '../state/run';
 
@@ -50,7 +50,7 @@ function unansweredLine(note: Note, facts: RunFacts): UserCommand | null {
   const line = { note, argv, name: first.toUpperCase(), keys: [], reply: null, redirect: null };
   if (!parsed) return { ...line, node: null, hasEnded: true, noReplyCause: 'badQuotes' };
   if (LOCAL_LINE.test(first)) return null;
-  const effects = facts.notes.filter(({ causes }) => causes.includes(note.n));
+  const effects = resultsOf(note, facts.notes);
   const prompt = effects.find((each) => each.type === 'prompted')?.prompt;
   const hasEnded = prompt !== undefined;
   const node = [...facts.nodes, ...facts.sentinels].find(({ name }) => name === server);
@@ -85,8 +85,7 @@ function unreachedServer(
     return undefined;
   // While an earlier command is under way, the failure may be its own.
   const earlier = notes.findLast((each) => each.n < n && each.type === 'command' && each.process === process);
-  if (earlier && !notes.some((each) => each.n < n && isEnd(each) && each.causes.includes(earlier.n)))
-    return undefined;
+  if (earlier && !resultsOf(earlier, notes).some((each) => each.n < n && isEnd(each))) return undefined;
   return next.n <= (effects[0]?.n ?? Infinity) ? server : undefined;
 }
 
@@ -95,7 +94,7 @@ export function userCommandOf(note: Note, facts: RunFacts): UserCommand | null {
   if (note.type !== 'command') return unansweredLine(note, facts);
   const { argv } = note;
   const name = argv[0]?.toUpperCase() ?? '';
-  const effects = withTerminalCommands(facts.notes).filter(({ causes }) => causes.includes(note.n));
+  const effects = resultsOf(note, facts.notes);
   const hasEnded = effects.some(isEnd);
   const answer =
     effects.findLast((each) => each.type === 'reply') ??

@@ -11,6 +11,7 @@ import type { Note } from '../state/run';
 import type { Chapter } from '.';
 import { distinctNames } from './chapter';
 import type { ChapterText } from './text';
+import { resultsOf } from '../history/history';
 import { withTerminalCommands } from '../history/terminalCommands';
 import { keyText, valueFormatterFor, valueText } from '../commands/text';
 
@@ -31,8 +32,8 @@ export function setChapterOf(chapter: Chapter, view: KeyView, allNotes: readonly
   const selects = (note: Note): boolean =>
     note.type === 'command' && note.process === command.process && /^select$/i.test(note.argv[0] ?? '');
   if (notes.some((note) => note.n < command.n && selects(note))) return null; // perhaps another database
-  const reply = notes.find((note) => note.type === 'reply' && note.causes.includes(command.n));
-  if (reply?.type !== 'reply' || reply.reply.type !== 'simple' || reply.reply.text !== 'OK') return null;
+  const reply = resultsOf(command, allNotes).find((note) => note.type === 'reply');
+  if (reply?.reply.type !== 'simple' || reply.reply.text !== 'OK') return null;
   const { sentTo = [], notSentTo = [] } =
     view.receipts.find(({ causes }) => causes.includes(command.n)) ?? {};
   return {

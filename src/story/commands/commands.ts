@@ -4,6 +4,7 @@ import { isPromotion } from '../state/facts';
 import type { Note } from '../state/run';
 import { guessFirstKey } from './firstKey';
 import { withTerminalCommands } from '../history/terminalCommands';
+import { resultsOf } from '../history/history';
 
 export type CommandNote = Extract<Note, { readonly type: 'command' }>;
 
@@ -29,13 +30,9 @@ export function latestCommandOnKey(notes: readonly Note[], key: string): Command
 /**
  * Returns the note that ended a command: its reply, or its client giving up. Undefined while it is pending.
  */
-export const findCommandEnd = ({ n }: CommandNote, notes: readonly Note[]): Note | undefined =>
-  withTerminalCommands(notes).findLast(
-    ({ type, causes }) => (type === 'reply' || type === 'gaveUp') && causes.includes(n),
-  );
+export const findCommandEnd = (command: Note, notes: readonly Note[]): Note | undefined =>
+  resultsOf(command, notes).findLast(({ type }) => type === 'reply' || type === 'gaveUp');
 
 /** Returns the node to which a command was last redirected, or null if it never was. */
-export function lastRedirectTarget({ n }: CommandNote, notes: readonly Note[]): string | null {
-  const last = notes.findLast(({ type, causes }) => type === 'redirected' && causes.includes(n));
-  return last?.type === 'redirected' ? last.to : null;
-}
+export const lastRedirectTarget = (command: CommandNote, notes: readonly Note[]): string | null =>
+  resultsOf(command, notes).findLast((note) => note.type === 'redirected')?.to ?? null;

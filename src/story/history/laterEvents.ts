@@ -1,7 +1,6 @@
 // Tells whether a failure, a promotion, a recovery or a loss has happened since a note. Such an event takes
 // the headline from an action's outcome. Pure.
 import type { KeyView } from '../../worker/key/keyView';
-import { keyRemovedAt } from '../situations/keyNews';
 import type { RunFacts } from '../state/facts';
 import { hasConnectionPool } from '../state/run';
 import type { Note, ServerView } from '../state/run';
@@ -56,6 +55,10 @@ const eventTimesOf = (
   ...strains.flatMap(({ from, to }) => [from, to ?? from]),
   ...keyLosses.map(({ at }) => at),
 ];
+
+/** Returns the instant (µs) at which the key last expired or was evicted, or -1. */
+export const keyRemovedAt = ({ fates }: KeyView): number =>
+  fates.findLast(({ type }) => type === 'expired' || type === 'evicted')?.at ?? -1;
 
 /**
  * Whether a failure, a promotion, a recovery or a loss is newer than the note. The expiry or eviction of the

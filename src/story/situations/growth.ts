@@ -1,6 +1,5 @@
 // Finds the situation (the data of the headline) during "growth", a change of the deployment: it gets
 // sentinels, or becomes a cluster. Pure; i18n has the words.
-import type { Note } from '../../engine';
 import { isAction } from '../../engine/actions/notes';
 import { inOrder } from '../../engine/names';
 import type { GrowthSummary, KeyPlaces } from '../../i18n/texts/story/growth';
@@ -10,10 +9,9 @@ import { keyText } from '../commands/text';
 import { isAllServed } from '../state/run';
 import type { RunFacts } from '../state/facts';
 import { isStrained } from './shared/load';
+import { isRepair } from '../history/history';
 
 const MAX_NAMED_KEYS = 4;
-
-const isRepair = ({ type }: Note): boolean => type === 'restarted' || type === 'thawed' || type === 'healed';
 
 /**
  * Returns the latest step of a conversion to Sentinel or to a cluster, or null if newer events matter more.

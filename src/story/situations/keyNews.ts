@@ -25,6 +25,8 @@ import type { SentenceWithSubject } from '../subjects/shared';
 import { withTerminalCommands } from '../history/terminalCommands';
 import { keyText } from '../commands/text';
 import type { ValueFormatter } from '../commands/text';
+import { keyRemovedAt } from '../history/laterEvents';
+import { isRepair, latestFault } from '../history/history';
 
 /** Returns the copy of the key on its current master. */
 export const masterCopyOf = ({ copies, master }: KeyView): CopyView | undefined =>
@@ -171,10 +173,6 @@ export function keyNewsOf(view: KeyView, notes: readonly Note[], format: ValueFo
 export const isMereValue = (news: KeyNews): boolean =>
   ['set', 'holds', 'absent'].includes(news.type) && !('lacked' in news);
 
-/** Returns the instant (µs) at which the key last expired or was evicted, or -1. */
-export const keyRemovedAt = ({ fates }: KeyView): number =>
-  fates.findLast(({ type }) => type === 'expired' || type === 'evicted')?.at ?? -1;
-
 /** A fact about the followed key, and whether it replaces the headline or only the line below it. */
 export interface KeyHeadline {
   readonly news: KeyNews;
@@ -187,14 +185,12 @@ export interface KeyHeadline {
  * lost.
  */
 function isOutcome({ type }: KeyNews, { write, fates }: KeyView, notes: readonly Note[]): boolean {
-  const lastFaultNumber = notes.findLast(isProcessOrLinkLoss)?.n ?? 0;
+  const lastFaultNumber = latestFault(notes)?.n ?? 0;
   if (type === 'undone') return (fates.findLast((fate) => fate.type === type)?.n ?? 0) >= lastFaultNumber;
   if (type === 'rivals' || type === 'missed') return true;
   const isFate = type === 'promoted' || type === 'loaded' || type === 'lost';
   return isFate && (write?.fate?.n ?? 0) > lastFaultNumber;
 }
-
-const isRepair = ({ type }: Note): boolean => type === 'restarted' || type === 'healed' || type === 'thawed';
 
 /**
  * Whether the incident that lost writes until `endedAt` (µs) is still the latest, so that only repairs have

@@ -14,6 +14,7 @@ import { isUp, namesOf } from '../../state/run';
 import type { Note } from '../../state/run';
 import { isRemedyPending } from './loadOutcome';
 import type { OutcomeBase, OutcomeFinder } from '../../history/outcomeShapes';
+import { resultsOf } from '../../history/history';
 
 type JobEnd = Extract<Note, { readonly type: 'operatorDone' }>;
 
@@ -217,9 +218,7 @@ export const findStoppedJob: OutcomeFinder<JobOutcome> = ({ note }, facts) =>
 /** Finds the atomic slot migrations that a command has started, once all have succeeded. */
 export const findMigrationOutcome: OutcomeFinder<JobOutcome> = ({ note }, facts, keyView) => {
   const since = facts.notes.filter(({ n }) => n > note.n);
-  const starts = since.filter(
-    ({ type, causes }) => type === 'slotMigrationStarted' && causes.includes(note.n),
-  );
+  const starts = resultsOf(note, facts.notes).filter(({ type }) => type === 'slotMigrationStarted');
   const handovers = since.filter((each) => each.type === 'slotsTakenOver');
   if (starts.length === 0 || handovers.length !== starts.length) return null;
   const ranges = handovers

@@ -18,6 +18,7 @@ import type { Note } from '../../state/run';
 import { settingText } from '../../state/settingText';
 import { isRemedyPending } from './loadOutcome';
 import type { OutcomeFinder } from '../../history/outcomeShapes';
+import { resultsOf } from '../../history/history';
 
 type Pair = readonly [parameter: string, value: string];
 
@@ -85,9 +86,9 @@ export const findSettingOutcome: OutcomeFinder<SettingOutcome> = ({ kind, note }
   const commands = settingCommandsOf(note, notes);
   const [first] = commands;
   if (!first || isRemedyPending(first, facts)) return null;
-  const replies = notes
-    .filter((each) => each.type === 'reply')
-    .filter(({ causes }) => commands.some(({ n }) => causes.includes(n)));
+  const replies = commands
+    .flatMap((each) => resultsOf(each, facts.notes))
+    .filter((each) => each.type === 'reply');
   const errors = replies.filter(({ reply }) => reply.type === 'error');
   const nodes = [...new Set(replies.filter((each) => !errors.includes(each)).map(({ from }) => from))];
   const areSentinels = first.argv[0]?.toUpperCase() === 'SENTINEL';

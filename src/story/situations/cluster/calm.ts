@@ -29,13 +29,14 @@ import {
   dataLossSinceLastFault,
 } from '../shared/nodes';
 import { describeRedirect } from './operations';
+import { latestFault } from '../../history/history';
 
 /**
  * Whether the latest fault has lost data, and was a cut or hit a server that runs again. That loss matters
  * more than a server that stopped earlier.
  */
 function hasNewerDataLoss(facts: RunFacts): boolean {
-  const fault = facts.notes.findLast(isProcessOrLinkLoss);
+  const fault = latestFault(facts.notes);
   const node = findServerByName(facts, fault?.process);
   return (
     (fault?.type === 'cut' || (node !== undefined && isUp(node))) && dataLossSinceLastFault(facts) !== null

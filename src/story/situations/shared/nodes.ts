@@ -1,8 +1,9 @@
 // Helpers on the nodes and notes of a run that several headline situations share. Pure.
-import { isFault, isProcessOrLinkLoss } from '../../../engine/actions/notes';
+import { isFault } from '../../../engine/actions/notes';
 import { isUp } from '../../state/run';
 import type { Note, ServerView } from '../../state/run';
 import type { RunFacts } from '../../state/facts';
+import { latestFault } from '../../history/history';
 
 /** Whether the node owns slots according to the cluster, that is, in the tables of the running nodes. */
 export const isSlotOwner = ({ slots }: ServerView): boolean => slots.length > 0;
@@ -49,7 +50,7 @@ export const notesSinceFaultOrRepair = ({ notes }: RunFacts): readonly Note[] =>
  * latest fault. Null if both are 0.
  */
 export function dataLossSinceLastFault({ nodes, notes, lost, keysLost }: RunFacts) {
-  const faultAt = notes.findLast(isProcessOrLinkLoss)?.at ?? 0;
+  const faultAt = latestFault(notes)?.at ?? 0;
   const keys = nodes.some(({ keyLosses }) => keyLosses?.some(({ at }) => at >= faultAt)) ? keysLost : 0;
   const writes = notes.some(({ type, at }) => type === 'writeLost' && at >= faultAt) ? lost : 0;
   return keys + writes > 0 ? { keys, writes } : null;

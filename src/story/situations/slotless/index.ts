@@ -3,7 +3,6 @@
 // failover, why requests fail, what has changed, minor trouble, then health.
 // The state decides; notes only say how it came about, and their numbers give their order. Pure;
 // i18n/texts/story/slotlessSituation.ts says what each situation means.
-import { isProcessOrLinkLoss } from '../../../engine/actions/notes';
 import type { SlotlessSituation } from '../../../i18n';
 import { isUp, namesOf } from '../../state/run';
 import type { Note, ServerView } from '../../state/run';
@@ -34,6 +33,7 @@ import {
   describeWatchedMaster,
 } from './sentinels';
 import { findWrongPassword } from '../shared/wrongPassword';
+import { latestFault } from '../../history/history';
 
 const MAX_USUAL_LAG_US = 1_000_000;
 
@@ -243,7 +243,7 @@ function findSlotlessOutage(group: MasterGroup): SlotlessSituation | null {
  */
 function findRoleChange(group: MasterGroup): SlotlessSituation | null {
   const { master, replicas, notes } = group;
-  const faultNumber = notes.findLast(isProcessOrLinkLoss)?.n ?? 0;
+  const faultNumber = latestFault(notes)?.n ?? 0;
   const promotionNumber = promotionNoteNumber(group, master);
   const restartNumber = lastNoteNumber(group, master, 'restarted');
   const rejoined = replicas.find((node) => {
@@ -351,7 +351,7 @@ function findReplicationTrouble(group: MasterGroup): SlotlessSituation | null {
  * ever failed.
  */
 function findRecovery(group: MasterGroup): SlotlessSituation | null {
-  const lastFault = group.notes.findLast(isProcessOrLinkLoss);
+  const lastFault = latestFault(group.notes);
   if (!lastFault) return null;
   const afterCut = lastFault.type === 'cut';
   // TCP retransmits with backoff, so after a long cut the writes take seconds to flow again.
