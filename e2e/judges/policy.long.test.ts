@@ -32,7 +32,7 @@ const SENTENCE = 'labels/stillWrites';
 const ofClaims = [
   ['an uncounted loss', 'initialKeys/count'],
   ['an uncounted loss', 'data/lost'],
-  ['an uncounted loss', 'figureEnd/loss'],
+  ['an uncounted loss', 'loss/figureEnd'],
   ['an uncounted loss', 'key/loss'],
   ['an offer that loses keys', 'offers/lastCopy'],
   ['an offer that loses keys', 'offers/next'],

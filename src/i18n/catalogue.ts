@@ -9,7 +9,7 @@ import type { GrowthTexts } from './texts/story/growth';
 import type { SlotlessTexts } from './texts/stage/slotless';
 import type { MenuTexts } from './texts/stage/menus';
 import type { GestureTexts } from './texts/stage/gestures';
-import type { InitialKeysTexts } from './texts/story/initialKeys';
+import type { FactTexts } from './texts/story/facts';
 import type { LabTexts } from './texts/story/lab';
 import type { Labels } from './texts/panels/labels';
 import type { OfferTexts } from './texts/stage/offers';
@@ -104,7 +104,7 @@ export interface Catalogue {
    */
   readonly slotless: SlotlessTexts;
   readonly lab: LabTexts;
-  readonly initialKeys: InitialKeysTexts;
+  readonly facts: FactTexts;
   /** Puts the zone in front of a headline about a server that has stopped with its whole zone. */
   readonly inLostZone: (zone: string, headline: string) => string;
   readonly situations: SituationTexts;

@@ -44,7 +44,7 @@ const onPage = [
   'runs/transcript/{listDirectives,processes,quantities,script,settings,timed,values,words}',
   'i18n', // but not `lazyTexts`
   'lessons/{lazyLessons,order}',
-  'story/{state,commands,chapters,headline,outcome,sentence}',
+  'story/{state,history,commands,chapters,subjects,situations,answer,facts,sentence}',
   'offers/{actions,risks,available,warnings,gestures,mitigation,suggestions}',
   'offers/menus/nodeMenu',
   'scene/*',

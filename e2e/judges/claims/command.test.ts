@@ -3,11 +3,9 @@ import { expect, test } from 'vitest';
 import { catalogue as en } from '../../../src/i18n/en';
 import { catalogue as ko } from '../../../src/i18n/ko';
 import { wrongIn } from '../../../src/i18n/testdata/wrong';
-import { chooseSentence } from '../../../src/story/sentence/sentence';
+import { sentenceOf } from '../../../src/story/sentence';
 import { checkClaims } from './checkClaims';
 import { following } from '../runs/keyRun';
-import { screensOf } from '../runs/screens';
-import type { Screen } from '../runs/screens';
 import type { ClaimJudge } from './claim';
 import { commandJudge, commandStatements } from './command';
 import { runOf } from './judged';
@@ -21,7 +19,7 @@ function sentenceAfter(lines: string, followedKey?: string, wait = '0.3s'): stri
   const statements: ClaimJudge['statements'] = (screen) => {
     const keyView = keyRun?.view() ?? null;
     texts = [en, ko]
-      .map((words) => chooseSentence(screen.look, words, { keyView, stepHeadline: null }))
+      .map((words) => sentenceOf(screen.look, words, { keyView, mode: 'figure' }))
       .map(({ headline, line }) => `${headline} / ${line}`);
     return [...commandStatements(screen, keyView), subjectStatement(screen, keyView)];
   };
@@ -189,19 +187,6 @@ test('a replica that has missed an EXPIRE is not said to have a copy', () => {
   expect(sentenceAfter(`${written}; cut n1 | n2; ${expire}`, 's')).toContain(
     '/ n2 has the same value, but not the same time to live.',
   );
-});
-
-test('a line that the field could not send is answered, until something happens', () => {
-  function sentenceAt(lines: string): string {
-    const run = runOf(`${pair}; client c1 GET a; run for=1s; ${lines}`.replaceAll('; ', '\n'));
-    const { look } = [...screensOf(run, { withEnd: true })].at(-1) as Screen;
-    const after = look.notes.findLast(({ type }) => type === 'reply') ?? { n: 0, at: 0 };
-    const unsentLine = { mistake: 'quotes', after } as const;
-    const { headline, line } = chooseSentence(look, en, { keyView: null, stepHeadline: null, unsentLine });
-    return `${headline} / ${line}`;
-  }
-  expect(sentenceAt('run for=1s')).toBe('Your command was not sent / A quote is not closed.');
-  expect(sentenceAt('kill n2; run for=1s')).toMatch(/^Replica n2 is dead/);
 });
 
 test('a refusal during an election is answered', () => {

@@ -4,8 +4,7 @@ import { keySlot } from '../../../src/engine/server/keyspace/slot';
 import { replyText } from '../../../src/i18n/formatting/wire';
 import type { Note } from '../../../src/engine/record';
 import { catalogue as en } from '../../../src/i18n/en';
-import { headlineOf } from '../../../src/story/situations/headline';
-import { chooseSentence } from '../../../src/story/sentence/sentence';
+import { sentenceOf } from '../../../src/story/sentence';
 import type { CommandOutcome } from '../../../src/story/answer/commandOutcome';
 import type { KeyView } from '../../../src/worker/key/keyView';
 import type { Screen } from '../runs/screens';
@@ -152,10 +151,11 @@ function clausesOf(outcome: CommandOutcome, screen: Screen): Clauses {
 
 export function commandStatements(screen: Screen, keyView: KeyView | null): Statement[] {
   const { look } = screen;
-  const say = (words: typeof en) => chooseSentence(look, words, { keyView, stepHeadline: null });
-  const { outcome, headline, line, tone, subject } = say(en);
-  if (outcome?.kind !== 'command') return [];
-  const isRefused = outcome.status === 'refused';
+  const say = (words: typeof en) => sentenceOf(look, words, { keyView, mode: 'figure' });
+  const { lead, details, headline, line, tone, subject } = say(en);
+  const outcome = [lead, ...details].find((fact) => fact.kind === 'command')?.data;
+  if (!outcome) return [];
+  const isRefused = outcome.status === 'refused' && lead.kind === 'command';
   const check = () =>
     firstFalse({
       ...clausesOf(outcome, screen),
@@ -163,7 +163,7 @@ export function commandStatements(screen: Screen, keyView: KeyView | null): Stat
       'a refusal does not look like a success': !isRefused || tone === 'failed' || tone === 'redirected',
       'an outage is named':
         look.ring.every(({ blocker }) => !blocker) ||
-        `${headline} ${line}`.includes(headlineOf(look, en).headline),
+        `${headline} ${line}`.includes(sentenceOf(look, en, { mode: 'playground' }).headline),
     });
   return [{ kind: 'command', text: (words) => `${say(words).headline} / ${say(words).line}`, check }];
 }

@@ -10,13 +10,13 @@ import { outlookJudge } from './cluster/outlook';
 import { dataJudge } from './data';
 import { details } from './details';
 import { failures } from './failures';
-import { figureEnd } from './figureEnd';
 import { gestures } from './gestures';
 import { growthJudge } from './growth';
 import { initialKeysJudge } from './initialKeys';
 import { labJudge } from './lab';
 import { labels } from './labels';
 import { countdowns } from './labels/countdowns';
+import { lossJudge } from './loss';
 import { marks } from './marks';
 import { offers } from './offers';
 import { opening } from './opening';
@@ -35,7 +35,7 @@ export const claimJudges: readonly ClaimJudge[] = [
   commandJudge,
   actionJudge,
   subjectJudge,
-  figureEnd,
+  lossJudge,
   labels,
   countdowns,
   dataJudge,

@@ -5,7 +5,7 @@ import type { Instant, Note } from '../../../src/engine';
 import { dataOf } from '../../../src/engine/survey/data';
 import { catalogue as en } from '../../../src/i18n/en';
 import { createStateReader } from '../../../src/story/state/headlessState';
-import { headlineOf } from '../../../src/story/situations/headline';
+import { sentenceOf } from '../../../src/story/sentence';
 import { createStrip } from '../../../src/worker/frames/strip';
 import { labJudge } from './lab';
 import { slotlessJudge } from './slotless';
@@ -27,7 +27,10 @@ test.each([
   simulation.act({ type: 'type', id: 't1', line });
   simulation.runUntil(1_000_000 as Instant);
   const look = see();
-  expect([headlineOf(look, en).headline, simulation.service().missing]).toEqual([headline, 0]);
+  expect([sentenceOf(look, en, { mode: 'playground' }).headline, simulation.service().missing]).toEqual([
+    headline,
+    0,
+  ]);
   const run = { simulation, notes: [], timeline: [], step: () => false };
   for (const statement of labJudge.statements({ look, run })) expect(statement.check()).toBeNull();
 });
@@ -49,7 +52,7 @@ function replicated() {
       simulation.act({ type: 'type', id: 't1', line });
       pass(1_000_000);
     }
-    return headlineOf(see(), en).headline;
+    return sentenceOf(see(), en, { mode: 'playground' }).headline;
   }
   type(pair);
   pass(6_000_000);

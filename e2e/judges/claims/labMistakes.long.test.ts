@@ -7,7 +7,7 @@ import { offerContextOf } from '../../../src/offers/actions/context';
 import { rankOffers } from '../../../src/offers/suggestions/ranking';
 import { findTwoMasters } from '../../../src/story/situations/cluster/calm';
 import { createStateReader } from '../../../src/story/state/headlessState';
-import { headlineOf } from '../../../src/story/situations/headline';
+import { sentenceOf } from '../../../src/story/sentence';
 import { createStrip } from '../../../src/worker/frames/strip';
 import { clusterJudge } from './cluster';
 import { runOf } from './judged';
@@ -27,7 +27,7 @@ function after(...steps: readonly (string | number)[]) {
   const judge = look.run.config.deployment === 'cluster' ? clusterJudge : slotlessJudge;
   const said = [judge, labJudge].flatMap((each) => each.statements({ look, run }));
   expect(said.flatMap(({ check }) => check() ?? [])).toEqual([]);
-  const { headline, line } = headlineOf(look, en);
+  const { headline, line } = sentenceOf(look, en, { mode: 'playground' });
   return `${headline} / ${line}`;
 }
 

@@ -16,7 +16,7 @@ import { openingKill } from '../../../src/offers/suggestions/guideProgress';
 import { chaptersOf } from '../../../src/story/chapters';
 import { gatherChapters } from '../../../src/story/chapters/gather';
 import { chapterText } from '../../../src/story/chapters/text';
-import { headlineOf } from '../../../src/story/situations/headline';
+import { sentenceOf } from '../../../src/story/sentence';
 import { findReplicationObstacles } from '../../../src/story/situations/replicationObstacles';
 import { pageOf } from '../data/writes';
 import { rootActionOfLoss } from '../../../src/story/chapters/retries';
@@ -27,7 +27,8 @@ import { screenAfter } from './labels/screenAfter';
 const watched = 'sentinel down-after-milliseconds=2000 rate=0 seed=7; run until=2s';
 const cluster = 'cluster cluster-node-timeout=2000 rate=0 seed=7; run until=2s';
 const opened = 'socket 1 open n1; socket 1 say CLIENT SETNAME mail; socket 1 say SET b 1; run for=1s';
-const said = (lines: string, words = en) => headlineOf(screenAfter(lines).look, words);
+const said = (lines: string, words = en) =>
+  sentenceOf(screenAfter(lines).look, words, { mode: 'playground' });
 
 test("the kill that is suggested is that of a master with the program's keys", () => {
   const { simulation } = screenAfter(`${cluster}; socket 1 open n3; socket 1 say SET foo 1; run for=1s`).run;

@@ -2,7 +2,7 @@
 import { catalogue as en } from '../../../src/i18n/en';
 import { catalogue as ko } from '../../../src/i18n/ko';
 import { ALWAYS_LABELLED_COUNT } from '../../../src/scene/diagram/bystanders';
-import { chooseSentence } from '../../../src/story/sentence/sentence';
+import { sentenceOf } from '../../../src/story/sentence';
 import type { KeyView } from '../../../src/worker/key/keyView';
 import type { Screen } from '../runs/screens';
 import type { ClaimJudge, Statement } from './claim';
@@ -10,7 +10,7 @@ import { processOf } from './headlines/truth';
 
 export function subjectStatement(screen: Screen, keyView: KeyView | null): Statement {
   const { look } = screen;
-  const say = (words: typeof en) => chooseSentence(look, words, { keyView, stepHeadline: null });
+  const say = (words: typeof en) => sentenceOf(look, words, { keyView, mode: 'figure' });
   const all = [...look.nodes, ...look.sentinels];
   const exists = (name: string): boolean => all.some((node) => node.name === name);
   function check(): string | null {

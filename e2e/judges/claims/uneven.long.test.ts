@@ -5,7 +5,7 @@ import { claimJudges } from '.';
 import { cluster, judged, runOf } from './judged';
 import { screenAfter } from './labels/screenAfter';
 import { english } from '../../../src/i18n';
-import { headlineOf } from '../../../src/story/situations/headline';
+import { sentenceOf } from '../../../src/story/sentence';
 
 const sentinel =
   'sentinel replicas=2 sentinels=3 quorum=2 down-after-milliseconds=5000 rate=10 seed=7\nrun until=2s';
@@ -88,7 +88,9 @@ test('a replica that has missed the FAIL message is not about to ask for votes',
     'at 16s thaw n4',
     'run until=18s',
   ];
-  expect(headlineOf(screenAfter(lines.join('; ')).look, english).line).toMatch(/^n4 has not heard of it yet/);
+  expect(sentenceOf(screenAfter(lines.join('; ')).look, english, { mode: 'playground' }).line).toMatch(
+    /^n4 has not heard of it yet/,
+  );
   expect(checkClaims(runOf(lines.join('\n')), claimJudges)).toEqual([]);
 });
 

@@ -7,7 +7,7 @@ import { catalogue as en } from '../../../src/i18n/en';
 import { catalogue as ko } from '../../../src/i18n/ko';
 import { keyEventText } from '../../../src/story/chapters/keyChapters';
 import { chapterText } from '../../../src/story/chapters/text';
-import { headlineOf } from '../../../src/story/situations/headline';
+import { sentenceOf } from '../../../src/story/sentence';
 import { checkClaims } from './checkClaims';
 import { openPage } from '../picture/page';
 import { planOf, replay } from '../runs/replay';
@@ -15,16 +15,16 @@ import { screensOf } from '../runs/screens';
 import type { Screen } from '../runs/screens';
 import { chaptersOn } from './chapters';
 import { dataJudge } from './data';
-import { figureEnd } from './figureEnd';
+import { lossJudge } from './loss';
 import { subjectJudge } from './subject';
 import { vanishedDataJudge } from './vanishedData';
 
 function endOf(...lines: string[]) {
   const plan = planOf(lines.join('\n'));
-  expect(checkClaims(replay(plan), [vanishedDataJudge, figureEnd, dataJudge, subjectJudge])).toEqual([]);
+  expect(checkClaims(replay(plan), [vanishedDataJudge, lossJudge, dataJudge, subjectJudge])).toEqual([]);
   const screen = [...screensOf(replay(plan), { withEnd: true })].at(-1) as Screen;
   const sentenceIn = (words: typeof en): string => {
-    const { headline, line } = headlineOf(screen.look, words);
+    const { headline, line } = sentenceOf(screen.look, words, { mode: 'playground' });
     return `${headline} / ${line}`;
   };
   return {

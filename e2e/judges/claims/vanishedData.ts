@@ -11,9 +11,7 @@ import { ledgerOf, totals } from '../../../src/engine/survey/observers';
 import type { Catalogue } from '../../../src/i18n';
 import { catalogue as en } from '../../../src/i18n/en';
 import { chapterText } from '../../../src/story/chapters/text';
-import { writesStillLost } from '../../../src/story/state/facts';
-import { headlineOf } from '../../../src/story/situations/headline';
-import { findUnmentionedLoss, appendLoss } from '../../../src/story/situations/unmentionedLoss';
+import { sentenceOf } from '../../../src/story/sentence';
 import type { Screen } from '../runs/screens';
 import { chaptersOn } from './chapters';
 import type { ClaimJudge, Statement } from './claim';
@@ -97,14 +95,11 @@ function statements(screen: Screen): readonly Statement[] {
   const vanished = simulation.config.lab ? countVanished(screen) : 0;
   const deletions = deletionsAtStart(notes.filter(({ n }) => n >= (look.notes[0]?.n ?? 0)));
   function lastSentence(words: Catalogue): string {
-    const loss = findUnmentionedLoss(look, writesStillLost(totals(simulation.state)), (known) =>
-      headlineOf(known, words),
-    );
-    const { headline, line } = appendLoss(headlineOf(look, words), loss, words);
+    const { headline, line } = sentenceOf(look, words, { mode: 'figure', isEnd: true });
     return `${headline} / ${line}`;
   }
   function sentence(words: Catalogue): string {
-    const { headline, line } = headlineOf(look, words);
+    const { headline, line } = sentenceOf(look, words, { mode: 'playground' });
     return `${headline} / ${line}`;
   }
   const story = (words: Catalogue): string =>

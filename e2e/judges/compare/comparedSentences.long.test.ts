@@ -7,7 +7,7 @@ import { rankOffers } from '../../../src/offers/suggestions/ranking';
 import { MOVE_SLOTS } from '../../../src/offers/actions/shellLines';
 import { forecastSentinels } from '../../../src/story/chapters/slotlessForecast';
 import { explainVersionDifference, isSameFailover } from '../../../src/story/compare/versionDifference';
-import { chooseSentence } from '../../../src/story/sentence/sentence';
+import { sentenceOf } from '../../../src/story/sentence';
 import { contextOf } from '../claims/offers/press';
 import { comparedOf, emptied, kill, order, scenarioAfter } from './comparedWorlds';
 import type { Steps } from './comparedWorlds';
@@ -17,7 +17,7 @@ const both = (name: string, steps: Steps, own: Version = 'redis-7.0') =>
   [scenarioAfter(name, own, steps), scenarioAfter(name, 'valkey-9.1', steps)] as const;
 const between = ([a, b]: readonly [Screen, Screen]) => explainVersionDifference(comparedOf(a), comparedOf(b));
 const said = ({ look }: Screen, isCompared: boolean, words = en) =>
-  chooseSentence(look, words, { keyView: null, stepHeadline: null, isCompared });
+  sentenceOf(look, words, { mode: isCompared ? 'comparison' : 'playground' });
 
 const lostDisk: Steps = [[0, kill('n1'), emptied('n1')], [7.8]];
 

@@ -13,7 +13,7 @@ import {
   firstBriefNoteNumber,
   firstRecentNoteNumber,
 } from '../../../src/story/state/facts';
-import { chooseSentence } from '../../../src/story/sentence/sentence';
+import { sentenceOf } from '../../../src/story/sentence';
 import { openPage } from './page';
 
 const MAX_PRESSES = 30;
@@ -43,7 +43,7 @@ export function clickThrough({ name: preset, seed, timeline, from, ...given }: P
       recentFrom: firstRecentNoteNumber(notes, at),
       failoverRedirect: failoverRedirectAt(notes, at, config),
     };
-    const { headline, line } = chooseSentence(known, en, { keyView: null, stepHeadline: null });
+    const { headline, line } = sentenceOf(known, en, { mode: 'figure' });
     const lags = known.nodes.flatMap(({ name, behind }) =>
       behind === null ? [] : `${name}: ${Math.ceil(behind / 1e6)} behind`,
     );

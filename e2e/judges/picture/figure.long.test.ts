@@ -21,9 +21,7 @@ import {
   firstBriefNoteNumber,
   firstRecentNoteNumber,
 } from '../../../src/story/state/facts';
-import { chooseSentence } from '../../../src/story/sentence/sentence';
-import type { RunFacts } from '../../../src/story/state/facts';
-import { findUnmentionedLoss, appendLoss } from '../../../src/story/situations/unmentionedLoss';
+import { sentenceOf } from '../../../src/story/sentence';
 import { randomRun } from '../runs/randomRun';
 import { oneOf } from '../runs/randomWorld';
 import { openPage } from './page';
@@ -41,12 +39,7 @@ function saidOn({ stores }: Page, words: Catalogue, isEnd: boolean) {
   };
   const members = { nodes: nodes.filter(isServer), sentinels: nodes.filter(isSentinel) };
   const known = { run, ring, outlook, cuts, notes, ...members, ...ages, ...runMetricsOf(totals, clients) };
-  const say = (of: RunFacts) => chooseSentence(of, words, { keyView, stepHeadline: null });
-  return appendLoss(
-    say(known),
-    isEnd ? findUnmentionedLoss(known, totals.writesLost - totals.writesRecovered, say) : null,
-    words,
-  );
+  return sentenceOf(known, words, { keyView, mode: 'figure', isEnd });
 }
 
 const textsIn = (svg: string): string[] =>

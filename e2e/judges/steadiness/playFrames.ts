@@ -7,7 +7,7 @@ import type { Scene } from '../../../src/scene/diagram/shapes';
 import { stageKeyOf } from '../../../src/scene/diagram/stageKey';
 import { isMigrating } from '../../../src/scene/shards/grid';
 import type { StageView } from '../../../src/scene/stage/view';
-import { chooseSentence } from '../../../src/story/sentence/sentence';
+import { sentenceOf } from '../../../src/story/sentence';
 import { firstBriefNoteNumber, firstRecentNoteNumber, runMetricsOf } from '../../../src/story/state/facts';
 import { isSentinel, isServer, nonMemberNames } from '../../../src/story/state/servers';
 import { stageInputOf } from '../../../src/web/store/stage/stageInput';
@@ -122,7 +122,7 @@ function subjectOf({ state, live }: RunStores): StageInput['subject'] {
     justFrom: firstBriefNoteNumber(notes, at),
     recentFrom: firstRecentNoteNumber(notes, at),
   };
-  return chooseSentence(facts, catalogue, { keyView, stepHeadline: null }).subject;
+  return sentenceOf(facts, catalogue, { keyView, mode: 'figure' }).subject;
 }
 
 const isFailingOver = ({ nodes }: StageInput): boolean =>

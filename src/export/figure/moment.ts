@@ -5,25 +5,16 @@ import { dataTextsAt } from '../../scene/diagram/dataTexts';
 import type { Scene } from '../../scene/diagram/shapes';
 import type { StageInput } from '../../scene/diagram/input';
 import { stageKeyOf } from '../../scene/diagram/stageKey';
-import type { RunFacts } from '../../story/state/facts';
-import { chooseSentence } from '../../story/sentence/sentence';
+import { sentenceOf } from '../../story/sentence';
 import type { SentenceWithSubject } from '../../story/subjects/shared';
-import { findUnmentionedLoss, appendLoss } from '../../story/situations/unmentionedLoss';
 import type { Moment } from './watch';
 
 /**
  * Returns the headline and its second line for a moment. At the figure's end (`isEnd`), it adds the losses
  * that the page would leave to its counters.
  */
-export function saidAt(
-  { facts, keyView, writesLost }: Moment,
-  words: Catalogue,
-  isEnd = true,
-): SentenceWithSubject {
-  const say = (of: RunFacts): SentenceWithSubject =>
-    chooseSentence(of, words, { keyView, stepHeadline: null });
-  return appendLoss(say(facts), isEnd ? findUnmentionedLoss(facts, writesLost, say) : null, words);
-}
+export const saidAt = ({ facts, keyView }: Moment, words: Catalogue, isEnd = true): SentenceWithSubject =>
+  sentenceOf(facts, words, { mode: 'figure', keyView, isEnd });
 
 export const versionsAt = ({ nodes, facts }: Moment): string =>
   versionNames(nodes.length > 0 ? nodes : [facts.run.config]);

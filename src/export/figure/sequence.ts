@@ -28,10 +28,10 @@ const layerIn = (sheet: VirtualSvgElement) => select(sheet as unknown as SVGGEle
 export function* stillSequence(run: FigureRun, options: FigureOptions): Work<Figure> {
   const { words, theme = 'light', follow: key = null } = options;
   const moment = yield* watch(run, key).momentAt(options.at ?? run.at);
-  const { at, facts, nodes, hash, writesLost } = moment;
+  const { at, facts, nodes, hash } = moment;
   const said = authored(saidAt(moment, words), at, options);
   const width = widthOf(options);
-  const chapters = storyOf({ ...facts, nodes }, writesLost);
+  const chapters = storyOf({ ...facts, nodes }, facts.stillLost);
   const triple = { config: run.config, seed: run.seed, timeline: run.timeline, end: at as Instant };
   const { trace } = yield {
     messages: [{ type: 'trace', wanted: { triple, key, ...traceRequestFor(chapters) } }],

@@ -7,7 +7,6 @@ import {
   runMetricsOf,
   firstBriefNoteNumber,
   firstRecentNoteNumber,
-  writesStillLost,
 } from '../../story/state/facts';
 import type { RunFacts } from '../../story/state/facts';
 import type { DataSubscription } from '../../story/state/run';
@@ -32,8 +31,6 @@ export interface Moment extends Pick<
   'at' | 'nodes' | 'metrics' | 'data' | 'flights' | 'requests' | 'exchanges' | 'clientDetails'
 > {
   readonly facts: RunFacts;
-  /** The number of lost writes in the whole run. */
-  readonly writesLost: number;
   readonly keyView: KeyView | null;
   readonly hash: string | null;
   /** Whether the servers are still reacting to the last change. */
@@ -126,11 +123,9 @@ function momentOf(frame: Frame, { config, seed, view, presetName: preset }: Watc
     failoverRedirect: failoverRedirectAt(notes, at, config),
   };
   const exchanges = formatExchanges(frame.exchanges, view?.setUp);
-  const writesLost = writesStillLost(frame.totals);
   return {
     at,
     facts,
-    writesLost,
     nodes,
     metrics,
     data,

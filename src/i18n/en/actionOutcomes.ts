@@ -32,7 +32,6 @@ function ownKeys(keys: readonly string[]): string {
 
 export const actionOutcomes = (roleNoun: RoleNoun): ActionOutcomeTexts => ({
   allServed: 'All keys are served.',
-  connecting: 'The terminal is connecting',
   setting: {
     named: (name, value) => `You set “${name}” to “${value}”`,
     raw: (pairs) => `You set ${list(pairs.map(([parameter, value]) => `${parameter} to ${value}`))}`,

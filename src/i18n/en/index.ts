@@ -3,7 +3,7 @@ import type { Catalogue } from '../catalogue';
 import { count, length, list, number } from './format';
 import { actionOutcomes } from './actionOutcomes';
 import { growth } from './growth';
-import { initialKeys } from './initialKeys';
+import { storyFacts } from './storyFacts';
 import { lab } from './lab';
 import { labels } from './labels';
 import { role, slotsOf, stage, state, stateOf } from './stage';
@@ -53,7 +53,7 @@ const buildCatalogue = (roleNoun: RoleNoun): Catalogue => ({
   notes: notes(roleNoun),
   slotless: slotless(roleNoun),
   lab: lab(roleNoun),
-  initialKeys: initialKeys(roleNoun),
+  facts: storyFacts(roleNoun),
   inLostZone,
   situations: situations(roleNoun),
   trouble: trouble(roleNoun),

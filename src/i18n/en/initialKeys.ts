@@ -1,39 +1,16 @@
 // Keys of time 0 that are gone, in English.
 import type { SummaryOf } from '../texts/story/chapters';
-import type { InitialKeysTexts } from '../texts/story/initialKeys';
 import { count, number } from './format';
-import { lossOf } from './said';
 import type { RoleNoun } from './roleNoun';
 
 /** Says how many of a server's keys were deleted: "42 of its 60 keys". */
-function shareOfKeys(deleted: number, loaded: number): string {
+export function shareOfKeys(deleted: number, loaded: number): string {
   if (deleted < loaded) return `${number(deleted)} of its ${number(loaded)} keys`;
   return loaded === 1 ? 'its only key' : `all ${number(loaded)} keys`;
 }
 
-const foreignSlots = (roleNoun: RoleNoun, keys: number): string =>
+export const foreignSlots = (roleNoun: RoleNoun, keys: number): string =>
   keys === 1 ? `Another ${roleNoun.master} owns its slot.` : `Other ${roleNoun.masters} own their slots.`;
-
-export const initialKeys = (roleNoun: RoleNoun): InitialKeysTexts => ({
-  incomplete: 'Clients are served, but data is missing',
-  headline({ keys, writes }) {
-    const parts = [
-      (keys > 0 || !writes) && count(keys, 'key', 'keys'),
-      writes > 0 && count(writes, 'write', 'writes'),
-    ];
-    return `${parts.filter(Boolean).join(' and ')} ${keys + writes === 1 ? 'is' : 'are'} lost`;
-  },
-  lost: lossOf,
-  deletedAtStart: ({ node, deleted, loaded }) => ({
-    headline: `${node} deleted ${shareOfKeys(deleted, loaded)} at startup`,
-    line: foreignSlots(roleNoun, deleted),
-  }),
-  lacks: (master, holder) => `${master} lacks data that ${holder} still has.`,
-  stranded: (holder, { slot, owner, keys }) =>
-    `${holder} has ${count(keys, 'key', 'keys')} of slot ${slot}, but clients look for ${keys === 1 ? 'it' : 'them'} on ${owner}.`,
-  willLose: (master, holder) =>
-    `${holder} has data that ${master} lacks, and will lose it by copying ${master}.`,
-});
 
 export const keysLost = {
   title({ keys, isFurther }: SummaryOf<'keysLost'>): string {

@@ -7,6 +7,7 @@ import { at, count, list, number } from './format';
 import type { RoleNoun } from './roleNoun';
 
 const MAX_NAMED_SERVERS = 3;
+const MAX_NAMED_KEYS = 4;
 
 /**
  * Returns "Your key" with the name in quotes. Without them, "Your key name" would read as the name of the
@@ -45,6 +46,11 @@ function spread({ master, otherHolders, otherTtlHolders, differingCopy }: ValueH
     differingCopy && has(differingCopy),
   );
 }
+
+const someKeys = (keys: readonly string[]): string =>
+  keys.length > MAX_NAMED_KEYS
+    ? `${keys.slice(0, MAX_NAMED_KEYS - 1).join(', ')} and ${number(keys.length - MAX_NAMED_KEYS + 1)} more`
+    : keys.join(', ');
 
 const entries = (length: number): string => count(length, 'entry', 'entries');
 
@@ -100,12 +106,9 @@ export const key = (roleNoun: RoleNoun): KeyTexts => ({
       line: `${has({ node, value: old })} ${has({ node: master, value })}`,
     }),
     rivals: ({ key: name, master, now, node, value }) => {
+      const headline = `Two ${roleNoun.masters} disagree about ${name}`;
       const line = `${has({ node: master, value: now })} ${has({ node, value })}`;
-      return {
-        headline: `Two ${roleNoun.masters} disagree about ${name}`,
-        line,
-        aside: `Two ${roleNoun.masters} disagree about ${name}: ${line}`,
-      };
+      return { headline, line, aside: `${headline}: ${line}` };
     },
     promoted: ({ key: name, master, value }) => ({
       headline: `${yours(name)} survived`,
@@ -120,17 +123,15 @@ export const key = (roleNoun: RoleNoun): KeyTexts => ({
     lost: (missing) => ({
       headline: `Your write to ${missing.key} is lost`,
       line: missingLine(missing),
-      aside: `Your write to ${missing.key} is lost. ${missingLine(missing)}`,
     }),
     missed: (missing) => ({
       headline: `${missing.master} lacks your write to ${missing.key}`,
       line: missingLine(missing),
-      aside: `Your write to ${missing.key} is missing. ${missingLine(missing)}`,
     }),
-    undone: ({ key: name, master, now }) => {
-      const line = `${has({ node: master, value: now })} What your failed script wrote is not there.`;
-      return { headline: `${yours(name)} went back`, line, aside: `${yours(name)} went back: ${line}` };
-    },
+    undone: ({ key: name, master, now }) => ({
+      headline: `${yours(name)} went back`,
+      line: `${has({ node: master, value: now })} What your failed script wrote is not there.`,
+    }),
     expired: ({ key: name, master }) => ({
       headline: `${yours(name)} has expired`,
       line: `Its time to live is over, so ${master} no longer returns it.`,
@@ -145,7 +146,6 @@ export const key = (roleNoun: RoleNoun): KeyTexts => ({
       aside: lossOf(roleNoun, lacked, name),
     }),
   },
-  promotedWithoutWrite: (master) => `${master} is the new ${roleNoun.master}, without your last write`,
   chapters: {
     set: ({ key: name, value, node, slot, sentTo, notSentTo, otherClient, late }) => ({
       title: `You set ${name} to ${value}`,
@@ -208,18 +208,13 @@ export const key = (roleNoun: RoleNoun): KeyTexts => ({
       : `a ${isOther ? 'different ' : ''}stream of ${entries(length)}`,
   entries,
   members: (size) => count(size, 'member', 'members'),
-  lostKeys({ count: all, isPartial, gone, older }) {
-    const { length } = gone.length > 0 ? gone : older;
-    const which = all === 1 ? 'Your key' : `${length} of your ${isPartial ? 'last ' : ''}${all} keys`;
-    const fate = gone.length > 0 ? `${length === 1 ? 'is' : 'are'} lost` : 'went back to an older value';
-    return {
-      headline: `${which} ${fate}`,
-      line: sentences(
-        gone.length > 0 ? `Lost: ${gone.join(', ')}.` : '',
-        older.length > 0 ? `Back at an older value: ${older.join(', ')}.` : '',
-      ),
-    };
-  },
+  lostKeys: ({ gone, older }) => ({
+    headline: `${number(gone.length + older.length)} of your writes ${gone.length + older.length === 1 ? 'is' : 'are'} lost`,
+    line: sentences(
+      gone.length > 0 && `Gone: ${someKeys(gone)}.`,
+      older.length > 0 && `As before your write: ${someKeys(older)}.`,
+    ),
+  }),
   offerSet: (name, value) => `Set ${name} to ${value}`,
   offerMove: (slot, name, node) => `Move slot ${slot} (${name}) to ${node}`,
   offerRead: (name, node, isLocal) =>

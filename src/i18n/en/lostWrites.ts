@@ -53,7 +53,7 @@ const partialLosses = (roleNoun: RoleNoun): Readonly<Record<LossReason, string>>
   reset: 'Some were only on a server that was reset.',
 });
 
-function whyLost(roleNoun: RoleNoun, reasons: readonly LossReason[], writes: number): string {
+export function whyLost(roleNoun: RoleNoun, reasons: readonly LossReason[], writes: number): string {
   const whole = writes === 1 ? singleLosses(roleNoun) : losses(roleNoun);
   return reasons.map((why) => (reasons.length > 1 ? partialLosses(roleNoun) : whole)[why]).join(' ');
 }

@@ -1,17 +1,15 @@
 // What situations of all worlds say in the same English words: how many, who is away, and what it has cost.
-import { hasLoss } from '../formatting/loss';
 import type {
   AwaitsCopySituation,
   AbsenceReason,
   Cost,
   CutLine,
-  Loss,
   RepeatedCopy,
   HeadlineText,
   UnreadableCopy,
   WrongPassword,
 } from '../texts/story/situation';
-import { count, length, list, number } from './format';
+import { length, list, number } from './format';
 import { zoneName } from '../texts/stage/stage';
 import type { RoleNoun } from './roleNoun';
 
@@ -51,33 +49,17 @@ export const isAway = (nodes: readonly string[], away: AbsenceReason, noun?: str
 export const replicaIsAway = (nodes: readonly string[], away: AbsenceReason): string =>
   `${nodes.length === 1 ? 'Replica ' : ''}${isAway(nodes, away, 'replicas')}`;
 
-export const atRisk = (writes: number): string =>
-  `${count(writes, 'acknowledged write is', 'acknowledged writes are')} at risk.`;
-
-export function lossOf(loss: Loss): string {
-  if (loss.isInHeadline) return '';
-  const { lost, keysLost, atRisk: open, earlierLoss, earlierOutage } = loss;
-  const write = `${earlierLoss ? 'further ' : ''}acknowledged write`;
-  const none = loss.hasEvicted ? 'Keys were evicted to free memory.' : `No ${write} was lost.`;
-  const when = earlierOutage ? ' in this run' : '';
-  const keys = keysLost > 0 ? `${count(keysLost, 'initial key was', 'initial keys were')} lost${when}. ` : '';
-  if (!lost) return open > 0 ? keys + atRisk(open) : keys.trim() || none;
-  const sure = `${keys}${count(lost, `${write} was`, `${write}s were`)} lost`;
-  return open > 0 ? `${sure}, and ${number(open)} more may be.` : `${sure}.`;
-}
-
 /**
- * Says what an incident has cost: "7.8 s without service. No acknowledged write was lost." `steady` is what
+ * Says what an incident has cost: "7.8 s without service." `steady` is what
  * to say if the service has never stopped.
  */
 export function costOf(cost: Cost, steady: string): string {
   const { unserved, outages, ongoing, earlierOutage } = cost;
-  if (ongoing) return `Service is not back yet. ${hasLoss(cost) ? lossOf(cost) : ''}`.trim();
+  if (ongoing) return 'Service is not back yet.';
   const several = ` in ${earlierOutage ? 'the last ' : ''}${number(outages)} outages`;
   const missing = cost.isWritesOnly ? 'writes' : 'service';
   const without = `${length(unserved)} without ${missing}${outages > 1 ? several : earlierOutage ? ' this time' : ''}.`;
-  const gap = unserved > 0 ? without : earlierOutage ? 'No outage this time.' : steady;
-  return `${gap} ${lossOf(cost)}`.trim();
+  return unserved > 0 ? without : earlierOutage ? 'No outage this time.' : steady;
 }
 
 function cutOf({ from, to, oneWay }: CutLine): string {
@@ -92,7 +74,7 @@ export function lineIsCut(cut: CutLine): HeadlineText {
   const service = cut.served ? 'Clients can still read and write all keys.' : 'Some requests fail.';
   const others = cut.more ? 'Other links are cut, too.' : '';
   const more = cut.unreplicated ? `New writes on ${cut.unreplicated} reach no replica.` : others;
-  return { headline: cutOf(cut), line: `${service} ${cut.atRisk > 0 ? atRisk(cut.atRisk) : more}`.trim() };
+  return { headline: cutOf(cut), line: `${service} ${more}`.trim(), brief: cut.served ? more : service };
 }
 
 export const awaitsCopy =

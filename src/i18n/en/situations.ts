@@ -1,16 +1,14 @@
 // What is going on in a cluster, in English: a short sentence, and a quieter line below it.
-import { hasLoss } from '../formatting/loss';
 import type { SituationTexts } from '../catalogue';
 import { rangeText } from '../formatting/format';
 import { sentences } from '../formatting/sentences';
 import type { SituationOf } from '../texts/story/situation';
-import { count as counted, number } from './format';
+import { number } from './format';
 import { loadSituations } from './load';
 import { outage } from './outages';
 import { redirected } from './redirects';
 import { briefly, refusal } from './refusedRequests';
 import {
-  atRisk,
   awaitsCopy,
   capital,
   costOf,
@@ -18,7 +16,6 @@ import {
   few,
   isAway,
   lineIsCut,
-  lossOf,
   names,
   repeatedCopy,
   unreadableCopy,
@@ -59,9 +56,8 @@ function sharing(
   return `${capital(some(replicas, 'replica follows', 'replicas follow'))} them. ${asking}`;
 }
 
-function missing({ nodes, partly, timeout, scripted, atRisk: open }: SituationOf<'unnoticed'>): string {
+function missing({ nodes, partly, timeout, scripted }: SituationOf<'unnoticed'>): string {
   const unaware = `${partly ? 'They' : 'The other nodes'} have not noticed yet.`;
-  if (open > 0) return `${unaware} ${atRisk(open)}`;
   if (scripted) return unaware;
   const wait = timeout === null ? 'the node timeout' : waiting(timeout);
   const them = nodes.length === 1 ? 'it' : 'them';
@@ -74,8 +70,7 @@ function silence(roleNoun: RoleNoun, { node, how, command }: SituationOf<'suspec
   return `${node} does not answer${how === 'isolated' ? ' the other nodes' : ''}`;
 }
 
-function suspicion(roleNoun: RoleNoun, { have, need, atRisk: open }: SituationOf<'suspected'>): string {
-  if (open > 0) return `Clients still reach it. ${atRisk(open)}`;
+function suspicion(roleNoun: RoleNoun, { have, need }: SituationOf<'suspected'>): string {
   if (have === 0)
     return `No ${roleNoun.master} suspects it yet. ${capital(masters(roleNoun, need))} must agree that it has failed.`;
   const so = `${capital(some(have, `${roleNoun.master} suspects`, `${roleNoun.masters} suspect`))} it.`;
@@ -151,8 +146,13 @@ export const situations = (roleNoun: RoleNoun): SituationTexts => ({
   unnoticed: (gone) => ({
     headline: `${isAway(gone.nodes, gone.away, roleNoun.masters)}${gone.partly ? ` from other ${roleNoun.masters}` : ''}`,
     line: missing(gone),
+    brief: missing({ ...gone, scripted: true }),
   }),
-  suspected: (suspect) => ({ headline: silence(roleNoun, suspect), line: suspicion(roleNoun, suspect) }),
+  suspected: (suspect) => ({
+    headline: silence(roleNoun, suspect),
+    line: suspicion(roleNoun, suspect),
+    brief: '',
+  }),
   failed: ({ nodes, candidate, busy, unaware }) => ({
     headline: `The ${roleNoun.masters} agree: ${does(nodes, 'has', 'have')} failed`,
     line: sentences(
@@ -254,7 +254,7 @@ export const situations = (roleNoun: RoleNoun): SituationTexts => ({
     headline: `${node} is back`,
     line: sentences(returns(roleNoun)[how], how === 'waits' && refused === 'some' ? '' : briefly[refused]),
   }),
-  twoMasters: ({ node, master, isReplaced, takesWrites, atRisk: open }) => ({
+  twoMasters: ({ node, master, isReplaced, takesWrites }) => ({
     headline: `${node} and ${master} claim the same slots`,
     line: sentences(
       takesWrites
@@ -262,16 +262,15 @@ export const situations = (roleNoun: RoleNoun): SituationTexts => ({
         : isReplaced
           ? `${node} has not heard that it was replaced.`
           : 'Their slot tables differ.',
-      open > 0 ? atRisk(open) : '',
     ),
   }),
   separate: ({ node, away }) => ({
     headline: away ? isAway([node], away) : `${node} is not part of the cluster`,
     line: away ? 'It was not part of the cluster.' : 'It knows no other node, and claims slots of its own.',
   }),
-  rejoined: ({ node, master, ...cost }) => ({
+  rejoined: ({ node, master }) => ({
     headline: `${node} is a replica of ${master} now`,
-    line: `${master} had replaced it. ${hasLoss(cost) ? lossOf(cost) : `It gets its data from ${master}.`}`,
+    line: `${master} had replaced it. It gets its data from ${master}.`,
   }),
   recovered: (cost) => ({
     headline: cost.unserved > 0 ? SERVED_AGAIN : 'All keys are served',
@@ -308,21 +307,13 @@ export const situations = (roleNoun: RoleNoun): SituationTexts => ({
   moving: ({ from, to }) => ({
     headline: from && to ? `Slots move from ${from} to ${to}` : `Slots move between ${roleNoun.masters}`,
     line: 'Every key can still be used. If a key has moved already, its client is redirected (ASK).',
+    brief: '',
   }),
   openSlot: ({ from, to }) => ({
     headline: from && to ? `A slot move from ${from} to ${to} is open` : 'Several slot moves are open',
     line: sentences('Nothing moves by itself.', USABLE),
+    brief: '',
   }),
-  astray: (cost) =>
-    cost.atRisk > 0
-      ? {
-          headline: `${counted(cost.atRisk, 'acknowledged write is', 'acknowledged writes are')} at risk`,
-          line: sentences(
-            `As things stand, clients will not find ${cost.atRisk === 1 ? `it on the ${roleNoun.master} of its slot` : `them on the ${roleNoun.masters} of their slots`}.`,
-            cost.lost + cost.keysLost > 0 ? lossOf({ ...cost, atRisk: 0 }) : '',
-          ),
-        }
-      : { headline: 'A slot has moved without its keys', line: lossOf(cost) },
   reset: ({ node, how, heir }) => ({
     headline: how === 'hard' ? `${node} starts over as a new node` : `${node} has forgotten the cluster`,
     line: sentences(
@@ -355,26 +346,28 @@ export const situations = (roleNoun: RoleNoun): SituationTexts => ({
   doubted: ({ nodes }) => ({
     headline: does(nodes, 'runs, but is suspected', 'run, but are suspected'),
     line: USABLE,
+    brief: '',
   }),
   unsynced: ({ node, master }) => ({
     headline: `${node} waits to sync with ${master}`,
     line: `It gets no new writes meanwhile. ${USABLE}`,
+    brief: '',
   }),
   ...resyncs,
-  replicaAway: ({ nodes, away, masters: left, alone, atRisk: open }) => {
+  replicaAway: ({ nodes, away, masters: left, alone }) => {
     if (left.length === 0) {
       const owns = `${nodes.length === 1 ? 'It owns' : 'They own'} no slots`;
-      const line = open > 0 ? `${owns}. ${atRisk(open)}` : `${owns}, so every key can still be used.`;
-      return { headline: isAway(nodes, away), line };
+      return { headline: isAway(nodes, away), line: `${owns}, so every key can still be used.`, brief: '' };
     }
     const goesOn = `${does(left, 'goes', 'go', roleNoun.masters)} on ${alone ? 'without a replica' : 'with fewer replicas'}.`;
-    return { headline: replicaIsAway(nodes, away), line: `${USABLE} ${open > 0 ? atRisk(open) : goesOn}` };
+    return { headline: replicaIsAway(nodes, away), line: `${USABLE} ${goesOn}`, brief: goesOn };
   },
   orphaned: ({ node, master, count: has, isDue }) => ({
     headline: isDue
       ? `${master} can spare a replica for ${node}`
       : `${node} has no replica left, and ${master} has ${has}`,
     line: isDue ? 'A spare replica waits five seconds before it moves.' : USABLE,
+    brief: '',
   }),
   clusterDown: ({ why, nodes, everywhere, reads }) => ({
     headline: `${everywhere ? 'The cluster refuses' : does(nodes, 'refuses', 'refuse', roleNoun.masters)} all ${reads ? 'reads and ' : ''}writes`,

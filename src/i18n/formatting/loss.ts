@@ -1,8 +1,8 @@
 // Whether a sentence has to speak of lost data, in any language.
 import type { LossReason } from '../../engine/survey/view';
-import type { Cost } from '../texts/story/situation';
+import type { Loss } from '../texts/story/situation';
 
-export const hasLoss = ({ lost, keysLost, atRisk }: Cost): boolean => lost + keysLost + atRisk > 0;
+export const hasLoss = ({ lost, keysLost, atRisk }: Loss): boolean => lost + keysLost + atRisk > 0;
 
 /** From this many writes on, some have usually gone to the same key. */
 const MANY_WRITES = 50;

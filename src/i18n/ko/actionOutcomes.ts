@@ -30,7 +30,6 @@ function ownKeys(keys: readonly string[]): string {
 
 export const actionOutcomes = (roleNoun: RoleNoun): ActionOutcomeTexts => ({
   allServed: '모든 키를 읽고 쓸 수 있습니다.',
-  connecting: '터미널이 서버에 연결하는 중입니다',
   setting: {
     named: (name, value) => `‘${name}’ 설정을 ${josa(`‘${value}’`, '으로/로')} 바꿨습니다`,
     raw: (pairs) => `${list(pairs.map(([parameter, value]) => `${parameter} ${value}`))} 설정을 적용했습니다`,

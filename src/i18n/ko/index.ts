@@ -5,7 +5,7 @@ import { length, list, number } from './format';
 import { actionOutcomes } from './actionOutcomes';
 import { growth } from './growth';
 import { slotless } from './slotless';
-import { initialKeys } from './initialKeys';
+import { storyFacts } from './storyFacts';
 import { lab } from './lab';
 import { labels } from './labels';
 import { notes } from './notes';
@@ -50,7 +50,7 @@ const buildCatalogue = (roleNoun: RoleNoun): Catalogue => ({
   notes: notes(roleNoun),
   slotless: slotless(roleNoun),
   lab: lab(roleNoun),
-  initialKeys: initialKeys(roleNoun),
+  facts: storyFacts(roleNoun),
   inLostZone,
   situations: situations(roleNoun),
   trouble: trouble(roleNoun),

@@ -1,36 +1,17 @@
 // Keys of time 0 that are gone, in Korean.
 import type { SummaryOf } from '../texts/story/chapters';
-import type { InitialKeysTexts } from '../texts/story/initialKeys';
 import { josa } from '../formatting/josa';
 import { number } from './format';
-import { lossOf } from './said';
 import type { RoleNoun } from './roleNoun';
 
 /** Says how many of a server's keys were deleted: 키 60개 중 42개를. */
-const shareOfKeys = (deleted: number, loaded: number): string =>
+export const shareOfKeys = (deleted: number, loaded: number): string =>
   deleted < loaded
     ? `키 ${number(loaded)}개 중 ${number(deleted)}개를`
     : `키 ${number(loaded)}개를${loaded > 1 ? ' 모두' : ''}`;
 
-const foreignSlots = (roleNoun: RoleNoun): string =>
+export const foreignSlots = (roleNoun: RoleNoun): string =>
   `다른 ${roleNoun.master}가 맡은 슬롯의 키이기 때문입니다.`;
-
-export const initialKeys = (roleNoun: RoleNoun): InitialKeysTexts => ({
-  incomplete: '서비스는 되지만 일부 데이터가 없습니다',
-  headline({ keys, writes }) {
-    const parts = [(keys > 0 || !writes) && `키 ${number(keys)}개`, writes > 0 && `쓰기 ${number(writes)}개`];
-    return `${parts.filter(Boolean).join(', ')}가 유실됐습니다`;
-  },
-  lost: lossOf,
-  deletedAtStart: ({ node, deleted, loaded }) => ({
-    headline: `${josa(node, '이/가')} 시작하면서 ${shareOfKeys(deleted, loaded)} 삭제했습니다`,
-    line: foreignSlots(roleNoun),
-  }),
-  lacks: (master, holder) => `${holder}에 남아 있는 데이터가 ${master}에는 없습니다.`,
-  stranded: (holder, { slot, owner, keys }) =>
-    `슬롯 ${slot}의 키 ${number(keys)}개가 ${holder}에 있지만, 클라이언트는 ${owner}에서 찾습니다.`,
-  willLose: (master, holder) => `${holder}에 남아 있는 데이터는 ${master}의 데이터를 복사하면 유실됩니다.`,
-});
 
 export const keysLost = {
   title: ({ keys, isFurther }: SummaryOf<'keysLost'>): string =>

@@ -62,6 +62,13 @@ const written = ({ key: name, value, ttl }: KeyNewsFields['lost']): string =>
 
 const ttlWords = { set: 'TTL을 설정한 쓰기였습니다.', removed: 'TTL을 제거한 쓰기였습니다.' };
 
+const MAX_NAMED_KEYS = 4;
+
+const someKeys = (keys: readonly string[]): string =>
+  keys.length > MAX_NAMED_KEYS
+    ? `${keys.slice(0, MAX_NAMED_KEYS - 1).join(', ')} 외 ${number(keys.length - MAX_NAMED_KEYS + 1)}개`
+    : keys.join(', ');
+
 export const key = (roleNoun: RoleNoun): KeyTexts => ({
   field: {
     name: '키 또는 명령 입력',
@@ -117,18 +124,15 @@ export const key = (roleNoun: RoleNoun): KeyTexts => ({
     lost: (missing) => ({
       headline: `${josa(written(missing), '이/가')} 유실됐습니다`,
       line: missingLine(missing),
-      aside: `${josa(written(missing), '은/는')} 유실됐습니다. ${missingLine(missing)}`,
     }),
     missed: (missing) => ({
       headline: `${josa(written(missing), '이/가')} ${missing.master}에 반영되지 않았습니다`,
       line: missingLine(missing),
-      aside: `${josa(written(missing), '이/가')} 반영되지 않았습니다. ${missingLine(missing)}`,
     }),
-    undone: ({ key: name, master, now }) => {
-      const headline = `${name} 키가 이전 상태로 돌아갔습니다`;
-      const line = `${has({ node: master, value: now })} 실패한 스크립트가 쓴 내용은 없습니다.`;
-      return { headline, line, aside: `${headline}. ${line}` };
-    },
+    undone: ({ key: name, master, now }) => ({
+      headline: `${name} 키가 이전 상태로 돌아갔습니다`,
+      line: `${has({ node: master, value: now })} 실패한 스크립트가 쓴 내용은 없습니다.`,
+    }),
     expired: ({ key: name, master }) => ({
       headline: `${name} 키가 만료됐습니다`,
       line: `TTL이 끝나 ${josa(master, '이/가')} 더 이상 값을 반환하지 않습니다.`,
@@ -143,8 +147,6 @@ export const key = (roleNoun: RoleNoun): KeyTexts => ({
       aside: lossOf(roleNoun, lacked, name),
     }),
   },
-  promotedWithoutWrite: (master) =>
-    `${josa(master, '이/가')} 새 ${roleNoun.master}가 됐지만 마지막 쓰기가 빠졌습니다`,
   chapters: {
     set: ({ key: name, value, node, slot, sentTo, notSentTo, otherClient, late }) => ({
       title: `${name} 키에 ${value} 값을 저장했습니다`,
@@ -210,18 +212,13 @@ export const key = (roleNoun: RoleNoun): KeyTexts => ({
       : `${entries(length)}짜리 ${isOther ? '다른 ' : ''}스트림`,
   entries,
   members: (size) => `멤버 ${size.toLocaleString('en-US')}개`,
-  lostKeys({ count, isPartial, gone, older }) {
-    const { length } = gone.length > 0 ? gone : older;
-    const which =
-      count === 1 ? '저장한 키' : `${isPartial ? '최근 ' : ''}저장한 키 ${count}개 중 ${length}개`;
-    return {
-      headline: `${which}가 ${gone.length > 0 ? '유실됐습니다' : '이전 값으로 돌아갔습니다'}`,
-      line: sentences(
-        gone.length > 0 ? `유실된 키는 ${gone.join(', ')}입니다.` : '',
-        older.length > 0 ? `${older.join(', ')} 키는 이전 값으로 돌아갔습니다.` : '',
-      ),
-    };
-  },
+  lostKeys: ({ gone, older }) => ({
+    headline: `내가 보낸 쓰기 ${number(gone.length + older.length)}개가 유실됐습니다`,
+    line: sentences(
+      gone.length > 0 && `사라진 키: ${someKeys(gone)}.`,
+      older.length > 0 && `이전 상태로 돌아간 키: ${someKeys(older)}.`,
+    ),
+  }),
   offerSet: (name, value) => `${name} 키에 ${value} 저장`,
   offerMove: (slot, name, node) => `${name} 키의 ${slot}번 슬롯을 ${josa(node, '으로/로')} 옮기기`,
   offerRead: (name, node, isLocal) =>

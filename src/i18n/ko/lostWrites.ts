@@ -37,7 +37,7 @@ const partialLosses = (roleNoun: RoleNoun): Readonly<Record<LossReason, string>>
   reset: '일부는 RESET으로 초기화된 서버에만 있었습니다.',
 });
 
-const whyLost = (roleNoun: RoleNoun, reasons: readonly LossReason[]): string =>
+export const whyLost = (roleNoun: RoleNoun, reasons: readonly LossReason[]): string =>
   reasons.map((why) => (reasons.length > 1 ? partialLosses(roleNoun) : losses(roleNoun))[why]).join(' ');
 
 const IN_UNSAVED_AOF =

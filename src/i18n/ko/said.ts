@@ -1,12 +1,10 @@
 // What situations of all worlds say in the same Korean words: who is away, and what it has cost.
-import { hasLoss } from '../formatting/loss';
 import { josa } from '../formatting/josa';
 import type {
   AwaitsCopySituation,
   AbsenceReason,
   Cost,
   CutLine,
-  Loss,
   RepeatedCopy,
   HeadlineText,
   UnreadableCopy,
@@ -38,34 +36,16 @@ export const isAway = (nodes: readonly string[], away: AbsenceReason, noun = '�
 export const replicaIsAway = (nodes: readonly string[], away: AbsenceReason): string =>
   `${nodes.length > 3 ? '' : '레플리카 '}${josa(names(nodes, '레플리카'), '이/가')} ${ends[away]}`;
 
-export const atRisk = (writes: number): string =>
-  `OK 응답을 받은 쓰기 ${number(writes)}개가 유실될 수 있습니다.`;
-
-export function lossOf(loss: Loss): string {
-  if (loss.isInHeadline) return '';
-  const { lost, keysLost, atRisk: open, earlierLoss, earlierOutage } = loss;
-  const noLoss = earlierLoss
-    ? '추가로 유실된 쓰기는 없습니다.'
-    : 'OK 응답을 받은 쓰기는 하나도 유실되지 않았습니다.';
-  const none = loss.hasEvicted ? '메모리를 확보하려고 키를 축출했습니다.' : noLoss;
-  const when = earlierOutage ? '지금까지 ' : '';
-  const keys = keysLost > 0 ? `${when}초기 키 ${number(keysLost)}개가 유실됐습니다. ` : '';
-  if (!lost) return open > 0 ? keys + atRisk(open) : keys.trim() || none;
-  const sure = `${keys}OK 응답을 받은 쓰기 ${number(lost)}개가 ${earlierLoss ? '추가로 ' : ''}유실됐`;
-  return open > 0 ? `${sure}고, ${number(open)}개가 더 유실될 수 있습니다.` : `${sure}습니다.`;
-}
-
-/** Says what an incident has cost: 서비스 중단 7.8초. OK 응답을 받은 쓰기는 하나도 유실되지 않았습니다. */
+/** Says what an incident has cost: 서비스 중단 7.8초. */
 export function costOf(cost: Cost, steady: string): string {
   const { unserved, outages, ongoing, earlierOutage } = cost;
-  if (ongoing) return `서비스가 아직 복구되지 않았습니다. ${hasLoss(cost) ? lossOf(cost) : ''}`.trim();
+  if (ongoing) return '서비스가 아직 복구되지 않았습니다.';
   const outage = cost.isWritesOnly ? '쓰기 중단' : '서비스 중단';
   const without =
     outages > 1
       ? `${earlierOutage ? '최근 ' : ''}${outage} ${number(outages)}회, 합계 ${length(unserved)}.`
       : `${earlierOutage ? '이번 ' : ''}${outage} ${length(unserved)}.`;
-  const gap = unserved > 0 ? without : earlierOutage ? '이번에는 서비스 중단이 없었습니다.' : steady;
-  return `${gap} ${lossOf(cost)}`.trim();
+  return unserved > 0 ? without : earlierOutage ? '이번에는 서비스 중단이 없었습니다.' : steady;
 }
 
 export function lineIsCut(cut: CutLine): HeadlineText {
@@ -78,7 +58,8 @@ export function lineIsCut(cut: CutLine): HeadlineText {
     headline: cut.oneWay
       ? `${here}에서 ${josa(there, '으로/로')} 가는 연결이 끊겼습니다`
       : `${josa(here, '과/와')} ${there} 사이의 연결이 끊겼습니다`,
-    line: `${service} ${cut.atRisk > 0 ? atRisk(cut.atRisk) : more}`.trim(),
+    line: `${service} ${more}`.trim(),
+    brief: cut.served ? more : service,
   };
 }
 

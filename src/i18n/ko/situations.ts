@@ -1,5 +1,4 @@
 // What is going on in a cluster, in Korean: a short sentence, and a quieter line below it.
-import { hasLoss } from '../formatting/loss';
 import type { SituationTexts } from '../catalogue';
 import { rangeText } from '../formatting/format';
 import { josa } from '../formatting/josa';
@@ -11,12 +10,10 @@ import { outage } from './outages';
 import { redirected } from './redirects';
 import { briefly, refusal } from './refusedRequests';
 import {
-  atRisk,
   awaitsCopy,
   costOf,
   isAway,
   lineIsCut,
-  lossOf,
   names,
   repeatedCopy,
   unreadableCopy,
@@ -48,12 +45,12 @@ function sharing(roleNoun: RoleNoun, { masters, replicas, each, stops }: Situati
     : `${roleNoun.master}마다 레플리카 ${each}대가 데이터를 복제합니다.`;
 }
 
-function missing({ timeout, scripted, atRisk: open }: SituationOf<'unnoticed'>): string {
+function missing({ timeout, scripted }: SituationOf<'unnoticed'>): string {
   const soon =
     timeout === null
       ? '응답이 계속 없으면 장애를 의심합니다.'
       : `${waiting(timeout)} 넘게 응답이 없으면 장애를 의심합니다.`;
-  return `다른 노드는 아직 감지하지 못했습니다. ${open > 0 ? atRisk(open) : scripted ? '' : soon}`.trim();
+  return `다른 노드는 아직 감지하지 못했습니다. ${scripted ? '' : soon}`.trim();
 }
 
 function silence(roleNoun: RoleNoun, { node, how, command }: SituationOf<'suspected'>): string {
@@ -62,8 +59,7 @@ function silence(roleNoun: RoleNoun, { node, how, command }: SituationOf<'suspec
   return `${josa(node, '이/가')} ${how === 'isolated' ? '다른 노드에 ' : ''}응답하지 않습니다`;
 }
 
-function suspicion(roleNoun: RoleNoun, { have, need, atRisk: open }: SituationOf<'suspected'>): string {
-  if (open > 0) return `클라이언트 연결은 유지됩니다. ${atRisk(open)}`;
+function suspicion(roleNoun: RoleNoun, { have, need }: SituationOf<'suspected'>): string {
   return have < need
     ? `${roleNoun.master} ${need}대가 장애로 판단하면 FAIL로 확정됩니다.`
     : `${roleNoun.master} ${have}대가 장애로 판단했습니다. 서로 확인하면 FAIL로 확정됩니다.`;
@@ -130,8 +126,13 @@ export const situations = (roleNoun: RoleNoun): SituationTexts => ({
       ? `${josa(names(gone.nodes), '이/가')} 다른 ${roleNoun.master}와 단절됐습니다`
       : isAway(gone.nodes, gone.away, roleNoun.master),
     line: missing(gone),
+    brief: missing({ ...gone, scripted: true }),
   }),
-  suspected: (suspect) => ({ headline: silence(roleNoun, suspect), line: suspicion(roleNoun, suspect) }),
+  suspected: (suspect) => ({
+    headline: silence(roleNoun, suspect),
+    line: suspicion(roleNoun, suspect),
+    brief: '',
+  }),
   failed: ({ nodes, candidate, busy, unaware }) => ({
     headline: `${names(nodes)} 장애가 FAIL로 확정됐습니다`,
     line: sentences(
@@ -227,7 +228,7 @@ export const situations = (roleNoun: RoleNoun): SituationTexts => ({
     headline: `${josa(node, '이/가')} 복귀했습니다`,
     line: sentences(returns(roleNoun)[how], how === 'waits' && refused === 'some' ? '' : briefly[refused]),
   }),
-  twoMasters: ({ node, master, isReplaced, takesWrites, atRisk: open }) => ({
+  twoMasters: ({ node, master, isReplaced, takesWrites }) => ({
     headline: `${josa(node, '과/와')} ${josa(master, '이/가')} 같은 슬롯을 맡고 있습니다`,
     line: sentences(
       takesWrites
@@ -235,7 +236,6 @@ export const situations = (roleNoun: RoleNoun): SituationTexts => ({
         : isReplaced
           ? `${josa(node, '은/는')} ${roleNoun.master}가 바뀌었다는 알림을 받지 못했습니다.`
           : '두 노드의 슬롯 정보가 다릅니다.',
-      open > 0 ? atRisk(open) : '',
     ),
   }),
   separate: ({ node, away }) => ({
@@ -244,9 +244,9 @@ export const situations = (roleNoun: RoleNoun): SituationTexts => ({
       ? '클러스터에 속하지 않은 노드입니다.'
       : '노드 목록에 다른 노드가 없고, 슬롯을 따로 맡고 있습니다.',
   }),
-  rejoined: ({ node, master, ...cost }) => ({
+  rejoined: ({ node, master }) => ({
     headline: `${josa(node, '이/가')} ${master}의 레플리카가 됐습니다`,
-    line: `그사이 ${josa(master, '이/가')} ${roleNoun.master}로 승격됐습니다. ${hasLoss(cost) ? lossOf(cost) : `${master}의 데이터를 복제합니다.`}`,
+    line: `그사이 ${josa(master, '이/가')} ${roleNoun.master}로 승격됐습니다. ${master}의 데이터를 복제합니다.`,
   }),
   recovered: (cost) => ({ headline: SERVED_AGAIN, line: costOf(cost, STEADY) }),
 
@@ -283,20 +283,12 @@ export const situations = (roleNoun: RoleNoun): SituationTexts => ({
         ? `슬롯이 ${from}에서 ${josa(to, '으로/로')} 이동하고 있습니다`
         : `슬롯이 ${roleNoun.master} 사이에서 이동하고 있습니다`,
     line: '그동안에도 모든 키를 읽고 쓸 수 있습니다. 이미 옮겨진 키는 ASK로 안내합니다.',
+    brief: '',
   }),
-  astray: (cost) =>
-    cost.atRisk > 0
-      ? {
-          headline: `OK 응답을 받은 쓰기 ${number(cost.atRisk)}개가 유실될 수 있습니다`,
-          line: sentences(
-            `이대로라면 슬롯을 담당하는 ${roleNoun.master}에서 읽을 수 없습니다.`,
-            cost.lost + cost.keysLost > 0 ? lossOf({ ...cost, atRisk: 0 }) : '',
-          ),
-        }
-      : { headline: '키를 옮기지 않은 채 슬롯이 넘어갔습니다', line: lossOf(cost) },
   openSlot: ({ from, to }) => ({
     headline: `${from && to ? `${from} → ${to}` : '여러'} 슬롯 이동이 끝나지 않았습니다`,
     line: sentences('이동은 저절로 진행되지 않습니다.', USABLE),
+    brief: '',
   }),
   reset: ({ node, how, heir }) => ({
     headline:
@@ -336,31 +328,28 @@ export const situations = (roleNoun: RoleNoun): SituationTexts => ({
   doubted: ({ nodes }) => ({
     headline: `${josa(names(nodes), '은/는')} 실행 중이지만 장애 의심 상태입니다`,
     line: USABLE,
+    brief: '',
   }),
   unsynced: ({ node, master }) => ({
     headline: `${josa(node, '이/가')} ${josa(master, '과/와')}의 동기화를 기다립니다`,
     line: `그동안 새 쓰기는 복제되지 않습니다. ${USABLE}`,
+    brief: '',
   }),
   ...resyncs,
-  replicaAway: ({ nodes, away, masters, alone, atRisk: open }) =>
-    masters.length === 0
-      ? {
-          headline: isAway(nodes, away),
-          line:
-            open > 0 ? `맡은 슬롯은 없습니다. ${atRisk(open)}` : '맡은 슬롯이 없어 서비스 영향은 없습니다.',
-        }
-      : {
-          headline: replicaIsAway(nodes, away),
-          line:
-            open > 0
-              ? `서비스는 계속됩니다. ${atRisk(open)}`
-              : `서비스 영향은 없지만, ${names(masters, roleNoun.master)}${alone ? '에 남은 레플리카가 없습니다' : '의 레플리카가 줄었습니다'}.`,
-        },
+  replicaAway: ({ nodes, away, masters, alone }) => ({
+    headline: masters.length === 0 ? isAway(nodes, away) : replicaIsAway(nodes, away),
+    line:
+      masters.length === 0
+        ? '맡은 슬롯이 없어 서비스 영향은 없습니다.'
+        : `서비스 영향은 없지만, ${names(masters, roleNoun.master)}${alone ? '에 남은 레플리카가 없습니다' : '의 레플리카가 줄었습니다'}.`,
+    brief: '',
+  }),
   orphaned: ({ node, master, count: has, isDue }) => ({
     headline: isDue
       ? `${master}의 예비 레플리카를 ${node}에 보낼 수 있습니다`
       : `레플리카가 ${node}에는 없고 ${master}에는 ${has}대 있습니다`,
     line: isDue ? '예비 레플리카는 5초를 기다린 뒤에 옮겨 갑니다.' : '서비스 영향은 없습니다.',
+    brief: '',
   }),
   clusterDown: ({ why, nodes, everywhere, reads }) => ({
     headline: `${josa(everywhere ? '클러스터' : names(nodes, roleNoun.master), '이/가')} 모든 ${reads ? '읽기와 ' : ''}쓰기를 거부합니다`,

@@ -2,7 +2,7 @@
 import type { Catalogue, HeadlineText } from '../../i18n';
 import type { PlacementReason } from '../../i18n/texts/story/commands';
 import { sentences } from '../../i18n/formatting/sentences';
-import type { Headline } from '../situations/headline';
+import type { Headline } from '../subjects/shared';
 import { keyNewsOf, keyNewsSentence } from '../situations/keyNews';
 import { serverOwnsSlot } from '../situations/shared/nodes';
 import type { Tone } from '../chapters/tone';

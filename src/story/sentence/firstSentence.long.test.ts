@@ -5,7 +5,7 @@ import { presets } from '../../runs/share/presets';
 import { CALM_PACE } from '../../worker/director/directorState';
 import { isSentinel, isServer } from '../state/servers';
 import { firstBriefNoteNumber, firstRecentNoteNumber } from '../state/facts';
-import { chooseSentence } from './sentence';
+import { sentenceOf } from '.';
 import { startPreset, kill, say } from '../testdata/playPreset';
 import type { PresetSnapshot } from '../testdata/playPreset';
 
@@ -15,6 +15,7 @@ const costless = {
   outages: 0,
   lost: 0,
   keysLost: 0,
+  stillLost: 0,
   atRisk: 0,
   earlierOutage: false,
   earlierLoss: false,
@@ -31,7 +32,7 @@ function headlineAt({ nodes, run, ...played }: PresetSnapshot, at: number): stri
     justFrom: firstBriefNoteNumber(played.notes, at),
     recentFrom: firstRecentNoteNumber(played.notes, at),
   };
-  const { headline } = chooseSentence(known, catalogue, { keyView: null, stepHeadline: null });
+  const { headline } = sentenceOf(known, catalogue, { mode: 'playground' });
   return headline.replace(/\d+ s\b/, ''); // a lag that grows makes no other sentence
 }
 

@@ -10,7 +10,7 @@ import type { HeadlessState } from '../state/headlessState';
 import { headlineTranscript, playSnapshots } from '../testdata/snapshots';
 import type { SnapshotScript } from '../testdata/snapshots';
 import { heal, kill, operate, restart, say } from '../testdata/playPreset';
-import { headlineOf } from '../situations/headline';
+import { sentenceOf } from '.';
 
 const korean = await loadCatalogue('ko');
 
@@ -210,7 +210,9 @@ test('a reshard is not charged with the outage of an earlier failover', () => {
     }),
   ].at(-1);
   expect(last?.unserved).toBeGreaterThan(0);
-  expect(last && headlineOf(last, english).headline).toBe('Three masters share all keys');
+  expect(last && sentenceOf(last, english, { mode: 'playground' }).headline).toBe(
+    'Three masters share all keys',
+  );
 });
 
 test('in random runs, every sentence is true, and no text is empty, broken or wrong in its grammar', () => {
@@ -218,7 +220,7 @@ test('in random runs, every sentence is true, and no text is empty, broken or wr
     const inOrder = [...(acts ?? [])].sort(([a], [b]) => a - b);
     for (const known of playSnapshots({ ...run, acts: inOrder, until: 11 }))
       for (const words of [english, korean]) {
-        const sentence = headlineOf(known, words);
+        const sentence = sentenceOf(known, words, { mode: 'playground' });
         const wrong = [sentence?.headline ?? '', sentence?.line ?? ''].flatMap((text) =>
           wrongIn(text, words.language),
         );

@@ -18,7 +18,7 @@ import { isAllServed } from '../state/run';
 import type { Note } from '../state/run';
 import { isPromotion } from '../state/facts';
 import type { RunFacts } from '../state/facts';
-import { headlineTraitsOf } from './headline';
+import { situationOf } from '.';
 import { keySubjects } from '../subjects/key';
 import { lookUpSubject } from '../subjects/shared';
 import type { SentenceWithSubject } from '../subjects/shared';
@@ -215,7 +215,7 @@ function isLastIncident(endedAt: number, notes: readonly Note[]): boolean {
 export function keyHeadlineOf(view: KeyView, facts: RunFacts, format: ValueFormatter): KeyHeadline | null {
   const { notes } = facts;
   const news = keyNewsOf(view, notes, format);
-  const phase = news && headlineTraitsOf(facts).phase;
+  const phase = news && situationOf(facts).phase;
   if (!news || !phase) return null;
   const asHeadline = { news, replacesOnlyLine: false };
   const isServed = isAllServed(facts);
@@ -245,11 +245,7 @@ export function keyHeadlineOf(view: KeyView, facts: RunFacts, format: ValueForma
 export const keyNewsText = (news: KeyNews, { key }: Catalogue): KeyHeadlineText =>
   (key.news[news.type] as (of: KeyNews) => KeyHeadlineText)(news);
 
-/**
- * Returns the sentence for a `KeyNews`, with its subject. For a missing write it also sets `essential`, the
- * text to show where the headline and its line do not both fit. `isScripted` says that a lesson wrote the
- * key.
- */
+/** Returns the sentence for a `KeyNews`, with its subject. `isScripted` says that a lesson wrote the key. */
 export function keyNewsSentence(
   news: KeyNews,
   key: string,
@@ -259,7 +255,5 @@ export function keyNewsSentence(
 ): SentenceWithSubject & KeyHeadlineText {
   // The text for `set` begins "You set", and that for `holds` only gives the value.
   const text = keyNewsText(isScripted && news.type === 'set' ? { ...news, type: 'holds' } : news, words);
-  const isMissing = 'lacked' in news || ['lost', 'missed', 'undone'].includes(news.type);
-  const subject = { ...lookUpSubject(keySubjects, news, facts), key };
-  return { ...text, ...(isMissing && { essential: text.aside }), subject };
+  return { ...text, subject: { ...lookUpSubject(keySubjects, news, facts), key } };
 }

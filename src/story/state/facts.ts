@@ -8,7 +8,7 @@ import type { FailoverCost } from '../../i18n/texts/story/situation';
 import { failoverProgressOf, redirectOnScreen } from '../../runs/timeline/failoverRedirect';
 import type { RedirectNote } from '../../runs/timeline/failoverRedirect';
 import { isAllServed, isAllWritable } from './run';
-import type { NodeView, Note, SentinelView, ServerView, RunInfo, RunView, Totals } from './run';
+import type { Cut, NodeView, Note, SentinelView, ServerView, RunInfo, RunView, Totals } from './run';
 import { isNodeName } from '../../engine/names';
 
 /** What the page knows about a run at one instant. It is the input of every headline. */
@@ -46,6 +46,8 @@ type RunMetrics = WorkloadSettings &
      * clients.
      */
     readonly writesTo: string | null;
+    /** The number of writes that the whole run has lost, as the counter shows it. */
+    readonly stillLost: number;
   };
 
 function commonMaster(clients: readonly ClientView[]): string | null {
@@ -75,6 +77,7 @@ export const runMetricsOf = (totals: Totals, clients: readonly ClientView[]): Ru
   lastOutageFrom: totals.lastOutageFrom,
   unexplained: toWholeMs(totals.unexplained ?? 0),
   lost: totals.lostInIncident,
+  stillLost: writesStillLost(totals),
   keysLost: totals.keysLost,
   atRisk: totals.writesAtRisk,
   earlierOutage: toWholeMs(totals.unserved) > toWholeMs(totals.unservedInIncident),
@@ -133,14 +136,27 @@ export const isCutTowards = (cuts: RunFacts['cuts'], a: string, b: string): bool
       (from.includes(a) && to.includes(b)) || (!oneWay && from.includes(b) && to.includes(a)),
   );
 
+/** Adds a cut to a list. Two cuts of links to the same node become one: n2 and n3 are cut off from n1. */
+function joinCuts(cuts: readonly Cut[], cut: Cut): Cut[] {
+  const sidesOf = ({ from, to, oneWay }: Cut) =>
+    oneWay || from.length * to.length === 0 ? [] : [[from, to] as const, [to, from] as const];
+  for (const [index, earlier] of cuts.entries())
+    for (const [shared, some] of sidesOf(earlier))
+      for (const [side, more] of sidesOf(cut))
+        if (side.join() === shared.join())
+          return cuts.with(index, { from: [...new Set([...some, ...more])], to: shared, oneWay: false });
+  return [...cuts, cut];
+}
+
 /**
  * Returns the situation that describes the cut which separates the most pairs of nodes, or null if no cut
  * touches a server or a sentinel.
  */
-export function findWidestCut({ cuts, ring, nodes, atRisk }: RunFacts): CutLine | null {
+export function findWidestCut({ cuts, ring, nodes }: RunFacts): CutLine | null {
   const visibleCuts = cuts
     .map(({ from, to, oneWay }) => ({ from: from.filter(isNodeName), to: to.filter(isNodeName), oneWay }))
-    .filter(({ from, to }) => from.length + to.length > 0);
+    .filter(({ from, to }) => from.length + to.length > 0)
+    .reduce<Cut[]>(joinCuts, []);
   const [widest] = visibleCuts.toSorted((a, b) => b.from.length * b.to.length - a.from.length * a.to.length);
   const served = isAllServed({ ring });
   if (!widest) return null;
@@ -149,7 +165,7 @@ export function findWidestCut({ cuts, ring, nodes, atRisk }: RunFacts): CutLine 
     const replicas = nodes.filter(({ master, process }) => master === name && process !== 'dead');
     return replicas.length > 0 && replicas.every((one) => isCutTowards(cuts, name, one.name));
   });
-  const line: CutLine = { type: 'cutLine', ...widest, more: visibleCuts.length > 1, served, atRisk };
+  const line: CutLine = { type: 'cutLine', ...widest, more: visibleCuts.length > 1, served };
   return unreplicatedMaster?.process === 'up' ? { ...line, unreplicated: unreplicatedMaster.name } : line;
 }
 
@@ -180,9 +196,9 @@ export const doOutagesDiffer = ({ unserved, unreadable }: Totals): boolean =>
 
 /** Returns what the current incident has cost so far: time without service, lost data, and writes at risk. */
 export function incidentCostOf(facts: RunFacts): Cost {
-  const { unserved, outages, lost, keysLost, atRisk, earlierOutage, earlierLoss, isInHeadline } = facts;
+  const { unserved, outages, lost, keysLost, atRisk, earlierOutage, earlierLoss } = facts;
   const ongoing = !isAllWritable(facts);
-  const loss = { lost, keysLost, atRisk, earlierLoss, isInHeadline, hasEvicted: facts.hasEvicted };
+  const loss = { lost, keysLost, atRisk, earlierLoss, hasEvicted: facts.hasEvicted };
   return { unserved, isWritesOnly: facts.isWritesOnly, outages, ongoing, earlierOutage, ...loss };
 }
 

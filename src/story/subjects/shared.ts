@@ -1,12 +1,18 @@
 // Functions that build a subject (the nodes, link and kind of message that the picture emphasises for a
 // headline), and the subjects of the situations that all deployments share. Pure.
 import type { HeadlineText, Situation } from '../../i18n';
+import type { Tone } from '../chapters/tone';
 import type { Subject } from './subject';
 import type { RunFacts } from '../state/facts';
 
 /** A headline and the line of detail below it, with their subject. */
 export interface SentenceWithSubject extends HeadlineText {
   readonly subject: Subject;
+}
+
+/** A headline and the line of detail below it, with their subject and colour. */
+export interface Headline extends SentenceWithSubject {
+  readonly tone: Tone;
 }
 
 /** A table that has, for each type of situation, the function that returns its subject. */
@@ -66,7 +72,7 @@ export function replicasSubject(
 /**
  * Returns a subject with each master that lacks acknowledged writes, and the servers that have those writes.
  */
-export const writesAtRiskSubject = (_: unknown, { nodes }: RunFacts): Subject =>
+export const writesAtRiskSubject = ({ nodes }: RunFacts): Subject =>
   nodesSubject(
     ...nodes.flatMap(({ name, slots, relations: { lacksWritesOf } }) =>
       slots.length > 0 && lacksWritesOf.length > 0 ? [lacksWritesOf, name] : [],

@@ -6,7 +6,7 @@ import { shouldShowNote } from '../../worker/frames/noteFilter';
 import { createStrip, markNote } from '../../worker/frames/strip';
 import { createStateReader } from '../state/headlessState';
 import type { HeadlessState } from '../state/headlessState';
-import { headlineOf } from '../situations/headline';
+import { sentenceOf } from '../sentence';
 
 export interface SnapshotScript {
   readonly config?: object;
@@ -61,7 +61,7 @@ export function headlineTranscript(script: SnapshotScript, languages: readonly C
   let last = '';
   for (const facts of playSnapshots(script)) {
     const text = languages
-      .map((words) => headlineOf(facts, words))
+      .map((words) => sentenceOf(facts, words, { mode: 'playground' }))
       .flatMap((shownBefore) => [shownBefore?.headline, `  ${shownBefore?.line}`])
       .join('\n         ');
     const wording = text.replaceAll(/\d[\d.,]*/g, '#'); // a figure that grows is no other sentence

@@ -4,7 +4,8 @@ import { useEffect, useRef } from 'react';
 import { isAllServed } from '../../story/state/run';
 import type { Chapter } from '../../story/chapters';
 import { chapterText } from '../../story/chapters/text';
-import { headlineTraitsOf, headlineOf } from '../../story/situations/headline';
+import { sentenceOf } from '../../story/sentence';
+import { situationOf } from '../../story/situations';
 import { useChapters, useUpcomingSteps } from '../panels/story/useChapters';
 import { useHeadlineInput } from '../panels/story/useHeadlineInput';
 import { useStore } from '../store';
@@ -26,9 +27,9 @@ function useRecoverySummary(): string {
   const known = useHeadlineInput();
   const words = useWords();
   if (!known || !isAllServed(known)) return '';
-  const { phase, tone } = headlineTraitsOf(known);
+  const { phase, tone } = situationOf(known);
   if (phase !== 'outcome' || tone !== 'agreed') return '';
-  const { headline, line } = headlineOf(known, words);
+  const { headline, line } = sentenceOf(known, words, { mode: 'playground' });
   return `${headline}. ${line}`.replace(/[. ]+$/, '');
 }
 

@@ -197,7 +197,7 @@ export function keyViewOf(
     write: write && writeView(write, acting, allCopies, now),
     fates,
     receipts,
-    ...(own.count + own.changes.length > 0 && { own }),
+    ...(own.kept.length + own.changes.length > 0 && { own }),
     ...(missingWrites && { missingWrites }),
   };
 }

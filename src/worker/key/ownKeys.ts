@@ -3,7 +3,7 @@
 // Boundary: the ledger decides that a write is lost.
 import type { KeyCopy } from '../../engine';
 import type { KeyMove } from './keyEvents';
-import { MAX_KEY_EVENTS, hasExpired, hasValue } from './keyRecord';
+import { MAX_KEY_EVENTS, hasExpired, hasWrite } from './keyRecord';
 import type { OwnWrites, RunReader, WriteFate } from './keyRecord';
 import { withSilentChanges } from './silentChanges';
 
@@ -17,7 +17,7 @@ export interface OwnKey {
 }
 
 export interface LostKey extends OwnKey {
-  /** Whether the master has an older value. If not, it has no value. */
+  /** Whether the master has the key in an older state, such as before a DEL or an EXPIRE. If not, it lacks the key. */
   readonly isOlder: boolean;
   /** The number of the note that reported the loss. */
   readonly n: number;
@@ -30,10 +30,10 @@ export interface LostKey extends OwnKey {
 export type OwnKeyChange = (KeyMove | (WriteFate & { readonly type: 'lost' })) & { readonly key: string };
 
 export interface OwnKeys {
-  readonly count: number;
-  /** Whether the user has written more keys than are listed here. */
+  /** Whether the user has written more keys than `kept` lists. */
   readonly isPartial: boolean;
   readonly kept: readonly OwnKey[];
+  /** All keys whose last write is lost. */
   readonly lost: readonly LostKey[];
   /** The latest moves and lost writes of all the user's keys, not only of those listed, oldest first. */
   readonly changes: readonly OwnKeyChange[];
@@ -58,23 +58,23 @@ export function ownKeysOf(
   run: RunReader,
   masterOf: (key: string) => KeyCopy | undefined,
 ): OwnKeys {
-  const all = [...writes].flatMap(([key, { write }]) =>
-    write?.stored && write.answered && !hasExpired(write, run.now) ? { key, write } : [],
-  );
-  const last = all.slice(-MAX_OWN_KEYS);
   const kept: OwnKey[] = [];
   const lost: LostKey[] = [];
-  for (const { key, write } of last) {
-    const copy = masterOf(key);
+  const all = [...writes].flatMap(([key, { write }]) =>
+    write?.answered && !hasExpired(write, run.now) ? { key, write } : [],
+  );
+  const stored = all.filter(({ write }) => write.stored);
+  const last = stored.slice(-MAX_OWN_KEYS);
+  for (const each of all) {
+    const { key, write } = each;
+    const copy = (write.fate?.type === 'lost' || last.includes(each)) && masterOf(key);
     if (!copy) continue;
-    const { name: master, stored } = copy;
-    if (write.fate?.type === 'lost' && !hasValue(copy, write))
-      lost.push({ key, master, isOlder: stored !== null, n: write.fate.n });
-    else if (stored) kept.push({ key, master });
+    if (write.fate?.type === 'lost' && !hasWrite(copy, write))
+      lost.push({ key, master: copy.name, isOlder: copy.stored !== null, n: write.fate.n });
+    else if (copy.stored) kept.push({ key, master: copy.name });
   }
   return {
-    count: last.length,
-    isPartial: all.length > last.length,
+    isPartial: stored.length > last.length,
     kept,
     lost,
     changes: changesOf(writes, run),

@@ -1,16 +1,12 @@
 // The headline after a setting, a change of load or a job, judged at every screen on the way.
 import { expect, test } from 'vitest';
-import type { Instant } from '../../../../src/engine';
 import { catalogue as en } from '../../../../src/i18n/en';
 import { catalogue as ko } from '../../../../src/i18n/ko';
 import { wrongIn } from '../../../../src/i18n/testdata/wrong';
 import { chaptersOf } from '../../../../src/story/chapters';
 import { chapterText } from '../../../../src/story/chapters/text';
-import { chooseSentence } from '../../../../src/story/sentence/sentence';
-import { withPausedHint } from '../../../../src/story/sentence/pausedHint';
+import { sentenceOf } from '../../../../src/story/sentence';
 import { missingStepOffer } from '../../../../src/offers/suggestions/missingStep';
-import { createStateReader } from '../../../../src/story/state/headlessState';
-import { createStrip } from '../../../../src/worker/frames/strip';
 import { checkClaims } from '../checkClaims';
 import { following } from '../../runs/keyRun';
 import { screensOf } from '../../runs/screens';
@@ -32,7 +28,7 @@ function sentencesDuring(lines: string): readonly string[] {
   const statements: ClaimJudge['statements'] = (screen) => {
     const keyView = run.view();
     const [english = '', korean = ''] = [en, ko]
-      .map((words) => chooseSentence(screen.look, words, { keyView, stepHeadline: null }))
+      .map((words) => sentenceOf(screen.look, words, { keyView, mode: 'figure' }))
       .map(({ headline, line }) => `${headline} / ${line}`.trim());
     expect([...wrongIn(english, 'en'), ...wrongIn(korean, 'ko')]).toEqual([]);
     sentences.push(english);
@@ -93,29 +89,6 @@ test('a setting says that a restart ends it, unless the same press has saved it'
       sentenceAfter(`${alone}; node ${to} CONFIG SET appendonly yes; node ${to} CONFIG REWRITE`),
     ).not.toContain(warning);
   expect(sentenceAfter(`${watched}; node * SENTINEL SET mymaster quorum 3`)).not.toContain(warning);
-});
-
-test('a paused run names the server of a line that was typed in a terminal', () => {
-  const outage = 'replication replicas=2 rate=20 seed=7; run for=1s; kill n1; run for=1s';
-  const run = transcriptRun(`${outage}; terminal t1 redis-cli -p 7002 REPLICAOF 127.0.0.1 7001`);
-  const { look } = [...screensOf(run, { withEnd: true })].at(-1) as Screen;
-  const sentence = chooseSentence(look, en, { keyView: null, stepHeadline: null });
-  expect(withPausedHint(sentence, look, en, 2_025_000).line).toContain('7001 to n3. Paused.');
-});
-
-test.each([
-  ['n2', 'REPLICAOF NO ONE', 0, /^You sent REPLICAOF NO ONE to n2\. Paused\. Press Play/],
-  ['*', 'CONFIG SET appendonly yes', 0, /No answer has come yet\. n1 is dead\. Paused\. Press Play/],
-  ['n3', 'REPLICAOF 127.0.0.1 7001', 25_000, /^You sent REPLICAOF .* to n3\. Paused\. Press Play/],
-  ['n2', 'REPLICAOF NO ONE', 25_000, /^(?!.*Paused)/],
-  ['n2', 'DBSIZE', 25_000, /^(?!.*Paused)/],
-])('a paused run answers a command above the picture: %s %s after %i µs', (id, line, us, expected) => {
-  const { simulation, notes } = finishedRun('replication replicas=2 rate=20 seed=7; run for=1s; kill n1');
-  simulation.act({ type: 'command', id, argv: line.split(' ') });
-  if (us > 0) simulation.runUntil((simulation.now + us) as Instant);
-  const facts = createStateReader(simulation, createStrip(), notes)();
-  const sentence = chooseSentence(facts, en, { keyView: null, stepHeadline: null });
-  expect(withPausedHint(sentence, facts, en, simulation.now).line).toMatch(expected);
 });
 
 test.each([

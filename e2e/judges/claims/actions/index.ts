@@ -3,7 +3,7 @@ import { isAction } from '../../../../src/engine/actions/notes';
 import { versionName } from '../../../../src/engine/versions';
 import type { Catalogue } from '../../../../src/i18n';
 import { catalogue as en } from '../../../../src/i18n/en';
-import { chooseSentence } from '../../../../src/story/sentence/sentence';
+import { sentenceOf } from '../../../../src/story/sentence';
 import type { MemberOutcome } from '../../../../src/story/facts/actions/memberOutcome';
 import type { Outcome } from '../../../../src/story/facts/actions/outcome';
 import type { KeyView } from '../../../../src/worker/key/keyView';
@@ -23,8 +23,6 @@ function memberClauses(outcome: MemberOutcome, screen: Screen): Clauses {
       const { port } = processOf(screen, outcome.master).addresses.client;
       return { 'it is linked to that master': link?.state === 'connected' && link.at.port === port };
     }
-    case 'handedOver': // the judge of situations checks the cost
-      return { 'it is a master': serverOf(screen, node).master === null };
     case 'upgraded':
       return {
         'it runs': processOf(screen, node).status === 'up',
@@ -35,7 +33,7 @@ function memberClauses(outcome: MemberOutcome, screen: Screen): Clauses {
   }
 }
 
-function clausesOf(outcome: Exclude<Outcome, { kind: 'command' }>, screen: Screen): Clauses {
+function clausesOf(outcome: Outcome, screen: Screen): Clauses {
   switch (outcome.kind) {
     case 'setting':
       return settingClauses(outcome, screen);
@@ -46,24 +44,18 @@ function clausesOf(outcome: Exclude<Outcome, { kind: 'command' }>, screen: Scree
     case 'member':
       return memberClauses(outcome, screen);
     case 'general':
-      return {
-        'that was the last action': screen.run.notes.findLast(isAction)?.at === outcome.note.at,
-        'the terminal has no prompt yet':
-          outcome.note.type !== 'typed' ||
-          screen.run.notes.findLast(({ process }) => process === outcome.note.process)?.type !== 'prompted',
-      };
+      return { 'that was the last action': screen.run.notes.findLast(isAction)?.at === outcome.note.at };
   }
 }
 
 export function actionStatements(screen: Screen, keyView: KeyView | null): Statement[] {
-  const say = (words: Catalogue) => chooseSentence(screen.look, words, { keyView, stepHeadline: null });
-  const { outcome, line } = say(en);
+  const say = (words: Catalogue) => sentenceOf(screen.look, words, { keyView, mode: 'playground' });
+  const { lead, details, line } = say(en);
+  const outcome = [lead, ...details].find((fact) => fact.kind === 'action')?.data;
   const text = (words: Catalogue) => `${say(words).headline} / ${say(words).line}`;
-  const state = (['failed', 'running'] as const).find((each) =>
-    line.endsWith(en.actionOutcomes.job.meanwhile[each]),
-  );
+  const state = details.find((fact) => fact.kind === 'backgroundJob')?.data;
   if (state) return [{ kind: 'job', text, check: () => firstFalse(backgroundJobClauses(state, screen)) }];
-  if (!outcome || outcome.kind === 'command') return [];
+  if (!outcome) return [];
   const isServedIfSaid = !line.includes(en.actionOutcomes.allServed) || isAllServed(screen);
   return [
     {

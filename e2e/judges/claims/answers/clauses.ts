@@ -2,7 +2,7 @@
 import type { Note, Simulation } from '../../../../src/engine';
 import { chaptersOf } from '../../../../src/story/chapters';
 import { toneOfSummary } from '../../../../src/story/chapters/tone';
-import type { ChosenSentence } from '../../../../src/story/sentence/sentence';
+import type { Sentence } from '../../../../src/story/sentence';
 import type { Screen } from '../../runs/screens';
 import type { Clauses } from '../headlines/truth';
 import { mentions, namesPress, namesTyped, noReplyWords, outageWords, refusalWords } from './topics';
@@ -100,7 +100,7 @@ export function toneClauses(
  * An answer that is given during an outage also tells of that outage, or its line begins with the server at
  * which requests fail. No sentence says that all is well.
  */
-export function outageClauses({ headline, line, outcome }: ChosenSentence, simulation: Simulation): Clauses {
+export function outageClauses({ headline, line, lead: fact }: Sentence, simulation: Simulation): Clauses {
   const { since, blocker } = simulation.service();
   if (since === null || simulation.now - since < ONGOING_US) return {};
   const [lead = ''] = line.split('. ');
@@ -108,7 +108,7 @@ export function outageClauses({ headline, line, outcome }: ChosenSentence, simul
   const namesServer = !isPartOfAnswer && mentions(lead, blocker?.node ?? '');
   return {
     [`it tells of the outage (${blocker?.cause})`]:
-      !outcome || namesServer || outageWords.test(`${headline} ${line}`),
+      fact.kind === 'situation' || namesServer || outageWords.test(`${headline} ${line}`),
     'all keys are served': !/All keys are served/.test(`${headline} ${line}`),
   };
 }

@@ -3,8 +3,8 @@
 import type { Catalogue } from '../../../../src/i18n';
 import { catalogue as en } from '../../../../src/i18n/en';
 import { catalogue as ko } from '../../../../src/i18n/ko';
-import { chooseSentence } from '../../../../src/story/sentence/sentence';
-import type { ChosenSentence } from '../../../../src/story/sentence/sentence';
+import { sentenceOf } from '../../../../src/story/sentence';
+import type { Sentence } from '../../../../src/story/sentence';
 import type { FollowableRun } from '../../runs/keyRun';
 import type { Made, Walk } from '../../runs/menuWalk';
 import type { Screen } from '../../runs/screens';
@@ -41,14 +41,9 @@ interface Memory {
 export const followedAfter = (presses: readonly PagePress[]): string | null =>
   presses.flatMap(({ typed }) => typed?.keys[0] ?? []).at(-1) ?? null;
 
-const wholeText = ({ headline, line }: ChosenSentence): string => `${headline} / ${line}`;
+const wholeText = ({ headline, line }: Sentence): string => `${headline} / ${line}`;
 
-function evidenceOf(
-  press: Made<PagePress>,
-  sentence: ChosenSentence,
-  { run }: Screen,
-  memory: Memory,
-): Evidence {
+function evidenceOf(press: Made<PagePress>, sentence: Sentence, { run }: Screen, memory: Memory): Evidence {
   const { before, latest } = memory;
   const { simulation } = run;
   const { headline } = sentence;
@@ -64,7 +59,7 @@ function evidenceOf(
 /** Returns the clauses on the answer to the last of these presses. There are none until it has finished. */
 function answerClauses(
   presses: readonly Made<PagePress>[],
-  sentence: ChosenSentence,
+  sentence: Sentence,
   screen: Screen,
   memory: Memory,
 ): ClausesByKind {
@@ -107,8 +102,8 @@ export function answerJudge(walk: Walk<PagePress>, headlines = new Map<number, s
     const presses = pressesWithin(timeline.length, walk);
     const press = presses.at(-1);
     const key = followedAfter(presses);
-    const options = { keyView: key === null ? null : viewOf(key), stepHeadline: null };
-    const say = (words: Catalogue) => chooseSentence(screen.look, words, options);
+    const options = { keyView: key === null ? null : viewOf(key), mode: 'figure' } as const;
+    const say = (words: Catalogue) => sentenceOf(screen.look, words, options);
     const sentence = say(en);
     const text = wholeText(sentence);
     const keys = new Set(presses.flatMap(({ typed }) => typed?.keys ?? []));

@@ -2,7 +2,7 @@
 import { parseConfig } from '../../../../src/engine';
 import type { Config } from '../../../../src/engine';
 import { catalogue as en } from '../../../../src/i18n/en';
-import { chooseSentence } from '../../../../src/story/sentence/sentence';
+import { sentenceOf } from '../../../../src/story/sentence';
 import {
   failoverRedirectAt,
   firstBriefNoteNumber,
@@ -37,7 +37,7 @@ function headlineOn({ stores }: Page): string {
     recentFrom: firstRecentNoteNumber(notes, at),
     failoverRedirect: failoverRedirectAt(notes, at, run.config),
   };
-  return chooseSentence(facts, en, { keyView, stepHeadline: null }).headline;
+  return sentenceOf(facts, en, { keyView, mode: 'figure' }).headline;
 }
 
 /** Goes back from the walk's end to just after each press. Returns the instants whose headline differs. */

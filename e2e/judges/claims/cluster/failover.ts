@@ -3,7 +3,6 @@ import { clock, quorum } from '../../../../src/engine/cluster/cluster';
 import { FAIL, FAILING, knows } from '../../../../src/engine/cluster/table';
 import { replicaLink } from '../../../../src/engine/server';
 import type { Screen } from '../../runs/screens';
-import { riskClauses } from '../headlines/cost';
 import { endedAs, isAllServed, serviceOf } from '../headlines/truth';
 import type { Clauses } from '../headlines/truth';
 import { ancestryOf, lastNote, refusedClauses } from './claim';
@@ -74,7 +73,7 @@ const missed = (masters: readonly string[], screen: Screen): Clauses => ({
 export const failoverClaims = {
   unnoticed: {
     alarms: true,
-    now: ({ nodes, away, partly, timeout, atRisk }, screen) => ({
+    now: ({ nodes, away, partly, timeout }, screen) => ({
       'they are away in that way': nodes.every((name) => {
         if (away !== 'cutOff') return endedAs(screen, name, away);
         return partly
@@ -88,7 +87,6 @@ export const failoverClaims = {
           ({ name, server }) =>
             nodes.includes(name) || server.parameters['cluster-node-timeout'] * 1000 === timeout,
         ),
-      ...(atRisk > 0 && riskClauses(atRisk, screen)),
     }),
     later: ({ nodes, scripted }, screen) => ({
       'they get suspected': scripted || nodes.every((name) => willBe(screen, 'pfail', name)),
@@ -96,7 +94,7 @@ export const failoverClaims = {
   },
   suspected: {
     alarms: true,
-    now: ({ node, how, have, need, atRisk }, screen) => ({
+    now: ({ node, how, have, need }, screen) => ({
       ...missed([node], screen),
       'it is silent in that way': {
         stopped: nodeOf(screen, node).status !== 'up',
@@ -107,7 +105,6 @@ export const failoverClaims = {
       'so many masters suspect it': flaggedBy(screen, node, FAILING).filter(hasSlots).length === have,
       'that is the majority': isMajority(screen, need),
       'it is not failed yet': !isFailed(screen, node),
-      ...(atRisk > 0 && { 'clients reach it': isAllServed(screen), ...riskClauses(atRisk, screen) }),
     }),
     later: ({ node }, screen) => ({ 'they agree': willBe(screen, 'fail', node) }),
   },

@@ -7,7 +7,7 @@ import { holdsKey } from '../../../../src/engine/server/keyspace/lookup';
 import { actionOf } from '../../runs/randomRun';
 import { fork } from '../../runs/screens';
 import type { Screen } from '../../runs/screens';
-import { costClauses, failoverClauses, riskClauses } from '../headlines/cost';
+import { failoverClauses, riskClauses } from '../headlines/cost';
 import { endedAs, isAllServed, processOf, serviceOf, wasAway } from '../headlines/truth';
 import type { Clauses } from '../headlines/truth';
 import { ancestryOf, isByCreate, lastNote, refusedClauses } from './claim';
@@ -149,7 +149,7 @@ export const outcomeClaims = {
     },
   },
   twoMasters: {
-    now: ({ node, master, isReplaced, takesWrites, atRisk }, screen) => ({
+    now: ({ node, master, isReplaced, takesWrites }, screen) => ({
       'a replica was promoted': !isReplaced || screen.run.notes.some(({ type }) => type === 'promoted'),
       'it takes writes':
         !takesWrites ||
@@ -157,7 +157,6 @@ export const outcomeClaims = {
       'the other has the newer claim': successorsOf(screen, nodeOf(screen, node)).some(
         ({ name }) => name === master,
       ),
-      ...riskClauses(atRisk, screen),
     }),
   },
   rejoined: {
@@ -167,7 +166,6 @@ export const outcomeClaims = {
       'it was demoted after that promotion':
         (lastNote(screen, said.node, 'demoted')?.n ?? 0) >
         (lastNote(screen, said.master, 'promoted')?.n ?? Infinity),
-      ...costClauses(said, screen),
     }),
   },
   manualFailover: {
@@ -217,14 +215,6 @@ export const outcomeClaims = {
         from === null ? openMoves(screen).length > 1 : openMoves(screen).includes(`${from} ${to}`),
       'redis-cli moves no slot': movesAtWork(screen).length === 0,
       ...riskClauses(0, screen),
-    }),
-  },
-  astray: {
-    now: (said, screen) => ({
-      ...costClauses(said, screen),
-      'writes are at risk, or went with their slot':
-        said.atRisk > 0 ||
-        screen.run.notes.some((note) => note.type === 'writeLost' && note.why === 'slotGone'),
     }),
   },
   drained: {

@@ -8,7 +8,7 @@ import { actionOf } from '../../runs/randomRun';
 import { fork } from '../../runs/screens';
 import type { Screen } from '../../runs/screens';
 import { repeatedCopyClauses, unreadableCopyClauses } from '../headlines/copyLoop';
-import { costClauses, riskClauses } from '../headlines/cost';
+import { costClauses } from '../headlines/cost';
 import { cutClauses } from '../headlines/cut';
 import { firstCopyClauses, isQueued } from '../headlines/firstCopy';
 import { outageClauses } from '../headlines/outage';
@@ -215,8 +215,7 @@ export const serviceClaims = {
     }),
   },
   replicaAway: {
-    now: ({ nodes, away, masters, alone, atRisk }, screen) => ({
-      ...riskClauses(atRisk, screen),
+    now: ({ nodes, away, masters, alone }, screen) => ({
       'they are away in that way': nodes.every((name) =>
         away === 'cutOff' ? isIsolated(screen, name) : endedAs(screen, name, away),
       ),

@@ -1,7 +1,6 @@
 // The claims of "The link between n1 and n2 is cut".
 import type { CutLine } from '../../../../src/i18n';
 import type { Screen } from '../../runs/screens';
-import { riskClauses } from './cost';
 import { isAllServed, isBlocked, processOf, serverOf } from './truth';
 import type { Clauses } from './truth';
 
@@ -15,7 +14,7 @@ function feedsNobody(master: string, screen: Screen): boolean {
 }
 
 export function cutClauses(said: CutLine, screen: Screen): Clauses {
-  const { from, to, oneWay, more, served, atRisk, unreplicated } = said;
+  const { from, to, oneWay, more, served, unreplicated } = said;
   const { processes, paths } = screen.run.simulation.state;
   const clients = processes.filter(({ kind }) => !['node', 'server', 'sentinel'].includes(kind));
   const holds = (side: readonly string[], test: (name: string) => boolean): boolean =>
@@ -28,6 +27,5 @@ export function cutClauses(said: CutLine, screen: Screen): Clauses {
     'other links are cut': !more || paths.cuts.size > told,
     'it says whether requests fail': served === isAllServed(screen),
     'its new writes reach no replica': unreplicated === undefined || feedsNobody(unreplicated, screen),
-    ...riskClauses(atRisk, screen),
   };
 }

@@ -1,7 +1,7 @@
 // The headlines of a run from its first screen to its last. The judge checks each of them.
 import { expect, test } from 'vitest';
 import { catalogue as en } from '../../../../src/i18n/en';
-import { headlineOf } from '../../../../src/story/situations/headline';
+import { sentenceOf } from '../../../../src/story/sentence';
 import { checkClaims } from '../checkClaims';
 import type { ClaimJudge } from '../claim';
 import { clusterJudge } from '../cluster';
@@ -13,7 +13,7 @@ import { slotlessJudge } from '../slotless';
 function headlines(judge: ClaimJudge, ...lines: string[]): string {
   const said = new Set<string>();
   const statements: ClaimJudge['statements'] = (screen) => {
-    const { headline, line } = headlineOf(screen.look, en);
+    const { headline, line } = sentenceOf(screen.look, en, { mode: 'playground' });
     said.add(`${headline} / ${line}`);
     return judge.statements(screen);
   };

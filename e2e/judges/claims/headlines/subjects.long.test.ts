@@ -1,8 +1,7 @@
 // Headlines of ordinary moments with their subjects, and the chapters of a replica that catches up.
 import { expect, test } from 'vitest';
 import { catalogue as en } from '../../../../src/i18n/en';
-import { headlineOf } from '../../../../src/story/situations/headline';
-import { chooseSentence } from '../../../../src/story/sentence/sentence';
+import { sentenceOf } from '../../../../src/story/sentence';
 import { subjectOfAuthorText } from '../../../../src/story/subjects/authored';
 import { WHOLE_WORLD_SUBJECT } from '../../../../src/story/subjects/subject';
 import { checkClaims } from '../checkClaims';
@@ -33,9 +32,8 @@ test.each([
     { nodes: ['n1', 'n4'], link: ['n4', 'n1'] },
   ],
 ])('%s: %s', (lines, text, expected) => {
-  const { headline, subject } = chooseSentence(screenAfter(lines).look, en, {
-    keyView: null,
-    stepHeadline: null,
+  const { headline, subject } = sentenceOf(screenAfter(lines).look, en, {
+    mode: 'figure',
   });
   expect(headline).toMatch(text);
   expect(subject).toEqual(expected);
@@ -65,7 +63,7 @@ test.each([
     'run for=2s',
   ];
   const screen = screenAfter(lines.join('; '));
-  const { line, subject } = headlineOf(screen.look, en);
+  const { line, subject } = sentenceOf(screen.look, en, { mode: 'playground' });
   expect(line).toMatch(reason);
   expect(subject).toMatchObject({ link: ['n1', replica], message: 'sync' });
   expect(

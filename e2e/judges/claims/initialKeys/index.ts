@@ -5,7 +5,7 @@ import type { Catalogue } from '../../../../src/i18n';
 import { catalogue as en } from '../../../../src/i18n/en';
 import { pileText, writePilesIn } from '../../../../src/scene/diagram/dataTexts';
 import { chapterText } from '../../../../src/story/chapters/text';
-import { headlineOf } from '../../../../src/story/situations/headline';
+import { sentenceOf } from '../../../../src/story/sentence';
 import type { Screen } from '../../runs/screens';
 import { needsSign } from '../../signs/judgeSigns';
 import { chaptersOn } from '../chapters';
@@ -53,7 +53,7 @@ function statements(screen: Screen): readonly Statement[] {
   const { nil, nowhere, changed } = initialKeysOn(screen);
   const vanished = vanishedOn(screen);
   function sentence(words: Catalogue): string {
-    const { headline, line } = headlineOf(screen.look, words);
+    const { headline, line } = sentenceOf(screen.look, words, { mode: 'playground' });
     return `${headline} / ${line}`;
   }
   const story = (words: Catalogue): string =>

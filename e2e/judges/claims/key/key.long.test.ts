@@ -1,7 +1,7 @@
 // Stories of one key, judged at every screen. `npm run judge -- claims --only key` draws random ones.
 import { expect, test } from 'vitest';
 import { catalogue as en } from '../../../../src/i18n/en';
-import { chooseSentence } from '../../../../src/story/sentence/sentence';
+import { sentenceOf } from '../../../../src/story/sentence';
 import { checkClaims } from '../checkClaims';
 import { following } from '../../runs/keyRun';
 import { openPage } from '../../picture/page';
@@ -13,7 +13,7 @@ function told(...lines: string[]): string {
   const run = following(runOf(lines.join('\n')), 'owner');
   let last = '';
   const statements: typeof keyJudge.statements = (screen) => {
-    const { headline, line } = chooseSentence(screen.look, en, { keyView: run.view(), stepHeadline: null });
+    const { headline, line } = sentenceOf(screen.look, en, { keyView: run.view(), mode: 'figure' });
     const said = keyJudge.statements(screen);
     last = `${headline} / ${line} / ${said[0]?.text(en)}`;
     return said;

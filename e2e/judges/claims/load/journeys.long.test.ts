@@ -12,7 +12,7 @@ import { offerText } from '../../../../src/offers/warnings/offerText';
 import { storyOf } from '../../../../src/story/chapters';
 import { chapterText } from '../../../../src/story/chapters/text';
 import { createStateReader } from '../../../../src/story/state/headlessState';
-import { headlineOf } from '../../../../src/story/situations/headline';
+import { sentenceOf } from '../../../../src/story/sentence';
 import { createClock, nowOf, tickClock } from '../../../../src/worker/time/clock';
 import { applyUserAction } from '../../../../src/worker/openRun';
 import { handlePlaybackMessage } from '../../../../src/worker/time/playbackControls';
@@ -43,7 +43,7 @@ function visit(name: string, settings: Partial<Config> = {}) {
       if (frame?.reset) notes.length = 0;
       notes.push(...(frame?.notes ?? []));
       state.isWaiting = frame?.isWaiting ?? false;
-      const { headline } = headlineOf(look(), en);
+      const { headline } = sentenceOf(look(), en, { mode: 'playground' });
       if (headline !== headlines.at(-1)) headlines.push(headline);
     }
   }
@@ -67,7 +67,7 @@ function visit(name: string, settings: Partial<Config> = {}) {
     press,
     act: (line: string) => applyUserAction(side, actionOf(line)),
     suggested: () => offers().map(({ text }) => text),
-    line: () => headlineOf(look(), en).line,
+    line: () => sentenceOf(look(), en, { mode: 'playground' }).line,
     story: () =>
       storyOf(look(), 0).map((chapter) =>
         Object.values(chapterText(chapter, en)).filter(Boolean).join(' / '),

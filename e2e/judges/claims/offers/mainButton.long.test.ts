@@ -6,7 +6,7 @@ import { catalogue as en } from '../../../../src/i18n/en';
 import { reshardActionFor } from '../../../../src/offers/gestures/gestures';
 import { rankOffers } from '../../../../src/offers/suggestions/ranking';
 import { restOfMove, restOfRebalance } from '../../../../src/offers/gestures/restOfMove';
-import { headlineOf } from '../../../../src/story/situations/headline';
+import { sentenceOf } from '../../../../src/story/sentence';
 import { screenAfter } from '../labels/screenAfter';
 import { contextOf, textOf } from './press';
 
@@ -80,5 +80,5 @@ test('the buttons finish a rebalance that was stopped', () => {
 
 test('a replica from another shard has no data that its new master lacks', () => {
   const { look } = screenAfter(`${world}; node n6 CLUSTER REPLICATE <n1>; ${reshard}; run for=50ms`);
-  expect(headlineOf(look, en).line).not.toContain('lacks');
+  expect(sentenceOf(look, en, { mode: 'playground' }).line).not.toContain('lacks');
 });

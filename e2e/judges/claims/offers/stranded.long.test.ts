@@ -5,7 +5,7 @@ import { countKeysInSlot } from '../../../../src/engine/server';
 import { catalogue as en } from '../../../../src/i18n/en';
 import { rankOffers } from '../../../../src/offers/suggestions/ranking';
 import { offerText } from '../../../../src/offers/warnings/offerText';
-import { headlineOf } from '../../../../src/story/situations/headline';
+import { sentenceOf } from '../../../../src/story/sentence';
 import { cluster, screenAfter } from '../labels/screenAfter';
 import { truthOf } from '../labels/truth';
 import { contextOf } from './press';
@@ -54,7 +54,7 @@ describe.each(['redis-7.0', 'redis-8.8'])('%s', (version) => {
   });
 
   test('the headline tells where the keys are', () => {
-    expect(headlineOf(screenAfter(cancelled).look, en)).toMatchObject({
+    expect(sentenceOf(screenAfter(cancelled).look, en, { mode: 'playground' })).toMatchObject({
       headline: 'Clients are served, but data is missing',
       line: `n2 has 2 keys of slot ${SLOT}, but clients look for them on n6.`,
     });
@@ -75,7 +75,7 @@ test('the marks of the dead source do not keep the finished move open', () => {
   expect(look.nodes.find(({ name }) => name === 'n2')).toMatchObject({
     slots: expect.arrayContaining([[SLOT, SLOT]]) as unknown,
   });
-  expect(headlineOf(look, en).headline).not.toMatch(/is open/);
+  expect(sentenceOf(look, en, { mode: 'playground' }).headline).not.toMatch(/is open/);
 });
 
 test('a key that is deleted with its slot is lost, although an old file of that server has it', () => {

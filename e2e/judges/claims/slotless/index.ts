@@ -1,7 +1,6 @@
 // The judge of headlines and quiet lines in worlds without a cluster.
 import { growthSituationOf } from '../../../../src/story/situations/growth';
 import { labSituationOf } from '../../../../src/story/situations/lab';
-import { catalogue as en } from '../../../../src/i18n/en';
 import type { Catalogue, HeadlineText, SlotlessSituation } from '../../../../src/i18n';
 import { slotlessSituationOf } from '../../../../src/story/situations/slotless';
 import type { Screen } from '../../runs/screens';
@@ -12,7 +11,7 @@ import { rememberLoad } from '../load/truth';
 import { sentinelClaims } from './sentinels';
 import { rememberFirstMaster } from './promotion';
 import { serverClaims } from './servers';
-import { runs, sentinelsIn, serversIn } from './truth';
+import { sentinelsIn } from './truth';
 import type { Claim, Claims } from './truth';
 
 const claims: Claims<SlotlessSituation> = { ...serverClaims, ...sentinelClaims };
@@ -42,23 +41,6 @@ const alarming: ReadonlySet<SlotlessSituation['type']> = new Set([
  * The situations that sound as if the data were safe. They must mention writes at risk while a server is
  * away.
  */
-const calming: ReadonlySet<SlotlessSituation['type']> = new Set([
-  'promoted',
-  'follows',
-  'back',
-  'serverAway',
-  'sentinelAway',
-  'tilt',
-] as const);
-
-/** The situations that say that all is well. */
-const idle: ReadonlySet<SlotlessSituation['type']> = new Set([
-  'alone',
-  'copied',
-  'watched',
-  'spare',
-] as const);
-
 /** A forecast holds if no person does anything more. It is checked at the first screen after their command has arrived. */
 function isCommandUnderWay({ run: { timeline, simulation } }: Screen): boolean {
   const sent = timeline.findLast(({ action }) => action.type === 'command' || action.type === 'type');
@@ -84,15 +66,9 @@ export function statementOf(said: SlotlessSituation, screen: Screen): Statement 
       firstFalse({
         ...claim.now(said, screen),
         'clients are served': isAlarm || isAllServed(screen),
-        'it does not hide writes at risk':
-          screen.look.atRisk === 0 ||
-          !calming.has(said.type) ||
-          serversIn(screen).every((name) => runs(screen, name)) ||
-          /at risk|more may be/.test(text(en)),
         'it tells of TILT if that keeps all sentinels from noticing':
           said.type !== 'unnoticed' ||
           said.tilt === (sentinelsIn(screen).length > 0 && sentinelsIn(screen).every(({ tilt }) => tilt)),
-        'it is not idle while writes are at risk': screen.look.atRisk === 0 || !idle.has(said.type),
         'it says whether reads fail':
           !('readable' in said) ||
           said.readable === serviceOf(screen).every(({ readBlocker }) => !readBlocker),

@@ -3,7 +3,6 @@ import type { UnsuitableReplicaReason } from '../../../../src/engine/survey/view
 import type { SentinelProcess } from '../../../../src/engine/sentinel';
 import type { SentinelSituation } from '../../../../src/i18n/texts/story/slotlessSituation';
 import type { Fork, Screen } from '../../runs/screens';
-import { riskClauses } from '../headlines/cost';
 import { endedAs, isBlocked, processOf, serverOf, serviceOf, wasAway } from '../headlines/truth';
 import type { Clauses } from '../headlines/truth';
 import {
@@ -141,7 +140,7 @@ export const sentinelClaims: Claims<SentinelSituation> = {
   },
   unwatched: { now: (_, screen) => ({ 'no sentinel watches': sentinelsIn(screen).length === 0 }) },
   unnoticed: {
-    now: ({ node, by, away, timeout, atRisk }, screen) => ({
+    now: ({ node, by, away, timeout }, screen) => ({
       ...silence(node, by, screen),
       'it went away like that':
         away === 'cutOff'
@@ -155,7 +154,6 @@ export const sentinelClaims: Claims<SentinelSituation> = {
         of(screen, node).every(
           (each) => by?.includes(each.by) === false || each.downAfter === timeout / 1000,
         ),
-      ...riskClauses(atRisk, screen),
     }),
     later: ({ node, timeout }, screen) => ({
       'they call it down then':
@@ -167,7 +165,7 @@ export const sentinelClaims: Claims<SentinelSituation> = {
     }),
   },
   sdown: {
-    now: ({ node, by, have, need, atRisk }, screen) => ({
+    now: ({ node, by, have, need }, screen) => ({
       ...silence(node, by, screen),
       'so many call it down': of(screen, node).filter(({ sdown }) => sdown).length === have,
       'that is their quorum': of(screen, node).some(({ quorum }) => quorum === need),
@@ -175,7 +173,6 @@ export const sentinelClaims: Claims<SentinelSituation> = {
         (each) => each.quorum >= need || !(each.sdown || (by?.includes(each.by) ?? true)),
       ),
       'they have not agreed': of(screen, node).every(({ odown }) => !odown),
-      ...riskClauses(atRisk, screen),
     }),
   },
   noQuorum: {
@@ -228,7 +225,7 @@ export const sentinelClaims: Claims<SentinelSituation> = {
     },
   },
   leads: {
-    now({ sentinel, step, replica, forced, atRisk }, screen): Clauses {
+    now({ sentinel, step, replica, forced }, screen): Clauses {
       const own = named(screen, sentinel);
       if (!own || own.failover === 'none') return { 'it leads a failover': false };
       const chosen = [...own.replicas.values()].find(({ promoted }) => promoted);
@@ -243,7 +240,6 @@ export const sentinelClaims: Claims<SentinelSituation> = {
       return {
         'it says whether it was forced': own.forced === forced,
         'it is at that step': steps[step](),
-        ...riskClauses(atRisk, screen),
       };
     },
   },
@@ -377,12 +373,11 @@ export const sentinelClaims: Claims<SentinelSituation> = {
     }),
   },
   returning: {
-    now: ({ node, master, how, atRisk }, screen) => ({
+    now: ({ node, master, how }, screen) => ({
       'both are masters': node !== master && isMaster(screen, node) && isMaster(screen, master),
       'it was away': how !== 'back' || wasAway(screen, node),
       'a person promoted it':
         how !== 'byHand' || /NO.{1,3}ONE|FAILOVER/i.test(JSON.stringify(screen.run.timeline)),
-      ...riskClauses(atRisk, screen),
     }),
     later: ({ node, master }, screen) => ({
       'it is made to follow':

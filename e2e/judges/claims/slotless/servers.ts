@@ -5,7 +5,7 @@ import { wholeLedger } from '../../../../src/engine/survey/observers';
 import type { ServerSituation } from '../../../../src/i18n/texts/story/slotlessSituation';
 import type { Screen } from '../../runs/screens';
 import { repeatedCopyClauses, unreadableCopyClauses } from '../headlines/copyLoop';
-import { costClauses, failoverClauses, riskClauses } from '../headlines/cost';
+import { costClauses, failoverClauses } from '../headlines/cost';
 import { cutClauses } from '../headlines/cut';
 import { firstCopyClauses, isQueued } from '../headlines/firstCopy';
 import { loadClaims } from '../load/headlines';
@@ -170,7 +170,7 @@ export const serverClaims: Claims<ServerSituation> = {
     }),
   },
   twoMasters: {
-    now: ({ nodes, refusing, used, atRisk }, screen) => ({
+    now: ({ nodes, refusing, used }, screen) => ({
       'these are masters': nodes.length > 1 && nodes.every((name) => isMaster(screen, name)),
       'these lack replicas': refusing.every((name) => {
         const { goodReplicas, parameters } = serverOf(screen, name);
@@ -179,7 +179,6 @@ export const serverClaims: Claims<ServerSituation> = {
       'all clients write to that one':
         used === null || (nodes.includes(used) && takesAllWrites(screen, used)),
       'it tells of failing writes': canWrite(screen) || refusing.length > 0,
-      ...riskClauses(atRisk, screen),
     }),
   },
   starting: {
@@ -191,13 +190,16 @@ export const serverClaims: Claims<ServerSituation> = {
     }),
   },
   back: {
-    now: ({ node, keepers, from, keys, ...cost }, screen) => ({
+    now: ({ node, keepers, from, keys, lacksWrites }, screen) => ({
       ...keeping(node, keepers, screen),
       'it was restarted': runs(screen, node) && lastNote(screen, node, 'restarted') !== undefined,
       'it has finished loading': serverOf(screen, node).persistence.loading === null,
       'it loaded that':
         loadedAtStart(screen, node).from === from && loadedAtStart(screen, node).keys === keys,
-      ...costClauses(cost, screen),
+      'it had acknowledged a lost write, or a replica has more':
+        !lacksWrites ||
+        keepers.length > 0 ||
+        screen.run.notes.some((note) => note.type === 'writeLost' && note.by === node),
     }),
   },
   promoted: {
@@ -213,10 +215,9 @@ export const serverClaims: Claims<ServerSituation> = {
     }),
   },
   follows: {
-    now: ({ node, master, linked, ...cost }, screen) => ({
+    now: ({ node, master, linked }, screen) => ({
       'it is its replica': runs(screen, node) && sourceOf(screen, node) === master,
       'it says whether it is in sync': linked === getsWrites(screen, node, master),
-      ...costClauses(cost, screen),
     }),
   },
   staleRead: {
@@ -267,8 +268,7 @@ export const serverClaims: Claims<ServerSituation> = {
     }),
   },
   serverAway: {
-    now: ({ nodes, areReplicas, away, master, left, behind, ...cost }, screen) => ({
-      ...costClauses(cost, screen),
+    now: ({ nodes, areReplicas, away, master, left, behind }, screen) => ({
       'they went away like that': nodes.every((name) => endedAs(screen, name, away)),
       'they were replicas': !areReplicas || nodes.every((name) => wasReplica(screen, name)),
       'the master goes on': isMaster(screen, master),
@@ -282,9 +282,6 @@ export const serverClaims: Claims<ServerSituation> = {
       'it was added': lastNote(screen, node, 'added') !== undefined,
       'it is separate': isMaster(screen, node) && serverOf(screen, node).replicas === 0,
     }),
-  },
-  endangered: {
-    now: ({ atRisk }, screen) => ({ ...riskClauses(atRisk, screen), 'there are some': atRisk > 0 }),
   },
   well: {
     now({ afterCut, behind, ...cost }, screen) {

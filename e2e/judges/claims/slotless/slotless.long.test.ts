@@ -195,11 +195,7 @@ describe('a change of master is charged only with its own cost', () => {
 describe('the judge rejects', () => {
   const node = 'n1';
   test.each<[why: string, steps: Steps, said: SlotlessSituation]>([
-    [
-      'it does not answer these',
-      ['cut s1 | n1', 5],
-      { type: 'sdown', node, by: null, have: 1, need: 2, atRisk: 0 },
-    ],
+    ['it does not answer these', ['cut s1 | n1', 5], { type: 'sdown', node, by: null, have: 1, need: 2 }],
     [
       'it counts as down',
       ['node s1 SENTINEL FAILOVER mymaster', 0.25],

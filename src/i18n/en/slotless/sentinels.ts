@@ -2,7 +2,7 @@
 import type { UnsuitableReplicaReason } from '../../../engine/survey/view';
 import { minutesAndSeconds } from '../../formatting/format';
 import type { SentinelSituation, Shortage, TextsOf } from '../../texts/story/slotlessSituation';
-import { atRisk, capital, does, few, isAway, names, some, waiting } from '../said';
+import { capital, does, few, isAway, names, some, waiting } from '../said';
 import type { RoleNoun } from '../roleNoun';
 
 const unsuitability: Readonly<Record<UnsuitableReplicaReason, string>> = {
@@ -57,18 +57,19 @@ export const sentinelSituations = (roleNoun: RoleNoun): TextsOf<SentinelSituatio
     headline: `${names(by, 'sentinels')} cannot log in to ${node}`,
     line: `${node} is running, but asks for a password. Set it with sentinel auth-pass.`,
   }),
-  unnoticed: ({ node, by, away, timeout, tilt, atRisk: open }) => ({
+  unnoticed: ({ node, by, away, timeout, tilt }) => ({
     headline:
       away === 'cutOff'
         ? `${node} is cut off from the sentinels`
         : away
           ? isAway([node], away)
           : silence(node, by),
-    line: `${tilt ? 'The sentinels are in TILT mode: for now they call no server down.' : 'The sentinels have not noticed yet.'} ${open > 0 ? atRisk(open) : timeout === null ? '' : `After ${waiting(timeout)} without an answer they call it down.`}`.trim(),
+    line: `${tilt ? 'The sentinels are in TILT mode: for now they call no server down.' : 'The sentinels have not noticed yet.'} ${timeout === null ? '' : `After ${waiting(timeout)} without an answer they call it down.`}`.trim(),
+    brief: '',
   }),
-  sdown: ({ node, by, have, need, atRisk: open }) => ({
+  sdown: ({ node, by, have, need }) => ({
     headline: silence(node, by),
-    line: `${capital(some(have, 'sentinel calls', 'sentinels call'))} it down. ${open > 0 ? atRisk(open) : have < need ? `${capital(few(need))} must agree.` : 'They have yet to agree on it.'}`,
+    line: `${capital(some(have, 'sentinel calls', 'sentinels call'))} it down. ${have < need ? `${capital(few(need))} must agree.` : 'They have yet to agree on it.'}`,
   }),
   noQuorum: ({ node, by, answered, need, differs }) => ({
     headline: silence(node, by),
@@ -86,7 +87,7 @@ export const sentinelSituations = (roleNoun: RoleNoun): TextsOf<SentinelSituatio
     headline: agreed ? verdict(node, alone) : `${node} no longer counts as down`,
     line: `${sentinel} ${agreed ? '' : 'still '}wants to lead the failover. It ${have < need ? `needs ${some(need, 'vote', 'votes')} and has ${few(have)}` : 'has the votes that it needs'}.`,
   }),
-  leads: ({ sentinel, step, replica, forced, atRisk: open }) => ({
+  leads: ({ sentinel, step, replica, forced }) => ({
     headline: `${sentinel} leads ${forced ? 'a forced' : 'the'} failover`,
     line: [
       {
@@ -95,13 +96,11 @@ export const sentinelSituations = (roleNoun: RoleNoun): TextsOf<SentinelSituatio
         stuck: 'The replica that it chose does not answer.',
         reconfiguration: `${replica} is the ${roleNoun.master}.`,
       }[step],
-      open > 0
-        ? atRisk(open)
-        : step === 'reconfiguration'
-          ? 'Any other replicas are told to follow it.'
-          : forced
-            ? 'SENTINEL FAILOVER needs no votes.'
-            : '',
+      step === 'reconfiguration'
+        ? 'Any other replicas are told to follow it.'
+        : forced
+          ? 'SENTINEL FAILOVER needs no votes.'
+          : '',
     ]
       .join(' ')
       .trim(),
@@ -152,13 +151,13 @@ export const sentinelSituations = (roleNoun: RoleNoun): TextsOf<SentinelSituatio
     headline: `${sentinel} is in TILT mode`,
     line: 'It paused too long between two checks. For now it starts no failover.',
   }),
-  returning: ({ node, master, how, atRisk: open }) => ({
+  returning: ({ node, master, how }) => ({
     headline:
       how === 'back'
         ? `${node} is back`
         : how === 'byHand'
           ? `${node} was promoted without the sentinels`
           : `${node} still thinks it is the ${roleNoun.master}`,
-    line: `${how === 'back' && open === 0 ? `It still thinks it is the ${roleNoun.master}. ` : ''}The sentinels will make it follow ${master}. ${open > 0 ? atRisk(open) : ''}`.trim(),
+    line: `${how === 'back' ? `It still thinks it is the ${roleNoun.master}. ` : ''}The sentinels will make it follow ${master}.`,
   }),
 });

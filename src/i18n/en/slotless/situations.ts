@@ -1,13 +1,10 @@
 // What is going on in a world without slots, in English: a short sentence, and a quieter line below it.
-import { hasLoss } from '../../formatting/loss';
 import { sentences } from '../../formatting/sentences';
-import type { Cost } from '../../texts/story/situation';
 import type { SlotlessSituationTexts, KeptData } from '../../texts/story/slotlessSituation';
 import { count } from '../format';
 import { loadSituations } from '../load';
 import { outage } from '../outages';
 import {
-  atRisk,
   awaitsCopy,
   capital,
   costOf,
@@ -15,7 +12,6 @@ import {
   few,
   isAway,
   lineIsCut,
-  lossOf,
   repeatedCopy,
   unreadableCopy,
   wrongPassword,
@@ -39,8 +35,6 @@ const keeping: Readonly<Record<KeptData, string>> = {
   aof: 'Its append-only file survives a crash; a power cut can take the last second.',
   aofAlways: 'Its append-only file keeps every write.',
 };
-
-const withLoss = (line: string, cost: Cost): string => (hasLoss(cost) ? `${line} ${lossOf(cost)}` : line);
 
 const failing = (served: boolean, readable: boolean): string =>
   served ? '' : readable ? 'Writes fail. ' : 'Reads and writes fail. ';
@@ -92,32 +86,35 @@ export const situations = (roleNoun: RoleNoun): SlotlessSituationTexts => ({
     headline: `${node} waits for ${heir} to ${isPromoted ? 'confirm the failover' : 'take over'}`,
     line: `${away ? `${isAway([heir], away)}. ` : ''}${failing(served, readable)}${isPromoted ? `${heir} is a ${roleNoun.master} already.` : 'FAILOVER ABORT ends the wait.'}`,
   }),
-  twoMasters: ({ nodes, refusing, used, atRisk: open }) => ({
+  twoMasters: ({ nodes, refusing, used }) => ({
     headline: `${names(nodes, 'servers')} are ${roleNoun.masters} at once`,
-    line: `${refusing.length > 0 ? `${does(refusing, 'refuses', 'refuse')} writes, because too few replicas keep up.` : used !== null ? `All clients write to ${used} only.` : `Writes to one do not reach the other${nodes.length > 2 ? 's' : ''}.`} ${open > 0 ? atRisk(open) : ''}`.trim(),
+    line:
+      refusing.length > 0
+        ? `${does(refusing, 'refuses', 'refuse')} writes, because too few replicas keep up.`
+        : used !== null
+          ? `All clients write to ${used} only.`
+          : `Writes to one do not reach the other${nodes.length > 2 ? 's' : ''}.`,
   }),
   starting: ({ node, keepers }) => ({
     headline: `${node} is back`,
     line: wiping(node, keepers) ?? 'It starts with only the data on its disk.',
   }),
-  back: ({ node, keepers, from, keys, ...cost }) => ({
-    headline: `${node} came back ${keys > 0 ? `with ${count(keys, 'key', 'keys')}${cost.lost + cost.atRisk > 0 ? ', but not all writes' : ''}` : 'empty'}`,
-    line: `${wiping(node, keepers) ?? (from && keys > 0 ? `It loaded ${came[from]}.` : 'It loaded no keys from its disk.')} ${lossOf(cost)}`,
+  back: ({ node, keepers, from, keys, lacksWrites }) => ({
+    headline: `${node} came back ${keys > 0 ? `with ${count(keys, 'key', 'keys')}${lacksWrites ? ', but not all writes' : ''}` : 'empty'}`,
+    line:
+      wiping(node, keepers) ??
+      (from && keys > 0 ? `It loaded ${came[from]}.` : 'It loaded no keys from its disk.'),
   }),
   promoted: ({ node, others, ...cost }) => ({
     headline: cost.overlaps ? SERVED_AGAIN : `${node} is the new ${roleNoun.master}`,
     line:
       others.length > 0 && !cost.overlaps
-        ? `${does(others, 'does', 'do', 'replicas')} not follow it yet. ${hasLoss(cost) ? lossOf(cost) : 'REPLICAOF changes that.'}`
+        ? `${does(others, 'does', 'do', 'replicas')} not follow it yet. REPLICAOF changes that.`
         : costOf(cost, STEADY),
   }),
-  follows: ({ node, master, linked, ...cost }) => ({
+  follows: ({ node, master, linked }) => ({
     headline: `${node} is a replica of ${master} now`,
-    line: hasLoss(cost)
-      ? lossOf(cost)
-      : linked
-        ? `It gets its data from ${master}.`
-        : 'It is not in sync yet.',
+    line: linked ? `It gets its data from ${master}.` : 'It is not in sync yet.',
   }),
   staleRead: ({ node }) => ({
     headline: `A client read an old value from ${node}`,
@@ -136,22 +133,16 @@ export const situations = (roleNoun: RoleNoun): SlotlessSituationTexts => ({
     line: 'New writes do not arrive there.',
   }),
   ...resyncs,
-  serverAway: ({ nodes, areReplicas, away, master, left, behind, ...cost }) => ({
+  serverAway: ({ nodes, areReplicas, away, master, left, behind }) => ({
     headline: areReplicas ? replicaIsAway(nodes, away) : isAway(nodes, away, 'servers'),
-    line: withLoss(
+    line:
       behind.length > 0
         ? `${does(behind, 'gets', 'get', 'replicas')} no new writes from ${master}.`
         : `${master} goes on ${left === 0 ? 'without a replica' : `with ${some(left, 'replica', 'replicas')}`}.`,
-      cost,
-    ),
   }),
   spare: ({ node }) => ({
     headline: `${node} is a new, separate server`,
     line: 'REPLICAOF makes it a replica.',
-  }),
-  endangered: ({ atRisk: open }) => ({
-    headline: `${count(open, 'acknowledged write is', 'acknowledged writes are')} at risk`,
-    line: `As things stand, the ${roleNoun.master} will not have ${open === 1 ? 'it' : 'them'}.`,
   }),
   well: ({ afterCut, behind, ...cost }) => ({
     headline: afterCut ? 'No link is cut any more' : 'All servers are back',

@@ -4,7 +4,7 @@ import { minutesAndSeconds } from '../../formatting/format';
 import { josa } from '../../formatting/josa';
 import type { SentinelSituation, Shortage, TextsOf } from '../../texts/story/slotlessSituation';
 import { number } from '../format';
-import { atRisk, isAway, names, waiting } from '../said';
+import { isAway, names, waiting } from '../said';
 import type { RoleNoun } from '../roleNoun';
 
 const unsuitability: Readonly<Record<UnsuitableReplicaReason, string>> = {
@@ -55,18 +55,19 @@ export const sentinelSituations = (roleNoun: RoleNoun): TextsOf<SentinelSituatio
     headline: `${josa(names(by, '센티널'), '이/가')} ${node}에 인증하지 못합니다`,
     line: `${josa(node, '은/는')} 실행 중이지만 비밀번호를 요구합니다. sentinel auth-pass를 설정하세요.`,
   }),
-  unnoticed: ({ node, by, away, timeout, tilt, atRisk: open }) => ({
+  unnoticed: ({ node, by, away, timeout, tilt }) => ({
     headline:
       away === 'cutOff'
         ? `${josa(node, '이/가')} 센티널과 단절됐습니다`
         : away
           ? isAway([node], away)
           : silence(node, by),
-    line: `${tilt ? '센티널이 TILT 모드여서 당분간 다운 판정을 하지 않습니다.' : '센티널이 아직 감지하지 못했습니다.'} ${open > 0 ? atRisk(open) : timeout === null ? '' : `${waiting(timeout)} 넘게 응답이 없으면 다운으로 판단합니다.`}`.trim(),
+    line: `${tilt ? '센티널이 TILT 모드여서 당분간 다운 판정을 하지 않습니다.' : '센티널이 아직 감지하지 못했습니다.'} ${timeout === null ? '' : `${waiting(timeout)} 넘게 응답이 없으면 다운으로 판단합니다.`}`.trim(),
+    brief: '',
   }),
-  sdown: ({ node, by, have, need, atRisk: open }) => ({
+  sdown: ({ node, by, have, need }) => ({
     headline: silence(node, by),
-    line: `센티널 ${number(have)}대가 다운으로 판단했습니다. ${open > 0 ? atRisk(open) : have < need ? `${number(need)}대가 동의해야 합니다.` : '아직 합의하지는 않았습니다.'}`,
+    line: `센티널 ${number(have)}대가 다운으로 판단했습니다. ${have < need ? `${number(need)}대가 동의해야 합니다.` : '아직 합의하지는 않았습니다.'}`,
   }),
   noQuorum: ({ node, by, answered, need, differs }) => ({
     headline: silence(node, by),
@@ -87,7 +88,7 @@ export const sentinelSituations = (roleNoun: RoleNoun): TextsOf<SentinelSituatio
         ? `${josa(sentinel, '이/가')} 페일오버 리더가 되려면 ${number(need)}표가 필요합니다. 지금은 ${number(have)}표입니다.`
         : `${josa(sentinel, '이/가')} 필요한 표를 모두 얻었습니다.`,
   }),
-  leads: ({ sentinel, step, replica, forced, atRisk: open }) => ({
+  leads: ({ sentinel, step, replica, forced }) => ({
     headline: `${josa(sentinel, '이/가')} ${forced ? '강제 ' : ''}페일오버를 진행합니다`,
     line: [
       {
@@ -96,13 +97,11 @@ export const sentinelSituations = (roleNoun: RoleNoun): TextsOf<SentinelSituatio
         stuck: '선택한 레플리카가 응답하지 않습니다.',
         reconfiguration: `${josa(replica, '이/가')} ${roleNoun.master}가 됐습니다.`,
       }[step],
-      open > 0
-        ? atRisk(open)
-        : step === 'reconfiguration'
-          ? '남은 레플리카가 있으면 연결합니다.'
-          : forced
-            ? 'SENTINEL FAILOVER 명령에는 투표가 필요 없습니다.'
-            : '',
+      step === 'reconfiguration'
+        ? '남은 레플리카가 있으면 연결합니다.'
+        : forced
+          ? 'SENTINEL FAILOVER 명령에는 투표가 필요 없습니다.'
+          : '',
     ]
       .join(' ')
       .trim(),
@@ -155,8 +154,8 @@ export const sentinelSituations = (roleNoun: RoleNoun): TextsOf<SentinelSituatio
     headline: `${josa(sentinel, '이/가')} TILT 모드로 들어갔습니다`,
     line: '점검 사이에 너무 오래 멈춰 있어 당분간 페일오버를 시작하지 않습니다.',
   }),
-  returning: ({ node, master, how, atRisk: open }) => ({
+  returning: ({ node, master, how }) => ({
     headline: `${josa(node, '이/가')} ${how === 'back' ? '복귀했습니다' : how === 'byHand' ? '센티널을 거치지 않고 승격됐습니다' : `아직 자신을 ${roleNoun.master}로 인식합니다`}`,
-    line: `${how === 'back' && open === 0 ? `아직 자신을 ${roleNoun.master}로 인식합니다. ` : ''}센티널이 ${master}의 레플리카로 바꿀 예정입니다. ${open > 0 ? atRisk(open) : ''}`.trim(),
+    line: `${how === 'back' ? `아직 자신을 ${roleNoun.master}로 인식합니다. ` : ''}센티널이 ${master}의 레플리카로 바꿀 예정입니다.`,
   }),
 });

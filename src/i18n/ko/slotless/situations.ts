@@ -1,20 +1,16 @@
 // What is going on in a world without slots, in Korean: a short sentence, and a quieter line below it.
-import { hasLoss } from '../../formatting/loss';
 import { sentences } from '../../formatting/sentences';
-import type { Cost } from '../../texts/story/situation';
 import type { SlotlessSituationTexts, KeptData } from '../../texts/story/slotlessSituation';
 import { josa } from '../../formatting/josa';
 import { number } from '../format';
 import { loadSituations } from '../load';
 import { outage } from '../outages';
 import {
-  atRisk,
   awaitsCopy,
   costOf,
   ends,
   isAway,
   lineIsCut,
-  lossOf,
   repeatedCopy,
   unreadableCopy,
   wrongPassword,
@@ -40,8 +36,6 @@ const keeping: Readonly<Record<KeptData, string>> = {
   aof: '비정상 종료돼도 모든 쓰기가 AOF에 남습니다. 전원이 끊기면 마지막 1초의 쓰기가 유실될 수 있습니다.',
   aofAlways: '비정상 종료돼도 모든 쓰기가 AOF에 남습니다.',
 };
-
-const withLoss = (line: string, cost: Cost): string => (hasLoss(cost) ? `${line} ${lossOf(cost)}` : line);
 
 const STEADY = '쓰기는 중단되지 않았습니다.';
 
@@ -91,32 +85,37 @@ export const situations = (roleNoun: RoleNoun): SlotlessSituationTexts => ({
     headline: `${josa(node, '이/가')} ${heir}의 ${isPromoted ? '페일오버 완료 응답' : '승격'}을 기다립니다`,
     line: `${away ? `${isAway([heir], away)}. ` : ''}${failing(served, readable)}${isPromoted ? `${josa(heir, '은/는')} 이미 ${roleNoun.master}입니다.` : 'FAILOVER ABORT 명령으로 중단할 수 있습니다.'}`,
   }),
-  twoMasters: ({ nodes, refusing, used, atRisk: open }) => ({
+  twoMasters: ({ nodes, refusing, used }) => ({
     headline: `${josa(names(nodes, '서버'), '이/가')} 동시에 ${roleNoun.master}로 동작합니다`,
-    line: `${refusing.length > 0 ? `${josa(names(refusing), '은/는')} 연결된 레플리카가 적어 쓰기를 거부합니다.` : used !== null ? `모든 클라이언트가 ${used}에만 쓰기를 보냅니다.` : '쓰기가 서로 복제되지 않습니다.'} ${open > 0 ? atRisk(open) : ''}`.trim(),
+    line:
+      refusing.length > 0
+        ? `${josa(names(refusing), '은/는')} 연결된 레플리카가 적어 쓰기를 거부합니다.`
+        : used !== null
+          ? `모든 클라이언트가 ${used}에만 쓰기를 보냅니다.`
+          : '쓰기가 서로 복제되지 않습니다.',
   }),
   starting: ({ node, keepers }) => ({
     headline: `${josa(node, '이/가')} 재시작됐습니다`,
     line: wiping(roleNoun, keepers) ?? '디스크에 저장된 데이터만으로 시작합니다.',
   }),
-  back: ({ node, keepers, from, keys, ...cost }) => ({
-    headline: `${josa(node, '이/가')} ${keys > 0 ? `키 ${number(keys)}개를 ${cost.lost + cost.atRisk > 0 ? '복구했지만 일부 쓰기가 빠졌습니다' : '복구했습니다'}` : '데이터 없이 시작됐습니다'}`,
-    line: `${wiping(roleNoun, keepers) ?? (keys > 0 ? `${from === 'rdb' ? 'RDB 파일' : 'AOF'}에서 읽었습니다.` : '디스크에서 읽은 키가 없습니다.')} ${lossOf(cost)}`,
+  back: ({ node, keepers, from, keys, lacksWrites }) => ({
+    headline: `${josa(node, '이/가')} ${keys > 0 ? `키 ${number(keys)}개를 ${lacksWrites ? '복구했지만 일부 쓰기가 빠졌습니다' : '복구했습니다'}` : '데이터 없이 시작됐습니다'}`,
+    line:
+      wiping(roleNoun, keepers) ??
+      (keys > 0
+        ? `${from === 'rdb' ? 'RDB 파일' : 'AOF'}에서 읽었습니다.`
+        : '디스크에서 읽은 키가 없습니다.'),
   }),
   promoted: ({ node, others, ...cost }) => ({
     headline: cost.overlaps ? SERVED_AGAIN : `${josa(node, '이/가')} 새 ${roleNoun.master}가 됐습니다`,
     line:
       others.length > 0 && !cost.overlaps
-        ? `${josa(names(others, '레플리카'), '은/는')} 아직 연결되지 않았습니다. ${hasLoss(cost) ? lossOf(cost) : 'REPLICAOF 명령으로 연결합니다.'}`
+        ? `${josa(names(others, '레플리카'), '은/는')} 아직 연결되지 않았습니다. REPLICAOF 명령으로 연결합니다.`
         : costOf(cost, STEADY),
   }),
-  follows: ({ node, master, linked, ...cost }) => ({
+  follows: ({ node, master, linked }) => ({
     headline: `${josa(node, '이/가')} ${master}의 레플리카가 됐습니다`,
-    line: hasLoss(cost)
-      ? lossOf(cost)
-      : linked
-        ? `${master}의 데이터를 복제합니다.`
-        : '아직 동기화되지 않았습니다.',
+    line: linked ? `${master}의 데이터를 복제합니다.` : '아직 동기화되지 않았습니다.',
   }),
   staleRead: ({ node }) => ({
     headline: `클라이언트가 ${node}에서 오래된 값을 읽었습니다`,
@@ -135,22 +134,16 @@ export const situations = (roleNoun: RoleNoun): SlotlessSituationTexts => ({
     line: '새 쓰기를 받지 못합니다.',
   }),
   ...resyncs,
-  serverAway: ({ nodes, areReplicas, away, master, left, behind, ...cost }) => ({
+  serverAway: ({ nodes, areReplicas, away, master, left, behind }) => ({
     headline: areReplicas ? replicaIsAway(nodes, away) : isAway(nodes, away),
-    line: withLoss(
+    line:
       behind.length > 0
         ? `${josa(names(behind, '레플리카'), '이/가')} ${master}의 새 쓰기를 받지 못합니다.`
         : `${josa(master, '은/는')} ${left === 0 ? '레플리카 없이' : `레플리카 ${number(left)}대와`} 계속 동작합니다.`,
-      cost,
-    ),
   }),
   spare: ({ node }) => ({
     headline: `${josa(node, '이/가')} 별도 서버로 추가됐습니다`,
     line: 'REPLICAOF 명령으로 레플리카로 만들 수 있습니다.',
-  }),
-  endangered: ({ atRisk: open }) => ({
-    headline: `OK 응답을 받은 쓰기 ${number(open)}개가 유실될 수 있습니다`,
-    line: `이대로라면 ${roleNoun.master}에 남지 않습니다.`,
   }),
   well: ({ afterCut, behind, ...cost }) => ({
     headline: afterCut ? '네트워크 차단이 모두 해제됐습니다' : '모든 서버가 복귀했습니다',

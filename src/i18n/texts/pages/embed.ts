@@ -1,10 +1,7 @@
 // The shape of a language's texts for an embedded figure.
-import type { Loss } from '../story/situation';
 
 export interface EmbedTexts {
   readonly replay: string;
-  /** Says at the end of a figure what data was lost, if the headline does not. */
-  readonly loss: (loss: Loss) => string;
   /** The heading in the place of a figure whose transcript cannot be run. */
   readonly wrongTranscript: string;
   /** The message for a mistake in the transcript. `why` is in English, as on the command line. */

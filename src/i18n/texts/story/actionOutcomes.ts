@@ -43,8 +43,6 @@ export type JobRefusal = 'notEmpty' | 'unreachable' | 'tooFewNodes' | 'unhealthy
 export interface ActionOutcomeTexts {
   /** The line below the headline of an action about which there is no more to say. */
   readonly allServed: string;
-  /** The headline while a new terminal window has no prompt yet. */
-  readonly connecting: string;
   readonly setting: {
     /** The headline for a setting that has a name in the Settings tab. */
     named(name: string, value: string): string;

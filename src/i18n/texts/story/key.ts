@@ -95,6 +95,12 @@ export interface KeyHeadlineText extends HeadlineText {
   readonly aside?: string | undefined;
 }
 
+/** The user's keys whose last write is lost: they are `gone`, or back in an `older` state. */
+export interface LostKeys {
+  readonly gone: readonly string[];
+  readonly older: readonly string[];
+}
+
 interface KeyChapterText {
   readonly title: string;
   readonly line: string;
@@ -135,8 +141,6 @@ export interface KeyTexts {
     readonly needsTerminal: (command: string) => string;
   };
   readonly news: { readonly [K in KeyNewsType]: (news: KeyNewsFields[K]) => KeyHeadlineText };
-  /** The headline of a promotion that has cost the user's last write. */
-  readonly promotedWithoutWrite: (master: string) => string;
   readonly chapters: {
     readonly set: (of: SetChapter) => KeyChapterText;
     readonly moved: (
@@ -159,16 +163,7 @@ export interface KeyTexts {
    * entries.
    */
   readonly stream: (entries: number, isOther: boolean) => string;
-  /**
-   * Says which of the person's last `count` keys are lost or back at an older value. With `isPartial`, there
-   * are earlier keys.
-   */
-  readonly lostKeys: (of: {
-    readonly count: number;
-    readonly isPartial: boolean;
-    readonly gone: readonly string[];
-    readonly older: readonly string[];
-  }) => HeadlineText;
+  readonly lostKeys: (keys: LostKeys) => HeadlineText;
   /** The label of a stream on a key's chip. */
   readonly entries: (entries: number) => string;
   /** The label of a sorted set that does not fit on a key's chip. */

@@ -14,11 +14,8 @@ export interface HeadlineText {
   readonly headline: string;
   /** The line below the headline: one or two short sentences on what it means, or what to look at. */
   readonly line: string;
-  /**
-   * The text to show alone where only one has room. It reports a followed key's missing writes, or
-   * connections that wait.
-   */
-  readonly essential?: string | undefined;
+  /** A shorter line, which leaves room for a detail, and does not claim that all is well. The default is `line`. */
+  readonly brief?: string | undefined;
 }
 
 export type { AbsenceReason };
@@ -54,7 +51,6 @@ export interface CutLine {
   readonly more: boolean;
   /** Whether clients can still read and write all keys. */
   readonly served: boolean;
-  readonly atRisk: number;
   /** A master that takes writes, and is cut off from all its running replicas. */
   readonly unreplicated?: string;
 }
@@ -101,8 +97,11 @@ export type FailoverCost = Cost & { readonly overlaps?: boolean };
 /** The fields of a cost that are about data. */
 export type Loss = Pick<
   Cost,
-  'lost' | 'keysLost' | 'atRisk' | 'earlierLoss' | 'earlierOutage' | 'isInHeadline' | 'hasEvicted'
->;
+  'lost' | 'keysLost' | 'atRisk' | 'earlierLoss' | 'earlierOutage' | 'hasEvicted'
+> & {
+  /** Whether something else has happened since, which must not look like its cause. */
+  readonly isEarlier?: boolean;
+};
 
 /** What the last incident has cost. */
 export interface Cost {
@@ -126,8 +125,6 @@ export interface Cost {
   readonly earlierLoss: boolean;
   /** Whether the counter shows evicted keys. They do not count as lost, but they are gone. */
   readonly hasEvicted?: boolean | undefined;
-  /** Whether the headline already counts all that is lost, so that the line below it does not. */
-  readonly isInHeadline?: boolean | undefined;
 }
 
 /**
@@ -197,9 +194,8 @@ export type Situation =
       /** Whether a shell has more servers to stop or start, so that the text predicts nothing. */
       readonly scripted: boolean;
       readonly timeout: number | null;
-      readonly atRisk: number;
     }
-  /** Some nodes suspect a master. `atRisk` is 0 unless clients still reach it. */
+  /** Some nodes suspect a master. */
   | {
       readonly type: 'suspected';
       readonly node: string;
@@ -207,7 +203,6 @@ export type Situation =
       readonly command: string | null;
       readonly have: number;
       readonly need: number;
-      readonly atRisk: number;
     }
   | {
       readonly type: 'failed';
@@ -300,11 +295,10 @@ export type Situation =
       readonly master: string;
       readonly isReplaced: boolean;
       readonly takesWrites: boolean;
-      readonly atRisk: number;
     }
   /** The node claims slots, but knows no other node and is known by none. `away` is null while it runs. */
   | { readonly type: 'separate'; readonly node: string; readonly away: AbsenceReason | null }
-  | (Cost & { readonly type: 'rejoined'; readonly node: string; readonly master: string })
+  | { readonly type: 'rejoined'; readonly node: string; readonly master: string }
   | (Cost & { readonly type: 'recovered' })
 
   // Actions of people.
@@ -323,8 +317,6 @@ export type Situation =
   | MigrationSituation
   /** Like `moving`, for a slot that is open while redis-cli does not move it. */
   | { readonly type: 'openSlot'; readonly from: string | null; readonly to: string | null }
-  /** Every slot is served, but writes are at risk, or were lost with a slot that is still open. */
-  | ({ readonly type: 'astray' } & Cost)
   /** The node has given its last slot to `master`. */
   | { readonly type: 'drained'; readonly node: string; readonly master: string }
   /** A master has forgotten the others. A forced failover would promote `heir`. */
@@ -370,7 +362,6 @@ export type Situation =
       readonly away: AbsenceReason;
       readonly masters: readonly string[];
       readonly alone: boolean;
-      readonly atRisk: number;
     }
   /**
    * The master `node` has no running replica, while `master` has `count`. With `isDue`, a spare one is

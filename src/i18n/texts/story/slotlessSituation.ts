@@ -36,7 +36,6 @@ interface SentinelCount extends Count {
 /** A master that does not answer the sentinels `by`. `by` is null if it answers no running sentinel. */
 interface MissedMaster extends WithNodeName {
   readonly by: readonly string[] | null;
-  readonly atRisk: number;
 }
 
 /**
@@ -100,7 +99,6 @@ interface SentinelSituationFields {
     readonly step: 'selection' | 'promotion' | 'stuck' | 'reconfiguration';
     readonly replica: string;
     readonly forced: boolean;
-    readonly atRisk: number;
   };
   /**
    * A SENTINEL FAILOVER … COORDINATED is under way, up to the promotion. `ballot` counts the sentinel's votes
@@ -144,7 +142,6 @@ interface SentinelSituationFields {
   readonly returning: WithNodeName & {
     readonly master: string;
     readonly how: 'back' | 'byHand' | 'replaced';
-    readonly atRisk: number;
   };
 }
 
@@ -200,15 +197,18 @@ interface ServerSituationFields {
      * have replaced it.
      */
     readonly used: string | null;
-    readonly atRisk: number;
   };
   readonly starting: WithNodeName & Keepers;
   readonly back: WithNodeName &
-    Keepers &
-    Cost & { readonly from: 'rdb' | 'aof' | null; readonly keys: number };
+    Keepers & {
+      readonly from: 'rdb' | 'aof' | null;
+      readonly keys: number;
+      /** Whether it lacks writes that it had acknowledged, or that a replica has. */
+      readonly lacksWrites: boolean;
+    };
   /** `node` was promoted. `others` copy another server, and no sentinel is there to change that. */
   readonly promoted: WithNodeName & FailoverCost & { readonly others: readonly string[] };
-  readonly follows: WithNodeName & Cost & { readonly master: string; readonly linked: boolean };
+  readonly follows: WithNodeName & { readonly master: string; readonly linked: boolean };
   /** A client has just read an old value from `node`. */
   readonly staleRead: WithNodeName;
   readonly lagging: { readonly nodes: readonly string[] };
@@ -217,7 +217,7 @@ interface ServerSituationFields {
   /** Running replicas that the master's writes do not reach. */
   readonly unfed: { readonly nodes: readonly string[]; readonly master: string };
   /** `master` goes on with `left` running replicas. Those in `behind` get no new writes. */
-  readonly serverAway: Cost & {
+  readonly serverAway: {
     readonly nodes: readonly string[];
     readonly areReplicas: boolean;
     readonly away: AbsenceReason;
@@ -225,8 +225,6 @@ interface ServerSituationFields {
     readonly left: number;
     readonly behind: readonly string[];
   };
-  /** Nothing else is wrong, but acknowledged writes will not last. */
-  readonly endangered: { readonly atRisk: number };
   readonly spare: WithNodeName;
   /** The replicas in `behind` still lack writes from the time of a cut. */
   readonly well: Cost & { readonly afterCut: boolean; readonly behind: readonly string[] };

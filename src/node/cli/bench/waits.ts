@@ -14,7 +14,7 @@ import { openingKill } from '../../../offers/suggestions/guideProgress';
 import type { NodeView } from '../../../story/state/run';
 import { runMetricsOf, firstBriefNoteNumber, firstRecentNoteNumber } from '../../../story/state/facts';
 import type { RunFacts } from '../../../story/state/facts';
-import { chooseSentence } from '../../../story/sentence/sentence';
+import { sentenceOf } from '../../../story/sentence';
 import { createHost } from '../../../worker/host';
 import type { Frame, FromWorker } from '../../../worker/protocol';
 import { noteWeightOf } from '../../../worker/director/weights';
@@ -103,7 +103,7 @@ export function visit(preset: Preset): Visit {
       frame.isWaiting || frame.holding > 0 || frame.at < scriptEndOf(preset.name) ? TICK_MS : CALM_TICK_MS;
     if (!frame.reset && frame.notes.some(({ type }) => noteWeightOf(type).hold > 0)) eventAt = wall;
     if (frame.totals.writesLost > 0 && untilLoss === Infinity) untilLoss = wall - stepAt;
-    const next = chooseSentence(known, catalogue, { keyView: null, stepHeadline: null }).headline.replaceAll(
+    const next = sentenceOf(known, catalogue, { mode: 'playground' }).headline.replaceAll(
       /\b\d[\d.,]*/g,
       '#',
     );

@@ -4,8 +4,8 @@ import type { Catalogue } from '../../../i18n';
 import type { ChapterSummary } from '../../../i18n/texts/story/chapters';
 import type { KeyView } from '../../../worker/key/keyView';
 import { chapterText } from '../../chapters/text';
-import { headlineTraitsOf } from '../../situations/headline';
-import type { Headline } from '../../situations/headline';
+import { situationOf } from '../../situations';
+import type { Headline } from '../../subjects/shared';
 import { nodesSubject } from '../../subjects/shared';
 import type { RunFacts } from '../../state/facts';
 import { isAllServed } from '../../state/run';
@@ -27,7 +27,7 @@ const AFTERMATH_US = 1_000_000;
 
 /** Whether the situation already describes what the action has done. */
 function isDescribedBySituation(note: Note, facts: RunFacts, keyView: KeyView | null): boolean {
-  const { phase } = headlineTraitsOf(facts);
+  const { phase } = situationOf(facts);
   switch (note.type) {
     case 'chaosChanged':
     case 'diskStalled':
@@ -51,21 +51,6 @@ export const findGeneralOutcome: OutcomeFinder<GeneralOutcome> = ({ note }, fact
   return { kind: 'general', note, through: { n: note.n, at: note.at + stall + AFTERMATH_US } };
 };
 
-/** Matches the line with which a terminal window starts redis-cli. */
-const OPENING_LINE = /^\w+-cli(?: -c)?(?: -h \S+)? -p \d+$/;
-
-/**
- * Finds the outcome for a terminal that has just started redis-cli and has no prompt yet. The terminal reads
- * the user's input only once it has a prompt.
- */
-export const findConnectingTerminal: OutcomeFinder<GeneralOutcome> = ({ note }, { notes, justFrom }) =>
-  note.type === 'typed' &&
-  note.n >= justFrom &&
-  OPENING_LINE.test(note.line) &&
-  !notes.some(({ n, type, process }) => n > note.n && type === 'prompted' && process === note.process)
-    ? { kind: 'general', note }
-    : null;
-
 /** Returns the title of an action's chapter as a headline. The subject is the nodes that the title names. */
 export function actionText(
   note: Note,
@@ -85,10 +70,7 @@ export function describeGeneralOutcome(
   facts: RunFacts,
   words: Catalogue,
 ): Headline {
-  const { chaos, connecting } = words.actionOutcomes;
-  if (note.type === 'typed')
-    return { headline: connecting, line: note.line, subject: nodesSubject(), tone: 'ink' };
   return note.type === 'chaosChanged'
-    ? { ...chaos(note.rate), subject: nodesSubject(), tone: 'ink' }
-    : { ...actionText(note, facts, words), line: serviceLine(facts, words), tone: 'ink' };
+    ? { ...words.actionOutcomes.chaos(note.rate), subject: nodesSubject(), tone: 'ink' }
+    : { ...actionText(note, facts, words), ...serviceLine(facts, words), tone: 'ink' };
 }

@@ -6,7 +6,7 @@ import type { JobRefusal, SlotTransfer } from '../../../i18n/texts/story/actionO
 import { OPERATOR } from '../../../i18n/formatting/wire';
 import { MAKE_CLUSTER, SCALE_IN } from '../../../runs/timeline/growth';
 import type { KeyView } from '../../../worker/key/keyView';
-import { headlineTraitsOf } from '../../situations/headline';
+import { situationOf } from '../../situations';
 import { keyText } from '../../commands/text';
 import { isPromotion } from '../../state/facts';
 import type { RunFacts } from '../../state/facts';
@@ -150,8 +150,7 @@ const isOutOfMemory = ({ ring }: RunFacts): boolean =>
 /**
  * Returns the state of an unfinished run of redis-cli --cluster: `joining` if it adds a replica, or else
  * `running`. Returns null once the tool has begun to change the cluster, since the situation then describes
- * its progress. While a master is out of memory, the situation is about the memory instead, so the state
- * stays `running`.
+ * its progress.
  */
 function resultSoFar(start: Note, facts: RunFacts): JobResult | null {
   const words = wordsOf(start);
@@ -162,7 +161,6 @@ function resultSoFar(start: Note, facts: RunFacts): JobResult | null {
     const master = serverMeantBy(words[words.indexOf('--cluster-master-id') + 1], facts);
     if (node && master) return hasNoteSince('replicates') ? null : { result: 'joining', node, master };
   }
-  if (isOutOfMemory(facts)) return { result: 'running' };
   return hasNoteSince('meetStarted', 'slotOpened', 'slotMigrationStarted', 'slotsAssigned', 'forgotten')
     ? null
     : { result: 'running' };
@@ -211,7 +209,7 @@ export function findBackgroundJob(facts: RunFacts): 'failed' | 'running' | null 
  * something to describe, such as a half-moved slot.
  */
 export const findStoppedJob: OutcomeFinder<JobOutcome> = ({ note }, facts) =>
-  note.process === OPERATOR && headlineTraitsOf(facts).phase === 'calm'
+  note.process === OPERATOR && situationOf(facts).phase === 'calm'
     ? { kind: 'job', start: note, result: 'stopped' }
     : null;
 

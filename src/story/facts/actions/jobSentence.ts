@@ -1,7 +1,7 @@
 // Puts the outcome of a job into words. Pure.
 import type { Catalogue, HeadlineText } from '../../../i18n';
 import { sentences } from '../../../i18n/formatting/sentences';
-import type { Headline } from '../../situations/headline';
+import type { Headline } from '../../subjects/shared';
 import { nodesSubject } from '../../subjects/shared';
 import { truncateWithEllipsis } from '../../commands/text';
 import type { RunFacts } from '../../state/facts';
@@ -58,12 +58,14 @@ export function describeJobOutcome(outcome: JobOutcome, facts: RunFacts, words: 
     case 'finished':
       return { ...plain, ...job.finished(outcome.tool) };
     case 'stopped':
-      return { ...plain, headline: job.stopped, line: serviceLine(facts, words) };
+      return { ...plain, headline: job.stopped, ...serviceLine(facts, words) };
     case 'failed': {
       const { tool, why, node, error } = outcome;
       return {
         headline: why ? job.refusals[why](tool, node) : job.failed(tool),
-        line: truncateWithEllipsis(error, MAX_ERROR_CHARS) || serviceLine(facts, words),
+        ...(error
+          ? { line: truncateWithEllipsis(error, MAX_ERROR_CHARS), brief: '' }
+          : serviceLine(facts, words)),
         subject: nodesSubject(facts.nodes.find(({ name }) => name === node)?.name),
         tone: 'failed',
       };

@@ -5,8 +5,8 @@ import type { Catalogue } from '../../../i18n';
 import type { MasterDemand, MemoryUse } from '../../../i18n/texts/story/actionOutcomes';
 import type { KeyView } from '../../../worker/key/keyView';
 import { remedyAttemptOf } from '../../chapters/remedies';
-import { headlineTraitsOf } from '../../situations/headline';
-import type { Headline } from '../../situations/headline';
+import { situationOf } from '../../situations';
+import type { Headline } from '../../subjects/shared';
 import { isMereValue, keyHeadlineOf } from '../../situations/keyNews';
 import { isStrained } from '../../situations/shared/load';
 import { nodesSubject } from '../../subjects/shared';
@@ -73,7 +73,7 @@ function loadChangeOf(note: Note, { notes, run, hotKey }: RunFacts): LoadChange 
  * news of the followed key replaces it.
  */
 function isSharingDescribed(facts: RunFacts, keyView: KeyView | null): boolean {
-  if (!hasConnectionPool(facts.run.config) || headlineTraitsOf(facts).phase !== 'calm') return false;
+  if (!hasConnectionPool(facts.run.config) || situationOf(facts).phase !== 'calm') return false;
   const keyHeadline = keyView && keyHeadlineOf(keyView, facts, (value) => valueText(value));
   return !keyHeadline || isMereValue(keyHeadline.news);
 }
@@ -130,9 +130,10 @@ export function describeLoadOutcome(outcome: LoadOutcome, facts: RunFacts, words
   const { load } = words.actionOutcomes;
   const isAboutMemory = change === 'valueSize' || (change === 'keys' && memory !== null);
   const named = change === 'speed' ? outcome.node : change === 'hot' ? demand?.node : null;
+  const line = isAboutMemory ? load.memory(memory) : demand && load.demand(demand);
   return {
     headline: loadHeadline(outcome, words),
-    line: isAboutMemory ? load.memory(memory) : demand ? load.demand(demand) : serviceLine(facts, words),
+    ...(line ? { line } : serviceLine(facts, words)),
     subject: nodesSubject(named),
     tone: 'ink',
   };

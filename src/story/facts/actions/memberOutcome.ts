@@ -1,16 +1,15 @@
-// Finds what came of a planned change to one process, once it has ended well: a replica is in sync, has taken
-// over or runs another version, or a new client has connected. Pure.
+// Finds what came of a planned change to one process, once it has ended well: a replica is in sync, a
+// process runs another version, or a new client has connected. Pure.
 // Boundary: the situations describe the steps on the way, and any loss.
 import { isProcessOrLinkLoss } from '../../../engine/actions/notes';
 import { isClientName, shownName } from '../../../engine/names';
 import { isVersion, versionName } from '../../../engine/versions';
 import type { Catalogue } from '../../../i18n';
-import { headlineOf, headlineTraitsOf } from '../../situations/headline';
-import type { Headline } from '../../situations/headline';
-import { clusterSituationOf } from '../../situations/cluster';
+import { situationOf } from '../../situations';
+import type { Headline } from '../../subjects/shared';
+import { describeSituation } from '../../situations/words';
 import { isStrained } from '../../situations/shared/load';
 import { nodesSubject, replicationLinkSubject } from '../../subjects/shared';
-import { slotlessSituationOf } from '../../situations/slotless';
 import { findCommandEnd } from '../../commands/commands';
 import { keyText } from '../../commands/text';
 import { isPromotion } from '../../state/facts';
@@ -21,7 +20,6 @@ import type { OutcomeBase, OutcomeFinder } from '../../history/outcomeShapes';
 
 export type MemberOutcome = OutcomeBase & { readonly kind: 'member'; readonly node: string } & (
     | { readonly change: 'replicated'; readonly master: string }
-    | { readonly change: 'handedOver' }
     | { readonly change: 'upgraded'; readonly version: string }
     | { readonly change: 'named'; readonly name: string }
   );
@@ -45,9 +43,6 @@ function hasGoneWell({ n, at }: Note, facts: RunFacts): boolean {
   return isAllServed(facts) && atRisk === 0 && !isStrained(facts) && !hasLostKeys && !hasTrouble;
 }
 
-const situationOf = (facts: RunFacts) =>
-  facts.run.config.deployment === 'cluster' ? clusterSituationOf(facts) : slotlessSituationOf(facts);
-
 const hasPromotionSince = ({ n }: Note, { notes }: RunFacts): boolean =>
   notes.some((note) => note.n > n && isPromotion(note));
 
@@ -56,30 +51,17 @@ export const findReplicaOutcome: OutcomeFinder<MemberOutcome> = ({ note }, facts
   if (!isCommand(note, /^(?:replicaof|slaveof) \S+ \d+$/i) || !hasGoneWell(note, facts)) return null;
   const changes = facts.notes.filter(({ n, type }) => n > note.n && type === 'becameReplica');
   const replica = facts.nodes.find(({ name }) => changes.length === 1 && name === changes[0]?.process);
-  const { phase } = headlineTraitsOf(facts);
+  const { phase } = situationOf(facts);
   const isSettled = (phase === 'calm' || phase === 'outcome') && !hasPromotionSince(note, facts);
   return replica?.master && isUp(replica) && replica.linkUp && replica.prospects?.feed === 'open' && isSettled
     ? { kind: 'member', change: 'replicated', node: replica.name, master: replica.master, through: UNTIL_NOW }
     : null;
 };
 
-/**
- * Finds a CLUSTER FAILOVER that has completed and lost nothing. As an outcome, it takes precedence over the
- * headline about the followed key.
- */
-export const findHandoverOutcome: OutcomeFinder<MemberOutcome> = ({ note }, facts) => {
-  if (!isCommand(note, /^cluster failover/i) || !hasGoneWell(note, facts) || !hasPromotionSince(note, facts))
-    return null;
-  const situation = situationOf(facts);
-  return situation.type === 'handedOver'
-    ? { kind: 'member', change: 'handedOver', node: situation.node, through: UNTIL_NOW }
-    : null;
-};
-
 /** Finds a process that was restarted as another version, once the world has recovered. */
 export const findUpgradeOutcome: OutcomeFinder<MemberOutcome> = ({ note }, facts) => {
   if (note.type !== 'restarted' || !isVersion(note.version) || !hasGoneWell(note, facts)) return null;
-  const { type } = situationOf(facts);
+  const { type } = situationOf(facts).data;
   const version = versionName(note.version);
   return (type === 'recovered' || type === 'well') && !hasPromotionSince(note, facts)
     ? { kind: 'member', change: 'upgraded', node: note.process, version, through: UNTIL_NOW }
@@ -108,11 +90,9 @@ export function describeMemberOutcome(outcome: MemberOutcome, facts: RunFacts, w
         subject: replicationLinkSubject(outcome),
         tone: 'agreed',
       };
-    case 'handedOver':
-      return headlineOf(facts, words);
     case 'upgraded':
       return {
-        ...headlineOf(facts, words),
+        ...describeSituation(situationOf(facts), words),
         headline: upgraded(node, outcome.version),
         subject: nodesSubject(node),
       };

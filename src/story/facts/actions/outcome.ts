@@ -1,14 +1,11 @@
-// The two tables by which the headline answers an action: from the kind of action to its outcome, and from
+// The two tables for the fact about the user's latest action: from the kind of action to its outcome, and from
 // the kind of outcome to its sentence. Pure.
-// Boundary: sentence/sentence.ts decides whether that sentence is shown.
+// Boundary: story/answer has the result of a plain command.
 import type { Catalogue } from '../../../i18n';
 import type { KeyView } from '../../../worker/key/keyView';
-import type { Headline } from '../../situations/headline';
+import type { Headline } from '../../subjects/shared';
 import type { RunFacts } from '../../state/facts';
-import { findCommandOutcome } from '../../answer/commandOutcome';
-import type { CommandOutcome } from '../../answer/commandOutcome';
-import { describeCommandOutcome } from '../../answer/commandSentence';
-import { describeGeneralOutcome, findConnectingTerminal, findGeneralOutcome } from './generalOutcome';
+import { describeGeneralOutcome, findGeneralOutcome } from './generalOutcome';
 import type { GeneralOutcome } from './generalOutcome';
 import { findJobOutcome, findMigrationOutcome, findStoppedJob } from './jobOutcome';
 import type { JobOutcome } from './jobOutcome';
@@ -20,7 +17,6 @@ import { describeLoadOutcome, findLoadOutcome } from './loadOutcome';
 import type { LoadOutcome } from './loadOutcome';
 import {
   describeMemberOutcome,
-  findHandoverOutcome,
   findNewClientOutcome,
   findReplicaOutcome,
   findUpgradeOutcome,
@@ -28,15 +24,9 @@ import {
 import type { MemberOutcome } from './memberOutcome';
 import { describeSettingOutcome, findSettingOutcome } from './settingOutcome';
 import type { SettingOutcome } from './settingOutcome';
-import type { FollowedKeyOptions, OutcomeBase, OutcomeFinder } from '../../history/outcomeShapes';
+import type { OutcomeBase, OutcomeFinder } from '../../history/outcomeShapes';
 
-export type Outcome =
-  | SettingOutcome
-  | LoadOutcome
-  | JobOutcome
-  | MemberOutcome
-  | GeneralOutcome
-  | CommandOutcome;
+export type Outcome = SettingOutcome | LoadOutcome | JobOutcome | MemberOutcome | GeneralOutcome;
 
 /**
  * The functions that find the outcome of each kind of action. The first that returns an outcome wins. A
@@ -45,7 +35,7 @@ export type Outcome =
 const outcomeFinders: Partial<Record<ActionKind, readonly OutcomeFinder<Outcome>[]>> = {
   broadcast: [findSettingOutcome, findGeneralOutcome],
   job: [findJobOutcome],
-  typed: [findJobOutcome, findCommandOutcome, findConnectingTerminal],
+  typed: [findJobOutcome],
   added: [findGeneralOutcome],
   killed: [findStoppedJob],
   restarted: [findUpgradeOutcome],
@@ -57,22 +47,10 @@ const outcomeFinders: Partial<Record<ActionKind, readonly OutcomeFinder<Outcome>
   erased: [findGeneralOutcome],
   tampered: [findGeneralOutcome],
   repointed: [findGeneralOutcome],
-  command: [
-    findSettingOutcome,
-    findMigrationOutcome,
-    findReplicaOutcome,
-    findHandoverOutcome,
-    findNewClientOutcome,
-    findCommandOutcome,
-  ],
+  command: [findSettingOutcome, findMigrationOutcome, findReplicaOutcome, findNewClientOutcome],
 };
 
-type OutcomeDescriber<O> = (
-  outcome: O,
-  facts: RunFacts,
-  words: Catalogue,
-  options: FollowedKeyOptions,
-) => Headline;
+type OutcomeDescriber<O> = (outcome: O, facts: RunFacts, words: Catalogue) => Headline;
 
 const outcomeDescribers: {
   readonly [K in Outcome['kind']]: OutcomeDescriber<Extract<Outcome, { readonly kind: K }>>;
@@ -82,7 +60,6 @@ const outcomeDescribers: {
   job: describeJobOutcome,
   member: describeMemberOutcome,
   general: describeGeneralOutcome,
-  command: describeCommandOutcome,
 };
 
 /**
@@ -100,9 +77,5 @@ export function findCurrentOutcome(facts: RunFacts, keyView: KeyView | null): Ou
 }
 
 /** Returns the sentence for an outcome, with its subject and tone. */
-export const describeOutcome = (
-  outcome: Outcome,
-  facts: RunFacts,
-  words: Catalogue,
-  options: FollowedKeyOptions = { keyView: null },
-): Headline => (outcomeDescribers[outcome.kind] as OutcomeDescriber<Outcome>)(outcome, facts, words, options);
+export const describeOutcome = (outcome: Outcome, facts: RunFacts, words: Catalogue): Headline =>
+  (outcomeDescribers[outcome.kind] as OutcomeDescriber<Outcome>)(outcome, facts, words);

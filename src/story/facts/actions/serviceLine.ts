@@ -1,11 +1,10 @@
 // The line below an outcome about which there is no more to say. Pure.
-import type { Catalogue } from '../../../i18n';
+import type { Catalogue, HeadlineText } from '../../../i18n';
 import type { RunFacts } from '../../state/facts';
 import { isAllServed } from '../../state/run';
 
-/**
- * Returns the sentence that all keys are served. During an outage it returns '', and sentence/sentence.ts
- * describes the outage instead.
- */
-export const serviceLine = (facts: RunFacts, { actionOutcomes }: Catalogue): string =>
-  isAllServed(facts) ? actionOutcomes.allServed : '';
+/** Says that all keys are served, if they are. Any detail takes the place of this line. */
+export const serviceLine = (facts: RunFacts, words: Catalogue): Omit<HeadlineText, 'headline'> => ({
+  line: isAllServed(facts) ? words.actionOutcomes.allServed : '',
+  brief: '',
+});

@@ -6,7 +6,7 @@ import type { MemoryUse, SettingReach } from '../../../i18n/texts/story/actionOu
 import type { SettingName } from '../../../i18n/texts/stage/menus';
 import { sentences } from '../../../i18n/formatting/sentences';
 import { replyText } from '../../../i18n/formatting/wire';
-import type { Headline } from '../../situations/headline';
+import type { Headline } from '../../subjects/shared';
 import { nodesSubject, requestSubject } from '../../subjects/shared';
 import { WHOLE_WORLD_SUBJECT } from '../../subjects/subject';
 import type { CommandNote } from '../../commands/commands';
@@ -79,7 +79,7 @@ export function settingCommandsOf(last: Note, notes: readonly Note[]): readonly 
 
 /**
  * Finds which servers or sentinels have accepted a setting. If a setting for one server was refused or has no
- * reply, it returns null, and `findCommandOutcome` describes the command.
+ * reply, it returns null, and the answer at the field tells why.
  */
 export const findSettingOutcome: OutcomeFinder<SettingOutcome> = ({ kind, note }, facts) => {
   const notes = withTerminalCommands(facts.notes);
@@ -118,6 +118,7 @@ export function describeSettingOutcome(outcome: SettingOutcome, _: RunFacts, wor
     return {
       headline: setting.refused(refusal.nodes),
       line: refusal.error,
+      brief: '',
       subject: requestSubject(refusal.nodes),
       tone: 'failed',
     };
@@ -134,6 +135,7 @@ export function describeSettingOutcome(outcome: SettingOutcome, _: RunFacts, wor
       setting.reach(outcome, parameters),
       memory ? load.memory(memory) : isUnsaved ? setting.unsaved : '',
     ),
+    brief: setting.reach(outcome, null),
     subject: nodes.length === total ? WHOLE_WORLD_SUBJECT : nodesSubject(nodes),
     tone: 'ink',
   };

@@ -1,7 +1,6 @@
 // Finds the situation (the data of the headline) of a cluster in which clients can read and write every key:
 // minor trouble, or none. Each `find…` function returns null if its situation does not hold. Pure.
-// A write is "at risk" if it was acknowledged and may still be lost. i18n/texts/story/situation.ts explains each
-// situation's fields.
+// i18n/texts/story/situation.ts explains each situation's fields.
 import { isProcessOrLinkLoss } from '../../../engine/actions/notes';
 import type { Situation } from '../../../i18n';
 import type { SituationOf } from '../../../i18n/texts/story/situation';
@@ -9,7 +8,6 @@ import { wholeSecondsBehind } from '../../../worker/frames/statedFigures';
 import { isUp, namesOf } from '../../state/run';
 import type { ServerView } from '../../state/run';
 import { findAwaitedFirstSync } from '../shared/firstSync';
-import { clusterHeadlineTraits } from '../shared/kinds';
 import { describeFullResync, findFinishedResync } from '../shared/resync';
 import {
   absenceReasonOf,
@@ -83,7 +81,7 @@ function findSeparateNode({ nodes, notes }: RunFacts): Situation | null {
  * Finds a running node that still claims slots which another master owns (split brain). Only owners in
  * `among` are considered.
  */
-export function findTwoMasters({ nodes, atRisk }: RunFacts, among = nodes): Situation | null {
+export function findTwoMasters({ nodes }: RunFacts, among = nodes): Situation | null {
   for (const claimant of nodes.filter((node) => isUp(node) && !isSlotOwner(node) && claimsSlots(node))) {
     const slot = claimant.claims?.[0]?.[0] ?? -1;
     const owner = among.find(
@@ -97,7 +95,6 @@ export function findTwoMasters({ nodes, atRisk }: RunFacts, among = nodes): Situ
         isReplaced: claimant.relations.replaced,
         takesWrites:
           owner.clusterState === 'fail' && claimant.clusterState === 'ok' && claimant.condition === null,
-        atRisk,
       };
   }
   return null;
@@ -146,7 +143,6 @@ function findAbsentReplicas(isGone: (node: ServerView) => boolean, facts: RunFac
     away: reason,
     masters,
     alone,
-    atRisk: facts.atRisk,
   };
 }
 
@@ -254,20 +250,6 @@ export function findWorkloadRedirect(facts: RunFacts): Situation | null {
     ({ n, type }) => (type === 'typed' || type === 'command') && note.causes.includes(n),
   );
   return isByUser ? null : describeRedirect(facts, note, true);
-}
-
-/**
- * Returns the situation `astray` if writes are at risk or were lost with a moved slot, and otherwise
- * `situation`. Such writes matter more than the fact that the cluster works.
- */
-export function preferWritesAtRisk(situation: Situation, facts: RunFacts): Situation {
-  const { notes, lost, atRisk } = facts;
-  const last = latestNoteOfType(notes, 'writeLost', 'slotOpened');
-  const wereLostWithSlot =
-    situation.type === 'openSlot' && lost > 0 && last?.type === 'writeLost' && last.why === 'slotGone';
-  return wereLostWithSlot || (atRisk > 0 && clusterHeadlineTraits[situation.type].yieldsToRisk)
-    ? { type: 'astray', ...incidentCostOf(facts) }
-    : situation;
 }
 
 /** Returns the situation of a healthy cluster: lagging, resynced, recovered, just created, or quiet. */

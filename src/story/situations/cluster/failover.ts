@@ -226,7 +226,7 @@ function describeUnnoticedMaster(
   master: ServerView,
   facts: RunFacts,
 ): Situation | null {
-  const { nodes, notes, atRisk } = facts;
+  const { nodes, notes } = facts;
   if (isUp(master) && silence !== 'cut') return null;
   const away = absenceReasonOf(master, notes);
   const others = nodes.filter(
@@ -243,7 +243,6 @@ function describeUnnoticedMaster(
     partly: isUp(master) && !isIsolated(facts, master.name),
     scripted: master.relations.scripted,
     timeout: timeouts.size === 1 ? ([...timeouts][0] ?? null) : null,
-    atRisk: isUp(master) ? atRisk : 0,
   };
 }
 
@@ -252,6 +251,5 @@ function describeSuspectedMaster({ silence, need }: Outlook, master: ServerView,
   const { name: node, suspicions: have, busyWith: command } = master;
   const network = isIsolated(facts, node) ? 'isolated' : 'partly';
   const how = isUp(master) ? (silence === 'busy' ? 'busy' : network) : 'stopped';
-  const isReachedByClients = isSlotOwner(master) && isUp(master) && isAllServed(facts);
-  return { type: 'suspected', node, how, command, have, need, atRisk: isReachedByClients ? facts.atRisk : 0 };
+  return { type: 'suspected', node, how, command, have, need };
 }

@@ -11,7 +11,6 @@ import {
   findWorkloadRedirect,
   findMinorTrouble,
   preferFailoverRedirect,
-  preferWritesAtRisk,
 } from './calm';
 import { findClusterFailover, findMissingCluster } from './failover';
 import {
@@ -40,7 +39,7 @@ const mostUrgentClusterSituation = (facts: RunFacts): Situation =>
   findManualFailover(facts) ??
   findClusterFailover(facts) ??
   findClusterOutage(facts) ??
-  preferLoadSituation(preferWritesAtRisk(describeServingCluster(facts), facts), facts);
+  preferLoadSituation(describeServingCluster(facts), facts);
 
 /**
  * Finds why requests fail, or returns null if none do. CLUSTERDOWN comes last, since it is usually a

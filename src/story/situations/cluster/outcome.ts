@@ -6,13 +6,7 @@ import type { Situation } from '../../../i18n';
 import type { LongCommand } from '../../../i18n/texts/story/situation';
 import { isUp, namesOf } from '../../state/run';
 import type { Note, ServerView } from '../../state/run';
-import {
-  incidentCostOf,
-  failoverCostOf,
-  latestNoteOfType,
-  smallerSide,
-  wasIsolated,
-} from '../../state/facts';
+import { failoverCostOf, latestNoteOfType, smallerSide, wasIsolated } from '../../state/facts';
 import type { RunFacts } from '../../state/facts';
 import {
   claimsSlots,
@@ -185,7 +179,7 @@ function describeMasterChange(
   if (note.context?.isDrained) return { type: 'drained', node, master };
   if (namesOf(promoted).includes(master) || !promotionOrigin(master, facts)) return null;
   if (facts.notes.some(({ type: later, n }) => later === 'slotOpened' && n > note.n)) return null;
-  return { type: 'rejoined', node, master, ...incidentCostOf(facts) };
+  return { type: 'rejoined', node, master };
 }
 
 /** Returns the nodes that came back with the last restart, thaw or heal. */

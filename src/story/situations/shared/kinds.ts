@@ -1,47 +1,40 @@
-// The traits of each type of situation's headline: its colour, and what may replace or amend it. A headline
-// has a `line` of detail below it. Pure.
-// Boundary: situation.ts and slotlessSituation.ts decide when each is shown. i18n/texts/story/situation.ts and
-// i18n/texts/story/slotlessSituation.ts say what each type means.
+// The traits of each type of situation: its colour, and how it ranks against other facts. Pure.
+// Boundary: i18n/texts/story/situation.ts and slotlessSituation.ts say what each type means.
 import type { Situation, SlotlessSituation } from '../../../i18n';
 import type { Tone } from '../../chapters/tone';
 
-export interface HeadlineTraits {
+export interface SituationTraits {
   readonly tone: Tone;
   /**
-   * What the headline reports: that nothing is wrong (`calm`), that replication is slow or cut (`lagging`),
-   * the result of an incident (`outcome`), or a state that goes on (`lasting`). That decides which texts
-   * about the user's keys and commands may replace it.
-   * An urgent headline, such as an outage or a failover in progress, has no phase and is never replaced.
+   * What the situation reports: that nothing is wrong (`calm`), that replication is slow or cut (`lagging`),
+   * the result of an incident (`outcome`), or a state that goes on (`lasting`). An urgent one, such as an
+   * outage or a failover in progress, has no phase.
    */
-  readonly phase?: 'calm' | 'lagging' | 'outcome' | 'lasting';
-  /** Which part claims that every key can be used or that nothing was lost: the line, or the headline too. */
+  readonly phase?: 'calm' | 'lagging' | 'outcome' | 'lasting' | undefined;
+  /** Which part claims that every key can be used: the line, or the headline too. */
   readonly reassures?: 'line' | 'headline';
-  /** The headline reports no event or trouble, so a lesson may show its own instead. */
+  /** It closes an incident, so the sentence also says whether data was lost. */
+  readonly reportsCost?: true;
+  /** It reports no event or trouble, so a lesson may show its own headline instead. */
   readonly onlyDescribesWorld?: true;
-  /** While acknowledged writes may still be lost, a headline about them is shown instead of this one. */
-  readonly yieldsToRisk?: true;
-  /** A new loss of data takes the headline, and this sentence moves to the line. */
-  readonly yieldsToLoss?: true;
-  /** The headline is about stopped processes, and begins with their zone if the whole zone has stopped. */
+  /** It matters less than data that is lost or at risk. */
+  readonly isRoutine?: true;
+  /** It is about stopped processes, and begins with their zone if the whole zone has stopped. */
   readonly namesZone?: true;
 }
 
 const loadKinds = {
   strained: { tone: 'failed', phase: 'lasting' },
-  balanced: { tone: 'ink', phase: 'calm', onlyDescribesWorld: true },
+  balanced: { tone: 'ink', phase: 'calm', onlyDescribesWorld: true, isRoutine: true },
 } as const;
 
-/**
- * Gives each situation of a cluster its headline's tone, and the flags that decide which other headlines may
- * replace it.
- */
-export const clusterHeadlineTraits: Readonly<Record<Situation['type'], HeadlineTraits>> = {
+export const clusterTraits: Readonly<Record<Situation['type'], SituationTraits>> = {
   ...loadKinds,
-  quiet: { tone: 'ink', phase: 'calm', reassures: 'headline', onlyDescribesWorld: true },
+  quiet: { tone: 'ink', phase: 'calm', reassures: 'headline', onlyDescribesWorld: true, isRoutine: true },
   ready: { tone: 'agreed', phase: 'calm' },
   unformed: { tone: 'ink' },
   unowned: { tone: 'failed' },
-  lagging: { tone: 'redirected', phase: 'lagging', yieldsToRisk: true },
+  lagging: { tone: 'redirected', phase: 'lagging', isRoutine: true },
   unfed: { tone: 'ink', phase: 'lagging' },
   cutLine: { tone: 'ink', phase: 'lagging', reassures: 'line' },
   outage: { tone: 'failed' },
@@ -55,33 +48,32 @@ export const clusterHeadlineTraits: Readonly<Record<Situation['type'], HeadlineT
   forbidden: { tone: 'failed' },
   forgotten: { tone: 'failed' },
   retry: { tone: 'asking' },
-  promoted: { tone: 'agreed', phase: 'outcome', reassures: 'line' },
+  promoted: { tone: 'agreed', phase: 'outcome', reportsCost: true },
   returning: { tone: 'ink', phase: 'outcome' },
-  rejoined: { tone: 'agreed', phase: 'outcome', yieldsToLoss: true },
-  recovered: { tone: 'agreed', phase: 'outcome', reassures: 'headline', yieldsToRisk: true },
+  rejoined: { tone: 'agreed', phase: 'outcome', isRoutine: true },
+  recovered: { tone: 'agreed', phase: 'outcome', reassures: 'headline', reportsCost: true, isRoutine: true },
   manualFailover: { tone: 'asking' },
-  handedOver: { tone: 'agreed', phase: 'outcome', reassures: 'line' },
-  moving: { tone: 'redirected', phase: 'lasting', reassures: 'line', yieldsToRisk: true },
-  migrating: { tone: 'redirected', phase: 'lasting', reassures: 'line', yieldsToRisk: true },
-  openSlot: { tone: 'redirected', phase: 'lasting', reassures: 'line', yieldsToRisk: true },
-  astray: { tone: 'failed' },
+  handedOver: { tone: 'agreed', phase: 'outcome', reportsCost: true },
+  moving: { tone: 'redirected', phase: 'lasting', reassures: 'line', isRoutine: true },
+  migrating: { tone: 'redirected', phase: 'lasting', reassures: 'line', isRoutine: true },
+  openSlot: { tone: 'redirected', phase: 'lasting', reassures: 'line', isRoutine: true },
   stranded: { tone: 'failed' },
-  reset: { tone: 'failed', yieldsToLoss: true },
-  newcomer: { tone: 'ink', phase: 'lasting', yieldsToRisk: true },
-  separate: { tone: 'ink', phase: 'lasting', yieldsToRisk: true },
+  reset: { tone: 'failed' },
+  newcomer: { tone: 'ink', phase: 'lasting', isRoutine: true },
+  separate: { tone: 'ink', phase: 'lasting', isRoutine: true },
   follows: { tone: 'ink', phase: 'outcome' },
   redirected: { tone: 'redirected', phase: 'calm' },
-  awaitsCopy: { tone: 'ink', phase: 'lasting', yieldsToRisk: true },
+  awaitsCopy: { tone: 'ink', phase: 'lasting', isRoutine: true },
   copying: { tone: 'ink', phase: 'lasting' },
   resynced: { tone: 'agreed', phase: 'outcome', reassures: 'line' },
   replicaAway: {
     tone: 'suspected',
     phase: 'lasting',
     reassures: 'line',
-    yieldsToRisk: true,
+    isRoutine: true,
     namesZone: true,
   },
-  orphaned: { tone: 'suspected', phase: 'lasting', reassures: 'line', yieldsToRisk: true },
+  orphaned: { tone: 'suspected', phase: 'lasting', reassures: 'line', isRoutine: true },
   nobodyLeft: { tone: 'failed' },
   newAddresses: { tone: 'failed' },
   replicaCutOff: { tone: 'failed', phase: 'lasting' },
@@ -91,18 +83,18 @@ export const clusterHeadlineTraits: Readonly<Record<Situation['type'], HeadlineT
   repeatedCopy: { tone: 'suspected' },
   unreadableCopy: { tone: 'suspected' },
   wrongPassword: { tone: 'suspected' },
-  doubted: { tone: 'suspected', reassures: 'line', yieldsToRisk: true },
+  doubted: { tone: 'suspected', reassures: 'line', isRoutine: true },
   notHandedOver: { tone: 'suspected' },
   switchover: { tone: 'agreed', phase: 'outcome' },
-  drained: { tone: 'ink', phase: 'lasting', yieldsToRisk: true },
-  unsynced: { tone: 'ink', phase: 'lasting', reassures: 'line', yieldsToRisk: true },
+  drained: { tone: 'ink', phase: 'lasting', isRoutine: true },
+  unsynced: { tone: 'ink', phase: 'lasting', reassures: 'line', isRoutine: true },
   clusterDown: { tone: 'failed' },
 };
 
 /** The traits for each situation of a standalone, replicated or Sentinel world. */
-export const slotlessHeadlineTraits: Readonly<Record<SlotlessSituation['type'], HeadlineTraits>> = {
+export const slotlessTraits: Readonly<Record<SlotlessSituation['type'], SituationTraits>> = {
   ...loadKinds,
-  watched: { tone: 'ink', phase: 'calm', onlyDescribesWorld: true, yieldsToRisk: true },
+  watched: { tone: 'ink', phase: 'calm', onlyDescribesWorld: true, isRoutine: true },
   unwatched: { tone: 'suspected', phase: 'lasting' },
   noPassword: { tone: 'suspected' },
   connecting: { tone: 'ink', phase: 'lasting' },
@@ -122,27 +114,26 @@ export const slotlessHeadlineTraits: Readonly<Record<SlotlessSituation['type'], 
   ignored: { tone: 'failed' },
   tilt: { tone: 'redirected' },
   returning: { tone: 'ink', phase: 'outcome' },
-  alone: { tone: 'ink', phase: 'calm', reassures: 'headline', onlyDescribesWorld: true, yieldsToRisk: true },
-  copied: { tone: 'ink', phase: 'calm', onlyDescribesWorld: true, yieldsToRisk: true },
+  alone: { tone: 'ink', phase: 'calm', reassures: 'headline', onlyDescribesWorld: true, isRoutine: true },
+  copied: { tone: 'ink', phase: 'calm', onlyDescribesWorld: true, isRoutine: true },
   silent: { tone: 'failed', namesZone: true },
   oldAddress: { tone: 'failed' },
   noMaster: { tone: 'failed' },
   awaitsHeir: { tone: 'asking' },
   twoMasters: { tone: 'failed', phase: 'outcome' },
   starting: { tone: 'ink', phase: 'outcome' },
-  back: { tone: 'agreed', phase: 'outcome', reassures: 'line' },
-  promoted: { tone: 'agreed', phase: 'outcome', reassures: 'line' },
-  follows: { tone: 'agreed', phase: 'outcome', yieldsToLoss: true },
+  back: { tone: 'agreed', phase: 'outcome', reportsCost: true },
+  promoted: { tone: 'agreed', phase: 'outcome', reportsCost: true },
+  follows: { tone: 'agreed', phase: 'outcome', isRoutine: true },
   staleRead: { tone: 'redirected', phase: 'lasting' },
   lagging: { tone: 'redirected', phase: 'lagging' },
   unfed: { tone: 'redirected', phase: 'lagging' },
-  awaitsCopy: { tone: 'ink', phase: 'lasting', yieldsToRisk: true },
+  awaitsCopy: { tone: 'ink', phase: 'lasting', isRoutine: true },
   copying: { tone: 'ink', phase: 'lasting' },
   resynced: { tone: 'agreed', phase: 'outcome', reassures: 'line' },
   serverAway: { tone: 'suspected', phase: 'lasting', namesZone: true },
-  spare: { tone: 'ink', phase: 'lasting', yieldsToRisk: true },
-  endangered: { tone: 'failed', phase: 'lagging' },
-  well: { tone: 'agreed', phase: 'outcome', reassures: 'line' },
+  spare: { tone: 'ink', phase: 'lasting', isRoutine: true },
+  well: { tone: 'agreed', phase: 'outcome', reportsCost: true },
   cutLine: { tone: 'ink', phase: 'lagging', reassures: 'line' },
   outage: { tone: 'failed' },
   repeatedCopy: { tone: 'suspected' },

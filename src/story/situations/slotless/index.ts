@@ -20,7 +20,6 @@ import type { RunFacts } from '../../state/facts';
 import { findAwaitedFirstSync } from '../shared/firstSync';
 import { findStoppedAlike, detachedReplicaNames, masterGroupOf, OLD_MASTER_CAUSES } from './masterGroup';
 import type { MasterGroup } from './masterGroup';
-import { slotlessHeadlineTraits } from '../shared/kinds';
 import { findOverload, preferLoadSituation } from '../shared/load';
 import { findOutage, findHinderedServer } from '../shared/outage';
 import { describeFullResync, findFinishedResync } from '../shared/resync';
@@ -33,7 +32,7 @@ import {
   describeWatchedMaster,
 } from './sentinels';
 import { findWrongPassword } from '../shared/wrongPassword';
-import { latestFault } from '../../history/history';
+import { historyOf, latestFault } from '../../history/history';
 
 const MAX_USUAL_LAG_US = 1_000_000;
 
@@ -63,22 +62,16 @@ const FINDERS_BY_URGENCY: readonly ((group: MasterGroup) => SlotlessSituation | 
   describeWatchedMaster,
 ];
 
-/** Returns the most urgent situation. Writes at risk, overload or eviction replace a routine one. */
+/** Returns the most urgent situation. Overload or eviction replaces a routine one. */
 export function slotlessSituationOf(facts: RunFacts): SlotlessSituation {
   const group = masterGroupOf(facts);
   if (!group) return { type: 'well', afterCut: false, behind: [], ...incidentCostOf(facts) };
   for (const find of FINDERS_BY_URGENCY) {
     const found = find(group);
-    if (found) return preferLoadSituation(preferEndangeredWrites(found, group), facts);
+    if (found) return preferLoadSituation(found, facts);
   }
-  return preferLoadSituation(preferEndangeredWrites(describeHealthyGroup(group), group), facts);
+  return preferLoadSituation(describeHealthyGroup(group), facts);
 }
-
-/** Replaces a routine situation with `endangered` while acknowledged writes may still be lost. */
-const preferEndangeredWrites = (situation: SlotlessSituation, { atRisk }: MasterGroup): SlotlessSituation =>
-  atRisk > 0 && slotlessHeadlineTraits[situation.type].yieldsToRisk
-    ? { type: 'endangered', atRisk }
-    : situation;
 
 /**
  * Returns the sequence number (`Note.n`) of the latest note that this server made with one of `types`, or 0
@@ -195,14 +188,14 @@ function soleWriteTarget({ served, writesTo, nodes, sentinels }: MasterGroup): s
  * split brain. Null if requests fail for another reason than too few replicas.
  */
 function findRivalMasters(group: MasterGroup): SlotlessSituation | null {
-  const { master, nodes, notes, atRisk } = group;
+  const { master, nodes, notes } = group;
   const masters = nodes.filter(isActiveMaster);
   const secondMaster = masters.find((node) => node !== master);
   const outage = findOutage(group);
   if (!secondMaster || (outage && (outage.cause !== 'noReplicas' || outage.also))) return null;
   if (outage || masters.length > 2 || !secondMaster.prospects?.willFollow) {
     const refusing = namesOf(masters.filter(({ refusesWrites }) => refusesWrites));
-    return { type: 'twoMasters', nodes: namesOf(masters), refusing, used: soleWriteTarget(group), atRisk };
+    return { type: 'twoMasters', nodes: namesOf(masters), refusing, used: soleWriteTarget(group) };
   }
   const wasChosenBySentinel = notes.some(
     (note) => note.type === '+selected-slave' && note.about === secondMaster.name,
@@ -218,7 +211,7 @@ function findRivalMasters(group: MasterGroup): SlotlessSituation | null {
       : isBack
         ? 'back'
         : 'replaced';
-  return { type: 'returning', node: secondMaster.name, master: master.name, how, atRisk };
+  return { type: 'returning', node: secondMaster.name, master: master.name, how };
 }
 
 /**
@@ -253,14 +246,12 @@ function findRoleChange(group: MasterGroup): SlotlessSituation | null {
       lastNoteNumber(group, node, 'becameReplica') > returnNumber;
     return hasRejoinedLast && node.master === master.name;
   });
-  const cost = incidentCostOf(group);
   if (rejoined)
     return {
       type: 'follows',
       node: rejoined.name,
       master: master.name,
       linked: receivesMasterWrites(rejoined),
-      ...cost,
     };
   if (promotionNumber > faultNumber) {
     const others = master.prospects?.readiness ? [] : detachedReplicaNames(group, () => true);
@@ -275,11 +266,11 @@ function findRoleChange(group: MasterGroup): SlotlessSituation | null {
   const loaded = notes.find(
     ({ n, type, process }) => n > restartNumber && type === 'loaded' && process === node,
   );
-  if (loaded?.type === 'loaded')
-    return { type: 'back', node, keepers, from: loaded.from, keys: loaded.keys, ...cost };
-  return restartNumber >= group.justFrom
-    ? { type: 'starting', node, keepers }
-    : { type: 'back', node, keepers, from: null, keys: 0, ...cost };
+  if (!loaded && restartNumber >= group.justFrom) return { type: 'starting', node, keepers };
+  const { from = null, keys = 0 } = loaded?.type === 'loaded' ? loaded : {};
+  const losses = historyOf(notes).incidents.at(-1)?.losses ?? [];
+  const hasLostOwnWrites = group.lost > 0 && losses.some((note) => 'by' in note && note.by === node);
+  return { type: 'back', node, keepers, from, keys, lacksWrites: keepers.length > 0 || hasLostOwnWrites };
 }
 
 // ── Smaller trouble, and calm ──────────────────────────────────────────────────────────────────────────────────
@@ -300,7 +291,6 @@ function findStoppedServers(group: MasterGroup): SlotlessSituation | null {
       master: master.name,
       left: replicas.length,
       behind: detachedReplicaNames(group, receivesMasterWrites),
-      ...incidentCostOf(group),
     }
   );
 }

@@ -115,7 +115,6 @@ function describeLeaderStep(
     step: obstacle ? 'stuck' : shownStep,
     replica: replica ?? '',
     forced,
-    atRisk: group.atRisk,
   };
 }
 
@@ -146,10 +145,10 @@ function describeUnansweredMaster(
   group: MasterGroup,
   { step, missedBy, timeout, have, need }: SentinelOutlook,
 ): SlotlessSituation {
-  const { master, cuts, notes, atRisk } = group;
+  const { master, cuts, notes } = group;
   const node = master.name;
   const by = missedBy.length < watchingSentinels(group).length ? missedBy : null;
-  if (step === 'sdown') return { type: 'sdown', node, by, have, need, atRisk };
+  if (step === 'sdown') return { type: 'sdown', node, by, have, need };
   const cutFromMaster = cuts.flatMap(({ from, to }) =>
     from.includes(node) ? to : to.includes(node) ? from : [],
   );
@@ -161,7 +160,6 @@ function describeUnansweredMaster(
     away: isAway ? absenceReasonOf(master, notes) : null,
     timeout: master.relations.scripted ? null : timeout,
     tilt: areAllTilted(group),
-    atRisk,
   };
 }
 

@@ -14,7 +14,7 @@ import { topics } from '../../../runs/share/topics';
 import type { TopicName } from '../../../runs/share/topics';
 import { shownView } from '../../store/stage/views';
 
-const factsOf = ({ facts: { nodes, cuts }, writesLost }: Moment) => ({
+const factsOf = ({ facts: { nodes, cuts, stillLost: writesLost } }: Moment) => ({
   /** For each server: `master`, `dead`, or the name of its master. */
   roles: nodes.map(({ process, master }) => (process === 'up' ? (master ?? 'master') : process)).join(' '),
   keys: nodes.map(({ keys }) => keys),

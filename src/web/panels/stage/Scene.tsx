@@ -57,7 +57,7 @@ interface Props {
    * limit.
    */
   readonly notices?: ReactNode;
-  /** Whether an embedded figure has reached its end. The headline then also mentions lost writes. */
+  /** Set only for an embedded figure: whether it has reached its end. */
   readonly isEnd?: boolean;
 }
 
@@ -169,7 +169,7 @@ function SceneNotices({ fallen, notices }: Props) {
 
 /** Shows one run: the headline, notices, the stage and the controls over it. */
 export function Scene(props: Props) {
-  const { name, looks = true, field = false, isEnd = false } = props;
+  const { name, looks = true, field = false, isEnd } = props;
   const view = useView(props);
   const shown = useStageView(props);
   const { isStoryHidden } = useLessonStepDisplay();
@@ -189,7 +189,7 @@ export function Scene(props: Props) {
     <div className="scene" data-verdict={isJudged}>
       {name}
       <ErrorBoundary>
-        <Sentence isEnd={isEnd} />
+        <Sentence isFigure={isEnd !== undefined} isEnd={isEnd === true} />
       </ErrorBoundary>
       <SceneNotices {...props} />
       <div className="stage-frame" data-eyes={isSeen} tabIndex={-1}>

@@ -5,65 +5,70 @@ import { useAuthorOptions } from '../../store/figure/authorOptions';
 import { useIsKillPending } from '../../ui/earlyKill';
 import { useIsFirstRun } from '../../store/runs/firstRun';
 import { useLessonStepDisplay } from '../../store/stage/lessonStepDisplay';
-import { useUnsentLine } from '../../store/actions/unsentLine';
 import { subjectAttributes, usePublishSubject } from './subjects';
-import { useRunState, useRunLive, useRunStores } from '../../ui/runStores';
+import { useRunState, useRunStores } from '../../ui/runStores';
 import { useLagText, useReplayProgress } from '../../ui/runStatus';
 import { useWords } from '../../ui/words';
-import { writesStillLost } from '../../../story/state/facts';
-import type { RunFacts } from '../../../story/state/facts';
-import { withPausedHint } from '../../../story/sentence/pausedHint';
-import { chooseSentence } from '../../../story/sentence/sentence';
+import { sentenceOf } from '../../../story/sentence';
 import { subjectOfAuthorText } from '../../../story/subjects/authored';
 import type { SentenceWithSubject } from '../../../story/subjects/shared';
 import { WHOLE_WORLD_SUBJECT } from '../../../story/subjects/subject';
-import { findUnmentionedLoss, appendLoss } from '../../../story/situations/unmentionedLoss';
-import type { HeadlineText } from '../../../i18n';
+import type { Mode } from '../../../story/facts/fact';
 import { hasActed } from '../time/hasActed';
 import { useStore } from '../../store';
 import { useHeadlineInput } from './useHeadlineInput';
-import { usePausedEnd } from './usePausedEnd';
+
+interface SentenceProps {
+  /** Whether this is an embedded figure, in which a command may lead the sentence. */
+  readonly isFigure?: boolean;
+  /** Whether the figure has played to its end. */
+  readonly isEnd?: boolean;
+}
+
+type ShownSentence = SentenceWithSubject & { readonly essential?: string | undefined };
+
+function useMode(isFigure: boolean): Mode {
+  return useStore(({ comparing, presenting, opened }) => {
+    if (comparing) return 'comparison';
+    if (opened?.world.lesson !== undefined) return 'lesson';
+    return isFigure || presenting ? 'figure' : 'playground';
+  });
+}
 
 /**
  * Returns the current headline with its second line and subject, or null before there is one. An author's or
- * a lesson's headline takes precedence. With `isEnd`, at a figure's end, it also mentions lost writes.
+ * a lesson's headline takes precedence.
  */
-export function useHeadline(isEnd: boolean): SentenceWithSubject | null {
+export function useHeadline({ isFigure = false, isEnd = false }: SentenceProps = {}): ShownSentence | null {
+  const mode = useMode(isFigure);
   const isScripted = useStore((state) => state.isLessonKey && !hasActed(state));
-  const isCompared = useStore((state) => state.comparing);
   const words = useWords();
   const authored = useAuthorOptions((direction) => direction.headline);
-  const known = useHeadlineInput();
-  const writesLost = useRunLive(({ totals }) => writesStillLost(totals));
+  const facts = useHeadlineInput();
   const { headline: stepHeadline, question, isFixed, isAsking, isStoryHidden } = useLessonStepDisplay();
   const keyView = useRunState((state) => state.keyView);
-  const pausedAt = usePausedEnd();
-  const isOwnRun = useStore(hasActed);
-  const unsentLine = useUnsentLine();
   const own = authored ?? (isFixed ? (stepHeadline ?? '') : null);
-  if (!known) return own === null ? null : { headline: own, line: '', subject: WHOLE_WORLD_SUBJECT };
-  const say = (of: RunFacts): SentenceWithSubject =>
-    chooseSentence(of, words, { keyView, stepHeadline, isScripted, isCompared, unsentLine });
+  if (!facts) return own === null ? null : { headline: own, line: '', subject: WHOLE_WORLD_SUBJECT };
   // While a lesson hides the story, the computed headline and its subject would reveal the fault to be found.
-  const news = isStoryHidden ? { headline: '', line: '', subject: WHOLE_WORLD_SUBJECT } : say(known);
+  const news = isStoryHidden
+    ? { headline: '', line: '', subject: WHOLE_WORLD_SUBJECT }
+    : sentenceOf(facts, words, { mode, keyView, stepHeadline, isScripted, isEnd });
   const headline = own ?? news.headline;
-  const asked = () => subjectOfAuthorText(`${headline} ${question}`, known, news.subject);
+  const asked = () => subjectOfAuthorText(`${headline} ${question}`, facts, news.subject);
   if (own !== null || isAsking) return { headline, line: '', subject: asked() };
-  const told = question && news.subject.nodes.length === 0 ? { ...news, subject: asked() } : news;
-  if (isEnd) return appendLoss(told, findUnmentionedLoss(known, writesLost, say), words);
-  return isOwnRun && pausedAt !== null ? withPausedHint(told, known, words, pausedAt) : told;
+  return question && news.subject.nodes.length === 0 ? { ...news, subject: asked() } : news;
 }
 
-export function Sentence({ isEnd = false }: { readonly isEnd?: boolean }) {
+export function Sentence(props: SentenceProps) {
   const words = useWords();
   const { labels, served } = words;
   const howFar = useLagText(served.catchingUp.line);
   const computed = useReplayProgress();
   const verdict = useRunState((state) => state.verdict);
   const isFirstRun = useIsFirstRun();
-  const told = useHeadline(isEnd);
+  const told = useHeadline(props);
   const happening = (useIsKillPending() ? null : told) ?? (isFirstRun ? prerenderedSentence() : null);
-  const sentence: HeadlineText | null = howFar
+  const sentence: Omit<ShownSentence, 'subject'> | null = howFar
     ? { headline: served.catchingUp.headline, line: howFar }
     : computed
       ? { headline: served.catchingUp.ofCopy, line: computed }

@@ -41,13 +41,13 @@ async function saveLedgerCsv(stores: RunStores): Promise<void> {
 
 function WritesSummary({ page, texts }: Props) {
   const { verdict, writes } = summarizeWrites(page);
-  const { initialKeys } = useWords();
+  const { facts } = useWords();
   const { keysLost } = page;
   const replaced = useHasRealClients() ? page.totals.superseded : 0; // a program's lock may have had two holders
   return (
     <p className="writes-verdict" data-verdict={keysLost > 0 ? 'lost' : verdict}>
       {keysLost > 0 &&
-        `${initialKeys.lost({ keysLost, lost: 0, atRisk: 0, earlierLoss: false, earlierOutage: false })} `}
+        `${facts.lossDetail({ keysLost, lost: 0, atRisk: 0, earlierLoss: false, earlierOutage: false })} `}
       {verdict === 'none' ? texts.none : texts[verdict](writes)}
       {replaced > 0 && <span className="muted"> {texts.replaced(replaced, verdict !== 'safe')}</span>}
     </p>

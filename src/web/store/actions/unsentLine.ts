@@ -1,8 +1,13 @@
 // Holds the typed line that the page has refused to send, so that the headline can answer it.
 import { create } from 'zustand';
 import { isAction } from '../../../engine/actions/notes';
-import type { UnsentLine } from '../../../story/sentence/sentence';
 import { front, useStore } from '../stores';
+
+/** A typed command that was not sent because of a quoting mistake. `after` is the latest note at that time. */
+interface UnsentLine {
+  readonly mistake: 'quotes' | 'curlyQuotes';
+  readonly after: Readonly<Record<'n' | 'at', number>>;
+}
 
 export const useUnsentLine = create<UnsentLine | null>()(() => null);
 

@@ -68,7 +68,7 @@ function useDeadEndRemark({ step }: Props['located']): string | undefined {
  */
 function MoveOutcome({ located, state: { phase, moves } }: Props) {
   const move = usePuzzleBoard(located).labels[moves.at(-1) ?? -1];
-  const latestHeadline = useHeadline(false)?.headline ?? '';
+  const latestHeadline = useHeadline()?.headline ?? '';
   const headline = useDebouncedHeadline(latestHeadline, phase === 'playing', move && `${move} …`);
   const isOver = phase !== 'playing' && moves.length > 0;
   const remark = useDeadEndRemark(located);

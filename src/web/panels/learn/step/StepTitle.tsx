@@ -33,7 +33,7 @@ function useShrinkToFit(heading: RefObject<HTMLElement | null>, text: string): v
 }
 
 export function StepTitle({ located, place, state }: StepProps) {
-  const story = useHeadline(false);
+  const story = useHeadline();
   const isPlaying = useStore(hasActed) || state.phase === 'playing';
   const title = plainText(located.title);
   const headline = useDebouncedHeadline(story?.headline || title, isPlaying);

@@ -1,20 +1,19 @@
 // The subject of each headline of a standalone, replicated or Sentinel world: the nodes, link and kind of
 // message that the picture emphasises. The nodes that the headline names come first. Pure.
-import type { SlotlessSituation } from '../../i18n';
-import { isUp, namesOf } from '../state/run';
-import { WHOLE_WORLD_SUBJECT } from './subject';
-import type { RunFacts } from '../state/facts';
+import type { SlotlessSituation } from '../../../i18n';
+import { isUp, namesOf } from '../../state/run';
+import { WHOLE_WORLD_SUBJECT } from '../../subjects/subject';
+import type { RunFacts } from '../../state/facts';
 import {
   nodesSubject,
-  writesAtRiskSubject,
   replicationLinkSubject,
   replicasSubject,
   requestSubject,
   sharedSubjects,
   resyncSubject,
   voteSubject,
-} from './shared';
-import type { SubjectTable } from './shared';
+} from '../../subjects/shared';
+import type { SubjectTable } from '../../subjects/shared';
 
 const runningSentinelNames = ({ sentinels }: RunFacts) => namesOf(sentinels.filter(isUp));
 const replicaNames = ({ nodes }: RunFacts) => namesOf(nodes.filter(({ role }) => role === 'replica'));
@@ -71,6 +70,5 @@ export const slotlessSubjects: SubjectTable<SlotlessSituation> = {
   connecting: resyncSubject,
   unfed: ({ nodes, master }, facts) => replicasSubject(nodes, [master], facts),
   serverAway: ({ nodes, master, behind }) => nodesSubject(nodes, master, behind),
-  endangered: writesAtRiskSubject,
   spare: ({ node }) => nodesSubject(node),
 };

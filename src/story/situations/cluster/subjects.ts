@@ -1,23 +1,22 @@
 // The subject of each headline of a cluster: the nodes, link and kind of message that the picture emphasises.
 // The nodes that the headline names come first. Pure.
-import type { Situation } from '../../i18n';
-import { isUp, namesOf } from '../state/run';
-import { WHOLE_WORLD_SUBJECT } from './subject';
-import type { Subject } from './subject';
-import { isSlotOwner, findServerByName } from '../situations/shared/nodes';
-import { replacedMasterOf } from '../situations/cluster/outcome';
-import type { RunFacts } from '../state/facts';
+import type { Situation } from '../../../i18n';
+import { isUp, namesOf } from '../../state/run';
+import { WHOLE_WORLD_SUBJECT } from '../../subjects/subject';
+import type { Subject } from '../../subjects/subject';
+import { isSlotOwner, findServerByName } from '../shared/nodes';
+import { replacedMasterOf } from './outcome';
+import type { RunFacts } from '../../state/facts';
 import {
   nodesSubject,
-  writesAtRiskSubject,
   replicationLinkSubject,
   replicasSubject,
   requestSubject,
   sharedSubjects,
   resyncSubject,
   voteSubject,
-} from './shared';
-import type { SubjectTable } from './shared';
+} from '../../subjects/shared';
+import type { SubjectTable } from '../../subjects/shared';
 
 const votingMasters = ({ nodes }: RunFacts) =>
   namesOf(nodes.filter((node) => isUp(node) && isSlotOwner(node)));
@@ -99,7 +98,6 @@ export const clusterSubjects: SubjectTable<Situation> = {
   moving: slotTransferSubject,
   migrating: slotTransferSubject,
   openSlot: slotMoveSubject,
-  astray: writesAtRiskSubject,
   drained: replicationLinkSubject,
   reset: ({ node, heir }) => nodesSubject(node, heir),
   separate: ({ node }) => nodesSubject(node),

@@ -1,0 +1,60 @@
+// Finds the fact about lost data: acknowledged writes and initial keys that are lost, and writes at risk. Its
+// numbers are those of the counters. No other sentence counts them. Pure.
+import { hasLoss } from '../../i18n/formatting/loss';
+import { chaptersOf } from '../chapters';
+import { historyOf, isRepair } from '../history/history';
+import { situationOf } from '../situations';
+import { dataLossSinceLastFault } from '../situations/shared/nodes';
+import { incidentCostOf } from '../state/facts';
+import type { RunFacts } from '../state/facts';
+import { isAllWritable } from '../state/run';
+import type { Note } from '../state/run';
+import type { FactData, FactFinder } from './fact';
+
+/** Whether data was lost since the latest fault, and only repairs and commands on keys have followed. */
+function isLossFresh(facts: RunFacts): boolean {
+  if (!dataLossSinceLastFault(facts)) return false;
+  const { actions, incidents } = historyOf(facts.notes);
+  const lostAt = Math.max(
+    incidents.at(-1)?.losses.at(-1)?.at ?? 0,
+    ...facts.nodes.map(({ keyLosses }) => keyLosses?.at(-1)?.at ?? 0),
+  );
+  const isOnKey = ({ type, context }: Note): boolean => type === 'command' && !context?.isKeyless;
+  return actions.every((note) => note.at <= lostAt || isRepair(note) || isOnKey(note));
+}
+
+/** Returns the story's reason for the incident's lost writes, if it has only one. */
+function reasonOf({ notes, run, lost, keysLost, earlierLoss }: RunFacts): FactData['loss']['reason'] {
+  if (lost === 0 || keysLost > 0 || earlierLoss) return null;
+  const reasons = chaptersOf(notes, run).flatMap(({ summary }) =>
+    summary.type === 'lost' ? summary.reasons : [],
+  );
+  return new Set(reasons).size === 1 ? (reasons[0] ?? null) : null;
+}
+
+/**
+ * Finds what the latest incident has lost or put at risk. An older loss is only a detail. Initial keys of
+ * earlier incidents count where the situation would otherwise suggest that all is well.
+ */
+export const findLoss: FactFinder<'loss'> = (facts, { isEnd }) => {
+  const { reportsCost, reassures } = situationOf(facts);
+  const cost = incidentCostOf(facts);
+  const countsKeys = isEnd || reportsCost || reassures || dataLossSinceLastFault(facts)?.keys;
+  const loss = {
+    ...cost,
+    ...(isEnd && cost.lost === 0 && { lost: facts.stillLost, earlierLoss: false }),
+    keysLost: countsKeys ? cost.keysLost : 0,
+  };
+  if (!hasLoss(loss)) return null;
+  const isFresh = isLossFresh(facts);
+  const isEarlier = !isFresh && !(reportsCost && loss.lost === cost.lost);
+  const data = { ...loss, isEarlier, reason: isFresh && situationOf(facts).phase ? reasonOf(facts) : null };
+  return { data, role: isFresh || loss.atRisk > 0 ? 'either' : 'detail' };
+};
+
+/** Finds that an incident has ended without a loss. */
+export const findNoLoss: FactFinder<'noLoss'> = (facts) => {
+  const cost = incidentCostOf(facts);
+  const isSafe = situationOf(facts).reportsCost && isAllWritable(facts) && !hasLoss(cost);
+  return isSafe ? { data: cost, role: 'extra' } : null;
+};

@@ -1,0 +1,103 @@
+// The table of facts, with the most important first. Pure.
+// Boundary: sentence/compose.ts chooses among the facts that hold, and sentence/words.ts puts them into words.
+import { findCommandOutcome } from '../answer/commandOutcome';
+import { keyText } from '../commands/text';
+import { findLatestAction } from '../history/latestAction';
+import { hasEventAfter } from '../history/laterEvents';
+import { isUrgent, situationOf } from '../situations';
+import { keyPlacesAfterGrowth } from '../situations/growth';
+import type { RunFacts } from '../state/facts';
+import { findBackgroundJob } from './actions/jobOutcome';
+import { findCurrentOutcome } from './actions/outcome';
+import type { Fact, FactFinder, FactKind, Role, SentenceOptions } from './fact';
+import { findFollowedKey, findLostKeys } from './keys';
+import { findLoss, findNoLoss } from './loss';
+import { findMissingData } from './missingData';
+import { findOtherFaults, findStuckConnections } from './trouble';
+
+/** Finds the situation if it passes the test. Trouble stays in sight below any other headline. */
+const situationIf =
+  (test: (facts: RunFacts) => boolean): FactFinder<'situation'> =>
+  (facts) => {
+    if (!test(facts)) return null;
+    const data = situationOf(facts);
+    const isTrouble = isUrgent(facts) || data.phase === 'lagging' || /failed|suspected/.test(data.tone);
+    return { data, role: isTrouble ? 'either' : 'lead' };
+  };
+
+/** A routine situation yields to lost data. So does a restart that is not the cause of the loss. */
+function isRoutine(facts: RunFacts): boolean {
+  const { data, isRoutine: isAlways = false } = situationOf(facts);
+  return isAlways || (data.type === 'back' && !data.lacksWrites && data.keys > 0);
+}
+
+/**
+ * Finds the latest command, until a newer event. In a lesson's step it must have been redirected or, if the
+ * step follows a key, name that key or come from the reader. The playground answers it at the field instead,
+ * unless it is part of the scenario.
+ */
+export const findCommand: FactFinder<'command'> = (facts, options) => {
+  const { keyView = null, stepHeadline = null, isScripted, mode } = options;
+  const action = findLatestAction(facts);
+  if (action?.kind !== 'command' && action?.kind !== 'typed') return null;
+  if (mode === 'playground' && !action.isScripted) return null;
+  if (hasEventAfter(action.note, facts, keyView) || findCurrentOutcome(facts, keyView)) return null;
+  const data = findCommandOutcome(action, facts, keyView);
+  if (!data) return null;
+  const concernsReader = keyView !== null && (!isScripted || data.keys.includes(keyText(keyView.key)));
+  const isTold = stepHeadline === null || data.redirect || (concernsReader && data.reason !== 'waiting');
+  return isTold ? { data, role: 'either' } : null;
+};
+
+const findAction: FactFinder<'action'> = (facts, { keyView = null, stepHeadline = null }) => {
+  const data = stepHeadline === null && findCurrentOutcome(facts, keyView);
+  return data ? { data, role: 'either' } : null;
+};
+
+const findStep: FactFinder<'step'> = (facts, { stepHeadline = null }) =>
+  stepHeadline !== null && situationOf(facts).onlyDescribesWorld
+    ? { data: stepHeadline, role: 'lead' }
+    : null;
+
+const findJob: FactFinder<'backgroundJob'> = (facts, { stepHeadline = null, keyView = null }) => {
+  const isTold = stepHeadline === null && findCurrentOutcome(facts, keyView)?.kind !== 'job';
+  const data = isTold && findBackgroundJob(facts);
+  return data ? { data, role: 'extra' } : null;
+};
+
+const findKeyPlaces: FactFinder<'keyPlaces'> = (facts, { keyView, isScripted }) => {
+  const data = keyView && !isScripted && keyPlacesAfterGrowth(facts, keyView);
+  return data ? { data, role: 'detail' } : null;
+};
+
+type Row = { [K in FactKind]: readonly [kind: K, find: FactFinder<K>] }[FactKind];
+
+const rows: readonly Row[] = [
+  ['situation', situationIf(isUrgent)],
+  ['command', findCommand],
+  ['action', findAction],
+  ['lostKeys', findLostKeys],
+  ['followedKey', findFollowedKey],
+  ['missingData', findMissingData],
+  ['situation', situationIf((facts) => !isRoutine(facts))],
+  ['loss', findLoss],
+  ['step', findStep],
+  ['situation', situationIf(() => true)],
+  ['stuckConnections', findStuckConnections],
+  ['faults', findOtherFaults],
+  ['backgroundJob', findJob],
+  ['keyPlaces', findKeyPlaces],
+  ['noLoss', findNoLoss],
+];
+
+export type RankedFact = Fact & { readonly role: Role };
+
+/** Returns the facts that hold now, one of each kind, with the most important first. */
+export function rankFacts(facts: RunFacts, options: SentenceOptions): readonly RankedFact[] {
+  const ranked: RankedFact[] = [];
+  for (const [kind, find] of rows) {
+    const found = !ranked.some((fact) => fact.kind === kind) && find(facts, options);
+    if (found) ranked.push({ kind, ...found } as RankedFact);
+  }
+  return ranked;
+}

@@ -1,0 +1,52 @@
+// Composes the sentence above the picture as data: one fact leads, and up to two follow as details. A loss is
+// always the lead or a detail. Pure.
+import type { Fact, Mode } from '../facts/fact';
+import type { RankedFact } from '../facts/table';
+
+export interface Composition {
+  readonly lead: Fact;
+  readonly details: readonly RankedFact[];
+}
+
+const MAX_DETAILS = 2;
+
+/** Whether the fact is about data that is lost or missing. */
+export const isAboutLoss = (fact: Fact): boolean =>
+  fact.kind === 'followedKey'
+    ? 'lacked' in fact.data.news || ['lost', 'missed', 'undone'].includes(fact.data.news.type)
+    : ['loss', 'lostKeys', 'missingData'].includes(fact.kind);
+
+/** Returns how many lost or missing writes a fact about the user's keys names. */
+function writesNamedBy({ kind, data }: Fact): number {
+  if (kind === 'lostKeys') return data.gone.length + data.older.length;
+  return kind === 'followedKey' && ['lost', 'missed'].includes(data.news.type) ? 1 : 0;
+}
+
+/** Whether a detail adds something to the other facts of the sentence. */
+function addsTo(others: readonly Fact[], { kind, data, role }: RankedFact): boolean {
+  const [lead] = others;
+  if (kind === 'noLoss') return others.length === 1 && lead?.kind === 'situation';
+  if (kind === 'loss')
+    return !others.some((fact) => writesNamedBy(fact) === data.lost + data.atRisk + data.keysLost);
+  // The result of an incident is what a loss came of.
+  if (kind === 'situation' && lead && isAboutLoss(lead) && data.phase === 'outcome')
+    return data.reassures !== 'headline' && !('overlaps' in data.data);
+  return role !== 'lead';
+}
+
+/** `facts` are those that hold, with the most important first. One of them is the situation, which can lead. */
+export function compose(facts: readonly RankedFact[], mode: Mode): Composition {
+  const leads = facts.filter(({ role }) => role === 'lead' || role === 'either');
+  // A comparison may show nothing but the headline.
+  const newLoss = leads.find(({ kind, data }) => kind === 'loss' && data.lost + data.keysLost > 0);
+  const lead = (mode === 'comparison' && newLoss) || (leads[0] as RankedFact);
+  const told: RankedFact[] = [lead];
+  for (const fact of facts) if (fact !== lead && addsTo(told, fact)) told.push(fact);
+  const details = told.slice(1);
+  while (details.length > MAX_DETAILS)
+    details.splice(
+      details.findLastIndex(({ kind }) => kind !== 'loss'),
+      1,
+    );
+  return { lead, details };
+}

@@ -1,0 +1,77 @@
+// The sentence above the picture: a short headline, and a line below it. The page, figures and judges all get
+// it from here. Pure.
+import type { Catalogue } from '../../i18n';
+import { sentences } from '../../i18n/formatting/sentences';
+import type { Fact, SentenceOptions } from '../facts/fact';
+import { findCommand, rankFacts } from '../facts/table';
+import type { RunFacts } from '../state/facts';
+import { nodesSubject } from '../subjects/shared';
+import type { Headline } from '../subjects/shared';
+import type { Subject } from '../subjects/subject';
+import { compose, isAboutLoss } from './compose';
+import type { Composition } from './compose';
+import { describeFact } from './words';
+import type { FactWords } from './words';
+
+export interface Sentence extends Headline, Composition {
+  /** The text to show alone where only one has room. Set if the headline would hide a loss or stuck clients. */
+  readonly essential?: string;
+}
+
+type Detail = Composition['details'][number] & FactWords;
+
+/** What fits two lines on a phone, in Latin letters. A Hangul syllable is as wide as two. */
+const MAX_LINE_WIDTH = 104;
+/** A phone gives a third line to a loss. */
+const MAX_LOSS_LINE_WIDTH = 128;
+
+const widthOf = (line: string): number => line.replaceAll(/[가-힣]/g, '..').length;
+const asDetail = ({ aside, headline }: FactWords): string => aside ?? `${headline}.`;
+const asShortDetail = (detail: FactWords): string => detail.shortAside ?? asDetail(detail);
+
+/**
+ * Returns the fullest line that fits. It begins with the lead's explanation, which gives way to a detail, but
+ * not to an extra. Beside a loss it is the brief one, which does not claim that all is well.
+ */
+function lineOf({ line, brief = line }: FactWords, details: readonly Detail[]): string {
+  if (details.length === 0) return line;
+  const needed = details.filter(({ role }) => role !== 'extra');
+  const [full, room] = details.some(isAboutLoss) ? [brief, MAX_LOSS_LINE_WIDTH] : [line, MAX_LINE_WIDTH];
+  const lines = [
+    sentences(full, ...details.map(asDetail)),
+    sentences(brief, ...details.map(asDetail)),
+    sentences(brief, ...needed.map(asDetail)),
+    sentences(brief, ...needed.map(asShortDetail)),
+  ];
+  return lines.find((each) => widthOf(each) <= room) ?? (sentences(...needed.map(asShortDetail)) || full);
+}
+
+/** Returns what the picture emphasises: the lead's subject, with the nodes, key and message of the others. */
+function joinSubjects(lead: Subject, others: readonly Subject[]): Subject {
+  const nodes = nodesSubject(lead.nodes, ...others.map((subject) => subject.nodes));
+  const key = others.find((subject) => subject.key !== undefined)?.key;
+  const message = others.find((subject) => subject.message === 'request')?.message;
+  return { ...(key !== undefined && { key }), ...(message && { message }), ...lead, ...nodes };
+}
+
+export function sentenceOf(facts: RunFacts, words: Catalogue, options: SentenceOptions): Sentence {
+  const describe = (fact: Fact): FactWords => describeFact(fact, facts, words, options);
+  const composition = compose(rankFacts(facts, options), options.mode);
+  const lead = describe(composition.lead);
+  const details = composition.details.map((fact) => ({ ...fact, ...describe(fact) }));
+  const vital = details.filter((fact) => isAboutLoss(fact) || fact.kind === 'stuckConnections');
+  // The picture also shows the command that the field has just answered.
+  const command = options.mode === 'playground' && findCommand(facts, { ...options, mode: 'figure' });
+  const shown = command ? [describe({ kind: 'command', data: command.data }), ...details] : details;
+  return {
+    ...composition,
+    headline: lead.headline,
+    line: lineOf(lead, details),
+    tone: lead.tone === 'agreed' && details.some(isAboutLoss) ? 'failed' : lead.tone,
+    subject: joinSubjects(
+      lead.subject,
+      shown.map(({ subject }) => subject),
+    ),
+    ...(vital.length > 0 && { essential: sentences(`${lead.headline}.`, ...vital.map(asShortDetail)) }),
+  };
+}
