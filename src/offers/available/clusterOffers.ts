@@ -306,6 +306,12 @@ function isUneven(context: OfferContext): boolean {
 }
 
 /**
+ * The most slots without an owner for which a fix is offered. redis-cli covers them one by one, which takes
+ * minutes for thousands. The offer `assign` does that at once.
+ */
+const MAX_SLOTS_TO_COVER = 100;
+
+/**
  * Returns the offers for the cluster as a whole: rebalance and fix, or else to introduce nodes that have lost
  * each other.
  */
@@ -318,6 +324,7 @@ export function wholeClusterOffers(context: OfferContext): readonly Offer[] {
   return [
     ...(passesClusterCheck(context) && isUneven(context) ? [createOffer('rebalance', {}, rebalance)] : []),
     ...(!isRefused &&
+    countSlots(entry.relations.freeSlots) <= MAX_SLOTS_TO_COVER &&
     unreadableMoves(context).length === 0 &&
     membersOf(context).every((node) => isUp(node) || isReplica(node))
       ? [createOffer('repair', {}, operatorAction('fix', entry.name))]

@@ -153,6 +153,7 @@ export function finishMoveOffers(node: ServerView, context: OfferContext): reado
   const owner = move && serverNamed(context, move.owner);
   if (!owner || operated || !canTalk(node, owner, context)) return [];
   if ([node, owner].some((end) => !isResponsive(end) || end.relations.locked || end.cutOff)) return [];
+  if (node.state !== 'up' || owner.state !== 'up') return []; // redis-cli skips a node that is flagged as failed
   if (node.relations.lacks.includes(owner.name) || owner.relations.lacks.includes(node.name)) return [];
   if (knowsNoOtherNode(node) || !canStartOn({ reader: node.version, writer: owner.version })) return [];
   const slot = String(move.slot);

@@ -174,6 +174,7 @@ export function sentinelUndoRisk({ who, whom }: Offer, context: OfferContext): '
   const isCalm =
     cuts.length === 0 &&
     isMaster(master) &&
+    servers.every(({ condition }) => condition === null) &&
     nodes.every((each) => isResponsive(each) && !each.relations.locked && each.relations.slowTo.length === 0);
   const knowAll = sentinels.every(
     ({ follows, failover, verdicts, knownReplicas }) =>

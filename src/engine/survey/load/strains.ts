@@ -118,7 +118,8 @@ function followEviction(watched: StrainTracker, process: ProcessRecord, now: num
   const isFull = isNearlyFull(server);
   const isEvicting = runs && isFull && canKeepEvicting(server);
   if (!open && isEvicting) begin(watched, 'eviction', now);
-  if (open && !isEvicting) end(watched, open, now, runs && !isFull);
+  // The count falls at a restart, which is no cure.
+  if (open && !isEvicting) end(watched, open, now, runs && !isFull && evicted >= 0);
   followMassEviction(watched, { at: now, evicted, kept: keyCount(server) });
 }
 
@@ -164,7 +165,7 @@ function followOverloads({ servers, changedAt, settlesAt }: Strains, run: RunSta
         begin(watched, 'overload', now, hotKeyOf(run, process));
     } else if (process.status !== 'up') end(watched, open, now, false);
     else if (now - watched.queuedAt >= (isRecent && open.from <= changedAt ? RELIEF : LASTING))
-      end(watched, open, now, !isDown); // an outage drains the queues, too
+      end(watched, open, now, !isDown && waiting < QUEUE.long); // an outage drains the queues, too
     else if (waiting < QUEUE.long || hotKeyOf(run, process) === open.hotKey) watched.sameKeyAt = now;
     else if (now - watched.sameKeyAt >= SECOND) {
       end(watched, open, now, false);
