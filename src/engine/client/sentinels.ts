@@ -71,6 +71,7 @@ export function onAddress(client: ClientState, group: ClientGroup, reply: Reply,
   if (ip === undefined || port === undefined) return searchOn(group, out);
   search.step = 'role';
   search.asked = learnNode(client, { ip: out.resolve(ip) ?? ip, port: Number(port) });
+  if (client.lastMaster < 0) client.lastMaster = search.asked;
   transmit(client, search.asked, ROLE_ANSWER, ask('ROLE'), out);
   out.setTimer(SEARCH_TIMER, 0, after(out.now, client.timeout));
 }
