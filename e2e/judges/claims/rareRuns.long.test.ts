@@ -1,18 +1,22 @@
 // Runs in which a statement is easy to get wrong. Each file of testdata/ ends at that instant, and names the kind of statement.
 // Below `----` it has the servers' state and what the page says, so a run that no longer reaches its case fails.
 // To add one, save what `npm run judge` prints, and write its end with `npx vitest run e2e/judges/claims/rareRuns -u`.
+// A file for the judge `key` also names the followed key, as in `# key: name`.
 import { readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { catalogue as en } from '../../../src/i18n/en';
+import { following } from '../runs/keyRun';
 import type { RandomRun } from '../runs/randomRun';
 import { screensOf } from '../runs/screens';
 import type { Screen } from '../runs/screens';
 import { claimJudges } from '.';
 import type { Statement } from './claim';
 import { runOf } from './judged';
+import { keyJudge } from './key';
 
 const folder = join(import.meta.dirname, 'testdata');
+const judges = [...claimJudges, keyJudge];
 
 function stateOf({ simulation }: RandomRun): string[] {
   const { nodes, totals } = simulation.survey();
@@ -27,7 +31,7 @@ function stateOf({ simulation }: RandomRun): string[] {
 
 function statementsOn(screen: Screen, ...names: readonly unknown[]) {
   const { deployment } = screen.run.simulation.config;
-  return claimJudges
+  return judges
     .filter(({ name, deployments }) => names.includes(name) && deployments.includes(deployment))
     .flatMap((judge) => judge.statements(screen));
 }
@@ -35,8 +39,9 @@ function statementsOn(screen: Screen, ...names: readonly unknown[]) {
 test.for(readdirSync(folder))('%s', async (file) => {
   const [transcript = ''] = readFileSync(join(folder, file), 'utf8').split('----');
   const [, judge, kind] = /^# judge: (\w+)\/(.+)$/m.exec(transcript) ?? [];
-  expect(claimJudges.map(({ name }) => name)).toContain(judge);
-  const run = runOf(transcript);
+  expect(judges.map(({ name }) => name)).toContain(judge);
+  const [, key] = /^# key: (.+)$/m.exec(transcript) ?? [];
+  const run = key ? following(runOf(transcript), key) : runOf(transcript);
   let last: Screen | undefined;
   let said: readonly Statement[] = [];
   for (last of screensOf(run, { withEnd: true })) {

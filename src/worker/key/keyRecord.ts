@@ -43,8 +43,8 @@ export interface OwnWrite {
    */
   readonly failure?: { readonly client: string; readonly error: string };
   /**
-   * For a failed script's write: the note of its master's restart. It is set until the master has loaded its
-   * data.
+   * For a failed script's write: the note of its master's restart, and then that of its load. It is set until
+   * the write has been looked for in the loaded data.
    */
   readonly restart?: Pick<Note, 'n' | 'at' | 'process'>;
   /** Whether the key now has a master that lacks the failed script's write. */

@@ -113,6 +113,13 @@ function onServerEnd(records: OwnWrites, { type, process, at }: Note, run: RunRe
   }
 }
 
+/** A failed script's write goes back when its master has loaded the file, not when the process starts. */
+function onLoad(records: OwnWrites, { n, at, process }: Note): void {
+  for (const [key, { write }] of records)
+    if (write?.restart?.process === process)
+      update(records, key, { write: { ...write, restart: { n, at, process } } });
+}
+
 function onDemotion(records: OwnWrites, { process }: Note): void {
   for (const [key, { write }] of records)
     if (write && process === (write.fate?.node ?? write.by))
@@ -309,6 +316,7 @@ const isAddress = (by: string): boolean => by.includes(':');
  * or a loss.
  */
 export function trackWritesInNote(records: OwnWrites, note: Note, run: RunReader): void {
+  if (note.type === 'loaded') onLoad(records, note);
   recordSilentChanges(records, run);
   for (const [key, record] of records)
     if (record.write?.failure) records.set(key, updateFailedWrite(key, record, note, run));
