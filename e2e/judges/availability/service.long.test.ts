@@ -101,10 +101,19 @@ describe('[V4] the time without service', () => {
   });
 
   test('[V1] is that of the worst place, and of an assumed client if there is none', () => {
-    expect(outage(`${alone}; cut c1 | n1; run for=2s`)).toBe(2);
+    expect(outage('standalone; client c1 PING; client c2 PING; cut c1 | n1; run for=2s')).toBe(2);
     expect(outage('standalone; kill n1; run for=2s')).toBe(2);
     expect(outage('cluster; cut n1 | *; run for=2s; heal; run for=1s')).toBe(2);
     expect(outage('sentinel; kill s1; kill s2; kill s3; run for=2s')).toBe(0);
+  });
+
+  test('[V4] is that of the workload while one runs, although a typing client is cut off', () => {
+    const typed = 'sentinel rate=50; client c1 SET name Ada; run for=1s';
+    const simulation = run(`${typed}; cut n1 w1 | *; run for=2s`);
+    expect(simulation.survey().totals).toMatchObject({ unserved: 0, unreadable: 0, errors: 0 });
+    expect(simulation.service().blocker).toMatchObject({ cause: 'unreachable', client: 'c1' });
+    expect(outage(`${typed}; cut n1 c1 | *; run for=2s`)).toBe(2);
+    expect(outage(`${typed}; workload rate=0; cut n1 w1 | *; run for=2s`)).toBe(2);
   });
 });
 

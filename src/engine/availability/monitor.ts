@@ -112,6 +112,15 @@ export function callersIn(
   return callers;
 }
 
+/**
+ * V4. Returns the clients whose time without service is counted. While a workload runs, c1 … are left out:
+ * they are idle between typed commands, so their outage would go with no failed request.
+ */
+function timedAmong(callers: readonly Caller[]): readonly Caller[] {
+  const hasTraffic = callers.some(({ client }) => (client?.workload?.rate ?? 0) > 0);
+  return hasTraffic ? callers.filter(({ client }) => client?.kind !== 'client') : callers;
+}
+
 /** Whether some client may read from replicas. Then reads can fail while writes succeed. */
 export const readsElsewhere = (callers: readonly Caller[]): boolean =>
   callers.some(({ client }) => client !== null && client.readFrom !== 'master');
@@ -171,14 +180,17 @@ function check(monitor: Monitor, run: RunState): void {
   const { now } = run;
   const stallEnd = endStalls(monitor, run);
   const callers = callersIn(monitor, run, true);
-  monitor.blocker = anyBlocker(monitor, callers);
+  const timed = timedAmong(callers);
+  const others = callers.filter((caller) => !timed.includes(caller));
+  const outage = anyBlocker(monitor, timed);
+  monitor.blocker = outage ?? anyBlocker(monitor, others);
   monitor.isSetUp ||= monitor.blocker === null;
-  const isDown = monitor.isSetUp && monitor.blocker !== null;
-  const mayFail = isDown || (monitor.isSetUp && readsElsewhere(callers));
+  const isDown = monitor.isSetUp && outage !== null;
+  const mayFail = isDown || (monitor.isSetUp && readsElsewhere(timed));
   monitor.writes = record(monitor.writes, isDown, now);
   monitor.reads = record(
     monitor.reads,
-    mayFail && anyBlocker(monitor, callersIn(monitor, run, false)) !== null,
+    mayFail && anyBlocker(monitor, timedAmong(callersIn(monitor, run, false))) !== null,
     now,
   );
   const assumed = monitor.isCluster ? undefined : callers.find(({ client }) => client === null);

@@ -190,8 +190,8 @@ export type ShardCutContext = OfferContext & Pick<MenuContext, 'processes'>;
  * clients then go on writing to that master.
  */
 export function shardCutOffers(context: ShardCutContext): Offer[] {
-  const clients = context.processes.filter(isTrafficName);
-  if (context.cuts.length > 0 || context.servers.length < 2 || clients.length === 0) return [];
+  const clients = context.processes.filter((name) => isTrafficName(name) || isClientName(name));
+  if (context.cuts.length > 0 || context.servers.length < 2 || !clients.some(isTrafficName)) return [];
   return mastersIn(context).map((master) =>
     createOffer('cutShard', { who: master }, cut([master.name, ...clients], ['*'])),
   );

@@ -21,7 +21,8 @@ export const menuOutcomes: Readonly<Record<MenuOfferKind, Outcome>> = {
   cutLink: ({ who, whom }, after) => after.isApart(who, whom),
   cutClient: ({ who }, after) => after.nodeNames.every((name) => after.isApart(who, name)),
   cutShard: ({ who }, after) =>
-    !after.isApart(who, 'w1') && after.nodeNames.every((name) => name === who || after.isApart(who, name)),
+    after.named('client', 'workload').every((client) => !after.isApart(who, client)) &&
+    after.nodeNames.every((name) => name === who || after.isApart(who, name)),
   killShard: ({ who }, after) =>
     serversOf(after).every(
       ({ name, master, process }) => process === 'dead' || (name !== who && master !== who),
