@@ -85,7 +85,7 @@ export function slowest({ files = [] }) {
 }
 
 /** The night fails if more of one judge's runs have tolerated findings. */
-const TOLERATED_PERCENT = 5;
+const TOLERATED_PERCENT = 1;
 
 /** @param {Tally} tally */
 const sharesByJudge = ({ tolerated = [] }) =>

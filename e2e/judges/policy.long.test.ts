@@ -26,7 +26,7 @@ function tallyOf(runs: readonly Run[], isNight = true, others: readonly Run[] = 
 }
 
 const times = (length: number, run: Run): Run[] => Array.from({ length }, () => run);
-const clean = times(95, ['lab']);
+const clean = times(99, ['lab']);
 const SENTENCE = 'labels/stillWrites';
 
 const ofClaims = [
@@ -59,23 +59,23 @@ test.each(profileNames)('a false sentence fails a merge, and the night only in p
   expect(tallyOf(runs).failed).toBe(profile === 'plain' ? 1 : 0);
 });
 
-test('up to 5 % of the runs may have findings, which the last lines print and count', () => {
-  const runs = [...clean, ...times(5, ['cache', SENTENCE, 'sequence'])];
+test('up to 1 % of the runs may have findings, which the last lines print and count', () => {
+  const runs: Run[] = [...clean, ['cache', SENTENCE, 'sequence']];
   expect(summary(tallyOf(runs)).split('\n').slice(-4)).toEqual([
     `FOUND ${SENTENCE}`,
     'FOUND sequence',
-    'claims: 5 of 100 runs outside the profile plain have minor findings (5.0 %); more than 5 % fail',
+    'claims: 1 of 100 runs outside the profile plain have minor findings (1.0 %); more than 1 % fail',
     '100 passed, 0 failed, 0 skipped',
   ]);
 });
 
-test('more than 5 % fail, however many plain runs pass', () => {
-  const tally = tallyOf([...clean.slice(1), ...times(5, ['cache', SENTENCE]), ...times(500, ['plain'])]);
+test('more than 1 % fail, however many plain runs pass', () => {
+  const tally = tallyOf([...clean.slice(1), ['cache', SENTENCE], ...times(500, ['plain'])]);
   expect(tally).toMatchObject({ failed: 1, files: [{ hasFailed: true }] });
   expect(summary(tally)).toContain('FAILED sweeps: too many runs of claims have findings');
 });
 
 test('the clean runs of another judge do not make up for them', () => {
-  const runs = [...clean.slice(1), ...times(5, ['cache', SENTENCE])];
+  const runs: Run[] = [...clean.slice(1), ['cache', SENTENCE]];
   expect(tallyOf(runs, true, times(500, ['lab'])).failed).toBe(1);
 });
