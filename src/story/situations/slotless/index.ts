@@ -164,6 +164,7 @@ function findMissingMaster({
 
 /** Finds clients that are still configured with an address other than the current master's. */
 function findOutdatedAddress({ ring, master, nodes, readable }: MasterGroup): SlotlessSituation | null {
+  if (master.relations.handsOver) return null; // the clients' server may be the next master
   const blocker = ring[0]?.blocker;
   const isReplica = nodes.some(
     (node) => node.name === blocker?.node && isUp(node) && node.role === 'replica',
