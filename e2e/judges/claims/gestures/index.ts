@@ -1,5 +1,6 @@
 // The judge of drags on the stage: their previews, refusals and progress. Some screens have one drag of each kind tried.
 import type { Instant } from '../../../../src/engine';
+import { iAmMaster } from '../../../../src/engine/cluster/cluster';
 import type { GestureRefusal } from '../../../../src/i18n/texts/stage/gestures';
 import { catalogue as english } from '../../../../src/i18n/en';
 import { chanceFrom } from '../../../../src/node/cli/swarm/faults';
@@ -55,7 +56,7 @@ const refusals: Readonly<
   migrating: (node, _, { cluster }) => (cluster(node).migrations?.current.length ?? 0) > 0,
   sentinel: (_, other, { process }) => process(other).kind === 'sentinel',
   already: (node, other, { masterOf }) => masterOf(node) === other,
-  replica: (_, other, { masterOf, server }) => masterOf(other) !== null || server(other).master !== null,
+  replica: (_, other, { cluster, server }) => !iAmMaster(cluster(other)) || server(other).master !== null,
   noSlots: (_, other, { named, slots, isUp }) =>
     slots(other).length === 0 || named('node').some((by) => isUp(by) && slots(by, other).length === 0),
   circle: (node, other, { masterOf }) => masterOf(other) === node,

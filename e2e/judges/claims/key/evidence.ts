@@ -39,7 +39,7 @@ export const failedScripts = ({ run: { notes } }: Truth, by?: string): Note[] =>
       note.type === 'reply' &&
       note.from === (by ?? note.from) &&
       note.reply.type === 'error' &&
-      note.reply.text.includes('Unknown Redis command called from script'),
+      /Unknown (?:Redis )?command called from script/.test(note.reply.text),
   );
 
 export const isOwnValue = (truth: Truth, value: string): boolean =>
