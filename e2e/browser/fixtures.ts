@@ -191,17 +191,21 @@ export async function chooseScenario(page: Page, name: string): Promise<void> {
 export const menuItem = (page: Page, name: string | RegExp) =>
   page.getByRole('menuitem', { name, exact: true });
 
+const openMenuOf = (page: Page, id: string | null): Promise<void> =>
+  id === null ? page.locator('[data-target="world"]').press('Enter') : node(page, id).first().click();
+
 /** Opens a node's menu, or the world's if `id` is null, and goes on to the list behind "More". */
 export async function openMore(page: Page, id: string | null): Promise<void> {
-  await (id === null ? page.locator('[data-target="world"]').press('Enter') : node(page, id).first().click());
+  await openMenuOf(page, id);
   await menuItem(page, 'More').click();
-  await expect(page.getByRole('searchbox', { name: 'Find an action' })).toBeVisible();
+  await expect(menuItem(page, 'Back')).toBeVisible();
 }
 
-/** Chooses any action on a node, or on the world if `id` is null, by the filter behind "More". */
+/** Chooses any action on a node, or on the world if `id` is null, in its menu or behind "More". */
 export async function chooseAction(page: Page, id: string | null, name: string): Promise<void> {
-  await openMore(page, id);
-  await page.getByRole('searchbox', { name: 'Find an action' }).fill(name.replace(/ \(may lose.*/, ''));
+  await openMenuOf(page, id);
+  await expect(menuItem(page, 'More')).toBeVisible();
+  if ((await menuItem(page, name).count()) === 0) await menuItem(page, 'More').click();
   await menuItem(page, name).click();
 }
 

@@ -77,9 +77,10 @@ test('a click opens the menu beside its node, another one closes it, and no text
   await node(page, 'n4').click();
   await expect(entries(page)).toHaveText([
     'Kill n4',
-    'Make n4 the master',
+    'Cut the power to n4',
     'Freeze n4',
     'Cut n4 off',
+    'Make n4 the master',
     'Remove n4 from the cluster',
     'Choose a master for n4 …',
     'More',
@@ -94,7 +95,11 @@ test('a click opens the menu beside its node, another one closes it, and no text
   await menuItem(page, 'Freeze n3').click();
   await expect(menu(page)).toHaveCount(0);
   await node(page, 'n3').click();
-  await expect(entries(page).first()).toHaveText('Thaw n3');
+  await expect(entries(page).nth(4)).toHaveText('Thaw n3');
+  await expect(entries(page).nth(2)).toHaveText('Freeze n3');
+  await expect(entries(page).nth(2)).toHaveAttribute('aria-disabled', 'true');
+  for (const key of ['Home', 'ArrowDown', 'ArrowDown', 'Enter']) await page.keyboard.press(key);
+  await expect(entries(page).nth(2)).toBeFocused(); // a choice would have closed the menu
 });
 
 test('by keyboard: Enter opens, arrows move, Escape gives the node back, Enter does it', async ({ page }) => {
@@ -103,7 +108,7 @@ test('by keyboard: Enter opens, arrows move, Escape gives the node back, Enter d
   await page.keyboard.press('Enter');
   await expect(menuItem(page, 'Kill n2')).toBeFocused();
   await page.keyboard.press('ArrowDown');
-  await expect(menuItem(page, 'Make n5 the master')).toBeFocused();
+  await expect(menuItem(page, 'Cut the power to n2')).toBeFocused();
   await page.keyboard.press('End');
   await expect(menuItem(page, 'More')).toBeFocused();
   await page.keyboard.press('ArrowDown');
@@ -164,13 +169,12 @@ test('an embedded page has the same button and menu, 320 px wide too', async ({ 
   await expect(node(page, 'n1')).toHaveAttribute('data-process', 'dead');
 });
 
-test('an action is found by its command, and Details has what was answered', async ({ page }) => {
+test('an entry names its command, and Details has what was answered', async ({ page }) => {
   await openPage(page, '?scenario=replicas&speed=10');
   await openDetailsOf(page, 'n2');
   await openMore(page, 'n2');
-  await page.keyboard.type('replicaof 7002');
   expect(await seriousViolations(page)).toEqual([]);
-  await expect(offer(page, 'follow')).toContainText('n2> REPLICAOF 127.0.0.1 7002');
+  await expect(offer(page, 'follow')).toHaveAttribute('title', 'n2> REPLICAOF 127.0.0.1 7002');
   await menuItem(page, 'Make n2 a replica of n3').click();
   await expect(said(page).locator('[data-line="sent"]')).toContainText('n2> REPLICAOF 127.0.0.1 7002');
   await expect(said(page).locator('[data-line="answered"]')).toHaveText('OK');
@@ -209,7 +213,6 @@ test('an interrupted reshard leaves a slot open, and the page mends it', async (
   await page.locator('main').press('Escape');
   for (let faster = 0; faster < 4; faster++) await page.locator('main').press('>');
   await openMore(page, null);
-  await page.keyboard.type('repair');
   await offer(page, 'repair').click();
   await expect(said(page).locator('[data-line="ended"]')).toHaveCount(2, told);
   await expect(said(page)).toContainText('[OK] All 16384 slots covered.');

@@ -55,7 +55,9 @@ test('standalone: what it kept on its disk comes back with its restart, and noth
   await node(page, 'n1').click();
   await page.locator('.node-menu').getByRole('menuitem', { name: 'Bring n1 back' }).click();
   await expect(sentence(page)).toContainText('n1 came back empty', told);
-  await chooseAction(page, 'n1', 'Log the writes of n1 to an append-only file');
+  await page.getByRole('tab', { name: 'Settings' }).click();
+  await page.getByLabel('On disk').selectOption('every write (AOF)');
+  await button(page, 'From now on').click();
   await page.getByRole('tab', { name: 'Story' }).click();
   await expect(story(page)).toContainText('CONFIG REWRITE');
   await kill(page, 'n1');
@@ -208,7 +210,7 @@ async function violations(page: Page): Promise<readonly string[]> {
 test('nothing keeps people out of chooser, form and commands in any theme', async ({ page }) => {
   await openPage(page, '?scenario=sentinel&autoplay=no');
   await openMore(page, 's1');
-  await expect(page.locator('[data-offer="unplug"]')).toBeAttached();
+  await expect(page.locator('[data-offer="changeVersion"]')).toBeAttached();
   expect(await violations(page)).toEqual([]);
   await openCatalogue(page);
   await expect(page.getByRole('dialog')).toBeVisible();

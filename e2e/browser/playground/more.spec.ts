@@ -18,23 +18,16 @@ test.use(fastClock);
 
 const PAUSED = '?autoplay=no&t=1s';
 const menu = (page: Page) => page.locator('.node-menu');
-const filter = (page: Page) => page.getByRole('searchbox', { name: 'Find an action' });
 
 test('"More" continues in the same place, and Escape goes back one level at a time', async ({ page }) => {
   await openPage(page, PAUSED);
   await node(page, 'n4').press('Enter');
   await menuItem(page, 'More').press('Enter');
-  await expect(filter(page)).toBeFocused();
+  await expect(menuItem(page, 'Back')).toBeFocused();
   await expect(page.getByRole('tab', { selected: true })).toHaveText('Story');
-  await expect(menuItem(page, 'Cut the power to n4')).toBeInViewport();
+  await expect(menuItem(page, 'Restart n4 as Redis 8.8')).toBeInViewport();
   await expect(menuItem(page, 'Kill n4')).toHaveCount(0);
   expect(await seriousViolations(page)).toEqual([]);
-  const place = await filter(page).boundingBox();
-  await page.keyboard.type('kill');
-  await expect(page.getByRole('menuitem')).toHaveText(['Kill n4']);
-  await page.keyboard.type('x');
-  await expect(menu(page).getByRole('status')).toHaveText('No such action is possible now.');
-  expect(await filter(page).boundingBox()).toEqual(place);
   await page.keyboard.press('Escape');
   await expect(menuItem(page, 'More')).toBeFocused();
   await page.keyboard.press('Escape');
@@ -42,12 +35,9 @@ test('"More" continues in the same place, and Escape goes back one level at a ti
   await expect(node(page, 'n4')).toBeFocused();
 });
 
-test('a running server restarts as another version, and Enter chooses the only match', async ({ page }) => {
+test('a running server restarts as another version', async ({ page }) => {
   await openPage(page, '?speed=1');
-  await openMore(page, 'n4');
-  await page.keyboard.type('upgrade 8.8');
-  await expect(page.getByRole('menuitem')).toHaveText(['Restart n4 as Redis 8.8']);
-  await page.keyboard.press('Enter');
+  await chooseAction(page, 'n4', 'Restart n4 as Redis 8.8');
   await expect(menu(page)).toHaveCount(0);
   await expect(page.locator('#story')).toContainText('Redis 8.8');
   await expect(node(page, 'n4')).toHaveAttribute('data-process', 'up');
@@ -55,9 +45,19 @@ test('a running server restarts as another version, and Enter chooses the only m
 
 test('under Sentinel, a replica with the best priority is promoted', async ({ page }) => {
   await openPage(page, '?scenario=sentinel&speed=5');
-  await chooseAction(page, 'n3', 'Give n3 priority 1: promoted first');
-  await expect(page.locator('#story')).toContainText('replica-priority 1');
+  await openMore(page, 'n3');
+  await menuItem(page, 'Settings').click();
+  const [target, priority] = [page.getByLabel('Settings of'), page.getByLabel('Priority as a replica')];
+  await expect(target).toHaveValue('n3');
+  await priority.selectOption('1: promoted first');
+  expect(await seriousViolations(page)).toEqual([]);
+  await page.getByRole('button', { name: 'From now on' }).click();
+  await expect(priority).toHaveValue('1: promoted first');
+  await target.selectOption('n2');
+  await expect(priority).toHaveValue('100: the default');
+  await target.selectOption('n1');
   await chooseAction(page, 'n1', 'Cut the power to n1');
+  await expect(priority).toBeDisabled();
   await expect(node(page, 'n3')).toHaveAttribute('data-role', 'master', { timeout: 40_000 });
 });
 
@@ -104,16 +104,13 @@ test("a key's menu shows its whole value, and says why its slot cannot move", as
 test.describe('on a small phone', () => {
   test.use({ viewport: { width: 320, height: 568 }, hasTouch: true, isMobile: true });
 
-  test('a tap on "More" raises no keyboard, the list is on the screen, and Back returns', async ({
-    page,
-  }) => {
+  test('the list behind "More" is on the screen, and Back returns', async ({ page }) => {
     await openPage(page, PAUSED);
     for (const id of ['n1', 'n2']) {
       await node(page, id).tap();
       await menuItem(page, 'More').tap();
-      await expect(filter(page)).not.toBeFocused();
       await expect(menu(page)).toBeInViewport({ ratio: 1 });
-      await menu(page).getByRole('button', { name: 'Back' }).tap();
+      await menuItem(page, 'Back').tap();
       await expect(menuItem(page, `Kill ${id}`)).toBeAttached();
       await page.keyboard.press('Escape');
     }

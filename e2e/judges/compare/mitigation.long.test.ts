@@ -20,7 +20,7 @@ const unplug = (id: string): Action => ({ type: 'unplug', id });
 const set = (pairs: string): Action => say('*', `CONFIG SET ${pairs}`);
 const slowLink: Action = { type: 'link', from: 'n1', to: 'n4', latency: 4_000_000 as Duration };
 const emptyRestart: Action = { type: 'restart', id: 'n1', disk: false };
-const nothingOnDisk = [eraseFiles, set('save  appendonly no'), say('*', 'CONFIG REWRITE')];
+const nothingOnDisk = [eraseFiles('*'), set('save  appendonly no'), say('*', 'CONFIG REWRITE')];
 const cutOffReplica = [2, cut('n1', 'n4'), 7, kill('n1'), 20];
 const failover = [2, kill('n1'), 14];
 

@@ -16,6 +16,7 @@ import {
 } from '../../../src/offers/menus/settings';
 import { offerKinds } from '../../../src/offers/actions/kinds';
 import { nodeMenuOffers } from '../../../src/offers/menus/nodeMenu';
+import { acceptsCommands, isPossible } from '../../../src/offers/actions/offer';
 import type { Offer } from '../../../src/offers/actions/offer';
 import { offerText } from '../../../src/offers/warnings/offerText';
 import { withBroadcastSettings } from '../../../src/offers/actions/broadcastSettings';
@@ -81,14 +82,16 @@ function drawMoreEntries(context: MenuContext, chance: Chance): readonly Offer[]
 export function drawPress(context: MenuContext, chance: Chance, usesMore: boolean): Press | null {
   const place = usesMore && chance(2) === 0 ? 3 : chance(3);
   if (place === 0) {
-    const name = oneOf(chance, settingsIn(context));
+    const single = usesMore && chance(2) === 0 ? context.servers.filter(acceptsCommands) : [];
+    const target = single.length > 0 ? oneOf(chance, single).name : undefined;
+    const name = oneOf(chance, settingsIn(context, target));
     const values = oneOf(chance, settingChoices(name, context));
     const press = { text: JSON.stringify(values), isAnnounced: maySettingLoseData(context, values) };
-    return { ...press, actions: settingActions(name, values, context) };
+    return { ...press, actions: settingActions(name, values, context, target) };
   }
   const entries =
     place === 1
-      ? nodeMenuOffers(oneOf(chance, context.nodes), context, null)
+      ? nodeMenuOffers(oneOf(chance, context.nodes), context, null).filter(isPossible)
       : place === 3
         ? drawMoreEntries(context, chance)
         : menuOffers(oneOf(chance, targetsIn(context)), context);
@@ -159,8 +162,8 @@ export function walk<P extends Press>(seed: number, walker: Walker<P>): Walk<P> 
 export const menuWorldOf = (seed: number): Partial<Config> => menuWorlds[seed % menuWorlds.length] ?? {};
 
 /**
- * Walks over the menus. With `usesMore`, half of the presses are behind "More". `unannounced` are the presses that
- * lose more data than waiting, and do not say so.
+ * Walks over the menus. With `usesMore`, half of the presses are behind "More", and half of the settings are for
+ * one server. `unannounced` are the presses that lose more data than waiting, and do not say so.
  */
 export function menuWalk(
   seed: number,

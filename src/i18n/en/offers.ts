@@ -12,8 +12,7 @@ const named = (who: string): string => (isZoneName(who) ? `zone ${zoneName(who)}
  * Names the other end of a link. The workload is "the client", because the picture does not show its name.
  */
 const peer = (name: string): string => (isTrafficName(name) ? 'the client' : name);
-const size = (bytes: number): string =>
-  bytes === 0 ? 'no limit' : bytes < 1 << 20 ? `${bytes >> 10} kB` : `${bytes >> 20} MB`;
+const size = (bytes: number): string => (bytes < 1 << 20 ? `${bytes >> 10} kB` : `${bytes >> 20} MB`);
 const time = (us: number): string => length(us).replace('.0', '');
 
 export const offers = (roleNoun: RoleNoun): OfferTexts => ({
@@ -54,15 +53,9 @@ export const offers = (roleNoun: RoleNoun): OfferTexts => ({
     shutDown: ({ who }) => `Shut ${who} down`,
     resetSentinel: ({ who, whom }) => `Make ${who} forget ${whom}`,
     wait: ({ who }) => `Write to ${who} and wait for its replicas`,
-    guard: ({ who, amount }) =>
-      amount === 0
-        ? `Let ${who} take writes without replicas`
-        : `Let ${who} take writes only with ${count(amount, 'replica', 'replicas')}`,
-    keepNothing: ({ who }) => `Keep nothing on the disk of ${who}`,
-    keepRdb: ({ who }) => `Save ${who} to an RDB file`,
+    guard: ({ who }) => `Let ${who} take writes without replicas`,
     keepAof: ({ who }) => `Log the writes of ${who} to an append-only file`,
-    memory: ({ who, amount }) =>
-      amount === 0 ? `Take the memory limit off ${who}` : `Limit the memory of ${who} to ${size(amount)}`,
+    memory: ({ who }) => `Take the memory limit off ${who}`,
     healLink: ({ who, whom }) => `Heal the link between ${who} and ${peer(whom)}`,
     restoreLink: ({ who, whom }) => `Restore the link between ${who} and ${peer(whom)}`,
     moveBack: ({ who }) => `Restart ${who} at its old address`,
@@ -104,8 +97,6 @@ export const offers = (roleNoun: RoleNoun): OfferTexts => ({
       `Scale in: remove ${who}${amount > 1 ? ' and its replicas' : amount > 0 ? ' and its replica' : ''}`,
     newClient: () => 'Add a client',
     changeVersion: ({ who, whom }) => `Restart ${who} as ${whom}`,
-    setPriority: ({ who, amount }) =>
-      `Give ${who} priority ${amount}: ${amount === 0 ? 'never promoted' : amount === 1 ? 'promoted first' : 'the default'}`,
     healAll: () => 'Heal the network',
     add: () => 'Start an empty server',
     rebalance: () => 'Spread the slots evenly',
@@ -116,21 +107,17 @@ export const offers = (roleNoun: RoleNoun): OfferTexts => ({
   stopping: (name, mayLoseData) => `${name} (may ${mayLoseData ? 'lose data and ' : ''}stop writes)`,
   interrupting: (name) => `${name} (short outage)`,
   groups: {
+    faults: 'Other faults',
     process: 'Its process and links',
     role: `${roleNoun.Master} and replicas`,
     members: 'Members and slots',
-    promises: 'Safety, disk and memory',
+    promises: 'Safety of writes',
     machine: 'Its machine',
   },
   menu: (node) => `What can be done to ${node}`,
   noPassword: 'This page does not know the password, so actions that send a command are left out.',
   more: 'More',
-  list: {
-    back: 'Back',
-    filter: 'Find an action',
-    noMatch: 'No such action is possible now.',
-    omitted: (omitted) => `Type a server’s name to find ${omitted} more.`,
-  },
+  back: 'Back',
   wait: {
     title: 'Write and WAIT',
     replicas: 'Replicas',

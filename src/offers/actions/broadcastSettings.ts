@@ -41,24 +41,40 @@ export function mayHaveMissedSettings(action: Action, past: readonly Action[]): 
   );
 }
 
+type Command = Extract<Action, { type: 'command' }>;
+
+const isRewriteOn = (id: string, action: Action | undefined): action is Command =>
+  action?.type === 'command' && action.id === id && action.argv.join(' ') === 'CONFIG REWRITE';
+
+/**
+ * Returns a server's CONFIG SET with the CONFIG REWRITE that saved it, or nothing if the `later` actions have
+ * left the server dead or made it forget the value.
+ */
+function stillInForce(set: Command, later: readonly Action[]): Action[] {
+  const [next] = later;
+  const saving = isRewriteOn(set.id, next) ? [next] : [];
+  const events = later.filter(
+    (each) =>
+      (each.type === 'kill' || each.type === 'unplug' || each.type === 'restart') && each.id === set.id,
+  );
+  const hasKeptFile = events.every((each) => each.type !== 'restart' || each.disk !== false);
+  const hasReloaded = saving.length > 0 && hasKeptFile && events.at(-1)?.type === 'restart';
+  return events.length === 0 || hasReloaded ? [set, ...saving] : [];
+}
+
 /**
  * Returns the commands that have changed one of these settings on a single server since it was last sent to
- * all. Sending it to all again would undo them. A server that has been stopped since has forgotten its own.
+ * all. Sending it to all again would undo them.
  */
 function overridesOf(names: readonly string[], past: readonly Action[]): Action[] {
-  const sets = (action: Action, name: string): action is Extract<Action, { type: 'command' }> =>
+  const sets = (action: Action, name: string): action is Command =>
     action.type === 'command' &&
     action.argv.slice(0, 2).join(' ').toUpperCase() === 'CONFIG SET' &&
     action.argv.some((word, at) => at % 2 === 0 && word === name);
   const kept = names.flatMap((name) => {
     const since = past.slice(1 + past.findLastIndex((each) => sets(each, name) && each.id === ALL_SERVERS));
-    return since.filter(
-      (each, at) =>
-        sets(each, name) &&
-        isNodeName(each.id) &&
-        !since
-          .slice(at)
-          .some((later) => (later.type === 'kill' || later.type === 'unplug') && later.id === each.id),
+    return since.flatMap((each, at) =>
+      sets(each, name) && isNodeName(each.id) ? stillInForce(each, since.slice(at + 1)) : [],
     );
   });
   return [...new Set(kept)];

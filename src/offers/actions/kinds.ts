@@ -6,7 +6,7 @@ interface OfferTraits {
   readonly group: OfferGroup;
   /**
    * How often a user wants this kind of offer, which decides its order. A node's menu shows `first` (repairs)
-   * and `often`. Lists put the kinds with a value in the order of `offerKinds`, and the others last.
+   * and `often` after its faults. Lists put the kinds with a value in the order of `offerKinds`, and the others last.
    */
   readonly wanted?: 'first' | 'often' | 'seldom';
   /** The offer destroys the data in memory, or all data. Its button is red. */
@@ -40,11 +40,11 @@ export const offerKinds: Readonly<Record<OfferKind, OfferTraits>> = {
   rewatch: { group: 'role', wanted: 'often' },
   join: { group: 'members', wanted: 'often' },
   joinAsReplica: { group: 'members', wanted: 'often' },
-  kill: { group: 'process', wanted: 'often', isGrave: true, isFault: true, isInert: true },
+  kill: { group: 'process', wanted: 'seldom', isGrave: true, isFault: true, isInert: true },
   replace: { group: 'role', wanted: 'often' },
   promote: { group: 'role', wanted: 'often' },
-  freeze: { group: 'process', wanted: 'often' },
-  cutOff: { group: 'process', wanted: 'often', isFault: true },
+  freeze: { group: 'process', wanted: 'seldom' },
+  cutOff: { group: 'process', wanted: 'seldom', isFault: true },
   follow: { group: 'role', wanted: 'often' },
   empty: { group: 'members', wanted: 'seldom' },
   remove: { group: 'members', wanted: 'seldom' },
@@ -58,7 +58,6 @@ export const offerKinds: Readonly<Record<OfferKind, OfferTraits>> = {
   changeVersion: { group: 'process' },
   restoreLink: { group: 'process' },
   unlock: { group: 'process' },
-  setPriority: { group: 'role' },
   switchOver: { group: 'role' },
   meet: { group: 'members' },
   fill: { group: 'members' },
@@ -73,8 +72,6 @@ export const offerKinds: Readonly<Record<OfferKind, OfferTraits>> = {
   finishMove: { group: 'members' },
   wait: { group: 'promises', isInert: true },
   guard: { group: 'promises' },
-  keepNothing: { group: 'promises', isInert: true },
-  keepRdb: { group: 'promises', isInert: true },
   keepAof: { group: 'promises', isInert: true },
   memory: { group: 'promises' },
   unplug: { group: 'process', isGrave: true, isFault: true },

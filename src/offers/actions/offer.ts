@@ -50,6 +50,10 @@ export interface ComparedWorld {
   readonly version?: Version;
 }
 
+/** Returns a key that tells an offer from the others in one menu. */
+export const offerId = ({ kind, who, whom, amount }: Offer): string => `${kind} ${who} ${whom} ${amount}`;
+/** Whether a menu's entry can be chosen. An impossible fault keeps its place as an offer without actions. */
+export const isPossible = ({ actions }: Offer): boolean => actions.length > 0;
 /** Whether the offer destroys the data in a server's memory, or all its data. */
 export const isDestructiveOffer = ({ kind }: Offer): boolean => offerKinds[kind].isGrave === true;
 /** Whether the offer changes the traffic or data, or is a remedy for overload or full memory. */

@@ -1,4 +1,4 @@
-// The offers about the durability of writes: WAIT, min-replicas-to-write, persistence and the memory limit.
+// The offers about the durability of writes: a write with WAIT, and the removal of a limit that refuses writes.
 // Pure.
 import { keySlot } from '../../engine/server/keyspace/slot';
 import type { Action } from '../../engine/record';
@@ -27,67 +27,31 @@ export const writeAndWaitActions = (
   { type: 'command', id: node.name, argv: ['WAIT', replicas, timeoutMs], wait: false },
 ];
 
-const configSet = (node: ServerView, ...pairs: readonly string[]): Action =>
-  commandActionFor(node, 'CONFIG', 'SET', ...pairs);
-
-/**
- * Builds an offer that changes the persistence settings. It also rewrites redis.conf, so that they hold after
- * a restart.
- */
-const persistenceOffer = (
-  kind: 'keepNothing' | 'keepRdb' | 'keepAof',
-  node: ServerView,
-  save: string,
-  log: 'yes' | 'no',
-) =>
-  createOffer(
-    kind,
-    { who: node },
-    configSet(node, 'save', save, 'appendonly', log),
-    commandActionFor(node, 'CONFIG', 'REWRITE'),
-  );
-
-const persistenceOffers = (node: ServerView): readonly Offer[] => [
-  persistenceOffer('keepNothing', node, '', 'no'),
-  persistenceOffer('keepRdb', node, '5 1', 'no'),
-  persistenceOffer('keepAof', node, '', 'yes'),
-];
-
-/**
- * The `maxmemory` values that the user can choose, in bytes. They range from the memory of an empty server to
- * more than a workload's keys need. 0 is no limit.
- */
-const MAXMEMORY_CHOICES = [900 << 10, 950 << 10, 1 << 20, 4 << 20, 0];
-const MIN_REPLICAS_CHOICES = [0, 1, 2];
-
 const takesWrites = (node: ServerView, { deployment }: OfferContext): boolean =>
   node.condition === null &&
   (deployment !== 'sentinel' || hasSlots(node) || node.cutOff) &&
   (deployment !== 'cluster' || (hasSlots(node) && node.claims === null && node.clusterState === 'ok'));
 
-/**
- * Returns a server's offers about durability: a write with WAIT, min-replicas-to-write, persistence and
- * maxmemory.
- */
-export function durabilityOffers(node: ServerView, context: OfferContext): readonly Offer[] {
-  if (!acceptsCommands(node)) return [];
-  const hasReplicas = isMaster(node) && replicasOf(node, context).length > 0;
-  return [
-    ...(hasReplicas && takesWrites(node, context)
-      ? [createOffer('wait', { who: node, amount: 1 }, ...writeAndWaitActions(node, '1', '1000'))]
-      : []),
-    ...(hasReplicas ? MIN_REPLICAS_CHOICES : node.refusesWrites ? [0] : []).map((amount) =>
-      createOffer('guard', { who: node, amount }, configSet(node, 'min-replicas-to-write', `${amount}`)),
-    ),
-    ...(context.config?.lab ? [] : persistenceOffers(node)), // there the next start reads a person's own file and flags
-    ...MAXMEMORY_CHOICES.filter(
-      (amount) => amount !== node.maxmemory && (amount === 0 || amount > node.memory),
-    ).map((amount) =>
-      createOffer(
-        'memory',
-        { who: node, amount },
-        configSet(node, 'maxmemory', amount === 0 ? '0' : `${amount >> 10}kb`),
-      ),
-    ),
-  ];
-}
+/** Offers a write with WAIT on a master that has replicas. */
+export const waitOffers = (node: ServerView, context: OfferContext): readonly Offer[] =>
+  acceptsCommands(node) &&
+  isMaster(node) &&
+  replicasOf(node, context).length > 0 &&
+  takesWrites(node, context)
+    ? [createOffer('wait', { who: node, amount: 1 }, ...writeAndWaitActions(node, '1', '1000'))]
+    : [];
+
+const limitRemovalOffers = (
+  kind: 'guard' | 'memory',
+  parameter: string,
+  node: ServerView,
+): readonly Offer[] =>
+  acceptsCommands(node)
+    ? [createOffer(kind, { who: node }, commandActionFor(node, 'CONFIG', 'SET', parameter, '0'))]
+    : [];
+
+export const noMinReplicasOffers = (node: ServerView): readonly Offer[] =>
+  limitRemovalOffers('guard', 'min-replicas-to-write', node);
+
+export const noMemoryLimitOffers = (node: ServerView): readonly Offer[] =>
+  node.maxmemory > 0 ? limitRemovalOffers('memory', 'maxmemory', node) : [];

@@ -72,19 +72,9 @@ function menu(name: string, { nodes, ...rest }: OfferContext, texts = english.of
 }
 
 describe('in a cluster', () => {
-  test('a master is killed first, its replica can take over', () => {
-    expect(menu('n1', context('cluster', cluster()))).toEqual([
-      'Kill n1',
-      'Make n4 the master',
-      'Freeze n1',
-      'Cut n1 off',
-    ]);
-    expect(menu('n4', context('cluster', cluster()))).toEqual([
-      'Kill n4',
-      'Make n4 the master',
-      'Freeze n4',
-      'Cut n4 off',
-    ]);
+  test('a replica can take over from its master', () => {
+    for (const name of ['n1', 'n4'])
+      expect(menu(name, context('cluster', cluster()))).toEqual(['Make n4 the master']);
   });
   test('what is broken is mended first', () => {
     expect(menu('n1', context('cluster', cluster({ n1: dead })))).toEqual([
@@ -92,17 +82,10 @@ describe('in a cluster', () => {
       'Make n4 the master',
     ]);
     expect(menu('n1', context('cluster', cluster({ n1: { process: 'frozen' } })))[0]).toBe('Thaw n1');
-    expect(menu('n1', context('cluster', cluster(), ['n1'])).slice(0, 2)).toEqual([
-      'Reconnect n1',
-      'Kill n1',
-    ]);
+    expect(menu('n1', context('cluster', cluster(), ['n1']))[0]).toBe('Reconnect n1');
   });
   test('a replica whose master is gone is made the master first, and is not sent away with the last copy', () => {
-    expect(menu('n4', context('cluster', cluster({ n1: dead }))).slice(0, 3)).toEqual([
-      'Make n4 the master',
-      'Kill n4',
-      'Freeze n4',
-    ]);
+    expect(menu('n4', context('cluster', cluster({ n1: dead })))[0]).toBe('Make n4 the master');
   });
   test('a new server is added first, as a master or as a replica', () => {
     const more = [...cluster(), node('n7', { knows: 1 })];
@@ -122,18 +105,13 @@ describe('in a cluster', () => {
 });
 
 describe('without a cluster', () => {
-  test('a server alone is killed, and brought back', () => {
+  test('a server alone can only be brought back', () => {
     const alone = [node('n1')];
-    expect(menu('n1', context('standalone', alone))).toEqual(['Kill n1', 'Freeze n1', 'Cut n1 off']);
+    expect(menu('n1', context('standalone', alone))).toEqual([]);
     expect(menu('n1', context('standalone', [node('n1', dead)]))).toEqual(['Bring n1 back']);
   });
   test('people hand over from master to replica, and promote one when the master is gone', () => {
-    expect(menu('n1', context('replication', group()))).toEqual([
-      'Kill n1',
-      'Make n2 the master',
-      'Freeze n1',
-      'Cut n1 off',
-    ]);
+    expect(menu('n1', context('replication', group()))).toEqual(['Make n2 the master']);
     expect(menu('n2', context('replication', group({ n1: dead })))[0]).toBe('Make n2 the master');
     const promoted = group({
       n1: { ...dead, slots: [] },
@@ -143,8 +121,8 @@ describe('without a cluster', () => {
   });
   test('sentinels replace the master', () => {
     const watched = context('sentinel', [...group(), sentinel]);
-    expect(menu('n1', watched).slice(0, 2)).toEqual(['Kill n1', 'Force a failover of n1 without a vote']);
-    expect(menu('s1', watched).slice(0, 2)).toEqual(['Kill s1', 'Force a failover of n1 without a vote']);
+    expect(menu('n1', watched).slice(0, 1)).toEqual(['Force a failover of n1 without a vote']);
+    expect(menu('s1', watched).slice(0, 1)).toEqual(['Force a failover of n1 without a vote']);
   });
 });
 
@@ -176,11 +154,6 @@ test('the first prompt is an offer as well: to kill a master that can be replace
 });
 
 test('Korean buttons are nouns, with the particles that the names ask for', () => {
-  expect(menu('n1', context('cluster', cluster()), korean.offers)).toEqual([
-    'n1 강제 종료',
-    'n4를 마스터로 승격',
-    'n1 정지',
-    'n1 네트워크 차단',
-  ]);
-  expect(menu('n3', context('cluster', cluster()), korean.offers)[1]).toBe('n6을 마스터로 승격');
+  expect(menu('n1', context('cluster', cluster()), korean.offers)).toEqual(['n4를 마스터로 승격']);
+  expect(menu('n3', context('cluster', cluster()), korean.offers)[0]).toBe('n6을 마스터로 승격');
 });

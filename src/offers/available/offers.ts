@@ -6,7 +6,7 @@ import type { NodeView, ServerView } from '../../story/state/run';
 import { isServer } from '../../story/state/servers';
 import { wholeClusterOffers, clusterRoleOffers } from './clusterOffers';
 import { offerKinds, offerRankOf } from '../actions/kinds';
-import { priorityChoiceOffers, slotlessRoleOffers, sentinelRoleOffers } from './slotlessOffers';
+import { slotlessRoleOffers, sentinelRoleOffers } from './slotlessOffers';
 import { hasReachableMaster, isReplica, micros, createOffer } from '../actions/offer';
 import type { Offer, OfferContext } from '../actions/offer';
 import { cutOffOffers, healOffers, restoreLinkOffers } from './networkOffers';
@@ -19,8 +19,8 @@ import {
   upgradeOffers,
 } from './serverRepairs';
 import { scalingOffers, scalingStepsOf } from './scaling';
-import { durabilityOffers } from './durabilityOffers';
-import { versionChangeOffers, versionOffers } from './versionOffers';
+import { waitOffers } from './durabilityOffers';
+import { versionOffers } from './versionOffers';
 
 /**
  * Returns a function that gives the sort key of each of a node's offers. For a replica whose master is gone,
@@ -55,21 +55,12 @@ export function lifecycleOffers(node: NodeView): readonly Offer[] {
   ];
 }
 
-const COMMAND_TIMES_US = [10_000, 1000, 100, 10, 1]; // µs for each command
-const DISK_STALLS_US = [1_000_000, 10_000_000]; // µs
+export const DISK_STALLS_US = [1_000_000, 10_000_000];
 
-function machineOffers(node: ServerView): readonly Offer[] {
-  const { name: id, commandTime, process } = node;
-  if (process === 'dead') return [];
-  return [
-    ...COMMAND_TIMES_US.filter((amount) => amount !== commandTime).map((amount) =>
-      createOffer('processor', { who: node, amount }, { type: 'cpu', id, commandTime: micros(amount) }),
-    ),
-    ...DISK_STALLS_US.map((amount) =>
-      createOffer('stallDisk', { who: node, amount }, { type: 'disk', id, stall: micros(amount) }),
-    ),
-  ];
-}
+const diskStallOffers = ({ name: id, process }: ServerView): readonly Offer[] =>
+  (process === 'dead' ? [] : DISK_STALLS_US).map((amount) =>
+    createOffer('stallDisk', { who: id, amount }, { type: 'disk', id, stall: micros(amount) }),
+  );
 
 const serverOffers = (server: ServerView, context: OfferContext): readonly Offer[] => [
   ...(context.deployment === 'cluster' ? clusterRoleOffers : slotlessRoleOffers)(server, context),
@@ -79,8 +70,8 @@ const serverOffers = (server: ServerView, context: OfferContext): readonly Offer
   ...unlockOffers(server, context),
   ...masterauthOffers(server),
   ...upgradeOffers(server),
-  ...durabilityOffers(server, context),
-  ...machineOffers(server),
+  ...waitOffers(server, context),
+  ...diskStallOffers(server),
 ];
 
 /** Returns all offers for one node, the most important first. */
@@ -96,21 +87,15 @@ export function offersForNode(node: NodeView, context: OfferContext): readonly O
   ].toSorted((a, b) => rank(a) - rank(b));
 }
 
-/** Returns a node's offers that are never suggested, and appear only in its menu's "More" list. */
-export const menuOnlyOffersForNode = (node: NodeView, context: OfferContext): readonly Offer[] => [
-  ...versionChangeOffers(node, context),
-  ...(isServer(node) ? priorityChoiceOffers(node, context) : []),
-];
-
 /**
- * Returns up to `count` offers for a node's menu, one of each kind: repairs, its steps into or out of the
- * deployment, then the other common ones.
+ * Returns up to `count` offers that follow the faults in a node's menu, one of each kind: repairs, its steps
+ * into or out of the deployment, then the other common ones.
  */
 export function topOffersForNode(node: NodeView, context: OfferContext, count: number): readonly Offer[] {
   const isRepair = ({ kind }: Offer): boolean => offerKinds[kind].wanted === 'first';
-  const common = offersForNode(node, context).filter(
-    (one) => isRepair(one) || offerKinds[one.kind].wanted === 'often',
-  );
+  const common = offersForNode(node, context)
+    .filter((one) => isRepair(one) || offerKinds[one.kind].wanted === 'often')
+    .filter(({ kind }) => kind !== 'follow' || !hasReachableMaster(node, context));
   const steps = isServer(node) && context.blockers.length === 0 ? scalingStepsOf(node, context) : [];
   const all = steps.length > 0 ? [...common.filter(isRepair), ...steps, ...common] : common;
   return all.filter(({ kind }, at) => all.findIndex((other) => other.kind === kind) === at).slice(0, count);

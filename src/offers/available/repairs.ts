@@ -20,6 +20,7 @@ import {
   meetAllOffers,
 } from './clusterRepairs';
 import { isHinderedByCut } from '../risks/disputes';
+import { noMemoryLimitOffers, noMinReplicasOffers } from './durabilityOffers';
 import { fasterServerOffers, largerMemoryOffers } from './loadOffers';
 import { restoreLinkOffers } from './networkOffers';
 import { networkRepairOffers } from './networkRepairs';
@@ -34,7 +35,7 @@ import {
   serverNamed,
 } from '../actions/offer';
 import type { Offer, OfferContext } from '../actions/offer';
-import { lifecycleOffers, offersForNode, zoneOffers } from './offers';
+import { lifecycleOffers, zoneOffers } from './offers';
 import { raisePriorityOffers, forgottenMasterOffers, manualPromotionOffers } from './sentinelRepairs';
 import {
   masterauthOffers,
@@ -202,9 +203,6 @@ const atServer =
   (node, context) =>
     node && node.role !== 'sentinel' ? offers(node, context) : [];
 
-const settingOffers = (node: ServerView, context: OfferContext, wanted: Offer['kind'], value: number) =>
-  offersForNode(node, context).filter(({ kind, amount }) => kind === wanted && amount === value);
-
 const speedUpOffers = (node: ServerView, context: OfferContext) => fasterServerOffers([node], context);
 
 /**
@@ -213,7 +211,7 @@ const speedUpOffers = (node: ServerView, context: OfferContext) => fasterServerO
  */
 function moreMemoryOffers(node: ServerView, context: OfferContext): readonly Offer[] {
   const larger = acceptsCommands(node) ? largerMemoryOffers([node], context) : [];
-  return larger.length > 0 ? larger : settingOffers(node, context, 'memory', 0);
+  return larger.length > 0 ? larger : noMemoryLimitOffers(node);
 }
 
 /**
@@ -335,7 +333,7 @@ const REPAIRS_BY_CAUSE: Readonly<Record<OutageCause, OutageRepair>> = {
   noReplicas: atServer((node, context) => [
     ...generalRepairOffers(context),
     ...unchainOffers(node, context),
-    ...(expectsReplica(node, context) ? [] : settingOffers(node, context, 'guard', 0)),
+    ...(expectsReplica(node, context) ? [] : noMinReplicasOffers(node)),
     ...unlockOffers(node, context),
   ]),
   outOfMemory: atServer((node, context) => [

@@ -17,7 +17,7 @@ import {
 import type { Offer, OfferContext } from '../actions/offer';
 
 const FAILOVER_TIMEOUT_MS = '5000'; // ms until FAILOVER gives up
-const DEFAULT_REPLICA_PRIORITY = '100'; // Redis's default of replica-priority
+export const DEFAULT_REPLICA_PRIORITY = '100'; // Redis's default of replica-priority
 /** Returns the name under which the sentinels watch the master. */
 export const sentinelMasterName = ({ config }: OfferContext): string => config?.masterName ?? 'mymaster';
 
@@ -180,20 +180,6 @@ export function preferOffers(node: ServerView, context: OfferContext): readonly 
   return isPassedOver
     ? [createOffer('prefer', { who: node }, commandActionFor(node, 'CONFIG', 'SET', 'replica-priority', '1'))]
     : [];
-}
-
-/** Offers to set a server's replica-priority to 1 (first choice), 0 (never promoted) or the default. */
-export function priorityChoiceOffers(node: ServerView, context: OfferContext): readonly Offer[] {
-  if (context.deployment !== 'sentinel' || !acceptsCommands(node)) return [];
-  return ['1', '0', DEFAULT_REPLICA_PRIORITY]
-    .filter((priority) => Number(priority) !== node.relations.priority)
-    .map((priority) =>
-      createOffer(
-        'setPriority',
-        { who: node, amount: Number(priority) },
-        commandActionFor(node, 'CONFIG', 'SET', 'replica-priority', priority),
-      ),
-    );
 }
 
 /** Returns the commands that make a sentinel forget its master and watch this one. */

@@ -2,6 +2,7 @@
 // Boundary: offers/safety.ts decides which of them may lose data.
 import { deploymentOffers, growthStateOf, newReplicaOffer, scaleInOffers } from '../available/growth';
 import { nodeMenuOffers } from './nodeMenu';
+import { AOF_ONLY, settingActions } from './settings';
 import { checkVolume } from '../../engine/actions/ranges';
 import { isClientName, isTrafficName } from '../../engine/names';
 import type { Action } from '../../engine/record';
@@ -178,7 +179,11 @@ function diskOffers(name: string, context: OfferContext): Offer[] {
     ...(acceptsCommands(node)
       ? [createOffer('snapshot', { who: node }, commandActionFor(node, 'BGSAVE', 'SCHEDULE'))]
       : []),
-    ...pickByKind(offersForNode(node, context), 'restart', 'restartEmpty', 'keepAof', 'stallDisk', 'unplug'),
+    // In the lab, the next start reads the user's own file and flags.
+    ...(acceptsCommands(node) && !context.config?.lab
+      ? [createOffer('keepAof', { who: node }, ...settingActions('disk', AOF_ONLY, context, name))]
+      : []),
+    ...pickByKind(offersForNode(node, context), 'restart', 'restartEmpty', 'stallDisk', 'unplug'),
   ];
 }
 

@@ -1,44 +1,44 @@
-// The list behind "More" has what the first level lacks, and its filter reaches everything.
+// The list behind "More" has a server's rarer faults in fixed places, and then what the first level lacks.
 import { expect, test } from 'vitest';
 import { create } from '../../engine';
+import type { Action } from '../../engine';
 import { catalogue as english } from '../../i18n/en';
-import { catalogue as korean } from '../../i18n/ko';
 import { offerContextOf } from '../actions/context';
+import { isPossible } from '../actions/offer';
 import { nodeMenuOffers } from './nodeMenu';
-import type { Offer } from '../actions/offer';
 import { allOffersFor, moreEntries } from './moreEntries';
 
-function listOf(masters: number, texts = english.offers, wanted = 'replica') {
-  const simulation = create({ masters, replicas: 1, rate: 10 }, 1);
+/** Returns the texts in the list of n1. An impossible entry is in brackets. */
+function textsAfter(...actions: readonly Action[]): string[] {
+  const simulation = create({ deployment: 'sentinel', replicas: 2, rate: 10 }, 1);
+  for (const action of actions) simulation.act(action);
   const { processes } = simulation;
   const context = { ...offerContextOf({ ...simulation.survey(), run: simulation }), processes };
-  const node = context.servers.find(({ role }) => role === wanted) ?? expect.fail();
-  const all = allOffersFor(node, context);
-  const textOf = (offer: Offer): string => texts.names[offer.kind](offer);
-  const find = (filter: string) => moreEntries(all, nodeMenuOffers(node, context, null), filter, textOf);
-  return { all, textOf, find, textsFor: (filter: string) => find(filter).offers.map(textOf) };
+  const node = context.servers[0] ?? expect.fail();
+  return moreEntries(node, allOffersFor(node, context), nodeMenuOffers(node, context, null))
+    .flatMap(({ offers }) => offers)
+    .map((offer) => {
+      const text = english.offers.names[offer.kind](offer).replace(/\s/g, ' ');
+      return isPossible(offer) ? text : `(${text})`;
+    });
 }
 
-test('the list begins with the power cut and the versions, and does not repeat the first level', () => {
-  const texts = listOf(3).textsFor('');
-  expect(texts.slice(0, 2)).toEqual(['Cut the power to n4', 'Restart n4 as Redis 8.8']);
-  expect(texts).not.toContain('Kill n4');
+const faults = [
+  'Cut n1 off, with the clients on its side',
+  'Stall the disk of n1 for 1 s',
+  'Stall the disk of n1 for 10 s',
+];
+
+test('the list begins with the rarer faults, and has no setting and nothing of the first level', () => {
+  expect(textsAfter()).toEqual([
+    ...faults,
+    'Restart n1 as Redis 8.8',
+    'Restart n1 as Valkey 9.1',
+    'Make n3 the master',
+    'Write to n1 and wait for its replicas',
+  ]);
 });
 
-test("a master's list has the cut that leaves it the clients", () => {
-  expect(listOf(3, english.offers, 'master').textsFor('cut')).toContain(
-    'Cut n1 off, with the clients on its side',
-  );
-  expect(listOf(3).textsFor('clients on its side')).toEqual([]);
-});
-
-test('the filter takes words in any order and case, and half a Korean syllable', () => {
-  expect(listOf(3).textsFor(' N4  kill')).toEqual(['Kill n4']);
-  expect(listOf(3, korean.offers).textsFor('전워')).toContain('n4 전원 차단');
-});
-
-test('a large cluster has a short list, and each action is still found by its name', () => {
-  const { all, textOf, find } = listOf(20);
-  expect(find('').omitted).toBeGreaterThan(0);
-  for (const offer of all) expect(find(textOf(offer)).offers).toContain(offer);
+test('the faults of a dead server keep their places', () => {
+  expect(textsAfter({ type: 'kill', id: 'n1' }).slice(0, 3)).toEqual(faults.map((text) => `(${text})`));
 });

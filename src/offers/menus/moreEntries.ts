@@ -1,22 +1,14 @@
-// The list behind a menu's "More": every action on a node or on the whole world, and its filter. Pure.
+// The list behind a menu's "More": every action on a node or on the whole world. Pure.
 import { offerGroups } from '../../i18n/texts/stage/offers';
-import { nodeMenuOffers } from './nodeMenu';
-import { isInOfferGroup } from '../actions/offer';
+import { nodeMenuOffers, withPossibleActions } from './nodeMenu';
+import { createOffer, isInOfferGroup, isPossible, offerId } from '../actions/offer';
 import type { Offer } from '../actions/offer';
-import { menuOnlyOffersForNode, offersForNode, offersForWorld } from '../available/offers';
-import { isRetired } from '../../story/state/servers';
+import { versionChangeOffers } from '../available/versionOffers';
+import { DISK_STALLS_US, offersForNode, offersForWorld } from '../available/offers';
+import { isRetired, isServer } from '../../story/state/servers';
 import type { NodeView } from '../../story/state/run';
 import { shardCutOffers } from './entries';
 import type { ShardCutContext } from './entries';
-
-/**
- * The most entries of one kind in the "More" list. In a large cluster, a node could replicate any of hundreds
- * of masters.
- */
-const MAX_ENTRIES_PER_KIND = 6;
-
-/** Returns a key that tells an offer from the others in one menu. */
-export const offerId = ({ kind, who, whom, amount }: Offer): string => `${kind} ${who} ${whom} ${amount}`;
 
 /** Returns the offers without duplicates, in the order of their groups. */
 function distinctByGroup(offers: readonly Offer[]): readonly Offer[] {
@@ -31,9 +23,9 @@ function distinctByGroup(offers: readonly Offer[]): readonly Offer[] {
 export function allOffersFor(node: NodeView | null, context: ShardCutContext): readonly Offer[] {
   if (node)
     return distinctByGroup([
-      ...nodeMenuOffers(node, context, null),
+      ...nodeMenuOffers(node, context, null).filter(isPossible),
       ...offersForNode(node, context),
-      ...menuOnlyOffersForNode(node, context),
+      ...versionChangeOffers(node, context),
       ...shardCutOffers(context).filter(({ who }) => who === node.name),
     ]);
   const retired = context.servers.filter((server) => isRetired(server, context));
@@ -43,44 +35,25 @@ export function allOffersFor(node: NodeView | null, context: ShardCutContext): r
   ]);
 }
 
-/** The entries of a menu's "More" list, and the number of matches left out by `MAX_ENTRIES_PER_KIND`. */
-export interface MoreEntries {
-  readonly offers: readonly Offer[];
-  readonly omitted: number;
-}
-
 /**
- * Chooses the entries of a menu's "More" list. Without a filter, it lists the offers that are not in
- * `firstLevel`. With a filter, it lists the offers whose search text contains every word of the filter.
+ * Returns the entries behind "More", in groups: a server's rarer faults in a fixed order, then the offers of
+ * `all` that are not in `firstLevel`.
  */
-export function moreEntries(
-  all: readonly Offer[],
-  firstLevel: readonly Offer[],
-  filter: string,
-  searchTextOf: (offer: Offer) => string,
-): MoreEntries {
-  const words = normalize(filter).split(/\s+/).filter(Boolean);
-  const shown = new Set(firstLevel.map(offerId));
-  const matches =
-    words.length === 0
-      ? all.filter((offer) => !shown.has(offerId(offer)))
-      : [...firstLevel.filter((offer) => !all.some((one) => offerId(one) === offerId(offer))), ...all].filter(
-          (offer) => hasWords(searchTextOf(offer), words),
-        );
-  const counts = new Map<string, number>();
-  const offers = matches.filter(({ kind }) => {
-    counts.set(kind, (counts.get(kind) ?? 0) + 1);
-    return (counts.get(kind) ?? 0) <= MAX_ENTRIES_PER_KIND;
-  });
-  return { offers, omitted: matches.length - offers.length };
-}
-
-/** Normalizes a text for searching. NFKD splits Korean syllables, so that a half-typed syllable matches. */
-const normalize = (text: string): string => text.normalize('NFKD').toLowerCase();
-
-function hasWords(text: string, words: readonly string[]): boolean {
-  const normal = normalize(text);
-  const whole = normal.split(/[^a-z0-9]+/);
-  // A server's name must match as a whole, or n1 could not be told from n10 to n19.
-  return words.every((word) => (/^[ns]\d+$/.test(word) ? whole.includes(word) : normal.includes(word)));
+export function moreEntries(node: NodeView | null, all: readonly Offer[], firstLevel: readonly Offer[]) {
+  const faults =
+    node && isServer(node)
+      ? [
+          createOffer('cutShard', { who: node }),
+          ...DISK_STALLS_US.map((amount) => createOffer('stallDisk', { who: node, amount })),
+        ]
+      : [];
+  const listed = new Set([...firstLevel, ...faults].map(offerId));
+  const others = all.filter((offer) => !listed.has(offerId(offer)));
+  return [
+    { group: 'faults' as const, offers: withPossibleActions(faults, all) },
+    ...offerGroups.map((group) => ({
+      group,
+      offers: others.filter((offer) => isInOfferGroup(group, offer)),
+    })),
+  ].filter(({ offers }) => offers.length > 0);
 }

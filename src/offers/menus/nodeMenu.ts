@@ -1,18 +1,35 @@
-// The entries of a node's context menu in the playground: the suggested repairs that concern it, its usual
-// offers, then the offers to remove it. Pure.
+// The entries of a node's context menu: its faults in a fixed order, the suggested repairs that concern it, its
+// usual offers, then the offers to remove it. Pure.
 import type { NodeView } from '../../story/state/run';
 import { scaleInOffers } from '../available/growth';
 import { rankOffers } from '../suggestions/ranking';
-import { isLoadOffer, isInOfferGroup } from '../actions/offer';
+import { createOffer, isLoadOffer, isInOfferGroup, offerId } from '../actions/offer';
 import type { Offer, OfferContext } from '../actions/offer';
-import { topOffersForNode, offersForNode } from '../available/offers';
+import { cutOffOffers } from '../available/networkOffers';
+import { lifecycleOffers, topOffersForNode, offersForNode } from '../available/offers';
 
-/** How many entries a node's menu has, not counting those that remove the node. */
-export const USUAL_NODE_MENU_ENTRIES = 4;
+const FAULT_KINDS: readonly Offer['kind'][] = ['kill', 'unplug', 'freeze', 'cutOff'];
 
-/**
- * Returns the entries of a node's menu: repairs and common offers, then those that remove the node.
- */
+/** The most entries between a node's faults and those that remove the node. */
+export const MAX_USUAL_ENTRIES = 3;
+
+/** Replaces each of `entries`, which have no actions, with the same offer in `possible`, if there is one. */
+export const withPossibleActions = (entries: readonly Offer[], possible: readonly Offer[]): Offer[] =>
+  entries.map((entry) => possible.find((offer) => offerId(offer) === offerId(entry)) ?? entry);
+
+/** Returns the faults with which a node's menu begins in every state. */
+export const faultEntries = (node: NodeView, context: OfferContext): readonly Offer[] =>
+  withPossibleActions(
+    FAULT_KINDS.map((kind) => createOffer(kind, { who: node })),
+    [...lifecycleOffers(node), ...cutOffOffers(node, context)],
+  );
+
+const distinct = (offers: readonly Offer[]): Offer[] =>
+  offers.filter(
+    (offer) => offers.find(({ kind, who }) => kind === offer.kind && who === offer.who) === offer,
+  );
+
+/** Returns the entries of a node's menu in the playground. */
 export function nodeMenuOffers(
   node: NodeView,
   context: OfferContext,
@@ -23,14 +40,11 @@ export function nodeMenuOffers(
   const repairs = (context.blockers.length > 0 ? rankOffers(context, preset) : []).filter(
     (offer) => concerns(offer) && !isLoadOffer(offer) && !isInOfferGroup('members', offer),
   );
-  const distinct = (offers: readonly Offer[]) =>
-    offers.filter(
-      (offer) => offers.find(({ kind, who }) => kind === offer.kind && who === offer.who) === offer,
-    );
-  const usual = distinct([...repairs, ...topOffersForNode(node, context, USUAL_NODE_MENU_ENTRIES)]).slice(
-    0,
-    USUAL_NODE_MENU_ENTRIES,
-  );
+  const usual = distinct([
+    ...faultEntries(node, context),
+    ...repairs,
+    ...topOffersForNode(node, context, MAX_USUAL_ENTRIES),
+  ]).slice(0, FAULT_KINDS.length + MAX_USUAL_ENTRIES);
   const leaving = scaleInOffers(context).filter(({ who }) => who === node.name);
   if (leaving.length > 0) return [...usual, ...leaving];
   return distinct([

@@ -1,15 +1,16 @@
-// The settings that apply to the whole world: which ones a deployment has, their choices, and the actions
-// that apply a choice. Pure.
+// The settings of all servers or of one: which ones a deployment has, their choices, and the actions that apply
+// a choice. Pure.
 import { configFields } from '../../engine/config';
 import type { Config } from '../../engine/config';
 import { ALL_SERVERS } from '../../engine/names';
 import type { Action } from '../../engine/record';
 import type { SettingName, SettingValues } from '../../i18n/texts/stage/menus';
+import type { OfferTexts } from '../../i18n/texts/stage/offers';
+import { wouldLackReplicas } from '../risks/outages';
 import { formatMemorySize } from '../../story/state/memorySize';
 import { micros } from '../actions/offer';
 import type { OfferContext } from '../actions/offer';
-import { sentinelMasterName } from '../available/slotlessOffers';
-import { broadcastCommand } from '../actions/broadcastSettings';
+import { DEFAULT_REPLICA_PRIORITY, sentinelMasterName } from '../available/slotlessOffers';
 import { DEFAULT_SAVE_POINTS } from '../../story/state/settingText';
 import { isUp } from '../../story/state/run';
 
@@ -24,9 +25,17 @@ const settingsByDeployment: Readonly<Record<Config['deployment'], readonly Setti
   cluster: ['nodeTimeout', 'coverage', 'minReplicas', 'disk', 'memory', 'speed'],
 };
 
-/** Returns the names of the world-wide settings that this kind of deployment has. */
-export const settingsIn = ({ deployment }: OfferContext): readonly SettingName[] =>
-  settingsByDeployment[deployment];
+export const AOF_ONLY: SettingValues = { save: '', appendonly: 'yes' };
+
+const isOfSentinels = (name: SettingName): boolean => name === 'downAfter' || name === 'quorum';
+
+/** Returns the names of the settings that this kind of deployment has for `target`: all servers, or one. */
+export function settingsIn({ deployment }: OfferContext, target = ALL_SERVERS): readonly SettingName[] {
+  const names = settingsByDeployment[deployment];
+  return target === ALL_SERVERS || deployment !== 'sentinel'
+    ? names
+    : ['priority', ...names.filter((name) => !isOfSentinels(name))];
+}
 
 const choicesForParameter = (parameter: string, ...values: readonly (string | number)[]): SettingValues[] =>
   values.map((value) => ({ [parameter]: `${value}` }));
@@ -52,20 +61,21 @@ const choices: Readonly<Record<SettingName, (context: OfferContext) => SettingVa
   coverage: () => choicesForParameter('cluster-require-full-coverage', 'yes', 'no'),
   downAfter: () => choicesForParameter('down-after-milliseconds', 2000, 5000, 30_000),
   quorum: ({ sentinels }) => choicesForParameter('quorum', ...sentinels.map((_, at) => at + 1)),
+  priority: () => choicesForParameter('replica-priority', 1, DEFAULT_REPLICA_PRIORITY, 0),
   minReplicas: () => choicesForParameter('min-replicas-to-write', 0, 1, 2),
   backlog: () => choicesForParameter('repl-backlog-size', '16kb', '1mb', '16mb'),
   disk: () => [
     { save: '', appendonly: 'no' },
     { save: DEFAULT_SAVE_POINTS, appendonly: 'no' },
     { save: '5 1', appendonly: 'no' },
-    { save: '', appendonly: 'yes' },
+    AOF_ONLY,
   ],
   fsync: () => choicesForParameter('appendfsync', 'always', 'everysec', 'no'),
   memory: memoryChoices,
   speed: () => choicesForParameter('command-time', REAL_COMMAND_TIME, 5000, 10_000),
 };
 
-/** Returns the values among which the user can choose for a world-wide setting. */
+/** Returns the values among which the user can choose for a setting. */
 export const settingChoices = (name: SettingName, context: OfferContext): SettingValues[] =>
   choices[name](context);
 
@@ -79,28 +89,31 @@ const poolSizeFor = (values: SettingValues): number =>
 export const isNothingOnDisk = ({ save, appendonly }: SettingValues): boolean =>
   save === '' && appendonly === 'no';
 
-/**
- * The action that deletes all servers' data files. A restart would load them even with persistence turned
- * off.
- */
-export const eraseFiles: Action = { type: 'erase', id: ALL_SERVERS };
+/** Returns the action that deletes data files. A restart would load them even with persistence turned off. */
+export const eraseFiles = (target: string): Action => ({ type: 'erase', id: target });
 
-/** Returns the actions that apply a setting to a running world. */
-export function settingActions(name: SettingName, values: SettingValues, context: OfferContext): Action[] {
+/** Returns the actions that apply a setting to `target` in a running world: all servers, or one. */
+export function settingActions(
+  name: SettingName,
+  values: SettingValues,
+  context: OfferContext,
+  target = ALL_SERVERS,
+): Action[] {
   const pairs = Object.entries(values).flat();
-  if (name === 'downAfter' || name === 'quorum')
-    return [broadcastCommand('SENTINEL', 'SET', sentinelMasterName(context), ...pairs)];
+  const command = (...argv: readonly string[]): Action => ({ type: 'command', id: target, argv });
+  if (isOfSentinels(name)) return [command('SENTINEL', 'SET', sentinelMasterName(context), ...pairs)];
   const isAnyRunning = context.servers.some(isUp); // otherwise the setting is refused, so the files must stay
   if (name !== 'speed')
     return [
-      ...(isNothingOnDisk(values) && isAnyRunning ? [eraseFiles] : []),
-      broadcastCommand('CONFIG', 'SET', ...pairs),
-      broadcastCommand('CONFIG', 'REWRITE'),
+      ...(isNothingOnDisk(values) && isAnyRunning ? [eraseFiles(target)] : []),
+      command('CONFIG', 'SET', ...pairs),
+      command('CONFIG', 'REWRITE'),
     ];
   const connections = poolSizeFor(values);
+  const keepsPool = target !== ALL_SERVERS || connections === context.config?.connections;
   return [
-    ...(connections === context.config?.connections ? [] : [{ type: 'workload', connections } as const]),
-    { type: 'cpu', id: ALL_SERVERS, commandTime: micros(Number(values['command-time'])) },
+    ...(keepsPool ? [] : [{ type: 'workload', connections } as const]),
+    { type: 'cpu', id: target, commandTime: micros(Number(values['command-time'])) },
   ];
 }
 
@@ -116,6 +129,21 @@ export const maySettingLoseData = (
   (isNothingOnDisk(values) && servers.some(({ process }) => process === 'dead')) ||
   cuts.length > 0 ||
   nodes.some((node) => node.process === 'frozen' || (isUp(node) && node.relations.slowTo.length > 0));
+
+/** Returns the label of a button that applies a setting to `target`, with the warnings that it needs. */
+export function withSettingWarnings(
+  label: string,
+  { values, target }: { readonly values: SettingValues; readonly target: string },
+  context: OfferContext,
+  texts: OfferTexts,
+): string {
+  const mayLoseData = maySettingLoseData(context, values);
+  const mayStopWrites = context.servers
+    .filter(({ name }) => target === ALL_SERVERS || name === target)
+    .some((node) => wouldLackReplicas(node, Number(values['min-replicas-to-write'] ?? 0), context));
+  if (mayStopWrites) return texts.stopping(label, mayLoseData);
+  return mayLoseData ? texts.costly(label) : label;
+}
 
 /** Returns the configuration of the same world with the setting applied from time 0. */
 export function withSetting(config: Config, name: SettingName, values: SettingValues): Config {

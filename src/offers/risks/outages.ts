@@ -20,6 +20,10 @@ const takesWrites = (node: ServerView | undefined, context: OfferContext): node 
 const countLinkedReplicas = (node: ServerView, context: OfferContext): number =>
   replicasOf(node, context).filter((one) => isUp(one) && one.linkUp).length;
 
+/** Whether the node takes writes, and would refuse them with this value of min-replicas-to-write. */
+export const wouldLackReplicas = (node: ServerView, minReplicas: number, context: OfferContext): boolean =>
+  takesWrites(node, context) && minReplicas > countLinkedReplicas(node, context);
+
 /** Whether the node's master would have fewer replicas than min-replicas-to-write without it. */
 const isNeededReplica: OutageCheck = (node, context) => {
   const master = serverNamed(context, node.master);
@@ -84,8 +88,6 @@ const CHECKS: Readonly<Partial<Record<OfferKind, OutageCheck>>> = {
   promoteUnvoted: awaitsReplicas,
   replace: awaitsReplicas,
   repoint: (node, { blockers }) => node.refusesWrites && blockers.length === 0,
-  guard: (node, context, { amount }) =>
-    takesWrites(node, context) && amount > countLinkedReplicas(node, context),
   moveSlots: (_, context, { who, whom, amount }) =>
     overfillsTarget({ from: who, to: whom, count: amount }, context),
   empty: overfillsOthers,

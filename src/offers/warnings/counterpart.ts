@@ -2,7 +2,10 @@
 import { newcomerMeetOffers } from '../available/clusterOffers';
 import { moreLoadOffers, loadRemedyOffers } from '../available/loadOffers';
 import type { ComparedWorld, Offer, OfferContext } from '../actions/offer';
-import { menuOnlyOffersForNode, offersForNode, offersForWorld } from '../available/offers';
+import { serverNamed } from '../actions/offer';
+import { noMemoryLimitOffers, noMinReplicasOffers } from '../available/durabilityOffers';
+import { versionChangeOffers } from '../available/versionOffers';
+import { offersForNode, offersForWorld } from '../available/offers';
 import { allRepairOffers, outageRepairOffers, restartAllOffers } from '../available/repairs';
 import { precautionOffers, urgentRescueOffers } from '../available/rescues';
 import { withCompatibleVersion } from '../actions/translation';
@@ -14,7 +17,9 @@ import { withCompatibleVersion } from '../actions/translation';
 function* counterpartCandidates({ who, whom }: Offer, context: OfferContext): Generator<Offer> {
   for (const node of context.nodes)
     if (node.name === who || node.name === whom)
-      yield* [...offersForNode(node, context), ...menuOnlyOffersForNode(node, context)];
+      yield* [...offersForNode(node, context), ...versionChangeOffers(node, context)];
+  const server = serverNamed(context, who);
+  if (server) for (const offers of [noMinReplicasOffers, noMemoryLimitOffers]) yield* offers(server);
   for (const offers of [
     offersForWorld,
     restartAllOffers,

@@ -5,20 +5,13 @@ import type { OfferTexts } from '../../i18n/texts/stage/offers';
 import { findCounterpartOffer } from './counterpart';
 import { isNoOpInOtherWorld } from './noOp';
 import { offerKinds } from '../actions/kinds';
-import { serverNamed } from '../actions/offer';
 import type { ComparedWorld, Offer, OfferContext } from '../actions/offer';
 import { mayStopWrites, restartsAsCluster } from '../risks/outages';
 import { precautionOffers } from '../available/rescues';
 import { isOfferSafe } from './safety';
 
-/**
- * Whether the offer is meant to cause a fault, such as a kill, so that its button needs no warning of data
- * loss. Slowing a server down and lowering its `maxmemory` count as faults too.
- */
-function isDeliberateFault({ kind, who, amount }: Offer, context: OfferContext): boolean {
-  const node = serverNamed(context, who);
-  if (node && kind === 'processor') return amount > node.commandTime;
-  if (node && kind === 'memory') return amount > 0 && amount < (node.maxmemory || Infinity);
+/** Whether the offer is meant to cause a fault, such as a kill, so that its button needs no warning of data loss. */
+function isDeliberateFault({ kind, who }: Offer, context: OfferContext): boolean {
   // A freeze that is meant to save writes needs a warning if it may fail to.
   if (kind === 'freeze')
     return !precautionOffers(context).some((one) => one.kind === kind && one.who === who);
@@ -42,7 +35,16 @@ function warnsInOther(
   // These actions mean the same in every world.
   if (
     !same &&
-    ['faster', 'moreTraffic', 'moreData', 'split', 'makeCluster', 'newSentinels'].includes(offer.kind)
+    [
+      'faster',
+      'processor',
+      'keepAof',
+      'moreTraffic',
+      'moreData',
+      'split',
+      'makeCluster',
+      'newSentinels',
+    ].includes(offer.kind)
   )
     return !isOfferSafe(offer, other);
   if (!same) return !isOwnFault;

@@ -178,16 +178,7 @@ const SAFETY_CHECKS: Readonly<Partial<Record<OfferKind, SafetyCheck>>> = {
   finishMove: checkForServer(({ relations }) => relations.stranded?.hasTwins !== true),
   meet: (offer, context) => addsEmptyServer(offer, context) || isSafeToReconnect(offer, context),
   // `addReplica` only starts an empty server.
-  ...alwaysSafeKinds(
-    'add',
-    'addReplica',
-    'wait',
-    'keepNothing',
-    'keepRdb',
-    'keepAof',
-    'snapshot',
-    'newClient',
-  ),
+  ...alwaysSafeKinds('add', 'addReplica', 'wait', 'keepAof', 'snapshot', 'newClient'),
   ...alwaysSafeKinds('readReplicas', 'split', 'moreTraffic', 'moreData', 'hotKey', 'readFrom', 'valueSize'),
   // These are offered only in a healthy cluster. A new member is empty, and slots move with their keys.
   ...alwaysSafeKinds('join', 'joinAsReplica', 'fill', 'empty', 'rebalance', 'scaleOut'),
@@ -220,7 +211,6 @@ const SAFETY_CHECKS: Readonly<Partial<Record<OfferKind, SafetyCheck>>> = {
       areWritesOnMaster(node, context) &&
       staysReadable(offer, context),
   ),
-  setPriority: (_, context) => isUndisturbed(context),
   thaw: isSafeToReconnect,
   heal: isSafeToReconnect,
   healAll: isSafeToReconnect,

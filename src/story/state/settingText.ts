@@ -24,6 +24,8 @@ export function settingText(name: SettingName, values: SettingValues, words: Cat
     case 'quorum':
     case 'minReplicas':
       return value;
+    case 'priority':
+      return texts.priority[value] ? `${value}: ${texts.priority[value]}` : value;
     case 'backlog':
       return size;
     case 'disk':

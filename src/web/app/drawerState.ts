@@ -1,25 +1,10 @@
 // What the side panel shows, and how far it is open on a phone, where it is a drawer.
 import { flushSync } from 'react-dom';
-import { controls, defaultPanelOf, openPanelOf, useStore } from '../store';
+import { controls, openPanelOf, useStore } from '../store';
 import type { Panel } from '../store';
 import { setDrawerOpen, usePanelSize } from '../store/page/drawer';
+import { useHasGuide, useHasSettings } from '../store/page/settingsTab';
 import { useIsPhoneLayout } from '../ui/phoneLayout';
-
-/**
- * Whether the page suggests what to do next. False during a lesson step and while an audit's verdict is
- * shown, since both lead the user themselves.
- */
-export const useHasGuide = (): boolean =>
-  useStore(({ opened, verdict }) => defaultPanelOf(opened?.world) === 'story' && !verdict);
-
-/**
- * Whether the Settings tab is shown. It is hidden where `useHasGuide` is false, and in the lab, whose servers
- * read the user's configuration files instead.
- */
-export function useHasSettings(): boolean {
-  const isLab = useStore(({ run }) => run?.config.lab === true);
-  return useHasGuide() && !isLab;
-}
 
 /**
  * Returns what the side panel shows. It falls back to the story if Settings is unavailable, and for lessons,

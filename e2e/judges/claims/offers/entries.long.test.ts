@@ -75,7 +75,7 @@ test.each<[what: string, lines: string, warnings: string[]]>([
   expect(texts.filter((text) => text.includes('may lose data'))).toEqual(warnings);
 });
 
-test.each(['act/NodeMenu', 'act/NodeActions', 'act/MoreList', 'story/NextActions'])(
+test.each(['act/OfferItems', 'act/NodeActions', 'story/NextActions'])(
   '%s takes the text of its buttons from offerText',
   (file) =>
     expect(readFileSync(`src/web/panels/${file}.tsx`, 'utf8')).toMatch(/[{ ]offerText\([\w.]+, context, /),

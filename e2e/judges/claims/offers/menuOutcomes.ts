@@ -48,7 +48,6 @@ export const menuOutcomes: Readonly<Record<MenuOfferKind, Outcome>> = {
     [...serversOf(after), ...after.simulation.survey().sentinels].some(
       ({ name, process, version }) => name === who && process === 'up' && versionName(version) === whom,
     ),
-  setPriority: ({ who, amount }, { server }) => server(who).parameters['replica-priority'] === amount,
   newClient: ({ who }, { notes }) =>
     notes.some((note) => note.type === 'reply' && note.process === who && note.reply.type === 'simple'),
 };

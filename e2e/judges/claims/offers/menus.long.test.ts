@@ -17,6 +17,7 @@ import {
 } from '../../../../src/offers/menus/settings';
 import { rankOffers } from '../../../../src/offers/suggestions/ranking';
 import { nodeMenuOffers } from '../../../../src/offers/menus/nodeMenu';
+import { isPossible } from '../../../../src/offers/actions/offer';
 import type { Offer } from '../../../../src/offers/actions/offer';
 import { offersForNode } from '../../../../src/offers/available/offers';
 import { offerText } from '../../../../src/offers/warnings/offerText';
@@ -51,10 +52,30 @@ describe.each(menuWorlds)('in a calm $deployment', (config) => {
     expect(entries.map(({ kind }) => kind)).toContain('unplug');
     // No other version reads the files of Redis 8.8.
     expect(entries.some(({ kind }) => kind === 'changeVersion')).toBe(config.version !== 'redis-8.8');
-    expect(entries.some(({ kind }) => kind === 'setPriority')).toBe(config.deployment === 'sentinel');
     expect(entries.flatMap((offer) => (press({ run: { simulation } }, offer) ? textOf(offer) : []))).toEqual(
       [],
     );
+  });
+
+  test('a setting of one server changes that server, and no other', () => {
+    const { name: target } = context.servers.at(-1) ?? expect.fail();
+    const stateOf = (of: Simulation, name: string): string => {
+      const { parameters, configFile, serviceTime } = truthOf(of).server(name);
+      return JSON.stringify([parameters, configFile.parameters, serviceTime]);
+    };
+    for (const name of settingsIn(context, target)) {
+      const choices = settingChoices(name, context);
+      const results = choices.map((values) => {
+        const { simulation: copy } = fork({ run: { simulation } });
+        for (const action of settingActions(name, values, context, target))
+          expect(copy.act(action)).toBeNull();
+        wait(copy, 0.01);
+        for (const other of context.servers.slice(0, -1))
+          expect(stateOf(copy, other.name), name).toBe(stateOf(simulation, other.name));
+        return stateOf(copy, target);
+      });
+      expect(new Set(results).size, name).toBe(choices.length);
+    }
   });
 
   test('[N22] all accept each setting, and a second world can begin with it', () => {
@@ -131,11 +152,11 @@ test('[N23] slowed servers with a pool keep their roles under overload, and the 
 
 const firstScreen = ['cluster cluster-node-timeout=2000 rate=100 preload=1000 seed=7', 'run for=2s'];
 
-test("with two masters dead, a replica's menu begins as the story does, and its move to another shard warns", () => {
+test("with two masters dead, a replica's faults are followed by the story's suggestion, and its move to another shard warns", () => {
   const context = contextOf(after(...firstScreen, 'kill n1', 'kill n2', 'run for=5s'));
   const said = (offer: Offer) => offerText(offer, context, words.offers);
   const replica = context.nodes.filter(({ name }) => name === 'n4');
-  expect(replica.flatMap((node) => nodeMenuOffers(node, context, null).map(said))[0]).toBe(
+  expect(replica.flatMap((node) => nodeMenuOffers(node, context, null).map(said))[4]).toBe(
     rankOffers(context, null).map(said)[0],
   );
   expect(replica.flatMap((node) => offersForNode(node, context).map(said))).toContain(
@@ -204,7 +225,7 @@ test.each(sweep(60, 6))(
     );
     const others = endsOutage(simulation, first)
       ? []
-      : context.nodes.flatMap((node) => nodeMenuOffers(node, context, null));
+      : context.nodes.flatMap((node) => nodeMenuOffers(node, context, null).filter(isPossible));
     const better = others.filter((offer) => isOfferSafe(offer, context) && endsOutage(simulation, offer));
     expect(better.map(textOf), first && textOf(first)).toEqual([]);
   },

@@ -2,7 +2,9 @@
 import { describe, expect, test } from 'vitest';
 import { sweep } from '../../../../scripts/seeds';
 import type { Config } from '../../../../src/engine';
-import { settingActions } from '../../../../src/offers/menus/settings';
+import { truthOf } from '../labels/truth';
+import { catalogue as words } from '../../../../src/i18n/en';
+import { settingActions, settingChoices, withSettingWarnings } from '../../../../src/offers/menus/settings';
 import { slotDropRefusal } from '../../../../src/offers/gestures/gestures';
 import { wait } from '../../runs/menuWalk';
 import { Session, findSilentOutages, warnsOfOutage } from './outages';
@@ -57,6 +59,16 @@ describe('with min-replicas-to-write', () => {
     expect(session.simulation.survey().totals.unserved).toBeLessThan(SECOND);
   });
 
+  test('the setting of one server survives its restart and a new server', () => {
+    const session = needing(1);
+    const actions = settingActions('minReplicas', { 'min-replicas-to-write': '0' }, session.context, 'n4');
+    session.press({ text: 'setting', actions }, 1);
+    for (const text of ['Kill n4', 'Bring n4 back', 'Start an empty server'])
+      session.press(buttonOf(session, text), 1);
+    const { parameters, configFile } = truthOf(session.simulation).server('n4');
+    expect([parameters, configFile.parameters].map((each) => each['min-replicas-to-write'])).toEqual([0, 0]);
+  });
+
   test('a new server does not undo the exception that one master has got', () => {
     const session = needing(1);
     session.press({ text: 'kill', actions: [{ type: 'kill', id: 'n4' }] }, 1);
@@ -75,15 +87,26 @@ test('a scale-in warns if the other masters have no room for the keys', () => {
   expect(session.outageAfter(actions)).toBeGreaterThan(3 * SECOND);
 });
 
-test('in the usual cluster, only the restart of a master and a demand for more replicas warn of an outage', () => {
+test('in the usual cluster, only the restart of a master warns of an outage', () => {
   const warned = new Session({}).buttons().filter(warnsOfOutage);
   expect(new Set(warned.map(({ text }) => text.replace(/n\d/, 'n1')))).toEqual(
     new Set([
-      'Let n1 take writes only with 2 replicas (may stop writes)',
       'Restart n1 as Redis 8.8 (may lose data and stop writes)',
       'Restart n1 as Valkey 9.1 (may lose data and stop writes)',
     ]),
   );
+});
+
+test.each(['*', 'n1', 'n4'])('min-replicas-to-write for %s warns exactly if it stops writes', (target) => {
+  const session = new Session({});
+  for (const values of settingChoices('minReplicas', session.context)) {
+    const label = withSettingWarnings('Apply', { values, target }, session.context, words.offers);
+    const outage = session.outageAfter(
+      settingActions('minReplicas', values, session.context, target),
+      3 * SECOND,
+    );
+    expect(label).toBe(outage > SECOND ? 'Apply (may stop writes)' : 'Apply');
+  }
 });
 
 test.each(sweep(40, 10))('no button stops writes without a warning, seed %i', (seed) => {

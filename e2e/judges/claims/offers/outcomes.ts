@@ -68,12 +68,10 @@ const isForgotten: Outcome = ({ who }, after) =>
   running(after).every((by) => by === who || !isKnownTo(by, who, after));
 const isOpen: Outcome = ({ who }, { server }) =>
   server(who).parameters.requirepass === '' && server(who).parameters.maxclients > 1000;
-const keeps =
-  (saves: boolean, logs: boolean): Outcome =>
-  ({ who }, { server }) =>
-    [server(who).parameters, server(who).configFile.parameters].every(
-      ({ save, appendonly }) => save.length > 0 === saves && appendonly === logs,
-    );
+const keepsOnlyAof: Outcome = ({ who }, { server }) =>
+  [server(who).parameters, server(who).configFile.parameters].every(
+    ({ save, appendonly }) => save.length === 0 && appendonly,
+  );
 
 /** Pairs of which one has the other's present address. */
 const acquaintances = (truth: Truth): number =>
@@ -183,9 +181,7 @@ export const outcomes: { readonly [Kind in Exclude<OfferKind, MenuOfferKind>]: O
   ),
   wait: (_, { notes }) => notes.some((note) => note.type === 'reply' && note.reply.type === 'integer'),
   guard: ({ who, amount }, { server }) => server(who).parameters['min-replicas-to-write'] === amount,
-  keepNothing: keeps(false, false),
-  keepRdb: keeps(true, false),
-  keepAof: keeps(false, true),
+  keepAof: keepsOnlyAof,
   memory: ({ who, amount }, { server }) => server(who).parameters.maxmemory === amount,
   faster: ({ who }, { server, before }) =>
     server(who).serviceTime.command === Math.ceil(before.server(who).serviceTime.command / 2),

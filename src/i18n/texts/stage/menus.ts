@@ -1,11 +1,11 @@
 // The words of the menus on the stage, of Settings and of the guide. Boundary: types only; offers.ts has the names of actions.
-import type { OfferKind } from './offers';
 
 export type SettingName =
   | 'nodeTimeout'
   | 'coverage'
   | 'downAfter'
   | 'quorum'
+  | 'priority'
   | 'minReplicas'
   | 'backlog'
   | 'disk'
@@ -34,8 +34,6 @@ export interface MenuTexts {
   };
   /** Why a key's or a range's menu has no entry that moves slots. */
   readonly cannotMove: Readonly<Record<'busy' | 'unhealthy', string>>;
-  /** Words by which the filter behind "More" finds an action, besides those of its name and commands. */
-  readonly synonyms: Readonly<Partial<Record<OfferKind, string>>>;
   /** The entry that leads from a phone's "+" to the world's menu. */
   readonly toWorld: string;
   readonly typeAs: string;
@@ -43,6 +41,13 @@ export interface MenuTexts {
   readonly guide: string;
   readonly settings: {
     readonly names: Readonly<Record<SettingName, string>>;
+    /** The label of the choice between all servers and one. */
+    readonly target: string;
+    readonly allServers: string;
+    /** Says why the settings of the chosen server cannot be changed. */
+    unreachable(server: string): string;
+    /** What a value of replica-priority means. */
+    readonly priority: Readonly<Record<string, string>>;
     notApplied(present: string): string;
     readonly fromNow: string;
     readonly sideBySide: string;

@@ -23,8 +23,7 @@ export type MenuOfferKind =
   | 'makeCluster'
   | 'scaleIn'
   | 'newClient'
-  | 'changeVersion'
-  | 'setPriority';
+  | 'changeVersion';
 
 export type OfferKind =
   | MenuOfferKind
@@ -64,8 +63,6 @@ export type OfferKind =
   // What a server promises.
   | 'wait'
   | 'guard'
-  | 'keepNothing'
-  | 'keepRdb'
   | 'keepAof'
   | 'memory'
   // Repairs of one cause.
@@ -127,20 +124,15 @@ export interface OfferTexts {
   readonly stopping: (name: string, mayLoseData: boolean) => string;
   /** The name of an offer that restarts the servers, with the warning of that outage. */
   readonly interrupting: (name: string) => string;
-  readonly groups: Readonly<Record<OfferGroup, string>>;
+  readonly groups: Readonly<Record<OfferGroup | 'faults', string>>;
   /** The accessible name of a node's menu. */
   readonly menu: (node: string) => string;
   /** The notice above the offers while a requirepass keeps the page out. */
   readonly noPassword: string;
   /** The last entry of a menu, which opens the list of all other actions. */
   readonly more: string;
-  readonly list: {
-    readonly back: string;
-    readonly filter: string;
-    readonly noMatch: string;
-    /** The note below a list that leaves out `count` entries of a kind that has very many. */
-    readonly omitted: (count: number) => string;
-  };
+  /** The first entry of that list, which returns to the menu. */
+  readonly back: string;
   /** The offer of a write with WAIT after it. */
   readonly wait: {
     readonly title: string;

@@ -1,6 +1,6 @@
-// The context menu of a server or sentinel: its name, its state, and its most useful actions. "More" leads to
-// all others.
-import { USUAL_NODE_MENU_ENTRIES, nodeMenuOffers } from '../../../offers/menus/nodeMenu';
+// The context menu of a server or sentinel: its name, its state, its faults and its most useful actions.
+// "More" leads to all others.
+import { MAX_USUAL_ENTRIES, faultEntries, nodeMenuOffers } from '../../../offers/menus/nodeMenu';
 import { useState } from 'react';
 import type { StageTexts } from '../../../i18n';
 import { controls, openPanelOf, useStore } from '../../store';
@@ -21,22 +21,19 @@ import { Popover } from '../../ui/menu/Popover';
 import { useStatusContext } from '../../ui/useStatusContext';
 import { useWords } from '../../ui/words';
 import { performOffer } from './performOffer';
-import { MoreItem, MoreList, showDetails, useMoreLevel } from './moreLevel';
+import { MoreItem, MoreList, showTab, useMoreLevel } from './moreLevel';
 import { attachmentToNode } from './StagePopover';
-import { isDestructiveOffer } from '../../../offers/actions/offer';
+import { OfferItems } from './OfferItems';
 import type { Offer } from '../../../offers/actions/offer';
 import { newMasterOffers } from '../../../offers/gestures/gestures';
 import { moveReplica } from './performGesture';
 import { useFrozenOnHover } from './useFrozenOnHover';
 import { topOffersForNode, offersForNode } from '../../../offers/available/offers';
-import { offerText } from '../../../offers/warnings/offerText';
 import { useOfferContext } from './useOfferContext';
 
 /** The stage width below which a node's menu has fewer entries. "More" has the others. */
 const NARROW_STAGE_PX = 560;
-/** Returns how many offers a node's menu lists in a figure that is `width` px wide. */
-const entryCountInFigure = (width: number): number =>
-  width < 350 ? 2 : width < NARROW_STAGE_PX ? 3 : USUAL_NODE_MENU_ENTRIES;
+const MAX_NARROW_ENTRIES = 6;
 
 /**
  * Returns the node's state or role in the stage's words, such as "master", "dead" or "copies everything: 40
@@ -56,34 +53,6 @@ function sendAndDeselect(offer: Offer, send: (offer: Offer) => void): void {
   if (openPanelOf(useStore.getState().settings) !== 'details') controls.select(null);
 }
 
-interface OfferEntryProps {
-  readonly offer: Offer;
-  readonly node: NodeView;
-  /** The offers that the menu would list now, were it not frozen under the pointer. */
-  readonly valid: readonly Offer[];
-  readonly onPress: (offer: Offer) => void;
-}
-
-/**
- * The menu entry for one offer. If the offer no longer applies, the entry is disabled and keeps its place
- * under the pointer.
- */
-function OfferEntry({ offer, node, valid, onPress }: OfferEntryProps) {
-  const { offers: texts } = useWords();
-  const context = useOfferContext();
-  const isSame = ({ kind, who, whom }: Offer) =>
-    kind === offer.kind && who === offer.who && whom === offer.whom;
-  const current = valid.find(isSame) ?? offersForNode(node, context).find(isSame);
-  return (
-    <MenuItem
-      className={isDestructiveOffer(offer) ? 'danger' : undefined}
-      onChoose={current ? () => onPress(current) : null}
-    >
-      {current ? offerText(current, context, texts) : texts.names[offer.kind](offer)}
-    </MenuItem>
-  );
-}
-
 interface Props {
   readonly layout: Layout;
   readonly node: NodeView;
@@ -95,9 +64,10 @@ interface Props {
 function useListedOffers({ layout, node, hasStory }: Props): readonly Offer[] {
   const context = useOfferContext();
   const preset = useStore(({ run }) => run?.preset ?? null);
-  if (!hasStory) return topOffersForNode(node, context, entryCountInFigure(layout.width));
-  const offers = nodeMenuOffers(node, context, preset);
-  return layout.width < NARROW_STAGE_PX ? offers.slice(0, USUAL_NODE_MENU_ENTRIES) : offers;
+  const offers = hasStory
+    ? nodeMenuOffers(node, context, preset)
+    : [...faultEntries(node, context), ...topOffersForNode(node, context, MAX_USUAL_ENTRIES)];
+  return layout.width < NARROW_STAGE_PX ? offers.slice(0, MAX_NARROW_ENTRIES) : offers;
 }
 
 function NodeMenuTitle({ node }: Pick<Props, 'node'>) {
@@ -129,7 +99,6 @@ export function NodeMenu(props: Props) {
     <Popover
       {...attachmentToNode(layout, node.name)}
       label={texts.menu(node.name)}
-      isDialog={more.isOpen}
       onClose={close}
       onBack={isChoosingMaster ? () => choose(false) : more.onBack}
       className="node-menu"
@@ -142,18 +111,15 @@ export function NodeMenu(props: Props) {
           {...{ node, onChoose }}
           firstLevel={wanted}
           onBack={more.back}
-          onDetails={hasStory ? showDetails : null}
+          onDetails={hasStory ? () => showTab('details') : null}
         />
       ) : (
         <Menu key={`${isChoosingMaster}`}>
-          {(isChoosingMaster ? shown.masters : shown.wanted).map((offer) => (
-            <OfferEntry
-              key={isChoosingMaster ? offer.whom : `${offer.kind} ${offer.who}`}
-              {...{ offer, node }}
-              valid={isChoosingMaster ? masters : wanted}
-              onPress={onChoose}
-            />
-          ))}
+          <OfferItems
+            shown={isChoosingMaster ? shown.masters : shown.wanted}
+            offers={isChoosingMaster ? masters : [...offersForNode(node, context), ...wanted]}
+            onChoose={onChoose}
+          />
           {!isChoosingMaster && shown.hasChoice && (
             <MenuItem keepsOpen onChoose={() => choose(true)}>
               {gestures.chooseMaster(node.name)}

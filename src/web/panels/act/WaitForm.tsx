@@ -6,7 +6,7 @@ import { performOffer } from './performOffer';
 import { OfferCommands } from './OfferCommands';
 import { useOfferContext } from './useOfferContext';
 import { FoldableSection } from '../../ui/FoldableSection';
-import { durabilityOffers, writeAndWaitActions } from '../../../offers/available/durabilityOffers';
+import { waitOffers, writeAndWaitActions } from '../../../offers/available/durabilityOffers';
 import { parseTypedNumber } from '../../ui/parseTypedNumber';
 
 const ranges = { replicas: [0, 99], timeout: [0, 60_000] } as const;
@@ -71,7 +71,7 @@ function WaitForm({ node }: { readonly node: ServerView }) {
 /** The form's section in Details, for a master that has replicas and takes writes. */
 export function WaitSection({ node }: { readonly node: ServerView }) {
   const { title } = useWords().offers.wait;
-  const isOffered = durabilityOffers(node, useOfferContext()).some(({ kind }) => kind === 'wait');
+  const isOffered = waitOffers(node, useOfferContext()).length > 0;
   return (
     isOffered && (
       <FoldableSection id="inspect wait" name={title}>

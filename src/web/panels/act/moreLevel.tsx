@@ -27,7 +27,7 @@ export function MoreItem({ hasFocus, onChoose }: ReturnType<typeof useMoreLevel>
   return (
     <MenuItem
       className="quiet more-item"
-      aria-haspopup="dialog"
+      aria-haspopup="menu"
       // oxlint-disable-next-line jsx-a11y/no-autofocus -- the focus returns to where it was
       autoFocus={hasFocus}
       keepsOpen
@@ -38,9 +38,9 @@ export function MoreItem({ hasFocus, onChoose }: ReturnType<typeof useMoreLevel>
   );
 }
 
-/** Opens Details, and moves the focus to its tab. */
-export function showDetails(): void {
-  controls.showPanel('details');
+/** Opens a tab of the side panel, and moves the focus to it. */
+export function showTab(tab: 'details' | 'settings'): void {
+  controls.showPanel(tab);
   requestAnimationFrame(() =>
     document.querySelector<HTMLElement>('[role="tab"][aria-selected="true"]')?.focus(),
   );

@@ -1,7 +1,7 @@
 // The lines below a setting that name the servers for which it is not the whole truth, and the buttons that
 // apply it to all servers and delete old files.
 import type { ServerSettings } from '../../../engine';
-import { eraseFiles, maySettingLoseData } from '../../../offers/menus/settings';
+import { eraseFiles, withSettingWarnings } from '../../../offers/menus/settings';
 import type { OfferContext } from '../../../offers/actions/offer';
 import { controls } from '../../store';
 import { useWords } from '../../ui/words';
@@ -11,13 +11,16 @@ import type { ShownSetting } from './settingCaveats';
 interface SettingCaveatLinesProps {
   /** The id of the setting's control, which gets the focus when the button disappears. */
   readonly id: string;
+  /** The server whose setting is shown, or `ALL_SERVERS`. */
+  readonly target: string;
   readonly shown: ShownSetting;
   readonly servers: readonly ServerSettings[];
   readonly context: OfferContext;
   readonly onApplyToAll: () => void;
 }
 
-export function SettingCaveatLines({ id, shown, servers, context, onApplyToAll }: SettingCaveatLinesProps) {
+export function SettingCaveatLines(props: SettingCaveatLinesProps) {
+  const { id, target, shown, servers, context, onApplyToAll } = props;
   const { menus, offers } = useWords();
   const texts = menus.settings;
   const dead = context.servers.filter(({ process }) => process === 'dead').map(({ name }) => name);
@@ -25,7 +28,7 @@ export function SettingCaveatLines({ id, shown, servers, context, onApplyToAll }
     context.nodes.some((node) => node.name === name && node.process !== 'dead');
   const { differing, unsaved, withOldFile } = findSettingCaveats(shown, servers, dead);
   function deleteFiles(): void {
-    controls.perform(eraseFiles);
+    controls.perform(eraseFiles(target));
     document.getElementById(id)?.focus();
   }
   return (
@@ -33,7 +36,7 @@ export function SettingCaveatLines({ id, shown, servers, context, onApplyToAll }
       {differing.length > 0 && <p>{texts.differing(differing)}</p>}
       {differing.some(isRunning) && (
         <button type="button" className="link" onClick={onApplyToAll}>
-          {maySettingLoseData(context, shown.values) ? offers.costly(texts.applyToAll) : texts.applyToAll}
+          {withSettingWarnings(texts.applyToAll, { values: shown.values, target }, context, offers)}
         </button>
       )}
       {unsaved.length > 0 && <p>{texts.unsaved(unsaved)}</p>}

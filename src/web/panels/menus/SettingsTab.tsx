@@ -1,22 +1,25 @@
-// The Settings tab, with a few settings of the whole world. A change is either applied to the running world,
-// or opened in a second world beside it.
+// The Settings tab, with a few settings of all servers or of one. A change is applied to the running world. For
+// all servers, it can also be opened in a second world beside it.
 import { useId, useState } from 'react';
 import { configAtStart } from '../../../engine/config';
+import { ALL_SERVERS } from '../../../engine/names';
 import type { ServerSettings } from '../../../engine';
 import type { Action } from '../../../engine/record';
 import type { SettingName, SettingValues } from '../../../i18n/texts/stage/menus';
 import {
   settingChoices,
-  maySettingLoseData,
   settingActions,
   settingsIn,
   withSetting,
+  withSettingWarnings,
 } from '../../../offers/menus/settings';
-import { isMaster } from '../../../offers/actions/offer';
+import { acceptsCommands, isMaster, serverNamed } from '../../../offers/actions/offer';
 import type { OfferContext } from '../../../offers/actions/offer';
+import { isRetired } from '../../../story/state/servers';
 import { isUp } from '../../../story/state/run';
 import { controls, useStore } from '../../store';
 import { setDrawerOpen } from '../../store/page/drawer';
+import { chooseSettingsTarget, useSettingsTarget } from '../../store/page/settingsTab';
 import { useQuery } from '../../ui/useQuery';
 import { useRunState } from '../../ui/runStores';
 import { useWords } from '../../ui/words';
@@ -26,18 +29,18 @@ import { SettingCaveatLines } from './SettingCaveatLines';
 import { settingText } from '../../../story/state/settingText';
 
 interface CurrentSettings {
-  /** The values to show: those of one server (a running master, if possible) and of one sentinel. */
+  /** The values to show: those of one server (the chosen one, or else a running master) and of one sentinel. */
   readonly values: SettingValues;
-  /** The settings of each server and sentinel. */
+  /** The settings of the chosen server, or of each server and sentinel. */
   readonly servers: readonly ServerSettings[];
 }
 
 /** Returns the current settings, or null until they have arrived. */
-function useCurrentSettings(context: OfferContext): CurrentSettings | null {
+function useCurrentSettings(context: OfferContext, target: string): CurrentSettings | null {
   const { servers, sentinels, config } = context;
   const running = servers.filter(isUp);
-  const server = running.find(isMaster) ?? running[0] ?? servers[0];
-  const parameters = settingsIn(context).flatMap((name) =>
+  const server = serverNamed(context, target) ?? running.find(isMaster) ?? running[0] ?? servers[0];
+  const parameters = settingsIn(context, target).flatMap((name) =>
     Object.keys(settingChoices(name, context)[0] ?? {}),
   );
   const answer = useQuery({ kind: 'serverSettings', parameters });
@@ -58,7 +61,7 @@ function useCurrentSettings(context: OfferContext): CurrentSettings | null {
     quorum: `${config.quorum}`,
     ...watcher?.values,
   };
-  return { values, servers: [...all, ...watchers] };
+  return { values, servers: target === ALL_SERVERS ? [...all, ...watchers] : [shown] };
 }
 
 /**
@@ -82,13 +85,16 @@ function compareWithSetting(name: SettingName, values: SettingValues): void {
   setDrawerOpen(false); // on a phone, it would hide the result
 }
 
-interface WorldSettingRowProps {
+interface SettingRowProps {
   readonly name: SettingName;
+  /** The server whose setting this is, or `ALL_SERVERS`. */
+  readonly target: string;
+  readonly isDisabled: boolean;
   readonly settings: CurrentSettings;
   readonly context: OfferContext;
 }
 
-function WorldSettingRow({ name, settings, context }: WorldSettingRowProps) {
+function SettingRow({ name, target, isDisabled, settings, context }: SettingRowProps) {
   const words = useWords();
   const texts = words.menus.settings;
   const id = useId();
@@ -100,9 +106,9 @@ function WorldSettingRow({ name, settings, context }: WorldSettingRowProps) {
   );
   const textOf = (values: SettingValues): string => settingText(name, values, words);
   const options = new Map([...choices, current, chosen ?? current].map((values) => [textOf(values), values]));
-  const pending = chosen && textOf(chosen) !== textOf(current) ? chosen : null;
+  const pending = chosen && !isDisabled && textOf(chosen) !== textOf(current) ? chosen : null;
   function apply(values: SettingValues): void {
-    controls.perform(...settingActions(name, values, context));
+    controls.perform(...settingActions(name, values, context, target));
     controls.play();
     choose(null);
     document.getElementById(id)?.focus();
@@ -113,7 +119,8 @@ function WorldSettingRow({ name, settings, context }: WorldSettingRowProps) {
       <select
         id={id}
         value={textOf(pending ?? current)}
-        onChange={({ target }) => choose(options.get(target.value) ?? null)}
+        disabled={isDisabled}
+        onChange={(event) => choose(options.get(event.target.value) ?? null)}
       >
         {[...options.keys()].map((text) => (
           <option key={text}>{text}</option>
@@ -125,10 +132,9 @@ function WorldSettingRow({ name, settings, context }: WorldSettingRowProps) {
         context.config?.['value-size'] === 0 && <p>{texts.memoryHint}</p>}
       {!pending && (
         <SettingCaveatLines
-          id={id}
+          {...{ id, target, context }}
           shown={{ values: current, textOf }}
           servers={settings.servers}
-          context={context}
           onApplyToAll={() => apply(current)}
         />
       )}
@@ -136,11 +142,13 @@ function WorldSettingRow({ name, settings, context }: WorldSettingRowProps) {
         <div ref={bringIntoView}>
           <p role="status">{texts.notApplied(textOf(current))}</p>
           <button type="button" onClick={() => apply(pending)}>
-            {maySettingLoseData(context, pending) ? words.offers.costly(texts.fromNow) : texts.fromNow}
+            {withSettingWarnings(texts.fromNow, { values: pending, target }, context, words.offers)}
           </button>
-          <button type="button" onClick={() => compareWithSetting(name, pending)}>
-            {texts.sideBySide}
-          </button>
+          {target === ALL_SERVERS && (
+            <button type="button" onClick={() => compareWithSetting(name, pending)}>
+              {texts.sideBySide}
+            </button>
+          )}
         </div>
       )}
     </li>
@@ -152,14 +160,33 @@ function bringIntoView(element: HTMLElement | null): void {
 }
 
 export function SettingsTab() {
+  const texts = useWords().menus.settings;
+  const id = useId();
   const context = useOfferContext();
-  const settings = useCurrentSettings(context);
+  const chosen = useSettingsTarget();
+  const servers = context.servers.filter((each) => !isRetired(each, context));
+  const server = servers.length > 1 ? servers.find(({ name }) => name === chosen) : undefined;
+  const target = server?.name ?? ALL_SERVERS;
+  const isDisabled = server !== undefined && !acceptsCommands(server);
+  const settings = useCurrentSettings(context, target);
   const run = useRunState((state) => state.run?.number);
   return (
     <ul className="world-settings">
+      {servers.length > 1 && (
+        <li className="setting settings-target">
+          <label htmlFor={id}>{texts.target}</label>
+          <select id={id} value={target} onChange={(event) => chooseSettingsTarget(event.target.value)}>
+            <option value={ALL_SERVERS}>{texts.allServers}</option>
+            {servers.map(({ name }) => (
+              <option key={name}>{name}</option>
+            ))}
+          </select>
+          {isDisabled && <p role="status">{texts.unreachable(target)}</p>}
+        </li>
+      )}
       {settings &&
-        settingsIn(context).map((name) => (
-          <WorldSettingRow key={`${run} ${name}`} {...{ name, settings, context }} />
+        settingsIn(context, target).map((name) => (
+          <SettingRow key={`${run} ${target} ${name}`} {...{ name, target, isDisabled, settings, context }} />
         ))}
     </ul>
   );

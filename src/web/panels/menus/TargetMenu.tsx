@@ -5,12 +5,10 @@ import type { Catalogue } from '../../../i18n';
 import { keyText } from '../../../story/commands/text';
 import { menuOffers } from '../../../offers/menus/entries';
 import type { MenuContext } from '../../../offers/menus/entries';
-import { offerId } from '../../../offers/menus/moreEntries';
 import { slotMoveRefusal } from '../../../offers/gestures/gestures';
 import { growthStateOf } from '../../../offers/available/growth';
-import { isDestructiveOffer, isInOfferGroup } from '../../../offers/actions/offer';
+import { isInOfferGroup } from '../../../offers/actions/offer';
 import type { Offer } from '../../../offers/actions/offer';
-import { offerText } from '../../../offers/warnings/offerText';
 import type { MenuTarget } from '../../../story/state/targets';
 import { controls, frames, openPanelOf, useStore } from '../../store';
 import { closeMenu, useMenu } from '../../store/page/menu';
@@ -22,7 +20,8 @@ import { Popover } from '../../ui/menu/Popover';
 import type { PopoverProps } from '../../ui/menu/Popover';
 import { useIsPhoneLayout } from '../../ui/phoneLayout';
 import { useWords } from '../../ui/words';
-import { MoreItem, MoreList, showDetails, useMoreLevel } from '../act/moreLevel';
+import { MoreItem, MoreList, showTab, useMoreLevel } from '../act/moreLevel';
+import { OfferItems } from '../act/OfferItems';
 import { performOffer } from '../act/performOffer';
 import { diagramOpener, stageToViewport } from '../act/StagePopover';
 import { useFrozenOnHover } from '../act/useFrozenOnHover';
@@ -126,7 +125,7 @@ function KeyItems({ name }: { readonly name: string }) {
 function showDetailsOf(target: MenuTarget): void {
   if ('name' in target) controls.select(target.name);
   if (target.kind === 'world') controls.select(null);
-  showDetails();
+  showTab('details');
 }
 
 /** The entry of "+" that continues with the world's menu. A phone has no room for that menu's own button. */
@@ -165,6 +164,7 @@ function PanelItems({ target }: { readonly target: MenuTarget }) {
  * Carries out an offer, and starts playback in Present or if a client or member needs time to take its steps.
  */
 function chooseOffer(offer: Offer): void {
+  focusStage(); // the action may remove the thing that was clicked
   performOffer(offer);
   if (
     (isInOfferGroup('members', offer) && offer.kind !== 'add') ||
@@ -188,33 +188,6 @@ function hintOf({ kind }: MenuTarget, offers: readonly Offer[], context: MenuCon
   return !context.config?.lab && lacks('newMaster') && lacks('scaleOut') ? words.menus.cannotJoin : undefined;
 }
 
-interface OfferItemsProps {
-  /** The offers to list. While the pointer is on the menu, they may be older than `offers`. */
-  readonly shown: readonly Offer[];
-  readonly offers: readonly Offer[];
-  readonly context: MenuContext;
-}
-
-function OfferItems({ shown, offers, context }: OfferItemsProps) {
-  const texts = useWords().offers;
-  return shown.map((shownOffer) => {
-    const id = offerId(shownOffer);
-    const offer = offers.find((each) => offerId(each) === id);
-    return offer ? (
-      <StageMenuItem
-        key={id}
-        text={offerText(offer, context, texts)}
-        className={isDestructiveOffer(offer) ? 'danger' : ''}
-        onPress={() => chooseOffer(offer)}
-      />
-    ) : (
-      <MenuItem key={id} onChoose={null}>
-        {texts.names[shownOffer.kind](shownOffer)}
-      </MenuItem>
-    );
-  });
-}
-
 function OpenTargetMenu(menu: OpenMenu) {
   const { target } = menu;
   const words = useWords();
@@ -230,7 +203,7 @@ function OpenTargetMenu(menu: OpenMenu) {
     <Popover
       {...attachmentOf(menu)}
       label={title}
-      isDialog={target.kind === 'client' || target.kind === 'key' || more.isOpen}
+      isDialog={target.kind === 'client' || target.kind === 'key'}
       onClose={closeAndDeselect}
       onBack={more.onBack}
       className="node-menu target-menu"
@@ -253,7 +226,7 @@ function OpenTargetMenu(menu: OpenMenu) {
       ) : (
         <Menu>
           {target.kind === 'key' && <KeyItems name={target.name} />}
-          <OfferItems {...{ shown, offers, context }} />
+          <OfferItems {...{ shown, offers }} onChoose={chooseOffer} />
           {target.kind === 'cut' && (
             <StageMenuItem text={words.menus.cancel} className="quiet" onPress={closeAndDeselect} />
           )}

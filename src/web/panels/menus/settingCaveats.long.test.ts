@@ -73,7 +73,7 @@ test('a server that is dead at the time comes back empty too', () => {
 test('the files stay if no server can take the setting', () => {
   const { press, chooseNothing } = open('grow');
   press(kill('n1'));
-  expect(chooseNothing()).not.toContainEqual(eraseFiles);
+  expect(chooseNothing()).not.toContainEqual(eraseFiles('*'));
 });
 
 test('a later file is named until it is deleted', () => {
@@ -81,7 +81,7 @@ test('a later file is named until it is deleted', () => {
   expect(caveats()).toEqual(none);
   press(say('n1', 'SAVE'));
   expect(caveats()).toEqual({ ...none, withOldFile: ['n1'] });
-  press(eraseFiles);
+  press(eraseFiles('*'));
   expect(caveats()).toEqual(none);
 });
 

@@ -1,0 +1,39 @@
+// The menu entries for a list of offers.
+import { isDestructiveOffer, isPossible, offerId } from '../../../offers/actions/offer';
+import type { Offer } from '../../../offers/actions/offer';
+import { cliProgramName } from '../../../offers/actions/shellLines';
+import { offerText } from '../../../offers/warnings/offerText';
+import { MenuItem } from '../../ui/menu/Menu';
+import { useWords } from '../../ui/words';
+import { commandLineOfAction } from './performOffer';
+import { useOfferContext } from './useOfferContext';
+
+interface Props {
+  /** The offers to list. While the pointer is on the menu, they may be older than `offers`. */
+  readonly shown: readonly Offer[];
+  /** The offers that apply now. An entry that is not among them is disabled in its place. */
+  readonly offers: readonly Offer[];
+  readonly onChoose: (offer: Offer) => void;
+}
+
+export function OfferItems({ shown, offers, onChoose }: Props) {
+  const texts = useWords().offers;
+  const context = useOfferContext();
+  const cli = cliProgramName(context.config);
+  const possible = new Map(offers.filter(isPossible).map((offer) => [offerId(offer), offer]));
+  return shown.map((entry) => {
+    const offer = possible.get(offerId(entry));
+    const commands = offer?.actions.flatMap((action) => commandLineOfAction(action, cli) ?? []);
+    return (
+      <MenuItem
+        key={offerId(entry)}
+        className={offer && isDestructiveOffer(offer) ? 'danger' : undefined}
+        data-offer={entry.kind}
+        title={commands?.join('\n') || undefined}
+        onChoose={offer ? () => onChoose(offer) : null}
+      >
+        {offer ? offerText(offer, context, texts) : texts.names[entry.kind](entry)}
+      </MenuItem>
+    );
+  });
+}
