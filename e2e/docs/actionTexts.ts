@@ -153,6 +153,7 @@ export const actionTexts: { readonly [A in keyof Table]: ActionText<keyof Table[
       argv: 'the command and its arguments',
       wait: 'the command has no timeout, and a transcript continues without the reply',
       reuse: '`node` opens a new connection for the command',
+      once: '`client` repeats AUTH or SELECT on each connection, and SCRIPT LOAD on each master; after READONLY it reads from replicas',
     },
   },
   operate: {
@@ -178,7 +179,11 @@ export const actionTexts: { readonly [A in keyof Table]: ActionText<keyof Table[
     example: ['lab seed=7', '$ vi redis.conf', 'save t1 "port 7000\\ndaemonize yes\\n"'],
     fields: { ...terminal, text: 'the whole text of the file' },
   },
-  interrupt: { meaning: 'Presses Ctrl-C in a terminal.', example: [cli, 'interrupt t1'], fields: terminal },
+  interrupt: {
+    meaning: 'Presses Ctrl-C in a terminal, or cancels a client’s unanswered commands.',
+    example: [cli, 'interrupt t1'],
+    fields: { id: 'a terminal, or the `id` of a command' },
+  },
   hangup: { meaning: 'Closes a terminal.', example: [cli, 'hangup t1'], fields: terminal },
   'socket open': {
     meaning: 'A real client connects.',

@@ -84,7 +84,7 @@ const whys: Choices<'why'> = {
   replicates: { told: true, followed: true },
   epochBumped: { BUMPEPOCH: true, SETSLOT: true, TAKEOVER: true, MIGRATION: true },
   slotMigrationFailed: migrationFailures,
-  gaveUp: { hops: true, timeout: true, unreachable: true },
+  gaveUp: { hops: true, timeout: true, unreachable: true, cancelled: true },
   writeLost: readingTextsOf(catalogue).ledger.why,
 };
 

@@ -3,6 +3,7 @@
 import { migrationSubcommands } from './cluster/migration/hooks';
 import type { Config } from './config';
 import type { PartName } from './kernel/optional';
+import { isTerminalName } from './names';
 import type { Action } from './record';
 import { partOfCommand } from './server/commands/every';
 
@@ -40,5 +41,6 @@ export function partsOfAction(action: Action): readonly PartName[] {
   if (action.type === 'operate')
     return [...withUsedParts('operator'), ...(action.argv[0] === 'call' ? withUsedParts('lua') : [])];
   if (action.type === 'socket' || action.type === 'bus') return withUsedParts('bridge');
-  return ['type', 'save', 'interrupt', 'hangup'].includes(action.type) ? withUsedParts('shell') : [];
+  if (action.type === 'interrupt') return isTerminalName(action.id) ? withUsedParts('shell') : [];
+  return ['type', 'save', 'hangup'].includes(action.type) ? withUsedParts('shell') : [];
 }

@@ -7,6 +7,7 @@ import type { ClientView, Cut, DataView, NodeView, Outlook, Segment, Totals } fr
 import type { PrintedBranches } from '../runs/timeline';
 import type { MarkLabel } from './frames/marks';
 import type { KeyView } from './key/keyView';
+import type { Expiry } from './key/nextExpiry';
 
 /** The kinds of message that are drawn. `Frame.flights` refers to them by index. */
 export const flightKinds = [
@@ -148,6 +149,8 @@ export interface Frame {
   readonly clientDetails?: readonly ClientDetails[];
   /** The view of the followed key, if there is one. */
   readonly keyView?: KeyView;
+  /** The user's key that expires next, if any has a time to live. */
+  readonly expiry?: Expiry;
   readonly end: number;
   /** The hash of the run at `at`, or null while some events of that instant have yet to happen. */
   readonly hash: string | null;

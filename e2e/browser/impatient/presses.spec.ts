@@ -1,6 +1,6 @@
 // Each press counts once: on a phone, in the tour, in the field, and through a figure's methods and links.
 import type { Page } from '@playwright/test';
-import { expect, mainButton, node, openPage, openTool, test, typeInKeyField } from '../fixtures';
+import { expect, mainButton, node, openPage, test, typeInKeyField } from '../fixtures';
 import { holdScripts } from '../holdScripts';
 import { doublePress } from './doublePress';
 import { observeRun, observedRun, timelineOf } from './observedRun';
@@ -88,23 +88,15 @@ test('a terminal that opens late does not take the keys from the field', async (
   const arrive = await holdScripts(page, /assets\/TerminalTool-/);
   await observeRun(page);
   await openPage(page);
-  await typeInKeyField(page, 'BLPOP jobs 5');
-  await page.keyboard.type('SET a');
+  const field = page.locator('.key-field input');
+  await field.fill('SUBSCRIBE news');
+  await field.press('Enter');
+  await page.getByRole('button', { name: 'Open terminal' }).click();
+  await field.pressSequentially('SET a');
   arrive();
   await expect(page.locator('.terminal-entry input')).toBeVisible();
   await page.keyboard.type(' 1\n');
-  await expect.poll(() => timelineOf(page)).toEqual(['redis-cli', 'BLPOP jobs 5', 'SET a 1']);
-});
-
-test('a new window of an open terminal does not take the keys from the field', async ({ page }) => {
-  await openPage(page);
-  await openTool(page, 'Terminal');
-  await expect(page.locator('.terminal-entry input')).toBeFocused();
-  for (const line of ['BLPOP jobs 50', 'BLPOP mails 50']) {
-    await typeInKeyField(page, line);
-    await expect(page.locator('.terminal-log')).toContainText(line);
-    await expect(page.locator('.key-field input')).toBeFocused();
-  }
+  await expect.poll(() => timelineOf(page)).toEqual(['redis-cli', 'SUBSCRIBE news', 'SET a 1']);
 });
 
 test('the field takes a long value whole', async ({ page }) => {

@@ -48,7 +48,7 @@ async function typeLine(walk: Walk): Promise<void> {
     { line: key, actions: [`GET ${key}`] },
     { line: `HSET ${key} a 1`, part: 'commands' },
     { line: `EVAL return 1 ${key}`, part: 'lua' },
-    { line: `BLPOP ${key} 1`, actions: ['redis-cli', `BLPOP ${key} 1`], part: 'shell' },
+    { line: `BLPOP ${key} 1`, part: 'commands' },
   ]);
   await sendLine(walk, line);
   walk.presses.push({ actions: [line], ...press });

@@ -1,4 +1,4 @@
-// A thing is changed where it is drawn: the menus on the stage, Settings, the guide, and the way from the field to the terminal.
+// A thing is changed where it is drawn: the menus on the stage, Settings and the guide.
 import type { Page } from '@playwright/test';
 import {
   expect,
@@ -99,33 +99,4 @@ test('the guide stays below a tool, and Back returns to the run', async ({ page 
   await expect(page.getByRole('tab', { name: 'Story' })).toHaveAttribute('aria-selected', 'true');
   await page.goBack();
   await expect(node(page, 'n1')).toHaveAttribute('data-process', 'dead');
-});
-
-test('a subscription continues in the terminal, and gets what the field publishes', async ({ page }) => {
-  await openPage(page);
-  await type(page, 'SUBSCRIBE news');
-  await expect(page.locator('.terminal')).toContainText('"subscribe"');
-  await expect(guide(page)).toContainText('You sent SUBSCRIBE news');
-  await type(page, 'PUBLISH news hi');
-  await expect(page.locator('.terminal')).toContainText('"hi"');
-});
-
-test('reports from the field are shown whole, in one terminal window', async ({ page }) => {
-  await openPage(page);
-  await type(page, 'CLUSTER NODES');
-  await expect(page.locator('.terminal')).toContainText('10923-16383');
-  await type(page, 'cluster info');
-  await expect(page.locator('.terminal')).toContainText(/10923-16383.*cluster_known_nodes:6/s);
-});
-
-test('a transaction from the field stays on one connection', async ({ page }) => {
-  await openPage(page, '?scenario=alone&speed=1');
-  for (const [line, reply] of [
-    ['MULTI', 'OK'],
-    ['INCR visits', 'QUEUED'],
-    ['EXEC', '1) (integer) 1'],
-  ] as const) {
-    await type(page, line);
-    await expect(page.locator('.terminal')).toContainText(reply);
-  }
 });

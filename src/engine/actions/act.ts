@@ -14,6 +14,7 @@ import { tamper } from './tamper';
 import { followUnsent } from './unsent';
 import { optional } from '../kernel/optional';
 import { copyCuts } from '../kernel/paths';
+import { NO_NOTE } from '../kernel/process';
 import type { NoteNumber } from '../kernel/process';
 import { endpointAt, processAtIndex } from '../kernel/state';
 import { OPERATOR, interrupt } from './operator';
@@ -24,7 +25,7 @@ import type { Action, ProcessVerb } from '../record';
 import { machineOf } from '../machine/state';
 import { hasServer } from '../world/build';
 import type { addInLab, restartInLab } from './lab/byHand';
-import { ALL_SERVERS, BESIDE_WORKLOAD, isZoneName } from '../names';
+import { ALL_SERVERS, BESIDE_WORKLOAD, isTerminalName, isZoneName } from '../names';
 import { hasAddress, restart, whyNotThere, whyNotVersion } from './restart';
 import type { Refusal } from './refusals';
 import { erase } from './erase';
@@ -66,7 +67,7 @@ const does: { readonly [T in Action['type']]: ActionHandler<T> } = {
   operate: (context, action) => optionalActions.operate.get()(context, action),
   type: toTerminal,
   save: toTerminal,
-  interrupt: toTerminal,
+  interrupt: (context, action) => (isTerminalName(action.id) ? toTerminal : cancel)(context, action),
   hangup: toTerminal,
   socket: (context, action) => optionalActions.socket.get()(context, action),
   bus: (context, action) => optionalActions.bus.get()(context, action),
@@ -226,6 +227,16 @@ function command(context: Context, action: Extract<Action, { type: 'command' }>)
   const { alias, name } = processAtIndex(context.run, index);
   const cause = noteAction(context, alias ?? name, { type: 'command', argv: redacted(argv) });
   context.loop.give(index, { type: 'action', action, cause });
+  return null;
+}
+
+/** C99. Cancels the unanswered commands of a client, or of the connection to a server. */
+function cancel({ run, loop }: Context, action: Extract<Action, { type: 'interrupt' }>): Refusal {
+  const index = run.processes.findIndex(
+    ({ kind, name, alias }) => (kind === 'client' || kind === 'plain') && (alias ?? name) === action.id,
+  );
+  if (index === -1) return refuse('unknown', action.id);
+  loop.give(index, { type: 'action', action, cause: NO_NOTE });
   return null;
 }
 

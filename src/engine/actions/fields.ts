@@ -158,10 +158,10 @@ export const actionTable = {
    * connection to it (n1#2).
    * With *, it goes to all running servers; a SENTINEL command goes to all running sentinels.
    * With wait=no there is no timeout, however late the reply comes. With reuse=no, `node` opens a new
-   * connection.
+   * connection. With once=no, `client` repeats the command on its other connections (SPEC C98).
    */
   command: {
-    takes: { id: { kind: 'process', of: 'nsc*' }, argv, wait: may(no), reuse: may(no) },
+    takes: { id: { kind: 'process', of: 'nsc*' }, argv, wait: may(no), reuse: may(no), once: may(no) },
     note: 'command',
     harmless: true,
   },
@@ -182,8 +182,8 @@ export const actionTable = {
   },
   /** Saves the file that vi or nano has open in a terminal, and closes the editor. */
   save: { takes: { ...terminal, text: { kind: 'line' } }, harmless: true },
-  /** Presses Ctrl-C in a terminal. */
-  interrupt: { takes: terminal, harmless: true },
+  /** Presses Ctrl-C in a terminal, or cancels the unanswered commands that were sent with this `id` (SPEC C99). */
+  interrupt: { takes: { id: { kind: 'process', of: 'tcns' } }, harmless: true },
   /** Closes a terminal's window. */
   hangup: { takes: terminal, note: 'hungUp', harmless: true },
 

@@ -29,6 +29,7 @@ import { isReadReplica, readerFor } from './replicaReads';
 import { say, sayTrouble, tell } from './said';
 import { findMaster, leaveMaster } from './sentinels';
 import { TRANSACTION, isWait, nodeAt, sessionFor, waitsForTransaction } from './sessions';
+import { repeatCommand, takePassword } from './setup';
 import { MOVED_PAUSE, TROUBLE_PAUSE, correctSlot, nodeFor, refreshTable } from './slotTable';
 import { exchangeOf, forgetExchange, ownLink } from './state';
 import type { ClientState, Exchange, Pool, QueuedRequest } from './state';
@@ -51,12 +52,13 @@ export interface ExchangeOptions {
   readonly argv: readonly string[];
   readonly wait?: boolean;
   readonly quiet?: boolean;
+  readonly once?: boolean;
 }
 
 /** C27. Begins an exchange. All of it must happen within the client's timeout. */
 export function beginExchange(
   client: ClientState,
-  { argv, wait = true, quiet = false }: ExchangeOptions,
+  { argv, wait = true, quiet = false, once = true }: ExchangeOptions,
   cause: NoteNumber,
   out: Outbox,
 ): Exchange {
@@ -78,8 +80,10 @@ export function beginExchange(
     lost: -1,
     next: 'table',
     refusal: null,
+    ...(!once && { isRepeated: true }),
   };
   client.exchanges.push(exchange);
+  takePassword(client, exchange);
   if (isWrite(argv)) client.writesSent += 1;
   watchDeadline(client, exchange, out);
   return exchange;
@@ -244,6 +248,7 @@ function finish(client: ClientState, exchange: Exchange, { reply, aside }: Reply
   if (exchange.purpose === 'transaction') endTransaction(client, exchange, reply);
   else if (client.kind === 'client' && reply.type !== 'error')
     rememberListening(client, exchange.request.argv);
+  if (exchange.isRepeated) repeatCommand(client, exchange, reply, out);
   if (reply.type === 'error') {
     countFailure(client, exchange, reply.text.split(' ', 1)[0] ?? '', out);
     // C75. The former master has become a replica.

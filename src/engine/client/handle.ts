@@ -23,7 +23,7 @@ import { SLOTS_ANSWER, closeLink, forgetConnection, learnNode, linkAt } from './
 import { LISTEN_TIMER, commandsAgain, isOver, listenAgainSoon } from './listening';
 import { POOL_TIMER, connectionsOf } from './pool';
 import { MEMBERS_ANSWER, TOPOLOGY_TIMER, onMembers, refreshTopology } from './replicaReads';
-import { sayTrouble, tell } from './said';
+import { say, sayTrouble, tell } from './said';
 import {
   ADDRESS_ANSWER,
   LISTENING,
@@ -89,7 +89,9 @@ type ClientAction =
       readonly argv: readonly string[];
       readonly wait?: false;
       readonly reuse?: false;
+      readonly once?: false;
     }
+  | { readonly type: 'interrupt' }
   | {
       readonly type: 'workload';
       readonly rate?: number;
@@ -112,12 +114,27 @@ function onAction(
     if (client.kind === 'plain') ask(client, exchange, 0, out);
     else askByTable(client, exchange, out);
   } else if (asked.type === 'repoint') repoint(client, asked.to, cause, out);
+  else if (asked.type === 'interrupt') cancelCommands(client, out);
   else if (asked.type === 'reconfigure') reconfigure(client, asked, cause, out);
   else if (client.workload) {
     changeWorkload(client.workload, asked, out);
     client.readFrom = asked.readFrom ?? client.readFrom;
     if (asked.readFrom) refreshTopology(client, out);
     if (asked.connections !== undefined) replacePool(client, asked.connections, asked.poolTimeout, out);
+  }
+}
+
+/** C99. Gives up the person's unanswered commands, and closes their connections, which unblocks them. */
+function cancelCommands(client: ClientState, out: Outbox): void {
+  const cancelled = client.exchanges.filter(({ quiet }) => !quiet);
+  for (const exchange of cancelled) {
+    forgetExchange(client, exchange.number);
+    out.cancelTimer(BLOCKED_TIMER, exchange.number);
+    say(exchange, { type: 'gaveUp', after: exchange.attempts, why: 'cancelled' }, out);
+  }
+  for (const index of new Set(cancelled.map(({ node }) => node))) {
+    if (index >= 0) sendAway(client, index, closeLink(linkAt(client, index), out), null, out);
+    if (index === TRANSACTION) client.transaction = null;
   }
 }
 

@@ -5,7 +5,7 @@ import type { Address, Outbox } from '../kernel/process';
 import type { Request } from '../server/messages';
 import { createRequest } from '../server/resp';
 import type { ClientState, KnownNode, Link } from './state';
-import { SESSIONS, createLink } from './state';
+import { SESSIONS, createLink, isSentinelConnection } from './state';
 
 /**
  * The entry in `Link.waiting` for a CLUSTER SLOTS request. Such entries mark requests that the client sends
@@ -14,7 +14,7 @@ import { SESSIONS, createLink } from './state';
 export const SLOTS_ANSWER = 0;
 export const ASKING_ANSWER = -1;
 export const MULTI_ANSWER = -2;
-const READONLY_ANSWER = ASKING_ANSWER; // both are ignored
+const IGNORED_ANSWER = ASKING_ANSWER;
 
 const housekeeping = (argv: readonly string[]): Request =>
   createRequest(argv, { exchange: 0, cause: NO_NOTE });
@@ -56,6 +56,7 @@ export function transmit(
     link.connection = out.connect({ ip: link.ip, port: link.port }, 'client');
     out.tag(link.connection, index + 1);
   }
+  if (client.setup && !isSentinelConnection(index)) setUp(client, index, out);
   out.send(link.connection, request);
   if (!isAnswered(link, request.argv)) return false;
   if (link.waiting.length === 0) link.heardAt = out.now;
@@ -63,10 +64,29 @@ export function transmit(
   return true;
 }
 
+/** Sends a command of the client's own, whose reply it ignores. */
+export function sendUnanswered(
+  client: ClientState,
+  index: number,
+  argv: readonly string[],
+  out: Outbox,
+): void {
+  transmit(client, index, IGNORED_ANSWER, housekeeping(argv), out);
+}
+
+/** C98. Sends the commands of the client's setup that this connection has not had yet. */
+function setUp(client: ClientState, index: number, out: Outbox): void {
+  const { setup = [] } = client;
+  const link = linkAt(client, index);
+  const missing = setup.slice(link.setupSent ?? 0);
+  link.setupSent = setup.length;
+  for (const argv of missing) sendUnanswered(client, index, argv, out);
+}
+
 /** C74. Sends READONLY once on a connection. Without it, a replica in a cluster answers no reads. */
 export function allowReads(client: ClientState, index: number, out: Outbox): void {
   const link = linkAt(client, index);
-  if (!link.isReadOnly) transmit(client, index, READONLY_ANSWER, housekeeping(['READONLY']), out);
+  if (!link.isReadOnly) sendUnanswered(client, index, ['READONLY'], out);
   link.isReadOnly = true;
 }
 
@@ -93,6 +113,7 @@ export function forgetConnection(link: Link): number[] {
   link.replies = 'on';
   link.stale = false;
   link.isReadOnly = false;
+  if (link.setupSent) link.setupSent = 0;
   return waiting;
 }
 

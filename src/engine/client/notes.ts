@@ -46,7 +46,11 @@ export type ClientNote = NoteBody &
         readonly to: string;
         readonly how: 'MOVED' | 'ASK';
       }
-    | { readonly type: 'gaveUp'; readonly after: number; readonly why: 'hops' | 'timeout' | 'unreachable' }
+    | {
+        readonly type: 'gaveUp';
+        readonly after: number;
+        readonly why: 'hops' | 'timeout' | 'unreachable' | 'cancelled';
+      }
     | { readonly type: 'slotTableUpdated'; readonly from: string; readonly changed: number }
     /** A sentinel has said where the master is, and that server has confirmed it. */
     | { readonly type: 'foundMaster'; readonly master: string; readonly from: string }

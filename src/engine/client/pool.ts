@@ -4,16 +4,13 @@ import type { Outbox } from '../kernel/process';
 import { after } from '../kernel/time';
 import { linkAt } from './links';
 import { MAX_CONNECTIONS } from '../actions/ranges';
-import { SESSIONS, createLink } from './state';
+import { POOLED_CONNECTIONS, createLink } from './state';
 import type { ClientState, Exchange, Link, Pool, QueuedRequest } from './state';
 
 /** The timer for requests that wait for a pooled connection. Its key is the node. */
 export const POOL_TIMER = 'pool';
 
-/** The first key in `ClientState.sessions` that belongs to a pooled connection. */
-const POOLED = SESSIONS + (1 << 20);
-
-const indexOf = (node: number, place: number): number => POOLED + node * MAX_CONNECTIONS + place;
+const indexOf = (node: number, place: number): number => POOLED_CONNECTIONS + node * MAX_CONNECTIONS + place;
 
 /** How many pooled connections a client may have to a node. A person's client opens them only while it is blocked (C97). */
 const sizeOf = ({ kind, pool }: ClientState): number =>

@@ -9,7 +9,7 @@ import { createRequest } from '../server/resp';
 import type { ClientGroup } from './groupState';
 import { closeLink, learnNode, linkAt, transmit } from './links';
 import { tell } from './said';
-import { SESSIONS, createLink } from './state';
+import { SENTINEL_CONNECTIONS, SESSIONS, createLink } from './state';
 import type { ClientState, KnownNode } from './state';
 
 const SWITCH = '+switch-master';
@@ -18,7 +18,7 @@ const SWITCH = '+switch-master';
  * The key in `ClientState.sessions` of the connection on which the first sentinel is asked. The others
  * follow.
  */
-const QUESTIONS = SESSIONS + (1 << 18);
+const QUESTIONS = SENTINEL_CONNECTIONS;
 /** The key in `ClientState.sessions` of the connection that subscribes to +switch-master at a sentinel. */
 export const LISTENING = SESSIONS + (1 << 19);
 

@@ -41,6 +41,8 @@ export interface Link extends Address {
   stale: boolean;
   /** C74. READONLY was sent on this connection. */
   isReadOnly: boolean;
+  /** C98. How many commands of `ClientState.setup` were sent on this connection. Absent if none. */
+  setupSent?: number;
   /** C90. The index in `ClientState.nodes` of this connection's node. Only pooled connections have it. */
   readonly node?: number;
   /** V8. How many requests this node has answered without an error. */
@@ -93,6 +95,8 @@ export interface Exchange {
   refusal: { readonly reply: Reply; readonly from: string; readonly cause: NoteNumber } | null;
   /** C77. It is a SHUTDOWN, and the server has closed the connection. */
   hasShutDown?: true;
+  /** C98. It was sent with `once=no`. */
+  readonly isRepeated?: true;
 }
 
 export interface Workload {
@@ -161,6 +165,13 @@ interface OldTable {
 /** The first connection index that is a key of `ClientState.sessions`. Lower ones are indexes in `nodes`. */
 export const SESSIONS = 1 << 20;
 
+/** The first index of a connection to a sentinel, and the first of the pool, which follows them. */
+export const SENTINEL_CONNECTIONS = SESSIONS + (1 << 18);
+export const POOLED_CONNECTIONS = SESSIONS + (1 << 20);
+
+export const isSentinelConnection = (index: number): boolean =>
+  index >= SENTINEL_CONNECTIONS && index < POOLED_CONNECTIONS;
+
 export interface ClientState {
   /** client: cluster-aware · plain: one node, follows no redirects · workload: cluster-aware, sends requests by itself. */
   readonly kind: 'client' | 'plain' | 'workload';
@@ -172,6 +183,8 @@ export interface ClientState {
    */
   readonly sessions: Map<number, Link>;
   transaction: ClientTransaction | null;
+  /** C98. The commands that set up each connection to a server, such as AUTH and SELECT. Absent if none. */
+  setup?: readonly (readonly string[])[];
   readonly listening: ClientSubscriptions;
   /** Slot -> index in `nodes`, or -1. Empty in a plain client and without a cluster. */
   table: Int16Array;

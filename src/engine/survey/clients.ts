@@ -6,12 +6,13 @@ import type { ClientState } from '../client/state';
 import type { Address } from '../kernel/process';
 import { listenerAt } from '../kernel/state';
 import type { RunState } from '../kernel/state';
+import { activityOf } from './clientActivity';
 import type { ClientView, ProgramView } from './view';
 
-const clientStates = (run: RunState): { name: string; state: ClientState }[] =>
+const clientStates = (run: RunState): { name: string; alias: string | null; state: ClientState }[] =>
   run.processes
     .filter(({ kind }) => kind === 'client' || kind === 'plain' || kind === 'workload')
-    .map(({ name, state }) => ({ name, state: state as ClientState }));
+    .map(({ name, alias, state }) => ({ name, alias, state: state as ClientState }));
 
 /**
  * Returns the name of the process that listens at a link's address, or the address if none does, as after a
@@ -61,10 +62,11 @@ function settingsOf({ workload, readFrom }: ClientState): Pick<ClientView, 'work
 }
 
 const simulated = (run: RunState): ClientView[] =>
-  clientStates(run).map(({ name, state }) => {
+  clientStates(run).map(({ name, alias, state }) => {
     const { requests, errors, errorsBy, redirects, group, nodes } = state;
     return {
       name,
+      ...(alias && { alias }),
       requests,
       errors,
       errorsBy: Object.fromEntries(errorsBy),
@@ -73,5 +75,6 @@ const simulated = (run: RunState): ClientView[] =>
       staleReads: group?.staleReads ?? 0,
       stalest: group?.stalest ?? 0,
       ...settingsOf(state),
+      ...activityOf(run, state),
     };
   });

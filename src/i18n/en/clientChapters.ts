@@ -37,6 +37,7 @@ export const unanswered = {
   closed: 'The connection closed without an answer.',
   refused: 'The connection was refused.',
   unreachable: 'The client got no answer and gave up.',
+  cancelled: 'The command was cancelled.',
 };
 
 export const abandoned = {

@@ -1,4 +1,5 @@
 // The followed key, in English.
+import { clockText } from '../formatting/clockText';
 import type { Copy, KeyNewsFields, KeyTexts, LackedWrites, ValueHolders } from '../texts/story/key';
 import { hasTag } from '../../engine/server/keyspace/slot';
 import { sentences } from '../formatting/sentences';
@@ -81,7 +82,18 @@ export const key = (roleNoun: RoleNoun): KeyTexts => ({
     noResult: (to) => `Redirected to ${to}. The client gave up.`,
     quotes: 'A quote is not closed.',
     curlyQuotes: 'Use straight quotes ("), not curly ones.',
-    needsTerminal: (command) => `${command} needs its own connection. Use the terminal, under Tools.`,
+    needsTerminal: (command) => `${command} needs a terminal.`,
+    openTerminal: 'Open terminal',
+    blockedHint: 'Write here from a second connection',
+    waits: {
+      blocked: (command) => `${command} waits`,
+      transaction: (command) => `In ${command}`,
+      expiry: (key) => `TTL of ${key}`,
+    },
+    timeLeft: (seconds) => (seconds < 60 ? `${seconds} s` : clockText(seconds)),
+    cancel: 'Cancel',
+    cancelCommand: (command) => `Cancel ${command}`,
+    cancelled: 'Cancelled.',
   },
   news: {
     set: (held) => ({

@@ -232,15 +232,17 @@ export const notes = (roleNoun: RoleNoun): NoteTexts => ({
   clientError: ({ from, error }) => say`is answered by ${from}: ${printable(error)}`,
   redirectFollowed: ({ slot, to, how }) => say`follows ${term('moved', how)} ${slot} to ${to}`,
   gaveUp: ({ after, why, context }) =>
-    why === 'hops'
-      ? say`gives up after ${count(after, 'redirect', 'redirects')}`
-      : why === 'timeout'
-        ? say`gives up: no answer in time after ${count(after, 'try', 'tries')}`
-        : context?.connection === 'closed'
-          ? say`gives up: the connection closed without an answer`
-          : context?.connection === 'refused'
-            ? say`gives up: the connection was refused`
-            : say`gives up without an answer after ${count(after, 'try', 'tries')}`,
+    why === 'cancelled'
+      ? say`stops waiting: the command was cancelled`
+      : why === 'hops'
+        ? say`gives up after ${count(after, 'redirect', 'redirects')}`
+        : why === 'timeout'
+          ? say`gives up: no answer in time after ${count(after, 'try', 'tries')}`
+          : context?.connection === 'closed'
+            ? say`gives up: the connection closed without an answer`
+            : context?.connection === 'refused'
+              ? say`gives up: the connection was refused`
+              : say`gives up without an answer after ${count(after, 'try', 'tries')}`,
   slotTableUpdated: ({ from, changed }) =>
     say`asks ${from} for the ${term('slotTable', 'slot table')}: ${count(changed, 'slot', 'slots')} changed`,
   foundMaster: ({ master, from }) =>

@@ -18,6 +18,7 @@ export const unanswered = {
   closed: '응답 없이 연결이 닫혔습니다.',
   refused: '연결이 거부됐습니다.',
   unreachable: '클라이언트가 응답을 받지 못하고 포기했습니다.',
+  cancelled: '명령이 취소됐습니다.',
 };
 
 export const abandoned = {

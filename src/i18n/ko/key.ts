@@ -1,4 +1,5 @@
 // The followed key, in Korean. A key or value may end in any sound, so a noun or 입니다 follows it, never a particle.
+import { clockText } from '../formatting/clockText';
 import { josa } from '../formatting/josa';
 import type { Copy, KeyNewsFields, KeyTexts, LackedWrites, ValueHolders } from '../texts/story/key';
 import { hasTag } from '../../engine/server/keyspace/slot';
@@ -83,7 +84,18 @@ export const key = (roleNoun: RoleNoun): KeyTexts => ({
     noResult: (to) => `${josa(to, '으로/로')} 리다이렉트된 뒤 포기했습니다.`,
     quotes: '따옴표가 닫히지 않았습니다.',
     curlyQuotes: '둥근 따옴표 대신 곧은 따옴표(")를 사용하세요.',
-    needsTerminal: (command) => `${command} 명령은 전용 연결이 필요합니다. 도구의 터미널을 사용하세요.`,
+    needsTerminal: (command) => `${command} 명령은 터미널에서 실행해야 합니다.`,
+    openTerminal: '터미널 열기',
+    blockedHint: '여기서 다른 연결로 쓸 수 있습니다',
+    waits: {
+      blocked: (command) => `${command} 대기 중`,
+      transaction: (command) => `${command} 진행 중`,
+      expiry: (key) => `${key} TTL`,
+    },
+    timeLeft: (seconds) => (seconds < 60 ? `${seconds}초` : clockText(seconds)),
+    cancel: '취소',
+    cancelCommand: (command) => `${command} 취소`,
+    cancelled: '취소했습니다.',
   },
   news: {
     set: (held) => ({

@@ -242,15 +242,17 @@ export const notes = (roleNoun: RoleNoun): NoteTexts => ({
   redirectFollowed: ({ slot, to, how }) =>
     say`${term('moved', how)} 안내에 따라 ${to}에 다시 요청했습니다(슬롯 ${slot})`,
   gaveUp: ({ after, why, context }) =>
-    why === 'hops'
-      ? say`리다이렉트를 ${after}번 거친 뒤 포기했습니다`
-      : why === 'timeout'
-        ? say`${after}번 시도했지만 시한 안에 응답을 받지 못해 포기했습니다`
-        : context?.connection === 'closed'
-          ? say`응답 없이 연결이 닫혀 포기했습니다`
-          : context?.connection === 'refused'
-            ? say`연결이 거부돼 포기했습니다`
-            : say`${after}번 시도했지만 응답을 받지 못해 포기했습니다`,
+    why === 'cancelled'
+      ? say`명령이 취소돼 더 기다리지 않습니다`
+      : why === 'hops'
+        ? say`리다이렉트를 ${after}번 거친 뒤 포기했습니다`
+        : why === 'timeout'
+          ? say`${after}번 시도했지만 시한 안에 응답을 받지 못해 포기했습니다`
+          : context?.connection === 'closed'
+            ? say`응답 없이 연결이 닫혀 포기했습니다`
+            : context?.connection === 'refused'
+              ? say`연결이 거부돼 포기했습니다`
+              : say`${after}번 시도했지만 응답을 받지 못해 포기했습니다`,
   slotTableUpdated: ({ from, changed }) =>
     say`${from}에서 ${term('slotTable', '슬롯 테이블')}을 받아 슬롯 ${number(changed)}개를 갱신했습니다`,
   foundMaster: ({ master, from }) => say`${from}에서 주소를 받아 ${roleNoun.master} ${master}에 연결했습니다`,

@@ -148,8 +148,8 @@ interface ActionParserState {
 }
 
 /**
- * Reads and removes the wait=no, reuse=no or answers=… that may follow a command without quotes. Returns the
- * column where the command ends, or null if there are none.
+ * Reads and removes the options, such as wait=no or answers=…, that may follow a command without quotes. Returns
+ * the column where the command ends, or null if there are none.
  */
 function readLast(tokens: Token[], reading: ActionParserState): number | null {
   const last = tokens.length > 1 ? tokens.at(-1) : undefined;

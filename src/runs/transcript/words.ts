@@ -11,9 +11,9 @@ export function splitText(text: string): readonly string[] | null {
 /** Prints the word that splitText reads back to these bytes. */
 export function quoteText(bytes: string): string {
   const quoted = quoteArgument(bytes);
-  // At the end of a line, show=…, answers=…, wait=no and reuse=no have a meaning of their own, so an argument that
-  // looks like one needs quotes.
-  return withLetters(/^(?:show=|answers=|(?:wait|reuse)=no$)/.test(quoted) ? `"${quoted}"` : quoted);
+  // At the end of a line, show=…, answers=…, wait=no, reuse=no and once=no have a meaning of their own, so an
+  // argument that looks like one needs quotes.
+  return withLetters(/^(?:show=|answers=|(?:wait|reuse|once)=no$)/.test(quoted) ? `"${quoted}"` : quoted);
 }
 
 /**

@@ -34,7 +34,7 @@ test.each([
   ['“ping”', { type: 'curlyQuotes' }],
   ['SET name "Ada “L”"', { type: 'command' }],
   ['SET name O’Brien', { type: 'command' }],
-  ['blpop q 0', { type: 'needsTerminal', command: 'BLPOP' }],
+  ['blpop q 0', { type: 'command' }],
   ['subscribe news', { type: 'needsTerminal' }],
   ['redis-cli --cluster check 127.0.0.1:7000', { type: 'needsTerminal', command: 'redis-cli' }],
   ['redis-cli:config', { type: 'key' }],

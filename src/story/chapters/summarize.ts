@@ -136,7 +136,7 @@ const summarizeCommand: ChapterSummarizer<'asked'> = (chapter, scripted) => {
     gaveUp:
       reply || !end || end.why === 'hops'
         ? null
-        : end.why === 'timeout'
+        : end.why === 'timeout' || end.why === 'cancelled'
           ? end.why
           : (end.context?.connection ?? end.why),
   };
@@ -265,7 +265,7 @@ const summarizers: ChapterSummarizers<NoteChapterType> = {
   },
   abandoned: (chapter) => {
     const [note] = notesOfType(chapter, 'gaveUp');
-    return note ? { isLoop: note.why === 'hops' } : null;
+    return note && note.why !== 'cancelled' ? { isLoop: note.why === 'hops' } : null;
   },
   stale: (chapter) => {
     const note = notesOfType(chapter, 'staleRead')[0];

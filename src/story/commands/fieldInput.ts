@@ -3,11 +3,11 @@
 import type { AnswerTo, Question } from '../../engine';
 import { toBytes } from '../../runs/transcript/bytes';
 import { splitText } from '../../runs/transcript/words';
-import { isBlockingCommand, isCommandName } from './commandNames';
+import { isCommandName } from './commandNames';
 
 /**
  * A parsed line of the command field. `quotes` and `curlyQuotes` are quoting mistakes, and `needsTerminal` is
- * a command that needs a connection of its own, or a line for the shell.
+ * a command such as SUBSCRIBE, or a line for the shell.
  */
 export type FieldInput =
   | { readonly type: 'nothing' | 'quotes' | 'curlyQuotes' }
@@ -15,9 +15,9 @@ export type FieldInput =
   | { readonly type: 'command'; readonly argv: readonly string[] }
   | { readonly type: 'needsTerminal'; readonly command: string };
 
-/** Matches commands that would keep the client's connection busy, or change it for later commands. */
-const CONNECTION_COMMANDS =
-  /^(?:[ps]?(?:un)?subscribe|monitor|p?sync|multi|exec|discard|(?:un)?watch|wait|select|hello|auth|reset|quit|client|asking|read(?:only|write))$/i;
+/** Matches commands after which a connection no longer gives one reply for each command in RESP2, or is reset. */
+const TERMINAL_COMMANDS =
+  /^(?:[ps]?(?:un)?subscribe|monitor|p?sync|reset|quit|asking|hello 3|client (?:reply|tracking|caching))(?: |$)/i;
 
 /**
  * Matches a curly quote at the start of a word. Phones and word processors insert them, but Redis does not
@@ -29,10 +29,6 @@ const straightQuoted = /"(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])*'/g;
 /** Whether the line starts a program such as redis-cli, and so belongs at a shell's prompt. */
 export const isShellLine = (line: string): boolean =>
   /^\s*(?:redis|valkey)-(?:cli|benchmark)(?:\s|$)/.test(line);
-
-/** Whether the line asks for a report of many lines, which only a terminal has room for. */
-export const isReportLine = (line: string): boolean =>
-  /^\s*(?:info|cluster\s+(?:info|nodes|shards|slots))(?:\s|$)/i.test(line);
 
 type CommandInfoQuery = Extract<Question, { readonly kind: 'command' }>;
 
@@ -54,8 +50,7 @@ export function parseFieldInput(line: string): FieldInput {
   }
   if (curlyQuote.test(text.replace(straightQuoted, '_'))) return { type: 'curlyQuotes' };
   if (!argv) return { type: 'quotes' };
-  const isName = /^client\s+setname\s/i.test(text);
-  if (isBlockingCommand(name) || (CONNECTION_COMMANDS.test(first) && !isName))
+  if (TERMINAL_COMMANDS.test(argv.slice(0, 2).join(' ')))
     return { type: 'needsTerminal', command: first.toUpperCase() };
   return { type: 'command', argv };
 }

@@ -33,6 +33,7 @@ export function commandFeedback(
     return { text: `${end.from}: ${replyText(end.reply)}`, isError, isValue: !isError };
   }
   if (!end) return { text: isPaused ? field.waitingPaused : field.waiting, isError: false };
+  if (end.type === 'gaveUp' && end.why === 'cancelled') return { text: field.cancelled, isError: false };
   const to = lastRedirectTarget(command, notes);
   return { text: to === null ? field.noReply : field.noResult(to), isError: true };
 }

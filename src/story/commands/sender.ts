@@ -1,5 +1,6 @@
 // Chooses the process that sends what is typed into the stage's command field, and the server that gets it. Pure.
-import { BESIDE_WORKLOAD, isWorkloadName } from '../../engine/names';
+import { BESIDE_WORKLOAD, isForSentinels, isWorkloadName } from '../../engine/names';
+import type { Action } from '../../engine/record';
 import type { ClientView } from '../../engine/survey/view';
 import { createCutTest } from '../state/cuts';
 import { isUp } from '../state/run';
@@ -9,10 +10,18 @@ import { hasSlots } from '../state/servers';
 /** The default client of the command field. It follows redirects, and asks the sentinels for the master. */
 const FIELD_CLIENT = 'c1';
 
+const isFieldClient = (name: string): boolean => name === FIELD_CLIENT || name === BESIDE_WORKLOAD;
+
+/** Returns the name by which actions address a client. */
+export const senderName = ({ name, alias }: ClientView): string => alias ?? name;
+
+/** Returns the clients that the field may send through: its own two, and the first connection to each server. */
+export const fieldClients = (clients: readonly ClientView[]): ClientView[] =>
+  clients.filter(({ name, alias }) => (alias === undefined ? isFieldClient(name) : !alias.includes('#')));
+
 const currentFieldClient = (notes: readonly Note[]): string =>
-  notes.findLast(
-    ({ type, process }) => type === 'command' && (process === FIELD_CLIENT || process === BESIDE_WORKLOAD),
-  )?.process ?? FIELD_CLIENT;
+  notes.findLast(({ type, process }) => type === 'command' && isFieldClient(process))?.process ??
+  FIELD_CLIENT;
 
 /**
  * Returns the name of the process that sends the command field's next command. All clients are drawn in one
@@ -57,21 +66,74 @@ export function chooseSentinelFor(
 
 /** Matches commands that concern one server. A cluster client would send each to a node of its own choice. */
 const SERVER_COMMANDS =
-  /^(?:config|cluster|info|role|dbsize|keys|scan|flush(?:all|db)|(?:bg)?save|bgrewriteaof|lastsave|shutdown|debug)$/i;
+  /^(?:config|cluster|info|role|dbsize|keys|scan|flush(?:all|db)|(?:bg)?save|bgrewriteaof|lastsave|shutdown|debug|slowlog|latency)$/i;
+
+/** Whether a command is about the server or sentinel that gets it, and not about a key or the client. */
+export const concernsOneServer = (argv: readonly string[]): boolean =>
+  isForSentinels(argv) ||
+  SERVER_COMMANDS.test(argv[0] ?? '') ||
+  /^client (?:list|kill|(?:un)?pause|unblock)$/i.test(argv.slice(0, 2).join(' '));
 
 /**
  * Returns the cluster node that gets a command such as CONFIG or INFO: the selected one, or else the first
  * master that runs. Null for any other command, and outside a cluster.
  */
 export function chooseServerFor(
-  [command = '']: readonly string[],
+  argv: readonly string[],
   { nodes, selection }: Pick<RunView, 'nodes'> & { readonly selection: string | null },
   isCluster: boolean,
 ): string | null {
-  if (!isCluster || !SERVER_COMMANDS.test(command)) return null;
+  if (!isCluster || !concernsOneServer(argv)) return null;
   const running = nodes.filter(isUp);
   const selected = running.find(({ name }) => name === selection);
   return (selected ?? running.find(hasSlots))?.name ?? null;
+}
+
+/**
+ * Returns the sender that a command must share with earlier ones, or null if it is free. A transaction stays
+ * on its connection, and WAIT counts only the writes of its own.
+ */
+function boundSender(
+  argv: readonly string[],
+  { notes, nodes }: FieldRun,
+  clients: readonly ClientView[],
+): string | null {
+  const open = fieldClients(clients).find(({ transaction }) => transaction);
+  if (open && (open.transaction === 'MULTI' || !concernsOneServer(argv))) return senderName(open);
+  if (!/^wait(?:aof)?$/i.test(argv[0] ?? '')) return null;
+  const isMaster = (id: string): boolean => nodes.some(({ name, role }) => name === id && role === 'master');
+  const previous = notes.findLast(
+    (note) =>
+      note.type === 'command' &&
+      (isFieldClient(note.process) || (isMaster(note.process) && !note.context?.isKeyless)) &&
+      !concernsOneServer(note.argv),
+  );
+  return previous?.process ?? null;
+}
+
+/** Matches the commands that a library repeats on all its connections or on all masters (SPEC C98). */
+const REPEATED_COMMANDS =
+  /^(?:auth|select|read(?:only|write)|client setname|script (?:load|flush)|function (?:load|delete|flush))(?: |$)/i;
+
+interface FieldRun extends Pick<RunView, 'nodes' | 'cuts'> {
+  readonly notes: readonly Note[];
+  readonly selection: string | null;
+  readonly isCluster: boolean;
+}
+
+/** Returns the action that sends a command of the field. */
+export function fieldCommand(
+  argv: readonly string[],
+  run: FieldRun,
+  clients: readonly ClientView[],
+): Extract<Action, { readonly type: 'command' }> {
+  const id =
+    chooseSentinelFor(argv, run) ??
+    boundSender(argv, run, clients) ??
+    chooseServerFor(argv, run, run.isCluster) ??
+    chooseFieldSender(run, clients);
+  const isRepeated = isFieldClient(id) && REPEATED_COMMANDS.test(argv.slice(0, 2).join(' '));
+  return { type: 'command', id, argv, ...(isRepeated && { once: false }) };
 }
 
 /**

@@ -1,6 +1,7 @@
 // The two rows at the foot of a phone's page: one line with the counters or the latest step, which opens the
 // drawer, and a row with "+", the world's menu, Type and the main button. Type replaces that row with the key field.
 import { flushSync } from 'react-dom';
+import { ClosedFieldCountdown } from '../panels/key/FieldWaits';
 import { KeyField } from '../panels/key/KeyField';
 import { AddButton, WorldIconButton, useHasKeyField } from '../panels/stage/StageControls';
 import { useHasTourLink } from '../panels/stage/TourLink';
@@ -61,6 +62,7 @@ function ActionRow({ isTyping, onTyping }: Props) {
       {hasKeyField && (
         <button type="button" className="large type-button" onClick={toggleField}>
           {isTyping ? field.close : field.open}
+          {!isTyping && <ClosedFieldCountdown />}
         </button>
       )}
       {!hasField && (

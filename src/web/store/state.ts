@@ -18,6 +18,7 @@ import type { Catalogue } from '../../i18n';
 import type { WhatIf } from '../../scene/diagram/input';
 import type { RunInfo, RunView } from '../../story/state/run';
 import type { KeyView } from '../../worker/key/keyView';
+import type { Expiry } from '../../worker/key/nextExpiry';
 
 export type { RunInfo };
 
@@ -187,6 +188,7 @@ export interface LiveValues {
   readonly speed: number;
   readonly totals: Totals;
   readonly clients: readonly ClientView[];
+  readonly expiry?: Expiry | undefined;
 }
 
 /** Everything that the stage draws, once per frame. Arrays are replaced, never changed. */

@@ -302,6 +302,12 @@ function unhurriedPace(director: Director): number {
   if (isVoting && director.sinceHoldMs < VOTE_FLIGHT_MS) return VOTE_PACE;
   const { situation } = director;
   if ('pace' in situation && situation.pace) return situation.pace;
+  const isRealTimeDue = director.isCountingDown && situation.waiting !== 'votes';
+  return Math.max(isRealTimeDue ? 1 : 0, paceBetweenHolds(director));
+}
+
+function paceBetweenHolds(director: Director): number {
+  const { situation } = director;
   if (director.isRealTime && !isTurningPointComing(situation))
     return 'isKeyByKey' in situation ? KEY_BY_KEY_PACE : director.idlePace;
   const operating = director.situation.waiting === 'operation';

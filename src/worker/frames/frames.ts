@@ -25,6 +25,8 @@ import { setOptionalData, createOptionalData, readOptionalData } from './optiona
 import type { OptionalData } from './optionalData';
 import { keyViewOf } from '../key/keyView';
 import type { MissingWritesCache } from '../key/missingWrites';
+import { nextExpiry } from '../key/nextExpiry';
+import type { Expiry } from '../key/nextExpiry';
 import type { OwnWrites } from '../key/keyRecord';
 
 /**
@@ -65,6 +67,8 @@ export interface FramingState {
   own: TrackedRequest | null;
   ownWrites: OwnWrites;
   lostWrites: MissingWritesCache;
+  /** The user's key that expires next, as of the last frame. */
+  expiry: Expiry | null;
 }
 
 /**
@@ -105,6 +109,7 @@ export function createFramingState(names: Traffic['names']): FramingState {
     own: null,
     ownWrites: new Map(),
     lostWrites: new Map(),
+    expiry: null,
   };
 }
 
@@ -237,12 +242,14 @@ export function buildFrame(
   if (reset || movement !== 'flowing') framing.optionalData.elapsedMs = Infinity;
   if (framing.own !== traffic.requests.own) invalidateKeyPlacement(framing);
   framing.own = traffic.requests.own;
+  framing.expiry = nextExpiry(framing.ownWrites, player.simulation);
   return {
     ...tempo,
     at: now,
     reset,
     notes,
     clients,
+    ...(framing.expiry && { expiry: framing.expiry }),
     end: player.end,
     hash: nextAt(player) > now ? player.simulation.hash() : null,
     coming: isTurningPointComing(situationOf(survey, config.deployment)),

@@ -36,6 +36,7 @@ import type { PlaybackClock, PlaybackState, WallTimeBudget } from './clockState'
 import { isTurningPointComing, mostUrgentSituation } from '../director/situation';
 import { noteWeightOf } from '../director/weights';
 import { onBeatNote, beatPace, beatEndOf, type ClickerBeat } from './beats';
+import { followCountdowns } from './countdowns';
 import { isRedirectPending } from './redirectStop';
 
 const EVENTS_BETWEEN_TIME_CHECKS = 64;
@@ -248,6 +249,7 @@ function playSlice(clock: PlaybackClock, elapsedMs: number): boolean {
   const config = sides[0]?.player.simulation.config;
   setRealTimeForPool(director, (config?.connections ?? 0) > 0);
   if (config?.atStart?.deployment) director.nodeTimeoutMs = detectionTimeoutMsOf(config);
+  followCountdowns(clock);
   if (playback.directed)
     updateSituation(director, mostUrgentSituation(sides.map(currentSituationOf)), now, last);
   if (playback.directed && isTimeStopped(director) && clock.pendingReplies.size === 0) {

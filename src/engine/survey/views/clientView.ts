@@ -3,6 +3,12 @@ import type { WorkloadView } from './loadView';
 
 export interface ClientView {
   readonly name: string; // c1, w1
+  /** For a connection to one server: the name by which actions address it, such as n1 or n1#2. */
+  readonly alias?: string;
+  /** The command that blocks a person's client, and the instant of its timeout (µs), or null without one. */
+  readonly blocked?: { readonly command: string; readonly until: number | null } | undefined;
+  /** The command that has opened the client's transaction, if one is open. */
+  readonly transaction?: 'MULTI' | 'WATCH' | undefined;
   readonly requests: number;
   readonly errors: number;
   /**

@@ -313,7 +313,7 @@ export type ChapterSummary =
       readonly isError?: true;
       /** The name of the client, if the command does nothing but name a new one. */
       readonly newClient?: string;
-      readonly gaveUp: 'timeout' | 'closed' | 'refused' | 'unreachable' | null;
+      readonly gaveUp: 'timeout' | 'closed' | 'refused' | 'unreachable' | 'cancelled' | null;
       readonly by: ChapterActor;
     })
   | {

@@ -139,6 +139,15 @@ export interface KeyTexts {
     readonly quotes: string;
     readonly curlyQuotes: string;
     readonly needsTerminal: (command: string) => string;
+    readonly openTerminal: string;
+    /** The placeholder while a command blocks. */
+    readonly blockedHint: string;
+    /** What the field waits for, given the command or the key. A countdown may follow. */
+    readonly waits: Readonly<Record<'blocked' | 'transaction' | 'expiry', (subject: string) => string>>;
+    readonly timeLeft: (seconds: number) => string;
+    readonly cancel: string;
+    readonly cancelCommand: (command: string) => string;
+    readonly cancelled: string;
   };
   readonly news: { readonly [K in KeyNewsType]: (news: KeyNewsFields[K]) => KeyHeadlineText };
   readonly chapters: {

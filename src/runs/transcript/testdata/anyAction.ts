@@ -12,6 +12,7 @@ export const anyBytes = fc.oneof(
     'show=',
     'wait=no',
     'reuse=no',
+    'once=no',
     'answers=yes',
     '#',
     '----',

@@ -1,27 +1,21 @@
 // The text field below the stage. It takes a command or a bare key, follows that key, and shows the reply.
-import { continueInTerminal, fieldTransaction } from '../../store/actions/terminalRequest';
 import { useEffect, useState } from 'react';
-import type { FormEvent, MouseEvent } from 'react';
+import type { FormEvent, KeyboardEvent, MouseEvent } from 'react';
 import { fieldFeedback } from '../../../story/commands/reply';
 import { keyText } from '../../../story/commands/text';
-import {
-  draftKeysOf,
-  draftCommandInfoQuery,
-  isReportLine,
-  parseFieldInput,
-} from '../../../story/commands/fieldInput';
+import { draftKeysOf, draftCommandInfoQuery, parseFieldInput } from '../../../story/commands/fieldInput';
 import type { FieldInput } from '../../../story/commands/fieldInput';
 import { controls, front, useStore } from '../../store';
 import { reportUnsentLine } from '../../store/actions/unsentLine';
 import { useWords } from '../../ui/words';
+import { FieldWaits, cancelOnEscape, useIsFieldBlocked } from './FieldWaits';
+import { focusField } from './focusField';
+import { OpenTerminalButton } from './OpenTerminalButton';
 
-/**
- * The × button that stops following the key. It disappears when pressed, so it moves the focus to the field,
- * unless that would open a phone's keyboard.
- */
+/** The × button that stops following the key. */
 function StopFollowingButton({ name, onStop }: { readonly name: string; readonly onStop: () => void }) {
-  function stop({ currentTarget }: MouseEvent<HTMLButtonElement>): void {
-    if (!matchMedia('(pointer: coarse)').matches) currentTarget.form?.querySelector('input')?.focus();
+  function stop(event: MouseEvent<HTMLButtonElement>): void {
+    focusField(event);
     controls.followKey(null);
     onStop();
   }
@@ -48,6 +42,14 @@ function useDraftPins(line: string): void {
   useEffect(() => () => controls.setDraftKeys([]), []);
 }
 
+/** Returns the name of the followed key, and the text of the empty field. */
+function usePlaceholder() {
+  const { field: texts } = useWords().key;
+  const keyName = useStore(({ followed }) => (followed === null ? null : keyText(followed)));
+  const hint = keyName === null ? texts.hint : texts.following(keyName);
+  return { keyName, placeholder: useIsFieldBlocked() ? texts.blockedHint : hint };
+}
+
 const noTypingAids = { autoCapitalize: 'off', autoComplete: 'off', autoCorrect: 'off', spellCheck: false };
 
 /** The last line that the user sent, as text and parsed. */
@@ -62,7 +64,6 @@ export function KeyField({ hasTerminal = false }: { readonly hasTerminal?: boole
   const { field: texts } = words.key;
   const [line, setLine] = useState('');
   const [submitted, setSubmitted] = useState<SubmittedLine | null>(null);
-  const followed = useStore((state) => state.followed);
   const notes = useStore((state) => state.notes);
   const playing = useStore((state) => state.playing);
   const reply =
@@ -70,41 +71,52 @@ export function KeyField({ hasTerminal = false }: { readonly hasTerminal?: boole
     (submitted.typed
       ? fieldFeedback(submitted.typed, notes, words, !playing)
       : { text: texts.waiting, isError: false, isValue: false });
+  const { keyName, placeholder } = usePlaceholder();
   useDraftPins(line);
 
   function submit(event: FormEvent): void {
     event.preventDefault();
-    const typed = redirectIfInTransaction(parseFieldInput(line));
+    const typed = parseFieldInput(line);
     if (typed.type === 'nothing') return;
-    const isForTerminal = typed.type === 'needsTerminal' || (typed.type === 'command' && isReportLine(line));
     setSubmitted({ line, typed });
     if (typed.type === 'quotes' || typed.type === 'curlyQuotes') return reportUnsentLine(typed.type);
-    if (hasTerminal && isForTerminal && continueInTerminal(line)) setSubmitted(null);
-    else if (typed.type === 'key' || typed.type === 'command') {
-      const sending = { line, typed: null };
-      setSubmitted(sending);
-      void send(typed).then((sent) => setSubmitted((now) => (now === sending ? { line, typed: sent } : now)));
-    } else return;
+    if (typed.type !== 'key' && typed.type !== 'command') return;
+    const sending = { line, typed: null };
+    setSubmitted(sending);
+    void send(typed).then((sent) => setSubmitted((now) => (now === sending ? { line, typed: sent } : now)));
     setLine('');
   }
 
-  const keyName = followed === null ? null : keyText(followed);
+  function onKeyDown(event: KeyboardEvent): void {
+    if (event.key === 'ArrowUp' && line === '' && submitted) setLine(submitted.line);
+    cancelOnEscape(event);
+  }
+
+  function onTerminalOpened(): void {
+    if (line === submitted?.line) setLine('');
+    setSubmitted(null);
+  }
+
   return (
     <form className="key-field" onSubmit={submit}>
       <div className="key-input">
         <input
           aria-label={texts.name}
-          placeholder={keyName === null ? texts.hint : texts.following(keyName)}
+          placeholder={placeholder}
           value={line}
           {...noTypingAids}
           enterKeyHint="send"
           onChange={(event) => setLine(event.target.value)}
-          onKeyDown={({ key }) => key === 'ArrowUp' && line === '' && submitted && setLine(submitted.line)}
+          onKeyDown={onKeyDown}
         />
         {keyName !== null && (
           <StopFollowingButton name={texts.stop(keyName)} onStop={() => setSubmitted(null)} />
         )}
       </div>
+      <FieldWaits />
+      {hasTerminal && submitted?.typed && (
+        <OpenTerminalButton line={submitted.line} typed={submitted.typed} onOpen={onTerminalOpened} />
+      )}
       <p className="key-reply" aria-live="polite" data-error={reply?.isError} data-value={reply?.isValue}>
         {reply?.text}
       </p>
@@ -121,14 +133,4 @@ async function send(typed: Extract<FieldInput, { readonly type: 'key' | 'command
   return result.refusal === null && result.action.type === 'command'
     ? { type: 'command', argv: result.action.argv }
     : { type: 'nothing' };
-}
-
-/**
- * Redirects a command to the terminal while a MULTI that was typed in this field is open, because it has to
- * be queued on that connection.
- */
-function redirectIfInTransaction(typed: FieldInput): FieldInput {
-  return typed.type === 'command' && fieldTransaction() === 'multi'
-    ? { type: 'needsTerminal', command: 'MULTI' }
-    : typed;
 }

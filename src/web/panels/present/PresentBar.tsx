@@ -9,6 +9,7 @@ import { useIsServedRunOver } from '../../ui/runStatus';
 import { useWords } from '../../ui/words';
 import { toggleAddMenu } from '../../store/page/menu';
 import { CatalogueButton } from '../../ui/CatalogueButton';
+import { ClosedFieldCountdown } from '../key/FieldWaits';
 import { KeyField } from '../key/KeyField';
 import { ViewSelect } from '../sequence';
 import { NextButton } from './NextButton';
@@ -92,6 +93,7 @@ export function PresentBar() {
               onClick={() => setTyping(!isTyping)}
             >
               {labels.page.presentBar.key}
+              {!isTyping && <ClosedFieldCountdown />}
             </button>
             <AddButton />
             <ViewSelect />

@@ -1,8 +1,9 @@
 // Follows one key through the run, and sends commands from the key field on the stage.
 // Boundary: following a key changes nothing in a run.
-import { chooseFieldSender, chooseSentinelFor, chooseServerFor } from '../../../story/commands/sender';
+import type { Action } from '../../../engine/record';
+import { fieldCommand } from '../../../story/commands/sender';
 import type { Press } from '../../../worker/protocol';
-import { query } from './acting';
+import { perform, query } from './acting';
 import { sendPress } from './presses';
 import type { PressResult } from './presses';
 import { sendToRun, session } from '../connection/session';
@@ -51,17 +52,10 @@ export function followForLesson(key: string | null): void {
   useStore.setState({ isLessonKey: key !== null });
 }
 
-/**
- * Returns the process that sends a command of the key field: a sentinel for SENTINEL, a fixed node for a
- * command such as CONFIG, or else the client that `chooseFieldSender` picks.
- */
-function senderOf(argv: readonly string[], { state, live }: RunStores): string {
+function commandOfField(argv: readonly string[], { state, frames }: RunStores): Action {
   const run = state.getState();
-  return (
-    chooseSentinelFor(argv, run) ??
-    chooseServerFor(argv, run, run.run?.config.deployment === 'cluster') ??
-    chooseFieldSender(run, live.getState().clients)
-  );
+  const isCluster = run.run?.config.deployment === 'cluster';
+  return fieldCommand(argv, { ...run, isCluster }, frames.current()?.clients ?? []);
 }
 
 type Argv = readonly string[];
@@ -75,8 +69,8 @@ export function sendKeyFieldCommands(
   { server, ...options }: { readonly server?: string } & Pick<Press, 'readsAnyType'> = {},
 ): Promise<PressResult> {
   function sendTo(stores: RunStores): Promise<PressResult> {
-    const actionOf = (argv: Argv) =>
-      ({ type: 'command', id: server ?? senderOf(argv, stores), argv }) as const;
+    const actionOf = (argv: Argv): Action =>
+      server ? { type: 'command', id: server, argv } : commandOfField(argv, stores);
     const followedBy = others.map(actionOf);
     return sendPress(stores, {
       action: actionOf(first),
@@ -89,6 +83,12 @@ export function sendKeyFieldCommands(
   const result = sendTo(front);
   void sendTo(beside);
   return result;
+}
+
+/** Ends a blocked command or a transaction of the key field, with the action that `fieldWaits` names. */
+export function cancelFieldWait(action: Action): void {
+  if (action.type === 'command') void sendKeyFieldCommands([action.argv], { server: action.id });
+  else perform(action);
 }
 
 /** Follows a key and reads its value, with the command for its type. */

@@ -63,7 +63,7 @@ function receiveFrame(stores: RunStores, frame: Frame, run: number): void {
   const changed = changedFields(frame, store.getState());
   if (Object.keys(changed).length > 0) store.setState(changed);
   const state = store.getState();
-  const { at, end, speed, totals, clients } = frame;
+  const { at, end, speed, totals, clients, expiry } = frame;
   if (stores === front && state.comparing) updateIsInStep(frame);
   updateLiveStore(stores, frame);
   const { nodes, ring, outlook, holding, playing, selection, highlight, settings } = state;
@@ -74,6 +74,7 @@ function receiveFrame(stores: RunStores, frame: Frame, run: number): void {
     speed,
     totals,
     clients,
+    expiry,
     hash: frame.hash,
     seekTarget: frame.seekTarget,
     reset: frame.reset,
@@ -106,12 +107,13 @@ function updateIsInStep({ at, behind }: Frame): void {
   beside.state.setState({ isInStep });
 }
 
-const liveOf = ({ at, end, speed, totals, clients }: LiveValues): LiveValues => ({
+const liveOf = ({ at, end, speed, totals, clients, expiry }: LiveValues): LiveValues => ({
   at,
   end,
   speed,
   totals,
   clients,
+  expiry,
 });
 
 /**
