@@ -34,12 +34,13 @@ function reasonOf({ notes, run, lost, keysLost, earlierLoss }: RunFacts): FactDa
 
 /**
  * Finds what the latest incident has lost or put at risk. An older loss is only a detail. Initial keys of
- * earlier incidents count where the situation would otherwise suggest that all is well.
+ * earlier incidents count beside lost writes, and where the situation would suggest that all is well.
  */
 export const findLoss: FactFinder<'loss'> = (facts, { isEnd }) => {
   const { reportsCost, reassures } = situationOf(facts);
   const cost = incidentCostOf(facts);
-  const countsKeys = isEnd || reportsCost || reassures || dataLossSinceLastFault(facts)?.keys;
+  const countsKeys =
+    isEnd || cost.lost > 0 || reportsCost || reassures || dataLossSinceLastFault(facts)?.keys;
   const loss = {
     ...cost,
     ...(isEnd && cost.lost === 0 && { lost: facts.stillLost, earlierLoss: false }),
