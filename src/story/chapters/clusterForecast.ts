@@ -105,6 +105,15 @@ function isRemovingNode({ nodes, notes }: ForecastInput): boolean {
   return latest !== undefined && /del-node|--cluster-weight\s.*=0\b/.test(lineOf(latest));
 }
 
+/** Whether a master has started since the latest request for votes, which then did not reach it. */
+function hasVoterMissedRequest({ nodes, notes }: ForecastInput): boolean {
+  const voters = new Set(serversOf(nodes).flatMap(({ name, slots }) => (slots.length > 0 ? name : [])));
+  const last = notes.findLast(
+    ({ type, process }) => type === 'electionStarted' || (type === 'restarted' && voters.has(process)),
+  );
+  return last?.type === 'restarted';
+}
+
 function remainingFailoverSteps(
   { state, master, willSuspect, willFail, mayStall, mayRunOut }: Outlook,
   chapters: readonly Chapter[],
@@ -123,6 +132,7 @@ function remainingFailoverSteps(
     doAllMastersKnowIt &&
     FAILOVER_PROGRESS_STATES.includes(state) &&
     !mayRunOut &&
+    !(state === 'waitingVotes' && hasVoterMissedRequest(now)) &&
     !maySplitVotes(master, now);
   const isElectionShown =
     state === 'waitingVotes' ||
