@@ -56,6 +56,8 @@ export const findLoss: FactFinder<'loss'> = (facts, { isEnd }) => {
 /** Finds that an incident has ended without a loss. */
 export const findNoLoss: FactFinder<'noLoss'> = (facts) => {
   const cost = incidentCostOf(facts);
-  const isSafe = situationOf(facts).reportsCost && isAllWritable(facts) && !hasLoss(cost);
+  const { reportsCost, data } = situationOf(facts);
+  const isLossAhead = 'keepers' in data && data.keepers.length > 0;
+  const isSafe = reportsCost && !isLossAhead && isAllWritable(facts) && !hasLoss(cost);
   return isSafe ? { data: cost, role: 'extra' } : null;
 };
