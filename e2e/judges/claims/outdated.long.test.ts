@@ -1,7 +1,8 @@
 // What later events have overtaken is no longer said as if it held.
 import { expect, test } from 'vitest';
 import { catalogue as en } from '../../../src/i18n/en';
-import { sentenceOf } from '../../../src/story/sentence';
+import { situationOf } from '../../../src/story/situations';
+import { describeSituation } from '../../../src/story/situations/words';
 import { checkClaims } from './checkClaims';
 import { clusterJudge } from './cluster';
 import { cluster, judged, runOf } from './judged';
@@ -10,7 +11,7 @@ import { screenAfter } from './labels/screenAfter';
 const slow = cluster.replace('rate=10', 'rate=10 preload=1000 latency=20ms');
 const reshard = 'operator move-slots n1 0-99 --cluster-from n1 --cluster-to n2';
 const headlineAfter = (...lines: string[]): string =>
-  sentenceOf(screenAfter(lines.join('\n')).look, en, { mode: 'playground' }).headline;
+  describeSituation(situationOf(screenAfter(lines.join('\n')).look), en).headline;
 
 test('a reshard that fails half way has moved only some slots', () => {
   const { story } = judged(slow, `at 2s ${reshard}`, 'at 4s kill n2', 'run until=5s');

@@ -88,8 +88,8 @@ test('a server that was replaced long ago leaves the headline to a later loss', 
   const replaced = `${cluster}; kill n1; run for=15s; socket 1 open n2; socket 1 say SET name Ada; run for=1s`;
   const lost = `${replaced}; kill n2; restart n2; run for=10s`;
   expect(said(lost)).toMatchObject({
-    headline: 'All keys are served again',
-    line: expect.stringContaining('1 acknowledged write was lost') as string,
+    headline: '1 write is lost',
+    line: 'The master came back empty, and its replica copied that.',
   });
   expect(said(`${lost}; kill n6; run for=1s`).headline).toContain('n6');
 });

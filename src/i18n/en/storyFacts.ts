@@ -33,7 +33,7 @@ export const storyFacts = (roleNoun: RoleNoun): FactTexts => ({
       };
     const write = earlierLoss ? 'more write' : 'write';
     const parts = [
-      keysLost > 0 && count(keysLost, 'key', 'keys'),
+      (keysLost > 0 || !lost) && count(keysLost, 'key', 'keys'),
       lost > 0 && count(lost, write, `${write}s`),
     ];
     return {

@@ -61,7 +61,7 @@ const ours: Readonly<Record<string, string | readonly string[]>> = {
   masterVersion: 'Valkey 9.1',
 };
 const manyOrCount =
-  /^(?:nodes|replicas|masters|others|otherHolders|otherTtlHolders|yes|heirs|unaware|slots)$/;
+  /^(?:nodes|replicas|masters|others|otherHolders|otherTtlHolders|yes|heirs|unaware|slots|gone|older)$/;
 
 /** An object that has whatever is asked of it: lists or figures where its key allows both. */
 const anything = (

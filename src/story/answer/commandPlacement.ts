@@ -2,7 +2,7 @@
 import { isClientName } from '../../engine/names';
 import { hashedRange, keySlot } from '../../engine/server/keyspace/slot';
 import type { KeyPlacement, PlacementReason } from '../../i18n/texts/story/commands';
-import { findServerByName, serverOwnsSlot } from '../situations/shared/nodes';
+import { findServerByName, serverOwnsSlot } from '../situations/anyDeployment/nodes';
 import { keyText } from '../commands/text';
 import type { RunFacts } from '../state/facts';
 import type { UserCommand } from './userCommand';

@@ -4,7 +4,7 @@ import type { PlacementReason } from '../../i18n/texts/story/commands';
 import { sentences } from '../../i18n/formatting/sentences';
 import type { Headline } from '../subjects/shared';
 import { keyNewsOf, keyNewsSentence } from '../situations/keyNews';
-import { serverOwnsSlot } from '../situations/shared/nodes';
+import { serverOwnsSlot } from '../situations/anyDeployment/nodes';
 import type { Tone } from '../chapters/tone';
 import { nodesSubject, requestSubject } from '../subjects/shared';
 import type { SentenceWithSubject } from '../subjects/shared';

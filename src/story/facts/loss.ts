@@ -4,11 +4,12 @@ import { hasLoss } from '../../i18n/formatting/loss';
 import { chaptersOf } from '../chapters';
 import { historyOf, isRepair } from '../history/history';
 import { situationOf } from '../situations';
-import { dataLossSinceLastFault } from '../situations/shared/nodes';
+import { dataLossSinceLastFault } from '../situations/anyDeployment/nodes';
 import { incidentCostOf } from '../state/facts';
 import type { RunFacts } from '../state/facts';
 import { isAllWritable } from '../state/run';
 import type { Note } from '../state/run';
+import { findCurrentOutcome } from './actions/outcome';
 import type { FactData, FactFinder } from './fact';
 
 /** Whether data was lost since the latest fault, and only repairs and commands on keys have followed. */
@@ -33,10 +34,10 @@ function reasonOf({ notes, run, lost, keysLost, earlierLoss }: RunFacts): FactDa
 }
 
 /**
- * Finds what the latest incident has lost or put at risk. An older loss is only a detail. Initial keys of
- * earlier incidents count beside lost writes, and where the situation would suggest that all is well.
+ * Finds what the latest incident has lost or put at risk. An older loss leads only in a comparison. Initial
+ * keys of earlier incidents count beside lost writes, and where the situation would suggest that all is well.
  */
-export const findLoss: FactFinder<'loss'> = (facts, { isEnd }) => {
+export const findLoss: FactFinder<'loss'> = (facts, { isEnd, mode, keyView = null }) => {
   const { reportsCost, reassures } = situationOf(facts);
   const cost = incidentCostOf(facts);
   const countsKeys =
@@ -48,9 +49,11 @@ export const findLoss: FactFinder<'loss'> = (facts, { isEnd }) => {
   };
   if (!hasLoss(loss)) return null;
   const isFresh = isLossFresh(facts);
-  const isEarlier = !isFresh && !(reportsCost && loss.lost === cost.lost);
+  const isResult = reportsCost && loss.lost === cost.lost && !findCurrentOutcome(facts, keyView);
+  const isEarlier = !isFresh && !isResult;
   const data = { ...loss, isEarlier, reason: isFresh && situationOf(facts).phase ? reasonOf(facts) : null };
-  return { data, role: isFresh || loss.atRisk > 0 ? 'either' : 'detail' };
+  const mayLead = isFresh || loss.atRisk > 0 || (mode === 'comparison' && dataLossSinceLastFault(facts));
+  return { data, role: mayLead ? 'either' : 'detail' };
 };
 
 /** Finds that an incident has ended without a loss. */

@@ -6,6 +6,7 @@ import { findLatestAction } from '../history/latestAction';
 import { hasEventAfter } from '../history/laterEvents';
 import { isUrgent, situationOf } from '../situations';
 import { keyPlacesAfterGrowth } from '../situations/growth';
+import { dataLossSinceLastFault } from '../situations/anyDeployment/nodes';
 import type { RunFacts } from '../state/facts';
 import { findBackgroundJob } from './actions/jobOutcome';
 import { findCurrentOutcome } from './actions/outcome';
@@ -62,7 +63,7 @@ const findStep: FactFinder<'step'> = (facts, { stepHeadline = null }) =>
 const findJob: FactFinder<'backgroundJob'> = (facts, { stepHeadline = null, keyView = null }) => {
   const isTold = stepHeadline === null && findCurrentOutcome(facts, keyView)?.kind !== 'job';
   const data = isTold && findBackgroundJob(facts);
-  return data ? { data, role: 'extra' } : null;
+  return data ? { data, role: data === 'running' ? 'detail' : 'extra' } : null;
 };
 
 const findKeyPlaces: FactFinder<'keyPlaces'> = (facts, { keyView, isScripted }) => {
@@ -73,7 +74,10 @@ const findKeyPlaces: FactFinder<'keyPlaces'> = (facts, { keyView, isScripted }) 
 type Row = { [K in FactKind]: readonly [kind: K, find: FactFinder<K>] }[FactKind];
 
 const rows: readonly Row[] = [
-  ['situation', situationIf(isUrgent)],
+  [
+    'situation',
+    situationIf((facts) => isUrgent(facts) && !(isRoutine(facts) && dataLossSinceLastFault(facts))),
+  ],
   ['command', findCommand],
   ['action', findAction],
   ['lostKeys', findLostKeys],

@@ -1,7 +1,7 @@
 // Finds trouble that the situation does not name: a second fault, and connections that get no service. Pure.
 import { latestFault } from '../history/history';
 import { situationOf } from '../situations';
-import { absenceReasonOf, findWidestCut } from '../state/facts';
+import { absenceReasonOf, findWidestCut, smallerSide } from '../state/facts';
 import { isUp, namesOf } from '../state/run';
 import type { FactFinder } from './fact';
 
@@ -19,7 +19,8 @@ export const findOtherFaults: FactFinder<'faults'> = (facts) => {
   const role = fault.n >= facts.recentFrom ? 'detail' : 'extra';
   if (fault.type === 'cut') {
     const cut = situation.type === 'cutLine' || stopped.length === 0 ? null : findWidestCut(facts);
-    return cut && !cut.more ? { data: cut, role } : null;
+    const isNamed = cut && smallerSide(cut).includes(subject.nodes[0] ?? '');
+    return cut && !cut.more && !isNamed ? { data: cut, role } : null;
   }
   const unnamed = stopped.filter(
     ({ name, zone }) => !subject.nodes.includes(name) && !(zone && zone === subject.place),

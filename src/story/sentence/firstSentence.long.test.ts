@@ -48,9 +48,9 @@ test.each(presets)('$name keeps its first sentence, unless a fault comes', ({ na
 });
 
 test.each([
-  [say('n1', 'GET foo'), 'Wrong server: n1 sends the client to n3'],
   [kill('n1'), 'n1 is dead'],
-])('an action replaces it at once: %o', (action, headline) => {
+  [say('n1', 'GET foo'), 'Three masters share all keys'],
+])('a fault replaces it at once, and a command does not: %o', (action, headline) => {
   const playing = startPreset('three-masters');
   playing.run(0.1);
   playing.act(action);

@@ -7,6 +7,7 @@ import type { Action } from '../../engine';
 import { english, loadCatalogue } from '../../i18n';
 import { wrongIn } from '../../i18n/testdata/wrong';
 import type { HeadlessState } from '../state/headlessState';
+import { situationOf } from '../situations';
 import { headlineTranscript, playSnapshots } from '../testdata/snapshots';
 import type { SnapshotScript } from '../testdata/snapshots';
 import { heal, kill, operate, restart, say } from '../testdata/playPreset';
@@ -210,9 +211,7 @@ test('a reshard is not charged with the outage of an earlier failover', () => {
     }),
   ].at(-1);
   expect(last?.unserved).toBeGreaterThan(0);
-  expect(last && sentenceOf(last, english, { mode: 'playground' }).headline).toBe(
-    'Three masters share all keys',
-  );
+  expect(last && situationOf(last).data.type).toBe('quiet');
 });
 
 test('in random runs, every sentence is true, and no text is empty, broken or wrong in its grammar', () => {

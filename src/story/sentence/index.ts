@@ -34,11 +34,14 @@ const asShortDetail = (detail: FactWords): string => detail.shortAside ?? asDeta
  * not to an extra. Beside a loss it is the brief one, which does not claim that all is well.
  */
 function lineOf({ line, brief = line }: FactWords, details: readonly Detail[]): string {
-  if (details.length === 0) return line;
+  const [first, ...others] = details;
+  if (!first) return line;
   const needed = details.filter(({ role }) => role !== 'extra');
   const [full, room] = details.some(isAboutLoss) ? [brief, MAX_LOSS_LINE_WIDTH] : [line, MAX_LINE_WIDTH];
+  // A lead without an explanation leaves the room to that of the situation.
+  const borrowed = line === '' && first.kind === 'situation' && (first.brief ?? first.line);
   const lines = [
-    sentences(full, ...details.map(asDetail)),
+    sentences(full, asDetail(first), borrowed, ...others.map(asDetail)),
     sentences(brief, ...details.map(asDetail)),
     sentences(brief, ...needed.map(asDetail)),
     sentences(brief, ...needed.map(asShortDetail)),
@@ -48,6 +51,8 @@ function lineOf({ line, brief = line }: FactWords, details: readonly Detail[]): 
 
 /** Returns what the picture emphasises: the lead's subject, with the nodes, key and message of the others. */
 function joinSubjects(lead: Subject, others: readonly Subject[]): Subject {
+  if (lead.nodes.length === 0 && others[0])
+    return joinSubjects({ ...others[0], ...lead, nodes: others[0].nodes }, others.slice(1));
   const nodes = nodesSubject(lead.nodes, ...others.map((subject) => subject.nodes));
   const key = others.find((subject) => subject.key !== undefined)?.key;
   const message = others.find((subject) => subject.message === 'request')?.message;

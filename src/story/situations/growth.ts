@@ -8,7 +8,7 @@ import { growthEvents } from '../chapters/growth';
 import { keyText } from '../commands/text';
 import { isAllServed } from '../state/run';
 import type { RunFacts } from '../state/facts';
-import { isStrained } from './shared/load';
+import { isStrained } from './anyDeployment/load';
 import { isRepair } from '../history/history';
 
 const MAX_NAMED_KEYS = 4;

@@ -15,8 +15,8 @@ import { clusterSituationOf } from './cluster';
 import { clusterSubjects } from './cluster/subjects';
 import { growthSituationOf } from './growth';
 import { labSituationOf, labSubjects } from './lab';
-import { clusterTraits, slotlessTraits } from './shared/kinds';
-import type { SituationTraits } from './shared/kinds';
+import { clusterTraits, slotlessTraits } from './anyDeployment/kinds';
+import type { SituationTraits } from './anyDeployment/kinds';
 import { slotlessSituationOf } from './slotless';
 import { slotlessSubjects } from './slotless/subjects';
 

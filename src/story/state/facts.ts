@@ -8,7 +8,7 @@ import type { FailoverCost } from '../../i18n/texts/story/situation';
 import { failoverProgressOf, redirectOnScreen } from '../../runs/timeline/failoverRedirect';
 import type { RedirectNote } from '../../runs/timeline/failoverRedirect';
 import { isAllServed, isAllWritable } from './run';
-import type { Cut, NodeView, Note, SentinelView, ServerView, RunInfo, RunView, Totals } from './run';
+import type { NodeView, Note, SentinelView, ServerView, RunInfo, RunView, Totals } from './run';
 import { isNodeName } from '../../engine/names';
 
 /** What the page knows about a run at one instant. It is the input of every headline. */
@@ -136,18 +136,6 @@ export const isCutTowards = (cuts: RunFacts['cuts'], a: string, b: string): bool
       (from.includes(a) && to.includes(b)) || (!oneWay && from.includes(b) && to.includes(a)),
   );
 
-/** Adds a cut to a list. Two cuts of links to the same node become one: n2 and n3 are cut off from n1. */
-function joinCuts(cuts: readonly Cut[], cut: Cut): Cut[] {
-  const sidesOf = ({ from, to, oneWay }: Cut) =>
-    oneWay || from.length * to.length === 0 ? [] : [[from, to] as const, [to, from] as const];
-  for (const [index, earlier] of cuts.entries())
-    for (const [shared, some] of sidesOf(earlier))
-      for (const [side, more] of sidesOf(cut))
-        if (side.join() === shared.join())
-          return cuts.with(index, { from: [...new Set([...some, ...more])], to: shared, oneWay: false });
-  return [...cuts, cut];
-}
-
 /**
  * Returns the situation that describes the cut which separates the most pairs of nodes, or null if no cut
  * touches a server or a sentinel.
@@ -155,8 +143,7 @@ function joinCuts(cuts: readonly Cut[], cut: Cut): Cut[] {
 export function findWidestCut({ cuts, ring, nodes }: RunFacts): CutLine | null {
   const visibleCuts = cuts
     .map(({ from, to, oneWay }) => ({ from: from.filter(isNodeName), to: to.filter(isNodeName), oneWay }))
-    .filter(({ from, to }) => from.length + to.length > 0)
-    .reduce<Cut[]>(joinCuts, []);
+    .filter(({ from, to }) => from.length + to.length > 0);
   const [widest] = visibleCuts.toSorted((a, b) => b.from.length * b.to.length - a.from.length * a.to.length);
   const served = isAllServed({ ring });
   if (!widest) return null;

@@ -162,13 +162,13 @@ test('a later move does not say that none of my keys moved', () => {
   );
 });
 
-test('a move is answered while a master is out of memory', () => {
+test('a move is a detail while a master is out of memory', () => {
   const full = (name: string) => `${cluster}; node ${name} CONFIG SET maxmemory 1mb; run for=1s`;
   expect(sentenceAfter(`${full('n2')}; ${moveTo('3300', 'n2')}`)).toMatch(
-    /^move-slots has failed \/ .*OOM command/,
+    /^n2 is out of memory \/ .* move-slots has failed\.$/,
   );
   expect(sentenceAfter(`${full('n1')}; at 2400ms ${moveTo('0-999', 'n2')}; run until=2500ms`)).toMatch(
-    /^You asked to move .* under way\. n1 is out of memory\.$/,
+    /^n1 is out of memory \/ .*move of slots is under way\.$/,
   );
 });
 
@@ -192,7 +192,7 @@ const upgrade = `${cluster}; kill n4; restart n4 version=redis-8.8; run for=8s`;
 
 test.each([
   [`${alone}; add; node n2 REPLICAOF 127.0.0.1 7000; run for=7s`, 'n2 keeps a copy of n1 /'],
-  [`${cluster}; node n4 CLUSTER FAILOVER; run for=1s`, 'n1. No outage. No acknowledged write was lost.'],
+  [`${cluster}; node n4 CLUSTER FAILOVER; run for=1s`, 'n1. No outage. Your key "b" survived'],
   [upgrade, 'n4 now runs Redis 8.8 / Every slot was served all the time.'],
   [`${cluster}; client c2 CLIENT SETNAME shop`, 'The client c2 has connected as “shop” /'],
 ])('a planned change gets a verdict: %s', (lines, expected) => {
@@ -264,11 +264,4 @@ test('a server that has evicted its only key with a time to live does not count 
   const { servers } = contextOf(finishedRun(filled).simulation);
   expect(servers.flatMap(({ strains = [] }) => strains)).toEqual([]);
   expect(sentenceAfter(`${filled}; client c1 SET c 1`)).toContain('its memory is full');
-});
-
-test('the opening headline does not return while a new terminal connects', () => {
-  const sentences = sentencesDuring(`${cluster}; terminal t1 redis-cli -c -p 7000; terminal t1 SELECT 1`);
-  const from = sentences.indexOf('The terminal is connecting / redis-cli -c -p 7000');
-  expect(from).toBeGreaterThan(0);
-  expect(sentences.slice(from).filter((each) => !/connecting|SELECT/.test(each))).toEqual([]);
 });

@@ -8,6 +8,7 @@ import type { ClaimJudge, Statement } from '../claim';
 import { rememberService } from '../headlines/otherOutages';
 import { outageKind, outageKinds } from '../headlines/outage';
 import { firstFalse, isAllServed } from '../headlines/truth';
+import { withPageText } from '../headlines/pageText';
 import { loadClaims } from '../load/headlines';
 import { rememberLoad } from '../load/truth';
 import type { Claim, Claims } from './claim';
@@ -45,6 +46,6 @@ export const clusterJudge: ClaimJudge = {
     rememberLoad(screen);
     return (labSituationOf(screen.look) ?? growthSituationOf(screen.look))
       ? []
-      : [statementOf(clusterSituationOf(screen.look), screen)];
+      : [withPageText(statementOf(clusterSituationOf(screen.look), screen), screen)];
   },
 };

@@ -113,7 +113,11 @@ test.each<[english: string, korean: string, lines: string]>([
   ],
   ['n4: is empty', '비어 있음', `${cluster}; kill n4; cut n1 | n4; restart n4; run for=1s`],
   ['n2: is empty', '비어 있음', `${replicas}; kill n2; freeze n1; restart n2 disk=no; run for=1s`],
-  ['n3 does not follow it yet. 14 acknowledged writes are at risk.', '14개가 유실될 수', onDisk],
+  [
+    'n3 does not follow it yet. REPLICAOF changes that. 14 acknowledged writes are at risk.',
+    '14개가 유실될 수',
+    onDisk,
+  ],
   [
     'n2 goes on without a replica. 14 acknowledged writes are at risk.',
     '14개가 유실될 수',

@@ -70,11 +70,9 @@ test('a moment of service in a failover does not hide the time before it', () =>
 test('a later outage is not charged with the writes and keys that a crash has lost', () => {
   const crash = [1, 'node n1 SET a 1', 'kill n1', 1, 'restart n1', 2];
   expect(lastOf('standalone', ...crash)).toContain('1 acknowledged write was lost.');
-  expect(lastOf('standalone', ...crash, ...full('n1'), 1)).toContain(
-    'No further acknowledged write was lost.',
-  );
+  expect(lastOf('standalone', ...crash, ...full('n1'), 1)).not.toContain('was lost');
   expect(lastOf('standalone preload=50 save=no', ...crash, ...full('n1'), 1)).toContain(
-    '50 initial keys were lost in this run.',
+    '50 initial keys were lost earlier.',
   );
 });
 
@@ -98,7 +96,7 @@ test.each([
 
 test('a workload that starts after a FAILOVER is given the new master, and stays there', () => {
   const steps = [...pair, '$ redis-cli failover', 2, 'workload rate=10', 2];
-  expect(lastOf('lab', ...steps)).toMatch(/^6380 is the new master/);
+  expect(lastOf('lab', ...steps)).toContain('(6380 is the new master /');
   expect(lastOf('lab', ...steps, '$ redis-cli -p 6380 failover', 2)).toMatch(
     /^Clients write to 6380, which is a replica/,
   );

@@ -1,7 +1,8 @@
 // The headlines of a run from its first screen to its last. The judge checks each of them.
 import { expect, test } from 'vitest';
 import { catalogue as en } from '../../../../src/i18n/en';
-import { sentenceOf } from '../../../../src/story/sentence';
+import { situationOf } from '../../../../src/story/situations';
+import { describeSituation } from '../../../../src/story/situations/words';
 import { checkClaims } from '../checkClaims';
 import type { ClaimJudge } from '../claim';
 import { clusterJudge } from '../cluster';
@@ -9,11 +10,11 @@ import { cluster, judged, runOf, sentinel } from '../judged';
 import { labJudge } from '../lab';
 import { slotlessJudge } from '../slotless';
 
-/** All headlines with their lines, as long as the judge finds them true. */
+/** All situations with their lines, as long as the judge finds them true. */
 function headlines(judge: ClaimJudge, ...lines: string[]): string {
   const said = new Set<string>();
   const statements: ClaimJudge['statements'] = (screen) => {
-    const { headline, line } = sentenceOf(screen.look, en, { mode: 'playground' });
+    const { headline, line } = describeSituation(situationOf(screen.look), en);
     said.add(`${headline} / ${line}`);
     return judge.statements(screen);
   };

@@ -6,6 +6,7 @@ import { slotlessSituationOf } from '../../../../src/story/situations/slotless';
 import type { Screen } from '../../runs/screens';
 import type { ClaimJudge, Statement } from '../claim';
 import { rememberService } from '../headlines/otherOutages';
+import { withPageText } from '../headlines/pageText';
 import { firstFalse, isAllServed, serviceOf } from '../headlines/truth';
 import { rememberLoad } from '../load/truth';
 import { sentinelClaims } from './sentinels';
@@ -88,6 +89,6 @@ export const slotlessJudge: ClaimJudge = {
     rememberFirstMaster(screen);
     return (labSituationOf(screen.look) ?? growthSituationOf(screen.look))
       ? []
-      : [statementOf(slotlessSituationOf(screen.look), screen)];
+      : [withPageText(statementOf(slotlessSituationOf(screen.look), screen), screen)];
   },
 };

@@ -1,4 +1,4 @@
-// What is said about load and memory, in any language. Boundary: types only; story/situations/shared/load.ts finds out what holds.
+// What is said about load and memory, in any language. Boundary: types only; story/situations/anyDeployment/load.ts finds out what holds.
 import type { Strain } from '../../../engine/survey/view';
 
 export type Remedy = 'faster' | 'larger' | 'replicas' | 'master';

@@ -1,5 +1,5 @@
 // The situation that all deployments share: requests fail for a cause, or a server is under strain.
-// Boundary: story/situations/shared/outage.ts finds it, and outages.ts of each language has the words.
+// Boundary: story/situations/anyDeployment/outage.ts finds it, and outages.ts of each language has the words.
 import type { ExitActivity, OutageCause, ServerView } from '../../../engine/survey/view';
 
 /** Why a process does not answer. */

@@ -27,7 +27,7 @@ const AFTERMATH_US = 1_000_000;
 
 /** Whether the situation already describes what the action has done. */
 function isDescribedBySituation(note: Note, facts: RunFacts, keyView: KeyView | null): boolean {
-  const { phase } = situationOf(facts);
+  const { phase, data } = situationOf(facts);
   switch (note.type) {
     case 'chaosChanged':
     case 'diskStalled':
@@ -38,9 +38,9 @@ function isDescribedBySituation(note: Note, facts: RunFacts, keyView: KeyView | 
     case 'added':
       return isAllServed(facts) || facts.run.config.lab === true;
     case 'linkChanged':
-      return phase === 'lagging';
+      return phase === 'lagging' || data.type === 'staleRead';
     default:
-      return phase !== 'calm';
+      return phase !== 'calm' || facts.atRisk > 0;
   }
 }
 

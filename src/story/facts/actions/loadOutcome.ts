@@ -8,7 +8,7 @@ import { remedyAttemptOf } from '../../chapters/remedies';
 import { situationOf } from '../../situations';
 import type { Headline } from '../../subjects/shared';
 import { isMereValue, keyHeadlineOf } from '../../situations/keyNews';
-import { isStrained } from '../../situations/shared/load';
+import { isStrained } from '../../situations/anyDeployment/load';
 import { nodesSubject } from '../../subjects/shared';
 import { keyText, valueText } from '../../commands/text';
 import { demandOnMasters, memoryUseOf } from '../../state/demand';

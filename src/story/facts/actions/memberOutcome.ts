@@ -8,7 +8,7 @@ import type { Catalogue } from '../../../i18n';
 import { situationOf } from '../../situations';
 import type { Headline } from '../../subjects/shared';
 import { describeSituation } from '../../situations/words';
-import { isStrained } from '../../situations/shared/load';
+import { isStrained } from '../../situations/anyDeployment/load';
 import { nodesSubject, replicationLinkSubject } from '../../subjects/shared';
 import { findCommandEnd } from '../../commands/commands';
 import { keyText } from '../../commands/text';

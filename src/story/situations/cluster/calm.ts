@@ -7,8 +7,8 @@ import type { SituationOf } from '../../../i18n/texts/story/situation';
 import { wholeSecondsBehind } from '../../../worker/frames/statedFigures';
 import { isUp, namesOf } from '../../state/run';
 import type { ServerView } from '../../state/run';
-import { findAwaitedFirstSync } from '../shared/firstSync';
-import { describeFullResync, findFinishedResync } from '../shared/resync';
+import { findAwaitedFirstSync } from '../anyDeployment/firstSync';
+import { describeFullResync, findFinishedResync } from '../anyDeployment/resync';
 import {
   absenceReasonOf,
   incidentCostOf,
@@ -25,7 +25,7 @@ import {
   notesSinceFaultOrRepair,
   reachesMaster,
   dataLossSinceLastFault,
-} from '../shared/nodes';
+} from '../anyDeployment/nodes';
 import { describeRedirect } from './operations';
 import { latestFault } from '../../history/history';
 

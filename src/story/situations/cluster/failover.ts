@@ -10,7 +10,7 @@ import type { Outlook, ServerView } from '../../state/run';
 import { absenceReasonOf } from '../../state/facts';
 import type { RunFacts } from '../../state/facts';
 import { findTwoMasters } from './calm';
-import { claimsSlots, isIsolated, isSlotOwner, findServerByName } from '../shared/nodes';
+import { claimsSlots, isIsolated, isSlotOwner, findServerByName } from '../anyDeployment/nodes';
 import { findSuccessor } from './outcome';
 import { failingRequestsOf } from './service';
 

@@ -23,12 +23,12 @@ import {
 } from './operations';
 import { findFaultOutcome, findReturningNode, findSwitchover } from './outcome';
 import { findClusterDown } from './service';
-import { findResyncLoop } from '../shared/resyncLoop';
+import { findResyncLoop } from '../anyDeployment/resyncLoop';
 import type { RunFacts } from '../../state/facts';
-import { findOverload, preferLoadSituation } from '../shared/load';
-import { findOutage, findHinderedServer } from '../shared/outage';
-import { findWrongPassword } from '../shared/wrongPassword';
-import { notesSinceFaultOrRepair } from '../shared/nodes';
+import { findOverload, preferLoadSituation } from '../anyDeployment/load';
+import { findOutage, findHinderedServer } from '../anyDeployment/outage';
+import { findWrongPassword } from '../anyDeployment/wrongPassword';
+import { notesSinceFaultOrRepair } from '../anyDeployment/nodes';
 
 /** Returns the cluster's most urgent situation. Notes from before the world became a cluster are ignored. */
 export const clusterSituationOf = (facts: RunFacts): Situation =>

@@ -14,7 +14,7 @@ import {
   findServerByName,
   notesSinceFaultOrRepair,
   serverOwnsSlot,
-} from '../shared/nodes';
+} from '../anyDeployment/nodes';
 import { failingRequestsOf } from './service';
 
 type Redirect = Extract<Note, { readonly type: 'redirected' }>;

@@ -14,7 +14,7 @@ import {
   findServerByName,
   notesSinceFaultOrRepair,
   reachesMaster,
-} from '../shared/nodes';
+} from '../anyDeployment/nodes';
 import { failingRequestsOf } from './service';
 
 /** Returns the nodes that were promoted since the last fault and are still masters. */

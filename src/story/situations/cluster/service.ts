@@ -4,7 +4,7 @@
 import type { RefusedRequests, Situation } from '../../../i18n';
 import { isAllServed, isUp, namesOf } from '../../state/run';
 import type { RunFacts } from '../../state/facts';
-import { claimsSlots } from '../shared/nodes';
+import { claimsSlots } from '../anyDeployment/nodes';
 
 /**
  * Returns which requests fail now; `RefusedRequests` explains each value. `masters` are the masters that the

@@ -4,7 +4,7 @@ import type { Situation } from '../../../i18n';
 import { isUp, namesOf } from '../../state/run';
 import { WHOLE_WORLD_SUBJECT } from '../../subjects/subject';
 import type { Subject } from '../../subjects/subject';
-import { isSlotOwner, findServerByName } from '../shared/nodes';
+import { isSlotOwner, findServerByName } from '../anyDeployment/nodes';
 import { replacedMasterOf } from './outcome';
 import type { RunFacts } from '../../state/facts';
 import {

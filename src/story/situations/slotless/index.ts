@@ -6,7 +6,7 @@
 import type { SlotlessSituation } from '../../../i18n';
 import { isUp, namesOf } from '../../state/run';
 import type { Note, ServerView } from '../../state/run';
-import { findResyncLoop } from '../shared/resyncLoop';
+import { findResyncLoop } from '../anyDeployment/resyncLoop';
 import {
   absenceReasonOf,
   incidentCostOf,
@@ -17,12 +17,12 @@ import {
   wasIsolated,
 } from '../../state/facts';
 import type { RunFacts } from '../../state/facts';
-import { findAwaitedFirstSync } from '../shared/firstSync';
+import { findAwaitedFirstSync } from '../anyDeployment/firstSync';
 import { findStoppedAlike, detachedReplicaNames, masterGroupOf, OLD_MASTER_CAUSES } from './masterGroup';
 import type { MasterGroup } from './masterGroup';
-import { findOverload, preferLoadSituation } from '../shared/load';
-import { findOutage, findHinderedServer } from '../shared/outage';
-import { describeFullResync, findFinishedResync } from '../shared/resync';
+import { findOverload, preferLoadSituation } from '../anyDeployment/load';
+import { findOutage, findHinderedServer } from '../anyDeployment/outage';
+import { describeFullResync, findFinishedResync } from '../anyDeployment/resync';
 import {
   findSuspicionBelowQuorum,
   findSentinelFailover,
@@ -31,8 +31,8 @@ import {
   findUnprotectedMaster,
   describeWatchedMaster,
 } from './sentinels';
-import { findWrongPassword } from '../shared/wrongPassword';
-import { historyOf, latestFault } from '../../history/history';
+import { findWrongPassword } from '../anyDeployment/wrongPassword';
+import { latestFault } from '../../history/history';
 
 const MAX_USUAL_LAG_US = 1_000_000;
 
@@ -269,8 +269,10 @@ function findRoleChange(group: MasterGroup): SlotlessSituation | null {
   );
   if (!loaded && restartNumber >= group.justFrom) return { type: 'starting', node, keepers };
   const { from = null, keys = 0 } = loaded?.type === 'loaded' ? loaded : {};
-  const losses = historyOf(notes).incidents.at(-1)?.losses ?? [];
-  const hasLostOwnWrites = group.lost > 0 && losses.some((note) => 'by' in note && note.by === node);
+  const endNumber = lastNoteNumber(group, master, 'killed', 'unplugged', 'exited');
+  const hasLostOwnWrites =
+    group.stillLost > 0 &&
+    notes.some((note) => note.type === 'writeLost' && note.by === node && note.n > endNumber);
   return { type: 'back', node, keepers, from, keys, lacksWrites: keepers.length > 0 || hasLostOwnWrites };
 }
 

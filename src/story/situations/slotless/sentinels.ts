@@ -12,7 +12,7 @@ import type { SentinelView } from '../../state/run';
 import { absenceReasonOf, isStaleReplicaAbort } from '../../state/facts';
 import { findStoppedAlike, OLD_MASTER_CAUSES } from './masterGroup';
 import type { MasterGroup } from './masterGroup';
-import { findOutage } from '../shared/outage';
+import { findOutage } from '../anyDeployment/outage';
 
 const watchingSentinels = ({ sentinels }: MasterGroup): readonly SentinelView[] =>
   sentinels.filter((one) => isUp(one) && one.follows !== null);

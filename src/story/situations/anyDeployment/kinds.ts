@@ -17,7 +17,7 @@ export interface SituationTraits {
   readonly reportsCost?: true;
   /** It reports no event or trouble, so a lesson may show its own headline instead. */
   readonly onlyDescribesWorld?: true;
-  /** It matters less than data that is lost or at risk. */
+  /** It matters less than data that it has just lost or put at risk. */
   readonly isRoutine?: true;
   /** It is about stopped processes, and begins with their zone if the whole zone has stopped. */
   readonly namesZone?: true;
@@ -58,7 +58,7 @@ export const clusterTraits: Readonly<Record<Situation['type'], SituationTraits>>
   migrating: { tone: 'redirected', phase: 'lasting', reassures: 'line', isRoutine: true },
   openSlot: { tone: 'redirected', phase: 'lasting', reassures: 'line', isRoutine: true },
   stranded: { tone: 'failed' },
-  reset: { tone: 'failed' },
+  reset: { tone: 'failed', isRoutine: true },
   newcomer: { tone: 'ink', phase: 'lasting', isRoutine: true },
   separate: { tone: 'ink', phase: 'lasting', isRoutine: true },
   follows: { tone: 'ink', phase: 'outcome' },
