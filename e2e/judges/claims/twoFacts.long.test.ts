@@ -8,7 +8,10 @@ import { screensOf } from '../runs/screens';
 import type { Screen } from '../runs/screens';
 import { runOf } from './judged';
 
-function sentenceAfter(lines: string, { key = '', mode = 'playground' as Mode } = {}): string {
+function sentenceAfter(
+  lines: string,
+  { key = '', mode = 'playground' }: { key?: string; mode?: Mode } = {},
+): string {
   const run = followable(runOf(lines.replaceAll('; ', '\n')));
   const { look } = [...screensOf(run, { withEnd: true })].at(-1) as Screen;
   const { headline, line } = sentenceOf(look, en, { mode, keyView: key ? run.viewOf(key) : null });

@@ -39,7 +39,8 @@ export function compose(facts: readonly RankedFact[], mode: Mode): Composition {
   const leads = facts.filter(({ role }) => role === 'lead' || role === 'either');
   // A comparison may show nothing but the headline.
   const newLoss = leads.find(({ kind, data }) => kind === 'loss' && data.lost + data.keysLost > 0);
-  const lead = (mode === 'comparison' && newLoss) || (leads[0] as RankedFact);
+  const lead = (mode === 'comparison' && newLoss) || leads[0];
+  if (!lead) throw new Error('No fact can lead the sentence.');
   const told: RankedFact[] = [lead];
   for (const fact of facts) if (fact !== lead && addsTo(told, fact)) told.push(fact);
   const details = told.slice(1);
