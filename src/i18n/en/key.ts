@@ -84,7 +84,7 @@ export const key = (roleNoun: RoleNoun): KeyTexts => ({
     curlyQuotes: 'Use straight quotes ("), not curly ones.',
     needsTerminal: (command) => `${command} needs a terminal.`,
     openTerminal: 'Open terminal',
-    blockedHint: 'Write here from a second connection',
+    blockedHint: 'Push here, on a second connection',
     waits: {
       blocked: (command) => `${command} waits`,
       transaction: (command) => `In ${command}`,

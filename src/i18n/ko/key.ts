@@ -86,7 +86,7 @@ export const key = (roleNoun: RoleNoun): KeyTexts => ({
     curlyQuotes: '둥근 따옴표 대신 곧은 따옴표(")를 사용하세요.',
     needsTerminal: (command) => `${command} 명령은 터미널에서 실행해야 합니다.`,
     openTerminal: '터미널 열기',
-    blockedHint: '여기서 다른 연결로 쓸 수 있습니다',
+    blockedHint: '여기서 푸시하면 다른 연결로 갑니다',
     waits: {
       blocked: (command) => `${command} 대기 중`,
       transaction: (command) => `${command} 진행 중`,

@@ -1,7 +1,6 @@
 // Decides whether the command field offers the terminal, and what that shows. Pure.
 import { isAction } from '../../engine/actions/notes';
 import { isClientName } from '../../engine/names';
-import type { Reply } from '../../engine/server/reply';
 import type { Note } from '../state/run';
 import { findCommandEnd } from './commands';
 import type { FieldInput } from './fieldInput';
@@ -12,6 +11,8 @@ import { concernsOneServer } from './sender';
  * or the window of the client that has got the reply.
  */
 export type TerminalOffer = { readonly server: string | null } | { readonly client: string };
+
+type Reply = Extract<Note, { readonly type: 'reply' }>['reply'];
 
 /** About as many characters of a reply as fit into the two lines of a phone's answer. */
 const MAX_SHORT_REPLY_CHARS = 60;

@@ -140,7 +140,7 @@ export interface KeyTexts {
     readonly curlyQuotes: string;
     readonly needsTerminal: (command: string) => string;
     readonly openTerminal: string;
-    /** The placeholder while a command blocks. */
+    /** The placeholder while a command waits for a push. */
     readonly blockedHint: string;
     /** What the field waits for, given the command or the key. A countdown may follow. */
     readonly waits: Readonly<Record<'blocked' | 'transaction' | 'expiry', (subject: string) => string>>;

@@ -18,8 +18,11 @@ function useFieldWaits(): readonly FieldWait[] {
   return fieldWaits(clients, expiry);
 }
 
-export const useIsFieldBlocked = (): boolean =>
-  useLive(({ clients }) => fieldWaits(clients)[0]?.type === 'blocked');
+/** Whether the field's command is blocked until somebody pushes an element. WAIT waits for replicas instead. */
+export const useAwaitsPush = (): boolean =>
+  useLive(({ clients }) =>
+    fieldWaits(clients).some(({ type, subject }) => type === 'blocked' && !subject.startsWith('WAIT')),
+  );
 
 /** Cancels a blocked command or a transaction on Escape. Without one, the key is left to the page. */
 export function cancelOnEscape(event: KeyboardEvent): void {
@@ -50,7 +53,7 @@ function Wait({ wait: { type, subject, until, cancel } }: { readonly wait: Field
       {cancel && (
         <button
           type="button"
-          className="field-button"
+          className="field-button field-cancel"
           aria-label={texts.cancelCommand(subject)}
           aria-keyshortcuts="Escape"
           onClick={onCancel}

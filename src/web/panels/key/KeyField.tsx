@@ -8,7 +8,7 @@ import type { FieldInput } from '../../../story/commands/fieldInput';
 import { controls, front, useStore } from '../../store';
 import { reportUnsentLine } from '../../store/actions/unsentLine';
 import { useWords } from '../../ui/words';
-import { FieldWaits, cancelOnEscape, useIsFieldBlocked } from './FieldWaits';
+import { FieldWaits, cancelOnEscape, useAwaitsPush } from './FieldWaits';
 import { focusField } from './focusField';
 import { OpenTerminalButton } from './OpenTerminalButton';
 
@@ -47,7 +47,7 @@ function usePlaceholder() {
   const { field: texts } = useWords().key;
   const keyName = useStore(({ followed }) => (followed === null ? null : keyText(followed)));
   const hint = keyName === null ? texts.hint : texts.following(keyName);
-  return { keyName, placeholder: useIsFieldBlocked() ? texts.blockedHint : hint };
+  return { keyName, placeholder: useAwaitsPush() ? texts.blockedHint : hint };
 }
 
 const noTypingAids = { autoCapitalize: 'off', autoComplete: 'off', autoCorrect: 'off', spellCheck: false };
