@@ -14,6 +14,7 @@ import type {
   TimerTexts,
 } from '../texts/stage/stage';
 import {
+  namedStateOf,
   percentOf,
   placeText,
   seconds,
@@ -51,8 +52,8 @@ export const slotsOf = ({ slots }: ServerView): string =>
   slots.length === 0 ? 'none' : rangesText(slots, moreRanges);
 
 export const stateOf = (node: NodeView): string =>
-  node.state !== 'suspected'
-    ? state[node.state]
+  namedStateOf(node) !== 'suspected'
+    ? state[namedStateOf(node)]
     : node.suspicions > node.needed
       ? `suspected by ${node.suspicions}, ${node.needed} needed`
       : `suspected by ${node.suspicions} of ${node.needed} needed`;
@@ -99,7 +100,7 @@ const serverName =
       node.name,
       node.master === null ? role(roleNoun)[node.role] : `${role(roleNoun)[node.role]} of ${node.master}`,
       stateOf(node),
-      node.process === 'up' || node.state === node.process ? '' : `its process is ${node.process}`,
+      node.process === 'up' || namedStateOf(node) === node.process ? '' : `its process is ${node.process}`,
       node.cutOff ? 'cut off' : '',
       node.election === null ? '' : `${node.election.votes} of ${node.election.needed} votes`,
       `address ${node.address}`,

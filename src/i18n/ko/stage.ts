@@ -15,6 +15,7 @@ import type {
   TimerTexts,
 } from '../texts/stage/stage';
 import {
+  namedStateOf,
   percentOf,
   placeText,
   seconds,
@@ -58,8 +59,8 @@ export const slotsOf = ({ slots }: ServerView): string =>
   slots.length === 0 ? '없음' : rangesText(slots, moreRanges);
 
 export const stateOf = (node: NodeView): string =>
-  node.state !== 'suspected'
-    ? state[node.state]
+  namedStateOf(node) !== 'suspected'
+    ? state[namedStateOf(node)]
     : node.suspicions > node.needed
       ? `장애 의심 ${node.suspicions}대, ${node.needed}대 필요`
       : `장애 의심, 필요한 ${node.needed}대 중 ${node.suspicions}대`;
@@ -105,7 +106,7 @@ const serverName =
       node.name,
       node.master === null ? role(roleNoun)[node.role] : `${node.master}의 ${role(roleNoun)[node.role]}`,
       stateOf(node),
-      node.process === 'up' || node.state === node.process ? '' : `프로세스 ${process[node.process]}`,
+      node.process === 'up' || namedStateOf(node) === node.process ? '' : `프로세스 ${process[node.process]}`,
       node.cutOff ? '네트워크 단절' : '',
       node.election === null ? '' : `${node.election.needed}표 중 ${node.election.votes}표`,
       `주소 ${node.address}`,

@@ -306,3 +306,7 @@ export const zoneName = (zone: string): string => zone.replace(/^z(?:one-)?/, ''
 /** Joins each word with its value, and leaves out those without one: "zone a · host 10.0.0.1". */
 export const placeText = (...parts: readonly (readonly [word: string, value: string | null])[]): string =>
   parts.flatMap(([word, value]) => (value === null ? [] : `${word} ${value}`.trim())).join(' · ');
+
+/** Returns the state to name for a node. A suspicion is left out while none counts towards a failure. */
+export const namedStateOf = ({ state, suspicions, process }: NodeView): NodeView['state'] =>
+  state === 'suspected' && suspicions === 0 ? process : state;
