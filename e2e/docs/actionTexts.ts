@@ -158,7 +158,7 @@ export const actionTexts: { readonly [A in keyof Table]: ActionText<keyof Table[
   },
   operate: {
     meaning:
-      'Runs `redis-cli --cluster` as the process `op`. A transcript waits until it ends. Its output is in the notes `operatorSaid`. Four more programs are Hashslot’s own, and unknown in a terminal. `move-slots` moves the slots that you name. `scale-out n4` joins an empty master to the cluster, and gives it an equal share of the slots: atomically where the versions can, otherwise key by key. `scale-out n4 n5` first makes n5 its replica. Without a name, it takes the last empty master. `scale-in n4` moves a master’s slots to the others, and removes it with its replicas. `make-cluster` [turns a world without slots into a cluster](../load.md#from-one-server-to-a-cluster), and takes `--cluster-replicas`.',
+      'Runs `redis-cli --cluster` as the process `op`. A transcript waits until it ends. Its output is in the notes `operatorSaid`. Four more programs are Hashslot’s own, and unknown in a terminal. `move-slots` moves the slots that you name. `scale-out n4` joins an empty master to the cluster, and gives it an equal share of the slots: atomically where the versions can, otherwise key by key. `scale-out n4 n5` first makes n5 its replica. Without a name, it takes the last empty master. `scale-in n4` moves a master’s slots to the others, and removes it with its replicas. `make-cluster` [turns a world without slots into a cluster](../load.md#from-one-server-to-a-cluster), and takes `--cluster-replicas`. `fix n1 && scale-out n4` repairs the slots first.',
     example: ['operator check n1'],
     fields: {
       argv: 'the words after `--cluster`, or one of these programs with its words',

@@ -218,6 +218,19 @@ test('an interrupted reshard leaves a slot open, and the page mends it', async (
   await expect(said(page)).toContainText('[OK] All 16384 slots covered.');
 });
 
+test('the suggestion after a stopped job goes on with that job', async ({ page }) => {
+  await openPage(page, '?scenario=three-masters&speed=1');
+  await node(page, 'n3').click();
+  await entries(page).filter({ hasText: /slots/ }).click();
+  await expect(page.locator('.progress')).toContainText(/[1-9]\d* of .* slots/, told);
+  await button(page, 'Stop').click();
+  await page
+    .getByRole('button', { name: /inish the move$/ })
+    .last()
+    .click();
+  await expect(button(page, 'Stop')).toBeVisible(told);
+});
+
 test('behind a password, the list of actions says why some are missing', async ({ page }) => {
   const text = 'cluster masters=4 requirepass=pw masterauth=pw rate=0 seed=7\nrun until=1s';
   await openPage(page, '');

@@ -5,6 +5,7 @@ import { mitigation as english } from '../../../src/i18n/en/mitigation';
 import { mitigation as korean } from '../../../src/i18n/ko/mitigation';
 import type { MitigationKind } from '../../../src/i18n/texts/story/mitigation';
 import type { PresetName } from '../../../src/runs/share/presets';
+import { isLossUnpreventable } from '../../../src/offers/mitigation/mitigation';
 import { eraseFiles } from '../../../src/offers/menus/settings';
 import { mitigatedRun } from '../../../src/offers/mitigation/mitigationReplay';
 import { mitigationVerdict } from '../../../src/offers/mitigation/mitigationVerdict';
@@ -133,6 +134,16 @@ describe('the page', () => {
     const tried = offered(cutOffReplica).mitigation;
     for (const change of [{ incident: undefined }, { isServed: true }, { tried }])
       expect(offered(cutOffReplica, change).types).not.toContain('mitigation');
+  });
+  test('says that no setting helps only after a loss for which it offers none', () => {
+    const says = (preset: PresetName, steps: Steps): boolean => {
+      const { context, run, incident } = playIncident(preset, steps);
+      return isLossUnpreventable(context, run.shown, incident);
+    };
+    expect(says('lagging-replica', [5, { type: 'kill', id: 'n1' }, 20])).toBe(true);
+    expect(says('lagging-replica', [20])).toBe(false);
+    expect(says('three-masters', cutOffReplica)).toBe(false);
+    expect(says('three-masters', failover)).toBe(false);
   });
   test('does not ask next what the run has just answered', () => {
     const topicAfter = (preset: PresetName, steps: Steps) =>

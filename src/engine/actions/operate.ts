@@ -8,7 +8,16 @@ import { addProcess, addressText } from '../kernel/state';
 import type { RunState } from '../kernel/state';
 import { spelledOut } from '../operator/spelling';
 import type { NamedNode } from '../operator/spelling';
-import { MAKE_CLUSTER, SCALE_IN, SCALE_OUT, createOperator, ownProgram } from '../operator/state';
+import {
+  AND,
+  MAKE_CLUSTER,
+  MOVE_SLOTS,
+  SCALE_IN,
+  SCALE_OUT,
+  createOperator,
+  ownProgram,
+} from '../operator/state';
+import type { QueuedCommand } from '../operator/state';
 import { cliName } from '../operator/words';
 import type { Action } from '../record';
 import type { Context } from './context';
@@ -35,27 +44,46 @@ export type OperateAction = Extract<Action, { type: 'operate' }>;
 
 export function operate(context: Context, action: OperateAction): Refusal {
   const { run, loop, config } = context;
-  const [program, ...words] = action.argv;
+  const [first, second] = splitChain(action.argv);
+  const [program, ...words] = first;
   if (program === undefined) return { why: 'emptyCommand', about: OPERATOR };
   if (canInterrupt(run)) return { why: 'busy', about: OPERATOR };
   const conversion = program === MAKE_CLUSTER ? beginConversion(context, words) : undefined;
   if (conversion && 'why' in conversion) return conversion;
   const index = operatorIn(run);
-  const { told, given } =
-    program === SCALE_OUT || program === SCALE_IN
-      ? completeScaling(run, action.argv)
-      : { told: action.argv, given: action.argv };
-  const argv = spelledOut(namedNodes(run), given, true);
-  const cause = loop.note(OPERATOR, {
-    type: 'command',
-    argv: ownProgram(argv[0]) ? told : [cliName(config), '--cluster', ...argv],
-  } as KernelNote);
+  const { argv, noted } = prepare(context, first);
+  const queued = second && queue(context, second, action.answers ?? []);
+  const cause = loop.note(OPERATOR, { type: 'command', argv: noted } as KernelNote);
   loop.give(index, {
     type: 'action',
-    action: { ...action, argv, version: config.version, conversion } as Action,
+    action: { ...action, argv, version: config.version, conversion, ...(queued && { queued }) } as Action,
     cause,
   });
   return null;
+}
+
+/** O19. Splits a line into a repair of slots and the command that follows it. Any other line stays whole. */
+function splitChain(argv: readonly string[]): readonly [readonly string[], (readonly string[])?] {
+  const at = argv.indexOf(AND);
+  const next = at === -1 ? undefined : argv[at + 1];
+  const isChain =
+    (argv[0] === 'fix' || argv[0] === MOVE_SLOTS) && next !== undefined && next !== MAKE_CLUSTER;
+  return isChain ? [argv.slice(0, at), argv.slice(at + 1)] : [argv];
+}
+
+/** Returns a command's words as the operator needs them, and as its note has them. */
+function prepare({ run, config }: Context, words: readonly string[]) {
+  const { told, given } =
+    words[0] === SCALE_OUT || words[0] === SCALE_IN
+      ? completeScaling(run, words)
+      : { told: words, given: words };
+  const argv = spelledOut(namedNodes(run), given, true);
+  return { argv, noted: ownProgram(argv[0]) ? told : [cliName(config), '--cluster', ...argv] };
+}
+
+function queue(context: Context, words: readonly string[], answers: readonly string[]): QueuedCommand {
+  const { argv, noted } = prepare(context, words);
+  return { line: { argv, version: context.config.version }, noted, answers };
 }
 
 /** O16, O18. Fills in the master that comes or goes if the line names none, and a master at which the operator begins. */

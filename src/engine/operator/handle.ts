@@ -11,7 +11,7 @@ import { note } from './notes';
 import type { Ending, ProgramName, Step } from './program';
 import { start } from './programs';
 import { createOperator, ownProgram } from './state';
-import type { Job, OperatorState } from './state';
+import type { Job, OperatorState, QueuedCommand } from './state';
 import type { Version } from '../versions';
 
 type Order =
@@ -22,6 +22,7 @@ type Order =
       readonly ahead?: readonly string[];
       readonly version: Version;
       readonly answers?: readonly string[];
+      readonly queued?: QueuedCommand;
       readonly conversion?: ConversionOrder;
       /** True if a person is at a terminal, so that a question waits for an answer. */
       readonly interactive?: true;
@@ -70,7 +71,8 @@ function onOrder(state: OperatorState, order: Order, cause: NoteNumber, out: Out
   state.interactive = order.interactive === true;
   const own = state.interactive ? null : ownProgram(order.argv[0]);
   const { argv, ahead = [], version } = order;
-  begin(state, own ?? 'main', order.conversion ?? { argv, ahead, version });
+  if (order.queued) state.queued = order.queued;
+  begin(state, order.queued ? 'untilAgreed' : (own ?? 'main'), order.conversion ?? { argv, ahead, version });
   proceed(state, out);
 }
 
@@ -84,6 +86,7 @@ function stop(state: OperatorState, out: Outbox): void {
   out.cancelTimer(CONNECTING, 0);
   Object.assign(state, { ...createOperator(), connections: state.connections });
   state.connections.clear();
+  delete state.queued;
 }
 
 function begin(state: OperatorState, program: ProgramName, input: unknown): void {
@@ -237,10 +240,10 @@ function print(state: OperatorState, text: string, out: Outbox): void {
   for (const line of lines) note(out, { type: 'operatorSaid', causes: [state.cause], text: line });
 }
 
-/** Ends the operator's command, closes its connections, and notes how it went. */
+/** Ends the operator's command, closes its connections, and notes how it went. A queued command follows a success. */
 function finish(state: OperatorState, ending: Ending, out: Outbox): void {
   if (state.line !== '') print(state, '\n', out);
-  const { cause } = state;
+  const { cause, queued } = state;
   stop(state, out);
   note(out, {
     type: 'operatorDone',
@@ -248,4 +251,9 @@ function finish(state: OperatorState, ending: Ending, out: Outbox): void {
     ok: ending === true,
     ...(ending === 'failedWithZero' && { exit: 0 }),
   });
+  if (!queued || ending !== true) return;
+  const command = { type: 'command', causes: [], argv: queued.noted };
+  state.cause = out.note(command);
+  state.answers = [...queued.answers];
+  begin(state, ownProgram(queued.line.argv[0]) ?? 'main', queued.line);
 }

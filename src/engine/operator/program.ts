@@ -40,6 +40,7 @@ export type Program<Result> = Generator<Step, Result, unknown>;
 /** Programs that others run by name: input and result are plain data. */
 export interface Programs {
   main: { input: CommandLine; result: Ending };
+  untilAgreed: { input: CommandLine; result: Ending };
   moveRange: { input: CommandLine; result: Ending };
   scaleOut: { input: CommandLine; result: Ending };
   scaleIn: { input: CommandLine; result: Ending };

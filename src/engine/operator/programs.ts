@@ -15,6 +15,7 @@ import { planScaleIn, removeNodes, scaleIn } from './scaleIn';
 import { scaleOut } from './scaleOut';
 import { awaitReply } from './script';
 import { tableOrder } from './table';
+import { untilAgreed } from './untilAgreed';
 import { improveAffinity } from './affinity';
 import type { Program, ProgramName, Programs } from './program';
 import { traitsOf } from '../versions';
@@ -25,6 +26,7 @@ type ProgramTable = {
 
 const programs: ProgramTable = {
   main,
+  untilAgreed,
   moveRange,
   scaleOut,
   scaleIn,

@@ -1,6 +1,7 @@
 // The state of an operator: the jobs at hand with the outcomes they have had so far. Plain data.
 import type { Address, ConnectionId, NoteNumber } from '../kernel/process';
 import { NO_NOTE } from '../kernel/process';
+import type { CommandLine } from './options';
 import type { ProgramName } from './program';
 
 /** O10. The first word of the operator's command that moves chosen slots. */
@@ -12,6 +13,8 @@ export const SCALE_OUT = 'scale-out';
 export const MAKE_CLUSTER = 'make-cluster';
 /** O18. The first word of the command that removes a master. */
 export const SCALE_IN = 'scale-in';
+/** O19. The word between two commands, of which the second runs if the first succeeds. */
+export const AND = '&&';
 /** The prefix of a printed line that is a command, as a person would type it. */
 export const ECHO = '$ ';
 
@@ -32,6 +35,14 @@ export interface Job {
   readonly input: unknown;
   /** The outcome of each step that the program has yielded so far, in order. */
   readonly outcomes: unknown[];
+}
+
+/** O19. A command that waits for the running one to succeed. */
+export interface QueuedCommand {
+  readonly line: CommandLine;
+  /** The command as its note will have it. */
+  readonly noted: readonly string[];
+  readonly answers: readonly string[];
 }
 
 export interface OperatorState {
@@ -55,6 +66,8 @@ export interface OperatorState {
   drawn: { readonly second: number; readonly value: number } | null;
   /** The number of the note of the action that began the running command. */
   cause: NoteNumber;
+  /** Absent unless a command waits, so that the state of any other run keeps its hash. */
+  queued?: QueuedCommand;
 }
 
 export const createOperator = (): OperatorState => ({

@@ -61,6 +61,7 @@ export const gestures = (roleNoun: RoleNoun): GestureTexts => ({
   finish: (slots, to) => `Finish the move: ${slotCount(slots)} to ${to}`,
   leftOpen: (slot, nodes) => `Slot ${slot} is still open on ${list(nodes)}.`,
   paused: 'It runs when you press Play.',
+  repairAndFinish: 'Repair the slot and finish the move',
   finishRebalance: 'Finish the move',
   commandFailed: 'The command ended with an error.',
   stop: 'Stop',

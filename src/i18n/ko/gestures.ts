@@ -64,6 +64,7 @@ export const gestures = (roleNoun: RoleNoun): GestureTexts => ({
   finish: (count, to) => `남은 슬롯 ${number(count)}개를 ${josa(to, '으로/로')} 이동`,
   leftOpen: (slot, nodes) => `${list(nodes)}의 ${slot}번 슬롯이 이동 중 상태로 남았습니다.`,
   paused: '재생을 누르면 실행됩니다.',
+  repairAndFinish: '슬롯 복구 후 남은 슬롯 이동',
   finishRebalance: '남은 슬롯 이동',
   commandFailed: '명령이 오류로 끝났습니다.',
   stop: '중단',

@@ -17,6 +17,9 @@ export const MOVE_SLOTS = 'move-slots';
  */
 export const SCALE_OUT = 'scale-out';
 
+/** The word between two commands of the operator, which run one after the other (SPEC O19). */
+export const AND = '&&';
+
 /** Whether these arguments of redis-cli --cluster ask for an atomic slot migration. */
 export const isAtomicMove = (argv: readonly string[]): boolean =>
   argv.includes('--cluster-use-atomic-slot-migration');

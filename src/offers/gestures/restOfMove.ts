@@ -1,5 +1,4 @@
 // Works out how to resume a slot move that a fault or the user has interrupted. Pure.
-// Boundary: repairs.ts offers to close a slot that was left open. Until then, no move can begin.
 import type { Action, AnswerTo } from '../../engine';
 import { SLOTS } from '../../engine/server/keyspace/slot';
 import { hasSlot, parseSlotRanges, countSlots, slotsIn } from '../../runs/share/slotRanges';
@@ -8,11 +7,13 @@ import type { SlotMove } from '../actions/boundaries';
 import { hasSlots } from '../../story/state/servers';
 import { isUp, namesOf } from '../../story/state/run';
 import type { Range, ServerView } from '../../story/state/run';
-import { slotMoveRefusal } from './gestures';
+import { allRepairOffers } from '../available/repairs';
+import { isOfferSafe } from '../warnings/safety';
+import { findOpenSlot, reshardActionFor, slotMoveRefusal } from './gestures';
 import { isMaster, operatorAction, serverNamed } from '../actions/offer';
-import type { OfferContext } from '../actions/offer';
+import type { Offer, OfferContext } from '../actions/offer';
 import { memberMastersIn } from '../risks/outages';
-import { MOVE_SLOTS, SCALE_OUT, isAtomicMove } from '../actions/shellLines';
+import { AND, MOVE_SLOTS, SCALE_OUT, isAtomicMove } from '../actions/shellLines';
 
 type ReshardState = AnswerTo<{ readonly kind: 'reshard' }>;
 
@@ -41,7 +42,7 @@ function groupSlotsIntoRanges(slots: readonly number[]): Range[] {
  * Returns the slots that an interrupted move has yet to move. Null if none are left, or if the cluster is not
  * ready.
  */
-export function restOfMove(status: ReshardState, context: OfferContext): SlotMove | null {
+function restOfMove(status: ReshardState, context: OfferContext): SlotMove | null {
   if (!isResumableMove(status)) return null;
   const { argv } = status;
   const option = (name: string): string => (argv.includes(name) && argv[argv.indexOf(name) + 1]) || '';
@@ -64,20 +65,24 @@ export function restOfMove(status: ReshardState, context: OfferContext): SlotMov
  * Returns the action that resumes an interrupted rebalance, scale-out or scale-in, or null. These commands
  * plan their moves from the current slot owners, so running one again finishes its work.
  */
-export function restOfRebalance(status: ReshardState, context: OfferContext): Action | null {
+function restOfRebalance(status: ReshardState, context: OfferContext): Action | null {
   if (status.argv[0] === SCALE_OUT) return restOfScaleOut(status, context);
-  if (status.argv[0] === SCALE_IN)
-    return isResumableMove(status) && !slotMoveRefusal(status.argv.slice(1, 2), context)
-      ? operatorAction(...status.argv)
+  if (status.argv[0] === SCALE_IN) {
+    const leaving = masterFor(status.argv[1] ?? '', context);
+    return leaving && isResumableMove(status) && !slotMoveRefusal([leaving.name], context)
+      ? operatorAction(...status.argv.with(1, leaving.name))
       : null;
+  }
   const [subcommand, , ...options] = status.argv.slice(2);
   const masters = namesOf(memberMastersIn(context));
   if (subcommand !== 'rebalance' || !isResumableMove(status) || slotMoveRefusal(masters, context))
     return null;
-  // Its weights may name a master that has been replaced.
-  if (status.down && options.includes('--cluster-weight')) return null;
+  // A weight may name a master that has been replaced.
+  const current = options.map((word) =>
+    word.replace(/^[^=]+(?==)/, (id) => masterFor(id, context)?.name ?? id),
+  );
   const entry = context.servers.find((node) => isUp(node) && hasSlots(node));
-  return entry ? operatorAction(subcommand, entry.name, ...options) : null;
+  return entry ? operatorAction(subcommand, entry.name, ...current) : null;
 }
 
 /**
@@ -90,4 +95,51 @@ function restOfScaleOut(status: ReshardState, context: OfferContext): Action | n
     return null;
   const masters = context.servers.filter((node) => node === target || hasSlots(node)).length;
   return countSlots(target.slots) < SLOTS / masters - masters ? operatorAction(...status.argv) : null;
+}
+
+/** What finishes an interrupted job with one press. */
+export interface RestOfJob {
+  readonly actions: readonly Action[];
+  /** The slots that are left, if the job has one source and one target. */
+  readonly move: SlotMove | null;
+  /** The offer to repair an open slot, with which `actions` begin. Null if none is open. */
+  readonly repair: Offer | null;
+}
+
+/** Returns the context as it will be once no slot is open. */
+const withClosedSlots = (context: OfferContext): OfferContext => ({
+  ...context,
+  servers: context.servers.map((node) => ({
+    ...node,
+    relations: { ...node.relations, migrating: [], importing: [] },
+  })),
+});
+
+/**
+ * Returns the actions that repair the slot which an interrupted job has left open, and then do the rest of its
+ * work. Null if no work is left, if the cluster is not ready, or if the repair might lose keys.
+ */
+export function restOfJob(status: ReshardState, context: OfferContext): RestOfJob | null {
+  if (!isResumableMove(status)) return null;
+  const closed = withClosedSlots(context);
+  const move = restOfMove(status, closed);
+  const isOpen = findOpenSlot(context) !== null;
+  const rest = move ? moveAction(move, isOpen, context) : restOfRebalance(status, closed);
+  if (!rest) return null;
+  if (!isOpen) return { actions: [rest], move, repair: null };
+  const repair = allRepairOffers(context).find(({ kind }) => kind === 'finishMove' || kind === 'repair');
+  const last = repair?.actions.at(-1);
+  if (!repair || last?.type !== 'operate' || rest.type !== 'operate' || !isOfferSafe(repair, context))
+    return null;
+  // The open slot may be the job's last one, and the repair may move it.
+  if (move?.count === 1) return null;
+  const chained = operatorAction(...last.argv, AND, ...rest.argv);
+  return { actions: [...repair.actions.slice(0, -1), chained], move, repair };
+}
+
+/** Returns the action for a move. After a repair, which may move a slot, it must name its slots and not count them. */
+function moveAction(move: SlotMove, followsRepair: boolean, context: OfferContext): Action {
+  if (!followsRepair) return reshardActionFor(move, context);
+  const slots = move.ranges.map((range) => range.join('-')).join();
+  return operatorAction(MOVE_SLOTS, move.from, slots, '--cluster-from', move.from, '--cluster-to', move.to);
 }

@@ -181,3 +181,17 @@ export function chooseMitigation(
     until: resultAt + SETTLE_US,
   };
 }
+
+/** Whether the latest loss is of writes that a failover left behind, and no setting is left to try. */
+export function isLossUnpreventable(
+  context: OfferContext,
+  notes: readonly Note[],
+  facts: IncidentFacts,
+): boolean {
+  const { config, blockers } = context;
+  const loss = facts.lostInIncident > 0 ? latestNoteOfType(notes, 'writeLost') : undefined;
+  if (!config || config.lab || blockers.length > 0 || facts.writesAtRisk > 0) return false;
+  if (loss?.why !== 'unreplicated' && loss?.why !== 'minority') return false;
+  const hasFailedOver = incidentAt(notes, loss.at)?.aftermath.some(isPromotion) === true;
+  return hasFailedOver && chooseMitigation(context, notes, facts) === null;
+}

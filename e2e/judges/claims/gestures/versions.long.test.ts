@@ -11,7 +11,7 @@ import {
   reshardRemarks,
   reshardText,
 } from '../../../../src/offers/gestures/progress';
-import { restOfRebalance } from '../../../../src/offers/gestures/restOfMove';
+import { restOfJob } from '../../../../src/offers/gestures/restOfMove';
 import type { Screen } from '../../runs/screens';
 import { screenAfter } from '../labels/screenAfter';
 import { contextOf, textOf } from '../offers/press';
@@ -89,7 +89,7 @@ test.each([
   const begun = '; run until=slotMigrationStarted'.repeat(count);
   const { seen, context } = boxAfter(`${growing}${begun}; kill op; run for=5s`);
   expect(seen).toMatchObject({ state: 'stopped', slots: count === 1 ? 1365 : 4096 });
-  expect(restOfRebalance(seen, context)).toEqual(rest);
+  expect(restOfJob(seen, context)?.actions[0] ?? null).toEqual(rest);
 });
 
 test('Stop ends the client, and not the atomic move', () => {

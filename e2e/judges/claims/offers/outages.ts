@@ -17,7 +17,7 @@ import { offerKinds } from '../../../../src/offers/actions/kinds';
 import type { Offer } from '../../../../src/offers/actions/offer';
 import { offerText } from '../../../../src/offers/warnings/offerText';
 import { rankOffers } from '../../../../src/offers/suggestions/ranking';
-import { restOfMove, restOfRebalance } from '../../../../src/offers/gestures/restOfMove';
+import { restOfJob } from '../../../../src/offers/gestures/restOfMove';
 import { menuContextOf, targetsIn, wait } from '../../runs/menuWalk';
 import { TOLERANCE, longestWriteOutage } from '../../availability/probes';
 import { oneOf } from '../../runs/randomWorld';
@@ -68,10 +68,7 @@ export class Session {
     const ofOffers = (offers: readonly Offer[], isSuggested: boolean): Button[] =>
       offers.map((offer) => ({ ...offer, text: offerText(offer, context, words.offers), isSuggested }));
     const job = simulation.read((state) => answer({ kind: 'reshard', withFixes: true }, { ...state, notes }));
-    const rest = job?.kind === 'reshard' ? restOfMove(job, context) : null;
-    const finish = rest
-      ? reshardActionFor(rest, context)
-      : job?.kind === 'reshard' && restOfRebalance(job, context);
+    const finish = job?.kind === 'reshard' ? restOfJob(job, context) : null;
     const half = halfSlotRunAt(0, context.ring);
     const drags = emptyMastersIn(context).flatMap(({ name }) =>
       half && !slotDropRefusal(half.from, name, context)
@@ -79,7 +76,9 @@ export class Session {
         : [],
     );
     return [
-      ...(finish ? [{ kind: 'finish', text: 'Finish the job', actions: [finish], isSuggested: true }] : []),
+      ...(finish
+        ? [{ kind: 'finish', text: 'Finish the job', actions: finish.actions, isSuggested: true }]
+        : []),
       ...ofOffers([...rankOffers(context, null), ...nextGrowthOffers(context)], true),
       ...drags.map((action) => ({ kind: 'drag', text: 'Drag slots', actions: [action], isSuggested: false })),
       ...ofOffers(

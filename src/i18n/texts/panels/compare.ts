@@ -38,6 +38,8 @@ export interface CompareTexts {
   readonly variants: Readonly<Record<Variant, string>>;
   /** The question on the button that replays the run with a mitigation. */
   readonly wouldHelp: Readonly<Record<MitigationKind, string>>;
+  /** Stands in that button's place after a loss that no setting prevents. */
+  readonly noSettingHelps: string;
   /** Names a parameter that one world leaves at its default, and the other sets. */
   readonly byDefault: (name: string) => string;
   readonly others: string;

@@ -62,6 +62,8 @@ export interface GestureTexts {
   /** The button that goes on with an interrupted move. */
   readonly finish: (slots: number, to: string) => string;
   readonly finishRebalance: string;
+  /** The suggestion after an interrupted job that has left a slot open. */
+  readonly repairAndFinish: string;
   readonly commandFailed: string;
   readonly leftOpen: (slot: number, nodes: readonly string[]) => string;
   /** Says that the run is paused before the command has done anything. */

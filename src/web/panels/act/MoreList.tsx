@@ -8,7 +8,7 @@ import type { NodeView } from '../../store';
 import { chooseSettingsTarget, useHasSettings } from '../../store/page/settingsTab';
 import { Menu, MenuItem } from '../../ui/menu/Menu';
 import { useWords } from '../../ui/words';
-import { showTab } from './moreLevel';
+import { showTab } from './showTab';
 import { OfferItems } from './OfferItems';
 import { useFrozenOnHover } from './useFrozenOnHover';
 import { useMenuContext } from './useMenuContext';

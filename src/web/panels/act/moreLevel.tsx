@@ -1,6 +1,5 @@
 // The way from a menu's first level to the list behind "More", and back.
 import { useState } from 'react';
-import { controls } from '../../store';
 import { lazyComponent } from '../../ui/lazyComponent';
 import { MenuItem } from '../../ui/menu/Menu';
 import { useWords } from '../../ui/words';
@@ -35,13 +34,5 @@ export function MoreItem({ hasFocus, onChoose }: ReturnType<typeof useMoreLevel>
     >
       {useWords().offers.more}
     </MenuItem>
-  );
-}
-
-/** Opens a tab of the side panel, and moves the focus to it. */
-export function showTab(tab: 'details' | 'settings'): void {
-  controls.showPanel(tab);
-  requestAnimationFrame(() =>
-    document.querySelector<HTMLElement>('[role="tab"][aria-selected="true"]')?.focus(),
   );
 }

@@ -5,11 +5,12 @@ import { controls, useStore } from '../../store';
 import { useReplayedMitigation } from '../../store/runs/mitigationReplay';
 import { useIsKillPending } from '../../ui/earlyKill';
 import { focusStage } from '../../ui/focus';
+import { useIsPhoneLayout } from '../../ui/phoneLayout';
 import { useIsServed } from '../../ui/runStatus';
 import { useWords } from '../../ui/words';
 import { actionText, filterUserActions } from '../time/actionText';
 import { JobLine } from './job/lazyJob';
-import { NextSteps, SuggestionButton, useSuggestions } from './NextActions';
+import { NextSteps, NoMitigationNote, SuggestionButton, useSuggestions } from './NextActions';
 import type { Suggestion } from './NextActions';
 import { useAwaitsPlay, useChapters, useOpeningText, useUpcomingSteps } from './useChapters';
 
@@ -54,20 +55,29 @@ export function LatestStep() {
 /** The number of suggestions that look like buttons. Further ones are text links. */
 const MAX_BUTTONS = 2;
 
-/** The suggested actions, above a row of text links. With `hasStep`, the latest step comes first. */
+/**
+ * The suggested actions, above a row of text links. With `hasStep`, the latest step comes first. A phone shows
+ * only the best action, so that the story has room.
+ */
 export function Guide({ hasStep = false }: { readonly hasStep?: boolean }) {
   const { menus, topics } = useWords();
   const { actions, mitigationLink, replay, nextTopic } = useSuggestions();
   const hasChapters = useChapters().length > 0;
-  const links = [...useUndoActions(), ...(replay ? [replay] : [])];
+  const isPhone = useIsPhoneLayout();
+  const links = [
+    ...useUndoActions(),
+    ...(replay ? [replay] : []),
+    ...(mitigationLink && isPhone ? [mitigationLink] : []),
+  ];
   return (
     <section className="guide" aria-label={menus.guide}>
       {hasStep && hasChapters && <LatestStep />}
+      {!hasStep && <NoMitigationNote />}
       <NextSteps>
-        {actions.map((action, index) => (
+        {(isPhone ? actions.slice(0, 1) : actions).map((action, index) => (
           <SuggestionButton key={action.id} of={action} className={index < MAX_BUTTONS ? 'large' : 'link'} />
         ))}
-        {mitigationLink && <SuggestionButton of={mitigationLink} className="link" />}
+        {mitigationLink && !isPhone && <SuggestionButton of={mitigationLink} className="link" />}
       </NextSteps>
       <div className="guide-links">
         {links.map((link) => (

@@ -5,8 +5,10 @@ import { useShallow } from 'zustand/react/shallow';
 import { isUsersFaultOrRepair } from '../../../story/chapters/entries';
 import { hasStoryBegun, isAtRest } from '../../../story/chapters/forecast';
 import { keyText } from '../../../story/commands/text';
+import { restOfJob } from '../../../offers/gestures/restOfMove';
 import { isScriptAhead } from '../../../offers/suggestions/guideProgress';
 import { SUGGESTED_VALUE } from '../../../offers/suggestions/keyOffers';
+import { isLossUnpreventable } from '../../../offers/mitigation/mitigation';
 import type { IncidentFacts } from '../../../offers/mitigation/mitigation';
 import { nextActions } from '../../../offers/suggestions/nextActions';
 import type { NextActionState, StoryButton } from '../../../offers/suggestions/nextActions';
@@ -20,6 +22,7 @@ import { useReplayedMitigation, useTriedMitigation } from '../../store/runs/miti
 import { focusNextSteps, focusStage, isKeyboardFocus } from '../../ui/focus';
 import { useIsPhoneLayout } from '../../ui/phoneLayout';
 import { useRunLive, useRunState, useRunStores } from '../../ui/runStores';
+import { useQuery } from '../../ui/useQuery';
 import { useWords } from '../../ui/words';
 import { useStageSuggestion } from '../act/NodeActions';
 import { performOffer, performAndFocus } from '../act/performOffer';
@@ -153,6 +156,26 @@ function useStoryButtons(state: NextActionState): readonly StoryButton[] {
 }
 
 /**
+ * Returns the suggestions for `buttons`. The repair of a slot that an interrupted job has left open also
+ * finishes that job.
+ */
+function useSuggestionsOf(buttons: readonly StoryButton[], state: NextActionState): Suggestion[] {
+  const words = useWords();
+  const offers = buttons.map((button) => (button.type === 'offer' ? button.offer.kind : null));
+  const hasRepair = offers.includes('repair') || offers.includes('finishMove');
+  const job = useQuery(hasRepair ? { kind: 'reshard', withFixes: true } : null);
+  const rest = job && restOfJob(job, state.context);
+  return buttons.map((button, at) => ({
+    ...suggestionOf(button, state, words),
+    ...(rest &&
+      rest.repair?.kind === offers[at] && {
+        text: words.gestures.repairAndFinish,
+        press: () => performAndFocus(rest.actions, focusNextSteps),
+      }),
+  }));
+}
+
+/**
  * Returns the suggested actions with the main one first, and the ways to go on. A screen has one main button,
  * so the stage's Kill takes that role from the story. A phone has no button on its stage, so Kill is listed here.
  */
@@ -161,7 +184,7 @@ export function useSuggestions() {
   const state = useNextActionState();
   const isPhone = useIsPhoneLayout();
   const onStage = useStageSuggestion(state, true);
-  const all = useStoryButtons(state).map((button) => suggestionOf(button, state, words));
+  const all = useSuggestionsOf(useStoryButtons(state), state);
   const kill =
     onStage && suggestionOf({ type: 'offer', offer: onStage.offer, isPrimary: true }, state, words);
   const mitigationLink = all.find(({ id, emphasis }) => id === 'mitigation' && !emphasis);
@@ -176,6 +199,17 @@ export function useSuggestions() {
     replay: all.find(({ id }) => id === 'replay'),
     nextTopic: all.find(({ id }) => id === 'nextTopic'),
   };
+}
+
+/** Says why no setting is offered after a loss, if none could have prevented it. */
+export function NoMitigationNote() {
+  const { compare } = useWords();
+  const { context, notes } = useNextActionState();
+  const incident = useIncidentFacts();
+  return (
+    incident &&
+    isLossUnpreventable(context, notes, incident) && <p className="guide-note">{compare.noSettingHelps}</p>
+  );
 }
 
 /** The number of Latin letters that fit into two lines of a phone's main button at its usual size. */

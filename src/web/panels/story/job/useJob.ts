@@ -5,7 +5,7 @@ import { useStore as useZustand } from 'zustand';
 import type { GestureTexts } from '../../../../i18n/texts/stage/gestures';
 import { OPERATOR } from '../../../../i18n/formatting/wire';
 import { formatReply } from '../../../../runs/rediscli';
-import { hasLostLastReplica, reshardActionFor } from '../../../../offers/gestures/gestures';
+import { hasLostLastReplica } from '../../../../offers/gestures/gestures';
 import { latestMigrationResult, migrationLines } from '../../../../offers/gestures/migrationResult';
 import type { AtomicMigrationResult } from '../../../../offers/gestures/migrationResult';
 import { serverNamed } from '../../../../offers/actions/offer';
@@ -17,7 +17,7 @@ import {
   reshardRemarks,
   reshardText,
 } from '../../../../offers/gestures/progress';
-import { restOfMove, restOfRebalance } from '../../../../offers/gestures/restOfMove';
+import { restOfJob } from '../../../../offers/gestures/restOfMove';
 import { controls, front, useStore } from '../../../store';
 import type { AnswerTo } from '../../../store';
 import { focusStage } from '../../../ui/focus';
@@ -61,12 +61,11 @@ const presentTexts = (texts: readonly (string | false | null | undefined)[]): st
   texts.flatMap((text) => (text ? [text] : []));
 
 function finishOf(reshard: Reshard, context: OfferContext, texts: GestureTexts): Job['finish'] {
-  const rest = restOfMove(reshard, context);
-  const action = rest ? reshardActionFor(rest, context) : restOfRebalance(reshard, context);
-  if (!action) return undefined;
+  const rest = restOfJob(reshard, context);
+  if (!rest) return undefined;
   return {
-    label: rest ? texts.finish(rest.count, rest.to) : texts.finishRebalance,
-    run: () => performAndFocus([action], focusStage),
+    label: rest.move ? texts.finish(rest.move.count, rest.move.to) : texts.finishRebalance,
+    run: () => performAndFocus(rest.actions, focusStage),
   };
 }
 

@@ -1,0 +1,20 @@
+// The first of two chained commands. Source: SPEC O19.
+import { waitForJoin } from './join';
+import { loadCluster } from './load';
+import { parseOptions, readHost } from './options';
+import type { CommandLine } from './options';
+import { run } from './program';
+import type { Ending, Program } from './program';
+import { MOVE_SLOTS } from './state';
+
+/** Runs a command, and then waits until all nodes agree on the slots, since the next command checks that. */
+export function* untilAgreed(line: CommandLine): Program<Ending> {
+  const { argv, version } = line;
+  const ending = yield* run(argv[0] === MOVE_SLOTS ? 'moveRange' : 'main', line);
+  const options = parseOptions({ argv: ['check', argv[1] ?? ''], version });
+  const at = readHost(argv.slice(1, 2));
+  if (ending !== true || 'said' in options || at === null) return ending;
+  const found = yield* loadCluster(at, options);
+  if (found) yield* waitForJoin(found.nodes, version);
+  return found !== null;
+}
