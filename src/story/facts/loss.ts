@@ -60,7 +60,8 @@ export const findLoss: FactFinder<'loss'> = (facts, { isEnd, mode, keyView = nul
 export const findNoLoss: FactFinder<'noLoss'> = (facts) => {
   const cost = incidentCostOf(facts);
   const { reportsCost, data } = situationOf(facts);
-  const isLossAhead = 'keepers' in data && data.keepers.length > 0;
-  const isSafe = reportsCost && !isLossAhead && isAllWritable(facts) && !hasLoss(cost);
+  // Data that a restarted master lacks does not count as lost while a replica or a disk has it.
+  const mayLackData = 'lacksWrites' in data && (data.lacksWrites || data.keys === 0);
+  const isSafe = reportsCost && !mayLackData && isAllWritable(facts) && !hasLoss(cost);
   return isSafe ? { data: cost, role: 'extra' } : null;
 };
