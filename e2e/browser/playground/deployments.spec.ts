@@ -56,7 +56,7 @@ test('standalone: what it kept on its disk comes back with its restart, and noth
   await page.locator('.node-menu').getByRole('menuitem', { name: 'Bring n1 back' }).click();
   await expect(sentence(page)).toContainText('n1 came back empty', told);
   await page.getByRole('tab', { name: 'Settings' }).click();
-  await page.getByLabel('On disk').selectOption('every write (AOF)');
+  await page.getByLabel('On disk', { exact: true }).selectOption('every write (AOF)');
   await button(page, 'From now on').click();
   await page.getByRole('tab', { name: 'Story' }).click();
   await expect(story(page)).toContainText('CONFIG REWRITE');
@@ -210,7 +210,7 @@ async function violations(page: Page): Promise<readonly string[]> {
 test('nothing keeps people out of chooser, form and commands in any theme', async ({ page }) => {
   await openPage(page, '?scenario=sentinel&autoplay=no');
   await openMore(page, 's1');
-  await expect(page.locator('[data-offer="changeVersion"]')).toBeAttached();
+  await expect(page.locator('[data-offer="changeVersion"]').first()).toBeAttached();
   expect(await violations(page)).toEqual([]);
   await openCatalogue(page);
   await expect(page.getByRole('dialog')).toBeVisible();
