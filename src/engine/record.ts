@@ -79,6 +79,12 @@ export interface ReplicaChoice {
   readonly rivals: readonly string[];
 }
 
+/**
+ * Why a cluster node is down. With `joined` and `delayed` it only waits out a delay, before it first serves
+ * or before it serves again.
+ */
+export type DownCause = 'uncovered' | 'minority' | 'joined' | 'delayed';
+
 /** What was true when a note was made, beyond its own values. Each type of note has only the fields that its chapter needs. */
 export interface NoteContext extends Inheritance {
   /** The number of servers and sentinels in the world. */
@@ -94,7 +100,7 @@ export interface NoteContext extends Inheritance {
   readonly keysLoaded?: number;
   /** On `healed`: whether no cut is left. */
   readonly isWhole?: boolean;
-  /** Whether the note's process is a master. On `clusterUp`, only a master with slots counts. */
+  /** Whether the note's process, or a reply's server, is a master. On `clusterUp`, only a master with slots counts. */
   readonly isMaster?: boolean;
   readonly master?: string;
   readonly allowsReads?: boolean;
@@ -122,6 +128,12 @@ export interface NoteContext extends Inheritance {
   readonly cutOffServer?: string;
   /** Whether a terminal got CLUSTERDOWN from a node that only waits out a delay before it serves. */
   readonly isTooEarly?: boolean;
+  /** On a reply: how many replicas are connected to its server. */
+  readonly replicas?: number;
+  /** On a reply of CLUSTERDOWN: why its node is down. */
+  readonly downCause?: DownCause;
+  /** On a failed `operatorDone`: the node that has answered CLUSTERDOWN because it has only just joined. */
+  readonly newcomer?: string;
   /** The number of slots that a failover leaves with the failed master, whose name is in `master`. */
   readonly stranded?: number;
   /** Whether the `stranded` slots keep the note's node down, by cluster-require-full-coverage. */

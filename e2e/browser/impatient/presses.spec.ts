@@ -54,7 +54,7 @@ test('a line that is typed before the engine has arrived leaves the field, shows
   await page.keyboard.press('Enter');
   await expect(page.locator('.trouble code')).toHaveText(['INCR visits']);
   arrive();
-  await expect(page.locator('.key-reply')).toContainText('(integer) 1');
+  await expect(page.locator('.field-answer')).toContainText('(integer) 1');
   expect(await timelineOf(page)).toEqual(['INCR visits']);
 });
 
@@ -105,7 +105,7 @@ test('the field takes a long value whole', async ({ page }) => {
   await page.keyboard.insertText(`SET long ${'x'.repeat(1503)}`);
   await page.keyboard.press('Enter');
   await typeInKeyField(page, 'STRLEN long');
-  await expect(page.locator('.key-reply')).toContainText('(integer) 1503');
+  await expect(page.locator('.field-answer')).toContainText('(integer) 1503');
 });
 
 test.describe('a figure', () => {

@@ -18,5 +18,5 @@ test('a step of a lesson has its own headline while nothing happens', async ({ p
   await openPage(page, '?lesson=slots&step=mget');
   await expect(page.getByRole('heading')).toHaveText('One command asks for two keys');
   await page.getByRole('button', { name: 'Playground' }).click();
-  await expect(page.locator('.headline')).toHaveText('n3 stored user:82');
+  await expect(page.locator('.field-answer')).toContainText('user:82');
 });

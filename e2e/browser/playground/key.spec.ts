@@ -6,9 +6,9 @@ test('a key is set while paused, is in the address, and survives its master', as
   const field = page.getByRole('textbox', { name: 'Try a key or a command' });
   await field.fill('owner');
   await field.press('Enter');
-  await expect(page.locator('.key-reply')).toHaveText('n1: (nil)');
+  await expect(page.locator('.field-answer')).toContainText('GET owner → (nil)');
   await page.getByRole('button', { name: 'Set owner to "hello"' }).click();
-  await expect(page.locator('.headline')).toHaveText('You set owner to "hello"');
+  await expect(page.locator('.field-answer')).toContainText('SET owner hello → OK');
   await expect(node(page, 'n4')).toHaveAttribute('aria-label', /owner is "hello"/);
   await expect(page).toHaveURL(/follow=owner/);
   await page.getByRole('button', { name: 'Why slot 1309?' }).click();
@@ -29,7 +29,7 @@ test("a tutorial's keys are free in the playground, and its address keeps that",
   async function expectReply(reply: RegExp): Promise<void> {
     await field.fill('HSET user:1 name Ada');
     await field.press('Enter');
-    await expect(page.locator('.key-reply')).toHaveText(reply);
+    await expect(page.locator('.field-answer')).toHaveText(reply);
   }
   await openPage(page, '?t=2s&autoplay=no');
   await expectReply(/\(integer\) 1/);
@@ -38,21 +38,38 @@ test("a tutorial's keys are free in the playground, and its address keeps that",
   await expectReply(/WRONGTYPE/);
 });
 
-test('the headline tells a refused command, and one without a key', async ({ page }) => {
-  await openPage(page, '?t=2s&autoplay=no');
-  const field = page.getByRole('textbox', { name: 'Try a key or a command' });
-  for (const [line, place, text] of [
-    ['CLUSTER FAILOVER', '.headline', /^n1 answered CLUSTER FAILOVER with an error$/],
-    ['MSET owner 1 name 2', '.headline', /^CROSSSLOT: owner and name are in different slots$/],
-    ['SET name "Ada L', '.headline', /^Your command was not sent$/],
-    ['PING', '.headline', /^n\d answered PING$/],
-    ['SET name “Ada L”', '.key-reply', /^Use straight quotes/],
-  ] as const) {
-    await field.fill(line);
-    await field.press('Enter');
-    await expect(page.locator(place)).toHaveText(text);
-  }
-});
+for (const viewport of [
+  { width: 1366, height: 800 },
+  { width: 390, height: 844 },
+])
+  test(`the answer stands at the field until the next action, and the picture holds still: ${viewport.width} px`, async ({
+    page,
+  }) => {
+    await page.setViewportSize(viewport);
+    await openPage(page, '?t=2s&autoplay=no');
+    const answer = page.locator('.field-answer');
+    const field = page.getByRole('textbox', { name: 'Try a key or a command' });
+    const box = await page.locator('.stage-frame').boundingBox();
+    if (viewport.width < 560) await page.locator('.type-button').click();
+    for (const [line, text] of [
+      ['CLUSTER FAILOVER', /^CLUSTER FAILOVER → ERR .* n1 answered/],
+      ['SET name "Ada L', /not sent A quote is not closed/],
+      ['SET name “Ada L”', /Use straight quotes/],
+      ['sett a b', /unknown command .* Did you mean SET\?/],
+      ['MSET owner 1 name 2', /→ CROSSSLOT .* same hash tag/],
+    ] as const) {
+      await field.fill(line);
+      await field.press('Enter');
+      await expect(answer).toHaveText(text);
+      expect(await page.locator('.stage-frame').boundingBox()).toEqual(box);
+    }
+    await expect(page.locator('.headline')).toHaveText('Three masters share all keys');
+    await page.reload();
+    await expect(answer).toContainText('CROSSSLOT');
+    await node(page, 'n2').click();
+    await page.getByRole('menuitem', { name: /^Kill/ }).click();
+    await expect(answer).toBeEmpty();
+  });
 
 test('a lesson follows its key, and shows the write that is about to be lost', async ({ page }) => {
   await openPage(page, '?lesson=lost&step=2');
@@ -104,7 +121,7 @@ test('a chip stays when its value changes, and a long reply covers neither it no
   await expect(chip).toContainText('0123');
   await expect.soft(chip).not.toHaveAttribute('data-faded');
   await type('GET lock');
-  await expect(page.locator('.key-reply')).toContainText('0123');
+  await expect(page.locator('.field-answer')).toContainText('0123');
   const form = await page.locator('.key-field').boundingBox();
   for (const other of [page.locator('[data-chip="n3"]'), page.locator('.prompt')]) {
     const box = await other.boundingBox();

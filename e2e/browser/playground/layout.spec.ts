@@ -137,8 +137,8 @@ test.describe('on a phone', () => {
     await page.setViewportSize({ width: 390, height: 360 });
     await field.fill('SET name Ada');
     await field.press('Enter');
-    await expect(page.locator('.key-reply')).toContainText('OK');
-    for (const part of [page.locator('.headline'), field, page.locator('.key-reply')])
+    await expect(page.locator('.field-answer')).toContainText('OK');
+    for (const part of [page.locator('.headline'), field, page.locator('.field-answer')])
       await expect(part).toBeInViewport({ ratio: 1 });
   });
 

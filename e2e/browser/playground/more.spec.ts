@@ -65,7 +65,7 @@ for (const view of ['ring', 'shards'])
   test(`the pin at a key's slot opens the key's menu, which moves the slot, in ${view}`, async ({ page }) => {
     await openPage(page, `${PAUSED}&view=${view}`);
     await typeInKeyField(page, 'SET name Ada');
-    await expect(page.locator('.headline')).toHaveText('You set name to "Ada"');
+    await expect(page.locator('.field-answer')).toContainText('SET name Ada → OK');
     // Found and measured in one step, since a redraw replaces the pin's elements.
     const pin = await page.evaluate(() => {
       const shape = document.querySelector('path.hs-pin, g.hs-pin rect');

@@ -120,7 +120,7 @@ test('a teacher changes the scenario, sets a key, fails over by hand and adds a 
   await page.keyboard.press('Escape');
   await page.getByRole('button', { name: 'Type', exact: true }).click();
   await page.keyboard.type('nowhere\n');
-  await expect(page.locator('.key-reply')).toContainText('nil');
+  await expect(page.locator('.field-answer')).toContainText('nil');
   await clickThrough(page, 'Kill n1');
   await openCatalogue(page);
   await expect(page.locator('.topic')).toHaveCount(12);
@@ -130,7 +130,7 @@ test('a teacher changes the scenario, sets a key, fails over by hand and adds a 
 
   await page.getByRole('button', { name: 'Type', exact: true }).click();
   await page.keyboard.type('SET name Ada\n');
-  await expect(page.locator('.key-reply')).toContainText('OK');
+  await expect(page.locator('.field-answer')).toContainText('OK');
   expect(await seriousViolations(page)).toEqual([]);
   for (const action of ['Kill n1', 'Make n2 the master', 'Point the clients at n2', 'Make n3 a replica'])
     await clickThrough(page, action);

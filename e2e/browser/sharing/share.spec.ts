@@ -232,7 +232,7 @@ test('a run is saved as a file and opened again, chosen or dropped; a bad one ch
   await failover(page);
   await page.getByRole('textbox', { name: 'Try a key or a command' }).fill('GET 열쇠');
   await page.keyboard.press('Enter');
-  await expect(page.locator('.key-reply')).toContainText('Press Play');
+  await expect(page.locator('.field-answer')).toContainText('Press Play');
   await openShare(page);
   const hash = await shownHash(page);
   await unfold(page, 'File');

@@ -103,7 +103,7 @@ for (const address of ['', 'embed.html?field=yes'])
     await openPage(page, address);
     await page.getByRole('button', { name: 'Kill n1' }).click();
     await typeInKeyField(page, SCRIPT);
-    const notice = page.locator('.trouble');
+    const notice = page.locator('.field-answer');
     await expect(notice).toContainText('Not done: a part of the simulation could not be loaded.');
     expect(await seriousViolations(page)).toEqual([]);
     await page.unroute(LUA);

@@ -1,39 +1,56 @@
-// The headline after a command, judged at every screen on the way.
+// The answer to a command, and a figure's headline after one, judged at every screen on the way.
 import { expect, test } from 'vitest';
 import { catalogue as en } from '../../../src/i18n/en';
 import { catalogue as ko } from '../../../src/i18n/ko';
 import { wrongIn } from '../../../src/i18n/testdata/wrong';
+import { answerOf } from '../../../src/story/answer';
 import { sentenceOf } from '../../../src/story/sentence';
 import { checkClaims } from './checkClaims';
 import { following } from '../runs/keyRun';
+import type { Screen } from '../runs/screens';
+import type { KeyView } from '../../../src/worker/key/keyView';
 import type { ClaimJudge } from './claim';
-import { commandJudge, commandStatements } from './command';
+import { answerText, commandJudge, commandStatements } from './command';
 import { runOf } from './judged';
 import { subjectStatement } from './subject';
 
-/** Returns the headline and its line after a transcript whose lines are separated by semicolons. */
-function sentenceAfter(lines: string, followedKey?: string, wait = '0.3s'): string {
-  const plain = runOf(`${lines}; run for=${wait}`.replaceAll('; ', '\n'));
-  const keyRun = followedKey === undefined ? null : following(plain, followedKey);
-  let texts: readonly string[] = [];
-  const statements: ClaimJudge['statements'] = (screen) => {
-    const keyView = keyRun?.view() ?? null;
-    texts = [en, ko]
-      .map((words) => sentenceOf(screen.look, words, { keyView, mode: 'figure' }))
-      .map(({ headline, line }) => `${headline} / ${line}`);
-    return [...commandStatements(screen, keyView), subjectStatement(screen, keyView)];
+type Reader = (screen: Screen, words: typeof en, keyView: KeyView | null) => string;
+
+/** Returns a function that reads a text after a transcript whose lines are separated by semicolons. */
+const after =
+  (read: Reader) =>
+  (lines: string, followedKey?: string, wait = '0.3s'): string => {
+    const plain = runOf(`${lines}; run for=${wait}`.replaceAll('; ', '\n'));
+    const keyRun = followedKey === undefined ? null : following(plain, followedKey);
+    let texts: readonly string[] = [];
+    const statements: ClaimJudge['statements'] = (screen) => {
+      const keyView = keyRun?.view() ?? null;
+      texts = [en, ko].map((words) => read(screen, words, keyView));
+      return [...commandStatements(screen, keyView), subjectStatement(screen, keyView)];
+    };
+    expect(checkClaims(keyRun ?? plain, [{ ...commandJudge, statements }])).toEqual([]);
+    const [english = '', korean = ''] = texts;
+    expect([...wrongIn(english, 'en'), ...wrongIn(korean, 'ko')]).toEqual([]);
+    return english;
   };
-  expect(checkClaims(keyRun ?? plain, [{ ...commandJudge, statements }])).toEqual([]);
-  const [english = '', korean = ''] = texts;
-  expect([...wrongIn(english, 'en'), ...wrongIn(korean, 'ko')]).toEqual([]);
-  return english;
-}
+
+const sentenceAfter = after(({ look }, words, keyView) => {
+  const { headline, line } = sentenceOf(look, words, { keyView, mode: 'figure' });
+  return `${headline} / ${line}`;
+});
+const answerAfter = after(
+  ({ look }, words, keyView) => answerText(answerOf(look, words, { keyView })) || 'none',
+);
+const pausedAnswerAfter = after(({ look, run }, words) =>
+  answerText(answerOf(look, words, { pausedAt: run.simulation.now })),
+);
 
 const alone = 'standalone seed=7; run for=1s';
 const pair = 'replication replicas=1 seed=7; run for=1s';
 const watched = 'sentinel replicas=1 seed=7; run for=1s';
 const calm = 'cluster replicas=0 seed=7; run for=1s';
 const busy = 'cluster replicas=1 cluster-node-timeout=1000 rate=5 seed=7; run for=1s';
+const joined = `cluster replicas=0 preload=2000 keys=2000 seed=7; run for=1s; add; run for=3s; operator add-node n4 n1; run for=2s`;
 const halfMoved = [
   calm,
   'client c1 MSET {cart}:1 a {cart}:2 b',
@@ -68,91 +85,143 @@ test.each([
 });
 
 test.each([
-  [`${watched}; ${typed(7001, 'SET foo bar')}`, 'n2 refused the write: a replica is read-only'],
-  [`${alone}; client c1 SET a 1; client c1 LPUSH a x`, 'n1 refused LPUSH: the key holds another type'],
-  [`${alone}; client c1 SET a x; client c1 incr a`, 'n1 refused INCR: not an integer'],
-  [`${alone}; client c1 SET a Ada Lovelace`, 'n1 refused SET: syntax error / A value with spaces'],
-  [`${alone}; client c1 SET a 1 EX`, 'n1 refused SET: syntax error / An option'],
-  [`${alone}; client c1 GET a b`, 'n1 refused GET: wrong number of arguments'],
-  [`${alone}; client c1 GET`, 'wrong number of arguments / An argument is missing'],
+  [`${watched}; ${typed(7001, 'SET foo bar')}`, '/ n2 was a replica of n1, and a replica is read-only.'],
+  [`${alone}; client c1 SET a 1; client c1 LPUSH a x`, '/ The key held another type'],
+  [`${alone}; client c1 SET a x; client c1 incr a`, 'was not an integer'],
+  [`${alone}; client c1 SET a Ada Lovelace`, 'SET a Ada Lovelace → ERR syntax error / A value with spaces'],
+  [`${alone}; client c1 SET a 1 EX`, '/ An option'],
+  [`${alone}; client c1 GET`, '/ An argument is missing'],
   [`${alone}; client c1 APPEND a Ada Lovelace`, 'A value with spaces needs quotes'],
-  [`${alone}; client c1 GTE a`, 'n1 does not know the command GTE'],
-  [`${watched}; node s1 GET a`, 's1 does not know the command GET / A sentinel stores no keys'],
-  [`${pair}; client c1 SENTINEL MASTERS`, 'SENTINEL MASTERS / Only a sentinel knows'],
-  [
-    `${alone}; node n1 CONFIG SET requirepass x; ${typed(7000, 'GET a')}`,
-    'n1 refused GET: it needs a password',
-  ],
-  [
-    `${alone}; node n1 CONFIG SET maxmemory 1; run for=1s; node n1 SET a 1`,
-    'n1 refused SET: its memory is full',
-  ],
+  [`${alone}; client c1 GTE a`, '/ Did you mean GET?'],
+  [`${alone}; client c1 sett a b`, '/ Did you mean SET?'],
+  [`${alone}; client c1 FROBNICATE a`, '/ Check the spelling'],
+  [`${watched}; node s1 GET a`, '/ s1 is a sentinel'],
+  [`${pair}; client c1 SENTINEL MASTERS`, '/ Only a sentinel knows'],
+  [`${alone}; node n1 CONFIG SET requirepass x; ${typed(7000, 'GET a')}`, '/ n1 asked for a password'],
+  [`${alone}; node n1 CONFIG SET maxmemory 1; run for=1s; node n1 SET a 1`, '/ The memory of n1 was full'],
   [
     `${alone}; node n1 CONFIG SET min-replicas-to-write 1; run for=1s; node n1 SET a 1`,
-    'n1 refused the write: too few replicas',
+    '/ n1 had fewer replicas',
   ],
-  [`${calm}; node n1 CLUSTER DELSLOTS 5; run for=1s; node n1 GET b`, 'n1 refused GET: the cluster is down'],
-  [`${alone}; client c1 RENAME a b`, 'n1 answered RENAME with an error / ERR no such key'],
-])('a refusal names its server: %s', (lines, expected) => {
-  expect(sentenceAfter(lines)).toContain(expected);
+  [`${calm}; node n1 CLUSTER DELSLOTS 5; run for=1s; node n1 GET b`, '/ Some slots had no working master'],
+  [`${busy}; cut n1 | *; run for=3s; node n1 GET b`, '/ n1 could not reach a majority'],
+  [`${calm}; kill n1; restart n1; run for=0.5s; node n1 GET b; run for=6s`, '/ n1 was only just back'],
+  [
+    `${joined}; node n4 CLUSTER SETSLOT 3300 IMPORTING <n1>; node n4 GET b; run for=6s`,
+    '/ n4 had only just joined',
+  ],
+  [`${calm}; client c1 MGET a b`, '/ Keys with the same hash tag'],
+  [`${alone}; client c1 RENAME a b`, 'RENAME a b → ERR no such key / n1 answered.'],
+  [`${alone}; ${typed(7000, 'SET a "Ada')}`, 'SET a "Ada → not sent / A quote is not closed'],
+  [
+    `${alone}; ${typed(7000, 'PING')}; kill n1; terminal t1 GET a; run for=1s`,
+    'GET a → no result / n1 was dead',
+  ],
+  [
+    `${pair}; ${typed(7001, 'PING')}; node n2 CLIENT KILL TYPE normal; run for=1s; terminal t1 GET a`,
+    '/ The connection to n2 was closed',
+  ],
+  [`${alone}; freeze n1; client c1 GET a; run for=12s`, 'GET a → no result /'],
+
+  [`${calm}; client c1 SET name Ada`, 'SET name Ada → OK / name belongs to slot 5798.'],
+  [`${calm}; client c1 GET {name}:a`, '/ The hash tag name gives slot 5798.'],
+  [
+    `${calm}; terminal t1 redis-cli -c -p 7000 GET foo`,
+    'slot 12182. n1 redirected the client to n3 (MOVED).',
+  ],
+  [`${calm}; node n2 DBSIZE`, '/ Only n2 was asked'],
+  [`${alone}; client c1 MSET a 1 b 2; client c1 DEL a b c`, '(integer) 2 / DEL counts only keys that exist.'],
+  [`${pair}; client c1 SET a 1; run for=1s; node n2 GET a`, 'GET a → "1" / n2 answered as a replica'],
+  [`${alone}; client c1 SET a 1; client c1 TTL a`, '-1 / The key existed'],
+  [`${alone}; client c1 TTL a`, '-2 / The key did not exist'],
+  [`${pair}; ${typed(7000, 'SET a 1', 'WAIT 1 100')}`, '/ 1 replica of n1 confirmed'],
+  [`${pair}; ${typed(7000, 'SET a 1', 'WAIT 2 100')}`, '/ n1 had only 1 replica connected'],
+  [
+    `${pair}; cut n1 | n2; ${typed(7000, 'SET a 1', 'WAIT 1 100')}`,
+    '/ No replica of n1 confirmed within 100 ms',
+  ],
+  [`${pair}; ${typed(7000, 'SET a 1', 'WAIT 2 0')}`, '→ no reply yet / WAIT returns when 2 replicas'],
+  [`${alone}; ${typed(7000, 'MULTI')}`, 'MULTI → OK / The commands of a transaction'],
+  [`${alone}; ${typed(7000, 'MULTI', 'SET a 1')}`, 'QUEUED / n1 only queued it'],
+  [`${alone}; ${typed(7000, 'MULTI', 'SET a x', 'INCR a', 'EXEC')}`, '/ 1 command failed'],
+  [`${alone}; ${typed(7000, 'MULTI', 'SET a', 'EXEC')}`, 'so none of them ran'],
+  [`${alone}; ${typed(7000, 'WATCH a', 'SET a 1', 'MULTI', 'GET a', 'EXEC')}`, '/ A watched key had changed'],
+  [`${alone}; client c1 PUBLISH news hi`, '/ A message is not stored'],
+  [`${pair}; client c1 PUBLISH news hi`, '/ n1 counted only its own subscribers'],
+  [`${calm}; client c1 SPUBLISH weather rain`, '/ Only the shard of'],
+  [`${alone}; ${typed(7000, 'SELECT 1')}`, '/ SELECT holds only'],
+  [`${alone}; client c1 MSET a 1 b 2 c 3 d 4 e 5; client c1 SCAN 0 COUNT 1`, 'Call SCAN again'],
+])('the answer explains a reply: %s', (lines, expected) => {
+  expect(answerAfter(lines)).toContain(expected);
+});
+
+const script = 'client c1 SCRIPT LOAD "return 1"; run for=0.1s';
+const callScript = 'client c1 EVALSHA e0e1f9fabfc9d4800c877a703b823ac0578ff8db 0; run for=2s';
+const replaced = 'kill n1; run until=+switch-master within=60s; run for=2s';
+const createGroup = 'client c1 XGROUP CREATE a workers $ MKSTREAM; run for=0.1s';
+
+test.each([
+  [`${watched}; ${script}; ${replaced}; ${callScript}`, '/ You loaded this script on n1. n2 did not have it'],
+  [`${alone}; ${script}; kill n1; restart n1; run for=1s; ${callScript}`, '/ n1 restarted after you loaded'],
+  [`${alone}; ${script}; client c1 SCRIPT FLUSH; run for=0.1s; ${callScript}`, '/ n1 answered.'],
+  [
+    `${watched}; cut n1 | n2; client c1 SET a 1; run for=0.1s; ${replaced}; client c1 GET a; run for=2s`,
+    '(nil) / Your last write to a was lost',
+  ],
+  [
+    `${watched}; cut n1 | n2; client c1 SET a 1; run for=0.1s; ${replaced}; client c1 SET a 2; run for=2s; client c1 GET a`,
+    '"2" / n2 answered.',
+  ],
+  [
+    `${watched}; cut n1 | n2; ${createGroup}; ${replaced}; client c1 XREADGROUP GROUP workers w STREAMS a >; run for=2s`,
+    '/ You created this group on n1, but that write was lost.',
+  ],
+  [`${alone}; client c1 SET a 1 PX 100; run for=1s; client c1 GET a`, '(nil) / Your key a had expired.'],
+  [
+    `${alone}; client c1 SET a 1; run for=0.1s; node n1 CONFIG SET maxmemory-policy allkeys-lru maxmemory 1; run for=1s; client c1 GET a`,
+    '(nil) / n1 had evicted your key a',
+  ],
+  [
+    `${pair}; cut n1 | n2; client c1 SET a 1; run for=0.1s; node n2 GET a`,
+    'did not have your last write yet',
+  ],
+  [
+    `${alone}; client c1 SET a 1 PX 900; run for=0.1s; client c1 GET a; run for=2s`,
+    'GET a → "1" / n1 answered.',
+  ],
+])('the answer gives the reason from this run: %s', (lines, expected) => {
+  expect(answerAfter(lines, 'a')).toContain(expected);
+});
+
+test('an answer outlasts a failover, and ends with the next action', () => {
+  const refused = `${watched}; kill n1; node n2 SET a 1`;
+  expect(answerAfter(`${refused}; run until=+switch-master within=60s`)).toBe(answerAfter(refused));
+  expect(answerAfter(`${refused}; run for=1s; restart n1`)).toBe('none');
+});
+
+test('a paused run says that Play is needed, until the command has had its effect', () => {
+  expect(pausedAnswerAfter(`${calm}; freeze n1; client c1 GET b`)).toMatch(/no reply yet .*Press Play/);
+  expect(pausedAnswerAfter(`${busy}; node n5 CLUSTER FAILOVER`, undefined, '1ms')).toContain('Press Play');
+  expect(pausedAnswerAfter(`${calm}; client c1 GET b`)).not.toContain('Press Play');
+});
+
+test('a reshard that fails at a new node says so', () => {
+  const reshard = 'operator reshard n1 --cluster-from n1 --cluster-to n4 --cluster-slots 100 --cluster-yes';
+  expect(sentenceAfter(`${joined}; ${reshard}; run until=operatorDone within=60s`)).toContain(
+    'had only just joined',
+  );
 });
 
 test.each([
-  [`${busy}; client c1 PING`, /^n\d answered PING \/ No other node was asked. Answer: PONG$/],
-  [`${alone}; ${typed(7000, 'DBSIZE')}`, /^n1 answered DBSIZE \/ Answer: \(integer\) \d+$/],
-  [`${alone}; client c1 MSET a 1 b 2`, /^n1 stored a and b/],
-  [`${alone}; client c1 MSET a 1 b 2; client c1 DEL a b c`, /^n1 deleted 2 of 3 keys/],
-  [
-    `${pair}; client c1 SET a 1; run for=1s; node n2 GET a`,
-    /^GET a returned "1" \/ n2 answered. It is a replica/,
-  ],
-  [
-    `${pair}; client c1 FLUSHALL`,
-    /^n1 deleted all its keys \(FLUSHALL\) \/ Any replicas of it do the same.$/,
-  ],
-  [`${calm}; node n2 FLUSHALL`, /^n2 deleted all its keys .* Other masters keep their keys/],
-  [`${alone}; client c1 SET a 1; client c1 TTL a`, /^TTL a returned -1 \/ The key exists.* n1 answered.$/],
-  [`${alone}; client c1 TTL a`, /^TTL a returned -2 \/ The key does not exist/],
-  [`${calm}; client c1 CLUSTER NODES`, /Answer \(a terminal shows all of it\): /],
+  [`${watched}; ${typed(7001, 'SET foo bar')}`, /^n2 answered SET with READONLY \/ n2 was a replica of n1/],
+  [`${alone}; client c1 RENAME a b`, /^n1 answered RENAME with an error \/ Answer: ERR no such key$/],
   [
     `${alone}; client c1 XADD jobs * task mail; client c1 XREAD STREAMS jobs 0`,
     /^n1 answered XREAD jobs \/ Answer: "jobs"/,
   ],
-  [
-    `${pair}; ${typed(7001, 'PING')}; node n2 CLIENT KILL TYPE normal; run for=1s; terminal t1 GET a`,
-    /^GET got no result: the connection to n2 was closed \/ The next command connects again/,
-  ],
-  [`${pair}; ${typed(7001)}; kill n2; run for=1s; terminal t1 GET a`, /^GET got no result: n2 is dead/],
-  [`${alone}; ${typed(7000, 'GET a', 'SET a "Ada')}`, /^Your command was not sent \/ A quote is not closed/],
-  [`${pair}; ${typed(7000, 'SET a 1', 'WAIT 1 100')}`, /^WAIT: 1 replica of n1 confirmed/],
-  [`${pair}; ${typed(7000, 'SET a 1', 'WAIT 2 100')}`, /^WAIT ended with 1 of 2 replicas/],
-  [`${pair}; ${typed(7000, 'SET a 1', 'WAIT 2 0')}`, /^WAIT is waiting for 2 replicas/],
-  [`${alone}; ${typed(7000, 'MULTI')}`, /^A transaction has begun/],
-  [`${alone}; ${typed(7000, 'MULTI', 'SET a 1')}`, /^n1 queued SET a/],
-  [`${alone}; ${typed(7000, 'MULTI', 'SET a x', 'INCR a', 'EXEC')}`, /^n1 ran .* 2 commands \/ 1 failed/],
-  [`${alone}; ${typed(7000, 'MULTI', 'SET a', 'EXEC')}`, /^n1 discarded the transaction/],
-  [`${alone}; ${typed(7000, 'WATCH a', 'SET a 1', 'MULTI', 'GET a', 'EXEC')}`, /a watched key has changed/],
-  [`${alone}; client c1 PUBLISH news hi`, /^n1 published the message to 0 subscribers/],
-  [
-    `${pair}; client c1 PUBLISH news hi`,
-    /^n1 has published the message \/ .*replicas.* only its own subscribers/,
-  ],
-  [`${pair}; node n2 PUBLISH news hi`, /^n2 published the message to 0 subscribers/],
-  [
-    `${alone}; ${typed(7000, 'SELECT 1')}`,
-    /^This terminal now uses database 1 \/ .* only for its connection/,
-  ],
-  [`${alone}; client c1 MSET a 1 b 2 c 3 d 4 e 5; client c1 SCAN 0 COUNT 1`, /Call SCAN again/],
-  [`${alone}; client c1 SCAN 0 COUNT 100000`, /^n1 answered SCAN \/ Answer/],
-  [`${alone}; client c1 SET a 1; client c1 MEMORY USAGE a`, /^MEMORY USAGE a returned \d+/],
-  [`${alone}; client c1 SDIFF a b`, /^SDIFF returned .* n1 answered for a and b/],
-  [`${alone}; ${typed(7000, 'ZUNION 2 a b')}`, /^ZUNION returned .* n1 answered for a and b/],
-  [`${calm}; ${typed(7000, 'CLUSTER NODES')}`, /\/ Answer: .*…$/],
-  [`${calm}; node n1 PUBLISH news hi`, /^n1 has published the message \/ It passes it on/],
-  [`${calm}; client c1 SSUBSCRIBE weather; client c2 SPUBLISH weather rain`, /in its shard only/],
-  [`${alone}; freeze n1; ${typed(7000)}; client c1 GET a`, /GET a.* \/ .*n1 is frozen\.$/],
-  [`${busy}; kill n1; node n2 PING`, /^n2 answered PING \/ n1 is dead\. Answer: PONG$/],
-])('a reply is answered: %s', (lines, expected) => {
+  [`${alone}; freeze n1; ${typed(7000)}; client c1 GET a`, /^n1 is frozen \/ .* GET a got no result\.$/],
+  [`${busy}; kill n1; node n2 PING`, /^n1 is dead \/ .* PING returned PONG\.$/],
+])('a figure tells a reply in its headline: %s', (lines, expected) => {
   expect(sentenceAfter(lines)).toMatch(expected);
 });
 
@@ -193,14 +262,14 @@ test('a refusal during an election is answered', () => {
   const guarded = `${watched}; node n1 CONFIG SET min-replicas-to-write 1 min-replicas-max-lag 1`;
   const electing = `${guarded}; ${typed(7000)}; cut n1 | n2 s1 s2 s3; run until=+elected-leader within=60s`;
   expect(sentenceAfter(`${electing}; terminal t1 SET a 1`, undefined, '0.01s')).toMatch(
-    /^n1 refused the write/,
+    / leads the failover \/ .* n1 answered SET with NOREPLICAS/,
   );
 });
 
 test('a redirect is still explained after its slot has moved', () => {
   const asked = `${halfMoved}; node n3 MIGRATE 127.0.0.1 7001 {cart}:2 0 1000; ${typed(7002)}; link n2 n3 latency=200ms`;
   const ending = `${asked}; node n2 CLUSTER SETSLOT 15997 NODE <n2>; terminal t1 MGET {cart}:1 {cart}:2`;
-  expect(sentenceAfter(ending)).toMatch(/^n3 redirected MGET with ASK/);
+  expect(sentenceAfter(ending)).toMatch(/^n3 answered MGET with ASK/);
 });
 
 test.each([
@@ -211,15 +280,15 @@ test.each([
   ['client c1 SET name Ada; client c1 GET name', /^name is "Ada" on n2/],
   ['client c1 RPUSH name a b; client c1 LPOP name', /^name is \[b\] on n2 \/ .*Answer: "a"$/],
   ['client c1 SET name Ada; client c1 STRLEN name', /^STRLEN name returned 3/],
-  ['client c1 SET name Ada; client c1 DEL name', /^n2 deleted name/],
+  ['client c1 SET name Ada; client c1 DEL name', /^DEL name returned 1/],
   ['client c1 SET name Ada PX 900; client c1 PING; run for=2s', /^Your key "name" has expired/],
   ['client c1 SET name Ada; terminal t1 ls; run for=2s', /^Three masters share all keys/],
   ['client c1 SET name Ada; kill n1; client c1 PING; run for=4s', /^n4 is the new master/],
-  ['kill n1; node n2 SET name Ada', /^You set name to "Ada" \/ It belongs to .*\. n1 is dead\.$/],
+  ['kill n1; node n2 SET name Ada', /^n1 is dead \/ .* You set name to "Ada"\.$/],
   ['client c1 SET name Ada; node n5 CLUSTER FAILOVER', /^n5 /],
   [
     'cut n2 | n5; client c1 SET name Ada; kill n2; run until=promoted within=60s',
-    /^n5 is the new master, without your last write \/ Your write to name is lost/,
+    /^Your write to name is lost \/ .* n5 is the new master/,
   ],
 ])('with a followed key: %s', (lines, expected) => {
   expect(sentenceAfter(`${busy}; ${lines}`, 'name')).toMatch(expected);

@@ -1,97 +1,91 @@
-// The claims of the headline that says what came of the user's command, checked against all notes of the run.
+// The claims about the user's command, checked against all notes of the run: in the answer at the field, and
+// in the headline of a figure.
 import { myMaster } from '../../../src/engine/cluster/cluster';
 import { keySlot } from '../../../src/engine/server/keyspace/slot';
 import { replyText } from '../../../src/i18n/formatting/wire';
 import type { Note } from '../../../src/engine/record';
 import { catalogue as en } from '../../../src/i18n/en';
+import { answerOf } from '../../../src/story/answer';
 import { sentenceOf } from '../../../src/story/sentence';
 import type { CommandOutcome } from '../../../src/story/answer/commandOutcome';
+import type { CommandResult } from '../../../src/story/answer/commandResult';
 import type { KeyView } from '../../../src/worker/key/keyView';
 import type { Screen } from '../runs/screens';
+import { isEvent } from './answers/truth';
 import type { ClaimJudge, Statement } from './claim';
 import { nodeOf, ownsSlot, running } from './cluster/nodes';
+import { reasonClaims } from './commandReasons';
+import type { Exchange } from './commandReasons';
 import { firstFalse } from './headlines/truth';
 import type { Clauses } from './headlines/truth';
 
-/** The last command that was sent, and the replies to it as redis-cli prints them. */
-interface Exchange {
-  readonly argv: readonly string[];
-  readonly replies: readonly { readonly from: string | null; readonly text: string }[];
-  readonly hasGivenUp: boolean;
-  readonly isClosed: boolean;
-  readonly isInvalid: boolean;
-  /** The servers that the sender has failed to reach since. */
-  readonly failedServers: readonly string[];
+/** For how long after a reply the servers count as unchanged, unless an event comes between, µs. */
+const FRESH_US = 500_000;
+
+function repliesIn(
+  note: Note,
+): { readonly n: number; readonly from: string | null; readonly text: string }[] {
+  const { n } = note;
+  if (note.type === 'clientError') return [{ n, from: note.from, text: `(error) ${note.error}` }];
+  if (note.type === 'reply') return [{ n, from: note.from, text: replyText(note.reply) }];
+  return note.type === 'answered' ? [{ n, from: null, text: replyText(note.reply) }] : [];
 }
 
-function repliesIn(note: Note): Exchange['replies'] {
-  if (note.type === 'clientError') return [{ from: note.from, text: `(error) ${note.error}` }];
-  if (note.type === 'reply') return [{ from: note.from, text: replyText(note.reply) }];
-  return note.type === 'answered' ? [{ from: null, text: replyText(note.reply) }] : [];
-}
-
-function lastExchange(notes: readonly Note[]): Exchange {
-  const sent = notes.findLast((note) => note.type === 'command' || note.type === 'typed');
-  const effects = notes.filter(({ causes }) => causes.some((n) => n === sent?.n));
-  const typed = effects.find((note) => note.type === 'answered')?.argv;
+/** Returns the clauses on what is said of the command in the note `sent`. */
+function resultClauses(
+  result: CommandResult,
+  sent: Note | undefined,
+  { run: { notes, simulation } }: Screen,
+): Clauses {
+  if (sent?.type !== 'command' && sent?.type !== 'typed') return { 'a command was sent': false };
+  const { status, reason, node, command, reply, unreached } = result;
+  const effects = notes.filter(({ causes }) => causes.includes(sent.n));
+  const argv = argvOf(sent, effects);
+  const replies = effects.flatMap(repliesIn);
+  const quoted = (status === 'refused' ? '(error) ' : '') + reply.replace(/…$/, '');
+  const hasReply = status === 'answered' || status === 'refused';
+  const given = replies.findLast(
+    ({ from, text }) => hasReply && [node, null, 'itself'].includes(from) && text.startsWith(quoted),
+  );
+  const end = effects.find(({ n }) => n === given?.n) ?? effects.at(-1) ?? sent;
+  const exchange: Exchange = {
+    sent,
+    argv,
+    effects,
+    text: `${argv[0]?.toUpperCase()}: ${given?.text ?? ''}`,
+    notes,
+    past: notes.filter(({ n }) => n <= end.n),
+    simulation,
+    isFresh: simulation.now - end.at < FRESH_US && !notes.some((note) => note.n > end.n && isEvent(note)),
+  };
+  const claim = reasonClaims[reason];
+  const failure = notes.find(
+    (note) =>
+      note.n > sent.n &&
+      note.process === sent.process &&
+      (note.type === 'clientRefused' || note.type === 'clientTimeout'),
+  );
   return {
-    argv: sent?.type === 'command' ? sent.argv : (typed ?? sent?.line.trim().split(/\s+/) ?? []),
-    replies: effects.flatMap(repliesIn),
-    hasGivenUp: effects.some(({ type }) => type === 'gaveUp' || type === 'prompted'),
-    failedServers: notes
-      .filter(({ n, process }) => process === sent?.process && n > sent.n)
-      .flatMap((note) => (note.type === 'clientRefused' || note.type === 'clientTimeout' ? note.to : [])),
-    isInvalid: effects.some((note) => note.type === 'printed' && note.text.includes('Invalid argument(s)')),
-    isClosed: effects.some(
-      (note) => note.type === 'printed' && /closed the connection|Could not connect/.test(note.text),
-    ),
+    'that was the command': argv.join(' ').toUpperCase().startsWith(command.replace(/…$/, '')),
+    'that server gave that reply': !hasReply || given !== undefined,
+    'it has no reply yet':
+      status !== 'waiting' ||
+      (replies.length === 0 && !effects.some(({ type }) => type === 'gaveUp' || type === 'prompted')),
+    'the client tried that server first':
+      unreached === null || (failure !== undefined && 'to' in failure && failure.to === unreached),
+    [`the reason is ${reason}`]:
+      claim instanceof RegExp ? claim.test(exchange.text) : claim(result, exchange),
   };
 }
 
-/** For each explanation that does not depend on slots, the command and reply that it stands for. */
-const explained: Partial<Record<CommandOutcome['reason'], RegExp>> = {
-  wrote: /called from script/,
-  readOnly: /: \(error\) READONLY/,
-  wrongType: /: \(error\) WRONGTYPE/,
-  clusterDown: /: \(error\) CLUSTERDOWN/,
-  outOfMemory: /: \(error\) OOM/,
-  noReplicas: /: \(error\) NOREPLICAS/,
-  noAuth: /: \(error\) NOAUTH/,
-  unknownCommand: /unknown command/,
-  sentinelCommand: /unknown command/,
-  notSentinel: /^SENTINEL.*unknown command/,
-  wrongArity: /wrong number of arguments/,
-  unquotedArguments: /wrong number of arguments/,
-  moved: /: \(error\) MOVED/,
-  asked: /: \(error\) ASK/,
-  syntax: /syntax error/,
-  unquotedValue: /^SET: .*syntax error/,
-  notInteger: /not an integer/,
-  execAbort: /: \(error\) EXECABORT/,
-  stored: /^\w*SET\w*: OK$/,
-  deleted: /^(?:DEL|UNLINK): \(integer\)/,
-  flushed: /^FLUSHALL: OK$/,
-  flushedInCluster: /^FLUSHALL: OK$/,
-  noTtl: /TTL: \(integer\) -1$/,
-  noKeyForTtl: /TTL: \(integer\) -2$/,
-  confirmed: /^WAIT: \(integer\)/,
-  unconfirmed: /^WAIT: \(integer\)/,
-  multi: /^MULTI: OK$/,
-  queued: /: QUEUED$/,
-  executed: /^EXEC: (?!\(nil\)$)/,
-  watchAbort: /^EXEC: \(nil\)$/,
-  published: /^S?PUBLISH: \(integer\)/,
-  selected: /^SELECT: OK$/,
-  partialScan: /^SCAN: [^"]*"[1-9]/,
-  publishedToReplicas: /^S?PUBLISH: \(integer\)/,
-  publishedInCluster: /^PUBLISH: \(integer\)/,
-  publishedInShard: /^SPUBLISH: \(integer\)/,
-  crossSlot: /: \(error\) CROSSSLOT/,
-  tryAgain: /: \(error\) TRYAGAIN/,
-};
+function argvOf(sent: Note | undefined, notes: readonly Note[]): readonly string[] {
+  if (sent?.type !== 'typed') return sent?.type === 'command' ? sent.argv : [];
+  const answer = notes.find((note) => note.type === 'answered' && note.causes.includes(sent.n));
+  return answer?.type === 'answered' ? answer.argv : sent.line.trim().split(/\s+/);
+}
 
 function placementClauses(
-  { reason, placement, keys }: CommandOutcome,
+  { topic: reason, placement, keys }: CommandOutcome,
   argv: Exchange['argv'],
   screen: Screen,
 ): Clauses {
@@ -111,32 +105,11 @@ function placementClauses(
 }
 
 function clausesOf(outcome: CommandOutcome, screen: Screen): Clauses {
-  const { status, reason, node, command, reply, count, redirect, unreached } = outcome;
-  const { argv, replies, hasGivenUp, isClosed, isInvalid, failedServers } = lastExchange(screen.run.notes);
-  const name = argv[0]?.toUpperCase() ?? '';
-  const quoted = (status === 'refused' ? '(error) ' : '') + reply.replace(/…$/, '');
-  const given = replies.findLast(
-    ({ from, text }) => [node, null, 'itself'].includes(from) && text.startsWith(quoted),
-  );
-  const hasReply = status === 'answered' || status === 'refused';
-  const isCluster = screen.run.simulation.config.deployment === 'cluster';
+  const { redirect } = outcome;
+  const sent = screen.run.notes.findLast(({ type }) => type === 'command' || type === 'typed');
+  const argv = argvOf(sent, screen.run.notes);
   return {
-    'that was the last command': argv.join(' ').toUpperCase().startsWith(command.replace(/…$/, '')),
-    'that server gave that reply': !hasReply || given !== undefined,
-    'it has no reply yet': status !== 'waiting' || (replies.length === 0 && !hasGivenUp),
-    'the connection was closed': reason !== 'connectionClosed' || isClosed,
-    'redis-cli rejected the line': reason !== 'badQuotes' || (isInvalid && replies.length === 0),
-    'the client tried that server first': unreached === null || failedServers[0] === unreached,
-    'that server is dead':
-      reason !== 'serverDead' ||
-      screen.run.simulation.read(({ run }) =>
-        run.processes.some((one) => one.name === node && one.status === 'dead'),
-      ),
-    'the explanation fits the reply': explained[reason]?.test(`${name}: ${given?.text}`) ?? true,
-    'so many replicas confirmed':
-      !reason.endsWith('confirmed') || (reason === 'confirmed') === count >= Number(argv[1]),
-    'that is the database': reason !== 'selected' || outcome.otherCount === Number(argv[1]),
-    'it is a cluster': !/^(?:anyNode|publishedIn|flushedIn)/.test(reason) || isCluster,
+    ...resultClauses(outcome, sent, screen),
     'it is a replica of the owner':
       !redirect?.isReplica ||
       myMaster(nodeOf(screen, redirect.by).cluster) === nodeOf(screen, redirect.to).cluster.id,
@@ -149,7 +122,42 @@ function clausesOf(outcome: CommandOutcome, screen: Screen): Clauses {
   };
 }
 
-export function commandStatements(screen: Screen, keyView: KeyView | null): Statement[] {
+function answerStatements(screen: Screen, keyView: KeyView | null): Statement[] {
+  const say = (words: typeof en) => answerOf(screen.look, words, { keyView });
+  const answer = say(en);
+  if (!answer) return [];
+  const { notes } = screen.run;
+  const sent = notes.find(({ n }) => n === answer.n);
+  const [, slot] = /slot (\d+)\./.exec(answer.reason) ?? [];
+  const [, by, to] = /(\S+) redirected the client to (\S+)/.exec(answer.reason) ?? [];
+  const check = () =>
+    firstFalse({
+      ...resultClauses(answer.result, sent, screen),
+      'an error looks like one': answer.result.status !== 'refused' || answer.severity === 'error',
+      'that is its slot':
+        slot === undefined || argvOf(sent, notes).some((word) => keySlot(word) === Number(slot)),
+      'it was redirected there':
+        by === undefined ||
+        notes.some(
+          (note) =>
+            note.type === 'redirected' &&
+            note.causes.some((n) => n === answer.n) &&
+            note.process === by &&
+            note.to === to,
+        ),
+    });
+  return [{ kind: 'answer', text: (words) => answerText(say(words)), check }];
+}
+
+export const answerText = (answer: ReturnType<typeof answerOf>): string =>
+  answer ? `${answer.command} → ${answer.reply} / ${answer.reason}` : '';
+
+export const commandStatements = (screen: Screen, keyView: KeyView | null): Statement[] => [
+  ...answerStatements(screen, keyView),
+  ...headlineStatements(screen, keyView),
+];
+
+function headlineStatements(screen: Screen, keyView: KeyView | null): Statement[] {
   const { look } = screen;
   const say = (words: typeof en) => sentenceOf(look, words, { keyView, mode: 'figure' });
   const { lead, details, headline, line, tone, subject } = say(en);
@@ -171,6 +179,6 @@ export function commandStatements(screen: Screen, keyView: KeyView | null): Stat
 export const commandJudge: ClaimJudge = {
   name: 'command',
   deployments: ['standalone', 'replication', 'sentinel', 'cluster'],
-  kinds: ['command'],
+  kinds: ['answer', 'command'],
   statements: (screen) => commandStatements(screen, null),
 };

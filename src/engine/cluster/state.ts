@@ -51,6 +51,12 @@ export const isOnlyWaiting = ({ cluster }: NodeState): boolean =>
   lackOfCover(cluster) === null &&
   lackOfMajority(cluster, countVoters(cluster).reachable) === null;
 
+/** S7, S8. Returns what keeps a node from serving by its own table, apart from a delay. */
+export function reasonToBeDown({ cluster, server }: NodeState): Outlook['why'] | undefined {
+  const uncovered = server.parameters['cluster-require-full-coverage'] ? lackOfCover(cluster) : null;
+  return (lackOfMajority(cluster, countVoters(cluster).reachable) ?? uncovered)?.why;
+}
+
 /** Masters with slots, and how many of them are not suspected. */
 export function countVoters({ table }: ClusterState): {
   readonly voters: number;

@@ -88,12 +88,18 @@ export const actionOutcomes = (roleNoun: RoleNoun): ActionOutcomeTexts => ({
     refusals: {
       notEmpty: (tool, node) => `${tool} has failed: ${node} is not empty`,
       unreachable: (tool, node) => `${tool} has failed: ${node} cannot be reached`,
+      justJoined: (tool, node) => `${tool} has failed: ${node} had only just joined`,
       tooFewNodes: (tool) => `${tool} has failed: it needs at least three ${roleNoun.masters}`,
       needsReplicas: (tool) => `${tool} has failed: a ${roleNoun.master} has too few replicas to take writes`,
       unhealthy: (tool) => `${tool} has failed: the cluster needs a repair first`,
     },
+    newcomerWaits: 'A new node answers CLUSTERDOWN for a few seconds before it serves.',
     stopped: 'You stopped the job',
-    meanwhile: { failed: 'The move of slots has failed.', running: 'The move of slots is under way.' },
+    meanwhile: {
+      failed: 'The move of slots has failed.',
+      tooEarly: 'The move failed: the new node had only just joined.',
+      running: 'The move of slots is under way.',
+    },
   },
   replicated: (replica, master) => ({
     headline: `${replica} keeps a copy of ${master}`,

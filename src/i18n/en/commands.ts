@@ -1,203 +1,97 @@
 // What came of the user's command, in English.
 import type { CommandReport, CommandTexts } from '../texts/story/commands';
-import { sentences } from '../formatting/sentences';
-import { count, list } from './format';
+import { count, length } from './format';
 import type { RoleNoun } from './roleNoun';
 
-const MAX_NAMED_KEYS = 3;
-
-const unsent = 'Your command was not sent';
-const answer: CommandTexts['answer'] = ({ reply, isInTerminal }) =>
-  `Answer${reply.endsWith('…') && !isInTerminal ? ' (a terminal shows all of it)' : ''}: ${reply}`;
-const named = (keys: readonly string[]): string =>
-  keys.length > MAX_NAMED_KEYS ? `${keys.length} keys` : list(keys);
 const withKey = ({ command, keys }: CommandReport): string =>
   keys.length === 1 ? `${command} ${keys[0]}` : command;
 const replicas = (n: number): string => count(n, 'replica', 'replicas');
-
-/** Returns the text function for an error with a fixed explanation. */
-const refusal =
-  (why: string, line: string, what?: string) =>
-  ({ node, command }: CommandReport) => ({ headline: `${node} refused ${what ?? command}: ${why}`, line });
-
-/**
- * Returns the text function for the reply to a command with keys. A reply that is too long for the headline
- * goes in the line below it.
- */
-const returned = (roleNoun: RoleNoun, meaning?: string) => (report: CommandReport) => {
-  const { node, keys, shortReply, isReplica } = report;
-  const isLong = shortReply.endsWith('…');
-  return {
-    headline: isLong ? `${node} answered ${withKey(report)}` : `${withKey(report)} returned ${shortReply}`,
-    line: sentences(
-      meaning,
-      keys.length > 1 ? `${node} answered for ${named(keys)}.` : !isLong && `${node} answered.`,
-      isReplica && `It is a replica, so it may be behind its ${roleNoun.master}.`,
-      isLong && answer(report),
-    ),
-  };
-};
-
-const flushed =
-  (line: string) =>
-  ({ node, command }: CommandReport) => ({ headline: `${node} deleted all its keys (${command})`, line });
+const NOT_UNDONE = 'No write was taken back.';
 
 export const commands = (roleNoun: RoleNoun): CommandTexts => ({
   reasons: {
-    error: ({ node, command, reply }) => ({
-      headline: `${node} answered ${command} with an error`,
-      line: reply,
-    }),
-    wrote: ({ reply }) => ({ headline: 'The script failed, but its write stays', line: reply }),
-    readOnly: refusal(
-      'a replica is read-only',
-      `It answered READONLY. Send writes to the ${roleNoun.master}.`,
-      'the write',
-    ),
-    wrongType: refusal(
-      'the key holds another type',
-      'It answered WRONGTYPE. TYPE shows what a key holds, and DEL frees its name.',
-    ),
-    clusterDown: refusal('the cluster is down', 'It answered CLUSTERDOWN.'),
-    outOfMemory: refusal('its memory is full', 'It answered OOM. It is over maxmemory.'),
-    noReplicas: refusal(
-      'too few replicas',
-      'It answered NOREPLICAS: min-replicas-to-write asks for more that are in sync.',
-      'the write',
-    ),
-    noAuth: refusal('it needs a password', 'It answered NOAUTH. Send AUTH with the password first.'),
-    unknownCommand: ({ node, command }) => ({
-      headline: `${node} does not know the command ${command}`,
-      line: 'It answered ERR unknown command. Check the spelling, and the server’s version.',
-    }),
-    sentinelCommand: ({ node, command }) => ({
-      headline: `${node} does not know the command ${command}`,
-      line: 'A sentinel stores no keys, and has only a few commands, such as SENTINEL and INFO.',
-    }),
-    notSentinel: ({ node, command }) => ({
-      headline: `${node} does not know the command ${command}`,
-      line: `Only a sentinel knows SENTINEL commands, and ${node} is a data server.`,
-    }),
-    moved: ({ node, command }) => ({
-      headline: `${node} redirected ${command} with MOVED`,
-      line: 'It named another node as the owner of the slot. A cluster client would ask there.',
-    }),
-    asked: ({ node, command }) => ({
-      headline: `${node} redirected ${command} with ASK`,
-      line: 'The slot was moving. A cluster client would ask its new node, for this request only.',
-    }),
-    wrongArity: refusal('wrong number of arguments', 'An argument is missing, or there are too many.'),
-    unquotedArguments: refusal(
-      'wrong number of arguments',
-      'Spaces separate the arguments. A value with spaces needs quotes.',
-    ),
-    syntax: refusal('syntax error', 'An option is unknown, incomplete, or conflicts with another.'),
-    unquotedValue: refusal('syntax error', 'A value with spaces needs quotes: SET name "Ada Lovelace".'),
-    notInteger: refusal(
-      'not an integer',
-      'The stored value or an argument is not an integer, or is out of range.',
-    ),
-    execAbort: ({ node }) => ({
-      headline: `${node} discarded the transaction`,
-      line: 'It answered EXECABORT: a command was refused, so none of them ran.',
-    }),
+    wrote: () => 'The script failed, but its write was not taken back.',
+    readOnly: ({ node, other }) =>
+      `${node} was a replica${other && ` of ${other}`}, and a replica is read-only.`,
+    wrongType: () => 'The key held another type. TYPE shows which, and DEL frees its name.',
+    uncovered: ({ node }) => `Some slots had no working ${roleNoun.master}, so ${node} refused all keys.`,
+    minority: ({ node }) => `${node} could not reach a majority of the ${roleNoun.masters}.`,
+    joined: ({ node }) => `${node} had only just joined. A new node waits a few seconds before it serves.`,
+    delayed: ({ node }) =>
+      `${node} was only just back. A ${roleNoun.master} then waits a few seconds before it serves.`,
+    outOfMemory: ({ node }) => `The memory of ${node} was full (maxmemory).`,
+    noReplicas: ({ node }) => `${node} had fewer replicas in sync than min-replicas-to-write asks for.`,
+    noAuth: ({ node }) => `${node} asked for a password. Send AUTH first.`,
+    unknownCommand: ({ node }) => `Check the spelling, and the version of ${node}.`,
+    misspelled: ({ suggestion }) => `Did you mean ${suggestion}?`,
+    sentinelCommand: ({ node }) => `${node} is a sentinel. It stores no keys, and has only a few commands.`,
+    notSentinel: ({ node }) => `Only a sentinel knows SENTINEL commands, and ${node} is a data server.`,
+    moved: ({ node }) => `${node} named another node as the slot’s owner. A cluster client would ask there.`,
+    asked: ({ node }) => `The slot was moving away from ${node}. A cluster client would ask its new node.`,
+    crossSlot: () => 'Keys with the same hash tag share a slot, as {u}:a and {u}:b do.',
+    tryAgain: ({ node, command }) =>
+      `${command} needs all its keys on one server, and ${node} did not have them all.`,
+    wrongArity: () => 'An argument is missing, or there are too many.',
+    unquotedArguments: () => 'Spaces separate the arguments. A value with spaces needs quotes.',
+    syntax: () => 'An option is unknown, incomplete, or conflicts with another.',
+    unquotedValue: () => 'A value with spaces needs quotes: SET name "Ada Lovelace".',
+    notInteger: () => 'The stored value or an argument was not an integer, or was out of range.',
+    execAbort: () => 'A command of the transaction was refused, so none of them ran.',
 
-    returned: returned(roleNoun),
-    keyless: ({ node, command, reply, isInTerminal }) => ({
-      headline: `${node} answered ${command}`,
-      line: answer({ reply, isInTerminal }),
-    }),
-    anyNode: ({ node, command, reply, isInTerminal }) => ({
-      headline: `${node} answered ${command}`,
-      line: `No other node was asked. ${answer({ reply, isInTerminal })}`,
-    }),
-    stored: ({ node, command, keys }) => ({
-      headline: `${node} stored ${named(keys)}`,
-      line: `It answered ${command} with OK.`,
-    }),
-    deleted: ({ node, command, keys, count: deleted }) => ({
-      headline:
-        deleted === keys.length
-          ? `${node} deleted ${named(keys)}`
-          : deleted === 0
-            ? `${node} had nothing to delete`
-            : `${node} deleted ${deleted} of ${keys.length} keys`,
-      line:
-        deleted === keys.length
-          ? `${command} returned ${deleted}, the number of keys that it removed.`
-          : `${command} counts only keys that exist. You named ${named(keys)}.`,
-    }),
-    flushed: flushed('Any replicas of it do the same.'),
-    flushedInCluster: flushed(`Any replicas of it do the same. Other ${roleNoun.masters} keep their keys.`),
-    noTtl: returned(roleNoun, 'The key exists, and has no expiry time.'),
-    noKeyForTtl: returned(roleNoun, 'The key does not exist.'),
-    confirmed: ({ node, count: confirmed }) => ({
-      headline: `WAIT: ${replicas(confirmed)} of ${node} confirmed`,
-      line: 'That covers this connection’s earlier writes. A failover can still lose them.',
-    }),
-    unconfirmed: ({ node, count: confirmed, otherCount: wanted }) => ({
-      headline: `WAIT ended with ${confirmed} of ${replicas(wanted)}`,
-      line: `Too few confirmed in time. ${node} does not undo any write.`,
-    }),
-    selected: ({ otherCount: database }) => ({
-      headline: `This terminal now uses database ${database}`,
-      line: 'SELECT holds only for its connection, not for commands that you send from elsewhere.',
-    }),
-    partialScan: (report) => ({
-      headline: `${report.node} has scanned a part of its keys`,
-      line: `The first value is a cursor. Call SCAN again with it, until it is 0. ${answer(report)}`,
-    }),
-    multi: () => ({
-      headline: 'A transaction has begun',
-      line: 'The next commands are only queued. EXEC runs them together.',
-    }),
-    queued: (report) => ({
-      headline: `${report.node} queued ${withKey(report)}`,
-      line: 'It has not run yet. EXEC runs the queue, and DISCARD drops it.',
-    }),
-    executed: ({ node, reply, isInTerminal, count: all, otherCount: failed }) => ({
-      headline: `${node} ran the transaction of ${count(all, 'command', 'commands')}`,
-      line: sentences(
-        failed > 0 && `${failed} failed, and Redis does not roll back.`,
-        answer({ reply, isInTerminal }),
-      ),
-    }),
-    watchAbort: ({ node }) => ({
-      headline: `${node} aborted EXEC: a watched key has changed`,
-      line: 'It returned nil, and no command of the transaction ran. Read the key again, and retry.',
-    }),
-    published: ({ node, count: receivers }) => ({
-      headline: `${node} published the message to ${count(receivers, 'subscriber', 'subscribers')}`,
-      line: 'A message is not stored, so a later subscriber never gets it.',
-    }),
-    publishedToReplicas: ({ node, reply }) => ({
-      headline: `${node} has published the message`,
-      line: `It passes it on to connected replicas, but its answer counts only its own subscribers: ${reply}`,
-    }),
-    publishedInCluster: ({ node, reply }) => ({
-      headline: `${node} has published the message`,
-      line: `It passes it on to other nodes, but its answer counts only its own subscribers: ${reply}`,
-    }),
-    publishedInShard: ({ node, reply }) => ({
-      headline: `${node} has published the message in its shard only`,
-      line: `A shard channel belongs to a slot, so other shards get nothing. ${node} counts only its own subscribers: ${reply}`,
-    }),
+    plain: ({ node }) => node && `${node} answered.`,
+    fromReplica: ({ node }) =>
+      `${node} answered as a replica, so it may have been behind its ${roleNoun.master}.`,
+    oneShard: ({ node }) => `Only ${node} was asked, so this covers only the keys of its shard.`,
+    notAllDeleted: ({ command }) => `${command} counts only keys that exist.`,
+    noTtl: () => 'The key existed, and had no expiry time.',
+    noKeyForTtl: () => 'The key did not exist.',
+    confirmed: ({ node, count: confirmed }) =>
+      `${replicas(confirmed)} of ${node} confirmed. Even so, a failover can lose a write.`,
+    unconfirmed: ({ node, count: confirmed, timeout }) =>
+      `${confirmed === 0 ? 'No replica' : `Only ${replicas(confirmed)}`} of ${node} confirmed within ${length(timeout)}. ${NOT_UNDONE}`,
+    tooFewReplicas: ({ node, count: connected }) =>
+      `${node} had ${connected === 0 ? 'no replica' : `only ${replicas(connected)}`} connected. ${NOT_UNDONE}`,
+    selected: () => 'SELECT holds only for this terminal’s connection.',
+    partialScan: () => 'The first value is a cursor. Call SCAN again with it, until it is 0.',
+    multi: () => 'The commands of a transaction are only queued. EXEC runs them together.',
+    queued: ({ node }) => `${node} only queued it. EXEC runs the queue, and DISCARD drops it.`,
+    partlyFailed: ({ count: failed }) =>
+      `${count(failed, 'command', 'commands')} failed, and Redis does not roll back.`,
+    watchAbort: () => 'A watched key had changed, so no command ran. Read it again, and retry.',
+    published: () => 'A message is not stored, so a later subscriber never gets it.',
+    passedOn: ({ node }) => `${node} counted only its own subscribers, not those of other servers.`,
+    publishedInShard: ({ node }) =>
+      `Only the shard of ${node} got the message. ${node} counted its own subscribers.`,
 
-    waiting: (report) => ({ headline: `Waiting for the reply to ${withKey(report)}`, line: '' }),
-    awaitsReplicas: ({ otherCount: wanted }) => ({
-      headline: `WAIT is waiting for ${replicas(wanted)}`,
-      line: 'It returns when they have confirmed, or at its timeout. A timeout of 0 never ends.',
-    }),
-    unanswered: (report) => ({ headline: `${withKey(report)} got no result`, line: 'The client gave up.' }),
-    serverDead: ({ node, command }) => ({
-      headline: `${command} got no result: ${node} is dead`,
-      line: 'The next command tries to connect again.',
-    }),
-    connectionClosed: ({ node, command }) => ({
-      headline: `${command} got no result: the connection to ${node} was closed`,
-      line: 'The next command connects again.',
-    }),
-    badQuotes: () => ({ headline: unsent, line: 'A quote is not closed, or no space follows it.' }),
+    scriptElsewhere: ({ node, other }) =>
+      `You loaded this script on ${other}. ${node} did not have it: send it again.`,
+    scriptForgotten: ({ node }) => `${node} restarted after you loaded this script: send it again.`,
+    groupLost: ({ node, other }) =>
+      `You created this group on ${other}, but that write was lost. ${node} did not have it.`,
+    lost: ({ keys: [key], other }) =>
+      `Your last write to ${key} was lost, although ${other} had acknowledged it.`,
+    expired: ({ keys: [key] }) => `Your key ${key} had expired.`,
+    evicted: ({ keys: [key], other }) => `${other} had evicted your key ${key}, because its memory was full.`,
+    stale: ({ node }) => `${node} answered as a replica, and did not have your last write yet.`,
+
+    waiting: () => '',
+    awaitsReplicas: ({ wanted }) =>
+      `WAIT returns when ${replicas(wanted)} ${wanted === 1 ? 'has' : 'have'} confirmed, or at its timeout.`,
+    unanswered: () => 'The client gave up.',
+    cancelled: () => 'You cancelled it.',
+    serverDead: ({ node }) => `${node} was dead. The next command tries to connect again.`,
+    connectionClosed: ({ node }) => `The connection to ${node} was closed. The next command connects again.`,
+    badQuotes: () => 'A quote is not closed, or no space follows it.',
+  },
+  headlines: {
+    answered: (report) =>
+      report.shortReply.endsWith('…')
+        ? `${report.node} answered ${withKey(report)}`
+        : `${withKey(report)} returned ${report.shortReply}`,
+    refused: ({ node, command, shortReply }) =>
+      `${node} answered ${command} with ${shortReply || 'an error'}`,
+    waiting: (report) => `Waiting for the reply to ${withKey(report)}`,
+    unanswered: (report) => `${withKey(report)} got no result`,
   },
   placements: {
     placed: ({ keys: [key], slot, owner }) => ({
@@ -216,17 +110,15 @@ export const commands = (roleNoun: RoleNoun): CommandTexts => ({
       headline: `Braces keep keys together, so ${command} works`,
       line: `Each key is hashed as ${tag}. That gives slot ${slot}, on ${node}.`,
     }),
-    crossSlot: ({ keys: [key], strayKey, node, command }) => ({
+    crossSlot: ({ keys: [key], strayKey }) => ({
       headline: `CROSSSLOT: ${key} and ${strayKey} are in different slots`,
-      line: `${node} refused ${command}. Keys with the same hash tag share a slot, as {u}:a and {u}:b do.`,
     }),
-    tryAgain: ({ slot, node, command }) => ({
-      headline: `TRYAGAIN: slot ${slot} is half moved`,
-      line: `${command} needs all its keys on one server, and ${node} did not have them all.`,
-    }),
+    tryAgain: ({ slot }) => ({ headline: `TRYAGAIN: slot ${slot} is half moved` }),
   },
-  unsent,
-  answer,
+  noReply: { waiting: 'no reply yet', unanswered: 'no result', unsent: 'not sent' },
+  answer: ({ reply }) => `Answer: ${reply}`,
+  slot: ({ key, tag, slot }) =>
+    tag === null ? `${key} belongs to slot ${slot}.` : `The hash tag ${tag} gives slot ${slot}.`,
   redirect: ({ by, to, how }) => `${by} redirected the client to ${to} (${how}).`,
   unreached: (node) => `The client first tried ${node}, but could not reach it.`,
   retrying: 'The client tries again.',

@@ -76,10 +76,6 @@ export const key = (roleNoun: RoleNoun): KeyTexts => ({
     close: 'Close',
     following: (name) => `Following ${name}`,
     stop: (name) => `Stop following ${name}`,
-    waiting: 'No reply yet',
-    waitingPaused: 'No reply yet. Press Play to let the client keep trying.',
-    noReply: 'No reply. The client gave up.',
-    noResult: (to) => `Redirected to ${to}. The client gave up.`,
     quotes: 'A quote is not closed.',
     curlyQuotes: 'Use straight quotes ("), not curly ones.',
     needsTerminal: (command) => `${command} needs a terminal.`,
@@ -93,7 +89,6 @@ export const key = (roleNoun: RoleNoun): KeyTexts => ({
     timeLeft: (seconds) => (seconds < 60 ? `${seconds} s` : clockText(seconds)),
     cancel: 'Cancel',
     cancelCommand: (command) => `Cancel ${command}`,
-    cancelled: 'Cancelled.',
   },
   news: {
     set: (held) => ({

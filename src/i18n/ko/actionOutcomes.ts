@@ -88,12 +88,18 @@ export const actionOutcomes = (roleNoun: RoleNoun): ActionOutcomeTexts => ({
     refusals: {
       notEmpty: (tool, node) => `${node} 노드가 비어 있지 않아 ${tool} 작업이 실패했습니다`,
       unreachable: (tool, node) => `${node}에 연결할 수 없어 ${tool} 작업이 실패했습니다`,
+      justJoined: (tool, node) => `${josa(node, '이/가')} 합류한 직후라 ${tool} 작업이 실패했습니다`,
       tooFewNodes: (tool) => `${roleNoun.master}가 3대 미만이라 ${tool} 작업이 실패했습니다`,
       needsReplicas: (tool) => `쓰기에 필요한 레플리카가 부족해 ${tool} 작업이 실패했습니다`,
       unhealthy: (tool) => `클러스터에 문제가 남아 있어 ${tool} 작업이 실패했습니다`,
     },
+    newcomerWaits: '새 노드는 처음 몇 초 동안 CLUSTERDOWN 오류로 응답합니다.',
     stopped: '작업을 중단했습니다',
-    meanwhile: { failed: '슬롯 이동은 실패했습니다.', running: '슬롯 이동은 진행 중입니다.' },
+    meanwhile: {
+      failed: '슬롯 이동은 실패했습니다.',
+      tooEarly: '새 노드가 합류한 직후라 슬롯 이동이 실패했습니다.',
+      running: '슬롯 이동은 진행 중입니다.',
+    },
   },
   replicated: (replica, master) => ({
     headline: `${josa(replica, '이/가')} ${josa(master, '을/를')} 복제합니다`,

@@ -78,10 +78,6 @@ export const key = (roleNoun: RoleNoun): KeyTexts => ({
     close: '닫기',
     following: (name) => `${name} 키 추적 중`,
     stop: (name) => `${name} 키 추적 중지`,
-    waiting: '응답 대기 중',
-    waitingPaused: '아직 응답이 없습니다. 재생하면 클라이언트가 계속 시도합니다.',
-    noReply: '응답이 없어 클라이언트가 포기했습니다.',
-    noResult: (to) => `${josa(to, '으로/로')} 리다이렉트된 뒤 포기했습니다.`,
     quotes: '따옴표가 닫히지 않았습니다.',
     curlyQuotes: '둥근 따옴표 대신 곧은 따옴표(")를 사용하세요.',
     needsTerminal: (command) => `${command} 명령은 터미널에서 실행해야 합니다.`,
@@ -95,7 +91,6 @@ export const key = (roleNoun: RoleNoun): KeyTexts => ({
     timeLeft: (seconds) => (seconds < 60 ? `${seconds}초` : clockText(seconds)),
     cancel: '취소',
     cancelCommand: (command) => `${command} 취소`,
-    cancelled: '취소했습니다.',
   },
   news: {
     set: (held) => ({

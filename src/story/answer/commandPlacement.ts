@@ -8,7 +8,7 @@ import type { RunFacts } from '../state/facts';
 import type { UserCommand } from './userCommand';
 
 /** Returns the part of a key that is hashed: its hash tag, or else the whole key. */
-const tagOf = (key: string): string => key.slice(...hashedRange(key));
+export const tagOf = (key: string): string => key.slice(...hashedRange(key));
 
 /**
  * Returns the slot of the command's keys, the slot's owner, and the first key in another slot, if any. Null

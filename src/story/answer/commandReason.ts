@@ -1,14 +1,17 @@
 // Chooses the explanation for a command's reply, or for its lack of one. Only what learners often meet has
-// one; anything else gets a general sentence that quotes the reply. Pure.
-import { isClientName, isTerminalName } from '../../engine/names';
-import type { NoReplyReason, RefusalReason, ReplyReason } from '../../i18n/texts/story/commands';
+// one. Pure.
+// Boundary: pastCause.ts finds the reasons that lie in earlier events.
+import { isTerminalName } from '../../engine/names';
+import type { Reason } from '../../i18n/texts/story/commands';
+import { closestCommandName } from '../commands/commandNames';
 import type { RunFacts } from '../state/facts';
 import type { Reply, UserCommand } from './userCommand';
 
-const ERROR_REASONS: readonly (readonly [RegExp, RefusalReason])[] = [
+const ERROR_REASONS: readonly (readonly [RegExp, Reason])[] = [
   [/^READONLY /, 'readOnly'],
   [/^WRONGTYPE Operation against/, 'wrongType'],
-  [/^CLUSTERDOWN The cluster is down$/, 'clusterDown'],
+  [/^CROSSSLOT /, 'crossSlot'],
+  [/^TRYAGAIN /, 'tryAgain'],
   [/^OOM /, 'outOfMemory'],
   [/^NOREPLICAS /, 'noReplicas'],
   [/^NOAUTH /, 'noAuth'],
@@ -29,22 +32,23 @@ const SET_OPTION = /^(?:[NX]X|GET|[EP]X(?:AT)?|KEEPTTL|IF\w+)$/i;
  */
 const MIN_UNQUOTED_WORDS = 4;
 
-function refusalReason({ name, argv, node }: UserCommand, error: string, facts: RunFacts): RefusalReason {
+function refusalReason({ name, argv, node, replyNote }: UserCommand, error: string, facts: RunFacts): Reason {
+  if (replyNote?.context?.downCause) return replyNote.context.downCause;
   // A script may have run in part, and may return any error that it likes.
-  if (/^(?:EVAL|FCALL)/.test(name)) return 'error';
-  const [, reason = 'error'] = ERROR_REASONS.find(([pattern]) => pattern.test(error)) ?? [];
+  if (/^(?:EVAL|FCALL)/.test(name)) return 'plain';
+  const [, reason = 'plain'] = ERROR_REASONS.find(([pattern]) => pattern.test(error)) ?? [];
   if (reason === 'syntax' && name === 'SET' && !SET_OPTION.test(argv[3] ?? '')) return 'unquotedValue';
   if (reason === 'unknownCommand' && name === 'SENTINEL') return 'notSentinel';
   if (reason === 'wrongArity' && argv.length >= MIN_UNQUOTED_WORDS) return 'unquotedArguments';
-  const isSentinel = facts.sentinels.some((sentinel) => sentinel.name === node);
-  return reason === 'unknownCommand' && isSentinel ? 'sentinelCommand' : reason;
+  if (reason !== 'unknownCommand') return reason;
+  if (closestCommandName(name)) return 'misspelled';
+  return facts.sentinels.some((sentinel) => sentinel.name === node) ? 'sentinelCommand' : reason;
 }
 
-function publishReason({ name, node }: UserCommand, { run, nodes }: RunFacts): ReplyReason {
-  if (run.config.deployment === 'cluster')
-    return name === 'PUBLISH' ? 'publishedInCluster' : 'publishedInShard';
-  const isMaster = nodes.some((server) => server.name === node && server.master === null);
-  return isMaster && nodes.some(({ master }) => master === node) ? 'publishedToReplicas' : 'published';
+function waitReason({ argv, replyNote }: UserCommand, confirmed: number): Reason {
+  const wanted = Number(argv[1]);
+  if (confirmed >= wanted) return 'confirmed';
+  return replyNote?.context?.replicas === confirmed ? 'tooFewReplicas' : 'unconfirmed';
 }
 
 /** Whether a reply to SCAN begins with a cursor other than 0. */
@@ -53,31 +57,31 @@ function hasNextCursor(reply: Reply): boolean {
   return cursor?.type === 'bulk' && cursor.value !== '0';
 }
 
-function replyReason(command: UserCommand, reply: Reply, facts: RunFacts): ReplyReason {
-  const { name, argv, keys, note } = command;
+function replyReason(command: UserCommand, reply: Reply, facts: RunFacts): Reason {
+  const { name, keys, note, replyNote } = command;
+  const { isMaster, replicas = 0 } = replyNote?.context ?? {};
   const isCluster = facts.run.config.deployment === 'cluster';
   if (reply.type === 'simple' && reply.text === 'QUEUED') return 'queued';
   if (name === 'MULTI') return 'multi';
-  if (name === 'EXEC') return reply.type === 'array' && reply.items ? 'executed' : 'watchAbort';
-  if (reply.type === 'simple' && /^(?:M?SET|P?SETEX)$/.test(name)) return 'stored';
+  if (name === 'EXEC') {
+    if (reply.type !== 'array' || !reply.items) return 'watchAbort';
+    return reply.items.some(({ type }) => type === 'error') ? 'partlyFailed' : 'plain';
+  }
   if (name === 'SELECT' && isTerminalName(note.process)) return 'selected';
-  if (name === 'FLUSHALL') return isCluster ? 'flushedInCluster' : 'flushed';
   if (reply.type === 'integer') {
     if (/^P?TTL$/.test(name) && reply.value < 0) return reply.value === -1 ? 'noTtl' : 'noKeyForTtl';
-    if (name === 'WAIT') return reply.value >= Number(argv[1]) ? 'confirmed' : 'unconfirmed';
-    if (/^S?PUBLISH$/.test(name)) return publishReason(command, facts);
-    if (/^(?:DEL|UNLINK)$/.test(name) && keys.length > 0) return 'deleted';
+    if (name === 'WAIT') return waitReason(command, reply.value);
+    if (name === 'SPUBLISH' && isCluster) return 'publishedInShard';
+    if (/^S?PUBLISH$/.test(name)) return isCluster || replicas > 0 ? 'passedOn' : 'published';
+    if (/^(?:DEL|UNLINK)$/.test(name) && reply.value < keys.length) return 'notAllDeleted';
   }
-  if (keys.length > 0) return 'returned';
-  if (isCluster && isClientName(note.process)) return 'anyNode';
-  return name === 'SCAN' && hasNextCursor(reply) ? 'partialScan' : 'keyless';
+  if (isCluster && /^(?:DBSIZE|KEYS|SCAN|RANDOMKEY|FLUSHALL|FLUSHDB)$/.test(name)) return 'oneShard';
+  if (name === 'SCAN' && hasNextCursor(reply)) return 'partialScan';
+  return keys.length > 0 && isMaster === false ? 'fromReplica' : 'plain';
 }
 
 /** Returns the explanation that fits the command's reply, whatever its keys are. */
-export function reasonOfReply(
-  command: UserCommand,
-  facts: RunFacts,
-): RefusalReason | ReplyReason | NoReplyReason {
+export function reasonOfReply(command: UserCommand, facts: RunFacts): Reason {
   const { name, argv, reply, hasEnded, noReplyCause } = command;
   if (reply?.type === 'error') return refusalReason(command, reply.text, facts);
   if (reply) return replyReason(command, reply, facts);

@@ -1,6 +1,5 @@
 // Puts the outcome of a command into words, and gives it its subject and tone. Pure.
 import type { Catalogue, HeadlineText } from '../../i18n';
-import type { PlacementReason } from '../../i18n/texts/story/commands';
 import { sentences } from '../../i18n/formatting/sentences';
 import type { Headline } from '../subjects/shared';
 import { keyNewsOf, keyNewsSentence } from '../situations/keyNews';
@@ -13,45 +12,38 @@ import { valueFormatterFor } from '../commands/text';
 import type { RunFacts } from '../state/facts';
 import { isAllServed } from '../state/run';
 import type { CommandOutcome } from './commandOutcome';
+import { severityOf } from './commandResult';
 import type { FollowedKeyOptions } from '../history/outcomeShapes';
 
-const isPlacementReason = (reason: string, { commands }: Catalogue): reason is PlacementReason =>
-  reason in commands.placements;
-
-function toneOf({ status, reason, otherCount }: CommandOutcome): Tone {
-  if (reason === 'redirected') return 'redirected';
-  if (status === 'refused' || status === 'unanswered' || reason === 'watchAbort') return 'failed';
-  return reason === 'unconfirmed' || (reason === 'executed' && otherCount > 0) ? 'suspected' : 'ink';
-}
+const tones = { error: 'failed', warning: 'suspected', none: 'ink' } as const satisfies Record<string, Tone>;
 
 /**
  * Returns the headline's subject: first the server that answered, then the servers that own or import the
  * keys' slots.
  */
-function subjectOf({ node, reason, redirect, placement, slots }: CommandOutcome, facts: RunFacts): Subject {
-  if (redirect && reason === 'redirected') return requestSubject(redirect.by, redirect.to);
+function subjectOf(
+  { node, topic, status, redirect, placement, slots }: CommandOutcome,
+  facts: RunFacts,
+): Subject {
+  if (redirect && topic === 'redirected') return requestSubject(redirect.by, redirect.to);
   const holders = facts.nodes.filter((server) =>
     slots.some((slot) => serverOwnsSlot(server, slot) || server.relations.importing.includes(slot)),
   );
   const names = holders.map(({ name }) => name);
   // While all is served, a command waits only for a moment, and may not have left its client yet.
-  const mayBeUnsent = reason === 'waiting' && !redirect && isAllServed(facts);
+  const mayBeUnsent = topic === 'reply' && status === 'waiting' && !redirect && isAllServed(facts);
   return (mayBeUnsent ? nodesSubject : requestSubject)(node || null, placement?.owner, names, redirect?.by);
 }
 
-/**
- * Returns the headline and the line below it for the outcome's `reason`. They may not mention the redirect
- * and the reply, which `describeCommandOutcome` adds.
- */
-function textOf(outcome: CommandOutcome, words: Catalogue): HeadlineText {
-  const { reason, redirect, placement } = outcome;
-  const { reasons, placements } = words.commands;
-  if (reason === 'redirected' && redirect) return words.situations.redirected(redirect);
-  if (isPlacementReason(reason, words))
-    return placement ? placements[reason]({ ...outcome, ...placement }) : reasons.returned(outcome);
-  return reason === 'redirected' || reason === 'followedKey'
-    ? reasons.returned(outcome)
-    : reasons[reason](outcome);
+/** Returns the headline and its line. `describeCommandOutcome` adds the redirect and the reply. */
+function textOf(outcome: CommandOutcome, { commands, situations }: Catalogue): HeadlineText {
+  const { topic, reason, status, redirect, placement } = outcome;
+  const text = { headline: commands.headlines[status](outcome), line: commands.reasons[reason](outcome) };
+  if (topic === 'redirected') return redirect ? situations.redirected(redirect) : text;
+  if (topic === 'reply' || topic === 'followedKey' || !placement)
+    // Most headlines name the server already.
+    return reason === 'plain' && text.headline.includes(outcome.node) ? { ...text, line: '' } : text;
+  return { ...text, ...commands.placements[topic]({ ...outcome, ...placement }) };
 }
 
 function followedKeySentence(
@@ -63,14 +55,12 @@ function followedKeySentence(
   return news && keyNewsSentence(news, keyView.key, facts, words, isScripted);
 }
 
-/**
- * Whether the reply must be added to the line below the headline, because the sentence only says where the
- * key is, or what it holds.
- */
-function lacksReply({ status, reason, reply, command }: CommandOutcome, words: Catalogue): boolean {
+/** Whether the reply must be quoted below the headline, because the sentence does not tell it. */
+function lacksReply({ status, topic, reason, reply, shortReply, command }: CommandOutcome): boolean {
+  if (status === 'refused') return topic === 'reply' && (reason === 'plain' || reason === 'wrote');
   if (status !== 'answered' || reply === 'OK') return false;
-  if (reason === 'followedKey') return !/^(?:GET|HGETALL|SMEMBERS|[LXZ]RANGE)$/.test(command);
-  return reason === 'redirected' || isPlacementReason(reason, words);
+  if (topic === 'followedKey') return !/^(?:GET|HGETALL|SMEMBERS|[LXZ]RANGE)$/.test(command);
+  return topic !== 'reply' || shortReply.endsWith('…');
 }
 
 /**
@@ -83,24 +73,20 @@ export function describeCommandOutcome(
   words: Catalogue,
   options: FollowedKeyOptions,
 ): Headline {
-  const { reason, redirect, reply, isRetrying, unreached } = outcome;
+  const { topic, redirect, isRetrying, unreached } = outcome;
   const { commands } = words;
-  const sentence = (reason === 'followedKey' && followedKeySentence(facts, words, options)) || {
+  const sentence = (topic === 'followedKey' && followedKeySentence(facts, words, options)) || {
     ...textOf(outcome, words),
     subject: subjectOf(outcome, facts),
   };
-  const redirectLine = redirect && reason !== 'redirected' && commands.redirect(redirect);
-  // A quoted reply has no full stop, so it comes last.
-  const endsWithReply = reply !== '' && sentence.line.endsWith(reply);
   // A third sentence would not fit on a phone. The picture shows the redirect, but not the failed attempt.
-  const hasRoomForRedirect = reason !== 'followedKey' || unreached === null;
-  const notes = sentences(
+  const tellsRedirect = topic !== 'redirected' && (topic !== 'followedKey' || unreached === null);
+  const line = sentences(
+    sentence.line,
     unreached !== null && commands.unreached(unreached),
-    hasRoomForRedirect && redirectLine,
+    tellsRedirect && redirect && commands.redirect(redirect),
     isRetrying && commands.retrying,
+    lacksReply(outcome) && commands.answer(outcome),
   );
-  const line = endsWithReply
-    ? sentences(notes, sentence.line)
-    : sentences(sentence.line, notes, lacksReply(outcome, words) && commands.answer(outcome));
-  return { ...sentence, line, tone: toneOf(outcome) };
+  return { ...sentence, line, tone: topic === 'redirected' ? 'redirected' : tones[severityOf(outcome)] };
 }

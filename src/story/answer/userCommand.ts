@@ -1,6 +1,7 @@
 // Collects from the notes what has happened to a command of the user: its redirect, its reply, or that its
-// client gave up. Pure.
-import { isProcessOrLinkLoss } from '../../engine/actions/notes';
+// client gave up. It reads no present state, so later events do not change it. Pure.
+import { isProcessEnd, isProcessOrLinkLoss } from '../../engine/actions/notes';
+import { isNodeName } from '../../engine/names';
 import { splitText } from '../../runs/transcript/words';
 import { guessFirstKey } from '../commands/firstKey';
 import { resultsOf } from '../history/history';
@@ -20,13 +21,19 @@ export interface UserCommand {
   readonly reply: Reply | null;
   /** The server or sentinel that gave `reply`, or lost the connection. Null if the client answered by itself. */
   readonly node: string | null;
+  /** The note that has `reply`. Its context is the server's state at that time. */
+  readonly replyNote?: Note | undefined;
   readonly hasEnded: boolean;
-  /** Why a terminal's line has ended without a reply, if that is known. */
-  readonly noReplyCause?: 'serverDead' | 'connectionClosed' | 'badQuotes';
+  /** Why the command has ended without a reply, if that is known. */
+  readonly noReplyCause?: 'serverDead' | 'connectionClosed' | 'badQuotes' | 'cancelled';
   /** The server that the client tried first, if it could not reach it. */
   readonly unreached?: string | undefined;
   readonly redirect: Extract<Note, { readonly type: 'redirected' }> | null;
 }
+
+/** Whether a command of this name may change roles or slots, which takes longer than its reply. */
+export const changesTopology = ({ name }: UserCommand): boolean =>
+  /^(?:CLUSTER|REPLICAOF|SLAVEOF|FAILOVER|MIGRATE)$/.test(name);
 
 /** Matches the lines that redis-cli handles by itself, and those that begin with a repeat count. */
 const LOCAL_LINE = /^(?:help|\?|clear|quit|exit|connect|restart|:.*|\d+|)$/i;
@@ -51,14 +58,16 @@ function unansweredLine(note: Note, facts: RunFacts): UserCommand | null {
   if (!parsed) return { ...line, node: null, hasEnded: true, noReplyCause: 'badQuotes' };
   if (LOCAL_LINE.test(first)) return null;
   const effects = resultsOf(note, facts.notes);
-  const prompt = effects.find((each) => each.type === 'prompted')?.prompt;
-  const hasEnded = prompt !== undefined;
-  const node = [...facts.nodes, ...facts.sentinels].find(({ name }) => name === server);
-  const isClosed = prompt?.startsWith('not connected');
+  const end = effects.find((each) => each.type === 'prompted');
   // After a redirect, redis-cli was no longer talking to the server of its prompt.
-  const isAtNode = hasEnded && node && !effects.some(({ type }) => type === 'redirected');
-  const loss = isAtNode && (node.process === 'dead' ? 'serverDead' : isClosed && 'connectionClosed');
-  return { ...line, node: loss ? node.name : null, hasEnded, ...(loss && { noReplyCause: loss }) };
+  if (!end || effects.some(({ type }) => type === 'redirected'))
+    return { ...line, node: null, hasEnded: !!end };
+  const change = facts.notes.findLast(
+    (each) => each.n < end.n && each.process === server && (isProcessEnd(each) || each.type === 'restarted'),
+  );
+  const isClosed = end.prompt.startsWith('not connected');
+  const loss = change && isProcessEnd(change) ? 'serverDead' : isClosed && 'connectionClosed';
+  return { ...line, node: loss ? server : null, hasEnded: true, ...(loss && { noReplyCause: loss }) };
 }
 
 const isEnd = ({ type }: Note): boolean => type === 'reply' || type === 'gaveUp';
@@ -99,15 +108,17 @@ export function userCommandOf(note: Note, facts: RunFacts): UserCommand | null {
   const answer =
     effects.findLast((each) => each.type === 'reply') ??
     (hasEnded ? undefined : effects.findLast((each) => each.type === 'clientError'));
-  const isOnStage = [...facts.nodes, ...facts.sentinels].some((node) => node.name === answer?.from);
+  const isCancelled = effects.some((each) => each.type === 'gaveUp' && each.why === 'cancelled');
   return {
     note,
     argv,
     name,
     keys: keysOf(note, name, argv),
     reply: answer?.type === 'clientError' ? { type: 'error', text: answer.error } : (answer?.reply ?? null),
-    node: answer && isOnStage ? answer.from : null,
+    node: answer && answer.from !== 'itself' && isNodeName(answer.from) ? answer.from : null,
+    replyNote: answer,
     hasEnded,
+    ...(isCancelled && { noReplyCause: 'cancelled' }),
     unreached: unreachedServer(note, effects, facts),
     redirect: effects.findLast((each) => each.type === 'redirected') ?? null,
   };

@@ -27,3 +27,21 @@ export const commandNames: ReadonlySet<string> = new Set(
 );
 
 export const isCommandName = (name: string): boolean => commandNames.has(name.toLowerCase());
+
+/** Whether one letter that is added, dropped, changed or swapped with the next turns `a` into `b`. */
+function isOneEditApart(a: string, b: string): boolean {
+  let at = 0;
+  while (at < a.length && a[at] === b[at]) at++;
+  const restsMatch = (inA: number, inB: number): boolean => a.slice(at + inA) === b.slice(at + inB);
+  const isSwap = a[at] === b[at + 1] && a[at + 1] === b[at] && restsMatch(2, 2);
+  return isSwap || restsMatch(1, 0) || restsMatch(0, 1) || restsMatch(1, 1);
+}
+
+/** Returns the command of which an unknown word is a likely misspelling, in upper case. The shortest wins. */
+export function closestCommandName(word: string): string | undefined {
+  if (word.length < 3 || isCommandName(word)) return undefined;
+  return [...commandNames]
+    .filter((name) => isOneEditApart(word.toLowerCase(), name))
+    .toSorted((a, b) => a.length - b.length)[0]
+    ?.toUpperCase();
+}

@@ -3,7 +3,7 @@
 import type { AnswerTo, Question } from '../../engine';
 import { toBytes } from '../../runs/transcript/bytes';
 import { splitText } from '../../runs/transcript/words';
-import { isCommandName } from './commandNames';
+import { closestCommandName, isCommandName } from './commandNames';
 
 /**
  * A parsed line of the command field. `quotes` and `curlyQuotes` are quoting mistakes, and `needsTerminal` is
@@ -42,9 +42,11 @@ export function parseFieldInput(line: string): FieldInput {
   const isQuoted = /^["']/.test(text) && argv?.length === 1;
   if (curlyQuote.test(first)) return { type: 'curlyQuotes' };
   const name = argv?.[0] ?? first;
-  // An unknown word in capitals with arguments is sent as a command, so that a typo gets the server's error.
-  // So is SENTINEL, which a server's command table lacks.
-  const looksLikeCommand = second !== undefined && (/^[A-Z]{3,}$/.test(first) || /^sentinel$/i.test(first));
+  // An unknown word with arguments is sent as a command if it is in capitals or resembles one, so that a typo
+  // gets the server's error. So is SENTINEL, which a server's command table lacks.
+  const looksLikeCommand =
+    second !== undefined &&
+    (/^[A-Z]{3,}$/.test(first) || /^sentinel$/i.test(first) || closestCommandName(first) !== undefined);
   if (isQuoted || (!isCommandName(name) && !looksLikeCommand)) {
     return { type: 'key', key: isQuoted ? (argv[0] ?? '') : toBytes(text) };
   }

@@ -45,7 +45,7 @@ export interface FactData {
   readonly missingData: MissingData;
   readonly faults: Faults;
   readonly stuckConnections: StuckConnections;
-  readonly backgroundJob: 'failed' | 'running';
+  readonly backgroundJob: 'failed' | 'tooEarly' | 'running';
   readonly keyPlaces: KeyPlaces;
   readonly step: string;
 }

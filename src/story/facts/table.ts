@@ -34,19 +34,22 @@ function isRoutine(facts: RunFacts): boolean {
 
 /**
  * Finds the latest command, until a newer event. In a lesson's step it must have been redirected or, if the
- * step follows a key, name that key or come from the reader. The playground answers it at the field instead,
- * unless it is part of the scenario.
+ * step follows a key, name that key or come from the reader. The playground and a comparison answer it at the
+ * field instead, unless it is part of the scenario.
  */
 export const findCommand: FactFinder<'command'> = (facts, options) => {
   const { keyView = null, stepHeadline = null, isScripted, mode } = options;
   const action = findLatestAction(facts);
   if (action?.kind !== 'command' && action?.kind !== 'typed') return null;
-  if (mode === 'playground' && !action.isScripted) return null;
+  if ((mode === 'playground' || mode === 'comparison') && !action.isScripted) return null;
   if (hasEventAfter(action.note, facts, keyView) || findCurrentOutcome(facts, keyView)) return null;
   const data = findCommandOutcome(action, facts, keyView);
   if (!data) return null;
   const concernsReader = keyView !== null && (!isScripted || data.keys.includes(keyText(keyView.key)));
-  const isTold = stepHeadline === null || data.redirect || (concernsReader && data.reason !== 'waiting');
+  const isTold =
+    stepHeadline === null ||
+    data.redirect ||
+    (concernsReader && (data.topic !== 'reply' || data.status !== 'waiting'));
   return isTold ? { data, role: 'either' } : null;
 };
 

@@ -25,6 +25,9 @@ function writesNamedBy({ kind, data }: Fact): number {
 /** Whether a detail adds something to the other facts of the sentence. */
 function addsTo(others: readonly Fact[], { kind, data, role }: RankedFact): boolean {
   const [lead] = others;
+  // A command may be told by the state of the followed key.
+  if (kind === 'followedKey' && others.some((fact) => fact.kind === 'command' && fact.data.topic === kind))
+    return false;
   if (kind === 'noLoss') return others.length === 1 && lead?.kind === 'situation';
   if (kind === 'loss')
     return !others.some((fact) => writesNamedBy(fact) === data.lost + data.atRisk + data.keysLost);

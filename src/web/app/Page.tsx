@@ -32,6 +32,7 @@ import { Announcer } from './Announcer';
 import { DropTarget } from '../panels/share/DropTarget';
 import { CurrentDialog } from './CurrentDialog';
 import { Present } from '../panels/present/Present';
+import { Answer, FloatingRefusal } from '../panels/key/Answer';
 import { RefusedLinkPage } from '../panels/share/RefusedLinkPage';
 import { ShareNotices } from '../panels/share/ShareNotices';
 import { startAutosave } from '../panels/time/autosave';
@@ -131,6 +132,7 @@ function Playground({ fallen }: { readonly fallen: readonly QueryProblem[] }) {
   const presenting = useStore((state) => state.presenting);
   const drawer = useDrawerPosition();
   const hasViews = useHasViews();
+  const hasTerminalDrawer = useShownPanel() === 'terminal' && drawer !== null && drawer !== 'closed';
   const [isKeyFieldOpen, setKeyFieldOpen] = useState(false);
   usePageKeys();
   return (
@@ -144,6 +146,7 @@ function Playground({ fallen }: { readonly fallen: readonly QueryProblem[] }) {
         {comparing && <ComparedScene />}
         <TrafficRow />
         {drawer === null && !presenting && <StageControls />}
+        {hasTerminalDrawer && !presenting && <Answer />}
         <TourLink />
       </main>
       {drawer === 'closed' && !presenting && (
@@ -170,6 +173,7 @@ function CoursePage({ fallen }: Pick<StartupResult, 'fallen'>) {
       <div className="trouble" role="status">
         <UrlProblemNotices fallen={fallen} />
         <ErrorBanner />
+        <FloatingRefusal />
         <DownloadNotice />
         <ShareNotices />
       </div>

@@ -1,7 +1,8 @@
-// The two rows at the foot of a phone's page: one line with the counters or the latest step, which opens the
-// drawer, and a row with "+", the world's menu, Type and the main button. Type replaces that row with the key field.
+// The rows at the foot of a phone's page: the counters or the latest step, which open the drawer; the answer; and
+// "+", the world's menu, Type and the main button. Type replaces that last row with the key field.
 import { flushSync } from 'react-dom';
 import { ClosedFieldCountdown } from '../panels/key/FieldWaits';
+import { Answer } from '../panels/key/Answer';
 import { KeyField } from '../panels/key/KeyField';
 import { AddButton, WorldIconButton, useHasKeyField } from '../panels/stage/StageControls';
 import { useHasTourLink } from '../panels/stage/TourLink';
@@ -91,6 +92,7 @@ export function PhoneBar(props: Props) {
         />
       </div>
       <ErrorBoundary>
+        <Answer />
         <ActionRow {...props} />
       </ErrorBoundary>
     </section>

@@ -1,11 +1,9 @@
-// Error messages for a refused action or configuration, an invalid URL parameter, and a crashed engine.
+// Error messages for a refused configuration, an invalid URL parameter, and a crashed engine.
 import { useState } from 'react';
 import { versionName } from '../../engine/versions';
 import type { QueryProblem } from '../../runs/share/query';
 import { controls } from '../store';
-import type { Problem } from '../store';
 import { copyToClipboard } from './clipboard';
-import { ReloadButton } from './LoadError';
 import { WorkerLostNotice } from './WorkerLostNotice';
 import { Notice } from './Notice';
 import { useRunState } from './runStores';
@@ -39,16 +37,6 @@ function CrashReport({ report }: { readonly report: string }) {
   );
 }
 
-function RefusalNotice({ error }: Extract<Problem, { kind: 'action' }>) {
-  const { trouble } = useWords();
-  const reason = typeof error === 'string' ? trouble.pressRefused[error] : trouble.actionRefused(error);
-  return (
-    <Notice text={`${trouble.refusedAction} ${reason}`} onClose={controls.dismissProblem}>
-      {error === 'partMissing' && <ReloadButton otherwise={trouble.checkConnection} />}
-    </Notice>
-  );
-}
-
 /** Shows the run's current problem, if any: a refusal, a crash, or a worker that is lost or cannot start. */
 export function ErrorBanner() {
   const { trouble } = useWords();
@@ -63,7 +51,7 @@ export function ErrorBanner() {
     case 'config':
       return <Notice text={trouble.configRefused(problem.error)} onClose={controls.dismissProblem} />;
     case 'action':
-      return <RefusalNotice {...problem} />;
+      return null; // key/Answer shows it
     case 'panic':
       return <CrashReport report={problem.report} />;
     case 'lost':

@@ -24,15 +24,22 @@ const printedRefusals = {
   notEmpty: 'is not empty',
   unreachable: 'Could not connect',
   tooFewNodes: 'requires at least 3',
+  justJoined: 'CLUSTERDOWN',
   needsReplicas: 'NOREPLICAS',
   unhealthy: 'fix your cluster',
 };
 
 /** The claim of a line that ends with the state of a move of slots. */
-export function backgroundJobClauses(state: 'failed' | 'running', { run }: Screen): Clauses {
+export function backgroundJobClauses(state: 'failed' | 'tooEarly' | 'running', { run }: Screen): Clauses {
   if (state === 'running') return { 'a job runs': isOperating(run.simulation.state) };
   const end = run.notes.findLast((note) => note.type === 'operatorDone' && note.process === 'op');
-  return { 'the job has failed': end?.type === 'operatorDone' && !end.ok };
+  const before = run.notes.filter(({ n }) => n < (end?.n ?? 0));
+  const isNew = ({ type, process }: (typeof before)[number]): boolean =>
+    type === 'added' && !before.some((note) => note.type === 'clusterUp' && note.process === process);
+  return {
+    'the job has failed': end?.type === 'operatorDone' && !end.ok,
+    'a new node has never served': state !== 'tooEarly' || before.some(isNew),
+  };
 }
 
 export function jobClauses(outcome: JobOutcome, screen: Screen): Clauses {
@@ -65,6 +72,11 @@ export function jobClauses(outcome: JobOutcome, screen: Screen): Clauses {
       return {
         'it has failed': end?.ok === false,
         'it printed that': printed.includes(outcome.error),
+        'that node has never served':
+          outcome.why !== 'justJoined' ||
+          !screen.run.notes.some(
+            ({ type, process, n }) => process === outcome.node && type === 'clusterUp' && n < (end?.n ?? 0),
+          ),
         'that is the reason': outcome.why === null || printed.includes(printedRefusals[outcome.why]),
       };
   }

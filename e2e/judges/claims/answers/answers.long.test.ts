@@ -1,4 +1,4 @@
-// The headline answers the latest action: in random walks over the menus with typed commands and drags.
+// The page answers the latest action: in random walks over the menus with typed commands and drags.
 import { expect, test } from 'vitest';
 import { sweep } from '../../../../scripts/seeds';
 import { menuOffers } from '../../../../src/offers/menus/entries';
@@ -29,7 +29,7 @@ function findingsOf(made: Walk<PagePress>): string[] {
   return [...findings.map(({ transcript }) => transcript), ...rewindDifferences(made, headlines)];
 }
 
-test.each(sweep(24, 4))('in a walk over the page, the headline answers each action: seed %i', (seed) => {
+test.each(sweep(24, 4))('in a walk over the page, headline or field answers each action: seed %i', (seed) => {
   expect(findingsOf(pageWalk(seed))).toEqual([]);
 });
 
@@ -61,7 +61,7 @@ test.each<[string, string, Step[]]>([
     [choosing({ kind: 'node', name: 'n1' }, 'kill'), choosing({ kind: 'add' }, 'add')],
   ],
   ['a hot key without load', 'cluster', [choosing({ kind: 'client', name: 'w1' }, 'hotKey')]],
-])('the headline answers %s', (_, deployment, steps) => {
+])('the page answers %s', (_, deployment, steps) => {
   const left = [...steps];
   const made = walk(7, {
     config: menuWorlds.find((world) => world.deployment === deployment) ?? {},

@@ -1,11 +1,13 @@
 // What must be true of the sentence after a press, as clauses that read its words.
 import type { Note, Simulation } from '../../../../src/engine';
+import { replyText } from '../../../../src/i18n/formatting/wire';
+import type { Answer } from '../../../../src/story/answer';
 import { chaptersOf } from '../../../../src/story/chapters';
 import { toneOfSummary } from '../../../../src/story/chapters/tone';
 import type { Sentence } from '../../../../src/story/sentence';
 import type { Screen } from '../../runs/screens';
 import type { Clauses } from '../headlines/truth';
-import { mentions, namesPress, namesTyped, noReplyWords, outageWords, refusalWords } from './topics';
+import { mentions, namesPress, outageWords } from './topics';
 import { isEvent, mastersOf } from './truth';
 import type { CommandEnd } from './truth';
 import type { PagePress, TypedCommand } from './typing';
@@ -35,33 +37,31 @@ export interface Evidence {
   readonly isOvertaken: boolean;
 }
 
-export function commandClauses(typed: TypedCommand, { server, reply }: CommandEnd, seen: Evidence): Clauses {
-  const { headline, text, isOvertaken } = seen;
-  const isRefused = reply?.type === 'error';
-  const isQueued = reply?.type === 'simple' && reply.text === 'QUEUED';
-  const named = /^([ns]\d+) (?:answered|refused|stored|deleted|queued|ran|published)/.exec(headline)?.[1];
-  const value = /^You set \S+ to "(.*)"/.exec(headline)?.[1];
-  const isSet = reply?.type === 'simple' && reply.text === 'OK' && typed.argv.includes(value ?? '');
-  const tellsRefusal = mentions(text, server ?? '') && refusalWords.test(text);
+/** The answer is about the typed command, whatever has happened since. */
+export function commandClauses(
+  typed: TypedCommand,
+  { server, reply }: CommandEnd,
+  answer: Answer | null,
+): Clauses {
+  if (!answer) return { 'there is an answer': false };
+  const named = /^(?:Only )?([ns]\d+) (?:answered|was asked)/.exec(answer.reason)?.[1];
+  const printed = reply && replyText(reply).replace(/^\(error\) /, '');
   return {
-    'it is about the command':
-      isOvertaken ||
-      namesTyped(headline, typed) ||
-      (/acknowledged the write|said OK|stale read/.test(headline) && mentions(headline, server ?? '')) ||
-      (isQueued && /transaction|queue/i.test(headline)) ||
-      ((isRefused || !reply) && tellsRefusal && mentions(headline, server ?? '')),
-    [`it says that ${server} refused`]:
-      !isRefused || isOvertaken || (tellsRefusal && !/ has no key /.test(headline)),
-    'it says that there was no reply': reply !== null || isOvertaken || noReplyWords.test(text),
-    'that server replied': named === undefined || !namesTyped(headline, typed) || named === server,
-    'the command set that value': value === undefined || isSet || typed.argv[0] === 'EXEC',
+    'it is about the command': answer.command === typed.argv.join(' '),
+    'that is the reply': printed?.startsWith(answer.reply.replace(/…$/, '')) ?? answer.reply === 'no result',
+    'only a failure looks like one':
+      (answer.severity === 'error') === (reply === null || reply.type === 'error'),
+    'that server replied': named === undefined || named === server,
   };
 }
 
+/** The headline tells a press. A press that sends a command to one server may be told by the answer instead. */
 export function pressClauses(
   { press, before, headline, text, isOvertaken }: Evidence,
+  answer: Answer | null,
   isRepeat: boolean,
 ): Clauses {
+  if (answer) return { 'the answer is about the action': namesPress(answer.command, press) };
   return {
     'it is about the action': isOvertaken || namesPress(headline, press),
     'it has changed': isOvertaken || isRepeat || text !== before.text,
@@ -79,19 +79,13 @@ export function movedKeyClauses({ press, before, text, notes, simulation }: Evid
   return { [`it says that ${moved.join(' and ')} moved`]: named.length >= Math.min(moved.length, 3) };
 }
 
-/** No chapter that holds a refusal is green, and neither is a sentence that tells it. */
-export function toneClauses(
-  { reply, note }: CommandEnd,
-  { look }: Screen,
-  tone: unknown,
-  seen: Evidence,
-): Clauses {
+/** No chapter that holds a refusal is green. */
+export function toneClauses({ reply, note }: CommandEnd, { look }: Screen): Clauses {
   if (reply !== null && reply.type !== 'error') return {};
   const chapters = chaptersOf(look.notes, look.run).filter(({ notes }) =>
     notes.some(({ n }) => n === note.n),
   );
   return {
-    'the sentence is not green': seen.isOvertaken || tone !== 'agreed',
     'its chapter is not green': chapters.every(({ summary }) => toneOfSummary(summary) !== 'agreed'),
   };
 }

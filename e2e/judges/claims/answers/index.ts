@@ -1,14 +1,18 @@
-// The judge of "the page answers what I just did". It reads the headline as a person does, by its words.
+// The judge of "the page answers what I just did". It reads the headline and the answer at the field as a
+// person does, by their words.
 // Boundary: the claims of single kinds of sentence are with the other judges.
 import type { Catalogue } from '../../../../src/i18n';
 import { catalogue as en } from '../../../../src/i18n/en';
 import { catalogue as ko } from '../../../../src/i18n/ko';
+import { answerOf } from '../../../../src/story/answer';
+import type { Answer } from '../../../../src/story/answer';
 import { sentenceOf } from '../../../../src/story/sentence';
 import type { Sentence } from '../../../../src/story/sentence';
 import type { FollowableRun } from '../../runs/keyRun';
 import type { Made, Walk } from '../../runs/menuWalk';
 import type { Screen } from '../../runs/screens';
 import type { ClaimJudge, Statement } from '../claim';
+import { answerText } from '../command';
 import { firstFalse } from '../headlines/truth';
 import type { Clauses } from '../headlines/truth';
 import {
@@ -20,17 +24,17 @@ import {
   toneClauses,
 } from './clauses';
 import type { Before, Evidence } from './clauses';
-import { mentions, namesTyped } from './topics';
+import { mentions } from './topics';
 import { commandEndOf, hasEnded, hasServiceChanged, isEvent, mastersOf } from './truth';
 import type { PagePress } from './typing';
 
-const kinds = ['command', 'action', 'older', 'moved', 'tone', 'outage', 'languages'] as const;
+const kinds = ['command', 'action', 'lasting', 'moved', 'tone', 'outage', 'languages'] as const;
 type ClausesByKind = Partial<Record<(typeof kinds)[number], Clauses>>;
 
 /** What the judge remembers from one screen to the next. */
 interface Memory {
-  /** The headlines that have answered typed commands, each with the latest such press. */
-  readonly replies: Map<string, PagePress>;
+  /** The first answer to each typed command that has ended. */
+  readonly replies: Map<PagePress, string>;
   press?: PagePress;
   /** The last screen before `press`. */
   before: Before;
@@ -59,29 +63,33 @@ function evidenceOf(press: Made<PagePress>, sentence: Sentence, { run }: Screen,
 /** Returns the clauses on the answer to the last of these presses. There are none until it has finished. */
 function answerClauses(
   presses: readonly Made<PagePress>[],
-  sentence: Sentence,
+  [sentence, answer]: readonly [Sentence, Answer | null],
   screen: Screen,
   memory: Memory,
 ): ClausesByKind {
   const press = presses.at(-1);
   if (!press || screen.run.simulation.now === press.at) return {};
   const seen = evidenceOf(press, sentence, screen, memory);
-  const { headline, notes, simulation } = seen;
+  const { notes, simulation } = seen;
   const { typed } = press;
-  const end = typed && commandEndOf(typed, notes, simulation);
-  if (typed ? !end : !hasEnded(press, notes)) return {};
-  const isAnswer = typed !== undefined && namesTyped(headline, typed);
-  if (isAnswer && !seen.isOvertaken && !/expired|evicted/.test(headline)) memory.replies.set(headline, press);
-  const answered = memory.replies.get(headline) ?? press;
-  const older = { [`it is not the answer to the older ${answered.text}`]: answered === press || isAnswer };
-  if (typed && end)
+  if (typed) {
+    const end = commandEndOf(typed, notes, simulation);
+    if (!end) return {};
+    const first = memory.replies.get(press) ?? answerText(answer);
+    memory.replies.set(press, first);
     return {
-      older,
-      command: commandClauses(typed, end, seen),
-      tone: toneClauses(end, screen, sentence.tone, seen),
+      command: commandClauses(typed, end, answer),
+      lasting: { [`it is still "${first}"`]: answerText(answer) === first },
+      tone: toneClauses(end, screen),
     };
+  }
+  if (!hasEnded(press, notes)) return {};
   const isRepeat = press.text === presses.at(-2)?.text;
-  return { older, action: pressClauses(seen, isRepeat), moved: movedKeyClauses(seen) };
+  return {
+    lasting: { 'the answer is not to an older command': !answer || notes.some(({ n }) => n === answer.n) },
+    action: pressClauses(seen, answer, isRepeat),
+    moved: movedKeyClauses(seen),
+  };
 }
 
 /** Returns the presses whose first action is in a timeline of this length. */
@@ -92,7 +100,7 @@ function pressesWithin(length: number, { presses }: Walk<PagePress>): readonly M
 
 /**
  * Returns the judge of one walk. It must see the screens of a `followable` run of the walk's plan, in order.
- * It writes the English headline of each instant into `headlines`.
+ * It writes the English headline and answer of each instant into `headlines`.
  */
 export function answerJudge(walk: Walk<PagePress>, headlines = new Map<number, string>()): ClaimJudge {
   const start: Before = { noteCount: 0, text: '', masters: new Map() };
@@ -102,23 +110,26 @@ export function answerJudge(walk: Walk<PagePress>, headlines = new Map<number, s
     const presses = pressesWithin(timeline.length, walk);
     const press = presses.at(-1);
     const key = followedAfter(presses);
-    const options = { keyView: key === null ? null : viewOf(key), mode: 'figure' } as const;
+    const options = { keyView: key === null ? null : viewOf(key), mode: 'playground' } as const;
     const say = (words: Catalogue) => sentenceOf(screen.look, words, options);
     const sentence = say(en);
     const text = wholeText(sentence);
+    const answer = answerOf(screen.look, en, options);
+    const both = (words: Catalogue) =>
+      `${wholeText(say(words))} // ${answerText(answerOf(screen.look, words, options))}`;
     const keys = new Set(presses.flatMap(({ typed }) => typed?.keys ?? []));
-    headlines.set(simulation.now, sentence.headline);
+    headlines.set(simulation.now, `${sentence.headline} // ${answerText(answer)}`);
     if (press !== memory.press) memory.before = memory.latest;
     memory.press = press;
     memory.latest = { noteCount: notes.length, text, masters: mastersOf(keys, simulation) };
     const said: ClausesByKind = {
-      ...answerClauses(presses, sentence, screen, memory),
+      ...answerClauses(presses, [sentence, answer], screen, memory),
       outage: outageClauses(sentence, simulation),
-      languages: languageClauses([text, wholeText(say(ko))]),
+      languages: languageClauses([both(en), both(ko)]),
     };
     return Object.entries(said).map(([kind, clauses]) => ({
       kind,
-      text: (words) => `${press?.text ?? ''} → ${wholeText(say(words))}`,
+      text: (words) => `${press?.text ?? ''} → ${both(words)}`,
       check: () => firstFalse(clauses),
     }));
   }

@@ -1,7 +1,8 @@
-// Rewinds a walk on a page with the real worker and store, and compares its headlines with those of the first pass.
+// Rewinds a walk on a page with the real worker and store, and compares its headlines and answers with those of the first pass.
 import { parseConfig } from '../../../../src/engine';
 import type { Config } from '../../../../src/engine';
 import { catalogue as en } from '../../../../src/i18n/en';
+import { answerOf } from '../../../../src/story/answer';
 import { sentenceOf } from '../../../../src/story/sentence';
 import {
   failoverRedirectAt,
@@ -14,6 +15,7 @@ import { isSentinel, isServer } from '../../../../src/story/state/servers';
 import type { Walk } from '../../runs/menuWalk';
 import { openPage } from '../../picture/page';
 import type { Page } from '../../picture/page';
+import { answerText } from '../command';
 import { followedAfter } from '.';
 import type { PagePress } from './typing';
 
@@ -37,7 +39,8 @@ function headlineOn({ stores }: Page): string {
     recentFrom: firstRecentNoteNumber(notes, at),
     failoverRedirect: failoverRedirectAt(notes, at, run.config),
   };
-  return sentenceOf(facts, en, { keyView, mode: 'figure' }).headline;
+  const { headline } = sentenceOf(facts, en, { keyView, mode: 'playground' });
+  return `${headline} // ${answerText(answerOf(facts, en, { keyView }))}`;
 }
 
 /** Goes back from the walk's end to just after each press. Returns the instants whose headline differs. */

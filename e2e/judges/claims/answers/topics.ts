@@ -1,6 +1,6 @@
 // The words by which a reader can tell that an English headline is about an action.
 import type { Action } from '../../../../src/engine';
-import type { PagePress, TypedCommand } from './typing';
+import type { PagePress } from './typing';
 
 /** Whether the text has this name as a word of its own. */
 export const mentions = (text: string, name: string): boolean =>
@@ -27,10 +27,6 @@ const plainWords: readonly (readonly [RegExp, RegExp])[] = [
 const namesCommand = (text: string, argv: readonly string[]): boolean =>
   mentions(text, argv[0] ?? '') ||
   plainWords.some(([word, plain]) => argv.some((each) => word.test(each)) && plain.test(text));
-
-/** Whether the headline names a typed command or one of its keys. */
-export const namesTyped = (headline: string, { argv, keys }: TypedCommand): boolean =>
-  namesCommand(headline, argv) || keys.some((key) => mentions(headline, key));
 
 function namesAction(headline: string, action: Action): boolean {
   if ('id' in action && mentions(headline, action.id)) return true;
@@ -63,11 +59,3 @@ export const namesPress = (headline: string, { actions }: PagePress): boolean =>
 /** The words with which the page says that requests fail. */
 export const outageWords =
   /without service|still use the address|fail|vote|new master|out of memory|refus|cannot|can no|\bno (?:\w+ )?(?:master|server|node|write|service|replica|owner|answer|sentinel)|not (?:\w+ )?(?:answer|serve|reach)|\b(?:down|dead|gone|frozen|silent|loading|paused|waits?|killed|stopped|cut off|error|lost (?:its )?power)\b/i;
-
-/** The words with which the page says that a command was not carried out. */
-export const refusalWords =
-  /refus|error|reject|abort|discarded|redirect|\b(?:not|no|cannot|unknown|wrong)\b|^Wrong|^[A-Z]{5,}\b|MOVED/;
-
-/** The words with which the page says that no server replied. */
-export const noReplyWords =
-  /no (?:reply|answer|result)|not (?:\w+ )?(?:answer|reach|connect|run)|gave up|refus|dead/i;

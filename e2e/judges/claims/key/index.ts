@@ -47,7 +47,6 @@ import {
   sentSet,
 } from './evidence';
 import type { Checks, Truth } from './evidence';
-import { fieldKinds, fieldStatements } from './field';
 import { hasLastWrite, lastWritten, ttlChecks } from './lastWrite';
 import { keyIn } from './truth';
 
@@ -319,7 +318,6 @@ function statements(screen: Screen): readonly Statement[] {
     subjectStatement(screen, view),
     ...readStatements(view, context, truth),
     ...moveStatements(view, context, screen),
-    ...fieldStatements(screen),
     ...commandStatements(screen, view),
   ];
 }
@@ -349,6 +347,6 @@ const others = [
 export const keyJudge: ClaimJudge = {
   name: 'key',
   deployments: ['standalone', 'replication', 'sentinel', 'cluster'],
-  kinds: [...Object.keys(claims), ...others, ...fieldKinds],
+  kinds: [...Object.keys(claims), ...others],
   statements,
 };

@@ -5,7 +5,6 @@ import type { Config } from '../../../../src/engine';
 import { catalogue as en } from '../../../../src/i18n/en';
 import { presetNamed } from '../../../../src/runs/share/presets';
 import { keyEventText, setChapterText } from '../../../../src/story/chapters/keyChapters';
-import { commandFeedback } from '../../../../src/story/commands/reply';
 import { chooseFieldSender, chooseSentinelFor, chooseServerFor } from '../../../../src/story/commands/sender';
 import { micros } from '../../../../src/offers/actions/offer';
 import { chaptersOf } from '../../../../src/story/chapters';
@@ -110,16 +109,6 @@ test('the judges accept a wait, another client and an overtaken write', () => {
 test('the story names the node that answers a command without a key', () => {
   const { story } = judged(cluster, 'client c1 DBSIZE', 'run for=1s');
   expect(story).toMatch(/You sent DBSIZE \/ Answer from n\d: \(integer\) \d+/);
-});
-
-test('a paused run says that Play lets the client go on', () => {
-  const page = open('three-masters', 'grade');
-  page.press({ type: 'act', action: { type: 'kill', id: 'n1' } });
-  page.type('GET grade');
-  const said = (isPaused: boolean) =>
-    commandFeedback(['GET', 'grade'], page.picture().notes, en, isPaused)?.text;
-  expect(said(true)).toBe('No reply yet. Press Play to let the client keep trying.');
-  expect(said(false)).toBe('No reply yet');
 });
 
 test('a SENTINEL command goes to the selected sentinel, or else to one that runs', () => {

@@ -33,6 +33,7 @@ import {
 import { keysEvictedIn } from '../load/load';
 import { ledgerOf, monitorOf, pastOf, totals } from '../observers';
 import { electionChoice, sentinelChoice } from './replicaChoice';
+import { refusingNewcomer, replyContext } from './replyContext';
 import { fullResync, partialResync } from './resyncContext';
 import { shortageAt } from '../load/shortage';
 import { isSettledOwner, outranked, rivalOf, sourceOf } from './slotRivals';
@@ -179,6 +180,9 @@ function copiedMaster(run: RunState, name: string): NoteContext {
   return master ? { master: master.name } : {};
 }
 
+const errorIn = ({ reply }: Note & { readonly type: 'reply' | 'answered' }): string =>
+  reply.type === 'error' ? reply.text : '';
+
 const readers: { readonly [K in NoteType]?: Reader<K> } = {
   cut: census,
   unplugged: census,
@@ -187,14 +191,23 @@ const readers: { readonly [K in NoteType]?: Reader<K> } = {
     promptOf: promptOf(run, note),
     ...(note.line.includes('--cluster ') && slotCountsIn(run)),
   }),
-  answered: (run, note) => ({
-    cutOffServer: cutOffAnswerer(run, note),
-    isTooEarly: isTooEarly(run, note),
-    ...routeOf(run, note),
-  }),
+  answered(run, note) {
+    const route = routeOf(run, note);
+    return {
+      cutOffServer: cutOffAnswerer(run, note),
+      isTooEarly: isTooEarly(run, note),
+      ...route,
+      ...replyContext(run, route.answeredBy, errorIn(note)),
+    };
+  },
+  clientError: (run, { from, error, causes }) => (causes.length > 0 ? replyContext(run, from, error) : {}),
   operatorDone: (run, { ok }, previous) => ({
     ...slotCountsIn(run),
-    ...(!ok && previous?.type === 'operatorSaid' && { lastLine: previous.text }),
+    ...(!ok &&
+      previous?.type === 'operatorSaid' && {
+        lastLine: previous.text,
+        newcomer: refusingNewcomer(run, previous.text),
+      }),
     ...(!ok && isRefusedByReplica(run, previous) && { isRefusedByReplica: true, uneven: unevenIn(run) }),
   }),
   conversionStep(run) {
@@ -344,7 +357,10 @@ function replierOf(run: RunState, from: string): string {
  * compiler cannot match each type to its reader.
  */
 export function withContext(run: RunState, note: Note, previous: Note | null): Note {
-  if (note.type === 'reply') return { ...note, from: replierOf(run, note.from) };
+  if (note.type === 'reply') {
+    const from = replierOf(run, note.from);
+    return { ...note, from, context: replyContext(run, from, errorIn(note)) };
+  }
   const read = readers[note.type] as Reader<NoteType> | undefined;
   const shortage = shortageAt(run, note);
   if (shortage) return { ...note, context: { ...read?.(run, note, previous), shortage } };

@@ -37,8 +37,14 @@ export interface SlotTransfer {
   readonly slotCount: number;
 }
 
-/** Why redis-cli --cluster has refused to do its work. `notEmpty` and `unreachable` are about one node. */
-export type JobRefusal = 'notEmpty' | 'unreachable' | 'tooFewNodes' | 'unhealthy' | 'needsReplicas';
+/** Why redis-cli --cluster has refused to do its work. The first three are about one node. */
+export type JobRefusal =
+  | 'notEmpty'
+  | 'unreachable'
+  | 'justJoined'
+  | 'tooFewNodes'
+  | 'unhealthy'
+  | 'needsReplicas';
 
 export interface ActionOutcomeTexts {
   /** The line below the headline of an action about which there is no more to say. */
@@ -80,12 +86,14 @@ export interface ActionOutcomeTexts {
     finished(tool: string): HeadlineText;
     failed(tool: string): string;
     readonly refusals: Readonly<Record<JobRefusal, (tool: string, node: string) => string>>;
+    /** The line below `justJoined`. */
+    readonly newcomerWaits: string;
     readonly stopped: string;
     /**
      * Says that redis-cli --cluster is still running, or has failed. It is appended to the line below a
      * headline about something else.
      */
-    readonly meanwhile: Readonly<Record<'failed' | 'running', string>>;
+    readonly meanwhile: Readonly<Record<'failed' | 'tooEarly' | 'running', string>>;
   };
   replicated(replica: string, master: string): HeadlineText;
   upgraded(node: string, version: string): string;

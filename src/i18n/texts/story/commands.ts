@@ -1,27 +1,28 @@
 // Texts that say what came of the user's command. Keys and replies are given as they are shown.
+import type { DownCause } from '../../../engine/record';
 import type { HeadlineText } from './situation';
 
 /** The facts about a user's command and its reply, from which the texts are made. */
 export interface CommandReport {
   /** The server that has answered, or whose terminal got no answer. Empty if there is none. */
   readonly node: string;
-  readonly isReplica: boolean;
-  /** Whether the command was typed in a terminal, which shows the whole reply. */
-  readonly isInTerminal: boolean;
   /** The command's name in upper case, with its subcommand. */
   readonly command: string;
   /** The command's keys, as far as they are known. */
   readonly keys: readonly string[];
   /** The reply on one line, or an error's text. Empty if there is none. */
   readonly reply: string;
-  /** The reply, shortened for a headline. */
+  /** The reply, shortened for a headline. For an error it is its code, or '' for ERR. */
   readonly shortReply: string;
-  /** The value of an integer reply, or the length of an array. */
+  /** The value of an integer reply. For EXEC, how many commands failed. */
   readonly count: number;
-  /** For WAIT, the number of replicas asked for. For EXEC, how many commands failed. For SELECT, the database. */
-  readonly otherCount: number;
-  /** In a cluster, where the keys belong. */
-  readonly placement: KeyPlacement | null;
+  /** For WAIT, how many replicas it asked for, and its timeout in µs. */
+  readonly wanted: number;
+  readonly timeout: number;
+  /** The server in the reason: the one that took the earlier script or write, or else the master of `node`. */
+  readonly other: string;
+  /** The command that an unknown one resembles, or ''. */
+  readonly suggestion: string;
 }
 
 export interface KeyPlacement {
@@ -34,84 +35,101 @@ export interface KeyPlacement {
   readonly strayKey: string | null;
 }
 
-/**
- * Why a server refused a command. `error` is any error that has no explanation, so its text only quotes the
- * reply. `wrote` is a script that failed after it had written.
- */
-export type RefusalReason =
-  | 'error'
+/** Why a server refused a command. `wrote` is a script that failed after it had written. */
+type RefusalReason =
+  | DownCause
   | 'wrote'
   | 'readOnly'
   | 'wrongType'
-  | 'clusterDown'
   | 'outOfMemory'
   | 'noReplicas'
   | 'noAuth'
   | 'unknownCommand'
+  | 'misspelled'
   | 'sentinelCommand'
   | 'notSentinel'
   | 'wrongArity'
   | 'unquotedArguments'
   | 'moved'
   | 'asked'
+  | 'crossSlot'
+  | 'tryAgain'
   | 'syntax'
   | 'unquotedValue'
   | 'notInteger'
   | 'execAbort';
 
-/**
- * The kinds of reply that are not errors. Three are fallbacks: `returned` for a command with a key, `keyless`
- * for one without, and `anyNode` for one without a key that a cluster client sent.
- */
-export type ReplyReason =
-  | 'returned'
-  | 'keyless'
-  | 'anyNode'
-  | 'stored'
-  | 'deleted'
-  | 'flushed'
-  | 'flushedInCluster'
+/** What a reply means. `plain` is any reply or error without an explanation. */
+type ReplyReason =
+  | 'plain'
+  | 'fromReplica'
+  | 'oneShard'
+  | 'notAllDeleted'
   | 'noTtl'
   | 'noKeyForTtl'
   | 'confirmed'
   | 'unconfirmed'
+  | 'tooFewReplicas'
   | 'selected'
   | 'partialScan'
   | 'multi'
   | 'queued'
-  | 'executed'
+  | 'partlyFailed'
   | 'watchAbort'
   | 'published'
-  | 'publishedToReplicas'
-  | 'publishedInCluster'
+  | 'passedOn'
   | 'publishedInShard';
 
-export type NoReplyReason =
+/** The earlier events that explain a reply. */
+export type PastReason =
+  | 'scriptElsewhere'
+  | 'scriptForgotten'
+  | 'groupLost'
+  | 'lost'
+  | 'expired'
+  | 'evicted'
+  | 'stale';
+
+type NoReplyReason =
   | 'waiting'
   | 'awaitsReplicas'
   | 'unanswered'
+  | 'cancelled'
   | 'serverDead'
   | 'connectionClosed'
   | 'badQuotes';
+
+export type Reason = RefusalReason | ReplyReason | PastReason | NoReplyReason;
+
+export type CommandStatus = 'waiting' | 'unanswered' | 'refused' | 'answered';
 
 /** The kinds of text that explain a command in a cluster by the slots of its keys. */
 export type PlacementReason = 'placed' | 'tagged' | 'several' | 'together' | 'crossSlot' | 'tryAgain';
 
 export interface CommandTexts {
-  readonly reasons: Readonly<
-    Record<RefusalReason | ReplyReason | NoReplyReason, (report: CommandReport) => HeadlineText>
-  >;
+  /**
+   * The explanation of a result, at the field and below a headline. It stays on the screen whatever happens
+   * next, so it tells of servers in the past tense.
+   */
+  readonly reasons: Readonly<Record<Reason, (report: CommandReport) => string>>;
+  readonly headlines: Readonly<Record<CommandStatus, (report: CommandReport) => string>>;
+  /** Headlines about slots. One without a line keeps that of its reason. */
   readonly placements: Readonly<
-    Record<PlacementReason, (report: CommandReport & KeyPlacement) => HeadlineText>
+    Record<
+      PlacementReason,
+      (report: CommandReport & KeyPlacement) => Pick<HeadlineText, 'headline'> & Partial<HeadlineText>
+    >
   >;
-  /** The headline for a typed line that has reached no server, because of its quotes. */
-  readonly unsent: string;
+  /** What stands at the field in place of a reply. */
+  readonly noReply: Readonly<Record<'waiting' | 'unanswered' | 'unsent', string>>;
   /** Quotes the reply below a headline that does not quote it. */
-  readonly answer: (report: Pick<CommandReport, 'reply' | 'isInTerminal'>) => string;
-  /** Says below the headline that the node `by` redirected the command. */
+  readonly answer: (report: CommandReport) => string;
+  /** Says in which slot the command's keys are. `tag` is their hash tag, if they have one. */
+  readonly slot: (of: { readonly key: string; readonly tag: string | null; readonly slot: number }) => string;
+  /** Says that the node `by` redirected the command. */
   readonly redirect: (of: { readonly by: string; readonly to: string; readonly how: string }) => string;
-  /** Says below the headline that the client first tried a server that it could not reach. */
+  /** Says that the client first tried a server that it could not reach. */
   readonly unreached: (node: string) => string;
-  /** Says below the headline that the client tries again after an error. */
+  /** Says that the client tries again after an error. */
   readonly retrying: string;
 }

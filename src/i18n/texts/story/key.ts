@@ -131,11 +131,6 @@ export interface KeyTexts {
     readonly close: string;
     readonly following: (key: string) => string;
     readonly stop: (key: string) => string;
-    readonly waiting: string;
-    readonly waitingPaused: string;
-    readonly noReply: string;
-    /** Says that the client gave up after a redirect to this node. */
-    readonly noResult: (to: string) => string;
     readonly quotes: string;
     readonly curlyQuotes: string;
     readonly needsTerminal: (command: string) => string;
@@ -147,7 +142,6 @@ export interface KeyTexts {
     readonly timeLeft: (seconds: number) => string;
     readonly cancel: string;
     readonly cancelCommand: (command: string) => string;
-    readonly cancelled: string;
   };
   readonly news: { readonly [K in KeyNewsType]: (news: KeyNewsFields[K]) => KeyHeadlineText };
   readonly chapters: {

@@ -96,7 +96,9 @@ function transferBetween(start: Note, end: JobEnd): SlotTransfer {
 }
 
 function failureOf(words: readonly string[], end: JobEnd, facts: RunFacts): JobResult {
-  const line = end.context?.lastLine ?? '';
+  const { lastLine: line = '', newcomer } = end.context ?? {};
+  if (newcomer)
+    return { result: 'failed', tool: toolOf(words), why: 'justJoined', node: newcomer, error: '' };
   const [why = null, pattern] = refusals.find(([, each]) => each.test(line)) ?? [];
   const address = pattern?.exec(line)?.[1] ?? '';
   const error = /^(?:\*\*\*|\[ERR\]|Could not|>>> Failed|[A-Z]{3,} )/.test(line)
@@ -184,10 +186,10 @@ export const findJobOutcome: OutcomeFinder<JobOutcome> = ({ note }, facts, keyVi
 
 /**
  * Returns the state of the operator's slot move, for when the headline is about something else. It is
- * `failed` if the move has failed since the latest action, `running` if the move goes on while a master is
- * out of memory, and otherwise null.
+ * `failed` if the move has failed since the latest action, `tooEarly` if it failed at a node that had only
+ * just joined, `running` if the move goes on while a master is out of memory, and otherwise null.
  */
-export function findBackgroundJob(facts: RunFacts): 'failed' | 'running' | null {
+export function findBackgroundJob(facts: RunFacts): 'failed' | 'tooEarly' | 'running' | null {
   const { notes } = facts;
   const start = notes.findLast(({ type, process }) => type === 'command' && process === OPERATOR);
   if (!start || jobNameOf(wordsOf(start)) === MAKE_CLUSTER) return null;
@@ -201,7 +203,8 @@ export function findBackgroundJob(facts: RunFacts): 'failed' | 'running' | null 
   if (!hasBegun) return null;
   if (!end) return isOutOfMemory(facts) ? 'running' : null;
   const hasFailed = end.type === 'operatorDone' && !end.ok && !end.context?.isRefusedByReplica;
-  return hasFailed && !since.some((note) => note.n > end.n && isAction(note)) ? 'failed' : null;
+  if (!hasFailed || since.some((note) => note.n > end.n && isAction(note))) return null;
+  return end.context?.newcomer ? 'tooEarly' : 'failed';
 }
 
 /**

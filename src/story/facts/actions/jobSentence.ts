@@ -66,6 +66,7 @@ export function describeJobOutcome(outcome: JobOutcome, facts: RunFacts, words: 
         ...(error
           ? { line: truncateWithEllipsis(error, MAX_ERROR_CHARS), brief: '' }
           : serviceLine(facts, words)),
+        ...(why === 'justJoined' && { line: job.newcomerWaits, brief: job.newcomerWaits }),
         subject: nodesSubject(facts.nodes.find(({ name }) => name === node)?.name),
         tone: 'failed',
       };

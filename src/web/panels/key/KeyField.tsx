@@ -1,7 +1,7 @@
-// The text field below the stage. It takes a command or a bare key, follows that key, and shows the reply.
+// The text field below the stage. It takes a command or a bare key, and follows that key.
+// Boundary: Answer.tsx shows the reply.
 import { useEffect, useState } from 'react';
 import type { FormEvent, KeyboardEvent, MouseEvent } from 'react';
-import { fieldFeedback } from '../../../story/commands/reply';
 import { keyText } from '../../../story/commands/text';
 import { draftKeysOf, draftCommandInfoQuery, parseFieldInput } from '../../../story/commands/fieldInput';
 import type { FieldInput } from '../../../story/commands/fieldInput';
@@ -60,17 +60,9 @@ interface SubmittedLine {
 }
 
 export function KeyField({ hasTerminal = false }: { readonly hasTerminal?: boolean }) {
-  const words = useWords();
-  const { field: texts } = words.key;
+  const { field: texts } = useWords().key;
   const [line, setLine] = useState('');
   const [submitted, setSubmitted] = useState<SubmittedLine | null>(null);
-  const notes = useStore((state) => state.notes);
-  const playing = useStore((state) => state.playing);
-  const reply =
-    submitted &&
-    (submitted.typed
-      ? fieldFeedback(submitted.typed, notes, words, !playing)
-      : { text: texts.waiting, isError: false, isValue: false });
   const { keyName, placeholder } = usePlaceholder();
   useDraftPins(line);
 
@@ -79,8 +71,8 @@ export function KeyField({ hasTerminal = false }: { readonly hasTerminal?: boole
     const typed = parseFieldInput(line);
     if (typed.type === 'nothing') return;
     setSubmitted({ line, typed });
-    if (typed.type === 'quotes' || typed.type === 'curlyQuotes') return reportUnsentLine(typed.type);
-    if (typed.type !== 'key' && typed.type !== 'command') return;
+    if (typed.type !== 'key' && typed.type !== 'command') return reportUnsentLine({ line, typed });
+    reportUnsentLine(null);
     const sending = { line, typed: null };
     setSubmitted(sending);
     void send(typed).then((sent) => setSubmitted((now) => (now === sending ? { line, typed: sent } : now)));
@@ -95,6 +87,7 @@ export function KeyField({ hasTerminal = false }: { readonly hasTerminal?: boole
   function onTerminalOpened(): void {
     if (line === submitted?.line) setLine('');
     setSubmitted(null);
+    reportUnsentLine(null);
   }
 
   return (
@@ -117,9 +110,6 @@ export function KeyField({ hasTerminal = false }: { readonly hasTerminal?: boole
       {hasTerminal && submitted?.typed && (
         <OpenTerminalButton line={submitted.line} typed={submitted.typed} onOpen={onTerminalOpened} />
       )}
-      <p className="key-reply" aria-live="polite" data-error={reply?.isError} data-value={reply?.isValue}>
-        {reply?.text}
-      </p>
     </form>
   );
 }

@@ -10,6 +10,7 @@ import { useWords } from '../../ui/words';
 import { toggleAddMenu } from '../../store/page/menu';
 import { CatalogueButton } from '../../ui/CatalogueButton';
 import { ClosedFieldCountdown } from '../key/FieldWaits';
+import { Answer } from '../key/Answer';
 import { KeyField } from '../key/KeyField';
 import { ViewSelect } from '../sequence';
 import { NextButton } from './NextButton';
@@ -81,6 +82,7 @@ export function PresentBar() {
             onSubmit={controls.play}
           >
             <KeyField />
+            <Answer />
           </div>
         )}
         {mayAct && (

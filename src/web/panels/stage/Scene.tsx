@@ -25,6 +25,7 @@ import { SequenceView } from '../sequence';
 import { beside, defaultPanelOf, reportLoadFailure, useStore } from '../../store';
 import { useLessonStepDisplay } from '../../store/stage/lessonStepDisplay';
 import { viewBeside } from '../../store/stage/views';
+import { Answer, FloatingRefusal } from '../key/Answer';
 import { KeyField } from '../key/KeyField';
 
 const BeliefsBanner = lazyComponent(() => import('../details').then((module) => module.BeliefsBanner), null);
@@ -161,6 +162,7 @@ function SceneNotices({ fallen, notices }: Props) {
       <UrlProblemNotices fallen={fallen} />
       {notices ?? pageNotices}
       <ErrorBanner />
+      <FloatingRefusal />
       <DownloadNotice />
       <UnsimulatedNotice />
     </div>
@@ -209,6 +211,7 @@ export function Scene(props: Props) {
         )}
       </div>
       {!looks && acts === true && <FigureJob />}
+      {hasField && field && <Answer />}
       {hasField && field && <KeyField />}
     </div>
   );

@@ -5,6 +5,7 @@ import { useLessonStepDisplay } from '../../store/stage/lessonStepDisplay';
 import { toggleAddMenu, toggleWorldMenu } from '../../store/page/menu';
 import { useWords } from '../../ui/words';
 import { PlusIcon } from '../gestures/StageEditControls';
+import { Answer } from '../key/Answer';
 import { KeyField } from '../key/KeyField';
 import { ViewSwitch } from '../sequence';
 
@@ -93,7 +94,10 @@ export function StageControls() {
   return (
     <div className="stage-controls">
       {hasViews && <ViewSwitch />}
-      {hasKeyField && <KeyField hasTerminal />}
+      <div className="field-with-answer">
+        <Answer />
+        {hasKeyField && <KeyField hasTerminal />}
+      </div>
       <WorldButton />
       <AddButton />
     </div>

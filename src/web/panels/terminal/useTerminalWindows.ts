@@ -115,7 +115,7 @@ export function useTerminalWindows(showsClients: boolean) {
 
 function typeAsClient(name: string, text: string): void {
   const argv = splitText(text);
-  if (!argv) reportUnsentLine('quotes');
+  if (!argv) reportUnsentLine({ line: text, typed: { type: 'quotes' } });
   else if (argv.length > 0) void controls.typeCommand(name, argv);
 }
 

@@ -1,31 +1,49 @@
-// Holds the typed line that the page has refused to send, so that the headline can answer it.
+// Holds the typed line that the field could not send, and ends it and a refused press with the next action.
 import { create } from 'zustand';
 import { isAction } from '../../../engine/actions/notes';
-import { front, useStore } from '../stores';
+import type { FieldInput } from '../../../story/commands/fieldInput';
+import { beside, front } from '../stores';
+import type { RunStores } from '../stores';
+import { unconfirmedActions } from './presses';
 
-/** A typed command that was not sent because of a quoting mistake. `after` is the latest note at that time. */
-interface UnsentLine {
-  readonly mistake: 'quotes' | 'curlyQuotes';
-  readonly after: Readonly<Record<'n' | 'at', number>>;
+export interface UnsentLine {
+  readonly line: string;
+  readonly typed: Exclude<FieldInput, { readonly type: 'key' | 'command' }>;
 }
 
 export const useUnsentLine = create<UnsentLine | null>()(() => null);
 
-/**
- * Records that a typed line was not sent because of a quoting mistake. The record is cleared by the next
- * action, a rewind or another run.
- */
-export function reportUnsentLine(mistake: UnsentLine['mistake']): void {
-  const { notes, run } = useStore.getState();
-  const after = { n: notes.at(-1)?.n ?? 0, at: front.live.getState().at };
-  const action = notes.findLast(isAction)?.n;
-  const line = { mistake, after };
-  useUnsentLine.setState(line, true);
-  const stop = useStore.subscribe((state) => {
-    const isRewound = (state.notes.at(-1)?.n ?? 0) < after.n;
-    if (state.run?.number === run?.number && state.notes.findLast(isAction)?.n === action && !isRewound)
-      return;
-    stop();
-    if (useUnsentLine.getState() === line) useUnsentLine.setState(null, true);
+/** Calls `end` once, at the next action, at a rewind past the latest note, or when another run opens. */
+function onNextAction(stores: RunStores, end: () => void): void {
+  // The first half of a double click may have been applied, although no frame has shown it yet.
+  let isEarlierPressPending = unconfirmedActions(stores).length > 0;
+  const last = stores.state.getState().notes.at(-1)?.n ?? 0;
+  const stop = stores.state.subscribe(({ run, notes }, before) => {
+    const hasActed =
+      notes !== before.notes && notes.findLast(isAction)?.n !== before.notes.findLast(isAction)?.n;
+    const isOver = run?.number !== before.run?.number || (notes.at(-1)?.n ?? 0) < last;
+    if (isOver || (hasActed && !isEarlierPressPending)) {
+      stop();
+      end();
+    }
+    if (hasActed) isEarlierPressPending = false;
   });
 }
+
+function dismissRefusal({ state }: RunStores): void {
+  if (state.getState().problem?.kind === 'action') state.setState({ problem: null });
+}
+
+/** Records that a typed line was not sent, or forgets it with null. */
+export function reportUnsentLine(unsent: UnsentLine | null): void {
+  useUnsentLine.setState(unsent, true);
+  if (!unsent) return;
+  for (const stores of [front, beside]) dismissRefusal(stores);
+  onNextAction(front, () => useUnsentLine.getState() === unsent && useUnsentLine.setState(null, true));
+}
+
+for (const stores of [front, beside])
+  stores.state.subscribe(({ problem }, before) => {
+    if (problem === before.problem || problem?.kind !== 'action') return;
+    onNextAction(stores, () => stores.state.getState().problem === problem && dismissRefusal(stores));
+  });

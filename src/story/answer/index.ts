@@ -1,0 +1,105 @@
+// The answer at the field: the user's latest command, its reply, and the reason for it. It stays until the
+// user's next action, and later events do not change it. The page and the judges get it from here. Pure.
+import { ALL_SERVERS } from '../../engine/names';
+import { keySlot } from '../../engine/server/keyspace/slot';
+import type { Catalogue } from '../../i18n';
+import { sentences } from '../../i18n/formatting/sentences';
+import { OPERATOR, commandText, toolText } from '../../i18n/formatting/wire';
+import type { KeyView } from '../../worker/key/keyView';
+import { keyText } from '../commands/text';
+import { historyOf } from '../history/history';
+import { actorOf, scriptedInstants } from '../history/scripted';
+import type { RunFacts } from '../state/facts';
+import type { Note } from '../state/run';
+import { tagOf } from './commandPlacement';
+import { resultOf, severityOf } from './commandResult';
+import type { CommandResult, Severity } from './commandResult';
+import { changesTopology, userCommandOf } from './userCommand';
+import type { UserCommand } from './userCommand';
+
+/** The two lines at the field: `command → reply`, and the reason. */
+export interface AnswerText {
+  /** Empty for an action that is no command. */
+  readonly command: string;
+  readonly reply: string;
+  readonly reason: string;
+  readonly severity: Severity;
+}
+
+export interface Answer extends AnswerText {
+  /** The number of the command's note. */
+  readonly n: number;
+  readonly result: CommandResult;
+}
+
+interface AnswerOptions {
+  /** The followed key, whose history may explain the reply. */
+  readonly keyView?: KeyView | null;
+  /** The run's last instant (µs), while it waits there for the user to press Play. */
+  readonly pausedAt?: number | null;
+}
+
+/** An upper bound on how far a paused run advances to get the reply to a typed command. */
+const JUST_TYPED_US = 200_000;
+
+/** Returns the user's latest action. What the page adds to a press, such as CONFIG REWRITE, does not count. */
+function latestOwnAction({ notes, run }: RunFacts): Note | undefined {
+  const scripted = scriptedInstants(run);
+  const own = historyOf(notes).actions.filter(
+    (note) => note.type !== 'hungUp' && actorOf(note, scripted) === 'you',
+  );
+  const last = own.at(-1);
+  if (last?.type !== 'command') return last;
+  const before = own.filter(({ at, n }) => at === last.at && n < last.n);
+  const start = before.findLast(({ type }) => type === 'added' || type === 'restarted');
+  if (start && last.process === ALL_SERVERS) return start;
+  return (last.argv.join(' ') === 'CONFIG REWRITE' && before.at(-1)) || last;
+}
+
+/** Returns the reason, with the command's way to its server as far as there is room. */
+function reasonText(command: UserCommand, result: CommandResult, { commands }: Catalogue): string {
+  const { reason, status, unreached, isRetrying } = result;
+  const explanation = commands.reasons[reason](result);
+  if (!/^(?:plain|waiting|unanswered)$/.test(reason))
+    return sentences(explanation, isRetrying && commands.retrying);
+  const { note, keys, redirect } = command;
+  const [key] = note.context?.slot === undefined || status !== 'answered' ? [] : keys;
+  const tag = key === undefined || tagOf(key) === key ? null : keyText(tagOf(key));
+  if (unreached !== null) return sentences(commands.unreached(unreached), explanation);
+  return sentences(
+    key !== undefined && commands.slot({ key: keyText(key), tag, slot: keySlot(key) }),
+    redirect && commands.redirect({ ...redirect, by: redirect.process }),
+    redirect?.to !== result.node && explanation,
+    isRetrying && commands.retrying,
+  );
+}
+
+/** Returns the answer to the user's latest action, or null if that was no command. */
+export function answerOf(facts: RunFacts, words: Catalogue, options: AnswerOptions = {}): Answer | null {
+  const { keyView = null, pausedAt = null } = options;
+  const note = latestOwnAction(facts);
+  const command = note && userCommandOf(note, facts);
+  if (!command) return null;
+  // The headline tells what comes of a job, and of a command to all servers.
+  const isInHeadline = note.process === OPERATOR || note.process === ALL_SERVERS;
+  if (isInHeadline && pausedAt !== note.at) return null;
+  const result = resultOf(command, facts, keyView);
+  const { status, reason, reply } = result;
+  const isJustSent = pausedAt !== null && pausedAt - note.at <= JUST_TYPED_US;
+  const goesOn = !command.hasEnded || (isJustSent && reply === 'OK' && changesTopology(command));
+  const { noReply } = words.commands;
+  const lack = reason === 'badQuotes' ? 'unsent' : status === 'waiting' ? 'waiting' : 'unanswered';
+  const paused = pausedAt !== null && goesOn && words.chapters.paused;
+  return {
+    n: note.n,
+    result,
+    command:
+      toolText(note.process, command.argv) ?? (note.type === 'typed' ? note.line : commandText(command.argv)),
+    reply: command.reply ? reply : noReply[lack],
+    reason: sentences(
+      reasonText(command, { ...result, isRetrying: result.isRetrying && !paused }, words),
+      paused,
+    ),
+    severity: severityOf(result),
+  };
+}

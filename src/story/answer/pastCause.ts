@@ -1,0 +1,94 @@
+// Finds the earlier event of this run that explains a reply, such as a lost write or a script that was loaded
+// on another server. It reads only what had happened by the time of the reply. Pure.
+import type { PastReason } from '../../i18n/texts/story/commands';
+import type { KeyView } from '../../worker/key/keyView';
+import { isCommandOnKey } from '../commands/commands';
+import type { CommandNote } from '../commands/commands';
+import { historyOf, resultsOf } from '../history/history';
+import type { Note } from '../state/run';
+import type { Reply, UserCommand } from './userCommand';
+
+export interface PastCause {
+  readonly reason: PastReason;
+  /** The server that took the earlier script or write. */
+  readonly other: string;
+}
+
+const commandsBefore = ({ n }: Note, notes: readonly Note[]): CommandNote[] =>
+  historyOf(notes).actions.filter((note): note is CommandNote => note.type === 'command' && note.n < n);
+
+const repliesTo = (command: Note, notes: readonly Note[]) =>
+  resultsOf(command, notes).filter((note) => note.type === 'reply');
+
+const begins = ({ argv }: CommandNote, words: RegExp): boolean => words.test(argv.join(' '));
+
+function missingScript({ note, argv, node }: UserCommand, notes: readonly Note[]): PastCause | null {
+  const earlier = commandsBefore(note, notes);
+  const loads = earlier
+    .slice(earlier.findLastIndex((command) => begins(command, /^script flush/i)) + 1)
+    .filter((command) => begins(command, /^script load /i))
+    .flatMap((command) => repliesTo(command, notes))
+    .filter(({ n, reply }) => n < note.n && reply.type === 'bulk' && reply.value === argv[1]?.toLowerCase());
+  const load = loads.findLast(({ from }) => from === node) ?? loads.at(-1);
+  if (!load) return null;
+  if (load.from !== node) return { reason: 'scriptElsewhere', other: load.from };
+  const hasRestarted = notes.some(
+    ({ type, process, n }) => type === 'restarted' && process === node && n > load.n && n < note.n,
+  );
+  return hasRestarted ? { reason: 'scriptForgotten', other: node } : null;
+}
+
+/** Finds the creation of the group that the error names, if a loss followed, and no command that could remove it. */
+function lostGroup(
+  { note }: UserCommand,
+  error: string,
+  view: KeyView,
+  notes: readonly Note[],
+): PastCause | null {
+  const removesGroups = (command: CommandNote): boolean =>
+    begins(command, /^(?:flush|swapdb|del|unlink|rename|exec|eval|fcall)/i) ||
+    (isCommandOnKey(command, view.key) && begins(command, /^(?:xgroup (?:create|destroy) |[^x])/i));
+  const last = commandsBefore(note, notes).findLast(removesGroups);
+  if (!last || !begins(last, /^xgroup create /i) || !error.includes(`'${last.argv[3]}'`)) return null;
+  const created = repliesTo(last, notes).find(({ reply }) => reply.type === 'simple');
+  if (!created) return null;
+  const since = view.fates.filter(({ at }) => at >= created.at && at <= note.at).map(({ type }) => type);
+  const isLost = since.includes('lost') && !since.includes('expired') && !since.includes('evicted');
+  return isLost ? { reason: 'groupLost', other: created.from } : null;
+}
+
+/** Whether a reply is what a read of a missing key returns. */
+function showsNoKey(reply: Reply): boolean {
+  if (reply.type === 'integer') return reply.value === 0 || reply.value === -2;
+  if (reply.type === 'array') return !reply.items?.length;
+  return reply.type === 'bulk' ? reply.value === null : reply.type === 'simple' && reply.text === 'none';
+}
+
+/** Finds what had become of the user's last write to the key, unless this command wrote to it, too. */
+function fateOfWrite(
+  { note, reply, replyNote }: UserCommand,
+  { fates, receipts }: KeyView,
+): PastCause | null {
+  if (!reply || !replyNote) return null;
+  const stale = fates.find(({ type, n }) => type === 'stale' && n === replyNote.n);
+  if (stale) return { reason: 'stale', other: '' };
+  const fate = fates.findLast(({ type, at }) => type !== 'stale' && at <= note.at);
+  if (!fate || receipts.some(({ causes }) => causes.some((n) => n > fate.n && n <= note.n))) return null;
+  if (fate.type === 'lost') return { reason: 'lost', other: fate.node };
+  if (!showsNoKey(reply)) return null;
+  if (fate.type === 'evicted') return { reason: 'evicted', other: fate.node };
+  return fate.type === 'expired' ? { reason: 'expired', other: '' } : null;
+}
+
+export function pastCauseOf(
+  command: UserCommand,
+  notes: readonly Note[],
+  view: KeyView | null,
+): PastCause | null {
+  const { reply, keys } = command;
+  const error = reply?.type === 'error' ? reply.text : '';
+  if (error.startsWith('NOSCRIPT ')) return missingScript(command, notes);
+  if (!view || keys.length !== 1 || keys[0] !== view.key) return null;
+  if (error.startsWith('NOGROUP ')) return lostGroup(command, error, view, notes);
+  return error || (reply?.type === 'simple' && reply.text === 'QUEUED') ? null : fateOfWrite(command, view);
+}

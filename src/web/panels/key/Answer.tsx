@@ -1,0 +1,135 @@
+// The two lines at the field: the user's latest command with its reply and reason, or why an action was refused.
+import { useLayoutEffect } from 'react';
+import type { ReactNode } from 'react';
+import { create } from 'zustand';
+import type { Catalogue } from '../../../i18n';
+import { answerOf } from '../../../story/answer';
+import type { AnswerText } from '../../../story/answer';
+import { beside, front, useStore } from '../../store';
+import type { Problem } from '../../store';
+import { useUnsentLine } from '../../store/actions/unsentLine';
+import type { UnsentLine } from '../../store/actions/unsentLine';
+import { useLessonStepDisplay } from '../../store/stage/lessonStepDisplay';
+import { ReloadButton } from '../../ui/LoadError';
+import { RunStoresContext, useRunState, useRunStores } from '../../ui/runStores';
+import { useWords } from '../../ui/words';
+import { useHeadlineInput } from '../story/useHeadlineInput';
+import { usePausedEnd } from '../story/usePausedEnd';
+
+/** How many places for the answer the page shows. */
+const usePlaceCount = create<number>()(() => 0);
+
+/** From this length on, a reply without an explanation may fill both lines. */
+const MIN_LONG_REPLY_CHARS = 28;
+
+const marks = { error: '✕', warning: '!', none: '' } as const;
+
+interface ShownAnswer extends AnswerText {
+  readonly isLong?: boolean;
+  readonly remedy?: ReactNode;
+}
+
+function refusalOf(problem: Problem | null, { trouble }: Catalogue): ShownAnswer | null {
+  if (problem?.kind !== 'action') return null;
+  const { error } = problem;
+  return {
+    command: '',
+    reply: trouble.refusedAction,
+    reason: typeof error === 'string' ? trouble.pressRefused[error] : trouble.actionRefused(error),
+    severity: 'warning',
+    isLong: true,
+    remedy: error === 'partMissing' && <ReloadButton otherwise={trouble.checkConnection} />,
+  };
+}
+
+function unsentAnswerOf(
+  { line, typed }: UnsentLine,
+  { commands, key: { field } }: Catalogue,
+): ShownAnswer | null {
+  if (typed.type === 'nothing') return null;
+  const reason = typed.type === 'needsTerminal' ? field.needsTerminal(typed.command) : field[typed.type];
+  return { command: line, reply: commands.noReply.unsent, reason, severity: 'warning' };
+}
+
+function useRefusal(): ShownAnswer | null {
+  return refusalOf(
+    useRunState((state) => state.problem),
+    useWords(),
+  );
+}
+
+function useAnswer(): ShownAnswer | null {
+  const words = useWords();
+  const refusal = useRefusal();
+  const unsent = useUnsentLine();
+  const facts = useHeadlineInput();
+  const keyView = useRunState((state) => state.keyView);
+  const pausedAt = usePausedEnd();
+  const isStoryHidden = useLessonStepDisplay((step) => step.isStoryHidden);
+  if (refusal) return refusal;
+  if (unsent) return unsentAnswerOf(unsent, words);
+  const answer = facts && answerOf(facts, words, { keyView, pausedAt });
+  if (!answer) return null;
+  // In a lesson's case, the reason would give the fault away.
+  if (isStoryHidden) return { ...answer, reason: '', isLong: true };
+  return {
+    ...answer,
+    isLong: answer.result.reason === 'plain' && answer.reply.length >= MIN_LONG_REPLY_CHARS,
+  };
+}
+
+function AnswerLines({
+  answer,
+  letter,
+}: {
+  readonly answer: ShownAnswer;
+  readonly letter?: string | undefined;
+}) {
+  const { command, reply, reason, severity, isLong, remedy } = answer;
+  return (
+    <p className="answer-lines" data-severity={severity} data-long={isLong} title={`${reply} ${reason}`}>
+      <span className="answer-exchange">
+        {letter && <b className="answer-world">{`${letter} `}</b>}
+        {command && <code className="answer-command">{command}</code>}
+        {command && <span className="answer-arrow">{' → '}</span>}
+        <samp className="answer-reply" data-mark={marks[severity]}>
+          {reply}
+        </samp>
+      </span>{' '}
+      <span className="answer-reason">
+        {reason} {remedy}
+      </span>
+    </p>
+  );
+}
+
+function RunAnswer({ isCompared }: { readonly isCompared: boolean }) {
+  const answer = useAnswer();
+  const letter = useRunStores() === front ? 'A' : 'B';
+  return answer && <AnswerLines answer={answer} letter={isCompared ? letter : undefined} />;
+}
+
+/** The place of the answer. It keeps its height while it is empty. Compared runs get a line each. */
+export function Answer() {
+  const comparing = useStore((state) => state.comparing);
+  useLayoutEffect(() => {
+    usePlaceCount.setState((count) => count + 1, true);
+    return () => usePlaceCount.setState((count) => count - 1, true);
+  }, []);
+  return (
+    <div className="field-answer" role="status" data-comparing={comparing}>
+      {(comparing ? [front, beside] : [front]).map((stores, index) => (
+        <RunStoresContext key={index} value={stores}>
+          <RunAnswer isCompared={comparing} />
+        </RunStoresContext>
+      ))}
+    </div>
+  );
+}
+
+/** Shows a refused action over the picture, on a page that has no place for the answer. */
+export function FloatingRefusal() {
+  const refusal = useRefusal();
+  const hasPlace = usePlaceCount() > 0;
+  return refusal && !hasPlace && <AnswerLines answer={refusal} />;
+}
