@@ -59,7 +59,7 @@ test('standalone: what it kept on its disk comes back with its restart, and noth
   await page.getByLabel('On disk', { exact: true }).selectOption('every write (AOF)');
   await button(page, 'From now on').click();
   await page.getByRole('tab', { name: 'Story' }).click();
-  await expect(story(page)).toContainText('CONFIG REWRITE');
+  await expect(story(page)).toContainText('appendonly yes');
   await kill(page, 'n1');
   await node(page, 'n1').click();
   await page.locator('.node-menu').getByRole('menuitem', { name: 'Bring n1 back' }).click();
