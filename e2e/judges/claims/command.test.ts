@@ -4,6 +4,8 @@ import { catalogue as en } from '../../../src/i18n/en';
 import { catalogue as ko } from '../../../src/i18n/ko';
 import { wrongIn } from '../../../src/i18n/testdata/wrong';
 import { answerOf } from '../../../src/story/answer';
+import { describeCommandOutcome } from '../../../src/story/answer/commandSentence';
+import { findCommand } from '../../../src/story/facts/table';
 import { sentenceOf } from '../../../src/story/sentence';
 import { checkClaims } from './checkClaims';
 import { following } from '../runs/keyRun';
@@ -200,7 +202,9 @@ test('an answer outlasts a failover, and ends with the next action', () => {
 });
 
 test('a paused run says that Play is needed, until the command has had its effect', () => {
-  expect(pausedAnswerAfter(`${calm}; freeze n1; client c1 GET b`)).toMatch(/no reply yet .*Press Play/);
+  expect(pausedAnswerAfter(`${calm}; freeze n1; client c1 GET b`, undefined, '1ms')).toMatch(
+    /no reply yet .*Press Play/,
+  );
   expect(pausedAnswerAfter(`${busy}; node n5 CLUSTER FAILOVER`, undefined, '1ms')).toContain('Press Play');
   expect(pausedAnswerAfter(`${calm}; client c1 GET b`)).not.toContain('Press Play');
 });
@@ -250,11 +254,15 @@ test('the line names the server that the client tried first only if no other one
 });
 
 test('a replica that has missed an EXPIRE is not said to have a copy', () => {
+  const lineAfter = after(({ look }, words, keyView) => {
+    const command = findCommand(look, { keyView, mode: 'figure' });
+    return command ? describeCommandOutcome(command.data, look, words, { keyView }).line : 'none';
+  });
   const expire = 'run for=0.1s; client c1 EXPIRE s 600';
   const written = `${pair}; client c1 SET s ann EX 20; run for=0.1s`;
-  expect(sentenceAfter(`${written}; ${expire}`, 's')).toContain('/ n2 has a copy.');
-  expect(sentenceAfter(`${written}; cut n1 | n2; ${expire}`, 's')).toContain(
-    '/ n2 has the same value, but not the same time to live.',
+  expect(lineAfter(`${written}; ${expire}`, 's')).toContain('n2 has a copy.');
+  expect(lineAfter(`${written}; cut n1 | n2; ${expire}`, 's')).toContain(
+    'n2 has the same value, but not the same time to live.',
   );
 });
 

@@ -55,15 +55,15 @@ export function commandClauses(
   };
 }
 
-/** The headline tells a press. A press that sends a command to one server may be told by the answer instead. */
+/** The headline or its line tells a press. A press that sends a command to one server may be told by the answer instead. */
 export function pressClauses(
-  { press, before, headline, text, isOvertaken }: Evidence,
+  { press, before, text, isOvertaken }: Evidence,
   answer: Answer | null,
   isRepeat: boolean,
 ): Clauses {
   if (answer) return { 'the answer is about the action': namesPress(answer.command, press) };
   return {
-    'it is about the action': isOvertaken || namesPress(headline, press),
+    'it is about the action': isOvertaken || namesPress(text, press),
     'it has changed': isOvertaken || isRepeat || text !== before.text,
   };
 }

@@ -89,7 +89,7 @@ test.each([
   [
     'a stale read after a failover',
     [cluster, ada, failover, 'restart n1\nrun for=3s', 'node n1 READONLY\nnode n1 GET owner\nrun for=8s'],
-    'GET owner returned (nil) / n1 answered. It is a replica, so it may be behind its master. / n4 owner is "Ada"; n1 owner is "Ada"',
+    'GET owner returned (nil) / n1 answered as a replica, so it may have been behind its master. / n4 owner is "Ada"; n1 owner is "Ada"',
   ],
   ['an expiry', [alone, 'client c1 SET owner Ada PX 300\nrun for=1s'], 'Your key "owner" has expired'],
   [
