@@ -202,9 +202,7 @@ test('an answer outlasts a failover, and ends with the next action', () => {
 });
 
 test('a paused run says that Play is needed, until the command has had its effect', () => {
-  expect(pausedAnswerAfter(`${calm}; freeze n1; client c1 GET b`, undefined, '1ms')).toMatch(
-    /no reply yet .*Press Play/,
-  );
+  expect(pausedAnswerAfter(`${pair}; ${typed(7000, 'WAIT 2 0')}`)).toMatch(/no reply yet .*Press Play/);
   expect(pausedAnswerAfter(`${busy}; node n5 CLUSTER FAILOVER`, undefined, '1ms')).toContain('Press Play');
   expect(pausedAnswerAfter(`${calm}; client c1 GET b`)).not.toContain('Press Play');
 });
