@@ -33,14 +33,14 @@ const onPage = [
   'd3-{selection,interpolate,color,ease}',
   'engine/{config,ipAddress,names,rangeCheck,servers,versions}', // the tables and formats that the page shares with it
   'engine/actions/{fields,notes,ranges}',
-  'engine/{client/programs,server/quoting,server/keyspace/slot,terminal/format,terminal/outputs}',
+  'engine/{client/programs,server/quoting,server/rawReply,server/keyspace/slot,terminal/format,terminal/outputs}',
   'worker/*',
   'worker/{director,frames,messages,page,time}',
   'runs/timeline',
   'runs/rediscli/{echo,head,openingLine,printable,scriptError}',
-  'runs/share/{address,authored,base,compared,defaultView,followedKeys,languages,presets,printRun,privateNames}',
-  'runs/share/{query,refusal,rules,scenarios,sharedView,siteFiles,sitePaths,stageViewNames,topics,traffic}',
-  'runs/transcript/{actions,bytes,fileKinds,marks,masterOf,notes,outputLimits,packed,printSettings}',
+  'runs/share/{address,authored,base,compared,defaultView,followedKeys,languages,lists,presets,printRun,privateNames}',
+  'runs/share/{query,refusal,rules,scenarios,sharedView,siteFiles,sitePaths,slotRanges,stageViewNames,topics,traffic}',
+  'runs/transcript/{actions,bytes,fileKinds,marks,masterOf,notes,oldLines,outputLimits,packed,printSettings}',
   'runs/transcript/{listDirectives,processes,quantities,script,settings,timed,values,words}',
   'i18n', // but not `lazyTexts`
   'lessons/{lazyLessons,order}',

@@ -21,25 +21,10 @@ import {
   claimsSlots,
   isIsolated,
   isSlotOwner,
-  findServerByName,
   notesSinceFaultOrRepair,
   reachesMaster,
-  dataLossSinceLastFault,
 } from '../anyDeployment/nodes';
 import { describeRedirect } from './operations';
-import { latestFault } from '../../history/history';
-
-/**
- * Whether the latest fault has lost data, and was a cut or hit a server that runs again. That loss matters
- * more than a server that stopped earlier.
- */
-function hasNewerDataLoss(facts: RunFacts): boolean {
-  const fault = latestFault(facts.notes);
-  const node = findServerByName(facts, fault?.process);
-  return (
-    (fault?.type === 'cut' || (node !== undefined && isUp(node))) && dataLossSinceLastFault(facts) !== null
-  );
-}
 
 /**
  * Finds trouble that does not affect clients, such as a stopped replica or a cut. A cut comes first if it is
@@ -48,9 +33,7 @@ function hasNewerDataLoss(facts: RunFacts): boolean {
 export function findMinorTrouble(facts: RunFacts): Situation | null {
   const isCutLatest = notesSinceFaultOrRepair(facts)[0]?.type === 'cut';
   const findStoppedNodes = (): Situation | null =>
-    hasNewerDataLoss(facts)
-      ? null
-      : (findOrphanedMaster(facts) ?? findAbsentReplicas((node) => !isUp(node), facts));
+    findOrphanedMaster(facts) ?? findAbsentReplicas((node) => !isUp(node), facts);
   const findNetworkTrouble = (): Situation | null =>
     findAbsentReplicas((node) => isUp(node) && node.failed && isIsolated(facts, node.name), facts) ??
     findCutOffReplica(facts) ??

@@ -49,7 +49,6 @@ const FINDERS_BY_URGENCY: readonly ((group: MasterGroup) => SlotlessSituation | 
   findSuspicionBelowQuorum,
   findWrongPassword,
   findRoleChange,
-  findStoppedServersWithRisk,
   findSentinelTroubleOrCut,
   findStoppedServers,
   findPartitionedSentinels,
@@ -296,14 +295,6 @@ function findStoppedServers(group: MasterGroup): SlotlessSituation | null {
       behind: detachedReplicaNames(group, receivesMasterWrites),
     }
   );
-}
-
-/**
- * Finds stopped servers, but only while writes are at risk. A stopped server may have the only copy of those
- * writes, which matters more than a missing sentinel.
- */
-function findStoppedServersWithRisk(group: MasterGroup): SlotlessSituation | null {
-  return group.atRisk > 0 ? findStoppedServers(group) : null;
 }
 
 /**
