@@ -149,7 +149,11 @@ export const reasonClaims: Readonly<Record<Reason, Claim>> = {
     hasLost(exchange) && repliesTo(exchange, /./).some(({ from }) => from === other),
   expired: (_, exchange) =>
     NO_KEY.test(exchange.text) && wasWritten(exchange, /expire|setex| [ep]x(?:at)? /i),
-  evicted: (_, { text, simulation }) => NO_KEY.test(text) && simulation.survey().totals.keysEvicted > 0,
+  // The count of evicted keys ends with its process.
+  evicted: ({ other }, exchange) =>
+    NO_KEY.test(exchange.text) &&
+    (exchange.simulation.survey().totals.keysEvicted > 0 ||
+      lastOf(exchange, other, 'killed', 'unplugged', 'exited') !== undefined),
   stale(said, exchange) {
     const copies = keyIn(exchange.simulation, exchange.argv[1] ?? '');
     const newest = [...copies.values()].find(({ owns }) => owns)?.text;

@@ -89,7 +89,7 @@ test('a server that was replaced long ago leaves the headline to a later loss', 
   const lost = `${replaced}; kill n2; restart n2; run for=10s`;
   expect(said(lost)).toMatchObject({
     headline: '1 write is lost',
-    line: 'The master came back empty, and its replica copied that.',
+    line: 'The master came back empty, and its replica copied that. n1 is dead.',
   });
   expect(said(`${lost}; kill n6; run for=1s`).headline).toContain('n6');
 });

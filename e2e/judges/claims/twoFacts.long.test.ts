@@ -32,10 +32,12 @@ test('cuts of two links to the same server are told together, and a command does
 
 test('in a figure a command leads, unless an outage ranks higher', () => {
   const mode = 'figure';
-  expect(sentenceAfter(`${replicated}; node n2 SET a 1; run for=0.1s`, { mode })).toMatch(/^n2 refused/);
+  expect(sentenceAfter(`${replicated}; node n2 SET a 1; run for=0.1s`, { mode })).toMatch(
+    /^n2 answered SET with READONLY/,
+  );
   expect(
     sentenceAfter(`${replicated}; kill n1; run for=1s; node n2 SET a 1; run for=0.1s`, { mode }),
-  ).toMatch(/^n1 is dead \/ .*n2 refused/);
+  ).toMatch(/^n1 is dead \/ .*n2 answered SET with READONLY/);
 });
 
 test('a second fault is told beside the failover', () => {

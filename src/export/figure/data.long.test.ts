@@ -122,7 +122,7 @@ describe("a person's keys", () => {
     const { headline, line, scene, input } = after(['cluster replicas=0', ...written, ...restarted], {
       follow: 'name',
     });
-    expect(`${headline}. ${line}`).toBe('3 of your 5 keys are lost. Lost: pet, lang, score.');
+    expect(`${headline}. ${line}`).toBe('3 of your writes are lost. Gone: pet, lang, score.');
     expect(scene.cards.map((card) => card.keys.filter(({ isLost }) => isLost).length)).toEqual([3, 0, 0]);
     const { nodes } = updateStageState(createStageState(size, estimateTextWidth, ring), input, 0).scene;
     const lines = nodes.map(({ label }) => label?.lines.find((each) => each.keys)?.text);
@@ -132,7 +132,7 @@ describe("a person's keys", () => {
   test('do not look lost if they have an older value', () => {
     const saved = ['standalone', 'client c1 SET pet old', 'node n1 SAVE'];
     const { line, scene } = after([...saved, ...written, ...restarted], { follow: 'name' });
-    expect(line).toContain('Back at an older value: pet.');
+    expect(line).toContain('As before your write: pet.');
     expect(scene.cards[0]?.keys.flatMap(({ isLost, text }) => (isLost ? [] : text))).toEqual(['pet (older)']);
   });
 

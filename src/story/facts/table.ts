@@ -26,11 +26,17 @@ const situationIf =
     return { data, role: isTrouble ? 'either' : 'lead' };
   };
 
-/** A routine situation yields to lost data. So does a restart that is not the cause of the loss. */
+/**
+ * A routine situation yields to lost data, unless it reports the cost of the same incident. A restart that is
+ * not the cause of the loss yields, too.
+ */
 function isRoutine(facts: RunFacts): boolean {
-  const { data, isRoutine: isAlways = false } = situationOf(facts);
-  return isAlways || (data.type === 'back' && !data.lacksWrites && data.keys > 0);
+  const { data, reportsCost, isRoutine: mayYield = false } = situationOf(facts);
+  if (data.type === 'back') return !data.lacksWrites && data.keys > 0;
+  return mayYield && (!reportsCost || facts.atRisk > 0);
 }
+
+const roleOfAction = (facts: RunFacts): Role => (isUrgent(facts) ? 'detail' : 'either');
 
 /**
  * Finds the latest command, until a newer event. In a lesson's step it must have been redirected or, if the
@@ -50,12 +56,12 @@ export const findCommand: FactFinder<'command'> = (facts, options) => {
     stepHeadline === null ||
     data.redirect ||
     (concernsReader && (data.topic !== 'reply' || data.status !== 'waiting'));
-  return isTold ? { data, role: 'either' } : null;
+  return isTold ? { data, role: roleOfAction(facts) } : null;
 };
 
 const findAction: FactFinder<'action'> = (facts, { keyView = null, stepHeadline = null }) => {
   const data = stepHeadline === null && findCurrentOutcome(facts, keyView);
-  return data ? { data, role: 'either' } : null;
+  return data ? { data, role: roleOfAction(facts) } : null;
 };
 
 const findStep: FactFinder<'step'> = (facts, { stepHeadline = null }) =>

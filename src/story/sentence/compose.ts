@@ -45,7 +45,9 @@ export function compose(facts: readonly RankedFact[], mode: Mode): Composition {
   const lead = (mode === 'comparison' && newLoss) || leads[0];
   if (!lead) throw new Error('No fact can lead the sentence.');
   const told: RankedFact[] = [lead];
-  for (const fact of facts) if (fact !== lead && addsTo(told, fact)) told.push(fact);
+  for (const fact of facts)
+    if (fact !== lead && addsTo(told, fact))
+      told.push(fact.role === 'lead' ? { ...fact, role: 'extra' } : fact);
   const details = told.slice(1);
   while (details.length > MAX_DETAILS)
     details.splice(

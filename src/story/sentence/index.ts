@@ -14,18 +14,19 @@ import { describeFact } from './words';
 import type { FactWords } from './words';
 
 export interface Sentence extends Headline, Composition {
-  /** The text to show alone where only one has room. Set if the headline would hide a loss or stuck clients. */
+  /** The text to show alone where only one has room. Set if a detail is more than an extra. */
   readonly essential?: string;
 }
 
 type Detail = Composition['details'][number] & FactWords;
 
 /** What fits two lines on a phone, in Latin letters. A Hangul syllable is as wide as two. */
-const MAX_LINE_WIDTH = 104;
-/** A phone gives a third line to a loss. */
-const MAX_LOSS_LINE_WIDTH = 128;
+const MAX_LINE_WIDTH = 94;
+/** A phone gives a third line to a sentence with essential details. */
+const MAX_LONG_LINE_WIDTH = 128;
 
 const widthOf = (line: string): number => line.replaceAll(/[가-힣]/g, '..').length;
+const isEssential = ({ role }: Detail): boolean => role !== 'extra';
 const asDetail = ({ aside, headline }: FactWords): string => aside ?? `${headline}.`;
 const asShortDetail = (detail: FactWords): string => detail.shortAside ?? asDetail(detail);
 
@@ -36,8 +37,9 @@ const asShortDetail = (detail: FactWords): string => detail.shortAside ?? asDeta
 function lineOf({ line, brief = line }: FactWords, details: readonly Detail[]): string {
   const [first, ...others] = details;
   if (!first) return line;
-  const needed = details.filter(({ role }) => role !== 'extra');
-  const [full, room] = details.some(isAboutLoss) ? [brief, MAX_LOSS_LINE_WIDTH] : [line, MAX_LINE_WIDTH];
+  const needed = details.filter(isEssential);
+  const full = details.some(isAboutLoss) ? brief : line;
+  const room = needed.length > 0 ? MAX_LONG_LINE_WIDTH : MAX_LINE_WIDTH;
   // A lead without an explanation leaves the room to that of the situation.
   const borrowed = line === '' && first.kind === 'situation' && (first.brief ?? first.line);
   const lines = [
@@ -64,7 +66,7 @@ export function sentenceOf(facts: RunFacts, words: Catalogue, options: SentenceO
   const composition = compose(rankFacts(facts, options), options.mode);
   const lead = describe(composition.lead);
   const details = composition.details.map((fact) => ({ ...fact, ...describe(fact) }));
-  const vital = details.filter((fact) => isAboutLoss(fact) || fact.kind === 'stuckConnections');
+  const essential = details.filter(isEssential);
   // The picture also shows the command that the field has just answered.
   const command = options.mode === 'playground' && findCommand(facts, { ...options, mode: 'figure' });
   const shown = command ? [describe({ kind: 'command', data: command.data }), ...details] : details;
@@ -77,6 +79,8 @@ export function sentenceOf(facts: RunFacts, words: Catalogue, options: SentenceO
       lead.subject,
       shown.map(({ subject }) => subject),
     ),
-    ...(vital.length > 0 && { essential: sentences(`${lead.headline}.`, ...vital.map(asShortDetail)) }),
+    ...(essential.length > 0 && {
+      essential: sentences(`${lead.headline}.`, ...essential.map(asShortDetail)),
+    }),
   };
 }

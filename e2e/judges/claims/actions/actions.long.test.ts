@@ -263,5 +263,7 @@ test('a server that has evicted its only key with a time to live does not count 
   const filled = `${alone}; client c1 SET b 1 EX 99; ${limit}; workload value-size=32000; run for=8s`;
   const { servers } = contextOf(finishedRun(filled).simulation);
   expect(servers.flatMap(({ strains = [] }) => strains)).toEqual([]);
-  expect(sentenceAfter(`${filled}; client c1 SET c 1`)).toContain('its memory is full');
+  expect(sentenceAfter(`${filled}; client c1 SET c 1`)).toMatch(
+    /^n1 is out of memory .* answered SET with OOM/,
+  );
 });

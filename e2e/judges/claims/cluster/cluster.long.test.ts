@@ -7,6 +7,9 @@ import type { Situation } from '../../../../src/i18n';
 import { wrongIn } from '../../../../src/i18n/testdata/wrong';
 import { deploymentOf, presets } from '../../../../src/runs/share/presets';
 import { rankOffers } from '../../../../src/offers/suggestions/ranking';
+import { sentenceOf } from '../../../../src/story/sentence';
+import { situationOf } from '../../../../src/story/situations';
+import { describeSituation } from '../../../../src/story/situations/words';
 import { checkClaims } from '../checkClaims';
 import { planOf, replay } from '../../runs/replay';
 import type { Plan } from '../../runs/replay';
@@ -19,6 +22,8 @@ import { outlookJudge } from './outlook';
 const korean = await loadCatalogue('ko');
 /** About so many letters fit the two lines of a phone. */
 const PHONE_LINE = 94;
+/** A phone shows a line with essential details in three smaller lines. */
+const PHONE_LONG_LINE = 128;
 
 /** All that the page says, after the judges have found it true. */
 function judged(plan: Plan): string[] {
@@ -27,7 +32,13 @@ function judged(plan: Plan): string[] {
     const found = clusterJudge.statements(screen);
     for (const one of found.filter((each) => each.text(english) !== said.at(-1))) {
       said.push(one.text(english));
-      expect(one.text(english).split(' / ')[1]?.length, one.text(english)).toBeLessThanOrEqual(PHONE_LINE);
+      const { line } = describeSituation(situationOf(screen.look), english);
+      expect(line.length, line).toBeLessThanOrEqual(PHONE_LINE);
+      const whole = sentenceOf(screen.look, english, { mode: 'playground' });
+      if (whole.lead.kind === 'situation')
+        expect(whole.line.length, whole.line).toBeLessThanOrEqual(
+          whole.essential ? PHONE_LONG_LINE : PHONE_LINE,
+        );
       expect([...wrongIn(one.text(english), 'en'), ...wrongIn(one.text(korean), 'ko')]).toEqual([]);
     }
     return found;
@@ -68,7 +79,7 @@ test.each([
     /^n1 is dead, and n2 and n3 have forgotten it \/ CLUSTER FORGET .* All requests fail/,
   ],
   ['a master that one voter forgets', 'kill n1; node n2 CLUSTER FORGET <n1>', /n2 has forgotten it/],
-  ['a lost disk', 'kill n1; restart n1 disk=no', /^n1 starts over as a new node .* lets n4 take over/],
+  ['a lost disk', 'kill n1; restart n1 disk=no', /n1 starts over as a new node.* lets n4 take over/],
   ['SHUTDOWN', 'node n1 SHUTDOWN', /^n4 is the new master \/ [23]\.\d s without service\./],
   [
     'a second failover',
@@ -100,7 +111,7 @@ test.each([
 
 test('a replica that may not stand is told before any node suspects the master', () => {
   expect(
-    told(`${world()}; node n4 CONFIG SET cluster-replica-no-failover yes; kill n1; run for=4s`).slice(1),
+    told(`${world()}; node n4 CONFIG SET cluster-replica-no-failover yes; kill n1; run for=4s`).slice(2),
   ).toEqual([expect.stringMatching(/^n4 may not replace n1 .*no-failover/)]);
 });
 
@@ -152,7 +163,7 @@ test('the headline of a returned master gives way to a server that joins, and to
   expect(told(back).at(-1)).toMatch(/^n1 is a replica of n4 now/);
   expect(told(joined).at(-1)).toMatch(/^n7 has joined the cluster/);
   const move = 'operator reshard n2 --cluster-from n2 --cluster-to n7 --cluster-slots 1 --cluster-yes';
-  expect(told(`${joined}; ${move}; run for=5s`).at(-1)).toMatch(/^Four masters share all keys/);
+  expect(told(`${joined}; ${move}; run for=5s`).at(-1)).toContain('(Four masters share all keys /');
 });
 
 // Nothing happens to the cluster of hash-tags. command.test.ts has its headlines, and ../load those of worlds with a pool.

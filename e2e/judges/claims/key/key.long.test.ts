@@ -53,8 +53,8 @@ run for=0.1s`;
 }
 
 test.each([
-  ['before', [], 'is lost. n1 said OK to "Ada". n7 has no such key.'],
-  ['after', [grace], 'is lost. n7 said OK to "Grace". n7 has no such key.'],
+  ['before', [], 'Your write to owner is lost. / n7 has no key owner'],
+  ['after', [grace], 'Your write to owner is lost. / n7 has no key owner'],
 ])('a write %s its key moves to a new master is lost with that', (_, lines, expected) => {
   expect(told(moved(), ...lines, 'kill n7\nrestart n7\nrun for=0.5s')).toContain(expected);
 });
@@ -83,13 +83,21 @@ test.each([
     ],
     'owner is "Grace", not as on the key’s master',
   ],
-  ['a failover', [cluster, ada, failover], 'n4 is the new master / Your key "owner" survived: n4 has "Ada".'],
-  ['a loss', [cluster, ada, 'cut n1 | n4', grace, failover], 'is lost. n1 said OK to "Grace". n4 has "Ada".'],
+  [
+    'a failover',
+    [cluster, ada, failover],
+    'n4 is the new master / 3.8 s without service. Your key "owner" survived: n4 has "Ada".',
+  ],
+  [
+    'a loss',
+    [cluster, ada, 'cut n1 | n4', grace, failover],
+    'is lost / n1 said OK to "Grace". n4 has "Ada".',
+  ],
   ['the same value twice', [cluster, ada, 'cut n1 | n4', ada, failover], 'Your key "owner" survived'],
   [
     'a stale read after a failover',
     [cluster, ada, failover, 'restart n1\nrun for=3s', 'node n1 READONLY\nnode n1 GET owner\nrun for=8s'],
-    'GET owner returned (nil) / n1 answered as a replica, so it may have been behind its master. / n4 owner is "Ada"; n1 owner is "Ada"',
+    'GET owner returned (nil) / n1 answered as a replica, and did not have your last write yet. / n4 owner is "Ada"; n1 owner is "Ada"',
   ],
   ['an expiry', [alone, 'client c1 SET owner Ada PX 300\nrun for=1s'], 'Your key "owner" has expired'],
   [
@@ -127,7 +135,7 @@ test.each([
   [
     'a lost XADD',
     [cluster, xadd(1), 'cut n1 | n4', xadd(2), failover],
-    'is lost. n1 acknowledged the write of a stream of 2 entries. n4 has a stream of 1 entry.',
+    'is lost / n1 acknowledged the write of a stream of 2 entries. n4 has a stream of 1 entry.',
   ],
   [
     'a trimmed stream',
@@ -143,17 +151,17 @@ test.each([
   [
     'a failed script that is not copied',
     [cluster, ada, 'cut n1 | n4', failing, failover],
-    'Your key "owner" went back: n4 has "Ada".',
+    'Your key "owner" went back / n4 has "Ada".',
   ],
   [
     'a failed script in a split brain',
     [cluster, ada, 'cut n1 | n2 n3 n4 n5 n6', failing, 'run until=promoted within=60s\nheal\nrun for=3s'],
-    'Your key "owner" went back: n4 has "Ada".',
+    'Your key "owner" went back / n4 has "Ada".',
   ],
   [
     'a failed script after a SAVE',
     [alone, ada, 'node n1 SAVE', failing, restart],
-    'went back: n1 has "Ada".',
+    'went back / n1 has "Ada".',
   ],
   [
     'a lost SETBIT',
@@ -207,7 +215,7 @@ test.each([
   ['GETDEL owner', ada, back],
   ['LPOP owner 2', sent('RPUSH owner 1 v7'), back],
 ])('%s that a cluster failover loses is told', (command, first, expected) => {
-  expect(told(cluster, first, 'cut n1 | n4', sent(command), failover)).toContain(`is lost. ${expected}`);
+  expect(told(cluster, first, 'cut n1 | n4', sent(command), failover)).toContain(`is lost / ${expected}`);
 });
 
 test.each([

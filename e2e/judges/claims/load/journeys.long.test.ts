@@ -138,7 +138,7 @@ test('twice the data fills the larger server, too', () => {
     page.press(step);
   }
   page.wait(12);
-  expect(page.headlines.slice(-2)).toEqual(['All data goes to n1', 'n1 is full and evicts old keys']);
+  expect(page.headlines.slice(-2)).toEqual(['Clients now use 720 keys', 'n1 is full and evicts old keys']);
 });
 
 test('nothing is awaited from a new master beside a hot key', () => {

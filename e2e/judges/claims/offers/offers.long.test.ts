@@ -229,6 +229,8 @@ const moments = [
 
 const slowed = 'version=redis-8.8 command-time=10ms connections=4 preload=100 repl-diskless-sync-delay=0';
 const underLoad = [
+  'standalone rate=20; run for=1s; cpu n1 command-time=250ms; run for=3s',
+  'standalone rate=20; run for=1s; node n1 CONFIG SET maxmemory 1; run for=1s',
   `standalone ${slowed} rate=50; run for=1s`,
   `standalone ${slowed} rate=50 keys=100 value-size=1000 maxmemory=9mb; run for=1s`,
   `standalone ${slowed} rate=150; run for=2s`,

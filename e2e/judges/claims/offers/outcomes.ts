@@ -68,10 +68,6 @@ const isForgotten: Outcome = ({ who }, after) =>
   running(after).every((by) => by === who || !isKnownTo(by, who, after));
 const isOpen: Outcome = ({ who }, { server }) =>
   server(who).parameters.requirepass === '' && server(who).parameters.maxclients > 1000;
-const keepsOnlyAof: Outcome = ({ who }, { server }) =>
-  [server(who).parameters, server(who).configFile.parameters].every(
-    ({ save, appendonly }) => save.length === 0 && appendonly,
-  );
 
 /** Pairs of which one has the other's present address. */
 const acquaintances = (truth: Truth): number =>
@@ -181,7 +177,6 @@ export const outcomes: { readonly [Kind in Exclude<OfferKind, MenuOfferKind>]: O
   ),
   wait: (_, { notes }) => notes.some((note) => note.type === 'reply' && note.reply.type === 'integer'),
   guard: ({ who, amount }, { server }) => server(who).parameters['min-replicas-to-write'] === amount,
-  keepAof: keepsOnlyAof,
   memory: ({ who, amount }, { server }) => server(who).parameters.maxmemory === amount,
   faster: ({ who }, { server, before }) =>
     server(who).serviceTime.command === Math.ceil(before.server(who).serviceTime.command / 2),

@@ -56,7 +56,9 @@ describe.each(['redis-7.0', 'redis-8.8'])('%s', (version) => {
   test('the headline tells where the keys are', () => {
     expect(sentenceOf(screenAfter(cancelled).look, en, { mode: 'playground' })).toMatchObject({
       headline: 'Clients are served, but data is missing',
-      line: `n2 has 2 keys of slot ${SLOT}, but clients look for them on n6.`,
+      line: expect.stringContaining(
+        `n2 has 2 keys of slot ${SLOT}, but clients look for them on n6.`,
+      ) as string,
     });
   });
 });

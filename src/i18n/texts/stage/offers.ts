@@ -4,6 +4,7 @@ import type { Version } from '../../../engine/versions';
 
 /** The offers that only menus have. They are never suggested. */
 export type MenuOfferKind =
+  | 'keepAof'
   | 'slowLink'
   | 'lossyLink'
   | 'cutLink'
@@ -63,7 +64,6 @@ export type OfferKind =
   // What a server promises.
   | 'wait'
   | 'guard'
-  | 'keepAof'
   | 'memory'
   // Repairs of one cause.
   | 'healLink'
