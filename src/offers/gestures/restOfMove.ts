@@ -17,14 +17,22 @@ import { AND, MOVE_SLOTS, SCALE_OUT, isAtomicMove } from '../actions/shellLines'
 
 type ReshardState = AnswerTo<{ readonly kind: 'reshard' }>;
 
+/** Matches the errors with which a scale-out ends if a server is out of reach before any slot has moved. */
+const OUT_OF_REACH = /Could not connect|The connection to \S+ is lost| still /;
+
+const hasLostNewMaster = ({ sent, error }: ReshardState): boolean =>
+  sent !== undefined && (sent.met.length > 0 || OUT_OF_REACH.test(error));
+
 /**
  * Whether a slot move has ended early and can be resumed. False if the target cannot read the keys, since the
  * move would fail again. Also false for a stopped atomic migration, which the servers continue by themselves.
  */
-const isResumableMove = ({ state, down, slots, error, argv }: ReshardState): boolean =>
-  state === 'stopped'
-    ? !isAtomicMove(argv)
-    : state === 'failed' && (down !== null || slots > 0) && !error.includes('DUMP payload version');
+function isResumableMove(status: ReshardState): boolean {
+  const { state, down, slots, error, argv } = status;
+  if (state === 'stopped') return !isAtomicMove(argv);
+  const isInterrupted = down !== null || slots > 0 || hasLostNewMaster(status);
+  return state === 'failed' && isInterrupted && !error.includes('DUMP payload version');
+}
 
 /** Returns the running master that a command named by name or id, or the one that has replaced it. */
 function masterFor(word: string, { servers }: OfferContext): ServerView | undefined {
@@ -91,7 +99,7 @@ function restOfRebalance(status: ReshardState, context: OfferContext): Action | 
  */
 function restOfScaleOut(status: ReshardState, context: OfferContext): Action | null {
   const target = serverNamed(context, status.argv[1] ?? null);
-  if (!target || !isMaster(target) || !isResumableMove(status) || slotMoveRefusal([target.name], context))
+  if (!target || !isMaster(target) || !isResumableMove(status) || slotMoveRefusal(status.argv, context))
     return null;
   const masters = context.servers.filter((node) => node === target || hasSlots(node)).length;
   return countSlots(target.slots) < SLOTS / masters - masters ? operatorAction(...status.argv) : null;

@@ -71,6 +71,14 @@ test('a new master gets its whole share', () => {
   expect(slotCounts(finish(`${world}; ${begun}; kill op`))).toEqual([4096, 4096, 4096, 4096]);
 });
 
+test.each([1002, 1003, 1005, 1010, 1030, 1900])(
+  'a new master that is killed at %d ms, before any slot has moved, gets its whole share',
+  (ms) => {
+    const begun = `add; at 1001ms operator scale-out; at ${ms}ms kill n7; run for=12s; restart n7`;
+    expect(slotCounts(finish(`${world}; ${begun}`))).toEqual([4096, 4096, 4096, 4096]);
+  },
+);
+
 test('a master that is killed while it leaves is removed with its successor', () => {
   const begun = 'at 1001ms operator scale-in n4; run until=slotOpened; run for=100ms; run until=slotOpened';
   const simulation = finish(`cluster masters=4 ${data}; run until=1s; ${begun}; kill n4`);
