@@ -5,7 +5,7 @@ import { mitigation as english } from '../../../src/i18n/en/mitigation';
 import { mitigation as korean } from '../../../src/i18n/ko/mitigation';
 import type { MitigationKind } from '../../../src/i18n/texts/story/mitigation';
 import type { PresetName } from '../../../src/runs/share/presets';
-import { isLossUnpreventable } from '../../../src/offers/mitigation/mitigation';
+import { hasWaitFallenShort, isLossUnpreventable } from '../../../src/offers/mitigation/mitigation';
 import { eraseFiles } from '../../../src/offers/menus/settings';
 import { mitigatedRun } from '../../../src/offers/mitigation/mitigationReplay';
 import { mitigationVerdict } from '../../../src/offers/mitigation/mitigationVerdict';
@@ -144,6 +144,14 @@ describe('the page', () => {
     expect(says('lagging-replica', [20])).toBe(false);
     expect(says('three-masters', cutOffReplica)).toBe(false);
     expect(says('three-masters', failover)).toBe(false);
+  });
+  test('knows whether the user’s own WAIT has come back short', () => {
+    const isShort = (line: string): boolean => {
+      const say = (words: string) => ({ type: 'command', id: 'c1', argv: words.split(' ') }) as const;
+      const steps = [2, say('SET b 1'), 3, say(line), 5];
+      return hasWaitFallenShort(playIncident('three-masters', steps).run.shown);
+    };
+    expect(['wait 2 100', 'WAIT 1 100', 'EXISTS 2'].map(isShort)).toEqual([true, false, false]);
   });
   test('does not ask next what the run has just answered', () => {
     const topicAfter = (preset: PresetName, steps: Steps) =>

@@ -74,8 +74,8 @@ export const compare = (roleNoun: RoleNoun): CompareTexts => ({
     fsyncAlways: 'Would appendfsync always help?',
     shorterTimeout: 'Would a shorter timeout help?',
   },
-  noSettingHelps:
-    'No setting rules out such a loss. WAIT for all replicas would have told the client that these writes were not safe.',
+  noSettingHelps: 'No setting rules out such a loss.',
+  waitWouldTell: 'WAIT for all replicas would have told the client that these writes were not safe.',
   byDefault: (name) => `default ${name}`,
   others: 'Any other world',
   world: 'World',

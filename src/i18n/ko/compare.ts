@@ -77,8 +77,8 @@ export const compare = (roleNoun: RoleNoun): CompareTexts => ({
     fsyncAlways: 'appendfsync always였다면?',
     shorterTimeout: '타임아웃이 더 짧았다면?',
   },
-  noSettingHelps:
-    '이런 유실을 완전히 막는 설정은 없습니다. WAIT로 모든 레플리카를 기다렸다면 클라이언트는 이 쓰기가 안전하지 않음을 알았을 것입니다.',
+  noSettingHelps: '이런 유실을 완전히 막는 설정은 없습니다.',
+  waitWouldTell: 'WAIT로 모든 레플리카를 기다렸다면 클라이언트는 이 쓰기가 안전하지 않음을 알았을 것입니다.',
   byDefault: (name) => `${name} 기본값`,
   others: '다른 구성과 비교',
   world: '구성',

@@ -4,6 +4,7 @@ import { isProcessEnd, isProcessOrLinkLoss } from '../../engine/actions/notes';
 import type { Action, Note } from '../../engine/record';
 import type { SettingValues } from '../../i18n/texts/stage/menus';
 import type { MitigationKind } from '../../i18n/texts/story/mitigation';
+import { historyOf, resultsOf } from '../../story/history/history';
 import { isPromotion, latestNoteOfType } from '../../story/state/facts';
 import type { Totals } from '../../story/state/run';
 import type { OfferContext } from '../actions/offer';
@@ -194,4 +195,17 @@ export function isLossUnpreventable(
   if (loss?.why !== 'unreplicated' && loss?.why !== 'minority') return false;
   const hasFailedOver = incidentAt(notes, loss.at)?.aftermath.some(isPromotion) === true;
   return hasFailedOver && chooseMitigation(context, notes, facts) === null;
+}
+
+/** Whether a WAIT that the user has typed was answered with fewer replicas than it asked for. */
+export function hasWaitFallenShort(notes: readonly Note[]): boolean {
+  return historyOf(notes).actions.some(
+    (note) =>
+      note.type === 'command' &&
+      note.argv[0]?.toUpperCase() === 'WAIT' &&
+      resultsOf(note, notes).some(
+        (end) =>
+          end.type === 'reply' && end.reply.type === 'integer' && end.reply.value < Number(note.argv[1]),
+      ),
+  );
 }

@@ -40,6 +40,8 @@ export interface CompareTexts {
   readonly wouldHelp: Readonly<Record<MitigationKind, string>>;
   /** Stands in that button's place after a loss that no setting prevents. */
   readonly noSettingHelps: string;
+  /** Follows `noSettingHelps`, unless the user's own WAIT has told that. */
+  readonly waitWouldTell: string;
   /** Names a parameter that one world leaves at its default, and the other sets. */
   readonly byDefault: (name: string) => string;
   readonly others: string;

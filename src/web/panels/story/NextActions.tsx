@@ -8,7 +8,7 @@ import { keyText } from '../../../story/commands/text';
 import { restOfJob } from '../../../offers/gestures/restOfMove';
 import { isScriptAhead } from '../../../offers/suggestions/guideProgress';
 import { SUGGESTED_VALUE } from '../../../offers/suggestions/keyOffers';
-import { isLossUnpreventable } from '../../../offers/mitigation/mitigation';
+import { hasWaitFallenShort, isLossUnpreventable } from '../../../offers/mitigation/mitigation';
 import type { IncidentFacts } from '../../../offers/mitigation/mitigation';
 import { nextActions } from '../../../offers/suggestions/nextActions';
 import type { NextActionState, StoryButton } from '../../../offers/suggestions/nextActions';
@@ -206,9 +206,11 @@ export function NoMitigationNote() {
   const { compare } = useWords();
   const { context, notes } = useNextActionState();
   const incident = useIncidentFacts();
+  if (!incident || !isLossUnpreventable(context, notes, incident)) return null;
   return (
-    incident &&
-    isLossUnpreventable(context, notes, incident) && <p className="guide-note">{compare.noSettingHelps}</p>
+    <p className="guide-note">
+      {compare.noSettingHelps} {!hasWaitFallenShort(notes) && compare.waitWouldTell}
+    </p>
   );
 }
 
