@@ -34,6 +34,11 @@ test.each(['CLUSTER REPLICATE', 'CLUSTER SETSLOT 12345 IMPORTING'])(
   },
 );
 
+test('the answer to MULTI, which the client gives itself, names no node', () => {
+  const played = playPreset('three-masters', [[2, say('c1', 'MULTI')]], 3);
+  expect(chaptersIn(played).map((chapter) => chapterText(chapter, english).line)).toContain('Answer: OK');
+});
+
 describe('a failover by vote', () => {
   const killed = [2, kill('n1')] as const;
 

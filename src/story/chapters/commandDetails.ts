@@ -70,7 +70,9 @@ function lateAnswers(notes: readonly Note[]): ReadonlyMap<number, LateAnswer> {
 function keylessAnswerer({ notes }: Chapter): string | undefined {
   const [command] = notes;
   if (command?.type !== 'command' || !isClientName(command.process)) return undefined;
-  return command.context?.isKeyless ? notes.findLast((note) => note.type === 'reply')?.from : undefined;
+  const from = notes.findLast((note) => note.type === 'reply')?.from;
+  // A client answers MULTI itself, since it does not know the transaction's node yet.
+  return command.context?.isKeyless && from !== 'itself' ? from : undefined;
 }
 
 /**
