@@ -266,7 +266,7 @@ export const summaries = (roleNoun: RoleNoun): ChapterTexts['summaries'] => ({
         asks: '',
         won: `${count(yes.length, 'sentinel', 'sentinels')} voted for it.`,
         asked: 'The attempt ended before it was elected.',
-        expired: 'It was not elected in time.',
+        expired: 'It did not get enough votes in time.',
       })[step],
   },
   forced: {

@@ -265,7 +265,7 @@ export const summaries = (roleNoun: RoleNoun): ChapterTexts['summaries'] => ({
         asks: '',
         won: `센티널 ${yes.length}대가 투표했습니다.`,
         asked: '선출되기 전에 시도가 중단됐습니다.',
-        expired: '시한 안에 선출되지 못했습니다.',
+        expired: '시한 안에 필요한 표를 얻지 못했습니다.',
       })[step],
   },
   forced: {

@@ -61,7 +61,10 @@ function missingLine({ by, isOk, value, ttl, master, now }: KeyNewsFields['lost'
 const written = ({ key: name, value, ttl }: KeyNewsFields['lost']): string =>
   value === null ? `${name} 키 삭제` : ttl ? `${name} 키의 TTL 변경` : `${name} 키에 쓴 값`;
 
-const ttlWords = { set: 'TTL을 설정한 쓰기였습니다.', removed: 'TTL을 제거한 쓰기였습니다.' };
+const ttlWords = {
+  set: 'TTL을 설정한 쓰기였지만, 만료되어 사라진 것은 아닙니다.',
+  removed: 'TTL을 제거한 쓰기였습니다.',
+};
 
 const MAX_NAMED_KEYS = 4;
 
