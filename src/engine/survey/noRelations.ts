@@ -27,6 +27,7 @@ export const noRelations: Relations = {
   lacksWritesOf: [],
   rewritesLastCopy: false,
   awaitsWrites: false,
+  isBeingOverwritten: false,
   priority: 100,
   startsAsReplicaOf: null,
   pausesOnlyWrites: false,

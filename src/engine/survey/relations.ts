@@ -19,7 +19,7 @@ import { countClients } from '../server/clients/client';
 import { pausedNow } from '../server/clients/pause';
 import type { Request } from '../server/messages';
 import { traitsOf } from '../versions';
-import { awaitedWritesIn, lackedWritesIn, rewritesLastCopy } from './replication/holdings';
+import { awaitedWritesIn, lackedWritesIn, lastCopyRelations } from './replication/holdings';
 import { membershipIn } from './slots/membership';
 import { ledgerOf, monitorOf, pastOf } from './observers';
 import { noRelations } from './noRelations';
@@ -293,10 +293,9 @@ export function withRelations(run: RunState, survey: Survey): Survey {
       refusedCopy: serverOf(process).master?.hasLostOffset === true,
       neededVersion: neededVersion(run, process, view, survey, isMixed),
       barredVersions: barredVersions(process),
-      hasLastCopy: keepsLastCopy(view),
+      ...lastCopyRelations(run, view.index, keepsLastCopy(view)),
       outweighsEndpoint: outweighsEndpoint(run, view, survey),
       lacksWritesOf: lackedWrites(view),
-      rewritesLastCopy: rewritesLastCopy(run, view.index),
       awaitsWrites: awaited.has(view.index),
       stranded: stranded(view.index),
       priority: serverOf(process).parameters['replica-priority'],

@@ -46,6 +46,7 @@ const canLeaveMasterSafely = ({ relations }: ServerView): boolean => !relations.
 const hasAllWrites = (node: ServerView, context: OfferContext): boolean =>
   canLeaveMasterSafely(node) &&
   !node.relations.refusedCopy &&
+  !node.relations.isBeingOverwritten &&
   keepsAllWrites({ winners: [node], losers: serversInShardOf(node, context) });
 
 /** Whether the offer is a graceful failover, in which the master waits until its replica has everything. */

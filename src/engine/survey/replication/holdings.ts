@@ -36,6 +36,12 @@ export function awaitedWritesIn(run: RunState): AwaitedWrites {
   return awaited;
 }
 
+/** Whether the end of a full copy is on its way to this replica. A command that is sent now would come too late. */
+function isCopyArriving(run: RunState, index: number): boolean {
+  const link = serverAt(run, index)?.server.master;
+  return Boolean(link) && link?.state !== 'connected' && underWay(run).extents.has(index);
+}
+
 const awaitsRewrite = ({ master, persistence }: ServerState): boolean =>
   master !== null && persistence.aof.state === 'waitRewrite';
 
@@ -43,12 +49,19 @@ const awaitsRewrite = ({ master, persistence }: ServerState): boolean =>
  * Whether a pending rewrite of the server's append-only file will destroy the last copy of some data. After a
  * full copy, a replica's file has the old data until then.
  */
-export function rewritesLastCopy(run: RunState, index: number): boolean {
+function rewritesLastCopy(run: RunState, index: number): boolean {
   const server = serverAt(run, index)?.server;
   if (!server || !awaitsRewrite(server)) return false;
   const others = serversOf(run).flatMap((seen) => (awaitsRewrite(seen.server) ? [] : seen.server));
   return hasLastCopy(ledgerOf(run), server, others);
 }
+
+/** Returns whether the server has the last copy of some data, and what is about to destroy it. */
+export const lastCopyRelations = (run: RunState, index: number, hasOne: boolean) => ({
+  hasLastCopy: hasOne,
+  rewritesLastCopy: rewritesLastCopy(run, index),
+  isBeingOverwritten: hasOne && isCopyArriving(run, index),
+});
 
 /**
  * Returns a function that names, for a server, the others that have or are about to get acknowledged writes

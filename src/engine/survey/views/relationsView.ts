@@ -87,6 +87,8 @@ export interface Relations {
    * them if it leaves that master.
    */
   readonly awaitsWrites: boolean;
+  /** Whether a full copy that is already on its way will replace the last copy of some data on this replica. */
+  readonly isBeingOverwritten: boolean;
   /** Its replica-priority. Sentinels prefer the lowest, and never promote a replica with 0. */
   readonly priority: number;
   /** The name of the master that this dead server's redis.conf makes it replicate. Otherwise null. */
