@@ -25,6 +25,7 @@ export const data: DataTexts = {
       [`${count(keys, 'key', 'keys')},`, some, 'lost'],
     ];
   },
+  lostBoth: (writes, keys) => `${number(writes)}+${number(keys)} lost`,
   hot: 'hot key',
   hotKey: (key, slot, percent) => `hot key ${key} in slot ${slot}: about ${percent} % of the workload`,
   inAll: ([first = '', ...rest]) => [first, [...rest, 'in all'].join(' ')],

@@ -24,6 +24,7 @@ export const data: DataTexts = {
       [`키 ${number(keys)}개,`, some, '유실'],
     ];
   },
+  lostBoth: (writes, keys) => `${number(writes)}+${number(keys)}개 유실`,
   hot: '핫 키',
   hotKey: (key, slot, percent) => `핫 키 ${key}(슬롯 ${slot}): 워크로드 요청의 약 ${percent} %`,
   inAll: ([first = '', ...rest]) => [`누적 ${first}`, ...rest],

@@ -64,6 +64,13 @@ export function writePilesIn(data: DataView, texts: StageTexts): WritePile[] {
   );
 }
 
+/** Returns a loss's wording for the narrowest room. Each of its numbers is part of one counter. */
+export const shortestLossWording = (
+  { writes, keys }: Pick<WritePile, 'writes' | 'keys'>,
+  { data }: StageTexts,
+): Wordings =>
+  writes > 0 && keys > 0 ? [[data.lostBoth(writes, keys)]] : data.lost(writes + keys, 0).slice(-1);
+
 export const pileText = (pile: WritePile): string => pile.wordings[0]?.join(' ') ?? '';
 
 /** The summary of what a single server has in memory, or on disk. */

@@ -26,6 +26,14 @@ test('a restart from a snapshot shows the writes that came after it', () => {
   expect(lossesAfter(`${lines}; kill n1; restart n1; run for=1s`)).toEqual(['n1: 2 writes lost']);
 });
 
+test('no caption adds initial keys to writes, since each has its own counter', () => {
+  const input = inputAfter(
+    'standalone rate=0 preload=5',
+    ...`${written}; kill n1; restart n1 disk=no; run for=1s`.split('; '),
+  );
+  expect(lossesByServer(input).get('n1')?.captions.at(-1)).toBe('1+5 lost');
+});
+
 test('the sign ends with the next unrelated fault, or after a minute', () => {
   expect(lossesAfter(`${failedOver}; kill n5`)).toEqual([]);
   expect(lossesAfter(`standalone rate=0; ${written}; kill n1; run for=61s`)).toEqual([]);

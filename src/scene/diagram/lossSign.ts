@@ -1,7 +1,7 @@
 // The sign for a loss, which is the same in every view: a few struck tiles and a caption, at the server that
 // acknowledged the lost writes.
 // Boundary: pure. A view chooses the sign's place, and draw/drawLosses.ts draws it.
-import { writePilesIn } from './dataTexts';
+import { shortestLossWording, writePilesIn } from './dataTexts';
 import type { WritePile } from './dataTexts';
 import type { Typography } from './fontSizes';
 import type { Box } from './geometry';
@@ -27,8 +27,9 @@ const joinLines = (wordings: WritePile['wordings']): string[] => wordings.map((l
 export function lossesByServer({ data, texts }: Pick<StageInput, 'data' | 'texts'>): Map<string, ServerLoss> {
   const piles = data ? writePilesIn(data, texts).filter(({ kind }) => kind === 'lost') : [];
   return new Map(
-    piles.map(({ name, writes, keys, wordings }) => {
-      const shorter = [...texts.data.lost(writes, keys), ...texts.data.lost(writes + keys, 0).slice(-1)];
+    piles.map((pile) => {
+      const { name, writes, keys, wordings } = pile;
+      const shorter = [...texts.data.lost(writes, keys), ...shortestLossWording(pile, texts)];
       const captions = [...new Set(joinLines([...wordings.slice(0, 1), ...shorter]))];
       return [name, { name, writes, keys, captions }];
     }),

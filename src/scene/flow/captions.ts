@@ -1,6 +1,6 @@
 // Computes the captions of Flow's strips, such as "3 writes lost", and the legend of their scale. A caption
 // has a reserved place in its server's row, and is shortened to fit it. Pure.
-import { writePilesIn } from '../diagram/dataTexts';
+import { shortestLossWording, writePilesIn } from '../diagram/dataTexts';
 import { roundToTenth } from '../diagram/geometry';
 import type { Box } from '../diagram/geometry';
 import type { StageInput } from '../diagram/input';
@@ -54,8 +54,7 @@ export const pileCaptions = (strip: StripShape, { input: { data, texts } }: Flow
       tiles: tilesIn(strip, pileStyles[kind].state),
       wordings: [
         ...wordings,
-        // A narrow row has room only for the sum of lost writes and lost keys.
-        ...(kind === 'lost' && keys > 0 ? texts.data.lost(writes + keys, 0).slice(-1) : []),
+        ...(kind === 'lost' && keys > 0 ? shortestLossWording({ writes, keys }, texts) : []),
       ].map((lines) => lines.join(' ')),
     }));
 

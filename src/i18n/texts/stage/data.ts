@@ -9,6 +9,8 @@ export interface DataTexts {
   unreplicated(writes: number, plus: string): Wordings;
   atRisk(writes: number, isOnDisk?: boolean): Wordings;
   lost(writes: number, initialKeys: number): Wordings;
+  /** The shortest label for both kinds of loss. It has two numbers, since no counter shows their sum. */
+  lostBoth(writes: number, initialKeys: number): string;
   /** The label beside the mark of a hot key. `hotKey` is the full text, for screen readers. */
   readonly hot: string;
   hotKey(key: string, slot: number, percent: number): string;
