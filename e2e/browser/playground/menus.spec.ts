@@ -48,21 +48,34 @@ test('"+" does all the steps, and a removed server leaves the picture', async ({
   await expect(page.locator('[data-node="n7"]')).toHaveCount(0);
 });
 
+test('the card of a terminal has its own menu, which cuts no other client', async ({ page }) => {
+  await openPage(page, '?speed=1');
+  await openTool(page, 'Terminal');
+  await page.locator('.terminal').getByRole('textbox').fill('SUBSCRIBE news');
+  await page.keyboard.press('Enter');
+  await page.locator('.hs-client-button[aria-label*="redis-cli"]').press('Enter');
+  await expect(page.locator('.target-menu strong').first()).toHaveText('redis-cli');
+  await expect(entry(page, 'Cut off from all servers')).toHaveCount(0);
+  await entry(page, 'Type its commands').click();
+  await expect(page.locator('.terminal')).toContainText('SUBSCRIBE news');
+});
+
 test('a setting changes the running world, one Undo takes it back, and it can be compared', async ({
   page,
 }) => {
   await openPage(page, '?autoplay=no&t=1s');
   await page.getByRole('tab', { name: 'Settings' }).click();
-  const timeout = page.getByLabel('Suspect a node after');
-  await timeout.selectOption({ index: 0 });
+  const timeout = (name: RegExp) => page.getByLabel('Suspect a node after').getByRole('radio', { name });
+  await timeout(/^1\s/).check();
   expect(await seriousViolations(page)).toEqual([]);
   await page.getByRole('button', { name: 'From now on' }).click();
   await expect(guide(page)).toContainText('cluster-node-timeout 1000 to all servers');
-  await expect(timeout).toHaveValue(/^1\s/);
+  await expect(timeout(/^1\s/)).toBeFocused();
   await guide(page).getByRole('button', { name: 'Undo' }).click();
-  await expect(timeout).toHaveValue(/^5\s/);
+  await expect(timeout(/^5\s/)).toBeChecked();
   await expect(guide(page).getByRole('button', { name: 'Undo' })).toHaveCount(0);
-  await page.getByLabel('Replicas needed to write').selectOption('2');
+  await page.getByLabel('Replicas needed to write').getByLabel('2').check();
+  await expect(page.locator('[data-setting="minReplicas"]')).toContainText('min-replicas-max-lag');
   await page.getByRole('button', { name: 'Side by side' }).click();
   await expect(page.locator('.other-pane .world-name')).toContainText('min-replicas-to-write 2');
 });

@@ -79,8 +79,8 @@ const messages: readonly (readonly [english: string, korean: string])[] = [
     '데몬이 시작되지 않았습니다. logfile이 없어 기록되지 않은 원인: %1',
   ],
   [
-    '%1 is cut off. It answers here because redis-cli runs on its machine.',
-    '%1 서버는 네트워크가 단절된 상태입니다. redis-cli가 같은 머신에서 실행되므로 여기서는 응답합니다.',
+    'A cut separates %1 from others. It answers here because redis-cli runs on its machine.',
+    '%1 서버에 네트워크가 끊긴 구간이 있습니다. redis-cli가 같은 머신에서 실행되므로 여기서는 응답합니다.',
   ],
   [
     'The cluster needs a moment before it serves. Try again in a few seconds.',

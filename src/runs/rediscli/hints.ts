@@ -2,7 +2,7 @@
 // Boundary: they are not in the run, so stored runs keep their hashes. i18n/ko/shellMessages.ts knows them by their words.
 
 export const hintOnCut = (server: string): string =>
-  `hint: ${server} is cut off. It answers here because redis-cli runs on its machine.`;
+  `hint: A cut separates ${server} from others. It answers here because redis-cli runs on its machine.`;
 
 export const HINT_ON_WAITING =
   'hint: The cluster needs a moment before it serves. Try again in a few seconds.';

@@ -28,18 +28,20 @@ const cluster = { masters: 3, replicas: 0 };
 
 test('[T15] the first answer of a server that is cut off is explained', () => {
   expect(printed(cluster, [first, cut('n1', 'n2', 'n3'), second, first, first])).toMatch(
-    /^PONG\nPONG\nPONG\nhint: n1 is cut off[^\n]*\nPONG$/,
+    /^PONG\nPONG\nPONG\nhint: A cut separates n1 from others[^\n]*\nPONG$/,
   );
-  expect(printed(cluster, [cut('n1', 'c1'), first])).toContain('hint: n1 is cut off');
+  expect(printed(cluster, [cut('n1', 'c1'), first])).toContain('hint: A cut separates n1 from others');
   const start = type('for p in 7000 7001; do redis-server --port $p --daemonize yes; done');
-  expect(printed({ lab: true }, [start, cut('7000', '7001'), first])).toContain('hint: 7000 is cut off');
+  expect(printed({ lab: true }, [start, cut('7000', '7001'), first])).toContain(
+    'hint: A cut separates 7000 from others',
+  );
 });
 
 test('[T15] a master whose only replica is cut off is not called cut off', () => {
   const pair = { deployment: 'replication', replicas: 1 } as const;
   expect(printed(pair, [cut('n2', '*'), first])).toBe('PONG');
   expect(printed({ ...pair, rate: 5 }, [cut('n2', '*'), first, second])).toMatch(
-    /^PONG\nPONG\nhint: n2 is cut off/,
+    /^PONG\nPONG\nhint: A cut separates n2 from others/,
   );
 });
 

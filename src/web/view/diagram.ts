@@ -279,10 +279,8 @@ function tryOpenMenu({ options: { menus } }: DiagramState, element: Element, at:
   if (!menus) return false;
   const hitTarget = targetAt(element);
   const name = hitTarget || isNodeElement(element) ? null : elementNameOf(element);
-  // A terminal's card is drawn where the clients are, and opens their menu.
-  const isCard = element.matches('.hs-client-button');
-  const target =
-    hitTarget ?? targetOfSelection(name ?? '') ?? (isCard ? { kind: 'client', name: 'w1' } : null);
+  const isCard = name !== null && element.matches('.hs-client-button');
+  const target = hitTarget ?? (isCard ? { kind: 'client', name } : targetOfSelection(name ?? ''));
   if (target) menus.open(target, at, name);
   return target !== null;
 }

@@ -1,6 +1,6 @@
 // The context menu of a client, link, key, slot range, disk, zone, cut or the background, and of a lane in
 // Sequence. It opens at the clicked point. The "+" button's menu is here, too.
-import { isNodeName, isClientName, shownName } from '../../../engine/names';
+import { isNodeName, isClientName, isTerminalName, isTrafficName, shownName } from '../../../engine/names';
 import type { Catalogue } from '../../../i18n';
 import { keyText } from '../../../story/commands/text';
 import { menuOffers } from '../../../offers/menus/entries';
@@ -45,7 +45,8 @@ function titleOf(target: MenuTarget, { menus: { titles }, stage }: Catalogue): s
       return `${target.from} → ${target.to}`;
     case 'client': {
       const label = frames.current()?.clientDetails?.find(({ name }) => name === target.name)?.label;
-      return label || (isClientName(target.name) ? stage.client(shownName(target.name)) : stage.idle);
+      if (isClientName(target.name)) return label || stage.client(shownName(target.name));
+      return label || (isTrafficName(target.name) ? stage.idle : stage.clients.cli);
     }
     case 'slots':
       return titles.slots(`${target.first}–${target.last}`);
@@ -148,6 +149,8 @@ function WorldItem() {
 /** The menu entries that lead to the terminal, Details or the world's menu. Present omits them. */
 function PanelItems({ target }: { readonly target: MenuTarget }) {
   const { labels, menus } = useWords();
+  if (target.kind === 'client' && isTerminalName(target.name))
+    return <StageMenuItem text={menus.typeAs} onPress={() => showInTerminal({ session: target.name })} />;
   return (
     <>
       {target.kind === 'client' && isClientName(target.name) && (
