@@ -56,7 +56,7 @@ test('standalone: what it kept on its disk comes back with its restart, and noth
   await page.locator('.node-menu').getByRole('menuitem', { name: 'Bring n1 back' }).click();
   await expect(sentence(page)).toContainText('n1 came back empty', told);
   await page.getByRole('tab', { name: 'Settings' }).click();
-  await page.getByLabel('On disk', { exact: true }).selectOption('every write (AOF)');
+  await page.getByRole('radio', { name: 'every write (AOF)' }).check();
   await button(page, 'From now on').click();
   await page.getByRole('tab', { name: 'Story' }).click();
   await expect(story(page)).toContainText('appendonly yes');

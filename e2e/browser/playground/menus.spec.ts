@@ -84,9 +84,9 @@ test('with nothing on disk, a later file is named, and a server comes back empty
   await openPage(page, '?scenario=grow');
   await page.getByRole('tab', { name: 'Settings' }).click();
   const row = page.locator('[data-setting="disk"]');
-  await page.getByLabel('On disk').selectOption('nothing');
+  await row.getByLabel('nothing').check();
   await page.getByRole('button', { name: 'From now on' }).click();
-  await expect(page.getByLabel('On disk')).toHaveValue('nothing');
+  await expect(row.getByLabel('nothing')).toBeChecked();
   await expect(row).not.toContainText('old file');
   const field = page.getByRole('textbox', { name: 'Try a key or a command' });
   await field.fill('SAVE');

@@ -49,15 +49,15 @@ test('under Sentinel, a replica with the best priority is promoted', async ({ pa
   await menuItem(page, 'Settings').click();
   const [target, priority] = [page.getByLabel('Settings of'), page.getByLabel('Priority as a replica')];
   await expect(target).toHaveValue('n3');
-  await priority.selectOption('1: promoted first');
+  await priority.getByLabel('1: promoted first').check();
   expect(await seriousViolations(page)).toEqual([]);
   await page.getByRole('button', { name: 'From now on' }).click();
-  await expect(priority).toHaveValue('1: promoted first');
+  await expect(priority.getByLabel('1: promoted first')).toBeChecked();
   await target.selectOption('n2');
-  await expect(priority).toHaveValue('100: the default');
+  await expect(priority.getByLabel('100: the default')).toBeChecked();
   await target.selectOption('n1');
   await chooseAction(page, 'n1', 'Cut the power to n1');
-  await expect(priority).toBeDisabled();
+  await expect(priority.getByRole('radio').first()).toBeDisabled();
   await expect(node(page, 'n3')).toHaveAttribute('data-role', 'master', { timeout: 40_000 });
 });
 

@@ -63,6 +63,7 @@ export const menus: MenuTexts = {
     evicts: (limit) => `${limit}, evict keys`,
     refuses: (limit) => `${limit}, refuse writes`,
     realSpeed: 'real',
+    lagHint: 'A replica counts until it has been silent for min-replicas-max-lag (10 s by default).',
     memoryHint: 'To fill it, click the clients and let them write large values.',
     differing: (servers) => `${does(servers, 'has', 'have', 'servers')} another value.`,
     applyToAll: 'Apply to all servers',

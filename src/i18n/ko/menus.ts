@@ -58,6 +58,7 @@ export const menus: MenuTexts = {
     evicts: (limit) => `${limit}, 키 축출`,
     refuses: (limit) => `${limit}, 쓰기 거부`,
     realSpeed: '실제 속도',
+    lagHint: '응답이 없는 레플리카도 min-replicas-max-lag(기본값 10초)가 지날 때까지는 개수에 포함됩니다.',
     memoryHint: '메모리를 채우려면 클라이언트를 클릭하고 ‘큰 값 쓰기’를 선택하세요.',
     differing: (servers) => `${names(servers, '서버')}의 설정값은 다릅니다.`,
     applyToAll: '모든 서버에 적용',

@@ -58,6 +58,7 @@ export interface MenuTexts {
     readonly evicts: (limit: string) => string;
     readonly refuses: (limit: string) => string;
     readonly realSpeed: string;
+    readonly lagHint: string;
     readonly memoryHint: string;
     /** Names the servers whose value of a setting differs from the one that is shown. */
     differing(servers: readonly string[]): string;

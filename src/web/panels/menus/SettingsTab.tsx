@@ -85,6 +85,36 @@ function compareWithSetting(name: SettingName, values: SettingValues): void {
   setDrawerOpen(false); // on a phone, it would hide the result
 }
 
+interface SettingOptionsProps {
+  /** The id of the checked option. The setting's name has the id `${id}-name`. */
+  readonly id: string;
+  /** The choices, by their text. */
+  readonly options: ReadonlyMap<string, SettingValues>;
+  readonly shown: string;
+  readonly isDisabled: boolean;
+  readonly onChoose: (values: SettingValues) => void;
+}
+
+function SettingOptions({ id, options, shown, isDisabled, onChoose }: SettingOptionsProps) {
+  return (
+    <div className="segmented" role="radiogroup" aria-labelledby={`${id}-name`}>
+      {[...options].map(([text, values]) => (
+        <label key={text} data-checked={text === shown}>
+          <input
+            type="radio"
+            id={text === shown ? id : undefined}
+            name={id}
+            checked={text === shown}
+            disabled={isDisabled}
+            onChange={() => onChoose(values)}
+          />
+          <span>{text}</span>
+        </label>
+      ))}
+    </div>
+  );
+}
+
 interface SettingRowProps {
   readonly name: SettingName;
   /** The server whose setting this is, or `ALL_SERVERS`. */
@@ -115,18 +145,12 @@ function SettingRow({ name, target, isDisabled, settings, context }: SettingRowP
   }
   return (
     <li className="setting" data-setting={name}>
-      <label htmlFor={id}>{texts.names[name]}</label>
-      <select
-        id={id}
-        value={textOf(pending ?? current)}
-        disabled={isDisabled}
-        onChange={(event) => choose(options.get(event.target.value) ?? null)}
-      >
-        {[...options.keys()].map((text) => (
-          <option key={text}>{text}</option>
-        ))}
-      </select>
+      <span id={`${id}-name`}>{texts.names[name]}</span>
       {name !== 'speed' && <code>{parameters.join(', ')}</code>}
+      <SettingOptions {...{ id, options, isDisabled }} shown={textOf(pending ?? current)} onChoose={choose} />
+      {name === 'minReplicas' && (pending ?? current)['min-replicas-to-write'] !== '0' && (
+        <p>{texts.lagHint}</p>
+      )}
       {name === 'memory' &&
         (pending ?? current)['maxmemory'] !== '0' &&
         context.config?.['value-size'] === 0 && <p>{texts.memoryHint}</p>}
