@@ -5,6 +5,8 @@ import { catalogue as ko } from '../../../src/i18n/ko';
 import { wrongIn } from '../../../src/i18n/testdata/wrong';
 import { answerOf } from '../../../src/story/answer';
 import { describeCommandOutcome } from '../../../src/story/answer/commandSentence';
+import { chaptersOf } from '../../../src/story/chapters';
+import { chapterText } from '../../../src/story/chapters/text';
 import { findCommand } from '../../../src/story/facts/table';
 import { sentenceOf } from '../../../src/story/sentence';
 import { checkClaims } from './checkClaims';
@@ -42,6 +44,12 @@ const sentenceAfter = after(({ look }, words, keyView) => {
 });
 const answerAfter = after(
   ({ look }, words, keyView) => answerText(answerOf(look, words, { keyView })) || 'none',
+);
+const storyAfter = after(({ look }, words) =>
+  chaptersOf(look.notes, look.run)
+    .map((chapter) => chapterText(chapter, words).line)
+    .filter(Boolean)
+    .join(' '),
 );
 const pausedAnswerAfter = after(({ look, run }, words) =>
   answerText(answerOf(look, words, { pausedAt: run.simulation.now })),
@@ -148,8 +156,12 @@ test.each([
   [`${alone}; ${typed(7000, 'MULTI', 'SET a x', 'INCR a', 'EXEC')}`, '/ 1 command failed'],
   [`${alone}; ${typed(7000, 'MULTI', 'SET a', 'EXEC')}`, 'so none of them ran'],
   [`${alone}; ${typed(7000, 'WATCH a', 'SET a 1', 'MULTI', 'GET a', 'EXEC')}`, '/ A watched key had changed'],
-  [`${alone}; client c1 PUBLISH news hi`, '/ A message is not stored'],
-  [`${pair}; client c1 PUBLISH news hi`, '/ n1 counted only its own subscribers'],
+  [
+    `${alone}; client c1 PUBLISH news hi`,
+    '/ The number counts the subscribers on n1. A message is not stored',
+  ],
+  [`${pair}; client c1 PUBLISH news hi`, '/ The number counts the subscribers on n1, not'],
+  [`${calm}; client c1 PUBLISH news hi`, '/ The number counts the subscribers on n'],
   [`${calm}; client c1 SPUBLISH weather rain`, '/ Only the shard of'],
   [`${alone}; ${typed(7000, 'SELECT 1')}`, '/ SELECT holds only'],
   [`${alone}; client c1 MSET a 1 b 2 c 3 d 4 e 5; client c1 SCAN 0 COUNT 1`, 'Call SCAN again'],
@@ -199,6 +211,18 @@ test('an answer outlasts a failover, and ends with the next action', () => {
   const refused = `${watched}; kill n1; node n2 SET a 1`;
   expect(answerAfter(`${refused}; run until=+switch-master within=60s`)).toBe(answerAfter(refused));
   expect(answerAfter(`${refused}; run for=1s; restart n1`)).toBe('none');
+});
+
+const blocked = 'at 1s client c1 BLPOP b 0; run for=1s';
+
+test.each([alone, watched, calm])('the end of a blocking command follows a later action: %s', (world) => {
+  expect(answerAfter(`${world}; ${blocked}; client c2 RPUSH b x`)).toMatch(/^BLPOP b 0 → .*"x"/);
+  const killed = `${world}; ${blocked}; kill n1; run for=2s`;
+  expect(answerAfter(killed)).toBe(
+    'BLPOP b 0 → no result / The connection closed, because n1 died. Send it again.',
+  );
+  expect(storyAfter(killed)).toContain('The connection closed without an answer.');
+  expect(answerAfter(`${killed}; restart n1`)).toBe('none');
 });
 
 test('a paused run says that Play is needed, until the command has had its effect', () => {

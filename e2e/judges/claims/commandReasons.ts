@@ -167,6 +167,12 @@ export const reasonClaims: Readonly<Record<Reason, Claim>> = {
   serverDead: ({ node }, exchange) =>
     (lastOf(exchange, node, 'killed', 'unplugged', 'exited', 'restarted')?.type ?? 'restarted') !==
     'restarted',
+  diedWhileBlocked: ({ node }, exchange) =>
+    exchange.effects.some(({ type }) => type === 'gaveUp') &&
+    lastOf(exchange, node, 'killed', 'unplugged', 'exited') !== undefined &&
+    exchange.past.some(
+      (note) => note.type === 'clientDisconnected' && note.n > exchange.sent.n && note.to === node,
+    ),
   connectionClosed: (_, exchange) => printed(exchange, /closed the connection|Could not connect|^Error/),
   badQuotes: (_, exchange) => printed(exchange, /Invalid argument\(s\)/),
 };

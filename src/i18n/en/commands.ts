@@ -58,8 +58,9 @@ export const commands = (roleNoun: RoleNoun): CommandTexts => ({
     partlyFailed: ({ count: failed }) =>
       `${count(failed, 'command', 'commands')} failed, and Redis does not roll back.`,
     watchAbort: () => 'A watched key had changed, so no command ran. Read it again, and retry.',
-    published: () => 'A message is not stored, so a later subscriber never gets it.',
-    passedOn: ({ node }) => `${node} counted only its own subscribers, not those of other servers.`,
+    published: ({ node }) =>
+      `The number counts the subscribers on ${node}. A message is not stored for later ones.`,
+    passedOn: ({ node }) => `The number counts the subscribers on ${node}, not those on other servers.`,
     publishedInShard: ({ node }) =>
       `Only the shard of ${node} got the message. ${node} counted its own subscribers.`,
 
@@ -80,6 +81,7 @@ export const commands = (roleNoun: RoleNoun): CommandTexts => ({
     unanswered: () => 'The client gave up.',
     cancelled: () => 'You cancelled it.',
     serverDead: ({ node }) => `${node} was dead. The next command tries to connect again.`,
+    diedWhileBlocked: ({ node }) => `The connection closed, because ${node} died. Send it again.`,
     connectionClosed: ({ node }) => `The connection to ${node} was closed. The next command connects again.`,
     badQuotes: () => 'A quote is not closed, or no space follows it.',
   },

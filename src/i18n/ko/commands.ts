@@ -64,8 +64,9 @@ export const commands = (roleNoun: RoleNoun): CommandTexts => ({
       `${subject(node)} 큐에 넣기만 했습니다. EXEC 명령으로 실행하고 DISCARD 명령으로 취소합니다.`,
     partlyFailed: ({ count }) => `명령 ${count}개가 실패했지만 Redis는 롤백하지 않습니다.`,
     watchAbort: () => 'WATCH한 키가 바뀌어 아무 명령도 실행되지 않았습니다. 다시 읽고 재시도하세요.',
-    published: () => '메시지는 저장되지 않으므로 나중에 구독하면 받을 수 없습니다.',
-    passedOn: ({ node }) => `${node}의 구독자만 센 값입니다. 다른 서버의 구독자는 세지 않습니다.`,
+    published: ({ node }) =>
+      `응답은 ${node}의 구독자 수입니다. 메시지는 저장되지 않아 나중에 구독하면 받을 수 없습니다.`,
+    passedOn: ({ node }) => `응답은 ${node}의 구독자 수입니다. 다른 서버의 구독자는 세지 않습니다.`,
     publishedInShard: ({ node }) => `${node}의 샤드에만 발행했습니다. 응답은 ${node}의 구독자만 센 값입니다.`,
 
     scriptElsewhere: ({ node, other }) =>
@@ -84,6 +85,7 @@ export const commands = (roleNoun: RoleNoun): CommandTexts => ({
     cancelled: () => '명령을 취소했습니다.',
     serverDead: ({ node }) =>
       `${subject(node)} 종료된 상태였습니다. 다음 명령을 보낼 때 다시 연결을 시도합니다.`,
+    diedWhileBlocked: ({ node }) => `${subject(node)} 종료돼 연결이 끊어졌습니다. 명령을 다시 보내세요.`,
     connectionClosed: ({ node }) => `${node} 연결이 끊어졌습니다. 다음 명령을 보낼 때 다시 연결합니다.`,
     badQuotes: () => '따옴표가 닫히지 않았거나, 닫는 따옴표 뒤에 공백이 없습니다.',
   },

@@ -4,7 +4,7 @@ import { checkVolume } from '../../engine/actions/ranges';
 import { ALL_SERVERS } from '../../engine/names';
 import type { Action } from '../../engine/record';
 import { isScenarioAction, scriptedInstants } from '../../story/history/scripted';
-import { withTerminalCommands } from '../../story/history/terminalCommands';
+import { historyOf } from '../../story/history/history';
 import { settingCommandsOf, settingPairsOf } from '../../story/facts/actions/settingOutcome';
 import { demandOnMasters, fullestMaster, slotShareOf } from '../../story/state/demand';
 import { hasConnectionPool, isUp } from '../../story/state/run';
@@ -83,7 +83,7 @@ export function missingStepOffer(
     !servers.every((node) => isUp(node) || node.slots.length === 0)
   )
     return null;
-  const notes = withTerminalCommands(allNotes);
+  const { notes } = historyOf(allNotes);
   const last = notes.findLast(
     (note) => isAction(note) && (note.type !== 'command' || note.context?.isKeyless),
   );

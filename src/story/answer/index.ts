@@ -1,13 +1,17 @@
 // The answer at the field: the user's latest command, its reply, and the reason for it. It stays until the
-// user's next action, and later events do not change it. The page and the judges get it from here. Pure.
-import { ALL_SERVERS } from '../../engine/names';
+// user's next action, or until a blocking command ends. The page and the judges get it from here. Pure.
+import { isAction } from '../../engine/actions/notes';
+import { blockingTimeOf } from '../../engine/client/blockingTime';
+import { ALL_SERVERS, isTerminalName } from '../../engine/names';
 import { keySlot } from '../../engine/server/keyspace/slot';
 import type { Catalogue } from '../../i18n';
 import { sentences } from '../../i18n/formatting/sentences';
 import { OPERATOR, commandText, toolText } from '../../i18n/formatting/wire';
 import type { KeyView } from '../../worker/key/keyView';
+import { findCommandEnd } from '../commands/commands';
 import { keyText } from '../commands/text';
 import { historyOf } from '../history/history';
+import { latestActionAmong } from '../history/latestAction';
 import { actorOf, scriptedInstants } from '../history/scripted';
 import type { RunFacts } from '../state/facts';
 import type { Note } from '../state/run';
@@ -42,18 +46,25 @@ interface AnswerOptions {
 /** An upper bound on how far a paused run advances to get the reply to a typed command. */
 const JUST_TYPED_US = 200_000;
 
-/** Returns the user's latest action. What the page adds to a press, such as CONFIG REWRITE, does not count. */
-function latestOwnAction({ notes, run }: RunFacts): Note | undefined {
+/**
+ * Returns the action to answer: the user's latest, or a blocking command of the field that has ended since. The
+ * CONFIG REWRITE that the page adds to a press does not count.
+ */
+function answeredAction({ notes, run }: RunFacts): Note | undefined {
   const scripted = scriptedInstants(run);
-  const own = historyOf(notes).actions.filter(
-    (note) => note.type !== 'hungUp' && actorOf(note, scripted) === 'you',
-  );
-  const last = own.at(-1);
-  if (last?.type !== 'command') return last;
-  const before = own.filter(({ at, n }) => at === last.at && n < last.n);
-  const start = before.findLast(({ type }) => type === 'added' || type === 'restarted');
-  if (start && last.process === ALL_SERVERS) return start;
-  return (last.argv.join(' ') === 'CONFIG REWRITE' && before.at(-1)) || last;
+  const isOwn = (note: Note): boolean => isAction(note) && actorOf(note, scripted) === 'you';
+  const last = latestActionAmong(notes, isOwn);
+  if (!last) return undefined;
+  const earlier = historyOf(notes).actions.filter((note) => note.n < last.n && isOwn(note));
+  const endOf = (note: Note): number => findCommandEnd(note, notes)?.n ?? 0;
+  const [unblocked] = earlier
+    .filter(
+      (note) => note.type === 'command' && !isTerminalName(note.process) && blockingTimeOf(note.argv) > 0,
+    )
+    .filter((note) => endOf(note) > last.n)
+    .toSorted((a, b) => endOf(b) - endOf(a));
+  const isRewrite = last.type === 'command' && last.argv.join(' ') === 'CONFIG REWRITE';
+  return unblocked ?? earlier.findLast(({ at }) => isRewrite && at === last.at) ?? last;
 }
 
 /** Returns the reason, with the command's way to its server as far as there is room. */
@@ -77,7 +88,7 @@ function reasonText(command: UserCommand, result: CommandResult, { commands }: C
 /** Returns the answer to the user's latest action, or null if that was no command. */
 export function answerOf(facts: RunFacts, words: Catalogue, options: AnswerOptions = {}): Answer | null {
   const { keyView = null, pausedAt = null } = options;
-  const note = latestOwnAction(facts);
+  const note = answeredAction(facts);
   const command = note && userCommandOf(note, facts);
   if (!command) return null;
   // The headline tells what comes of a job, and of a command to all servers.

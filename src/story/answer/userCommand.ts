@@ -1,10 +1,12 @@
 // Collects from the notes what has happened to a command of the user: its redirect, its reply, or that its
 // client gave up. It reads no present state, so later events do not change it. Pure.
 import { isProcessEnd, isProcessOrLinkLoss } from '../../engine/actions/notes';
+import { blockingTimeOf } from '../../engine/client/blockingTime';
 import { isNodeName } from '../../engine/names';
 import { splitText } from '../../runs/transcript/words';
+import type { CommandNote } from '../commands/commands';
 import { guessFirstKey } from '../commands/firstKey';
-import { resultsOf } from '../history/history';
+import { closedConnectionOf, resultsOf } from '../history/history';
 import type { RunFacts } from '../state/facts';
 import type { Note } from '../state/run';
 
@@ -25,7 +27,7 @@ export interface UserCommand {
   readonly replyNote?: Note | undefined;
   readonly hasEnded: boolean;
   /** Why the command has ended without a reply, if that is known. */
-  readonly noReplyCause?: 'serverDead' | 'connectionClosed' | 'badQuotes' | 'cancelled';
+  readonly noReplyCause?: 'serverDead' | 'diedWhileBlocked' | 'connectionClosed' | 'badQuotes' | 'cancelled';
   /** The server that the client tried first, if it could not reach it. */
   readonly unreached?: string | undefined;
   readonly redirect: Extract<Note, { readonly type: 'redirected' }> | null;
@@ -98,6 +100,16 @@ function unreachedServer(
   return next.n <= (effects[0]?.n ?? Infinity) ? server : undefined;
 }
 
+/**
+ * Returns the server whose end has closed the connection of a command that waited for data. WAIT does not count,
+ * since it is useless on another connection.
+ */
+function serverThatDied(command: CommandNote, { notes }: RunFacts): string | undefined {
+  if (blockingTimeOf(command.argv) === 0 || /^wait/i.test(command.argv[0] ?? '')) return undefined;
+  const closed = closedConnectionOf(command, notes);
+  return closed && notes.find((note) => closed.causes.includes(note.n) && isProcessEnd(note))?.process;
+}
+
 /** Returns what has happened so far to the command of a `command` or `typed` note. Null if it has none. */
 export function userCommandOf(note: Note, facts: RunFacts): UserCommand | null {
   if (note.type !== 'command') return unansweredLine(note, facts);
@@ -109,6 +121,7 @@ export function userCommandOf(note: Note, facts: RunFacts): UserCommand | null {
     effects.findLast((each) => each.type === 'reply') ??
     (hasEnded ? undefined : effects.findLast((each) => each.type === 'clientError'));
   const isCancelled = effects.some((each) => each.type === 'gaveUp' && each.why === 'cancelled');
+  const died = serverThatDied(note, facts);
   return {
     note,
     argv,
@@ -119,6 +132,7 @@ export function userCommandOf(note: Note, facts: RunFacts): UserCommand | null {
     replyNote: answer,
     hasEnded,
     ...(isCancelled && { noReplyCause: 'cancelled' }),
+    ...(died && { node: died, noReplyCause: 'diedWhileBlocked' }),
     unreached: unreachedServer(note, effects, facts),
     redirect: effects.findLast((each) => each.type === 'redirected') ?? null,
   };

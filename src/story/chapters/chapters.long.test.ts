@@ -3,7 +3,6 @@ import { describe, expect, test } from 'vitest';
 import { catalogue as english } from '../../i18n/en';
 import { catalogue as korean } from '../../i18n/ko';
 import { presetNames } from '../../runs/share/presets';
-import { latestCommandOnKey, lastRedirectTarget } from '../commands/commands';
 import type { Note } from '../state/run';
 import { heal, kill, operate, playPreset, restart, say } from '../testdata/playPreset';
 import type { PresetSnapshot } from '../testdata/playPreset';
@@ -286,8 +285,6 @@ test('a client gives up after the redirect that sent it to a dead master', () =>
     expect.stringMatching(/answers: moved to n2$/),
     'The client gives up',
   ]);
-  const command = latestCommandOnKey(played.notes, 'name');
-  expect(command && lastRedirectTarget(command, played.notes)).toBe('n2');
 });
 
 test('the commands of a scenario are not called the reader’s', () => {

@@ -6,6 +6,7 @@ import type { NoteOf } from '../../i18n/catalogue';
 import type { Course, LateAnswer } from '../../i18n/texts/story/course';
 import { commandText } from '../../i18n/formatting/wire';
 import { guessFirstKey } from '../commands/firstKey';
+import { closedConnectionOf } from '../history/history';
 import type { Note } from '../state/run';
 import type { Chapter } from './chapter';
 
@@ -76,8 +77,8 @@ function keylessAnswerer({ notes }: Chapter): string | undefined {
 }
 
 /**
- * Adds up to three details to the chapter of each user's command: its client, if the previous command came
- * from another; the node that answered, if the command has no key; and the delay, if the answer was late.
+ * Adds details to the chapter of each user's command: its client, if the previous command came from another;
+ * the node that answered, if the command has no key; the delay, if the answer was late; and a closed connection.
  */
 export function withCommandDetails(chapters: readonly Chapter[], notes: readonly Note[]): readonly Chapter[] {
   const answers = lateAnswers(notes);
@@ -87,13 +88,15 @@ export function withCommandDetails(chapters: readonly Chapter[], notes: readonly
     if (summary.type !== 'asked') return chapter;
     const isOtherClient = isClientName(summary.who) && client !== null && client !== summary.who;
     if (isClientName(summary.who)) client = summary.who;
-    const late = answers.get(chapter.notes[0]?.n ?? -1);
+    const [command] = chapter.notes;
+    const late = answers.get(command?.n ?? -1);
+    const closed = command && closedConnectionOf(command, notes) && ({ gaveUp: 'closed' } as const);
     const answeredBy = keylessAnswerer(chapter);
     const course: Course = {
       ...(isOtherClient && { otherClient: shownName(summary.who) }),
       ...(answeredBy && { answeredBy }),
       ...(late && { late }),
     };
-    return isOtherClient || answeredBy || late ? { ...chapter, summary: { ...summary, ...course } } : chapter;
+    return { ...chapter, summary: { ...summary, ...course, ...closed } };
   });
 }

@@ -11,22 +11,21 @@ import type { Note } from '../state/run';
 import type { Chapter } from '.';
 import { distinctNames } from './chapter';
 import type { ChapterText } from './text';
-import { resultsOf } from '../history/history';
-import { withTerminalCommands } from '../history/terminalCommands';
+import { historyOf, resultsOf } from '../history/history';
 import { keyText, valueFormatterFor, valueText } from '../commands/text';
 
 /** Whether the chapter is about a user's command on the followed key. */
 export const isKeyChapter = ({ summary, notes }: Chapter, { key }: KeyView): boolean =>
-  summary.type === 'asked' && withTerminalCommands(notes).some((note) => isCommandOnKey(note, key));
+  summary.type === 'asked' && historyOf(notes).notes.some((note) => isCommandOnKey(note, key));
 
 /**
  * Returns the details of the user's SET of the followed key, or null unless the chapter is such a SET and was
  * answered with OK.
  */
 export function setChapterOf(chapter: Chapter, view: KeyView, allNotes: readonly Note[]): SetChapter | null {
-  const notes = withTerminalCommands(allNotes);
+  const { notes } = historyOf(allNotes);
   const { summary, notes: chapterNotes } = chapter;
-  const [command] = withTerminalCommands(chapterNotes);
+  const [command] = historyOf(chapterNotes).notes;
   if (summary.type !== 'asked' || summary.by !== 'you' || !command) return null;
   if (!isCommandOnKey(command, view.key) || !isSetCommand(command)) return null;
   const selects = (note: Note): boolean =>

@@ -3,19 +3,15 @@ import { commandText, replyText } from '../../i18n/formatting/wire';
 import type { Note } from '../state/run';
 import type { Chapter } from './chapter';
 import { isErrorReply } from './errorReplies';
+import { historyOf } from '../history/history';
 import { actorOf } from '../history/scripted';
 
 /**
  * Returns a chapter for each terminal line that has been answered. Only the answer says which command a line
  * has sent.
  */
-export function terminalChapters(notes: readonly Note[], scripted: ReadonlySet<number>): Chapter[] {
-  const unanswered = new Map<string, Note>();
-  return notes.flatMap((note): Chapter[] => {
-    if (note.type === 'typed') unanswered.set(note.process, note);
-    const typed = unanswered.get(note.process);
-    if (note.type !== 'answered' || !typed || !note.causes.includes(typed.n)) return [];
-    unanswered.delete(note.process);
+export const terminalChapters = (notes: readonly Note[], scripted: ReadonlySet<number>): Chapter[] =>
+  historyOf(notes).answeredLines.map(([typed, note]) => {
     const answeredBy = note.context?.answeredBy;
     const summary = {
       type: 'asked',
@@ -28,6 +24,5 @@ export function terminalChapters(notes: readonly Note[], scripted: ReadonlySet<n
       gaveUp: null,
       ...(isErrorReply(note.reply) && { isError: true as const, ...(answeredBy && { answeredBy }) }),
     } as const;
-    return [{ key: `asked ${typed.n}`, at: typed.at, notes: [typed, note], summary }];
+    return { key: `asked ${typed.n}`, at: typed.at, notes: [typed, note], summary };
   });
-}

@@ -1,5 +1,5 @@
 // Finds out whether writes were lost because the AOF was turned on without a CONFIG REWRITE. Pure.
-import { withTerminalCommands } from '../history/terminalCommands';
+import { historyOf } from '../history/history';
 import type { Note } from '../state/run';
 import type { Chapter } from './chapter';
 
@@ -10,7 +10,7 @@ import type { Chapter } from './chapter';
 export function withUnsavedAof(chapter: Chapter, notes: readonly Note[]): Chapter {
   const { summary, at } = chapter;
   if (summary.type !== 'lost' || summary.reasons.join() !== 'unreadFile') return chapter;
-  const commands = withTerminalCommands(notes).flatMap((note) =>
+  const commands = historyOf(notes).notes.flatMap((note) =>
     note.type === 'command' && note.at <= at ? note.argv.join(' ').toLowerCase() : [],
   );
   const values = commands

@@ -3,8 +3,7 @@ import { isAction } from '../../engine/actions/notes';
 import { isPromotion } from '../state/facts';
 import type { Note } from '../state/run';
 import { guessFirstKey } from './firstKey';
-import { withTerminalCommands } from '../history/terminalCommands';
-import { resultsOf } from '../history/history';
+import { historyOf, resultsOf } from '../history/history';
 
 export type CommandNote = Extract<Note, { readonly type: 'command' }>;
 
@@ -19,7 +18,7 @@ export const isSetCommand = ({ argv: [name = ''] }: CommandNote): boolean => nam
 
 /** Returns the note of the latest action or promotion. Lines typed in a terminal count as commands. */
 export const latestActionOrPromotion = (notes: readonly Note[]): Note | undefined =>
-  withTerminalCommands(notes).findLast((note) => isAction(note) || isPromotion(note));
+  historyOf(notes).notes.findLast((note) => isAction(note) || isPromotion(note));
 
 /** Returns the user's command on the key, or null if another action or a promotion has followed it. */
 export function latestCommandOnKey(notes: readonly Note[], key: string): CommandNote | null {
@@ -32,7 +31,3 @@ export function latestCommandOnKey(notes: readonly Note[], key: string): Command
  */
 export const findCommandEnd = (command: Note, notes: readonly Note[]): Note | undefined =>
   resultsOf(command, notes).findLast(({ type }) => type === 'reply' || type === 'gaveUp');
-
-/** Returns the node to which a command was last redirected, or null if it never was. */
-export const lastRedirectTarget = (command: CommandNote, notes: readonly Note[]): string | null =>
-  resultsOf(command, notes).findLast((note) => note.type === 'redirected')?.to ?? null;

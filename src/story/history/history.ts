@@ -3,7 +3,8 @@
 import { isAction, isProcessOrLinkLoss } from '../../engine/actions/notes';
 import { isPromotion } from '../state/facts';
 import type { Note } from '../state/run';
-import { withTerminalCommands } from './terminalCommands';
+import { readTerminalCommands } from './terminalCommands';
+import type { TerminalCommands } from './terminalCommands';
 
 /** One or more faults, and what has followed them until the next fault. */
 export interface Incident {
@@ -15,9 +16,7 @@ export interface Incident {
   readonly losses: Note[];
 }
 
-export interface History {
-  /** All notes, with each answered line of a terminal as a `command` and its `reply`. */
-  readonly notes: readonly Note[];
+export interface History extends TerminalCommands {
   readonly actions: readonly Note[];
   /** For the number of an action's note, the notes that name it as a cause. */
   readonly results: ReadonlyMap<number, readonly Note[]>;
@@ -44,7 +43,7 @@ const histories = new WeakMap<readonly Note[], History>();
 export function historyOf(given: readonly Note[]): History {
   const cached = histories.get(given);
   if (cached?.notes.length === given.length) return cached;
-  const notes = withTerminalCommands(given);
+  const { notes, answeredLines } = readTerminalCommands(given);
   const actions: Note[] = [];
   const results = new Map<number, Note[]>();
   const incidents: Incident[] = [];
@@ -56,7 +55,7 @@ export function historyOf(given: readonly Note[]): History {
     }
     addToIncidents(note, incidents);
   }
-  const history = { notes, actions, results, incidents };
+  const history = { notes, answeredLines, actions, results, incidents };
   histories.set(given, history);
   return history;
 }
@@ -64,6 +63,19 @@ export function historyOf(given: readonly Note[]): History {
 /** Returns the notes that an action has caused, such as a command's redirects and its reply. */
 export const resultsOf = ({ n }: Note, notes: readonly Note[]): readonly Note[] =>
   historyOf(notes).results.get(n) ?? [];
+
+/**
+ * Returns the note with which a command's connection was closed, if its client has given up for the same cause.
+ * The client may have tried again in between.
+ */
+export function closedConnectionOf(command: Note, notes: readonly Note[]) {
+  const end = resultsOf(command, notes).find((note) => note.type === 'gaveUp');
+  if (end?.why !== 'unreachable') return undefined;
+  return notes
+    .filter((note) => note.type === 'clientDisconnected')
+    .filter(({ process, n }) => process === command.process && n > command.n && n < end.n)
+    .find(({ n, causes }) => [n, ...causes].some((cause) => end.causes.includes(cause)));
+}
 
 /** Returns the note with which a process or a link was last taken away. */
 export const latestFault = (notes: readonly Note[]): Note | undefined =>

@@ -4,7 +4,7 @@ import { ALL_SERVERS } from '../../engine/names';
 import { OPERATOR } from '../../i18n/formatting/wire';
 import { presetNamed } from '../../runs/share/presets';
 import { scriptedInstants } from './scripted';
-import { withTerminalCommands } from './terminalCommands';
+import { historyOf } from './history';
 import type { RunFacts } from '../state/facts';
 import type { Note } from '../state/run';
 
@@ -45,22 +45,24 @@ function isAutomatic(note: Note, run: RunFacts['run']): boolean {
  * between.
  */
 export function findLatestAction({ notes, run }: Pick<RunFacts, 'notes' | 'run'>): UserAction | null {
-  const all = withTerminalCommands(notes);
-  const last = all.findLast((note) => (isAction(note) && note.type !== 'hungUp') || isJobEnd(note));
-  const note = last && actionBehind(last, all);
+  const note = latestActionAmong(notes, (each) => isAction(each) || isJobEnd(each));
   if (!note || isAutomatic(note, run)) return null;
   return { kind: kindOf(note), note, ...(scriptedInstants(run).has(note.at) && { isScripted: true }) };
 }
 
 /**
- * Returns the note of the action that a note belongs to. For the end of a run of redis-cli --cluster, that is
- * the command that started the run. For the settings that the page repeats for a new server, it is the note
- * that added the server.
+ * Returns the action behind the latest note that `counts`. For the end of a run of redis-cli --cluster, that is
+ * the command that started the run. For the settings that the page repeats for a server that starts, it is the
+ * note of that start.
  */
-function actionBehind(note: Note, notes: readonly Note[]): Note | undefined {
-  if (isJobEnd(note)) return notes.findLast((each) => kindOf(each) === 'job');
-  if (kindOf(note) !== 'broadcast') return note;
-  return notes.findLast(({ type, at }) => type === 'added' && at === note.at) ?? note;
+export function latestActionAmong(given: readonly Note[], counts: (note: Note) => boolean): Note | undefined {
+  const { notes, actions } = historyOf(given);
+  const note = notes.findLast((each) => each.type !== 'hungUp' && counts(each));
+  if (note && isJobEnd(note)) return actions.findLast((each) => kindOf(each) === 'job');
+  if (!note || kindOf(note) !== 'broadcast') return note;
+  return (
+    actions.findLast(({ type, at }) => (type === 'added' || type === 'restarted') && at === note.at) ?? note
+  );
 }
 
 const isJobEnd = (note: Note): boolean =>

@@ -2,26 +2,31 @@
 // same code can describe both. Pure.
 import type { Note } from '../../engine';
 
-const convertedNotesCache = new WeakMap<readonly Note[], readonly Note[]>();
+export interface TerminalCommands {
+  /**
+   * All notes, with each terminal line that a server has answered as a `command`, and its answer as a `reply`.
+   * Both keep their numbers.
+   */
+  readonly notes: readonly Note[];
+  /** The original notes of each answered line. */
+  readonly answeredLines: readonly (readonly [Note, Extract<Note, { readonly type: 'answered' }>])[];
+}
 
-/**
- * Returns the notes with each answered terminal line turned into a `command` note, and its answer into a
- * `reply` note. Both keep their numbers. The result is cached.
- */
-export function withTerminalCommands(notes: readonly Note[]): readonly Note[] {
-  const cached = convertedNotesCache.get(notes);
-  if (cached?.length === notes.length) return cached;
-  const result = [...notes];
+export function readTerminalCommands(given: readonly Note[]): TerminalCommands {
+  const notes = [...given];
+  const answeredLines: TerminalCommands['answeredLines'][number][] = [];
   const lines = new Map<string, number>();
-  notes.forEach((note, index) => {
+  given.forEach((note, index) => {
     if (note.type === 'typed') lines.set(note.process, index);
-    if (note.type !== 'answered' || !note.context?.answeredBy) return;
+    if (note.type !== 'answered') return;
     const at = lines.get(note.process) ?? -1;
-    const line = result[at];
+    const line = given[at];
     if (line?.type !== 'typed' || !note.causes.includes(line.n)) return;
-    result[at] = { ...line, type: 'command', argv: note.argv, context: note.context };
-    result[index] = { ...note, type: 'reply', from: note.context.answeredBy };
+    lines.delete(note.process);
+    answeredLines.push([line, note]);
+    if (!note.context?.answeredBy) return;
+    notes[at] = { ...line, type: 'command', argv: note.argv, context: note.context };
+    notes[index] = { ...note, type: 'reply', from: note.context.answeredBy };
   });
-  convertedNotesCache.set(notes, result);
-  return result;
+  return { notes, answeredLines };
 }

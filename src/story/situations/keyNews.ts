@@ -22,11 +22,10 @@ import { situationOf } from '.';
 import { keySubjects } from '../subjects/key';
 import { lookUpSubject } from '../subjects/shared';
 import type { SentenceWithSubject } from '../subjects/shared';
-import { withTerminalCommands } from '../history/terminalCommands';
 import { keyText } from '../commands/text';
 import type { ValueFormatter } from '../commands/text';
 import { keyRemovedAt } from '../history/laterEvents';
-import { isRepair, latestFault } from '../history/history';
+import { historyOf, isRepair, latestFault } from '../history/history';
 
 /** Returns the copy of the key on its current master. */
 export const masterCopyOf = ({ copies, master }: KeyView): CopyView | undefined =>
@@ -159,7 +158,7 @@ export function keyNewsOf(view: KeyView, notes: readonly Note[], format: ValueFo
   if (write.by !== master || write.hasFailed) return { type: 'holds', ...fields };
   const lagging = findLaggingCopy(view, holders);
   if (lagging) return { type: 'behind', ...fields, isOk: write.isOk, node: lagging.node, old: lagging.value };
-  const command = withTerminalCommands(notes).findLast((note) => isCommandOnKey(note, view.key));
+  const command = historyOf(notes).notes.findLast((note) => isCommandOnKey(note, view.key));
   return {
     type: command && isSetCommand(command) && write.causes.includes(command.n) ? 'set' : 'holds',
     ...fields,

@@ -131,8 +131,8 @@ const asked: Claim<'asked'> = (said, at, before) => {
       ),
     'that became of its connection':
       (gaveUp !== 'closed' && gaveUp !== 'refused') ||
-      since(at, gaveUp === 'closed' ? 'clientDisconnected' : 'clientRefused').some(({ n }) =>
-        ends.some(({ causes }) => causes.includes(n)),
+      since(at, gaveUp === 'closed' ? 'clientDisconnected' : 'clientRefused').some((lost) =>
+        ends.some(({ causes }) => [lost.n, ...lost.causes].some((n) => causes.includes(n))),
       ),
   };
 };

@@ -96,6 +96,7 @@ type NoReplyReason =
   | 'unanswered'
   | 'cancelled'
   | 'serverDead'
+  | 'diedWhileBlocked'
   | 'connectionClosed'
   | 'badQuotes';
 

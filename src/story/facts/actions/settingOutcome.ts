@@ -10,7 +10,6 @@ import type { Headline } from '../../subjects/shared';
 import { nodesSubject, requestSubject } from '../../subjects/shared';
 import { WHOLE_WORLD_SUBJECT } from '../../subjects/subject';
 import type { CommandNote } from '../../commands/commands';
-import { withTerminalCommands } from '../../history/terminalCommands';
 import { keyTextWithin } from '../../commands/text';
 import { memoryUseOf } from '../../state/demand';
 import type { RunFacts } from '../../state/facts';
@@ -18,7 +17,7 @@ import type { Note } from '../../state/run';
 import { settingText } from '../../state/settingText';
 import { isRemedyPending } from './loadOutcome';
 import type { OutcomeFinder } from '../../history/outcomeShapes';
-import { resultsOf } from '../../history/history';
+import { historyOf, resultsOf } from '../../history/history';
 
 type Pair = readonly [parameter: string, value: string];
 
@@ -82,7 +81,7 @@ export function settingCommandsOf(last: Note, notes: readonly Note[]): readonly 
  * reply, it returns null, and the answer at the field tells why.
  */
 export const findSettingOutcome: OutcomeFinder<SettingOutcome> = ({ kind, note }, facts) => {
-  const notes = withTerminalCommands(facts.notes);
+  const { notes } = historyOf(facts.notes);
   const commands = settingCommandsOf(note, notes);
   const [first] = commands;
   if (!first || isRemedyPending(first, facts)) return null;
