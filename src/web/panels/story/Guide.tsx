@@ -57,13 +57,14 @@ const MAX_BUTTONS = 2;
 
 /**
  * The suggested actions, above a row of text links. With `hasStep`, the latest step comes first. A phone shows
- * only the best action, so that the story has room.
+ * only the story's best action, after the stage's Kill, so that the story has room.
  */
 export function Guide({ hasStep = false }: { readonly hasStep?: boolean }) {
   const { menus, topics } = useWords();
   const { actions, mitigationLink, replay, nextTopic } = useSuggestions();
   const hasChapters = useChapters().length > 0;
   const isPhone = useIsPhoneLayout();
+  const hasStageKill = actions[0]?.emphasis === 'primary danger';
   const links = [
     ...useUndoActions(),
     ...(replay ? [replay] : []),
@@ -74,7 +75,7 @@ export function Guide({ hasStep = false }: { readonly hasStep?: boolean }) {
       {hasStep && hasChapters && <LatestStep />}
       {!hasStep && <NoMitigationNote />}
       <NextSteps>
-        {(isPhone ? actions.slice(0, 1) : actions).map((action, index) => (
+        {(isPhone ? actions.slice(0, hasStageKill ? 2 : 1) : actions).map((action, index) => (
           <SuggestionButton key={action.id} of={action} className={index < MAX_BUTTONS ? 'large' : 'link'} />
         ))}
         {mitigationLink && !isPhone && <SuggestionButton of={mitigationLink} className="link" />}
