@@ -19,7 +19,7 @@ import { usePausedEnd } from '../story/usePausedEnd';
 /** How many places for the answer the page shows. */
 const usePlaceCount = create<number>()(() => 0);
 
-/** From this length on, a reply without an explanation may fill both lines. */
+/** From this length on, a reply may wrap, and its reason follows as running text. */
 const MIN_LONG_REPLY_CHARS = 28;
 
 const marks = { error: '✕', warning: '!', none: '' } as const;
@@ -74,7 +74,7 @@ function useAnswer(): ShownAnswer | null {
   if (isStoryHidden) return { ...answer, reason: '', isLong: true };
   return {
     ...answer,
-    isLong: answer.result.reason === 'plain' && answer.reply.length >= MIN_LONG_REPLY_CHARS,
+    isLong: answer.reply.length >= MIN_LONG_REPLY_CHARS,
   };
 }
 

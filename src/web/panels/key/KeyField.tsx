@@ -80,7 +80,10 @@ export function KeyField({ hasTerminal = false }: { readonly hasTerminal?: boole
   }
 
   function onKeyDown(event: KeyboardEvent): void {
-    if (event.key === 'ArrowUp' && line === '' && submitted) setLine(submitted.line);
+    if (event.key === 'ArrowUp' && line === '' && submitted) {
+      event.preventDefault(); // the key would then move the caret to the start
+      setLine(submitted.line);
+    }
     cancelOnEscape(event);
   }
 
