@@ -16,7 +16,7 @@ test('a transaction and a blocking command end in the field, and can be cancelle
   await expect(button(page, 'Cancel MULTI')).toBeVisible();
   await type(page, 'INCR visits');
   await type(page, 'EXEC');
-  await expect(row(page)).toContainText('(integer) 1');
+  await expect(page.locator('.field-answer')).toContainText('(integer) 1');
   await type(page, 'BLPOP jobs 0');
   await expect(button(page, 'Cancel BLPOP')).toBeVisible();
   expect(await seriousViolations(page)).toEqual([]);
