@@ -23,8 +23,7 @@ import type { Absence, EndState } from './endState';
 export function absenceOutcomes(ending: EndState): LogOutcome[] {
   const { absent, life } = ending;
   return [...groupBy([...absent], ([name, absence]) => outcomeKindOfAbsence(ending, name, absence))].flatMap(
-    ([key, group]) => {
-      const kind = key as OutcomeKind | null;
+    ([kind, group]) => {
       if (kind === null) return [];
       if (kind === 'masterDown' || kind === 'masterSilent' || kind === 'ended')
         return group.map(([name, absence]) => downOutcome(ending, kind, name, absence));
