@@ -75,7 +75,6 @@ export const commands = (roleNoun: RoleNoun): CommandTexts => ({
     evicted: ({ keys: [key], other }) => `${other} had evicted your key ${key}, because its memory was full.`,
     stale: ({ node }) => `${node} answered as a replica, and did not have your last write yet.`,
 
-    waiting: () => '',
     awaitsReplicas: ({ wanted }) =>
       `WAIT returns when ${replicas(wanted)} ${wanted === 1 ? 'has' : 'have'} confirmed, or at its timeout.`,
     unanswered: () => 'The client gave up.',

@@ -79,7 +79,6 @@ export const commands = (roleNoun: RoleNoun): CommandTexts => ({
       `메모리가 가득 차 ${subject(other)} ${key} 키를 제거했습니다(eviction).`,
     stale: ({ node }) => `레플리카 ${node}에 마지막 쓰기가 아직 복제되지 않은 상태였습니다.`,
 
-    waiting: () => '',
     awaitsReplicas: ({ wanted }) => `레플리카 ${wanted}대가 복제를 확인하거나 제한 시간이 지나면 끝납니다.`,
     unanswered: () => '클라이언트가 포기했습니다.',
     cancelled: () => '명령을 취소했습니다.',

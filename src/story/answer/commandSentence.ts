@@ -38,7 +38,8 @@ function subjectOf(
 /** Returns the headline and its line. `describeCommandOutcome` adds the redirect and the reply. */
 function textOf(outcome: CommandOutcome, { commands, situations }: Catalogue): HeadlineText {
   const { topic, reason, status, redirect, placement } = outcome;
-  const text = { headline: commands.headlines[status](outcome), line: commands.reasons[reason](outcome) };
+  const line = reason === 'waiting' ? '' : commands.reasons[reason](outcome);
+  const text = { headline: commands.headlines[status](outcome), line };
   if (topic === 'redirected') return redirect ? situations.redirected(redirect) : text;
   if (topic === 'reply' || topic === 'followedKey' || !placement)
     // Most headlines name the server already.

@@ -70,7 +70,7 @@ function answeredAction({ notes, run }: RunFacts): Note | undefined {
 /** Returns the reason, with the command's way to its server as far as there is room. */
 function reasonText(command: UserCommand, result: CommandResult, { commands }: Catalogue): string {
   const { reason, status, unreached, isRetrying } = result;
-  const explanation = commands.reasons[reason](result);
+  const explanation = reason !== 'waiting' && commands.reasons[reason](result);
   if (!/^(?:plain|waiting|unanswered)$/.test(reason))
     return sentences(explanation, isRetrying && commands.retrying);
   const { note, keys, redirect } = command;

@@ -110,9 +110,9 @@ export type PlacementReason = 'placed' | 'tagged' | 'several' | 'together' | 'cr
 export interface CommandTexts {
   /**
    * The explanation of a result, at the field and below a headline. It stays on the screen whatever happens
-   * next, so it tells of servers in the past tense.
+   * next, so it tells of servers in the past tense. Mere waiting needs no explanation.
    */
-  readonly reasons: Readonly<Record<Reason, (report: CommandReport) => string>>;
+  readonly reasons: Readonly<Record<Exclude<Reason, 'waiting'>, (report: CommandReport) => string>>;
   readonly headlines: Readonly<Record<CommandStatus, (report: CommandReport) => string>>;
   /** Headlines about slots. One without a line keeps that of its reason. */
   readonly placements: Readonly<
