@@ -51,7 +51,7 @@ test('lost deletions and times to live count among my lost writes, as in the cou
   const lost = send('HSET {b}h f 1', 'RPUSH {b}l 1', 'DEL {b}gone', 'EXPIRE {b}ttl 900', 'SET {b}old 2');
   const run = `${cluster}; ${before}; cut n1 | n4; ${lost}; kill n1; run for=8s`;
   expect(sentenceAfter(run, { key: '{b}old' })).toBe(
-    '5 of your writes are lost / Gone: {b}h, {b}l. As before your write: {b}gone, {b}ttl, {b}old. n4 is the new master.',
+    '5 of your keys lost a write / Gone: {b}h, {b}l. As before your write: {b}gone, {b}ttl, {b}old. n4 is the new master.',
   );
 });
 

@@ -122,7 +122,7 @@ describe("a person's keys", () => {
     const { headline, line, scene, input } = after(['cluster replicas=0', ...written, ...restarted], {
       follow: 'name',
     });
-    expect(`${headline}. ${line}`).toBe('3 of your writes are lost. Gone: pet, lang, score.');
+    expect(`${headline}. ${line}`).toBe('3 of your keys lost a write. Gone: pet, lang, score.');
     expect(scene.cards.map((card) => card.keys.filter(({ isLost }) => isLost).length)).toEqual([3, 0, 0]);
     const { nodes } = updateStageState(createStageState(size, estimateTextWidth, ring), input, 0).scene;
     const lines = nodes.map(({ label }) => label?.lines.find((each) => each.keys)?.text);

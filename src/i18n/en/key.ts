@@ -216,7 +216,7 @@ export const key = (roleNoun: RoleNoun): KeyTexts => ({
   entries,
   members: (size) => count(size, 'member', 'members'),
   lostKeys: ({ gone, older }) => ({
-    headline: `${number(gone.length + older.length)} of your writes ${gone.length + older.length === 1 ? 'is' : 'are'} lost`,
+    headline: `${number(gone.length + older.length)} of your keys lost a write`,
     line: sentences(
       gone.length > 0 && `Gone: ${someKeys(gone)}.`,
       older.length > 0 && `As before your write: ${someKeys(older)}.`,

@@ -223,7 +223,7 @@ export const key = (roleNoun: RoleNoun): KeyTexts => ({
   entries,
   members: (size) => `멤버 ${size.toLocaleString('en-US')}개`,
   lostKeys: ({ gone, older }) => ({
-    headline: `내가 보낸 쓰기 ${number(gone.length + older.length)}개가 유실됐습니다`,
+    headline: `내 키 ${number(gone.length + older.length)}개에서 쓰기가 유실됐습니다`,
     line: sentences(
       gone.length > 0 && `사라진 키: ${someKeys(gone)}.`,
       older.length > 0 && `이전 상태로 돌아간 키: ${someKeys(older)}.`,
