@@ -127,7 +127,7 @@ test('each entry of the history keeps its own run, also across a reload', async 
 test('a file has all branches, and Share says that a link has one', async ({ page }) => {
   await makeTwoBranches(page);
   await button(page, 'Share').click();
-  await expect(page.getByText('A link has only the current branch.')).toBeVisible();
+  await expect(page.getByText('A link has only what is on the screen.')).toBeVisible();
   await page.getByRole('dialog').getByText('File', { exact: true }).click();
   const [download] = await Promise.all([
     page.waitForEvent('download'),

@@ -80,7 +80,7 @@ export const share: ShareTexts = {
     tooLong: 'This run has too many actions for a link. Save it as a file.',
     plays: 'Play when opened',
     oneBranch: (count) =>
-      `A link has only the current branch. Save a file to keep all ${number(count)} branches.`,
+      `A link has only what is on the screen. Save a file to keep all ${number(count)} branches.`,
   },
   lesson: {
     what: 'Link to',

@@ -78,7 +78,7 @@ export const share: ShareTexts = {
     tooLong: '조작이 너무 많아 링크에 담을 수 없습니다. 파일로 저장하세요.',
     plays: '열면 바로 재생',
     oneBranch: (count) =>
-      `링크에는 현재 분기만 담깁니다. 분기 ${number(count)}개를 모두 보관하려면 파일로 저장하세요.`,
+      `링크에는 화면에 보이는 분기만 담깁니다. 분기 ${number(count)}개를 모두 보관하려면 파일로 저장하세요.`,
   },
   lesson: {
     what: '링크 대상',

@@ -46,6 +46,7 @@ export function ShareLinkSection({ run, texts: { link, computing, local }, copyi
   const isServed = useIsServed();
   const { served } = useWords();
   const branchCount = run.branches?.all.length ?? 1;
+  const linkedCount = run.branches?.compared === undefined ? 1 : 2;
   const length = address?.length ?? 0;
   return (
     <section className="share-part" aria-label={link.heading}>
@@ -74,7 +75,7 @@ export function ShareLinkSection({ run, texts: { link, computing, local }, copyi
             <Checkbox label={link.plays} checked={plays} onChange={setPlays} />
             <span className="muted">{length > 0 && link.length(length)}</span>
           </div>
-          {branchCount > 1 && <p className="muted">{link.oneBranch(branchCount)}</p>}
+          {branchCount > linkedCount && <p className="muted">{link.oneBranch(branchCount)}</p>}
           {isLocal(location.href) && <p className="share-warning">{isServed ? served.share.link : local}</p>}
           {length > limits.comfortable && <p className="notice">{link.long}</p>}
         </>
