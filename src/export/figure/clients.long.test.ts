@@ -80,7 +80,7 @@ describe.each(views)('in $name', (view) => {
 
 test('the headline does not deny that a published message is passed on', () => {
   const { said } = pausedIn(ring, ['cluster', 'client c1 PUBLISH news hi', 'run for=1s']);
-  expect(said.line).toMatch(/^It passes it on/);
+  expect(said.line).toMatch(/^n3 passed it on/);
 });
 
 const events = [

@@ -60,7 +60,8 @@ export const commands = (roleNoun: RoleNoun): CommandTexts => ({
     watchAbort: () => 'A watched key had changed, so no command ran. Read it again, and retry.',
     published: ({ node }) =>
       `The number counts the subscribers on ${node}. A message is not stored for later ones.`,
-    passedOn: ({ node }) => `The number counts the subscribers on ${node}, not those on other servers.`,
+    passedOn: ({ node }) =>
+      `${node} passed it on to other servers. The number counts only its own subscribers.`,
     publishedInShard: ({ node }) =>
       `Only the shard of ${node} got the message. ${node} counted its own subscribers.`,
 
@@ -122,5 +123,6 @@ export const commands = (roleNoun: RoleNoun): CommandTexts => ({
     tag === null ? `${key} belongs to slot ${slot}.` : `The hash tag ${tag} gives slot ${slot}.`,
   redirect: ({ by, to, how }) => `${by} redirected the client to ${to} (${how}).`,
   unreached: (node) => `The client first tried ${node}, but could not reach it.`,
+  gaveUp: 'It gave up. Send the command again.',
   retrying: 'The client tries again.',
 });

@@ -66,7 +66,7 @@ export const commands = (roleNoun: RoleNoun): CommandTexts => ({
     watchAbort: () => 'WATCH한 키가 바뀌어 아무 명령도 실행되지 않았습니다. 다시 읽고 재시도하세요.',
     published: ({ node }) =>
       `응답은 ${node}의 구독자 수입니다. 메시지는 저장되지 않아 나중에 구독하면 받을 수 없습니다.`,
-    passedOn: ({ node }) => `응답은 ${node}의 구독자 수입니다. 다른 서버의 구독자는 세지 않습니다.`,
+    passedOn: ({ node }) => `다른 서버에도 전달했습니다. 응답은 ${node}의 구독자만 센 값입니다.`,
     publishedInShard: ({ node }) => `${node}의 샤드에만 발행했습니다. 응답은 ${node}의 구독자만 센 값입니다.`,
 
     scriptElsewhere: ({ node, other }) =>
@@ -128,5 +128,6 @@ export const commands = (roleNoun: RoleNoun): CommandTexts => ({
       : `해시 태그 ${tag} 기준으로 슬롯 ${slot}에 속합니다.`,
   redirect: ({ by, to, how }) => `${subject(by)} 요청을 ${josa(to, '으로/로')} 리다이렉트했습니다(${how}).`,
   unreached: (node) => `클라이언트가 먼저 ${node}에 보내려다 실패했습니다.`,
+  gaveUp: '명령을 다시 보내세요.',
   retrying: '클라이언트가 다시 시도합니다.',
 });

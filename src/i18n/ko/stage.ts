@@ -207,7 +207,7 @@ export const states = (roleNoun: RoleNoun): Readonly<Record<StateKind, StateText
   stillWrites: () => ['아직 쓰기를 받음'],
   someWrites: () => ['일부 쓰기 처리', '쓰기 처리'],
   allWrites: () => ['모든 쓰기 처리'],
-  noWrites: () => ['처리하는 쓰기 없음', '쓰기 없음'],
+  noWrites: () => ['지금 들어오는 쓰기 없음', '쓰기 없음'],
   barred: () => ['클라이언트와 단절', '클라이언트 단절'],
   blocked(node, { blocker, readsFail }) {
     const failing = readsFail ? ['읽기·쓰기 실패', '요청 실패'] : ['쓰기 실패'];

@@ -82,7 +82,7 @@ const servers = (roleNoun: RoleNoun): Readonly<Record<StateKind, DetailsTexts['s
   stillWrites: ({ name }) => `${name} · 이전 ${roleNoun.master}지만 아직 쓰기를 받음`,
   someWrites: ({ name }) => `${name} · 일부 클라이언트의 쓰기만 처리`,
   allWrites: ({ name }) => `${name} · ${roleNoun.master}`,
-  noWrites: ({ name }) => `${name} · ${roleNoun.master}지만 처리하는 쓰기 없음`,
+  noWrites: ({ name }) => `${name} · ${roleNoun.master}지만 지금 들어오는 쓰기 없음`,
   barred: ({ name }) => `${name} · ${roleNoun.master}지만 클라이언트와 단절됨`,
   blocked: ({ name }, { blocker, readsFail }) =>
     `${name} · ${roleNoun.master}지만 ${failing(roleNoun, blocker, readsFail)}`,

@@ -76,7 +76,8 @@ function reasonText(command: UserCommand, result: CommandResult, { commands }: C
   const { note, keys, redirect } = command;
   const [key] = note.context?.slot === undefined || status !== 'answered' ? [] : keys;
   const tag = key === undefined || tagOf(key) === key ? null : keyText(tagOf(key));
-  if (unreached !== null) return sentences(commands.unreached(unreached), explanation);
+  if (unreached !== null)
+    return sentences(commands.unreached(unreached), reason === 'unanswered' ? commands.gaveUp : explanation);
   return sentences(
     key !== undefined && commands.slot({ key: keyText(key), tag, slot: keySlot(key) }),
     redirect && commands.redirect({ ...redirect, by: redirect.process }),

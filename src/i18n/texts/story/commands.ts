@@ -131,6 +131,8 @@ export interface CommandTexts {
   readonly redirect: (of: { readonly by: string; readonly to: string; readonly how: string }) => string;
   /** Says that the client first tried a server that it could not reach. */
   readonly unreached: (node: string) => string;
+  /** Follows `unreached`, if the command has got to no server. */
+  readonly gaveUp: string;
   /** Says that the client tries again after an error. */
   readonly retrying: string;
 }
