@@ -5,6 +5,7 @@ import { controls, useStore } from '../../store';
 import { useReplayedMitigation } from '../../store/runs/mitigationReplay';
 import { useIsKillPending } from '../../ui/earlyKill';
 import { focusStage } from '../../ui/focus';
+import { usePanelSize } from '../../store/page/drawer';
 import { useIsPhoneLayout } from '../../ui/phoneLayout';
 import { useIsServed } from '../../ui/runStatus';
 import { useWords } from '../../ui/words';
@@ -57,13 +58,14 @@ const MAX_BUTTONS = 2;
 
 /**
  * The suggested actions, above a row of text links. With `hasStep`, the latest step comes first. A phone shows
- * only the story's best action, after the stage's Kill, so that the story has room.
+ * only the story's best action, after the stage's Kill, until its drawer is pulled up.
  */
 export function Guide({ hasStep = false }: { readonly hasStep?: boolean }) {
   const { menus, topics } = useWords();
   const { actions, mitigationLink, replay, nextTopic } = useSuggestions();
   const hasChapters = useChapters().length > 0;
   const isPhone = useIsPhoneLayout();
+  const { isTall } = usePanelSize();
   const hasStageKill = actions[0]?.emphasis === 'primary danger';
   const links = [
     ...useUndoActions(),
@@ -75,7 +77,7 @@ export function Guide({ hasStep = false }: { readonly hasStep?: boolean }) {
       {hasStep && hasChapters && <LatestStep />}
       {!hasStep && <NoMitigationNote />}
       <NextSteps>
-        {(isPhone ? actions.slice(0, hasStageKill ? 2 : 1) : actions).map((action, index) => (
+        {(isPhone && !isTall ? actions.slice(0, hasStageKill ? 2 : 1) : actions).map((action, index) => (
           <SuggestionButton key={action.id} of={action} className={index < MAX_BUTTONS ? 'large' : 'link'} />
         ))}
         {mitigationLink && !isPhone && <SuggestionButton of={mitigationLink} className="link" />}
