@@ -132,7 +132,7 @@ test('a menu keeps its entries while the pointer is on it', async ({ page }) => 
   await expect(page.locator('.next-steps')).toContainText('Give n7 a share');
   expect(await entries.allTextContents()).toEqual(before);
   await page.mouse.move(0, 0);
-  await expect(entries.first()).toContainText('Give n7 a share');
+  await expect(entries.getByText('Give n7 a share')).toBeVisible();
 });
 
 test.describe('on a phone', () => {

@@ -114,7 +114,7 @@ test.describe('on a phone', () => {
   test('a comparison from Settings closes the drawer, which would hide its result', async ({ page }) => {
     await openPage(page, '?autoplay=no');
     await openTab(page, 'Settings');
-    await page.getByLabel('Suspect a node after').selectOption({ label: '2 s' });
+    await page.getByLabel('Suspect a node after').getByLabel('2 s', { exact: true }).check();
     await button(page, 'Side by side').tap();
     await expect(page.locator('.other-pane')).toBeVisible();
     await expect(page.getByRole('tabpanel')).toBeHidden();

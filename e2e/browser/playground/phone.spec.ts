@@ -90,7 +90,7 @@ test('"Details" in the menu of a node raises the drawer', async ({ page }) => {
 test('the loss of a followed key is told in full, also above an open drawer', async ({ page }) => {
   await openPage(page, '?scenario=alone&t=1s&speed=1');
   await typeInKeyField(page, 'XADD waiting:jobs:log * a 1');
-  await expect(page.locator('.headline')).toContainText('log is a stream');
+  await expect(page.locator('.field-answer')).toContainText(/\d+-0/);
   for (const name of ['Kill n1', 'Bring n1 back']) {
     await node(page, 'n1').click();
     await page.locator('.node-menu').getByRole('menuitem', { name }).click();

@@ -47,11 +47,13 @@ test("a line that never ran is named on the page, and in a figure's console", as
   await expect(page.locator('.trouble')).toContainText('Line 4 never ran');
 });
 
-test('an old lab run goes on with the present shell, and an output limit is warned of', async ({ page }) => {
+test('an old lab run says that it has changed, goes on with the present shell, and an output limit is warned of', async ({
+  page,
+}) => {
   await openPage(page, linkIn('runs/share', 'rules-4-shell-refused'));
   await openTool(page, 'Terminal');
   await expect(page.locator('.terminal-log')).toContainText('(integer) 70');
-  await expect(page.locator('.trouble')).toHaveText('');
+  await expect(page.locator('.trouble')).toContainText('made under rules 4');
   const line = page.locator('.terminal-entry input');
   await line.fill('if true; then redis-cli config set client-output-buffer-limit "pubsub 1mb 0 0"; fi');
   await line.press('Enter');
