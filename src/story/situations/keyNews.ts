@@ -192,17 +192,19 @@ function isOutcome({ type }: KeyNews, { write, fates }: KeyView, notes: readonly
 }
 
 /**
- * Whether the incident that lost writes until `endedAt` (µs) is still the latest, so that only repairs have
- * followed it. The incident's own failover may come after `endedAt`.
+ * Whether the incident that lost writes until `endedAt` (µs) is still the latest, so that only repairs and
+ * commands on `key` have followed it. The incident's own failover may come after `endedAt`.
  */
-function isLastIncident(endedAt: number, notes: readonly Note[]): boolean {
+function isLastIncident(endedAt: number, key: string, notes: readonly Note[]): boolean {
   const beganAt = notes.findLast((note) => isProcessOrLinkLoss(note) && note.at <= endedAt)?.at ?? endedAt;
   const recovery = notes.find(
     (note) => note.at >= beganAt && (isPromotion(note) || note.type === 'restarted'),
   );
   const end = Math.max(endedAt, recovery?.at ?? 0);
   const startsNewEvent = (note: Note): boolean =>
-    isProcessOrLinkLoss(note) || isPromotion(note) || (isAction(note) && !isRepair(note));
+    isProcessOrLinkLoss(note) ||
+    isPromotion(note) ||
+    (isAction(note) && !isRepair(note) && !isCommandOnKey(note, key));
   return !notes.some((note) => note.at > end && startsNewEvent(note));
 }
 
@@ -226,7 +228,9 @@ export function keyHeadlineOf(view: KeyView, facts: RunFacts, format: ValueForma
   // The master lacks writes of real programs.
   if ('lacked' in news && view.missingWrites) {
     if (phase === 'calm' && isServed) return asHeadline;
-    return isLastIncident(view.missingWrites.endedAt, notes) ? { news, replacesOnlyLine: true } : null;
+    return isLastIncident(view.missingWrites.endedAt, view.key, notes)
+      ? { news, replacesOnlyLine: true }
+      : null;
   }
   // The result of an incident keeps the headline, and the line says what it did to the key.
   if (phase === 'outcome') return isOutcome(news, view, notes) ? { news, replacesOnlyLine: true } : null;
