@@ -1,15 +1,16 @@
 // The pictures of the catalogue, and where the legend finds each sign in them. A topic's card shows the
 // picture on which the topic ends.
 import type { Sign } from '../../i18n/texts/panels/topics';
+import { scenarioNames } from '../../runs/share/scenarios';
+import type { PresetName } from '../../runs/share/scenarios';
 import { topics } from '../../runs/share/topics';
-import type { Topic } from '../../runs/share/topics';
 import { hasConnectionPool } from '../../story/state/run';
 import { carryOut } from '../figure/work';
 import type { Work } from '../figure/work';
 import { SIZE, drawThumbnail } from './draw';
 import type { Thumbnail } from './draw';
 import { playScenario } from './ending';
-import { faultPictures, signPlaces } from './signs';
+import { legendPictures, signPlaces } from './signs';
 import type { PictureName } from './signs';
 
 export interface Thumbnails {
@@ -19,19 +20,23 @@ export interface Thumbnails {
   readonly signs: Readonly<Record<Sign, { readonly picture: PictureName; readonly viewBox: string }>>;
 }
 
-/** Draws the card of a topic, and the picture of its fault if the legend needs that. */
-export function* drawPicturesOf({ name, scenario }: Topic): Work<[PictureName, Thumbnail][]> {
+/** Draws the pictures that are taken from a scenario: its topic's card, and those that only the legend needs. */
+function* drawPicturesOf(scenario: PresetName): Work<[string, Thumbnail][]> {
+  const topic = topics.find((each) => each.scenario === scenario);
+  const forLegend = Object.entries(legendPictures).filter(([, [source]]) => source === scenario);
+  if (!topic && forLegend.length === 0) return [];
   const played = yield* playScenario(scenario);
   const { ending, pauses } = played;
   const isAboutLoad = hasConnectionPool(ending.facts.run.config);
-  const pictures: [PictureName, Thumbnail][] = [[name, yield* drawThumbnail(played, ending, isAboutLoad)]];
-  const faultPicture = faultPictures[name];
-  if (faultPicture && pauses[0]) pictures.push([faultPicture, yield* drawThumbnail(played, pauses[0], true)]);
+  const pictures: [string, Thumbnail][] = [];
+  if (topic) pictures.push([topic.name, yield* drawThumbnail(played, ending, isAboutLoad)]);
+  for (const [name, [, pause]] of forLegend)
+    pictures.push([name, yield* drawThumbnail(played, pauses.at(pause) ?? ending, true)]);
   return pictures;
 }
 
 export function drawThumbnails(): Thumbnails {
-  const drawn = new Map(topics.flatMap((topic) => carryOut(drawPicturesOf(topic))));
+  const drawn = new Map(scenarioNames.flatMap((scenario) => carryOut(drawPicturesOf(scenario))));
   const signs = Object.entries(signPlaces).map(([sign, [picture, find]]) => {
     const thumbnail = drawn.get(picture);
     const found = thumbnail && find(thumbnail.scene, thumbnail.streams);

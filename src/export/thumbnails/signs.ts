@@ -1,5 +1,6 @@
 // For each sign of the legend: a picture of the catalogue that has it, and its box there. Pure.
 import type { Sign } from '../../i18n/texts/panels/topics';
+import type { PresetName } from '../../runs/share/scenarios';
 import type { TopicName } from '../../runs/share/topics';
 import type { Box, Point } from '../../scene/diagram/geometry';
 import type { Scene } from '../../scene/diagram/shapes';
@@ -9,15 +10,18 @@ import type { ShardsScene } from '../../scene/shards/shapes';
 import type { StageState } from '../../scene/stage/stageState';
 import { centredBox, pointBetween } from '../../scene/diagram/geometry';
 
-/** A topic's card, or one of the pictures that only the legend uses. */
-export type PictureName = TopicName | 'outage' | 'overload' | 'gap';
+/**
+ * The pictures that only the legend uses, for signs that no card has. Each is a pause of a clicker in a
+ * scenario, counted from 0, or from the end if it is negative.
+ */
+export const legendPictures = {
+  outage: ['three-masters', 0],
+  overload: ['too-busy', 0],
+  gap: ['catching-up', 0],
+} as const satisfies Record<string, readonly [PresetName, pause: number]>;
 
-/** Names the picture at a topic's first pause, which has the signs of a fault that are gone by its end. */
-export const faultPictures: Readonly<Partial<Record<TopicName, PictureName>>> = {
-  failover: 'outage',
-  load: 'overload',
-  resync: 'gap',
-};
+/** A topic's card, or one of the pictures that only the legend uses. */
+export type PictureName = TopicName | keyof typeof legendPictures;
 
 type SceneBoxFinder = (scene: Scene, streams: StageState['streams']) => Box | undefined;
 
@@ -75,7 +79,7 @@ const tile =
   };
 
 export const signPlaces: Readonly<Record<Sign, readonly [PictureName, SceneBoxFinder]>> = {
-  master: ['resync', node('n1', 0.7)],
+  master: ['gap', node('n1', 0.7)],
   replica: ['failover', node('n5')],
   dead: ['loss', node('n1')],
   sentinel: ['sentinel', node('s1')],
@@ -85,7 +89,7 @@ export const signPlaces: Readonly<Record<Sign, readonly [PictureName, SceneBoxFi
   ],
   requests: ['outage', towards('n2', 0.5, 36)],
   failures: ['overload', (_, streams) => around(streams[0]?.crosses[0], 16)],
-  cut: ['splitBrain', ({ walls }) => around(walls.flatMap(({ signs }) => signs)[0], 22)],
+  cut: ['partition', ({ walls }) => around(walls.flatMap(({ signs }) => signs)[0], 22)],
   arc: ['failover', arc(0.92)],
   unserved: ['outage', arc(0.26)],
   bar: ['slots', (scene) => shardsOf(scene).bar[0]?.box],
@@ -102,9 +106,9 @@ export const signPlaces: Readonly<Record<Sign, readonly [PictureName, SceneBoxFi
   ],
   load: ['growth', (scene) => shardsOf(scene).gauges[0]?.box],
   queue: ['overload', (scene) => shardsOf(scene).queues[0]?.box],
-  copied: ['resync', tile('copied')],
+  copied: ['gap', tile('copied')],
   onlyHere: ['gap', tile('only-here')],
   missing: ['gap', tile('missing')],
-  atRisk: ['splitBrain', tile('at-risk')],
+  atRisk: ['partition', tile('at-risk')],
   lost: ['loss', tile('lost')],
 };

@@ -101,6 +101,30 @@ export const scenarios = (roleNoun: RoleNoun): ScenarioTexts => ({
       line: `Kill the zone of the ${roleNoun.master}: the sentinels of the two others are a majority and replace the ${roleNoun.master}.`,
     },
   },
+  'lost-writes': {
+    title: 'Acknowledged, then lost',
+    summary: `A ${roleNoun.master} dies before its replica has the last writes`,
+    opening: {
+      title: 'n2 gets each write four seconds late',
+      line: 'n1 answers OK at once. Kill n1: its last writes are lost.',
+    },
+  },
+  snapshot: {
+    title: 'A restart, write by write',
+    summary: 'The writes in the RDB file come back, and later ones do not',
+    opening: {
+      title: 'A server that saves now and then',
+      line: 'It writes an RDB file every few seconds. Kill it: all writes after the last file are lost.',
+    },
+  },
+  'promote-replica': {
+    title: 'A replica takes over',
+    summary: `Kill the ${roleNoun.master}, and go on with its copy`,
+  },
+  'sentinel-failover': {
+    title: 'A failover by sentinels, write by write',
+    summary: 'The sentinels promote a replica, and the writes go on there',
+  },
   'three-masters': {
     title: `Three ${roleNoun.masters}, three replicas`,
     summary: 'The usual small cluster',

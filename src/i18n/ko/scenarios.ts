@@ -101,6 +101,30 @@ export const scenarios = (roleNoun: RoleNoun): ScenarioTexts => ({
       line: `${roleNoun.master}가 있는 존을 통째로 종료해도 남은 센티널 2대가 과반수라서 새 ${roleNoun.master}를 정합니다.`,
     },
   },
+  'lost-writes': {
+    title: 'OK를 받고도 유실된 쓰기',
+    summary: `마지막 쓰기가 복제되기 전에 ${roleNoun.master}가 종료됩니다`,
+    opening: {
+      title: '쓰기를 4초 늦게 받는 n2',
+      line: 'n1은 복제를 기다리지 않고 OK로 응답합니다. n1을 종료하면 마지막 쓰기 몇 개가 유실됩니다.',
+    },
+  },
+  snapshot: {
+    title: '쓰기 하나씩 보는 재시작',
+    summary: 'RDB 파일에 저장된 쓰기만 복구됩니다',
+    opening: {
+      title: '주기적으로 저장하는 서버',
+      line: '몇 초마다 RDB 파일을 저장합니다. 종료하면 마지막 저장 이후의 쓰기가 유실됩니다.',
+    },
+  },
+  'promote-replica': {
+    title: '레플리카 승격',
+    summary: `${roleNoun.master}를 종료하고 레플리카의 데이터로 서비스를 이어 갑니다`,
+  },
+  'sentinel-failover': {
+    title: '쓰기 하나씩 보는 센티널 페일오버',
+    summary: '센티널이 레플리카를 승격하면 쓰기가 이어집니다',
+  },
   'three-masters': {
     title: `${roleNoun.master} 3대, 레플리카 3대`,
     summary: '가장 흔한 소규모 클러스터',

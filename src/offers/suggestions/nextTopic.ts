@@ -22,9 +22,7 @@ const answers: Readonly<Partial<Record<TopicName, readonly NoteTest[]>>> = {
     (note) => note.type === 'writeLost' && ['unsynced', 'emptyMaster'].includes(note.why),
   ],
   replication: [isOfType('killed', 'unplugged'), isPromotion],
-  resync: [isOfType('healed'), isOfType('partialResync', 'fullResync')],
   sentinel: [isOfType('+switch-master')],
-  splitBrain: [(note) => note.type === 'writeLost' && note.why === 'minority'],
 };
 
 function isAnswered(topic: TopicName, notes: readonly Note[]): boolean {

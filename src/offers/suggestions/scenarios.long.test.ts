@@ -48,6 +48,13 @@ const outcomes: Readonly<Record<PresetName, Outcome>> = {
   'split-brain-limited': { chapter: 'refused', headlines: [/n1 refuses writes/, /writes are lost/] },
   'too-few-sentinels': { chapter: 'told', headlines: [/cannot replace n1/, /new master/] },
   'sentinel-zones': { chapter: 'told', headlines: [/Zone 1 is down/, ...failover] },
+  'lost-writes': { chapter: 'lost', headlines: [/n1 is dead.*at risk/, /new master.* writes were lost/] },
+  snapshot: { chapter: 'loaded', headlines: [/RDB file.* writes were lost/] },
+  'promote-replica': {
+    chapter: 'master',
+    headlines: [/No replica takes over/, /still use the address/, /n2 is the new master.*No acknowledged/],
+  },
+  'sentinel-failover': { chapter: 'told', headlines: failover },
   'three-masters': {
     chapter: 'promoted',
     headlines: [

@@ -28,12 +28,10 @@ const rows: Readonly<Record<TopicName, TopicRow>> = {
   slots: { lessons: ['slots', 'moved'], article: 'cluster/' },
   load: { lessons: ['scaling', 'puzzle-hot', 'puzzle-rush'], article: 'cluster/' },
   growth: { lessons: ['build', 'growing'] },
-  partition: { lessons: ['majority', 'partition'] },
+  partition: { lessons: ['majority', 'partition', 'puzzle-split'], article: '' },
   persistence: { lessons: ['alone', 'puzzle-wipe'], article: '' },
-  replication: { lessons: ['replica'] },
-  resync: { lessons: ['catching-up'] },
+  replication: { lessons: ['replica', 'catching-up'] },
   sentinel: { lessons: ['sentinels', 'puzzle-quorum'] },
-  splitBrain: { lessons: ['partition', 'puzzle-split'], article: '' },
   operations: { lessons: ['spare', 'upgrade', 'night', 'case-night', 'case-change', 'case-outage'] },
 };
 

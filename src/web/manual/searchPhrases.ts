@@ -65,6 +65,22 @@ const symptoms: Readonly<Partial<Record<PresetName, Phrases>>> = {
     en: 'Sentinel across availability zones or data centers, AZ outage',
     ko: '가용 영역에 센티널 배치, AZ 장애',
   },
+  'lost-writes': {
+    en: 'OK but the key is gone after a Sentinel failover, asynchronous replication',
+    ko: 'OK를 받았는데 센티널 페일오버 후 키가 없음, 비동기 복제',
+  },
+  snapshot: {
+    en: 'which keys are in dump.rdb, keys written since the last save',
+    ko: 'dump.rdb에 저장된 키, 마지막 저장 이후에 쓴 키',
+  },
+  'promote-replica': {
+    en: 'hot standby, switch the application to the replica',
+    ko: '예비 서버, 애플리케이션을 레플리카로 전환',
+  },
+  'sentinel-failover': {
+    en: 'where clients write after a Sentinel failover',
+    ko: '센티널 페일오버 후 클라이언트가 쓰는 서버',
+  },
   'three-masters': {
     en: 'cluster returns errors for some seconds, downtime during a failover',
     ko: '클러스터 마스터 장애 때 몇 초 동안 오류, 페일오버 다운타임',

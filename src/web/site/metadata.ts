@@ -30,9 +30,7 @@ export const previewFigureByTopic: Readonly<Record<TopicName, string>> = {
   partition: 'split-brain',
   persistence: 'lost-write',
   replication: 'replication',
-  resync: 'resync',
   sentinel: 'sentinel',
-  splitBrain: 'split-brain',
   operations: 'failover',
 };
 

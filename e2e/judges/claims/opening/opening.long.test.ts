@@ -18,7 +18,9 @@ function said(lines: string, preset: string | null = null, actions: readonly Tim
 const usual = {
   alone: 'standalone',
   replicas: 'replication',
+  'promote-replica': 'oneReplica',
   sentinel: 'sentinel',
+  'sentinel-failover': 'sentinel',
   'three-masters': 'cluster',
 };
 

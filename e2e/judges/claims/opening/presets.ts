@@ -76,6 +76,21 @@ export const presetClaims: Readonly<Record<PresetName, Claim | null>> = {
   sentinel: null,
   'too-few-sentinels': null,
   'three-masters': null,
+  'promote-replica': null,
+  'sentinel-failover': null,
+  'lost-writes': (copy, screen) => {
+    const [master, replica] = copy.simulation.survey().nodes;
+    const gap = (master?.keys ?? 0) - (replica?.keys ?? 0); // one write a second
+    return Math.abs(gap - 4) <= 1 && after(['kill n1', 10], () => lost(copy) > 0)(copy, screen);
+  },
+  snapshot: (copy, screen) => {
+    const written = keysOf(copy);
+    const isBackAtFile = () => {
+      const loaded = copy.notes.find((note) => note.type === 'loaded')?.keys ?? 0;
+      return loaded > 0 && loaded < written && lost(copy) === written - loaded;
+    };
+    return after(['kill n1', 'restart n1', 0.1], isBackAtFile)(copy, screen);
+  },
   'alone-rdb': after(['kill n1', 'restart n1', 0.1], (copy) => lost(copy) > 0 && keysOf(copy) > 10),
   'alone-aof': after([3, 'kill n1', 'restart n1', 1], (copy) => lost(copy) <= 1),
   'stale-reads': after([10], ({ simulation }) =>

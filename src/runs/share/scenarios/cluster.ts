@@ -119,7 +119,6 @@ export const clusterScenarios = {
   // Both replicas of n1 fall behind on lossy links. n5 lags less, so it has the better rank.
   'lagging-replica': {
     topic: 'loss',
-    isMain: true,
     view: 'flow',
     formerView: 'ring',
     guide: killOnly('n1'),
@@ -136,7 +135,6 @@ export const clusterScenarios = {
   // Clients reach both sides, so the minority acknowledges writes that will not survive.
   partition: {
     topic: 'partition',
-    isMain: true,
     view: 'flow',
     guide: noSteps,
     world: {

@@ -13,9 +13,7 @@ export type TopicName =
   | 'partition'
   | 'persistence'
   | 'replication'
-  | 'resync'
   | 'sentinel'
-  | 'splitBrain'
   | 'operations';
 
 /** The run that a scenario opens. Published figures point at its instants, so it must not change after a release. */

@@ -15,6 +15,8 @@ const replication = { deployment: 'replication', replicas: 2 } as const;
 const sentinel = { deployment: 'sentinel', replicas: 2, 'down-after-milliseconds': 5000 } as const;
 /** A workload that writes the keys a, b, c and so on, one each second. */
 const lettersAsKeys = { rate: 1, reads: 0, keys: 26, distribution: 'alphabet', preload: 0 } as const;
+/** The same with a2, b2 and so on after z, so that no write replaces an earlier one while a person watches. */
+const newLetters = { ...lettersAsKeys, keys: 1000 } as const;
 const minReplicas = { 'min-replicas-to-write': '1', 'min-replicas-max-lag': '3' };
 
 /** Puts the master with the clients on one side, and the sentinels and replicas on the other. */
@@ -43,7 +45,6 @@ export const slotlessScenarios = {
   // When it opens, the server has saved once.
   'alone-rdb': {
     topic: 'persistence',
-    isMain: true,
     view: 'flow',
     guide: killAndRestart('n1'),
     world: oneMaster({ ...standalone, parameters: { save: '5 1', appendonly: 'no' } }, [], at(7)),
@@ -56,7 +57,6 @@ export const slotlessScenarios = {
   },
   replicas: {
     topic: 'replication',
-    isMain: true,
     view: 'flow',
     guide: manualFailover,
     world: oneMaster({ ...replication, reads: 0.5 }),
@@ -93,8 +93,7 @@ export const slotlessScenarios = {
   },
   // The smallest backlog is freed in blocks, and holds three to seven of these writes.
   'catching-up': {
-    topic: 'resync',
-    isMain: true,
+    topic: 'replication',
     view: 'flow',
     guide: noSteps,
     world: oneMaster(
@@ -111,14 +110,13 @@ export const slotlessScenarios = {
   },
   sentinel: {
     topic: 'sentinel',
-    isMain: true,
     view: 'flow',
     guide: killOnly('n1'),
     world: oneMaster({ ...sentinel, sentinels: 3, quorum: 2 }),
   },
   // Each side has a client, and there are so few writes that each has a tile of its own.
   'two-masters': {
-    topic: 'splitBrain',
+    topic: 'partition',
     isMain: true,
     view: 'flow',
     figureView: 'flow',
@@ -134,13 +132,13 @@ export const slotlessScenarios = {
     ),
   },
   'split-brain': {
-    topic: 'splitBrain',
+    topic: 'partition',
     view: 'flow',
     guide: { steps: [step('healAll')] },
     world: oneMaster({ ...sentinel, reads: 0.5 }, [cutOffMaster], at(3)),
   },
   'split-brain-limited': {
-    topic: 'splitBrain',
+    topic: 'partition',
     view: 'flow',
     guide: { steps: [step('healAll')] },
     world: oneMaster({ ...sentinel, reads: 0.5, parameters: minReplicas }, [cutOffMaster], at(3)),
@@ -161,5 +159,50 @@ export const slotlessScenarios = {
     view: 'flow',
     guide: killAndRestart('z1'),
     world: oneMaster({ ...sentinel, sentinels: 3, quorum: 2, zones: 3 }),
+  },
+  // What n1 has sent still arrives after its death. The link is slower than any failover, so some of it is too late.
+  'lost-writes': {
+    topic: 'loss',
+    isMain: true,
+    view: 'flow',
+    figureView: 'flow',
+    guide: killOnly('n1'),
+    world: oneMaster(
+      { ...sentinel, ...newLetters, replicas: 1, 'down-after-milliseconds': 1000 },
+      [{ at: at(0.5), action: { type: 'link', from: 'n1', to: 'n2', latency: 4_000_000 as Duration } }],
+      at(6.5),
+    ),
+  },
+  // With this seed, a write closely follows each save of the first minute, so the file is seldom complete.
+  snapshot: {
+    topic: 'persistence',
+    isMain: true,
+    view: 'flow',
+    figureView: 'flow',
+    guide: killAndRestart('n1'),
+    world: {
+      ...oneMaster(
+        { ...standalone, ...newLetters, parameters: { save: '5 1', appendonly: 'no' } },
+        [],
+        at(7.7),
+      ),
+      seed: 727,
+    },
+  },
+  'promote-replica': {
+    topic: 'replication',
+    isMain: true,
+    view: 'flow',
+    figureView: 'flow',
+    guide: { steps: [step('kill', 'n1'), step('promote', 'n2'), step('repoint', 'n2')] },
+    world: oneMaster({ ...replication, ...newLetters, replicas: 1 }, [], at(3.5)),
+  },
+  'sentinel-failover': {
+    topic: 'sentinel',
+    isMain: true,
+    view: 'flow',
+    figureView: 'flow',
+    guide: killOnly('n1'),
+    world: oneMaster({ ...sentinel, ...newLetters, sentinels: 3, quorum: 2 }, [], at(3.5)),
   },
 } satisfies Record<string, Scenario>;

@@ -25,16 +25,14 @@ const factsOf = ({ facts: { nodes, cuts, stillLost: writesLost } }: Moment) => (
 /** What must still be true at the end of each topic, so that the picture can answer its question. */
 const answers: Readonly<Record<TopicName, Partial<ReturnType<typeof factsOf>>>> = {
   failover: { roles: 'dead master master master n2 n3' },
-  loss: { roles: 'dead master master n5 master n2 n2 n3 n3', hasLoss: true },
+  loss: { roles: 'dead master', hasLoss: true },
   slots: { keys: [1, 2, 1] },
   load: { roles: 'master' },
   growth: { roles: 'master master master master', keys: [251, 250, 250, 249] },
-  partition: { roles: 'master master master master n2 n3', isCut: true },
-  persistence: { roles: 'master', keys: [1000], hasLoss: true },
-  replication: { roles: 'dead master n2', hasLoss: false },
-  resync: { roles: 'master n1', isCut: false },
+  partition: { roles: 'master master', isCut: true },
+  persistence: { roles: 'master', hasLoss: true },
+  replication: { roles: 'dead master', hasLoss: false },
   sentinel: { roles: 'dead n3 master' },
-  splitBrain: { roles: 'master master', isCut: true },
   operations: { roles: 'master dead master n1 dead n3 master' },
 };
 
