@@ -67,14 +67,9 @@ describe.each(views)('in $name', (view) => {
     expect(arrows).toMatchObject([{ kind: 'publish', from: 'n2', to: 'n1' }]);
   });
 
-  test('reads and writes have their own dots and labels', () => {
+  test('reads and writes have their own labels', () => {
     const { streams } = pausedIn(view, ['replication replicas=1 rate=50 read-from=replica', 'run for=3s']);
-    expect(
-      streams.map(({ label, dots }) => [label?.text, ...new Set(dots.map(({ isRead }) => isRead))]),
-    ).toEqual([
-      ['writes', false],
-      ['reads', true],
-    ]);
+    expect(streams.map(({ label }) => label?.text)).toEqual(['writes', 'reads']);
   });
 });
 

@@ -40,7 +40,7 @@ export const topics = (roleNoun: RoleNoun): TopicTexts => ({
     dead: 'A dead server',
     sentinel: 'A sentinel',
     replication: `Replication, from ${roleNoun.master} to replica`,
-    requests: 'Requests (a hollow dot is a read)',
+    requests: 'Requests',
     failures: 'Requests that fail',
     cut: 'A cut in the network',
     arc: 'The slots of one shard',

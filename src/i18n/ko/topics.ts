@@ -35,7 +35,7 @@ export const topics = (roleNoun: RoleNoun): TopicTexts => ({
     dead: '종료된 서버',
     sentinel: '센티널',
     replication: `복제(${roleNoun.master} → 레플리카)`,
-    requests: '요청(빈 점은 읽기)',
+    requests: '요청',
     failures: '실패한 요청',
     cut: '네트워크 단절',
     arc: '샤드 하나의 슬롯',

@@ -88,8 +88,11 @@ export interface StageInput {
   readonly covered?: Box | null;
   /** The processes that a figure is about. Flow draws no others, and the ring dims the others. */
   readonly only?: readonly string[] | null;
-  /** Whether the Ring view draws the cluster bus links between the nodes, whatever the headline is about. */
-  readonly hasMesh?: boolean;
+  /**
+   * Whether the Ring view draws the cluster bus links between the nodes, whatever the headline is about. With
+   * `masters`, it draws only those between two masters.
+   */
+  readonly hasMesh?: boolean | 'masters';
   /**
    * Whether the Shards view marks the keys that would move if keys were sharded by their hash modulo the
    * number of masters.

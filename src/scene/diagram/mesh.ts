@@ -8,7 +8,13 @@ import type { MeshLine } from './shapes';
 import type { NodeView, StageInput } from './input';
 
 export const showsMesh = ({ hasMesh, subject }: StageInput): boolean =>
-  hasMesh === true || subject?.message === 'gossip';
+  Boolean(hasMesh) || subject?.message === 'gossip';
+
+/** Whether the mesh is shown, and may join these two nodes. */
+export const mayJoinInMesh = (names: readonly string[], input: StageInput): boolean =>
+  input.hasMesh === 'masters'
+    ? input.nodes.every(({ name, role }) => role === 'master' || !names.includes(name))
+    : showsMesh(input);
 
 /**
  * Whether `node` has `other` among its peers. Outside a cluster, a running node counts as knowing every
@@ -44,6 +50,7 @@ export function meshLines(input: StageInput, layout: Layout): MeshLine[] {
       const from = positions.get(a.name);
       const to = positions.get(b.name);
       if (!from || !to || !(a.peers?.includes(b.name) || b.peers?.includes(a.name))) return [];
+      if (!mayJoinInMesh([a.name, b.name], input)) return [];
       return {
         names: [a.name, b.name],
         path: pathThrough(meshPath(from, to, layout).points),

@@ -2,7 +2,7 @@
 // and each is slowed down enough to be seen.
 // Boundary: no DOM; the caller passes in the elapsed wall time.
 import { curvesBetween } from './curves';
-import { meshPath, showsMesh } from './mesh';
+import { mayJoinInMesh, meshPath } from './mesh';
 import {
   messageGroupOf,
   isRoutineMessage,
@@ -161,7 +161,7 @@ export const isMergedWithLead = ({ lead, progress, trackExit }: MessageDot): boo
 // ── Setting out ────────────────────────────────────────────────────────────────────────────────────────────────
 
 function shouldAnimate(
-  { kind, arrivesAt }: FlightRecord,
+  { kind, from, to, arrivesAt }: FlightRecord,
   input: StageInput,
   { voting, layout }: MessageAnimation,
 ): boolean {
@@ -171,7 +171,7 @@ function shouldAnimate(
   if (voting || (settings.reducedMotion && playing)) return false;
   // A heartbeat is drawn only where there is a line for it to follow.
   const hasLine = layout?.geometry
-    ? layout.track !== undefined || showsMesh(input)
+    ? layout.track !== undefined || mayJoinInMesh([from, to], input)
     : !layout?.hidesHeartbeats;
   return messageGroupOf(kind) !== 'heartbeat' || (settings.heartbeats && hasLine);
 }

@@ -1,9 +1,9 @@
 // Draws streams of requests as SVG. For speed, all dots of a stream are one path. So are its crosses for
-// failures, and the holes that mark reads.
+// failures.
 import { distance, pathThrough, pointBetween, roundToTenth, pointTowards } from '../diagram/geometry';
 import type { Point } from '../diagram/geometry';
 import { hueClass } from '../diagram/hues';
-import { CROSS_EM, READ_HOLE_EM, REQUEST_DOT_EM } from '../signs/traffic';
+import { CROSS_EM, REQUEST_DOT_EM } from '../signs/traffic';
 import type { StreamCourse, StreamShape } from '../signs/traffic';
 import { setAttributes, setAttribute, setTextContent } from './drawHelpers';
 import type { DrawOptions, Layer } from './drawHelpers';
@@ -94,12 +94,12 @@ export function drawTraffic(
     .data([...groups], ([key]) => key)
     .join((enter) => {
       const group = enter.insert('g', 'text');
-      for (const part of ['request-lane', 'casing', 'requests', 'reads', 'stop', 'failures'])
+      for (const part of ['request-lane', 'casing', 'requests', 'stop', 'failures'])
         group.append('path').attr('class', `hs-${part}`);
       return group;
     })
     .each(function place([key, groupStreams]) {
-      const [lane = null, casing = null, requests = null, reads = null, stop = null, failures = null] =
+      const [lane = null, casing = null, requests = null, stop = null, failures = null] =
         this.children;
       const dots = groupStreams.flatMap((stream) => stream.dots);
       const overSlots = dots.filter(({ isOverSlots }) => isOverSlots);
@@ -110,10 +110,6 @@ export function drawTraffic(
       setAttribute(lane, 'd', mergesByColour ? '' : groupStreams.map(cachedLanePath).join(''));
       setAttributes(casing, { d: dotsPath(overSlots), 'stroke-width': em * REQUEST_DOT_EM });
       setAttributes(requests, { d: dotsPath(coloured), 'stroke-width': em * REQUEST_DOT_EM });
-      setAttributes(reads, {
-        d: dotsPath(coloured.filter(({ isRead }) => isRead)),
-        'stroke-width': em * READ_HOLE_EM,
-      });
       setAttributes(stop, {
         d: mergesByColour ? '' : barred.map((stream) => barPath(stream, em)).join(''),
         'stroke-width': em * 0.26,

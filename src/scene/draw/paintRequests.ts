@@ -2,7 +2,7 @@
 // Boundary: drawTraffic.ts draws the rest of each stream, and the same dots in a picture that stands still.
 import { boxAround, touchesCircle } from '../diagram/geometry';
 import type { Box, Circle, Point } from '../diagram/geometry';
-import { CROSS_EM, READ_HOLE_EM, REQUEST_DOT_EM } from '../signs/traffic';
+import { CROSS_EM, REQUEST_DOT_EM } from '../signs/traffic';
 import type { StreamShape } from '../signs/traffic';
 import { shardColor } from './palette';
 import type { Palette } from './palette';
@@ -57,11 +57,9 @@ export function paintRequests(
   for (const { shard, dots } of streams) {
     const coloured = dots.filter(({ isOverSlots }) => !isOverSlots);
     const overSlots = dots.filter(({ isOverSlots }) => isOverSlots);
-    const reads = coloured.filter(({ isRead }) => isRead);
     pen.globalAlpha = isFaint ? FAINT_OPACITY : 1;
     fillDiscs(pen, coloured, r, shardColor(palette, shard));
     pen.globalAlpha = 1;
     fillDiscs(pen, overSlots, r, palette.paper);
-    fillDiscs(pen, reads, (READ_HOLE_EM * em) / 2, palette.paper);
   }
 }

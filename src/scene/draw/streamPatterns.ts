@@ -45,13 +45,5 @@ export function drawStreamPatterns(layer: Layer, streams: readonly StreamShape[]
     // A pattern cannot change its colour on the way, so its dots get an outline that shows over the slots.
     if (stream.course.overSlots)
       group.select('.hs-casing').attr('stroke-width', brush.type.facts * REQUEST_DOT_EM + 2);
-    const reads = stream.dots.filter(({ isRead }) => isRead).length;
-    // In a stream of both reads and writes, only some of the dots are hollow.
-    const readGap =
-      reads === stream.dots.length ? gap : dotGapsPx.find((each) => each > gap && each % gap === 0);
-    setAttributes(
-      group.select<SVGPathElement>('.hs-reads').node(),
-      reads > 0 && readGap ? { d, 'stroke-dasharray': `0 ${readGap}`, 'stroke-dashoffset': 0 } : { d: '' },
-    );
   }
 }

@@ -108,16 +108,6 @@ test.for<StageView>([ring, flow])(
   },
 );
 
-test.for([
-  [calm, false],
-  [`${killed}; run until=electionStarted`, false],
-  ['replication replicas=1 rate=50 read-from=any; run until=3s', true],
-  ['replication replicas=1 rate=50 min-replicas-to-write=1; run until=2s; kill n2; run for=2s', true],
-] as const)('reads look different only where they are the subject: %s', ([transcript, isDifferent]) => {
-  const dots = drawn(transcript).streams.flatMap((stream) => stream.dots);
-  expect(dots.some(({ isRead }) => isRead)).toBe(isDifferent);
-});
-
 test('a master keeps its lane between two requests', () => {
   const { streams } = drawn('cluster masters=3 replicas=0 rate=1 seed=7; run until=2500ms');
   expect(streams.map(({ server }) => server)).toEqual(['n1', 'n2', 'n3']);
@@ -172,6 +162,11 @@ test('the lines of a MEET spread from one node to all', () => {
   };
   expect(linesAfter('1us')).toBe(0);
   expect(linesAfter('10s')).toBe(6);
+});
+
+test('the tour’s mesh joins only the masters', () => {
+  const lines = meshLines({ ...after(calm), hasMesh: 'masters' }, drawn(calm).scene.layout);
+  expect(lines.map(({ names }) => names.join(' '))).toEqual(['n1 n2', 'n1 n3', 'n2 n3']);
 });
 
 test('the arrows to a silent master go around the ring, and not through its slots', () => {

@@ -40,8 +40,7 @@ export interface StreamShape {
   readonly server: string;
   readonly shard: number;
   readonly course: StreamCourse;
-  /** The dots. `isRead` is only set while the difference between reads and writes is the subject. */
-  readonly dots: readonly (Point & { readonly isRead?: boolean; readonly isOverSlots?: true })[];
+  readonly dots: readonly (Point & { readonly isOverSlots?: true })[];
   /** The text "reads" or "writes", shown where the two go to different servers. */
   readonly label?: Point & { readonly text: string; readonly box: Box };
   readonly crosses: readonly Point[];
@@ -54,8 +53,6 @@ export const REQUEST_DOT_TRAVEL_US = 1_000_000;
 
 /** The diameter of a request's dot. */
 export const REQUEST_DOT_EM = 0.42;
-/** The diameter of the hole in the dot of a read. */
-export const READ_HOLE_EM = 0.24;
 /** The width of the cross for a failure. */
 export const CROSS_EM = 0.55;
 /** The offsets of a narrow lane's rows across the stream. Successive places for dots take them in turn. */
@@ -102,7 +99,6 @@ interface DotOptions {
   readonly now: number;
   readonly em: number;
   readonly isStopped: boolean;
-  readonly marksReads: boolean;
 }
 
 /**
@@ -112,7 +108,7 @@ interface DotOptions {
 function dotsOf(
   requests: readonly TracedRequest[],
   course: StreamCourse,
-  { now, em, isStopped, marksReads }: DotOptions,
+  { now, em, isStopped }: DotOptions,
 ): StreamShape['dots'] {
   const { rows, places } = laneGridOf(course, em);
   const intervalUs = REQUEST_DOT_TRAVEL_US / (rows.length * places);
@@ -123,31 +119,14 @@ function dotsOf(
     if (request.rank < course.mostRate && request.dueAt < (byInterval.get(interval)?.dueAt ?? Infinity))
       byInterval.set(interval, request);
   }
-  return [...byInterval].flatMap(([interval, { failedAt, slot, isRead }]) => {
+  return [...byInterval].flatMap(([interval, { failedAt, slot }]) => {
     const share = (now - interval * intervalUs) / REQUEST_DOT_TRAVEL_US;
     if (share >= (isStopped || failedAt >= 0 ? course.stop - CROSS_CLEARANCE / places : 1)) return [];
     const row = rows[interval % rows.length] ?? 0;
     const isOverSlots = course.overSlots && share > course.overSlots[0] && share < course.overSlots[1];
     const point = course.at(share, row, slot);
-    if (!marksReads && !isOverSlots) return point;
-    return { ...point, ...(marksReads && { isRead }), ...(isOverSlots && { isOverSlots }) };
+    return isOverSlots ? { ...point, isOverSlots } : point;
   });
-}
-
-/**
- * Whether reads should look different from writes: replicas serve reads, one key is hot, or writes are
- * refused while reads work.
- */
-function isReadingTheSubject(input: StageInput): boolean {
-  const byServer = requestsByServer(input);
-  // The requests of a master that has just become a replica include writes.
-  const servesOnlyReads = ({ index }: { readonly index: number }): boolean =>
-    byServer.get(index)?.every(({ isRead }) => isRead) === true;
-  return (
-    Boolean(input.data?.hot) ||
-    input.ring.some(({ blocker, readBlocker }) => blocker && !readBlocker) ||
-    input.nodes.some((node) => node.role === 'replica' && node.process === 'up' && servesOnlyReads(node))
-  );
 }
 
 const MAX_CROSSES = 3;
@@ -209,7 +188,6 @@ export function streamShapes(
   // A range of slots has a `blocker` while writes to it fail.
   const hasOutage = input.ring.some(({ blocker }) => blocker);
   const owners = new Set(input.deployment === 'cluster' ? input.ring.map(({ owner }) => owner) : []);
-  const marksReads = isReadingTheSubject(input);
   return input.nodes.flatMap((node) => {
     const requests = byServer.get(node.index)?.filter(({ isOver }) => !isOver || hasOutage) ?? [];
     if (!isServer(node) || (requests.length === 0 && !owners.has(node.name))) return [];
@@ -217,7 +195,7 @@ export function streamShapes(
     const isAbandoned = isStopped && !hasOutage && node.role === 'master';
     const course = !isAbandoned && courseTo(node.name);
     if (!course) return [];
-    const dots = dotsOf(requests, course, { now: input.at, em, isStopped, marksReads });
+    const dots = dotsOf(requests, course, { now: input.at, em, isStopped });
     const crosses = crossesOf(course, countCrosses(requests, input.at), isStopped, em);
     return { server: node.name, shard: node.shard, course, dots, crosses, isStopped };
   });

@@ -89,7 +89,7 @@ export function TourStage({ deployment, view: name }: Props) {
         settings,
         exchanges,
         selection: null,
-        hasMesh: useAuthorOptions.getState().hasMesh,
+        hasMesh: useAuthorOptions.getState().hasMesh && 'masters',
         subject: getHeadlineSubject(front),
         key: stageKeyOf(state.keyView, words),
       });
