@@ -74,7 +74,6 @@ test('the page opens on three streams; one fails at the dead master, and then le
 test('a click on a redirect shows the raw reply', async ({ page }) => {
   await openPage(page, '?scenario=reshard&view=ring&t=3.2s&autoplay=no');
   await expect(pill(page)).toHaveText('ASK n2');
-  await expect(page.locator('.hs-step')).toHaveText(['1', '2', '3']);
   await pill(page).click();
   await expect(pill(page)).toHaveText(/^ASK 15997 ?127\.0\.0\.1:7001$/);
 });

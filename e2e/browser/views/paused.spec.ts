@@ -67,7 +67,9 @@ test('a failover that was played fast and paused looks the same from its link, a
   for (const command of ['SET a b', 'GET foo', 'WAIT 0 5']) {
     await line.fill(command);
     await line.press('Enter');
-    await expect(page.locator('.hs-client')).toContainText(command);
+    await expect(page.locator('.terminal')).toContainText(command);
+    await expect(page.locator('.hs-client')).toHaveText('clients');
+    await expect(page.locator('.hs-ray')).not.toHaveCount(0);
   }
   await expect(page.locator('.hs-mark')).toHaveCount(0);
 });

@@ -57,13 +57,7 @@ test.for([
   const stops = stopsFromPromotion(openPage(triple, 600_000));
   expect(stops.map(({ at }) => signsAt(triple, at))).toEqual([
     ['N is the new master'],
-    expect.arrayContaining([
-      'Wrong server: N sends the client to N',
-      'no streams',
-      'request',
-      'moved',
-      'again',
-    ]),
+    expect.arrayContaining(['Wrong server: N sends the client to N', 'no streams', 'moved', 'again']),
     ['N is the new master'],
   ]);
   for (const picture of stops.slice(1, 2)) checkInstant(picture, triple);

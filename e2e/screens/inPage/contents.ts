@@ -37,7 +37,7 @@ function pointsAlong(line: SVGGeometryElement): Point[] {
 function arrowNameOf(element: Element): string | null {
   const arrow = element.closest<SVGElement>('[data-arrow]');
   if (arrow) return `the ${arrow.dataset['arrow']} arrow`;
-  if (element.closest('.hs-ray, .hs-step, .hs-pill')) return "the request's arrow";
+  if (element.closest('.hs-ray, .hs-pill')) return "the request's arrow";
   if (element.closest('.hs-link, .hs-rdb')) return 'a replication arrow';
   return element.closest('.hs-watch') ? 'a line between servers' : null;
 }

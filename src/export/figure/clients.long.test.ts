@@ -14,6 +14,9 @@ const cardsIn = ({ clients }: Scene) =>
 const tableIn = ({ clients }: Scene) => clients.flatMap(({ table }) => table.map(({ text }) => text));
 const raysIn = ({ rays }: Scene) => rays.map(({ kind, server }) => `${kind} ${server}`);
 
+const underText = (view: StageView, lines: readonly string[], isAboutSlots: boolean) =>
+  pausedIn(view, lines, null, undefined, { subject: { nodes: [], isAboutSlots } }).scene;
+
 const shop = ['cluster seed=7', 'client c1 CLIENT SETNAME shop', 'client c1 SET score 7', 'run for=1s'];
 const views: readonly StageView[] = [ring, shards, flow];
 
@@ -27,10 +30,47 @@ describe.each(views)('in $name', (view) => {
 
   test('[V12] its slot table is stale after a failover, until a MOVED corrects it', () => {
     const failedOver = [...shop, 'node n4 CLUSTER FAILOVER', 'run for=7s'];
-    expect(tableIn(pausedIn(view, failedOver).scene)).toEqual(['n1: old', 'n2', 'n3']);
+    expect(tableIn(pausedIn(view, failedOver).scene)).toEqual([]);
+    expect(tableIn(underText(view, failedOver, true))).toEqual(['n1: old', 'n2', 'n3']);
     const { scene } = pausedIn(view, [...failedOver, 'client c1 GET score', 'run for=1s']);
     expect(tableIn(scene)).toEqual(['n1→n4', 'n2', 'n3']);
-    expect(raysIn(scene)).toEqual(['request n1', 'moved n1', 'again n4']);
+    expect(raysIn(scene)).toEqual(['moved n1', 'again n4']);
+  });
+
+  test('a lesson about something else shows no redirect, table or pin on the ring', () => {
+    const redirected = [
+      ...shop,
+      'node n4 CLUSTER FAILOVER',
+      'run for=7s',
+      'client c1 GET score',
+      'run for=1s',
+    ];
+    const scene = underText(view, redirected, false);
+    expect([raysIn(scene), tableIn(scene), scene.pills]).toEqual([['again n4'], [], []]);
+    expect(scene).not.toHaveProperty('mark.angles');
+  });
+
+  test.for(['node n2 REPLICAOF NO ONE', 'node n2 SET a 1', 'node n1 GET a', 'client c1 SET a 1'])(
+    'the clients’ box and its stream stay as they are after %s',
+    (command) => {
+      const busy = ['replication replicas=1 rate=50', 'run for=2s'];
+      const before = pausedIn(view, busy);
+      const { scene, streams } = pausedIn(view, [...busy, command, 'run for=10ms']);
+      expect(scene.clients.map(({ box }) => box.left)).toEqual(
+        before.scene.clients.map(({ box }) => box.left),
+      );
+      expect(cardsIn(scene)).toEqual(['clients']);
+      expect(streams.map(({ server }) => server)).toContain('n1');
+    },
+  );
+
+  test('beside the clients’ box, a command and its reply stand at the arrow, except in the playground', () => {
+    const typed = ['replication replicas=1 rate=50', 'run for=2s', 'client c1 SET a 1', 'run for=10ms'];
+    const pillsIn = (isPlayground: boolean) =>
+      pausedIn(view, typed, null, undefined, { isPlayground }).scene.pills.map(({ lines }) =>
+        lines.join(' '),
+      );
+    expect([pillsIn(false), pillsIn(true)]).toEqual([['SET a 1 → OK'], []]);
   });
 
   test('both holders of a lock have their OK', () => {

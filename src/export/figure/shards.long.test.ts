@@ -4,9 +4,8 @@ import { catalogue as en } from '../../i18n/en';
 import { catalogue as ko } from '../../i18n/ko';
 import { describeMistake, isMistake, parseTranscript, runTranscript } from '../../runs/transcript';
 import { labelLineBoxes, pillBox, textBox } from '../../scene/diagram/textBounds';
-import { boxAround, pointBetween, padBox, overlaps } from '../../scene/diagram/geometry';
+import { boxAround, padBox, overlaps } from '../../scene/diagram/geometry';
 import { boxAt, sceneObstacles } from '../../scene/diagram/boxPlacement';
-import { stepBadge } from '../../scene/diagram/requestRays';
 import { placePrompt } from '../../scene/diagram/promptPlacement';
 import type { StageInput } from '../../scene/diagram/input';
 import { createStageState } from '../../scene/stage/stageState';
@@ -87,7 +86,7 @@ const large = after('cluster masters=9 replicas=0', 'kill n9', 'run for=1s');
 const SLOWED = 'version=redis-8.8 command-time=10ms connections=4 preload=300';
 const hotKey = after(`cluster ${SLOWED} rate=200 distribution=hot`, 'run until=5s');
 const askedUnderLoad = after(`cluster replicas=0 ${SLOWED} rate=100`, 'run until=2s', 'node n3 GET name');
-const typedUnderLoad = after('cluster replicas=0 rate=100', 'run until=1s', 'node n3 SET greeting hello');
+const typed = after('cluster replicas=0', 'run until=1s', 'node n3 SET greeting hello');
 const sharedReads = after(
   `replication replicas=1 ${SLOWED} rate=130 reads=100% read-from=any`,
   'run until=9s',
@@ -110,30 +109,21 @@ test('a card shows as much of a long key as it has room for', () => {
 });
 
 describe.each(['laptop', 'phone', 'projector'] as const)('on a %s', (stage) => {
-  test('an open slot shows both halves, an outline, and the three steps of ASK', () => {
+  test('an open slot shows both halves, an outline, and where ASK leads', () => {
     const { root, scene } = drawn(halfMoved, stage);
     expect(keysIn(root)).toEqual(['{cart}:1 on n2', '{cart}:2 on n3']);
     expect(scene.cards[2]?.keys[0]).toMatchObject({ text: '{cart}:1', state: 'gone' });
-    expect(scene.rays.flatMap(({ step, server }) => (step ? `${step} ${server}` : []))).toEqual([
-      '1 n3',
-      '2 n3',
-      '3 n2',
-    ]);
+    expect(scene.rays.map(({ kind, server }) => `${kind} ${server}`)).toEqual(['ask n3', 'again n2']);
     expect(scene.pills[0]?.lines).toEqual(['ASK n2']);
   });
 
-  test('the pill of a redirect or an error is right above the server that sent it, and clear of the numbers', () => {
-    const type = fontSizesFor(stages[stage].width, stages[stage].theme);
+  test('the pill of a redirect or an error is right above the server that sent it', () => {
     for (const input of [halfMoved, crossSlot]) {
       const { pills, rays, cards, layout } = drawn(input, stage).scene;
       const card = cards.find(({ name }) => name === rays[0]?.server)?.box;
       const [pill] = pills;
       if (!pill || !card || !layout.bar) throw new Error('the pill, the card or the bar is missing');
       expect(overlaps(boxAround({ ...pill, r: 1 }), { ...card, top: layout.bar.bottom })).toBe(true);
-      const badges = rays.flatMap((ray) => (ray.step ? boxAround(stepBadge(ray, type)) : []));
-      expect(badges.filter((box) => overlaps(box, pillBox(pill)) || box.right > layout.grid.right)).toEqual(
-        [],
-      );
     }
   });
 
@@ -157,19 +147,16 @@ describe.each(['laptop', 'phone', 'projector'] as const)('on a %s', (stage) => {
     expect(textsOf(scene).filter((text) => text.startsWith('+'))).toEqual([]);
   });
 
-  test('a command and its numbered steps leave the slot numbers readable', () => {
+  test('the arrows of a redirect leave the slot numbers readable', () => {
     const { root, scene } = drawn(askedUnderLoad, stage);
     const { top = 0, bottom = Infinity } = scene.layout.bar ?? {};
-    const badges = scene.rays.map(({ from, to, stepAt = 0.5 }) => [pointBetween(from, to, stepAt).y]);
-    expect(scene.rays.map(({ step }) => step)).toEqual([1, 2]);
+    expect(scene.rays.map(({ kind }) => kind)).toEqual(['request', 'moved']);
     expect(shaftsIn(root)).not.toEqual([]);
-    expect(
-      [...shaftsIn(root), ...badges].filter((ys) => Math.min(...ys) < bottom && Math.max(...ys) > top),
-    ).toEqual([]);
+    expect(shaftsIn(root).filter((ys) => Math.min(...ys) < bottom && Math.max(...ys) > top)).toEqual([]);
   });
 
   test('a request through the pin of its key goes on below the bar, and the pin keeps clear of the client', () => {
-    const { rays, pins, clients, layout } = drawn(typedUnderLoad, stage).scene;
+    const { rays, pins, clients, layout } = drawn(typed, stage).scene;
     const [pin] = pins;
     if (!pin?.box || !layout.bar) throw new Error('the pin or the bar is missing');
     expect(rays.map(({ from }) => from)).toEqual([{ x: pin.x, y: layout.bar.bottom + 2 }]);

@@ -115,11 +115,10 @@ function workloadOffers({ config, past, servers, readFrom, rate = 0, keys = 0 }:
 function clientOffers(who: string, context: MenuContext): Offer[] {
   const { nodes, isApart, processes } = context;
   // redis-cli runs on its server's machine, so no cut can part the two.
-  if (!isClientName(who) && !isTrafficName(who)) return workloadOffers(context);
-  if (!processes.includes(who)) return [];
+  if (!processes.includes(who) || !(isClientName(who) || isTrafficName(who))) return [];
   const isCut = nodes.some(({ name }) => isApart(who, name));
   return [
-    ...workloadOffers(context),
+    ...(isTrafficName(who) ? workloadOffers(context) : []),
     isCut
       ? createOffer('healAll', {}, { type: 'heal' })
       : createOffer(

@@ -1,7 +1,7 @@
 // Lays out a client's card for every view: its name, its command, the reply and its slot table. With little
 // room, shorter texts are used and parts are dropped. Pure.
 import { shownName } from '../../engine/names';
-import { isRedirectTheSubject, requestDetailOf, masterLookupPattern } from '../diagram/requestRays';
+import { requestDetailOf, masterLookupPattern } from '../diagram/requestRays';
 import type { Point } from '../diagram/geometry';
 import { displayName } from '../diagram/abbreviations';
 import type { ClientLine, ClientShape, SlotTableCell, Tone } from '../diagram/shapes';
@@ -77,7 +77,7 @@ function outcomeWordings({ command, delivery, namesServer }: ClientContent, inpu
     ? [[text], text.split(/ (?=\S+$)/)].map((lines) => cardTexts('detail', tone, ...lines))
     : [];
   const hop = command.hops.at(-1);
-  if (hop?.how !== 'ok' || hop.answer.endsWith('…') || isRedirectTheSubject(command, input)) return details;
+  if (hop?.how !== 'ok' || hop.answer.endsWith('…')) return details;
   const answer = masterLookupPattern.test(command.text) ? masterNamedInReply(hop, input) : hop.answer;
   const short = answer.replace('(integer) ', '');
   const replies = [
@@ -127,6 +127,7 @@ function wrapIntoRows(items: readonly CardItem[], width: number, em: number): Ca
 /** Chooses the fullest texts for a client's card that fit the limits, and arranges them in rows. */
 export function fitCard(content: ClientContent, room: CardLimits, request: CardRequest): ClientCard {
   const { input, type, measure } = request;
+  const showsCommand = content.command !== null && !content.hidesCommand;
   const em = type.mono;
   const innerWidth = room.width - 4;
   const itemsOf = (all: readonly CardText[]): CardItem[] =>
@@ -153,8 +154,13 @@ export function fitCard(content: ClientContent, room: CardLimits, request: CardR
   };
   const titledTable = [...itemsOf(cardTexts('detail', 'quiet', input.texts.clients.table)), table];
   for (const tails of content.table.length > 0 ? [[titledTable, [table]], [[]]] : [[[]]]) {
-    const omitsSlot = room.omitsSlot === true || content.namesServer || tails.length > 1;
-    for (const body of [...bodyWordings(content, omitsSlot, input), ...(content.command ? [] : [[]])])
+    const omitsSlot =
+      room.omitsSlot === true ||
+      content.namesServer ||
+      tails.length > 1 ||
+      input.subject?.isAboutSlots === false;
+    const bodies = content.hidesCommand ? [] : bodyWordings(content, omitsSlot, input);
+    for (const body of [...bodies, ...(showsCommand ? [] : [[]])])
       for (const tail of tails) {
         const head = [...name, ...itemsOf(body)];
         const wrap = (items: readonly CardItem[]) => wrapIntoRows(items, innerWidth - em / 2, em);

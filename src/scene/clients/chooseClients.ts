@@ -1,8 +1,16 @@
 // Chooses which clients are drawn, and what each one's card should say. Pure.
 // Boundary: no pixels; card.ts fits the text, and a view places the cards.
-import { inOrder, isClientName, isNamedClient, isTrafficName, shownName } from '../../engine/names';
+import {
+  inOrder,
+  isClientName,
+  isNamedClient,
+  isTrafficName,
+  isWorkloadName,
+  shownName,
+} from '../../engine/names';
 import type { FormattedClient } from '../../worker/messages/formatRequest';
-import { senderNameOf, isRequestMuted, isSuccessfulPublish } from '../diagram/requestRays';
+import { createCutTest } from '../../story/state/cuts';
+import { senderNameOf, isRedirectHop, isRequestMuted, isSuccessfulPublish } from '../diagram/requestRays';
 import type { SlotTableCell } from '../diagram/shapes';
 import type { Exchange, Hop, StageInput } from '../diagram/input';
 import { truncateInMiddle, truncateWithEllipsis } from '../../story/commands/text';
@@ -19,6 +27,8 @@ export interface ClientContent {
    */
   readonly isSender: boolean;
   readonly command: Exchange | null;
+  /** Whether the card is the clients' box, which shows no command. A pill at the arrow may show it. */
+  readonly hidesCommand: boolean;
   /** Whether the reply names its server, because other clients may have asked a different one. */
   readonly namesServer: boolean;
   readonly lookup: Hop | null;
@@ -37,6 +47,7 @@ export const sharedClientCard = (name: string | null, ...labels: (readonly strin
   labels,
   isSender: false,
   command: null,
+  hidesCommand: false,
   namesServer: false,
   lookup: null,
   delivery: null,
@@ -46,7 +57,7 @@ export const sharedClientCard = (name: string | null, ...labels: (readonly strin
 /**
  * Returns the names of the clients that should get a card besides the sender of the `featured` request. By
  * priority, they are: subscribers that receive what it publishes, the selected client, named clients, and
- * clients whose last command used its key.
+ * clients whose last commands used its key, if there are several.
  */
 function otherRelevantClients(
   { clientDetails = [], selection }: StageInput,
@@ -54,11 +65,12 @@ function otherRelevantClients(
 ): string[] {
   const recent = clientDetails.filter(({ name }) => !isTrafficName(name)).toReversed();
   const key = featured && featured.hops.length > 0 && isClientName(featured.client) ? featured.key : null;
+  const keyUsers = recent.filter(({ name, last }) => key !== null && isClientName(name) && last?.key === key);
   return [
     ...recent.filter(({ delivery }) => delivery && isSuccessfulPublish(featured)),
     ...recent.filter(({ name }) => name === selection),
     ...recent.filter(({ label }) => label),
-    ...recent.filter(({ name, last }) => key !== null && isClientName(name) && last?.key === key),
+    ...(keyUsers.some(({ name }) => name !== featured?.client) ? keyUsers : []),
   ].map(({ name }) => name);
 }
 
@@ -78,8 +90,8 @@ function clientTitles(
 
 /**
  * Returns the cells of a client's slot table, or none if the table is hidden. A selected client shows its
- * table. If there is only one client on the stage, it also shows the table during a redirect. If that client
- * has a name, it shows the table while an entry is stale or has just been corrected, too.
+ * table. If there is only one client on the stage, it also shows the table during its own redirect. If that client
+ * has a name, it shows a stale or corrected table under an author's text about slots, too.
  */
 function visibleSlotTable(
   client: FormattedClient,
@@ -88,12 +100,38 @@ function visibleSlotTable(
   input: StageInput,
 ): SlotTableCell[] {
   if (!client.table || input.hidesConditions) return [];
-  const isWanted =
-    input.selection === client.name ||
-    (isOnlyClient && exchange?.hops.some(({ how }) => how === 'moved' || how === 'ask'));
-  if (!isWanted && !(isOnlyClient && client.label)) return [];
+  const isWanted = input.selection === client.name || (isOnlyClient && exchange?.hops.some(isRedirectHop));
+  if (!isWanted && !(isOnlyClient && client.label && input.subject?.isAboutSlots)) return [];
   const cells = slotTableCells(client.table, exchange, input);
   return isWanted || cells.some(({ state }) => state !== 'right') ? cells : [];
+}
+
+/** Whether a client has a name, or reaches other nodes than the workload, so that the clients' box cannot stand for it. */
+function standsApart(client: string, workload: string, { cuts, nodes }: StageInput): boolean {
+  const isCut = createCutTest(cuts);
+  return (
+    isNamedClient(client) ||
+    (isClientName(client) && nodes.some(({ name }) => isCut(client, name) !== isCut(workload, name)))
+  );
+}
+
+/** Whether a command without a key, such as REPLICAOF, has got a plain OK. Its effect says more than its arrow. */
+export const isPlainOk = ({ key, hops }: Exchange): boolean => key === null && hops.at(-1)?.answer === 'OK';
+
+/**
+ * Returns the names of the clients that get a card, and the card from which the `featured` request starts. The
+ * clients' box always stays, and stands for the sender unless that needs a card of its own.
+ */
+function cardNames(input: StageInput, featured: Exchange | null, maxCount: number) {
+  const sender = featured?.client;
+  const traffic = sender && isTrafficName(sender) ? sender : input.processes.findLast(isTrafficName);
+  const others = otherRelevantClients(input, featured);
+  const hasOwnCard =
+    sender !== undefined && (!traffic || others.includes(sender) || standsApart(sender, traffic, input));
+  const wanted = [...(traffic ? [traffic] : []), ...(hasOwnCard ? [sender] : []), ...others];
+  const names = [...new Set(wanted)].slice(0, maxCount).toSorted(inOrder);
+  if (!featured || names.includes(featured.client)) return { names, origin: sender };
+  return { names, origin: isPlainOk(featured) ? undefined : traffic };
 }
 
 /** Returns the contents of the client cards to draw: at least one and at most `maxCount`, sorted by name. */
@@ -106,12 +144,7 @@ export function chooseClients(
   // A command that finished long ago gives way to the named clients.
   const isOver = exchange?.hops.length === 0 && exchange.done && clientDetails.some(({ label }) => label);
   const featured = exchange && !isOver && !isRequestMuted(exchange, input) ? exchange : null;
-  const others = otherRelevantClients(input, featured);
-  const workloadClients = others.length > 0 || !featured ? processes.filter(isTrafficName).slice(-1) : [];
-  const wanted = featured
-    ? [featured.client, ...others, ...workloadClients]
-    : [...workloadClients, ...others];
-  const names = [...new Set(wanted)].slice(0, maxCount).toSorted(inOrder);
+  const { names, origin = exchange?.client } = cardNames(input, featured, maxCount);
   if (names.length === 0)
     return [{ ...sharedClientCard(senderNameOf(processes, exchange), [texts.idle]), isSender: true }];
   const isRunning = (server?: string) =>
@@ -125,14 +158,16 @@ export function chooseClients(
       !isOnlyClient &&
       subject?.message !== 'vote' &&
       (!ownRequest || ownRequest.number === client?.last?.number);
-    const command = activeRequest ?? (showsLastCommand ? client?.last : null) ?? ownRequest;
+    const guestRequest = name === origin && !ownRequest ? featured : null;
+    const command = guestRequest ?? activeRequest ?? (showsLastCommand ? client?.last : null) ?? ownRequest;
     return {
       name: name || null,
       labels: clientTitles(name, ownRequest?.program || client?.label, isOnlyClient, input).map((label) => [
         label,
       ]),
-      isSender: exchange?.client === name,
+      isSender: name === origin,
       command,
+      hidesCommand: isWorkloadName(name) || guestRequest !== null,
       namesServer: !isOnlyClient,
       lookup: (activeRequest?.number === client?.last?.number && client?.lookup?.hops.at(-1)) || null,
       delivery:

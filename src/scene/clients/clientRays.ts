@@ -1,17 +1,19 @@
 // Computes a client's rays (its arrows to servers), and the callout: the one reply that is written at a ray
 // instead of on the card. Pure.
+import { isTrafficName } from '../../engine/names';
 import {
   answeredHop,
   isOutgoingRay,
   requestRays,
   masterLookupPattern,
   replyWordings,
+  requestDetailOf,
 } from '../diagram/requestRays';
 import type { Point } from '../diagram/geometry';
 import type { ClientShape, RayKind, RayShape } from '../diagram/shapes';
-import type { Exchange, StageInput } from '../diagram/input';
+import type { Exchange, Hop, StageInput } from '../diagram/input';
 import type { ClientContent } from './chooseClients';
-import { masterNamedInReply } from './commandWordings';
+import { commandWordings, masterNamedInReply } from './commandWordings';
 
 /**
  * Returns all rays of a client: its question to a sentinel, its request, and a Pub/Sub message that it gets.
@@ -41,23 +43,43 @@ export interface RayCallout {
   readonly wordings: readonly (readonly string[])[];
 }
 
+function lookupWordings(lookup: Hop, input: StageInput): RayCallout['wordings'] {
+  const parts = [input.texts.seeks, `→ ${masterNamedInReply(lookup, input)}`];
+  return [[parts.join(' ')], parts];
+}
+
 /**
- * Returns the text to write at one of a client's rays: a redirect, an error, a reply for which the card has
- * no room, or else the question to a sentinel. Null if there is none of these.
+ * Returns the alternative texts of a command that starts at the clients' box, with its outcome. There are none
+ * for the workload, or in the playground, where the field or the terminal has the answer.
+ */
+function guestWordings(command: Exchange, input: StageInput): RayCallout['wordings'] {
+  const hop = command.hops.at(-1);
+  if (!hop || input.isPlayground || isTrafficName(command.client)) return [];
+  const commands = commandWordings(command).map((parts) => parts.join(' '));
+  if (hop.how === 'waiting') return commands.map((text) => [text]);
+  const outcome = hop.answer || requestDetailOf(command, input.texts).text;
+  return [...commands.map((text) => [text, `→ ${outcome}`]), [outcome]];
+}
+
+/**
+ * Returns the text to write at one of a client's rays: a redirect, an error, a command or reply that the card
+ * does not show, or else the question to a sentinel. Null if there is none of these.
  */
 export function rayCalloutOf(
-  { isSender, command, lookup }: ClientContent,
+  { isSender, command, hidesCommand, lookup }: ClientContent,
   { lines }: ClientShape,
   rays: readonly RayShape[],
   input: StageInput,
 ): RayCallout | null {
-  if (!isSender || !command || masterLookupPattern.test(command.text)) return null;
-  const hop = answeredHop(command);
-  const ray = rays.findLast(({ server }) => server === hop?.to);
-  if (hop && ray && (hop.how !== 'ok' || lines.every(({ kind }) => kind !== 'reply')))
-    return { ray, wordings: replyWordings(hop, input) };
+  if (!isSender || !command) return null;
+  const answered = answeredHop(command);
+  const ray = rays.findLast(({ server }) => server === (answered ?? command.hops.at(-1))?.to);
+  const atRay = (wordings: RayCallout['wordings']) => (ray && wordings.length > 0 ? { ray, wordings } : null);
+  if (masterLookupPattern.test(command.text))
+    return hidesCommand && answered?.how === 'ok' ? atRay(lookupWordings(answered, input)) : null;
+  if (hidesCommand && (!answered || answered.how === 'ok')) return atRay(guestWordings(command, input));
+  if (answered && ray && (answered.how !== 'ok' || lines.every(({ kind }) => kind !== 'reply')))
+    return atRay(replyWordings(answered, input));
   const lookupRay = rays.find(({ kind }) => kind === 'lookup');
-  if (!lookup || !lookupRay) return null;
-  const parts = [input.texts.seeks, `→ ${masterNamedInReply(lookup, input)}`];
-  return { ray: lookupRay, wordings: [[parts.join(' ')], parts] };
+  return lookup && lookupRay ? { ray: lookupRay, wordings: lookupWordings(lookup, input) } : null;
 }

@@ -1,5 +1,4 @@
 // Lists the ways to abbreviate a command on a client's card, the longest first. Pure.
-import { isWorkloadName } from '../../engine/names';
 import { masterLookupPattern } from '../diagram/requestRays';
 import type { Exchange, Hop, StageInput } from '../diagram/input';
 import { displayName } from '../diagram/abbreviations';
@@ -43,14 +42,13 @@ function keyAbbreviations(key: string): string[] {
  * Returns the alternative texts of a command, the longest first. Each has one or two parts, between which a
  * line may break. The last is the command's name alone.
  */
-export function commandWordings({ text: fullText, keys = [], client, program }: Exchange): string[][] {
+export function commandWordings({ text: fullText, keys = [], program }: Exchange): string[][] {
   if (masterLookupPattern.test(fullText)) return [[]]; // the detail says what it asks
   const text = fullText.replace(/^(REPLICAOF NO) /i, '$1\u00a0'); // "REPLICAOF NO" alone would say nothing
   const [verb = '', key] = text.match(argumentPattern) ?? [];
   const complete = text.endsWith('…') ? [] : [[text]];
   if (key === undefined || keys.length > 1) return [...complete, [verb]];
-  const mayAbbreviate = program !== undefined || isWorkloadName(client);
-  const inTwoParts = (mayAbbreviate ? keyAbbreviations(key) : [key]).map((each) => [verb, each]);
+  const inTwoParts = (program === undefined ? [key] : keyAbbreviations(key)).map((each) => [verb, each]);
   return [...complete, [`${verb} ${key}`], ...inTwoParts, [verb]];
 }
 

@@ -24,6 +24,18 @@ function abbreviateByDifference(names: readonly string[]): readonly string[] {
   );
 }
 
+/** Abbreviates each name to its host's number and a letter: 11a for 11-6379, 11b for 11-6380, 12a for 12-6379. */
+function abbreviateByHost(names: readonly string[]): readonly string[] {
+  const counts = new Map<string, number>();
+  return names.map((name) => {
+    const host = numbersOf(name).at(-2);
+    if (host === undefined) return '';
+    const count = counts.get(host) ?? 0;
+    counts.set(host, count + 1);
+    return count < 26 ? host + String.fromCharCode(97 + count) : '';
+  });
+}
+
 /** Returns a name's initials and numbers: M for master, M1 for master1, RM for redis-master. */
 const initialsOf = (name: string): string =>
   splitName(name)
@@ -48,6 +60,7 @@ export function abbreviateNames(
     longNames.map((name) => numbersOf(name).at(-1) ?? ''),
     abbreviateByDifference(longNames),
     longNames.map((name) => numbersOf(name).at(-2) ?? ''),
+    abbreviateByHost(longNames),
     initials,
     longNames.map((name) => name.slice(0, 3)),
   ];

@@ -7,7 +7,7 @@ import type { Path } from './paths';
 import type { MeshLine } from './shapes';
 import type { NodeView, StageInput } from './input';
 
-export const showsMesh = ({ hasMesh, subject }: StageInput): boolean =>
+const showsMesh = ({ hasMesh, subject }: StageInput): boolean =>
   Boolean(hasMesh) || subject?.message === 'gossip';
 
 /** Whether the mesh is shown, and may join these two nodes. */

@@ -4,12 +4,11 @@
 import { isClientName, isTrafficName, isWorkloadName } from '../../engine/names';
 import { WHOLE_WORLD_SUBJECT } from '../../story/subjects/subject';
 import type { Subject } from '../../story/subjects/subject';
-import type { Circle, Point } from './geometry';
+import type { Point } from './geometry';
 import { displayName } from './abbreviations';
-import { pointAt, straightPath } from './paths';
+import { straightPath } from './paths';
 import type { RayKind, RayShape, Tone } from './shapes';
 import type { Exchange, Hop, StageInput, StageTexts } from './input';
-import type { FontSizes } from './fontSizes';
 
 export const rayTones: Readonly<Record<RayKind, Tone>> = {
   request: 'quiet',
@@ -52,7 +51,8 @@ export const isSuccessfulShutdown = ({ text, hops }: Pick<Exchange, 'text' | 'ho
   /^SHUTDOWN\b/i.test(text) && hops.at(-1)?.how === 'disconnected';
 
 export const isOutgoingRay = (kind: RayKind) => ['request', 'again', 'lookup', 'lost'].includes(kind);
-const isRedirectHop = (hop: Hop | undefined) => hop?.how === 'moved' || hop?.how === 'ask';
+export const isRedirectHop = (hop: Hop | undefined) => hop?.how === 'moved' || hop?.how === 'ask';
+export const isRedirectRay = ({ kind }: RayShape) => kind === 'moved' || kind === 'ask';
 
 /** How far the outgoing and the returning ray each lie from the middle line, px. */
 const RAY_OFFSET_PX = 5;
@@ -68,8 +68,8 @@ export const answeredHop = (exchange: Exchange): Hop | undefined =>
   shownHops(exchange).findLast(isRedirectHop) ?? shownHops(exchange).findLast(({ answer }) => answer !== '');
 
 /**
- * Returns the rays of a request. `lineTo` gives the line from the client to a server, or undefined if that
- * server is not drawn.
+ * Returns the rays of a request's latest hop. Of a redirect that led to it, only the reply stays, as a faint ray.
+ * `lineTo` gives the line from the client to a server, or undefined if that server is not drawn.
  */
 export function requestRays(
   exchange: Exchange,
@@ -79,21 +79,21 @@ export function requestRays(
   return shown.flatMap((hop, index) => {
     const line = lineTo(hop.to);
     if (!line) return [];
-    const kinds = isSuccessfulShutdown(exchange) ? (['request'] as const) : rayKindsOf(hop, index > 0);
-    return kinds.map((kind, leg) => {
+    const past = index < shown.length - 1;
+    const legs = isSuccessfulShutdown(exchange) ? (['request'] as const) : rayKindsOf(hop, index > 0);
+    const kinds = past ? legs.slice(1) : legs;
+    return kinds.map((kind) => {
       const [start, end] = isOutgoingRay(kind) ? line : [line[1], line[0]];
-      const [from = start, to = end] = straightPath(start, end, kinds.length > 1 ? RAY_OFFSET_PX : 0).points;
+      const [from = start, to = end] = straightPath(start, end, legs.length > 1 ? RAY_OFFSET_PX : 0).points;
       const key = `${exchange.client}#${exchange.number} ${hop.to} ${hop.askedAt} ${isOutgoingRay(kind) ? 'there' : 'back'}`;
-      const step = 1 + 2 * index + leg;
       return {
         key,
         kind,
         server: hop.to,
-        past: false,
+        past,
         from,
         to,
         ...(kind === 'error' && !isTrafficName(exchange.client) && { isRefusal: true as const }),
-        ...(isRedirectHop(shown[0]) && step <= 3 && { step }),
       };
     });
   });
@@ -171,29 +171,35 @@ export function replyWordings(
   return [[`${code} ${target}`], [code, target], [code]];
 }
 
-/**
- * Returns the circle for a ray's step number. It lies to the right of the ray, away from the opposite ray.
- */
-export function stepBadge({ from, to, stepAt = 0.5, stepGap = 1 }: RayShape, { mono }: FontSizes): Circle {
-  const r = mono * 0.68;
-  return { ...pointAt(straightPath(from, to, r + stepGap), stepAt), r };
-}
-
 /** The request number that marks a client library's own question to a sentinel. */
 const SENTINEL_LOOKUP_NUMBER = 0;
+
+/** The requests without their redirects. The stage tells by a request's identity whether it has changed. */
+const directRequests = new WeakMap<Exchange, Exchange>();
+
+/** Returns a request without the redirects that its client has followed. */
+function withoutFollowedRedirects(exchange: Exchange): Exchange {
+  const hops = exchange.hops.filter((hop, at, all) => at === all.length - 1 || !isRedirectHop(hop));
+  if (hops.length === exchange.hops.length) return exchange;
+  const direct = directRequests.get(exchange) ?? { ...exchange, hops };
+  directRequests.set(exchange, direct);
+  return direct;
+}
 
 /**
  * Returns the request if it should be drawn with arrows and text, else null. A request of the workload is
  * only drawn as one of the moving dots, unless the headline is about a request. CLIENT SETNAME is left out,
- * since the client's card shows the new name.
+ * since the client's card shows the new name. A followed redirect is left out under a text about something else.
  */
 export function requestToDraw(
   exchange: Exchange | null,
   { subject, requests, hidesConditions }: StageInput,
 ): Exchange | null {
-  if (/^CLIENT SETNAME /i.test(exchange?.text ?? '') && exchange?.hops.at(-1)?.how === 'ok') return null;
-  if (!exchange || !requests || hidesConditions || !isWorkloadName(exchange.client)) return exchange;
-  return subject?.message === 'request' ? exchange : null;
+  if (!exchange) return null;
+  if (/^CLIENT SETNAME /i.test(exchange.text) && exchange.hops.at(-1)?.how === 'ok') return null;
+  if (requests && !hidesConditions && isWorkloadName(exchange.client) && subject?.message !== 'request')
+    return null;
+  return (subject?.isAboutSlots ?? !mutesRequests(subject)) ? exchange : withoutFollowedRedirects(exchange);
 }
 
 /**

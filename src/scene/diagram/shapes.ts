@@ -235,12 +235,6 @@ export interface RayShape {
   readonly past: boolean;
   /** Set on the reply by which a server refuses a person's command. A cross marks the server's end. */
   readonly isRefusal?: true;
-  /** The ray's step number in a redirect: 1 asked, 2 redirected, 3 asked again. */
-  readonly step?: number;
-  /** The fraction of the ray's length at which the step number is drawn. The default is 0.5. */
-  readonly stepAt?: number;
-  /** The distance between the ray and the circle of its step number, px. */
-  readonly stepGap?: number;
 }
 
 /** A pill: the rounded box that holds a reply's text. `x` and `y` are its centre. */

@@ -1,6 +1,6 @@
-// Draws a client's request as SVG: its rays (arrows), their step numbers, and the pills that hold replies. A
+// Draws a client's request as SVG: its rays (arrows), and the pills that hold replies. A
 // new ray grows from its sender.
-import { isOutgoingRay, stepBadge, rayTones } from '../diagram/requestRays';
+import { isOutgoingRay, isRedirectRay, rayTones } from '../diagram/requestRays';
 import { pointBetween, distance, pathThrough } from '../diagram/geometry';
 import type { Point } from '../diagram/geometry';
 import { arrowHead } from '../diagram/paths';
@@ -13,7 +13,7 @@ import type { Layers } from './layers';
 
 /** Draws a ray up to the fraction `share` of its length, with the arrowhead at that end. */
 function drawRayUpTo(group: SVGGElement, ray: RayShape, share: number, headSize: number): void {
-  const { from, to, step, kind, gap, rest = [] } = ray;
+  const { from, to, kind, gap, rest = [] } = ray;
   const tip = pointBetween(from, to, share);
   const endsAfterDetour = rest.length > 1 && isOutgoingRay(kind) && share === 1;
   const detour = endsAfterDetour
@@ -33,7 +33,11 @@ function drawRayUpTo(group: SVGGElement, ray: RayShape, share: number, headSize:
   setLine(group.querySelector('line'), from, gap ? clampedPointAt(gap[0]) : shaftEnd);
   if (gap) setLine(group.querySelector('.hs-beyond'), clampedPointAt(gap[1]), shaftEnd);
   // A redirect gets an outline, so that it stays visible where it crosses the slots.
-  setAttribute(group.querySelector('.hs-casing'), 'd', step && !gap ? pathThrough([from, shaftEnd]) : null);
+  setAttribute(
+    group.querySelector('.hs-casing'),
+    'd',
+    isRedirectRay(ray) && !gap ? pathThrough([from, shaftEnd]) : null,
+  );
   const [before = from, end = tip] = endsAfterDetour ? rest.slice(-2) : [];
   if (share > 0.05) setAttribute(group.querySelector('.hs-head'), 'd', arrowHead(end, before, headSize));
 }
@@ -103,26 +107,6 @@ export function drawRays(layers: Layers, { rays }: Pick<Scene, 'rays'>, brush: D
       tween(element, 'reach', timing, (share) => drawRayUpTo(element, ray, share, brush.head));
     },
   );
-  drawSteps(layers.steps, rays, brush);
-}
-
-function drawSteps(layer: Layer, rays: readonly RayShape[], { type }: DrawOptions): void {
-  layer
-    .selectAll<SVGGElement, RayShape>('g.hs-step')
-    .data(rays.filter(({ step }) => step))
-    .join((enter) => {
-      const group = enter.append('g').attr('class', 'hs-step');
-      group.append('circle');
-      group.append('text');
-      return group;
-    })
-    .each(function place(ray) {
-      const { x, y, r } = stepBadge(ray, type);
-      setAttribute(this, 'transform', `translate(${x.toFixed(1)},${y.toFixed(1)})`);
-      setAttribute(this.querySelector('circle'), 'r', r.toFixed(1));
-      setAttribute(this.querySelector('text'), 'font-size', `${type.mono}`);
-      setTextContent(this.querySelector('text'), `${ray.step}`);
-    });
 }
 
 export function drawPills(layer: Layer, { pills }: Pick<Scene, 'pills'>, brush: DrawOptions): void {

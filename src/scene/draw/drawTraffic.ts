@@ -99,8 +99,7 @@ export function drawTraffic(
       return group;
     })
     .each(function place([key, groupStreams]) {
-      const [lane = null, casing = null, requests = null, stop = null, failures = null] =
-        this.children;
+      const [lane = null, casing = null, requests = null, stop = null, failures = null] = this.children;
       const dots = groupStreams.flatMap((stream) => stream.dots);
       const overSlots = dots.filter(({ isOverSlots }) => isOverSlots);
       const coloured = dots.filter(({ isOverSlots }) => !isOverSlots);

@@ -25,17 +25,7 @@ const layersBelowDots = [
   ] as const),
 ] as const;
 /** The layers above the canvas of message dots, so that text stays readable while messages pass. */
-const layersAboveDots = [
-  'steps',
-  'tags',
-  'data',
-  'losses',
-  'client',
-  'arrows',
-  'labels',
-  'chips',
-  'pills',
-] as const;
+const layersAboveDots = ['tags', 'data', 'losses', 'client', 'arrows', 'labels', 'chips', 'pills'] as const;
 
 export type Layers = Readonly<
   Record<(typeof layersBelowDots)[number] | (typeof layersAboveDots)[number], Layer>

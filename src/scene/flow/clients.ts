@@ -4,10 +4,10 @@
 import { CLIENTS, isClientName, isTrafficName, shownName } from '../../engine/names';
 import { rayCalloutOf, clientRays } from '../clients/clientRays';
 import { fitCard, placeCard } from '../clients/card';
-import { MAX_CLIENT_CARDS, chooseClients, sharedClientCard } from '../clients/chooseClients';
+import { MAX_CLIENT_CARDS, chooseClients, isPlainOk, sharedClientCard } from '../clients/chooseClients';
 import type { ClientContent } from '../clients/chooseClients';
 import { createCutTest } from '../../story/state/cuts';
-import { isRequestMuted } from '../diagram/requestRays';
+import { isRedirectRay, isRequestMuted } from '../diagram/requestRays';
 import { distance, pointTowards } from '../diagram/geometry';
 import type { Box, Point } from '../diagram/geometry';
 import type { NodePosition } from '../diagram/layout';
@@ -134,9 +134,10 @@ function steadyRayKind(
  * Whether a request is too ordinary to draw: a workload request that a master serves or that concerns neither a row nor the headline,
  * or a plain OK to a command without a key.
  */
-function isRoutine({ client, key, hops }: Exchange, { input, layout }: FlowSceneRequest): boolean {
+function isRoutine(exchange: Exchange, { input, layout }: FlowSceneRequest): boolean {
+  const { client, hops } = exchange;
   if (client === CLIENTS) return false;
-  if (!isTrafficName(client)) return key === null && hops.at(-1)?.answer === 'OK';
+  if (!isTrafficName(client)) return isPlainOk(exchange);
   const roleOf = (name: string) => input.nodes.find((node) => node.name === name)?.role;
   return (
     hops.every(({ to, how }) => roleOf(to) === 'master' && (how === 'ok' || how === 'waiting')) ||
@@ -198,7 +199,7 @@ function steadyRays(
   rays: readonly RayShape[],
   { input, layout }: FlowSceneRequest,
 ): RayShape[] {
-  if (rays.some(({ step }) => step)) return []; // they would pass for steps of the redirect
+  if (rays.some(isRedirectRay)) return []; // they would pass for steps of the redirect
   if (input.deployment === 'cluster' && arrowMessagesIn(input, []).length > 0) return []; // the servers' arrows need the room
   const requests = requestsByServer(input);
   return input.nodes.filter(isServer).flatMap((node) => {
@@ -292,10 +293,11 @@ function contentsOn(
   { input, layout }: FlowSceneRequest,
 ) {
   if (layout.islands.length === 1) return chooseClients(input, exchange, maxCards);
-  if (exchange && !isRequestMuted(exchange, input)) return chooseClients(input, exchange, 1);
+  if (exchange && !isRequestMuted(exchange, input))
+    return chooseClients({ ...input, processes: placed.names }, exchange, 1);
   const [ownCard] = lastCommandCards(placed, input);
   if (ownCard) return [ownCard];
-  const name = exchange?.client ?? placed.names[0] ?? null;
+  const name = placed.names.findLast(isTrafficName) ?? exchange?.client ?? placed.names[0] ?? null;
   const first = layout.clients.find(({ names }) => name !== null && names.includes(name));
   const { clients, sameClients } = input.texts.flow;
   const label = placed.names.length === 1 && input.clientDetails?.find((each) => each.name === name)?.label;
@@ -369,9 +371,7 @@ export function flowClientShapes(request: FlowSceneRequest) {
         callout: showsRequest ? rayCalloutOf(content, shape, cardRays, input) : null,
       };
     });
-    const rays = cards.flatMap(({ cardRays }) =>
-      showsRequest ? cardRays : cardRays.map(({ step: _, ...ray }) => ray),
-    );
+    const rays = cards.flatMap(({ cardRays }) => cardRays);
     const clients = cards.map(({ shape }) => shape);
     const box = clients[0]?.box ?? placed.box;
     const boxes = clients.map((each) => each.box);

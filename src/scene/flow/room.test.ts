@@ -2,7 +2,6 @@
 import { expect, test } from 'vitest';
 import { catalogue as en } from '../../i18n/en';
 import { catalogue as ko } from '../../i18n/ko';
-import { stepBadge } from '../diagram/requestRays';
 import { pillBox } from '../diagram/textBounds';
 import { boxAround, overlaps } from '../diagram/geometry';
 import type { Box } from '../diagram/geometry';
@@ -29,13 +28,10 @@ function scenesOf(given: StageInput, exchange: Exchange | null = null): FlowScen
       const letters = { type: fontSizesFor(size.width, theme), measure: estimateTextWidth };
       const layout = flow.createLayout()({ input, size, ...letters });
       const scene = flow.scene({ input, layout, exchange, quiet: false, ...letters });
-      const boxes = [
-        ...flowOccupiedBoxes(scene, letters),
-        ...scene.pills.map(pillBox),
-        ...scene.rays.flatMap((ray) =>
-          ray.step ? boxAround({ ...stepBadge(ray, letters.type), r: 5 }) : [],
-        ),
-      ].map((box) => ({ ...box, bottom: box.bottom - 0.5 }));
+      const boxes = [...flowOccupiedBoxes(scene, letters), ...scene.pills.map(pillBox)].map((box) => ({
+        ...box,
+        bottom: box.bottom - 0.5,
+      }));
       const isWrong = (box: Box): boolean =>
         Math.min(box.left, box.top, size.width - box.right, size.height - box.bottom) < 0 ||
         boxes.some((other) => other !== box && overlaps(box, other));
@@ -97,7 +93,7 @@ test('without a fault, the rows are those of the latest action, whatever the hea
   expect(new Set([...rowsAbout('n1'), ...rowsAbout('n3', 'n12')])).toEqual(new Set(['n2 n8']));
 });
 
-test('a redirect has three numbers and names its server, unless the headline is about something else', () => {
+test('a redirect names its server, unless the headline is about something else', () => {
   const hops = [
     { to: 'n2', how: 'moved', answer: `MOVED 7000 ${cluster.nodes[2]?.address}`, askedAt: 0 },
     { to: 'n3', how: 'ok', answer: 'OK', askedAt: 1 },
@@ -110,19 +106,17 @@ test('a redirect has three numbers and names its server, unless the headline is 
     slot: 7000,
     hops,
   } as unknown as Exchange;
-  const steps = ({ rays }: FlowScene): number[] => rays.flatMap(({ step }) => step ?? []);
   const input = { ...inputAfter('cluster masters=6 replicas=1 seed=7'), processes: ['w1'] };
   for (const scene of scenesOf(
     { ...input, subject: { nodes: ['n2', 'n3'], message: 'request' } },
     exchange,
   )) {
-    expect(steps(scene)).toEqual([1, 2, 3]);
+    expect(scene.rays.map(({ kind }) => kind)).toEqual(['moved', 'again']);
     expect(scene.pills[0]?.lines.join(' ')).toMatch(/^MOVED .*n3/);
-    expect(scene.clients[0]?.lines.map(({ text }) => text)).toContain('SET');
   }
   for (const scene of scenesOf({ ...input, subject: { nodes: ['n2', 'n3'] } }, exchange)) {
     expect(scene.rays.map(({ kind }) => kind)).toContain('moved');
-    expect([...steps(scene), ...scene.pills]).toEqual([]);
+    expect(scene.pills).toEqual([]);
   }
 });
 

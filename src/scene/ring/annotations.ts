@@ -6,7 +6,7 @@ import type { StageInput } from '../diagram/input';
 import { hotKeyShape } from './hotKey';
 import { ringNodes } from './nodes';
 import type { RingContext } from './replyPill';
-import { pinnedSlot } from './pin';
+import { pinnedSlot, showsPin } from './pin';
 import type { RingScene } from './shapes';
 import { storageBarShapes } from './storageBars';
 import { tagBox, tagShapes } from './tags';
@@ -33,7 +33,7 @@ export function annotationShapes(
     input: isZoneShownElsewhere ? withoutZoneTexts(input) : input,
   });
   const labels = nodes.flatMap(({ label }) => label ?? []);
-  const slot = input.deployment === 'cluster' ? pinnedSlot(input) : null;
+  const slot = showsPin(input) ? pinnedSlot(input) : null;
   return {
     zones,
     tags,

@@ -1,15 +1,16 @@
 // The client in the middle as text: rays, the one pill, and what its card says.
 import { describe, expect, test } from 'vitest';
-import { stepBadge } from '../diagram/requestRays';
-import { boxAround, distance, overlaps, touchesCircle } from '../diagram/geometry';
+import { boxAround, distance, overlaps } from '../diagram/geometry';
 import type { Exchange, Hop } from '../diagram/input';
-import { answered, redirect, suspicion } from '../testdata/moments';
+import { answered, redirect as busyRedirect, suspicion } from '../testdata/moments';
 import { plainTexts } from '../testdata/texts';
 import { estimateTextWidth, fontSizesFor } from '../diagram/fontSizes';
 import { WHOLE_WORLD_SUBJECT } from '../../story/subjects/subject';
-import type { Subject } from '../../story/subjects/subject';
 import { ringClientShapes } from './client';
 import { createLayoutCache, cachedRingLayout } from './layoutCache';
+
+/** A redirect in a run without a workload, in which the sender has the only card. */
+const redirect = { ...busyRedirect, processes: ['c1'] };
 
 const drawnAt = (width: number, height: number) => ({
   layout: cachedRingLayout(createLayoutCache(), redirect, { width, height }, estimateTextWidth),
@@ -25,7 +26,7 @@ function told(exchange: Exchange | null | undefined, quiet = false, subject = WH
     subject,
   });
   return [
-    ...rays.map(({ kind, past, step }) => `${step ?? 'ray'} ${kind}${past ? ', past' : ''}`),
+    ...rays.map(({ kind, past }) => `ray ${kind}${past ? ', past' : ''}`),
     ...pills.map(({ tone, lines }) => `pill ${tone} "${lines.join(' ')}"`),
     ...(mark ? ['mark'] : []),
     ...clients.map(({ lines }) =>
@@ -39,11 +40,10 @@ const answer = (how: Hop['how'], text: string): Exchange | undefined =>
   asked && { ...asked, hops: [{ to: 'n3', how, answer: text, askedAt: 1, answeredAt: 2 }] };
 
 describe('a redirect', () => {
-  test('is the way to the wrong server, its answer with the text, and the way to the right one', () => {
+  test('is the faint answer of the wrong server with its text, and the way to the right one', () => {
     expect(told(redirect.exchanges[0])).toEqual([
-      '1 request',
-      '2 moved',
-      '3 again',
+      'ray moved, past',
+      'ray again',
       'pill redirected "MOVED to n3"',
       'mark',
       'client "SET foo bar" "slot 12182" quiet',
@@ -51,16 +51,15 @@ describe('a redirect', () => {
   });
   test('can still be read once the right one has answered', () => {
     expect(told(asked)).toEqual([
-      '1 request',
-      '2 moved',
-      '3 again',
+      'ray moved, past',
+      'ray again',
       'pill redirected "MOVED to n3"',
       'mark',
       'client "SET foo bar" "slot 12182" "→ OK" agreed',
     ]);
   });
   test('for this once looks different', () => {
-    expect(told(answer('ask', 'ASK 12182 127.0.0.1:7000')).slice(0, 2)).toEqual(['1 request', '2 ask']);
+    expect(told(answer('ask', 'ASK 12182 127.0.0.1:7000')).slice(0, 2)).toEqual(['ray request', 'ray ask']);
   });
 });
 
@@ -77,11 +76,6 @@ test("a program's long key keeps both its ends", () => {
   const long = asked && { ...asked, program: 'mail', text: 'evalsha bull:mail:stalled-check:4711' };
   const key = ringClientShapes(long ?? null, false, drawnAt(390, 350), redirect).clients[0]?.lines[2];
   expect(key?.text).toMatch(/^bull.*….*4711$/);
-});
-
-test("the workload's long key is abbreviated, and not left out", () => {
-  const long = asked && { ...asked, client: 'w1', text: 'GET bg:1022411234567890' };
-  expect(told(long).at(-1)).toMatch(/"GET" "bg:\d*…\d*890"/);
 });
 
 test.each([
@@ -101,15 +95,6 @@ test('says less on a phone held sideways, and cuts no word', () => {
 
 test('steps back while something else speaks', () => {
   expect(told(asked, true)).toEqual(['mark', 'client "SET foo bar" "slot 12182" "→ OK" agreed']);
-});
-
-test("the workload gives way while the headline is about a person's request", () => {
-  const typed = asked ? { ...asked, client: 'c1' } : null;
-  const hidesWorkload = (quiet: boolean, subject: Subject) =>
-    ringClientShapes(typed, quiet, drawn, { ...answered, subject }).hidesWorkload;
-  expect(hidesWorkload(false, { nodes: ['n3'], message: 'request' })).toBe(true);
-  expect(hidesWorkload(true, { nodes: ['n3'], message: 'request' })).toBe(false);
-  expect(hidesWorkload(false, { nodes: ['n3'] })).toBe(false);
 });
 
 test('a request that gets nil does not have the colour of a success', () => {
@@ -133,10 +118,10 @@ describe.each([
 ])('the pill at %i × %i', (width, height) => {
   const here = drawnAt(width, height);
   const { geometry, positions } = here.layout;
-  test.each([...positions.keys()])('covers no client, node or number when %s answers', (to) => {
+  test.each([...positions.keys()])('covers no client or node when %s answers', (to) => {
     const exchange = answer('moved', 'MOVED 12182 127.0.0.1:7002');
     const hops = exchange?.hops.map((hop) => ({ ...hop, to })) ?? [];
-    const { pills, rays, clients } = ringClientShapes(
+    const { pills, clients } = ringClientShapes(
       exchange ? { ...exchange, hops } : null,
       false,
       here,
@@ -147,7 +132,6 @@ describe.each([
       const box = { left: x - wide / 2, right: x + wide / 2, top: y - high / 2, bottom: y + high / 2 };
       expect(clients.some((client) => overlaps(box, client.box))).toBe(false);
       expect([...positions.values()].some((position) => overlaps(box, boxAround(position)))).toBe(false);
-      expect(rays.some((ray) => touchesCircle(box, stepBadge(ray, here.type)))).toBe(false);
       expect(distance({ x, y }, geometry)).toBeLessThan(geometry.ring);
     }
   });

@@ -7,7 +7,7 @@ import { fitCard, placeCard } from '../clients/card';
 import { MAX_CLIENT_CARDS, chooseClients } from '../clients/chooseClients';
 import type { ClientContent } from '../clients/chooseClients';
 import { createCutTest, isCutFromClients } from '../../story/state/cuts';
-import { isRequestMuted, isOutgoingRay, stepBadge } from '../diagram/requestRays';
+import { isRequestMuted, isOutgoingRay, isRedirectHop } from '../diagram/requestRays';
 import {
   pointBetween,
   fenceRadius,
@@ -19,7 +19,6 @@ import {
 import type { Box, Point } from '../diagram/geometry';
 import type { RayShape } from '../diagram/shapes';
 import type { Exchange, StageInput } from '../diagram/input';
-import { pillBox } from '../diagram/textBounds';
 import { reachTowards } from './crowns';
 import { PILL_CLEARANCE_PX, placeReplyPill } from './replyPill';
 import type { RingContext } from './replyPill';
@@ -27,19 +26,6 @@ import type { RingScene } from './shapes';
 
 /** The gap between two cards, in px. */
 const CARD_GAP_PX = 5;
-
-/**
- * Whether a person's request has the ring to itself: the headline is about it, and no outage makes the
- * workload's failures matter.
- */
-function isRequestAlone(exchange: Exchange | null, input: StageInput): boolean {
-  const { subject, selection, ring } = input;
-  if (!exchange?.hops.length || isTrafficName(exchange.client) || isRequestMuted(exchange, input))
-    return false;
-  return (
-    subject?.message === 'request' && !isTrafficName(selection ?? '') && !ring.some(({ blocker }) => blocker)
-  );
-}
 
 /**
  * Stacks the client cards in the middle of the ring. They are ordered by the height of their servers, so that
@@ -87,10 +73,8 @@ export function ringClientShapes(
   quiet: boolean,
   baseContext: RingContext,
   input: StageInput,
-): Pick<RingScene, 'clients' | 'rays' | 'pills' | 'mark' | 'hidesWorkload'> {
-  const hidesWorkload = !quiet && isRequestAlone(exchange, input);
-  const processes = input.processes.filter((name) => !hidesWorkload || !isTrafficName(name));
-  const cards = input.whatIf ? [] : stackedCards(exchange, baseContext, { ...input, processes });
+): Pick<RingScene, 'clients' | 'rays' | 'pills' | 'mark'> {
+  const cards = input.whatIf ? [] : stackedCards(exchange, baseContext, input);
   const clients = cards.map(({ shape }) => shape);
   const boxes = clients.map(({ box }) => box);
   if (!exchange) return { clients, rays: [], pills: [], mark: null };
@@ -109,7 +93,7 @@ export function ringClientShapes(
   const isInMiddle = isClientName(exchange.client) || isTrafficName(exchange.client);
   const rays = allRays.filter(({ server }) => isInMiddle || !isCutFromClients(server, input.cuts));
   if (isRequestMuted(exchange, input)) {
-    const last = rays.slice(-1).map((ray) => ({ ...ray, past: true, step: undefined }));
+    const last = rays.slice(-1).map((ray) => ({ ...ray, past: true }));
     return { clients, rays: last, pills: [], mark: null };
   }
   const pills = perCard.flatMap(({ card, callout, taken }) => {
@@ -117,19 +101,16 @@ export function ringClientShapes(
     const surroundings = { card, ray: callout.ray, rays: allRays };
     return placeReplyPill(callout.wordings, surroundings, { ...context, taken }) ?? [];
   });
-  const withPills = { ...context, taken: [...context.taken, ...pills.map(pillBox)] };
-  return {
-    clients,
-    hidesWorkload,
-    rays: rays.map((ray) => withFreeStep(ray, withPills)),
-    pills,
-    mark: slotMarkOf(exchange),
-  };
+  return { clients, rays, pills, mark: slotMarkOf(exchange, input) };
 }
 
-/** Returns the mark at the slots of a request's keys. There are several if the request gets CROSSSLOT. */
-function slotMarkOf({ slot, keys = [] }: Exchange): RingScene['mark'] {
-  if (slot === null) return null;
+/**
+ * Returns the mark at the slots of a request's keys. There are several if the request gets CROSSSLOT. A request
+ * of the workload has a mark only if it is redirected.
+ */
+function slotMarkOf({ client, slot, keys = [], hops }: Exchange, { subject }: StageInput): RingScene['mark'] {
+  const isWanted = hops.some(isRedirectHop) || (!isTrafficName(client) && subject?.isAboutSlots !== false);
+  if (slot === null || !isWanted) return null;
   const slots = new Set([slot, ...keys.map(keySlot)]);
   return { angles: [...slots].map((each) => slotAngle(each + 0.5)) };
 }
@@ -142,20 +123,6 @@ const areasBeyondOtherCards = (card: Box, cards: readonly Box[]): Box[] =>
   cards
     .filter((box) => box !== card)
     .map((box) => (box.top < card.top ? { ...box, top: 0 } : { ...box, bottom: Infinity }));
-
-/**
- * Moves a ray's step number along the ray to where it hides no text, or removes the number if there is no
- * such place.
- */
-function withFreeStep(ray: RayShape, { type, taken = [] }: RingContext): RayShape {
-  const moved = ray.step ? [0.5, 0.3, 0.7, 0.15, 0.85, 0, 1].map((stepAt) => ({ ...ray, stepAt })) : [];
-  return (
-    moved.find((each) => !taken.some((box) => touchesCircle(box, stepBadge(each, type)))) ?? {
-      ...ray,
-      step: undefined,
-    }
-  );
-}
 
 /** Returns the point where the line from the middle of a box towards `to` leaves the box. */
 function boxExitPoint({ left, right, top, bottom }: Box, to: Point): Point {

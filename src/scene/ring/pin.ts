@@ -14,6 +14,16 @@ type Keys = Pick<StageInput, 'draftKeys'> & { readonly key?: Pick<StageKey, 'slo
 export const pinnedSlot = ({ draftKeys: [draft] = [], key }: Keys): number | null =>
   draft === undefined ? (key?.slot ?? null) : keySlot(draft);
 
+/**
+ * Whether the ring shows the pin. It does beside a key field, and where the headline is about a slot, a command or
+ * a move of slots.
+ */
+export const showsPin = ({ deployment, hasField, draftKeys = [], subject }: StageInput): boolean =>
+  deployment === 'cluster' &&
+  (draftKeys.length > 0 ||
+    (subject?.isAboutSlots ??
+      (hasField || subject?.message === 'request' || subject?.message === 'migration')));
+
 const PIN_TARGET_RADIUS_PX = 12;
 
 /** Returns the hit target of the pin at this angle, or none if there is no pin or its key has no name. */

@@ -4,7 +4,6 @@ import { overlaps, padBox, polarPoint, touchesCircle } from '../diagram/geometry
 import type { Box } from '../diagram/geometry';
 import type { StageInput } from '../diagram/input';
 import { nodeFootprint } from '../diagram/layout';
-import { stepBadge } from '../diagram/requestRays';
 import { pillBox } from '../diagram/textBounds';
 import { pinnedSlot } from './pin';
 import { crossesBox } from './replyPill';
@@ -56,11 +55,7 @@ export function pinLabelOf(
     ...pills.map(pillBox),
     ...(input.covered ? [input.covered] : []),
   ];
-  const circles = [
-    ...nodes.flatMap((node) => nodeFootprint(node, node.crowned)),
-    ...rays.flatMap((ray) => (ray.step ? stepBadge(ray, type) : [])),
-    ...(layout.arrows ?? []),
-  ];
+  const circles = [...nodes.flatMap((node) => nodeFootprint(node, node.crowned)), ...(layout.arrows ?? [])];
   const masters = [...layout.positions.values()].filter(({ front }) => front);
   const isFree = (box: Box): boolean =>
     box.left > 0 &&

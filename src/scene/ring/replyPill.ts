@@ -15,9 +15,7 @@ export interface RingContext {
   readonly texts: StageTexts;
   readonly type: FontSizes;
   readonly measure: MeasureText;
-  /**
-   * The boxes of clients, labels and chips, which the pill and the step numbers of a redirect must not cover.
-   */
+  /** The boxes of clients, labels and chips, which the pill must not cover. */
   readonly taken?: readonly Box[];
   readonly covered?: Box | null;
 }

@@ -66,7 +66,7 @@ function innerShapes(
   const shapes = ringClientShapes(exchange, quiet, { ...context, covered: input.covered, taken }, input);
   const caption = ringCaptionOf(input, shapes, context);
   const pinLabel = pinLabelOf(input, { ...annotations, ...shapes, caption }, context);
-  return { hidesWorkload: false, ...shapes, caption, pinLabel };
+  return { ...shapes, caption, pinLabel };
 }
 
 export function buildRingScene(

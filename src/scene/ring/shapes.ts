@@ -97,8 +97,6 @@ export interface RingCaption {
 export interface RingScene extends Scene<RingLayout> {
   readonly caption: RingCaption | null;
   readonly pinLabel: RingCaption | null;
-  /** Whether the workload's card and streams give way to a person's request. */
-  readonly hidesWorkload?: boolean;
   readonly segments: readonly SegmentShape[];
   readonly migrations: readonly MigrationShape[];
   readonly zones: readonly ZoneShape[];

@@ -6,14 +6,11 @@ import type { StreamCourse } from '../signs/traffic';
 import { reachTowards } from './crowns';
 import type { RingScene } from './shapes';
 
-/** Returns the course of the requests to a server, or null if that server or the workload is not shown. */
-export function ringStreamTo(
-  server: string,
-  { layout, walls, hidesWorkload }: RingScene,
-): StreamCourse | null {
+/** Returns the course of the requests to a server, or null if that server is not shown. */
+export function ringStreamTo(server: string, { layout, walls }: RingScene): StreamCourse | null {
   const { geometry, positions } = layout;
   const position = positions.get(server);
-  if (!position || hidesWorkload) return null;
+  if (!position) return null;
   const { client, ring, ringInner, masterRadius } = geometry;
   const start = client * 0.35;
   const end = distance(geometry, position) - Math.max(masterRadius * 1.25, reachTowards(position, geometry));

@@ -6,8 +6,7 @@ import { rayCalloutOf, clientRays } from '../clients/clientRays';
 import { fitCard, placeCard } from '../clients/card';
 import { MAX_CLIENT_CARDS, chooseClients } from '../clients/chooseClients';
 import type { ClientContent } from '../clients/chooseClients';
-import { answeredHop, senderNameOf, isRequestMuted, isOutgoingRay, stepBadge } from '../diagram/requestRays';
-import { distance } from '../diagram/geometry';
+import { answeredHop, senderNameOf, isRequestMuted, isOutgoingRay } from '../diagram/requestRays';
 import type { Box, Point } from '../diagram/geometry';
 import { hasWorkload } from '../diagram/requests';
 import type { RayShape } from '../diagram/shapes';
@@ -21,8 +20,8 @@ import { segmentAt, slotX } from './slots';
 /** The distance from a line to a pin that leaves room for a request and its answer side by side, px. */
 const RAY_CLEARANCE_PX = 12;
 
-/** The width that an arrow takes with its step number, and without one, in em. */
-const RAY_WIDTH_EM = { numbered: 2.1, plain: 0.7 } as const;
+/** The width that a request's arrow and its reply take, in em. */
+const RAY_WIDTH_EM = 0.7;
 
 /** The pins of the request's keys, and the boxes of everything that stands between the clients and the slot bar. */
 interface PinLine {
@@ -66,7 +65,7 @@ export function pathToCard(server: string, layout: ShardsLayout, passesLeft = fa
   ];
 }
 
-/** Returns the path of a ray to a card. In the last column it takes the inner gap, where its number has room. */
+/** Returns the path of a ray to a card. In the last column it takes the inner gap, away from the stage's edge. */
 function rayPathTo(server: string, layout: ShardsLayout): Point[] {
   const column = cardOf(server, layout)?.column ?? 0;
   const isLast = column > 0 && layout.cards.every((card) => card.column <= column);
@@ -81,7 +80,7 @@ function offsetPath(path: readonly Point[], offset: number): Point[] {
 
 /**
  * Returns the x at which the arrows of a redirect or an error meet the card of the server that has sent it. They
- * leave room for their numbers and the pill. Undefined for any other server.
+ * leave room for the pill. Undefined for any other server.
  */
 function refusalX(server: string, request: ShardsSceneRequest): number | undefined {
   const { exchange, layout } = request;
@@ -90,7 +89,7 @@ function refusalX(server: string, request: ShardsSceneRequest): number | undefin
   if (!layout.bar || card?.row !== 0 || hop?.to !== server) return undefined;
   if (!['moved', 'ask', 'error'].includes(hop.how)) return undefined;
   const { left, right } = card.box;
-  const side = RAY_WIDTH_EM[hop.how === 'error' ? 'plain' : 'numbered'] * layout.em;
+  const side = RAY_WIDTH_EM * layout.em;
   const pill = refusalWidth(right - left - side, request);
   return Math.max(left + side, Math.min(middleOf(card.box), right - pill - side));
 }
@@ -133,18 +132,14 @@ function raysFrom(
 ): RayShape[] {
   const { layout } = request;
   const lineTo = (server: string) => lineToServer(server, box, request, pinLine);
-  const stepGap = layout.em * 0.25;
   return clientRays(content, exchange, lineTo).map((ray, _, all) => {
-    // On a flat ray, keep the number above it away from the client, and the one below it away from the card.
-    const slant = (ray.from.x - ray.to.x) / Math.hypot(ray.from.x - ray.to.x, ray.from.y - ray.to.y);
-    const stepAt = 0.5 + slant * (isOutgoingRay(ray.kind) ? 0.2 : -0.2);
     const path = rayPathTo(ray.server, layout);
-    if (path.length < 2) return { ...ray, stepAt, stepGap };
+    if (path.length < 2) return ray;
     // A request and its answer run side by side.
     const isPair = all.some((other) => other !== ray && other.server === ray.server);
     const offset = isPair ? Math.min(5, layout.gap.x / 4) * (isOutgoingRay(ray.kind) ? -1 : 1) : 0;
     const [end = ray.to, ...rest] = withRoundCorners(offsetPath(path, offset));
-    return { ...ray, stepAt, stepGap, rest, ...(isOutgoingRay(ray.kind) ? { to: end } : { from: end }) };
+    return { ...ray, rest, ...(isOutgoingRay(ray.kind) ? { to: end } : { from: end }) };
   });
 }
 
@@ -157,41 +152,16 @@ function crossesPins(from: Point, to: Point, pins: readonly Box[]): boolean {
   });
 }
 
-/**
- * Gives a ray a gap where it crosses the slot bar and its server's queue. Its step number goes on the longer
- * piece, or below the bar if there are texts above it.
- */
-function behindBar(
-  ray: RayShape,
-  { bar }: ShardsLayout,
-  pins: readonly Box[],
-  queues: readonly QueueShape[],
-): RayShape {
-  const { from, to, stepAt = 0.5 } = ray;
+/** Gives a ray a gap where it crosses the slot bar and its server's queue. */
+function behindBar(ray: RayShape, { bar }: ShardsLayout, queues: readonly QueueShape[]): RayShape {
+  const { from, to } = ray;
   if (!bar || Math.min(from.y, to.y) > (bar.top + bar.bottom) / 2) return ray;
   const queue = queues.find(({ server, dots }) => server === ray.server && dots.length > 0);
   const shares = [bar.top - 1, (queue?.box ?? bar).bottom + 1].map((y) => (y - from.y) / (to.y - from.y));
   const enters = Math.max(0, Math.min(...shares));
   const leaves = Math.min(1, Math.max(...shares));
-  if (enters >= leaves) return ray;
-  return {
-    ...ray,
-    gap: [enters, leaves],
-    stepAt: (pins.length > 0 ? from.y > to.y : enters > 1 - leaves)
-      ? enters * stepAt
-      : leaves + (1 - leaves) * stepAt,
-  };
+  return enters >= leaves ? ray : { ...ray, gap: [enters, leaves] };
 }
-
-/** Moves a step number to the client's end of its ray if it would overlap an earlier one. */
-const withStepsApart = (rays: readonly RayShape[], { type }: ShardsSceneRequest): RayShape[] =>
-  rays.map((ray, index) => {
-    const badge = stepBadge(ray, type);
-    const isTaken = rays
-      .slice(0, index)
-      .some((other) => other.step && distance(stepBadge(other, type), badge) < 1.5 * badge.r);
-    return isTaken ? { ...ray, stepAt: isOutgoingRay(ray.kind) ? 0.1 : 0.9 } : ray;
-  });
 
 /**
  * Returns the preferred x of a client's card: above the servers that it talks to, so that its arrows are
@@ -266,19 +236,19 @@ export function shardsClientShapes(
     !quiet && layout.positions.get(server)?.front === true && pathToCard(server, layout).length < 3;
   const arrange = (isPillInLine: boolean) =>
     placeClientCards(line, exchange, isPillInLine, request).map(({ content, shape, free }) => {
-      const plain = raysFrom(shape.box, content, exchange, request, pinLine).map((ray) =>
-        behindBar(ray, layout, pinLine.boxes, queues),
+      const rays = raysFrom(shape.box, content, exchange, request, pinLine).map((ray) =>
+        behindBar(ray, layout, queues),
       );
       if (exchange && isRequestMuted(exchange, input)) {
-        const rays = plain.filter(isDirect).map((ray) => ({ ...ray, step: undefined, past: true }));
-        return { shape, rays, pills: [], lacksPill: false };
+        const faint = rays.filter(isDirect).map((ray) => ({ ...ray, past: true }));
+        return { shape, rays: faint, pills: [], lacksPill: false };
       }
-      const rays = withStepsApart(plain, request);
       const callout = rayCalloutOf(content, shape, rays, input);
       if (!callout) return { shape, rays, pills: [], lacksPill: false };
-      const pills = isPillInLine
-        ? pillAfterClient(shape.box, free, callout, request)
-        : pillAtServer(callout, rays, request);
+      const pills =
+        isPillInLine || (content.hidesCommand && isOutgoingRay(callout.ray.kind))
+          ? pillAfterClient(shape.box, free, callout, request)
+          : pillAtServer(callout, rays, request);
       return { shape, rays, pills, lacksPill: pills.length === 0 };
     });
   const preferred = arrange(false);

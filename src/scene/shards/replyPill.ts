@@ -1,17 +1,16 @@
 // Places the pill that holds a server's reply in the Shards view: beside the reply's arrow, right above the card
 // of that server. Where there is no room for that, the pill follows the client's card. Pure.
 import type { RayCallout } from '../clients/clientRays';
-import { boxAround } from '../diagram/geometry';
 import type { Box, Point } from '../diagram/geometry';
-import { answeredHop, rayTones, replyWordings, stepBadge } from '../diagram/requestRays';
+import { answeredHop, rayTones, replyWordings } from '../diagram/requestRays';
 import type { PillShape, RayShape } from '../diagram/shapes';
 import { cardOf } from './cards';
 import type { ShardsSceneRequest } from './shapes';
 
 type Span = Pick<Box, 'left' | 'right'>;
 
-/** The height of a pill, and its distance from an arrow or a step number, in em. */
-const PILL_EM = { height: 1.6, gap: 0.35 } as const;
+/** The height of a pill, and its distance from an arrow, in em. */
+const PILL_EM = { height: 1.6, gap: 0.6 } as const;
 /** The least width of a card that has room for a node and the longest pill side by side, in em. */
 const WIDE_CARD_EM = 12.5;
 
@@ -63,19 +62,17 @@ export function pillAfterClient(
   return pillIn({ left: client.right + em / 2, right }, 'left', client.bottom - em * 0.95, callout, request);
 }
 
-/** Returns each x at which a ray or its step number enters or leaves the band between two heights. */
-function crossingsOf(ray: RayShape, top: number, bottom: number, { type }: ShardsSceneRequest): number[] {
-  const { from, to, rest = [], step } = ray;
+/** Returns each x at which a ray enters or leaves the band between two heights. */
+function crossingsOf(ray: RayShape, top: number, bottom: number): number[] {
+  const { from, to, rest = [] } = ray;
   const points: readonly Point[] = [...(from.y < to.y ? [from, to] : [to, from]), ...rest];
-  const xs = points.flatMap((start, at) => {
+  return points.flatMap((start, at) => {
     const end = points[at + 1];
     if (!end || end.y <= Math.max(top, start.y) || start.y >= bottom) return [];
     return [Math.max(top, start.y), Math.min(bottom, end.y)].map(
       (y) => start.x + ((end.x - start.x) * (y - start.y)) / (end.y - start.y),
     );
   });
-  const badge = boxAround(stepBadge(ray, type));
-  return step && badge.top < bottom && badge.bottom > top ? [...xs, badge.left, badge.right] : xs;
 }
 
 /**
@@ -97,11 +94,11 @@ export function pillAtServer(
   const crossings = (isOwn: boolean): number[] =>
     rays
       .filter(({ server }) => (server === card.name) === isOwn)
-      .flatMap((ray) => crossingsOf(ray, y - halfHeight, y + halfHeight, request));
+      .flatMap((ray) => crossingsOf(ray, y - halfHeight, y + halfHeight));
   const own = crossings(true);
   const others = crossings(false);
   if (own.length === 0) return [];
-  const gap = (PILL_EM.gap + (callout.ray.step && card.row === 0 ? 0 : 0.25)) * em;
+  const gap = PILL_EM.gap * em;
   const before = Math.min(...own) - gap;
   // In a lane, replication arrives above the node. A wide card has room for the pill beyond that.
   const hasRoomBeyondLink = card.row > 0 && card.box.right - card.box.left >= WIDE_CARD_EM * em;

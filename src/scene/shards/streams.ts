@@ -42,7 +42,7 @@ function maxDrawnRate(scene: ShardsScene): number {
 
 /** Whether a command for a pinned key has several arrows, among which dots would lie. */
 const showsRedirectOrError = ({ rays, pins }: ShardsScene): boolean =>
-  pins.some(({ box }) => box) && rays.filter(({ past }) => !past).length > 1;
+  pins.some(({ box }) => box) && rays.length > 1 && rays.some(({ past }) => !past);
 
 function sourceOf({ clients, layout }: ShardsScene): Point {
   const { left, right } = clients.find(({ names }) => names.some(isTrafficName))?.box ?? layout.grid;

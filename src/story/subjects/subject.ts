@@ -10,6 +10,11 @@ export interface Subject {
    * The kind of message to highlight. `request` is a client's command with its replies, such as an error.
    */
   readonly message?: 'request' | 'gossip' | 'vote' | 'sync' | 'migration';
+  /**
+   * True if an author's text speaks of a slot or a redirect. False if a lesson's text does not: the picture then
+   * leaves out how a request found its server. Otherwise absent.
+   */
+  readonly isAboutSlots?: boolean;
   /** A zone or host that is lost as a whole. */
   readonly place?: string;
 }

@@ -3,6 +3,7 @@ import { create } from '../../../engine';
 import type { Simulation } from '../../../engine';
 import { catalogue as en } from '../../../i18n/en';
 import { describeMistake, isMistake, parseTranscript, runTranscript } from '../../../runs/transcript';
+import type { StageInput } from '../../../scene/diagram/input';
 import type { Layout } from '../../../scene/diagram/layout';
 import type { Scene } from '../../../scene/diagram/shapes';
 import { createStageState, updateStageState } from '../../../scene/stage/stageState';
@@ -29,13 +30,14 @@ export function pausedIn<L extends Layout, S extends Scene<L>>(
   lines: readonly string[],
   selection: string | null = null,
   size = { width: 1060, height: 670 },
+  changes: Partial<StageInput> = {},
 ) {
   const done = ran(lines);
   const watcher = watch(done.triple, null);
   const staging = createStageState(size, estimateTextWidth, view);
   function* look() {
     const moment = yield* watcher.momentAt(done.instants.at(-1) ?? 0);
-    const input = { ...inputFrom(moment, en), selection };
+    const input = { ...inputFrom(moment, en), selection, ...changes };
     const data = yield* watcher.dataWith(
       view.wants?.(updateStageState(staging, input, 0).scene.layout) ?? {},
     );

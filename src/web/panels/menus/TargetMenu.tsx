@@ -192,6 +192,10 @@ function hintOf({ kind }: MenuTarget, offers: readonly Offer[], context: MenuCon
   return !context.config?.lab && lacks('newMaster') && lacks('scaleOut') ? words.menus.cannotJoin : undefined;
 }
 
+/** Whether a menu sets the traffic. That of the clients' box does, or that of any client until there is traffic. */
+const hasTrafficSlider = (target: MenuTarget, { processes }: MenuContext): boolean =>
+  target.kind === 'client' && (processes.some(isTrafficName) ? isTrafficName : isClientName)(target.name);
+
 function OpenTargetMenu(menu: OpenMenu) {
   const { target } = menu;
   const words = useWords();
@@ -217,7 +221,7 @@ function OpenTargetMenu(menu: OpenMenu) {
       <p>
         <strong>{title}</strong>
       </p>
-      {target.kind === 'client' && <TrafficSlider leastCommandTime={3000} />}
+      {hasTrafficSlider(target, context) && <TrafficSlider leastCommandTime={3000} />}
       {target.kind === 'key' && <KeyValue name={target.name} hasSlots={context.deployment === 'cluster'} />}
       {more.isOpen ? (
         <MoreList

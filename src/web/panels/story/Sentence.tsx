@@ -54,7 +54,8 @@ export function useHeadline({ isFigure = false, isEnd = false }: SentenceProps =
     ? { headline: '', line: '', subject: WHOLE_WORLD_SUBJECT }
     : sentenceOf(facts, words, { mode, keyView, stepHeadline, isScripted, isEnd });
   const headline = own ?? news.headline;
-  const asked = () => subjectOfAuthorText(`${headline} ${question}`, facts, news.subject);
+  const current = authored === null ? { ...news.subject, isAboutSlots: false } : news.subject;
+  const asked = () => subjectOfAuthorText(`${headline} ${question}`, facts, current);
   if (own !== null || isAsking) return { headline, line: '', subject: asked() };
   return question && news.subject.nodes.length === 0 ? { ...news, subject: asked() } : news;
 }
