@@ -117,7 +117,7 @@ test('two worlds on a phone show their whole names, and no answer covers a ring'
   await page.setViewportSize({ width: 390, height: 620 }); // too low for one ring above the other
   await expect(page.locator('.hs-pill')).toHaveCount(0);
   await page.setViewportSize({ width: 820, height: 1180 });
-  await expect(page.locator('.hs-pill')).toHaveText([/OK/, /OK/]);
+  await expect(page.locator('.hs-client')).toHaveText(['clients', 'clients']);
 });
 
 test('two worlds on a laptop or a tablet show their whole sentences', async ({ page }) => {

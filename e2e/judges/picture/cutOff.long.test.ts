@@ -40,7 +40,7 @@ test('when a client stops retrying, its arrows are at the server whose refusal i
   for (const { from, rays } of refusals) expect(rays.map(({ server }) => server)).toEqual([from, from]);
 });
 
-test('a command that waits for TCP to retransmit is shown, and not a request of the workload', () => {
+test('a command that waits for TCP to retransmit is featured, and not a request of the workload', () => {
   const page = openOutage();
   page.act(say('c0', 'SET name Ada'));
   page.seek(57_600_000);
@@ -49,6 +49,6 @@ test('a command that waits for TCP to retransmit is shown, and not a request of 
   page.play(1, { ticks: 5 });
   const pictures = page.watch('SET name Bob', 7);
   expect(pictures.at(-1)?.ring.map(({ blocker }) => blocker?.cause)).toContain('retransmission');
-  for (const { scene } of pictures)
-    expect(scene.pills.flatMap(({ lines }) => lines)).toContain('SET name Bob');
+  for (const { request, scene } of pictures)
+    expect([request?.text, scene.pills]).toEqual(['SET name Bob', []]);
 });
