@@ -112,7 +112,7 @@ export type ToWorker =
   /** Goes to the next or the previous turning point, note that the page shows, message or cron tick, and pauses there. */
   | { readonly type: 'step'; readonly run: RunNumber; readonly by: StepUnit; readonly back: boolean }
   /**
-   * Skips a wait, as one press of a clicker. It pauses at the next turning point, first vote or recorded
+   * Skips a wait, as one press of a clicker. It pauses at the next turning point or recorded
    * reply. Otherwise, it plays on from the wait's end or from the next recorded action.
    */
   | { readonly type: 'skip'; readonly run: RunNumber; readonly back?: boolean }

@@ -65,7 +65,6 @@ test('the page opens as a slide by address or key; a clicker goes from event to 
     'n1 does not answer',
     'n1 has failed',
     'n4 asks for votes',
-    'vote has arrived',
     'n4 is the new master',
     'sends the client to n4',
     'n4 is the new master',
@@ -77,7 +76,7 @@ test('the page opens as a slide by address or key; a clicker goes from event to 
   }
   await expect(node(page, 'n4')).toHaveAttribute('data-promoted', 'true');
   await expect(node(page, 'n4')).toHaveAttribute('data-role', 'master');
-  await expect(page.locator('.present-press')).toHaveText('Next: Can a write get lost?');
+  await expect(page.locator('.present-press')).toHaveText('Next question');
   expect(await page.locator('.sentence').textContent()).toContain('without service');
   expect(await page.locator('.stage').boundingBox()).toEqual(box);
   await expect(catalogueButton(page)).toHaveText(/^What happens when a master dies\?/);
@@ -87,7 +86,7 @@ test('the page opens as a slide by address or key; a clicker goes from event to 
       all.map((each) => each.getBoundingClientRect()).map(({ y, height }) => y + height / 2),
     );
   expect(Math.max(...middles) - Math.min(...middles)).toBeLessThan(4); // one row
-  for (const event of ['sends the client to n4', 'n4 is the new master', 'vote has arrived']) {
+  for (const event of ['sends the client to n4', 'n4 is the new master', 'n4 asks for votes']) {
     await page.keyboard.press('PageUp');
     await expect(page.locator('.sentence')).toContainText(event);
   }
@@ -101,7 +100,7 @@ test('the page opens as a slide by address or key; a clicker goes from event to 
   await expect(page.locator('.blank')).toBeVisible();
   await page.keyboard.press('PageUp'); // brings the picture back, and takes no step
   await expect(page.locator('.blank')).toHaveCount(0);
-  await expect(page.locator('.sentence')).toContainText('vote has arrived');
+  await expect(page.locator('.sentence')).toContainText('n4 asks for votes');
   await page.keyboard.press('Escape');
   await expect(page.locator('.header')).toBeVisible();
   await page.keyboard.press('p');
@@ -123,20 +122,20 @@ test('a teacher changes the scenario, sets a key, fails over by hand and adds a 
   await expect(page.locator('.field-answer')).toContainText('nil');
   await clickThrough(page, 'Kill n1');
   await openCatalogue(page);
-  await expect(page.locator('.topic')).toHaveCount(12);
+  await expect(page.locator('.topic')).toHaveCount(10);
   expect(await page.evaluate(smallTexts)).toEqual([]);
   await page.getByRole('button', { name: 'What is a replica for?' }).click();
-  await expect(page.locator('.headline')).toHaveText('One master, two replicas');
+  await expect(page.locator('.headline')).toHaveText('One master, one replica');
 
   await page.getByRole('button', { name: 'Type', exact: true }).click();
   await page.keyboard.type('SET name Ada\n');
   await expect(page.locator('.field-answer')).toContainText('OK');
   expect(await seriousViolations(page)).toEqual([]);
-  for (const action of ['Kill n1', 'Make n2 the master', 'Point the clients at n2', 'Make n3 a replica'])
+  for (const action of ['Kill n1', 'Make n2 the master', 'Point the clients at n2'])
     await clickThrough(page, action);
   await expect(node(page, 'n2')).toHaveAttribute('data-role', 'master');
   await addEmptyServer(page);
-  await expect(node(page, 'n4')).toBeVisible();
+  await expect(node(page, 'n3')).toBeVisible();
 });
 
 test('two worlds on a slide have counters of their own, and the clicker goes through a script', async ({
@@ -146,6 +145,12 @@ test('two worlds on a slide have counters of their own, and the clicker goes thr
   await clickThrough(page, 'Heal the network');
   const outages = await page.locator('.present-totals [data-figure="unserved"] dd').allTextContents();
   expect(new Set(outages).size).toBe(2);
+});
+
+test('a slide has the Traffic slider without its note', async ({ page }) => {
+  await openPage(page, '?present&scenario=too-busy');
+  await expect(page.getByRole('slider', { name: 'Traffic' })).toBeVisible();
+  await expect(page.locator('.traffic-slowed')).toBeHidden();
 });
 
 test('a clicker stops at each reply of a script, in both directions', async ({ page }) => {
@@ -169,7 +174,7 @@ test('a scenario waits for the first press, and its last press opens the next qu
     await page.keyboard.press('PageDown');
     await expect(page.locator('.scene')).toContainText(text);
   }
-  await page.getByRole('button', { name: 'Next: What does Sentinel do?' }).click();
+  await page.getByRole('button', { name: 'Next question' }).click();
   await expect(node(page, 's1')).toBeVisible();
   await untilRest(page);
   await page.keyboard.press('PageUp');
@@ -182,7 +187,7 @@ test('a scenario waits for the first press, and its last press opens the next qu
 });
 
 test("a scenario names its question, and a teacher's what-if leads on to its kill", async ({ page }) => {
-  await openPage(page, '?scenario=sentinel&present');
+  await openPage(page, '?scenario=sentinel-failover&present');
   await expect(page.getByRole('button', { name: 'What does Sentinel do?' })).toBeVisible();
   for (const name of ['s1', 's2']) {
     await node(page, name).click();
@@ -206,7 +211,7 @@ test('a scenario ends on its answer, and a link beside the counters shows what t
     if (await heal.isHidden()) await page.locator('.present-skip').click({ timeout: 300 });
     await expect(heal).toBeVisible({ timeout: 1000 });
   }).toPass();
-  await expect(page.locator('.present-press')).toContainText('Next: ');
+  await expect(page.locator('.present-press')).toHaveText('Next question');
   await heal.click();
   await expect(page.locator('.stage')).toContainText(/\d+ writes lost/);
 });

@@ -57,13 +57,7 @@ const outcomes: Readonly<Record<PresetName, Outcome>> = {
   'sentinel-failover': { chapter: 'told', headlines: failover },
   'three-masters': {
     chapter: 'promoted',
-    headlines: [
-      /does not answer/,
-      /agree/,
-      /asks for votes/,
-      /vote has arrived/,
-      /new master.* without service/,
-    ],
+    headlines: [/does not answer/, /agree/, /asks for votes.*\n.*new master.* without service/],
   },
   'six-masters-two-replicas': { chapter: 'promoted', headlines: failover },
   smallest: { chapter: 'noReplica', headlines: [/No replica can replace n1/, /served again/] },
@@ -145,7 +139,8 @@ test.each(['three-masters', 'partition'] as const)(
       ...preset,
       config: { ...preset.config, version: 'valkey-9.1' },
     });
-    expect(forwards.join('\n')).toMatch(/asks for votes.*\n.*vote has arrived.*\n.*is the new master/);
+    expect(forwards.join('\n')).toMatch(/asks for votes.*\n.*is the new master/);
+    expect(forwards.join('\n')).not.toContain('vote has arrived');
     expect(backwards.toReversed()).toEqual(forwards.slice(0, -1));
   },
 );

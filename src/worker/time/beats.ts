@@ -70,8 +70,6 @@ function delayAfter(note: Note, isStep: boolean, { awaitsReply, isScripted }: Cl
     case '+odown':
     case '+elected-leader':
       return isStep ? 0 : null;
-    case 'voteCounted':
-      return isStep && note.votes === 1 && note.needed > 1 ? 0 : null;
     case 'reply':
     case 'gaveUp':
     case 'clientError':
@@ -103,7 +101,7 @@ const failoverComingStates: ReadonlySet<string> = new Set([
  * timeline marks.
  */
 function isFailoverStep(note: Note, { framing }: OpenRun): boolean {
-  if (note.type !== 'voteCounted' && !framing.strip.marks.some(({ n }) => n === note.n)) return false;
+  if (!framing.strip.marks.some(({ n }) => n === note.n)) return false;
   const { outlook = [], nodes = [] } = framing.survey ?? {};
   const masters = [
     ...outlook.flatMap(({ master, state }) => (failoverComingStates.has(state) ? master : [])),

@@ -61,7 +61,7 @@ export function NextButton({ mayAct }: { readonly mayAct: boolean }) {
           {labels.page.presentBar.skip} <span aria-hidden="true">›</span>
         </>
       ) : next === 'end' ? (
-        topics.next(topics.questions[topic.name])
+        topics.nextQuestion
       ) : (
         offerText(next, context, offers)
       )}
