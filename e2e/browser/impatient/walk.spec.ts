@@ -140,7 +140,7 @@ const interruptions = {
   }),
   'another topic, and Back': returning(async (page) => {
     await openCatalogue(page);
-    await doublePress(page.locator('[data-scenario="replicas"]').first());
+    await doublePress(page.locator('[data-scenario="promote-replica"]').first());
     await expect(node(page, 'n6')).toHaveCount(0);
     await page.goBack();
   }),

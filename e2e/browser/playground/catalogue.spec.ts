@@ -16,6 +16,21 @@ test('every scenario, lesson and puzzle is within two presses of the open catalo
   expect(await seriousViolations(page)).toEqual([]);
 });
 
+test('the cards fill every row, in the catalogue and in learn/', async ({ page }) => {
+  for (const address of ['?lesson', 'learn/']) {
+    await page.goto(address);
+    await expect(page.locator('.topics img').last()).toBeVisible();
+    for (const width of [390, 768, 1280, 1920]) {
+      await page.setViewportSize({ width, height: 900 });
+      const tops = await page
+        .locator('.topics > li')
+        .evaluateAll((cards) => cards.map((card) => card.getBoundingClientRect().top));
+      const rowLengths = tops.map((top) => tops.filter((other) => other === top).length);
+      expect(new Set(rowLengths).size, `${address} at ${width} px`).toBe(1);
+    }
+  }
+});
+
 test('one button leads to the catalogue, and gets the focus back, also from the dialog for teachers', async ({
   page,
 }) => {

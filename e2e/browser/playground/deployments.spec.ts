@@ -31,7 +31,7 @@ test('the four are chosen from one place; only a cluster speaks of slots', async
   await openPage(page, '?deployment=cluster&seed=11');
   for (const [name, deployment, places] of [
     ['What survives a restart?', 'standalone', 1],
-    ['What is a replica for?', 'replication', 3],
+    ['What is a replica for?', 'replication', 2],
     ['What happens when a master dies?', 'cluster', 6],
     ['What does Sentinel do?', 'sentinel', 6],
   ] as const) {

@@ -110,7 +110,7 @@ test('the guide stays below a tool, and Back returns to the run', async ({ page 
   await expect(guide(page).getByRole('button', { name: 'Bring n1 back' })).toBeInViewport();
   await openCatalogue(page);
   await page.getByRole('dialog').getByRole('button', { name: 'What if the network splits?' }).first().click();
-  await expect(page).toHaveURL(/scenario=partition/);
+  await expect(page).toHaveURL(/scenario=two-masters/);
   await expect(page.getByRole('tab', { name: 'Story' })).toHaveAttribute('aria-selected', 'true');
   await page.goBack();
   await expect(node(page, 'n1')).toHaveAttribute('data-process', 'dead');

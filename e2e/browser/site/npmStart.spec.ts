@@ -69,7 +69,7 @@ test('after npm start, a failover, the catalogue, the Legend, a lesson, the edit
 
   await openCatalogue(page);
   await expect(page.locator('.topic img').last()).toHaveJSProperty('naturalWidth', 560);
-  await page.locator('[data-scenario="sentinel"]').first().click();
+  await page.locator('[data-scenario="sentinel-failover"]').first().click();
   await expect(catalogueButton(page)).toHaveText(/Sentinel/);
   await expect(node(page, 's1')).toBeVisible();
 

@@ -42,6 +42,9 @@ const incidents: readonly Incident[] = [
   ['a power cut with a file', 'alone-aof', [3.5, unplug('n1'), 4, restart('n1'), 6], 'fsyncAlways'],
   ['a failover in a cluster', 'three-masters', failover, 'shorterTimeout'],
   ['a failover by sentinels', 'sentinel', failover, 'shorterTimeout'],
+  ['the topic on restarts', 'snapshot', [9, kill('n1'), 10, restart('n1'), 12], 'appendOnly'],
+  ['the topic on Sentinel', 'sentinel-failover', [5, kill('n1'), 17], 'shorterTimeout'],
+  ['the topic on lost writes, whose replica counts as good', 'lost-writes', [7, kill('n1'), 12], null],
   ['a failover that outlasts a slow link', 'three-masters', [2, slowLink, 8, kill('n1'), 22], 'shorterTimeout'],
   ['a lagging replica, which still counts as good', 'lagging-replica', [6, kill('n1'), 19], null],
   ['a cut just before the kill', 'three-masters', [2, cut('n1', 'n4'), 2.9, kill('n1'), 16], null],
@@ -141,6 +144,7 @@ describe('the page', () => {
       return isLossUnpreventable(context, run.shown, incident);
     };
     expect(says('lagging-replica', [5, { type: 'kill', id: 'n1' }, 20])).toBe(true);
+    expect(says('lost-writes', [7, kill('n1'), 12])).toBe(true);
     expect(says('lagging-replica', [20])).toBe(false);
     expect(says('three-masters', cutOffReplica)).toBe(false);
     expect(says('three-masters', failover)).toBe(false);
