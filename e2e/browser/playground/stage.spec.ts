@@ -145,7 +145,8 @@ test('the menu has the legend, and what is simulated, with every difference from
   await expect(
     legend.getByRole('listitem').filter({ hasText: 'A dead server' }).locator('> svg'),
   ).toBeVisible();
-  await expect(legend).not.toContainText('A lost write'); // a sign of Flow
+  await expect(legend).toContainText('A redirect');
+  await expect(legend).not.toContainText('A sentinel watches'); // a sign of Flow
   expect(await seriousViolations(page)).toEqual([]);
   await page.keyboard.press('Escape');
   await expect(legend).toHaveCount(0);

@@ -23,6 +23,28 @@ export type Sign =
   | 'atRisk'
   | 'lost';
 
+/** The signs that the legend sketches, because no thumbnail has them. */
+export type SketchedSign =
+  | 'lane'
+  | 'deadLane'
+  | 'message'
+  | 'lostMessage'
+  | 'promoted'
+  | 'condition'
+  | 'suspicion'
+  | 'ballots'
+  | 'serverMessage'
+  | 'behind'
+  | 'fullResync'
+  | 'command'
+  | 'refusal'
+  | 'redirect'
+  | 'slotTable'
+  | 'pin'
+  | 'otherValue'
+  | 'mesh'
+  | 'watch';
+
 export interface TopicTexts {
   readonly title: string;
   readonly questions: Readonly<Record<TopicName, string>>;
@@ -33,6 +55,6 @@ export interface TopicTexts {
   readonly counts: Readonly<Record<'lessons' | 'puzzles' | 'variants', (count: number) => string>>;
   readonly puzzle: string;
   readonly article: string;
-  readonly sequenceSigns: Readonly<Record<'lane' | 'dead' | 'message' | 'lost', string>>;
+  readonly sketches: Readonly<Record<SketchedSign, string>>;
   readonly signs: Readonly<Record<Sign, string>>;
 }

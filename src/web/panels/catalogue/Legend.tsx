@@ -1,10 +1,11 @@
-// The Legend dialog, which explains the signs of the current view. Each sample is cropped from one of the
-// catalogue's thumbnails.
-import type { Sign } from '../../../i18n/texts/panels/topics';
+// The Legend dialog, which explains the signs of the current view. A sample is cropped from one of the
+// catalogue's thumbnails, or else sketched.
+import type { Sign, SketchedSign } from '../../../i18n/texts/panels/topics';
 import { useStore } from '../../store';
 import { shownView } from '../../store/stage/views';
 import { ModalDialog } from '../../ui/ModalDialog';
 import { useWords } from '../../ui/words';
+import { sketches } from './sketches';
 import { signs, size, useThumbnailUrl } from './useThumbnailUrl';
 
 /** The signs that the ring, Shards and Flow all have. */
@@ -20,31 +21,30 @@ const commonSigns = [
 ] as const;
 
 const signsByView: Readonly<Record<ReturnType<typeof shownView>, readonly Sign[]>> = {
-  ring: [...commonSigns, 'arc', 'unserved'],
+  ring: [...commonSigns, 'arc', 'unserved', 'lost'],
   shards: [...commonSigns, 'bar', 'key', 'squares', 'load', 'queue'],
   flow: [...commonSigns, 'copied', 'onlyHere', 'missing', 'atRisk', 'lost'],
   sequence: [],
 };
 
-/** The signs of the sequence diagram, as SVG paths. */
-const sequenceShapes = [
-  ['lane', 'M16,2h24v12h-24zM28,14v22'],
-  ['dead', 'M28,3v2m0,7v2m0,7v2m0,7v2'],
-  ['message', 'M4,16L52,20m-8,-5l8,5l-9,3'],
-  ['lost', 'M4,16L38,19'],
-] as const;
-
-function SequenceSigns() {
+function SketchedSigns() {
   const { topics } = useWords();
-  return sequenceShapes.map(([sign, path]) => (
-    <li key={sign}>
-      <svg viewBox="0 0 56 36" fill="none" stroke="currentColor" strokeWidth={1.6} aria-hidden="true">
-        <path d={path} />
-        {sign === 'lost' && <path d="M34,15l8,8m0,-8l-8,8" stroke="var(--hs-failed)" />}
-      </svg>
-      {topics.sequenceSigns[sign]}
-    </li>
-  ));
+  const view = useStore(shownView);
+  const deployment = useStore(({ run }) => run?.config.deployment ?? '');
+  return (Object.keys(sketches) as SketchedSign[]).map((sign) => {
+    const { views, deployments = [deployment], strokes } = sketches[sign];
+    if (!views.includes(view) || !deployments.includes(deployment)) return null;
+    return (
+      <li key={sign}>
+        <svg viewBox="0 0 56 36" fill="none" strokeWidth={1.8} aria-hidden="true">
+          {strokes.map((stroke) => (
+            <path key={stroke.d} {...stroke} />
+          ))}
+        </svg>
+        {topics.sketches[sign]}
+      </li>
+    );
+  });
 }
 
 export function LegendDialog() {
@@ -57,7 +57,6 @@ export function LegendDialog() {
   return (
     <ModalDialog title={labels.page.legend}>
       <ul className="legend">
-        {view === 'sequence' && <SequenceSigns />}
         {signsByView[view].filter(occursInWorld).map((sign) => {
           const { picture, viewBox } = signs[sign];
           const [x, y, width, height] = viewBox.split(' ');
@@ -72,6 +71,7 @@ export function LegendDialog() {
             </li>
           );
         })}
+        <SketchedSigns />
       </ul>
     </ModalDialog>
   );

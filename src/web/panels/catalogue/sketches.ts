@@ -1,0 +1,126 @@
+// The signs of the legend that no thumbnail has, as strokes in a box of 56 × 36, and the views that draw them.
+import type { SketchedSign } from '../../../i18n/texts/panels/topics';
+import type { StageViewName } from '../../../runs/share/query';
+import { conditionIcons } from '../../../scene/draw/conditionIcons';
+
+/** The attributes of an SVG path. */
+interface Stroke {
+  readonly d: string;
+  readonly stroke?: string;
+  readonly fill?: string;
+  readonly fillOpacity?: number;
+  readonly strokeWidth?: number;
+  readonly strokeDasharray?: string;
+  readonly transform?: string;
+}
+
+interface Sketch {
+  readonly views: readonly (StageViewName | 'sequence')[];
+  /** The kinds of deployment that have the sign, if not all do. */
+  readonly deployments?: readonly string[];
+  readonly strokes: readonly Stroke[];
+}
+
+const color = (name: string): string => `var(--hs-${name})`;
+const line = (d: string, tone: string, strokeDasharray?: string): Stroke => ({
+  d,
+  stroke: color(tone),
+  strokeDasharray,
+});
+const solid = (d: string, tone: string): Stroke => ({ ...line(d, tone), fill: color(tone) });
+
+const circle = (x: number, r: number): string =>
+  `M${x - r},18a${r},${r} 0 1 0 ${2 * r},0a${r},${r} 0 1 0 ${-2 * r},0`;
+const box = 'M11,9h34q6,0 6,6v6q0,6 -6,6h-34q-6,0 -6,-6v-6q0,-6 6,-6';
+const arrow = (tone: string, dashes?: string): Stroke[] => [
+  line('M4,18H45', tone, dashes),
+  solid('M45,14l7,4l-7,4z', tone),
+];
+const icon = (d: string, tone: string): Stroke => ({ ...line(d, tone), transform: 'translate(28,18)' });
+
+const views = ['ring', 'shards', 'flow'] as const;
+const cluster = ['cluster'];
+const withElections = ['cluster', 'sentinel'];
+
+export const sketches: Readonly<Record<SketchedSign, Sketch>> = {
+  lane: { views: ['sequence'], strokes: [line('M16,2h24v12h-24zM28,14v22', 'ink')] },
+  deadLane: { views: ['sequence'], strokes: [line('M28,3V33', 'ink', '2 7')] },
+  message: { views: ['sequence'], strokes: [line('M4,16L52,20m-8,-5l8,5l-9,3', 'ink')] },
+  lostMessage: {
+    views: ['sequence'],
+    strokes: [line('M4,16L38,19', 'ink'), line('M34,15l8,8m0,-8l-8,8', 'failed')],
+  },
+  promoted: {
+    views,
+    strokes: [{ ...solid(circle(28, 15), 'agreed'), fillOpacity: 0.2 }, solid(circle(28, 10), 'shard-0')],
+  },
+  condition: {
+    views,
+    strokes: [solid(circle(28, 12), 'suspected'), icon(conditionIcons.busy, 'paper')],
+  },
+  suspicion: {
+    views,
+    deployments: withElections,
+    strokes: [
+      { ...line('M30,3A15,15 0 0 1 30,33', 'suspected'), strokeWidth: 3 },
+      { ...line('M26,3A15,15 0 0 0 26,33', 'road-edge'), strokeWidth: 3 },
+      line(circle(28, 9), 'failed', '4 3'),
+    ],
+  },
+  ballots: {
+    views,
+    deployments: withElections,
+    strokes: [
+      solid(circle(16, 9), 'agreed'),
+      line('M12,18l3,3.5l6,-6.5', 'surface'),
+      line(circle(40, 9), 'asking', '4 2'),
+    ],
+  },
+  serverMessage: {
+    views,
+    deployments: withElections,
+    strokes: [
+      ...arrow('asking'),
+      { ...line('M18,12h14a6,6 0 0 1 0,12h-14a6,6 0 0 1 0,-12', 'asking'), fill: color('surface') },
+    ],
+  },
+  behind: {
+    views,
+    strokes: [line('M2,18H18M38,18H54', 'shard-0', '2 3'), line(`${circle(28, 7)}M28,14v4h3`, 'suspected')],
+  },
+  fullResync: {
+    views,
+    strokes: [
+      ...arrow('shard-0', '2 3'),
+      { ...line('M4,18H18', 'shard-0'), strokeWidth: 4 },
+      solid('M18,9h10l5,5v13h-15z', 'shard-0'),
+    ],
+  },
+  command: { views, strokes: arrow('agreed') },
+  refusal: { views, strokes: [...arrow('failed', '1.5 4'), line('M6,13l10,10m0,-10l-10,10', 'failed')] },
+  redirect: { views, deployments: cluster, strokes: arrow('redirected', '7 5') },
+  slotTable: {
+    views,
+    deployments: cluster,
+    strokes: [
+      line('M3,11h14v14h-14z', 'suspected', '4 2'),
+      solid('M21,11h14v14h-14z', 'shard-1'),
+      solid('M39,11h14v14h-14z', 'shard-2'),
+    ],
+  },
+  pin: {
+    views: ['ring', 'shards'],
+    deployments: cluster,
+    strokes: [solid('M6,19h44v10h-44z', 'shard-1'), { ...line('M28,6V33', 'ink'), strokeWidth: 3.5 }],
+  },
+  otherValue: {
+    views,
+    strokes: [line(box, 'suspected', '4 2.5'), line('M22,16h12m-12,4h12m-3,-8l-6,12', 'ink')],
+  },
+  mesh: {
+    views: ['ring'],
+    deployments: cluster,
+    strokes: [line('M13,18H43', 'quiet'), solid(circle(8, 5), 'shard-0'), solid(circle(48, 5), 'shard-1')],
+  },
+  watch: { views: ['flow'], deployments: ['sentinel'], strokes: arrow('heartbeat') },
+};
