@@ -8,6 +8,7 @@ test.describe('without JavaScript', () => {
     await page.goto('learn/');
     await page.getByRole('link', { name: 'Lost writes: what does OK promise?' }).click();
     await expect(page.getByRole('heading', { level: 1 })).toHaveText('Lost writes: what does OK promise?');
+    await expect(page.locator('h1 + .opening img')).toBeInViewport();
     const question = page.locator('details', { hasText: 'Show the answer' }).first();
     await expect(question.locator('img')).toBeHidden();
     await question.locator('summary').click();

@@ -46,6 +46,8 @@ That is <why>.
 
 ## Your turn
 
+Stop n1.
+
 [slots]: ?lesson=slots
 
 \`\`\`goal
@@ -75,6 +77,7 @@ const article: Article = {
   texts: english.articles,
   name: 'lost',
   lesson,
+  opening: { seen: 'n1: master.', wide: '', narrow: '' },
   figures: [figure],
   solutions: [[], [], [{ text: 'Type:', lines: ['redis-cli -p 7000 SHUTDOWN'] }]],
   place: 2,
@@ -98,12 +101,17 @@ test('text stays text, and code and bold words are marked', () => {
 
 test('the story is told in its order: question, what is done, picture, why', () => {
   const order = ['Read', 'Who is master?', 'n1 &lt;old&gt;', 'Show the answer', 'Kill n1'];
-  const later = ['2.svg', 'That is', 'Your turn', 'Your goal', 'n1 dead', 'Hint 1', 'Show a solution'];
+  const later = ['2.svg', 'That is', 'Your turn', 'Your goal', 'Stop n1.', 'Hint 1', 'Show a solution'];
   const places = [...order, ...later].map((text) => page.indexOf(text, page.indexOf('<main>')));
   expect(places).toEqual(places.toSorted((a, b) => a - b));
   expect(places).not.toContain(-1);
   expect(page).not.toContain('run for=');
   expect(page).toContain('<summary>Show the answer</summary><p>n4 <code>new</code></p>');
+});
+
+test('the starting world stands under the title, and the goal is not code', () => {
+  expect(page).toMatch(/<\/h1>\n<div class="opening"><picture>.*?<img src="0\.svg"[^>]* alt="n1: master\."/s);
+  expect(page).not.toContain('n1 dead');
 });
 
 test('the picture of a result, its caption and its explanation are folded away with the answer', () => {

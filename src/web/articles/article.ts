@@ -11,8 +11,8 @@ import { plainText } from '../../lessons/format/markdown';
 import type { Links } from '../../lessons/format/markdown';
 import { lessonFolder, renderLessonDocument, pathTo } from './pageTemplate';
 import type { SiteConfig } from './pageTemplate';
-import { wideSize } from './stepPicture';
-import type { StepPicture } from './stepPicture';
+import { narrowSize, wideSize } from './stepPicture';
+import type { StepPicture, Still } from './stepPicture';
 import { escapeHtml } from '../../runs/share/escapeHtml';
 import type { StageViewName } from '../../runs/share/query';
 
@@ -31,6 +31,9 @@ export interface StepFigure extends StepPicture {
   readonly view: StageViewName;
   readonly hasMesh?: boolean;
 }
+
+/** The number after which the files of the opening picture are named. */
+export const OPENING_STEP = 0;
 
 export interface SolutionStep {
   readonly text: string;
@@ -51,6 +54,8 @@ export interface Article {
   readonly lesson: Lesson;
   /** The page's <title>. The default is the lesson's title. */
   readonly pageTitle?: string | undefined;
+  /** The lesson's starting world. */
+  readonly opening: Still;
   /** The figures of the steps that change something. */
   readonly figures: readonly StepFigure[];
   /** The solution of each step's challenge, as moves in the playground. */
@@ -100,6 +105,7 @@ export function articlePage(article: Article, site: SiteConfig): string {
   const main = [
     `<p class="quiet">${words.place(place, count)} · ${words.minutes(lesson.minutes)}</p>`,
     `<h1>${lineHtml(lesson.title, links)}</h1>`,
+    `<div class="opening">${pictureHtml(OPENING_STEP, article.opening)}</div>`,
     blocksHtml([lesson.summary], links).replaceAll(/^<p>/gm, '<p class="lead">'),
     `<p class="actions"><a class="button large primary" href="${lessonUrl(article)}">${words.start}</a></p>`,
     ...parts,
@@ -120,7 +126,7 @@ export function articlePage(article: Article, site: SiteConfig): string {
 }
 
 function stepHtml(
-  { text, question, does, because, challenge }: Step,
+  { headline, text, question, does, because, challenge }: Step,
   step: number,
   article: Article,
 ): string {
@@ -134,8 +140,8 @@ function stepHtml(
   const outcome = does ? `${doBlockHtml(does, words, links)}\n${picture}\n${why}` : '';
   return [
     '<div class="step">',
+    challenge ? `<p class="question">${words.goal}${headline ? `: ${escapeHtml(headline)}` : ''}</p>` : '',
     blocksHtml(text, links),
-    does ? '' : picture,
     question ? questionHtml(question, { id: article.name, step, seed: null }, links) : '',
     question ? detailsHtml(words.answer, `<p>${lineHtml(right, links)}</p>${outcome || why}`) : outcome,
     challenge ? challengeHtml(challenge, step, article) : '',
@@ -162,21 +168,31 @@ function doBlockHtml({ label, lines }: DoBlock, words: ArticleTexts, links: Link
   return `<div class="done"><p>${lineHtml(label ?? words.goOn, links)}</p>${code}</div>`;
 }
 
-function challengeHtml({ goal, hints }: Challenge, step: number, article: Article): string {
+function challengeHtml({ hints }: Challenge, step: number, article: Article): string {
   const words = article.texts;
   const links = linkContextOf(article);
   const address = lessonUrl(article, step);
   const moves = (article.solutions[step - 1] ?? []).map(
     (move) => `<li>${escapeHtml(move.text)}${move.lines.length > 0 ? codeBlockHtml(move) : ''}</li>`,
   );
-  const facts = goal.map(({ text }) => `<li><code>${escapeHtml(text)}</code></li>`).join('');
   return [
-    `<p class="question">${words.goal}</p>`,
-    `<ul>${facts}</ul>`,
     ...hints.map((hint, i) => detailsHtml(words.hint(i + 1), blocksHtml([hint], links))),
     detailsHtml(words.solution, `<ol>${moves.join('')}</ol>`),
     `<p class="actions"><a class="button large" href="${address}">${words.tryIt}</a></p>`,
   ].join('\n');
+}
+
+/** Renders a step's still picture, with a file for each width and theme. */
+function pictureHtml(step: number, { seen }: Pick<Still, 'seen'>): string {
+  const [wide, narrow] = [wideSize, narrowSize].map(
+    ({ width, height }) => `width="${width}" height="${height}"`,
+  );
+  return `<picture>
+<source media="screen and (max-width: 559px) and (prefers-color-scheme: dark)" srcset="${step}-narrow.svg#dark" ${narrow} />
+<source media="screen and (max-width: 559px)" srcset="${step}-narrow.svg" ${narrow} />
+<source media="screen and (prefers-color-scheme: dark)" srcset="${step}.svg#dark" />
+<img src="${step}.svg" ${wide} alt="${escapeHtml(seen)}" />
+</picture>`;
 }
 
 /**
@@ -188,18 +204,12 @@ function figureHtml(
   article: Article,
 ): string {
   const { language } = article;
-  const { width, height } = wideSize;
   const end = until === null ? '' : ` until="${until}"`;
   const key = follows ? ` follow="${escapeHtml(follows)}"` : '';
   const mesh = hasMesh ? ' mesh="yes"' : '';
   return `<hashslot-player run="${run}"${end}${key} view="${view}"${mesh} lang="${language}" loading="click" title="${escapeHtml(headline)}"><figure>
 <figcaption><b>${escapeHtml(headline)}</b> ${escapeHtml(line)}</figcaption>
-<picture>
-<source media="screen and (max-width: 559px) and (prefers-color-scheme: dark)" srcset="${step}-narrow.svg#dark" />
-<source media="screen and (max-width: 559px)" srcset="${step}-narrow.svg" />
-<source media="screen and (prefers-color-scheme: dark)" srcset="${step}.svg#dark" />
-<img src="${step}.svg" width="${width}" height="${height}" alt="${escapeHtml(seen)}" />
-</picture>
+${pictureHtml(step, { seen })}
 <a href="${lessonUrl(article, step)}">${article.texts.step}</a>
 </figure></hashslot-player>`;
 }

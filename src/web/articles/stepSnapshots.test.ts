@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { create } from '../../engine';
 import { parseLesson } from '../../lessons/format/parse';
 import { isMistake } from '../../runs/transcript';
-import { takeStepSnapshots } from './stepSnapshots';
+import { takeOpeningSnapshot, takeStepSnapshots } from './stepSnapshots';
 
 const text = `# A master dies (1 minute)
 
@@ -39,6 +39,12 @@ test('each step has the instants at which it begins and ends, and what people di
     [3_000_000, expect.any(Number), 3],
   ]);
   expect(moments.at(-1)?.facts.nodes.find(({ name }) => name === 'n4')?.role).toBe('master');
+});
+
+test('the opening is the world before the event of the first step', () => {
+  const parts = isMistake(lesson) ? [] : lesson.parts;
+  const openings = parts.map((part) => takeOpeningSnapshot({ ...part, steps: part.steps.slice(1) }));
+  expect(openings.map(({ at, triple }) => [at, triple.timeline])).toEqual([[2_000_000, []]]);
 });
 
 test('the same run, played again, comes to the same moment', () => {

@@ -12,19 +12,26 @@ import { toBytes } from '../../runs/transcript/bytes';
 import { describeMistake, isMistake, runTranscript } from '../../runs/transcript';
 import type { FinishedTranscript, Mistake, Triple } from '../../runs/transcript';
 import { defaultView } from '../../runs/share/defaultView';
-import type { StageViewName } from '../../runs/share/query';
+import { dataWantedBy } from './stepPicture';
+import type { ShownMoment } from './stepPicture';
 
-export interface StepSnapshot extends Seen {
+export interface StepSnapshot extends ShownMoment {
   /** The run up to the end of the step: its config, seed and timeline. */
   readonly triple: Triple;
   /** The instant at which the step began. */
   readonly from: Instant;
   /** The key that the step follows. */
   readonly follows: string | null;
-  readonly view: StageViewName;
-  readonly hasMesh: boolean;
   /** The moves that solve the step's challenge. */
   readonly moves: readonly Move[];
+}
+
+/** Returns a snapshot of a part's world before its first step, in that step's view. */
+export function takeOpeningSnapshot(part: Part): StepSnapshot {
+  const steps = part.steps.slice(0, 1).map((step) => ({ ...step, does: null, challenge: null }));
+  const [snapshot] = takeStepSnapshots({ ...part, steps });
+  if (!snapshot) throw new Error('a part has no step');
+  return snapshot;
 }
 
 /** Runs a part of a lesson, and returns a snapshot of the end of each step. */
@@ -47,14 +54,14 @@ export function takeStepSnapshots(part: Part): readonly StepSnapshot[] {
       const view =
         part.steps[i]?.view ??
         defaultView({ config: { deployment: observation.facts.run.config.deployment } });
-      const servers = observation.facts.nodes.map(({ name }) => name);
-      const wanted = { ring: {}, shards: { placement: { servers } }, flow: { tiles: { servers, keys: 1 } } };
+      const seen = i < first ? { ...observation, keyView: null } : observation;
       moments.push({
-        ...observation,
-        data: yield* watcher.dataWith(wanted[view]),
+        ...seen,
+        data: yield* watcher.dataWith(dataWantedBy(view, seen)),
         view,
         hasMesh: part.steps[i]?.hasMesh === true,
-        ...(i < first ? { keyView: null, follows: null } : { follows: key }),
+        hidesStory: part.steps.some(({ hidesStory }) => hidesStory),
+        follows: i < first ? null : key,
         triple: { ...triple, ...step },
         from: steps[i]?.end ?? step.end,
         moves: part.steps[i]?.challenge ? solutionMovesAt(part, i, solvedRunOf(i + 1), observation) : [],

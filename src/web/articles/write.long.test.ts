@@ -74,6 +74,16 @@ describe.for(pages)('%s', ([path, html]) => {
   });
 });
 
+test('the picture of a case does not say what is wrong', () => {
+  const pictures = [...files].filter(([path]) => /^learn\/case-.*\.svg$/.test(path));
+  expect(new Set(pictures.map(([path]) => basename(path)))).toEqual(new Set(['0.svg', '0-narrow.svg']));
+  for (const [, svg] of pictures) expect(svg.replaceAll(/<[^>]*>/g, ' ')).not.toMatch(/memory|refuses|OOM/i);
+});
+
+test('the picture of a single server has its disk, as in the lesson', () => {
+  expect(files.get('learn/alone/0.svg')).toContain('snapshot (RDB)');
+});
+
 test('pictures are small', () => {
   const pictures = [...files].filter(([path]) => path.endsWith('.svg'));
   expect(pictures.length).toBeGreaterThan(0);

@@ -5,6 +5,7 @@ import { loadCatalogue } from '../../i18n';
 import type { Catalogue } from '../../i18n';
 import type { Lesson } from '../../lessons/lesson';
 import { builtInLessons } from '../../lessons/builtIn';
+import { plainText } from '../../lessons/format/markdown';
 import type { Move } from '../../lessons/play/solution';
 import { solutionMoveText } from '../panels/learn/task/moveText';
 import { languageCodes } from '../../runs/share/languages';
@@ -12,16 +13,16 @@ import { printLink } from '../../runs/share/codec';
 import { RULES } from '../../runs/share/rules';
 import { topics } from '../../runs/share/topics';
 import { printTime } from '../../runs/transcript';
-import { articlePage } from './article';
+import { OPENING_STEP, articlePage } from './article';
 import type { Article, StepFigure, SolutionStep } from './article';
 import { contentsPage, hasStaticPage, thumbnailPath } from './contents';
 import { lessonFolder } from './pageTemplate';
 import type { SiteConfig } from './pageTemplate';
 import style from './learn.css?raw';
-import { takeStepSnapshots } from './stepSnapshots';
+import { takeOpeningSnapshot, takeStepSnapshots } from './stepSnapshots';
 import type { StepSnapshot } from './stepSnapshots';
 import { allPaths } from './pathFilter';
-import { paintStep } from './stepPicture';
+import { paintStep, paintStill } from './stepPicture';
 import { sharedStyles } from './sharedStyles';
 import { pageTitles } from './titles';
 
@@ -43,8 +44,13 @@ export async function writeArticles(
     for (const [i, { name, lesson }] of entries.entries()) {
       if (!isWanted(lessonFolder(language, name))) continue;
       // The snapshots are cached, since the run is the same in every language.
-      const snapshots = moments.get(name) ?? lesson.parts.flatMap(takeStepSnapshots);
-      moments.set(name, snapshots);
+      const taken = moments.get(name) ?? [
+        ...lesson.parts.slice(0, 1).map(takeOpeningSnapshot),
+        ...lesson.parts.flatMap(takeStepSnapshots),
+      ];
+      moments.set(name, taken);
+      const [opening, ...snapshots] = taken;
+      if (!opening) throw new Error(`${name} has no world`);
       const figures = await createStepFigures(lesson, snapshots, words);
       const solutions = snapshots.map((moment) =>
         moment.moves.map((move) => solutionStep(move, moment, words)),
@@ -62,6 +68,7 @@ export async function writeArticles(
           name,
           lesson,
           pageTitle: pageTitles[name]?.[language],
+          opening: paintStill(opening, words, plainText(lesson.title)),
           figures,
           solutions,
           ...place,
@@ -81,7 +88,7 @@ const solutionStep = (move: Move, { nodes }: StepSnapshot, words: Catalogue): So
 function addArticle(files: Map<string, string>, article: Article, site: SiteConfig): void {
   const folder = lessonFolder(article.language, article.name);
   files.set(`${folder}index.html`, articlePage(article, site));
-  for (const { step, wide, narrow } of article.figures) {
+  for (const { step, wide, narrow } of [{ ...article.opening, step: OPENING_STEP }, ...article.figures]) {
     files.set(`${folder}${step}.svg`, wide);
     files.set(`${folder}${step}-narrow.svg`, narrow);
   }
@@ -91,19 +98,17 @@ function addArticle(files: Map<string, string>, article: Article, site: SiteConf
 const LEAD_IN_US = 500_000;
 
 /**
- * Returns a figure for a lesson's first step, and for each step that does something. A case gets none, since
- * a figure would give its solution away.
+ * Returns a figure for each step that does something. A case gets none, since a figure would give its
+ * solution away.
  */
 async function createStepFigures(
   { parts }: Lesson,
   moments: readonly StepSnapshot[],
   words: Catalogue,
 ): Promise<readonly StepFigure[]> {
-  const steps = parts.flatMap((part) => {
-    const isCase = part.steps.some(({ hidesStory }) => hidesStory);
-    return part.steps.map(({ does }) => ({ does, isCase }));
-  });
-  const illustratedSteps = steps.flatMap(({ does, isCase }, i) => (!isCase && (does || i === 0) ? [i] : []));
+  const illustratedSteps = parts
+    .flatMap(({ steps }) => steps)
+    .flatMap(({ does }, i) => (does && !moments[i]?.hidesStory ? [i] : []));
   return Promise.all(
     illustratedSteps.map(async (i) => {
       const moment = moments[i];
