@@ -56,6 +56,26 @@ test.describe('on a phone', () => {
     await expect(page.locator('.lesson-score')).toHaveText('1 move · fewest: 3');
   });
 
+  test('the moves of a single server are buttons, so no menu covers the picture', async ({ page }) => {
+    await openPage(page, '?lesson=puzzle-hot&speed=100');
+    await button(page, 'Make n4 a replica of n2').tap();
+    await expect(outcome(page)).toContainText('clients still read from masters');
+    await button(page, 'Read from all').tap();
+    await expect(page.getByRole('heading', { name: 'Solved in 2 moves!' })).toBeVisible();
+  });
+
+  for (const [width, height] of [
+    [360, 560],
+    [640, 360],
+  ] as const)
+    test(`the task and the moves are whole at ${width} × ${height}`, async ({ page }) => {
+      await page.setViewportSize({ width, height });
+      await openPage(page, '?lesson=puzzle-lose&lang=ko&seed=3');
+      await expect(page.locator('[data-move]')).toHaveCount(2);
+      for (const part of await page.locator('.brief .prose, [data-move]').all())
+        await expect(part).toBeInViewport({ ratio: 0.99 });
+    });
+
   test('a tap does not wait for the move before it', async ({ page }) => {
     await openPage(page, '?lesson=puzzle-stop&speed=1/50');
     for (const name of ['n1', 'n4']) {

@@ -87,30 +87,28 @@ function MoveButtons({ located, place, state, puzzle }: Props) {
   const names = useStore(({ nodes }) => nodes).map(({ name }) => name);
   const serversWithMoves = names.filter((name) => possibleMovesAt(board, name).length > 0);
   const isEverywhere = names.every((name) => board.some(({ servers }) => servers.includes(name)));
+  const buttons = board.filter(({ servers }) => servers.length === 0);
   if (state.isReplay) return <p className="muted">{state.moves.map((move) => labels[move]).join(' → ')}</p>;
   if (state.moves.length >= MAX_PUZZLE_MOVES) return <p className="muted">{texts.noMoves}</p>;
   return (
     <>
-      {serversWithMoves.length > 0 && (
-        <p className="muted">
-          {texts.tap[tapBehaviorOf(board)](isEverywhere ? null : serversWithMoves)}{' '}
-          {texts.wait(puzzle.waitUs / 1e6)}
-        </p>
-      )}
-      <div className="lesson-buttons">
-        {board
-          .filter(({ servers }) => servers.length === 0)
-          .map(({ index, isPossible }) => (
-            <button
-              key={index}
-              type="button"
-              data-move={index}
-              aria-disabled={!isPossible || !canMove(state)}
-              onClick={() => isPossible && canMove(state) && void makeMove(located, place, index)}
-            >
-              {labels[index]}
-            </button>
-          ))}
+      <p className="muted puzzle-help">
+        {serversWithMoves.length > 0 &&
+          `${texts.tap[tapBehaviorOf(board)](isEverywhere ? null : serversWithMoves)} `}
+        {texts.wait(puzzle.waitUs / 1e6)}
+      </p>
+      <div className="lesson-buttons" data-many={buttons.length > 2}>
+        {buttons.map(({ index, isPossible }) => (
+          <button
+            key={index}
+            type="button"
+            data-move={index}
+            aria-disabled={!isPossible || !canMove(state)}
+            onClick={() => isPossible && canMove(state) && void makeMove(located, place, index)}
+          >
+            {labels[index]}
+          </button>
+        ))}
       </div>
     </>
   );

@@ -19,16 +19,22 @@ function processesInAction(action: Action): readonly string[] {
   return 'id' in action ? [withoutConnection(action.id)] : [];
 }
 
-/** Returns a `BoardMove` for each move of a puzzle. `actions` has the first action of each move. */
+/**
+ * Returns a `BoardMove` for each move of a puzzle. `actions` has the first action of each move. If only one
+ * server has moves, there is no server to choose, so all moves get buttons.
+ */
 export function buildPuzzleBoard(actions: readonly Action[], context: OfferContext): readonly BoardMove[] {
   const possibleNow = applicableAllowedActions(
     actions.map((action) => ({ action, node: null })),
     context,
   );
+  const serversOf = (action: Action): readonly string[] =>
+    processesInAction(action).filter((name) => context.nodes.some((node) => node.name === name));
+  const hasChoice = new Set(actions.flatMap(serversOf)).size > 1;
   return actions.map((action, index) => ({
     index,
     action,
-    servers: processesInAction(action).filter((name) => context.nodes.some((node) => node.name === name)),
+    servers: hasChoice ? serversOf(action) : [],
     isPossible: possibleNow.some((one) => one.action === action),
   }));
 }
