@@ -189,6 +189,18 @@ test('a student tries something else and comes back to the very same task', asyn
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true });
 
+  test('the picture has the height that the longest text of its part leaves', async ({ page }) => {
+    await openPage(page, '?lesson=majority&step=both&speed=100');
+    await page.getByRole('radio').first().check();
+    const [picture, question, buttons] = await Promise.all(
+      ['.lesson-picture', '.question', '.lesson-actions'].map((each) => page.locator(each).boundingBox()),
+    );
+    expect((buttons?.y ?? Infinity) - (question?.y ?? 0) - (question?.height ?? 0)).toBeLessThan(24);
+    await mainButton(page).click();
+    await expect(page.locator('.answer')).toBeInViewport({ ratio: 0.99 });
+    expect(await page.locator('.lesson-picture').boundingBox()).toEqual(picture);
+  });
+
   test('the next step keeps the language and the seed of the student', async ({ page }) => {
     await openPage(page, '?lesson=lost&seed=17&lang=ko&speed=100');
     await page.locator('.lesson .primary').click();

@@ -1,7 +1,7 @@
 // The layout that tours, lessons, cases and puzzles share: progress, a title, a picture that keeps its place,
 // a few sentences, and one thing to do.
 import { useEffect, useMemo } from 'react';
-import type { ReactNode } from 'react';
+import type { CSSProperties, ReactNode } from 'react';
 import { useStore as useZustand } from 'zustand';
 import type { Lesson as Read } from '../../../../lessons/lesson';
 import { plainText } from '../../../../lessons/format/markdown';
@@ -26,6 +26,7 @@ import { useStepState } from '../navigation/stepState';
 import { StudentPrompt, useCanStartStep } from '../student/StudentIdentity';
 import { StepTitle } from './StepTitle';
 import { useSceneSetup } from './useSceneSetup';
+import { useTextHeight } from './useTextHeight';
 import { learnTextsOf } from '../../../../i18n/lazy/learn';
 
 interface Props {
@@ -93,6 +94,9 @@ export function LessonPage({ lesson, place, menu }: Props & { readonly menu: Rea
   useEffect(() => {
     if (located?.isLast && located.isTour) markStepDone(place);
   }, [located, place]);
+  const hasSlider = located?.part.steps.some((step) => step.hasSlider);
+  const questions = steps.filter((each) => each.part === located?.part && layoutKindOf(each) === 'question');
+  const { height, probe } = useTextHeight(isAdmitted && !hasSlider ? questions : [], { place, state });
   if (!located) return null;
   const stepProps = { located, place, state };
   const { text, because, isCard } = located.step;
@@ -100,9 +104,10 @@ export function LessonPage({ lesson, place, menu }: Props & { readonly menu: Rea
     <main
       className="lesson"
       data-kind={layoutKindOf(located)}
-      data-slider={located.part.steps.some(({ hasSlider }) => hasSlider)}
+      data-slider={hasSlider}
       data-step={place.step}
       data-phase={state.phase}
+      style={{ '--text-height': height && `${height}px` } as CSSProperties}
     >
       <LinkDefinitionsContext value={lesson.definitions}>
         <StepTitle {...stepProps} />
@@ -119,6 +124,7 @@ export function LessonPage({ lesson, place, menu }: Props & { readonly menu: Rea
             <LessonErrors lesson={lesson} place={place} />
             {!lesson.isTour && <StudentPrompt place={place} isTask={located.step.challenge !== null} />}
             {isAdmitted && <StepBody key={`${place.id} ${place.step}`} {...stepProps} />}
+            {probe}
           </div>
           {isAdmitted && <StepButtonRow {...stepProps} />}
         </div>

@@ -15,7 +15,7 @@ import { usePlayOnFirstAction, useStepTimeRange } from '../navigation/useLesson'
 import { learnTextsOf } from '../../../../i18n/lazy/learn';
 
 /** Shows the chosen answer and the right one, each with its explanation. */
-function AnswerComparison({ located: { step }, state }: StepProps) {
+export function AnswerComparison({ located: { step }, state }: StepProps) {
   const texts = learnTextsOf(useWords());
   if (!step.question) return null;
   if (state.hasOtherOutcome) return <p className="refused">{texts.other}</p>;
