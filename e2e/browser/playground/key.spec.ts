@@ -73,8 +73,8 @@ for (const viewport of [
 
 test('a lesson follows its key, and shows the write that is about to be lost', async ({ page }) => {
   await openPage(page, '?lesson=lost&step=2');
-  await expect(page.locator('[data-chip="n1"]')).toHaveText(/^(owner )?"Grace"$/);
-  await expect(page.locator('[data-chip="n4"]')).toHaveText(/"Ada"( ≠ n1)?$/);
+  await expect(page.locator('[data-chip="n1"]')).toHaveText(/^(owner ?)?"?Grace"?$/);
+  await expect(page.locator('[data-chip="n4"]')).toHaveText(/Ada"?( ≠ n1)?$/);
   await expect(page).not.toHaveURL(/follow=/);
 });
 

@@ -11,7 +11,7 @@ import { keySlot } from '../server/keyspace/slot';
 import { diskAfterKill, diskAt } from '../server/persistence/disk';
 import { countKeys } from '../server/persistence/rdbFile';
 import { withLabFiles } from './labDisk';
-import { atRiskOf, focusOf, incidentOf, ledgerOf } from './observers';
+import { atRiskOf, focusOf, incidentOf, ledgerOf, sinceActionOf } from './observers';
 import { ownerAtLastAction } from './placement/focus';
 import { isHeavy } from './load/traffic';
 import { unreplicatedWrites } from './replication/unreplicated';
@@ -28,6 +28,7 @@ export function dataOf(run: RunState, views: readonly ServerView[]): DataView {
   const servers = serversOf(run);
   const [first] = servers;
   const isSlotted = Boolean(first?.cluster);
+  const { promotion } = sinceActionOf(run);
   return {
     isHeavy: isHeavy(run),
     hot: isSlotted ? hotKeyIn(run) : null,
@@ -38,6 +39,7 @@ export function dataOf(run: RunState, views: readonly ServerView[]): DataView {
       ...(runsEmpty(name, views) && { isOnDisk: true }),
     })),
     ...recentLosses(run),
+    ...(promotion && { promotion }),
     actionTargets: focusOf(run).latest,
     disk: first && servers.length === 1 && !isSlotted ? diskOf(run, first) : null,
   };

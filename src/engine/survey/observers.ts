@@ -65,7 +65,7 @@ import type { Strains } from './load/strains';
 import { followResyncs } from './tiles/resyncs';
 import type { Resyncs } from './tiles/resyncs';
 import { cutsIn } from './cuts';
-import type { Cut, LedgerTotals, PastCondition, Totals } from './view';
+import type { Cut, LedgerTotals, PastCondition, Promotion, Totals } from './view';
 import { failureRows, inOrder } from '../checkers/failures';
 import { keysIn } from '../checkers/preloaded';
 import { stillLost } from '../checkers/recovery';
@@ -77,6 +77,7 @@ import type { KeyFateSinceWrite } from '../checkers/since';
 import type { LedgerRow, RowsWanted } from '../checkers/row';
 import { followElection } from './failover/elections';
 import type { Elections } from './failover/elections';
+import { promotionIn } from './failover/promotion';
 import { clientsOf, terminalsOf } from './senders';
 
 interface ObserverState {
@@ -98,6 +99,8 @@ interface ObserverState {
   readonly meter: Meter;
   readonly strains: Strains;
   readonly elections: Elections;
+  /** The instant of the last action, µs, and the promotion that has followed it. */
+  readonly sinceAction: { at: number; promotion: Promotion | null };
 }
 
 export interface Observers {
@@ -133,6 +136,7 @@ function createObserved(run: RunState, config: Config, checks: PromiseChecks | n
     meter: createMeter(),
     strains: createStrains(),
     elections: new Map(),
+    sinceAction: { at: 0, promotion: null },
   };
 }
 
@@ -196,6 +200,7 @@ export function createObservers(
 
 function followAction(run: RunState, config: Config, action: Action): void {
   followFocus(focusOf(run), run, action);
+  Object.assign(sinceActionOf(run), { at: run.now, promotion: null });
   if (action.type === 'cut' || action.type === 'heal') {
     followIsolation(monitorOf(run), run, config, action);
     stateOf(run).network = { immutable: true, cuts: cutsIn(run) }; // V1
@@ -236,6 +241,7 @@ function followNote(
   followIncident(state.incident, run, writes, { type: body.type, process });
   followCopies(state.copyLoops, process, body);
   followResyncs(state.resyncs, process, body);
+  state.sinceAction.promotion = promotionIn(process, body) ?? state.sinceAction.promotion;
   followScaling(state.scalings, process, body);
   followChange(state.strains, run, body);
   followLoadChange(state.meter, body, run.now);
@@ -264,6 +270,7 @@ export const rolesOf = (run: RunState): Roles => stateOf(run).roles;
 export const scalingsOf = (run: RunState): Scalings => stateOf(run).scalings;
 export const copyLoopsOf = (run: RunState): CopyLoops => stateOf(run).copyLoops;
 export const resyncsOf = (run: RunState): Resyncs => stateOf(run).resyncs;
+export const sinceActionOf = (run: RunState): ObserverState['sinceAction'] => stateOf(run).sinceAction;
 export const trailsOf = (run: RunState): Trails => stateOf(run).trails;
 export const keyCountsOf = (run: RunState): KeyCounts => stateOf(run).keyCounts;
 export const focusOf = (run: RunState): Focus => stateOf(run).focus;

@@ -63,7 +63,9 @@ export function* drawThumbnail(
   const { root, scene } = wanted
     ? drawVirtualSvg(staging, { ...input, data: yield* watcher.dataWith(wanted) })
     : first;
-  for (const leader of root.querySelectorAll('.hs-leader')) leader.setAttribute('opacity', 0); // it leads to a text
+  // These lead to a text, or surround one.
+  for (const selector of ['.hs-leader', '.hs-arrow > rect'])
+    for (const element of root.querySelectorAll(selector)) element.setAttribute('opacity', 0);
   const omitted = hasRequests ? wordyLayers : [...wordyLayers, 'traffic'];
   const printer = stagePrinter('target');
   const shapes = root.children

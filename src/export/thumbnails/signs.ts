@@ -107,7 +107,6 @@ export const signPlaces: Readonly<Record<Sign, readonly [PictureName, SceneBoxFi
   load: ['growth', (scene) => shardsOf(scene).gauges[0]?.box],
   queue: ['overload', (scene) => shardsOf(scene).queues[0]?.box],
   copied: ['gap', tile('copied')],
-  onlyHere: ['gap', tile('only-here')],
   missing: ['gap', tile('missing')],
   atRisk: ['partition', tile('at-risk')],
   lost: ['loss', tile('lost')],

@@ -49,7 +49,7 @@ export const flow = (roleNoun: RoleNoun): FlowTexts => ({
       count(writes, 'new write', 'new writes'),
     ],
   },
-  promoted: ['since its promotion', 'new writes'],
+  promoted: (leader) => `promoted by ${leader}`,
   strip: (server) => `writes on ${server}`,
   bundle: (writes, keys, isOpen) =>
     [

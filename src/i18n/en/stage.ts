@@ -299,6 +299,7 @@ export const stage = (roleNoun: RoleNoun): StageTexts => ({
       voteRequest: ['vote for me?', 'vote?'],
       vote: ['✓ votes yes', '✓ yes', 'yes'],
       promote: [`be the ${roleNoun.master}`, 'take over'],
+      promoted: ['promoted'],
       update: ['not yours any more', 'step down'],
       handover: ['let me take over?', 'my turn?'],
       publish: ['passes it on', 'PUBLISH'],

@@ -66,7 +66,6 @@ export const topics = (roleNoun: RoleNoun): TopicTexts => ({
     load: 'How busy a server is',
     queue: 'Requests that wait',
     copied: 'Writes that others have too',
-    onlyHere: 'Writes that are only here',
     missing: 'Writes that are not here yet',
     atRisk: 'Writes at risk',
     lost: 'Lost writes',

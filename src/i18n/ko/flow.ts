@@ -41,7 +41,7 @@ export const flow = (roleNoun: RoleNoun): FlowTexts => ({
       `새 쓰기 ${number(writes)}개`,
     ],
   },
-  promoted: ['승격 후 받은 쓰기', '승격 후'],
+  promoted: (leader) => `${leader}의 지시로 승격됨`,
   strip: (server) => `${server}에 있는 쓰기`,
   bundle: (writes, keys, isOpen) =>
     [

@@ -296,6 +296,7 @@ export const stage = (roleNoun: RoleNoun): StageTexts => ({
       voteRequest: ['투표 요청', '투표?'],
       vote: ['✓ 찬성', '찬성'],
       promote: ['승격 지시', '승격'],
+      promoted: ['승격시킴', '승격'],
       update: ['슬롯 담당 바뀜', '담당 바뀜'],
       handover: ['페일오버 요청', '전환 요청'],
       publish: ['메시지 전달', '전달'],

@@ -61,7 +61,6 @@ export const topics = (roleNoun: RoleNoun): TopicTexts => ({
     load: '서버의 부하',
     queue: '대기 중인 요청',
     copied: '다른 서버에도 있는 쓰기',
-    onlyHere: '이 서버에만 있는 쓰기',
     missing: '아직 도착하지 않은 쓰기',
     atRisk: '유실 위험이 있는 쓰기',
     lost: '유실된 쓰기',

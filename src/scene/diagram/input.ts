@@ -6,6 +6,7 @@ import type { Theme } from '../../runs/share/query';
 import type { StageTexts } from '../../i18n/texts/stage/stage';
 import type { Cut, DataView, Exchange, NodeView, Segment, RunInfo } from '../../story/state/run';
 import type { LostKey, OwnKey } from '../../worker/key/ownKeys';
+import type { ShortValue } from '../../worker/key/values';
 import type { FormattedClient } from '../../worker/messages/formatRequest';
 import type { Subject } from '../../story/subjects/subject';
 import type { Box } from './geometry';
@@ -159,6 +160,8 @@ export interface StageKey {
   readonly kept?: readonly OwnKey[];
   /** The keys among those that the user wrote last whose last write was lost, each with its master. */
   readonly lost?: readonly LostKey[];
+  /** What the user's last write had stored, if it is lost: for the followed key, and for keys that survive. */
+  readonly lostValues?: readonly { readonly key: string; readonly value: ShortValue }[];
 }
 
 export interface WhatIf {

@@ -60,7 +60,10 @@ function usualWordings({
   const stack = (heads: readonly LabelLine[], texts: readonly string[]): LabelWording[] =>
     heads.flatMap((head) => texts.map((text) => ({ lines: [head, { text, tone }] })));
   const calmWordings = isLongName(shape.name)
-    ? stack(firstLines, shortRoles)
+    ? stack(
+        firstLines,
+        shortRoles.filter((role) => role.toLowerCase() !== shape.name.toLowerCase()),
+      )
     : [...stack(titlesWithKeys, states), ...stack(roles, keys ? [keys.text] : [])];
   const stateLines = states.map((text): LabelLine => ({ text, tone }));
   const titleAndState = firstLines.flatMap((role) => stateLines.map((state) => ({ lines: [role, state] })));

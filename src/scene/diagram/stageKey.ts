@@ -7,7 +7,7 @@ import type { FollowedKeyChip, StageKey } from './input';
 import { truncateWithEllipsis, keyText, valueFormatterFor, valueText } from '../../story/commands/text';
 
 /** The length up to which a value is never truncated in a chip, in characters. */
-const MAX_SMALL_VALUE_CHARS = 10;
+export const MAX_SMALL_VALUE_CHARS = 10;
 
 /** Formats a value for a chip. A sorted set that does not fit is counted, since a part would hide its leader. */
 function chipValueText(value: ShortValue | null, { key }: Catalogue, maxLength?: number): string {
@@ -46,12 +46,26 @@ function chipsOf({ key, copies, master }: KeyView, words: Catalogue): FollowedKe
   });
 }
 
+/** A write that changed a time to live is left out, since its value may be the one that survives. */
+function lostValuesOf({ key: followed, write, own }: KeyView): NonNullable<StageKey['lostValues']> {
+  return (own?.changes ?? []).flatMap((change) => {
+    const { key, n } = change;
+    const isLastWrite =
+      key === followed
+        ? write?.fate?.n === n
+        : own?.lost.some((each) => each.key === key && each.n === n && each.isOlder);
+    return isLastWrite && change.type === 'lost' && change.value && !change.ttl
+      ? { key, value: change.value }
+      : [];
+  });
+}
+
 export const stageKeyOf = (view: KeyView | null, words: Catalogue): StageKey | null =>
   view && {
     name: view.key,
     slot: view.slot,
     master: view.master,
     chips: chipsOf(view, words),
-    ...(view.own && { kept: view.own.kept, lost: view.own.lost }),
+    ...(view.own && { kept: view.own.kept, lost: view.own.lost, lostValues: lostValuesOf(view) }),
     ...(view.among && { names: view.among.keys }),
   };

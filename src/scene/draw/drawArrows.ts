@@ -15,6 +15,7 @@ const arrowStyles: Readonly<Record<ArrowKind, readonly [name: string, tone: Tone
   voteRequest: ['vote-request', 'asking'],
   vote: ['vote', 'agreed'],
   promote: ['promote', 'asking'],
+  promoted: ['promoted', 'agreed'],
   handover: ['handover', 'asking'],
   publish: ['publish', 'agreed'],
   update: ['update', 'ink'],

@@ -36,6 +36,7 @@ const wordsPadding = { x: 0.45, y: 0.14 };
 export const flowOccupiedBoxes = (scene: FlowScene, letters: Typography): Box[] => [
   ...scene.clients.map(({ box }) => box),
   ...scene.texts.map((text) => textBox(text, letters)),
+  ...scene.promotion.flatMap(({ words }) => words?.box ?? []),
   ...scene.strips.flatMap(({ tiles }) =>
     tiles.map(({ x, y, width, height }) => ({ left: x, top: y, right: x + width, bottom: y + height })),
   ),

@@ -1,15 +1,12 @@
-// Computes the captions of Flow's strips, such as "3 writes lost", and the legend of their scale. A caption
-// has a reserved place in its server's row, and is shortened to fit it. Pure.
+// Computes the captions of Flow's strips, such as "3 writes lost", and the legend of their scale. Pure.
+// Boundary: placeCaptions.ts finds their places.
 import { shortestLossWording, writePilesIn } from '../diagram/dataTexts';
 import { roundToTenth } from '../diagram/geometry';
-import type { Box } from '../diagram/geometry';
 import type { StageInput } from '../diagram/input';
 import { isServer } from '../../story/state/servers';
 import type { TextShape, Tone } from '../diagram/shapes';
 import type { WriteState } from '../../story/state/run';
-import type { FlowAnnotations } from './annotations';
 import type { FlowSceneRequest } from './clients';
-import type { PlacedRow } from './layoutTypes';
 import type { StripShape, StrokeShape, TileShape } from './shapes';
 import { countWrites } from './tileGrid';
 
@@ -37,15 +34,14 @@ const pileStyles = {
   unreplicated: { tone: 'quiet', state: 'only-here' },
 } as const;
 
-/** The distance between tiles and their caption from which a dotted line joins them, in em. */
-const MIN_LEADER_EM = 4;
-const BRACKET_HEIGHT_PX = 6;
-
-const tilesIn = ({ tiles }: StripShape, wanted: WriteState): TileShape[] =>
+const tilesIn = ({ tiles }: Pick<StripShape, 'tiles'>, wanted: WriteState): TileShape[] =>
   tiles.filter(({ state }) => state === wanted);
 
 /** Returns the captions that count a server's lost, endangered and unreplicated writes. */
-export const pileCaptions = (strip: StripShape, { input: { data, texts } }: FlowSceneRequest): Caption[] =>
+export const pileCaptions = (
+  strip: Pick<StripShape, 'server' | 'tiles'>,
+  { input: { data, texts } }: FlowSceneRequest,
+): Caption[] =>
   (data ? writePilesIn(data, texts) : [])
     .filter(({ name }) => name === strip.server)
     .map(({ kind, wordings, writes, keys }) => ({
@@ -60,33 +56,30 @@ export const pileCaptions = (strip: StripShape, { input: { data, texts } }: Flow
 
 /**
  * Whether to show a server's finished resync. It is shown unless the headline is about something else, and
- * always when there are only few writes.
+ * with few writes unless a sentinel's promotion is the news.
  */
 export const isResyncShown = (server: string, { subject, data }: StageInput): boolean =>
   !subject ||
   subject.message === 'sync' ||
   (subject.link?.includes(server) ?? false) ||
-  data?.tiles?.pace === 'few';
+  (data?.tiles?.pace === 'few' && !data.promotion);
 
 /**
- * Returns the captions for a strip's missing, resynced, dropped and moved writes, and for those that a master
- * has taken since its promotion, the most important first. `pileCaptions` covers lost, at-risk and
- * unreplicated writes.
+ * Returns the captions for a strip's dropped, missing, resynced and moved writes, the most important first.
+ * `pileCaptions` covers lost, at-risk and unreplicated writes.
  */
 function tileCaptions(strip: StripShape, { input }: FlowSceneRequest): Caption[] {
-  const { data, texts, nodes } = input;
+  const { data, texts } = input;
   const { catchUp, tiles, server } = strip;
   const caption = (tone: Tone, counted: readonly TileShape[], wordings: readonly string[]): Caption[] =>
     counted.length > 0 ? [{ tone, tiles: counted, wordings }] : [];
   const isDone = catchUp === 'gotPartial' || catchUp === 'gotFull';
   const sent = isResyncShown(server, input) ? tiles.filter(({ isSent }) => isSent) : [];
   const gap = isDone ? sent : tilesIn(strip, 'missing');
-  const isMaster = nodes.some(({ name, role }) => name === server && role === 'master');
   return [
-    ...(catchUp ? caption(catchUpTones[catchUp], gap, texts.flow.catchUp[catchUp](countWrites(gap))) : []),
     ...(data?.lost.length ? caption('failed', tilesIn(strip, 'dropped'), [texts.flow.states.dropped]) : []),
+    ...(catchUp ? caption(catchUpTones[catchUp], gap, texts.flow.catchUp[catchUp](countWrites(gap))) : []),
     ...caption('quiet', tilesIn(strip, 'moved'), [texts.flow.states.moved]),
-    ...caption('quiet', isMaster ? tiles.filter(({ hasDot }) => hasDot) : [], texts.flow.promoted),
   ];
 }
 
@@ -135,83 +128,6 @@ export function captionsOf(strip: StripShape, request: FlowSceneRequest): Captio
   return isBacklogDecisive(strip, request)
     ? [...slowLink, ...backlog, ...counts.slice(0, 1)]
     : [...slowLink, ...counts.slice(0, 1), ...(hasCountableWrites ? backlog : [])];
-}
-
-/** Returns the ways to break a text into two lines: after a colon first, and then the most even. */
-function twoLineWraps(text: string): string[][] {
-  const words = text.split(' ');
-  const longerLine = (lines: readonly string[]): number => Math.max(...lines.map(({ length }) => length));
-  const breaksAtColon = ([first]: readonly string[]): number => Number(first?.endsWith(':'));
-  return words
-    .slice(1)
-    .map((_, at) => [words.slice(0, at + 1).join(' '), words.slice(at + 1).join(' ')])
-    .sort((a, b) => breaksAtColon(b) - breaksAtColon(a) || longerLine(a) - longerLine(b));
-}
-
-/**
- * Returns the lines of text that fit a box: the longest fitting text of the first caption, and then the next
- * caption if a line is left.
- */
-function fitCaptions(captions: readonly Caption[], box: Box, { type, measure }: FlowSceneRequest) {
-  const maxLines = box.bottom - box.top >= 2 * type.line - 0.01 ? 2 : 1;
-  const lines: { caption: Caption; text: string; width: number }[] = [];
-  for (const caption of captions) {
-    const widthOf = (text: string): number =>
-      measure(text, caption.tone === 'quiet' ? 'plain' : 'strong', type.facts);
-    const fitting = caption.wordings
-      .flatMap((text) => [[text], ...twoLineWraps(text)])
-      .filter((each) => lines.length + each.length <= maxLines)
-      .find((each) => each.every((text) => widthOf(text) <= box.right - box.left));
-    lines.push(...(fitting ?? []).map((text) => ({ caption, text, width: widthOf(text) })));
-  }
-  return lines;
-}
-
-/**
- * Positions captions in the box that a row reserves for them. If that box is to the right of the strip, a
- * dotted line joins the first caption to its tiles when they are far away. A bracket marks the tiles instead
- * if the caption is below the strip, or if they are lost and other tiles follow them.
- */
-export function placeCaptions(
-  captions: readonly Caption[],
-  strip: StripShape,
-  { caption: box }: PlacedRow,
-  request: FlowSceneRequest,
-): FlowAnnotations {
-  const { layout, type } = request;
-  const lines = box ? fitCaptions(captions, box, request) : [];
-  const [first] = lines;
-  if (!box || !first) return { texts: [], strokes: [] };
-  const { tiles, tone, outline, pile } = first.caption;
-  const isBelow = layout.sizes.caption === null;
-  const left = Math.min(...tiles.map(({ x }) => x));
-  const right = Math.max(...tiles.map(({ x, width }) => x + width));
-  const middle = (box.top + box.bottom) / 2;
-  const underTiles = Math.min(box.right - first.width, (left + right - first.width) / 2);
-  const texts = lines.map(({ caption, text }, at): TextShape => ({
-    key: `caption ${strip.key} ${at}`,
-    captionOf: strip.server,
-    text,
-    tone: caption.tone,
-    pile: caption.pile,
-    isStrong: caption.tone !== 'quiet',
-    size: type.facts,
-    anchor: 'start',
-    x: isBelow && tiles.length > 0 ? Math.max(box.left, underTiles) : box.left,
-    y: middle + (at - (lines.length - 1) / 2) * type.line,
-  }));
-  const strokes = [...new Set(lines.flatMap(({ caption }) => caption.outline ?? []))];
-  if (tiles.length === 0) return { texts, strokes };
-  const isLast = strip.tiles.every(({ x }) => x < right);
-  if (isBelow ? !outline : pile === 'lost' && !isLast) {
-    const path = `M${roundToTenth(left)},${roundToTenth(strip.box.bottom + BRACKET_HEIGHT_PX - 4)}v3H${roundToTenth(right)}v-3`;
-    strokes.push({ kind: 'bracket', path, tone });
-  }
-  if (!isBelow && isLast && box.left - right > MIN_LEADER_EM * type.facts) {
-    const path = `M${roundToTenth(right + type.facts * 0.7)},${roundToTenth(middle)}H${roundToTenth(box.left - type.facts * 0.6)}`;
-    strokes.push({ kind: 'leader', path, tone });
-  }
-  return { texts, strokes };
 }
 
 /** Returns the legend above the strips, which says how many writes a tile stands for. */

@@ -4,6 +4,7 @@ import { roundToTenth } from '../diagram/geometry';
 import type { Box } from '../diagram/geometry';
 import { rectAttributes, setAttributes, setAttribute } from '../draw/drawHelpers';
 import type { DrawOptions, Layer } from '../draw/drawHelpers';
+import { drawArrows } from '../draw/drawArrows';
 import { drawChips } from '../draw/drawChips';
 import { drawPills, drawRays } from '../draw/drawExchange';
 import { drawLabels, drawLinks } from '../draw/drawLabels';
@@ -35,7 +36,7 @@ function drawFlowBackground(layer: Layer, { islands, strokes }: FlowScene, { typ
 
 function drawWatchLines(layer: Layer, lines: readonly WatchLine[], { type }: DrawOptions): void {
   layer
-    .selectAll<SVGGElement, WatchLine>('g')
+    .selectAll<SVGGElement, WatchLine>('g.hs-watch')
     .data(lines)
     .join((enter) => {
       const group = enter.append('g');
@@ -60,6 +61,7 @@ export function drawFlow(layers: Layers, scene: FlowScene, brush: DrawOptions): 
   drawFlowBackground(layers.ground, scene, brush);
   drawStrips(layers.strips, scene.strips, { ...brush, still: brush.still || !scene.tilesTravel });
   drawWatchLines(layers.watching, scene.watching, brush);
+  drawArrows(layers.watching, scene.promotion, brush);
   drawCuts(layers.walls, scene, brush);
   drawLinks(layers.links, scene);
   drawRays(layers, scene, brush);

@@ -1,6 +1,6 @@
 // Draws a single server's memory, files and keys as SVG.
 // Boundary: only draws the given shapes.
-import { fileIconPath } from '../diagram/geometry';
+import { fileIconPath, roundToTenth } from '../diagram/geometry';
 import { hueClass } from '../diagram/hues';
 import { rectAttributes, setAttributes, setAttribute, setTextContent } from '../draw/drawHelpers';
 import type { DrawOptions, Layer } from '../draw/drawHelpers';
@@ -23,9 +23,13 @@ export function drawStorage(layer: Layer, { storage, nodes }: FlowScene, { type 
     })
     .each(function place({ kind, box, text = '', held }) {
       const y = (box.top + box.bottom) / 2;
-      const strike = `M${box.left.toFixed(1)},${y.toFixed(1)}H${box.right.toFixed(1)}`;
+      const [left, right, top, bottom] = [box.left + 3, box.right - 3, box.top + 3, box.bottom - 3].map(
+        roundToTenth,
+      );
+      const strike = `M${left},${bottom}L${right},${top}`;
       setAttributes(this, { class: `hs-storage ${hueClass(nodes[0]?.shard ?? 0)}`, 'data-storage': kind });
       setAttribute(this, 'data-key', held ? wholeKeyText(held.key) : null);
+      setAttribute(this, 'data-chip', held?.isFollowed ? held.on : null);
       setAttribute(this, 'data-on', held?.on ?? null);
       setAttributes(
         this.querySelector('rect'),

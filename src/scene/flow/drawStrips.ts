@@ -5,13 +5,7 @@ import type { Selection } from 'd3';
 import { padBox, pointBetween, roundToTenth } from '../diagram/geometry';
 import type { Point } from '../diagram/geometry';
 import { hueClass } from '../diagram/hues';
-import {
-  rectAttributes,
-  setAttributes,
-  translateTo,
-  redrawChanged,
-  setTextContent,
-} from '../draw/drawHelpers';
+import { rectAttributes, setAttributes, translateTo, redrawChanged } from '../draw/drawHelpers';
 import type { DrawOptions, Layer } from '../draw/drawHelpers';
 import { easeOut, stopTween, tween } from '../draw/tween';
 import type { StripShape, TileShape } from './shapes';
@@ -32,12 +26,8 @@ function setTransform(element: Element, to: Point, scale = 1): void {
   element.setAttribute('transform', `${translateTo(to)}${scale === 1 ? '' : ` scale(${scale})`}`);
 }
 
-function renderTile(
-  group: Selection<SVGGElement, TileShape, null, undefined>,
-  tile: TileShape,
-  size: number,
-): void {
-  const { width, height, state, writes, text, hasDot, isPicked } = tile;
+function renderTile(group: Selection<SVGGElement, TileShape, null, undefined>, tile: TileShape): void {
+  const { width, height, state, writes, text, fontSize, isPicked } = tile;
   const w = roundToTenth(width);
   const h = roundToTenth(height);
   const isNamed = !['', '!', '…'].includes(text);
@@ -52,16 +42,17 @@ function renderTile(
   const inset = roundToTenth(Math.min(w, h) * 0.16);
   group.select('rect').attr('width', w).attr('height', h).attr('rx', inset);
   const strike = `M${inset},${h - inset}L${w - inset},${inset}`;
-  const r = roundToTenth(Math.min(w, h) * (isNamed ? 0.07 : 0.11));
-  const [x, y] = isNamed ? [w - 3 * r, 2.6 * r] : [w / 2, h / 2];
-  const dot = `M${roundToTenth(x - r)},${roundToTenth(y)}a${r},${r} 0 1 0 ${2 * r},0a${r},${r} 0 1 0 ${-2 * r},0`;
-  group.select('path').attr('d', isLostTile(tile) ? strike : hasDot ? dot : null);
-  const textElement = group
-    .select<SVGTextElement>('text')
+  group.select('path').attr('d', isLostTile(tile) ? strike : null);
+  const lines = text.split('\n');
+  group
+    .selectAll<SVGTextElement, string>('text')
+    .data(lines)
+    .join('text')
+    .attr('class', isNamed || text === '…' ? 'hs-mono' : null)
     .attr('x', w / 2)
-    .attr('y', h / 2)
-    .attr('font-size', size);
-  setTextContent(textElement.attr('class', isNamed || text === '…' ? 'hs-mono' : null).node(), text);
+    .attr('y', (_, at) => roundToTenth(h / 2 + (at - (lines.length - 1) / 2) * fontSize * 1.1))
+    .attr('font-size', fontSize)
+    .text((line) => line);
 }
 
 function slideTile(element: Element, from: Point, to: Point): void {
@@ -184,7 +175,7 @@ function animateResync(element: TileElement, top: number, tile: TileShape): void
 function moveTile(element: TileElement, tile: TileShape, motion: TileMotionContext, still: boolean): void {
   const before = element.hsAt;
   const source = motion.strips.find(({ key }) => key === motion.strip.source);
-  const isArriving = source && tile.isSent && motion.resynced.has(motion.strip);
+  const isArriving = source && !source.hasCaptionBelow && tile.isSent && motion.resynced.has(motion.strip);
   element.hsAt = tile;
   if (!isArriving && before?.x === tile.x && before.y === tile.y) return;
   if (element.hsIsDescending && tile.isSent && !still) return;
@@ -197,7 +188,7 @@ function moveTile(element: TileElement, tile: TileShape, motion: TileMotionConte
   else setTransform(element, tile);
 }
 
-export function drawStrips(layer: Layer, strips: readonly StripShape[], { type, still }: DrawOptions): void {
+export function drawStrips(layer: Layer, strips: readonly StripShape[], { still }: DrawOptions): void {
   const groups = layer
     .selectAll<SVGGElement, StripShape>('g.hs-strip')
     .data(strips, ({ key }) => key)
@@ -227,14 +218,10 @@ export function drawStrips(layer: Layer, strips: readonly StripShape[], { type, 
         .append('g')
         .attr('class', 'hs-tile')
         .each((tile) => fresh.add(tile));
-      for (const part of ['rect', 'path', 'text']) group.append(part);
+      for (const part of ['rect', 'path']) group.append(part);
       return group;
     });
-  redrawChanged(
-    tiles,
-    (tile) => `${type.mono} ${JSON.stringify({ ...tile, x: 0, y: 0, told: 0 })}`,
-    (group, tile) => renderTile(group, tile, type.mono),
-  );
+  redrawChanged(tiles, (tile) => JSON.stringify({ ...tile, x: 0, y: 0, told: 0 }), renderTile);
   const resynced = new Set<StripShape>();
   groups.each(function compare(this: StripElement, strip) {
     const isSent = strip.tiles.some((tile) => tile.isSent);

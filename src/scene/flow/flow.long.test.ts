@@ -11,8 +11,7 @@ import { after, flowOf } from './testdata/drawn';
 
 const told = ({ strips }: FlowScene): string[] =>
   strips.map(
-    ({ key, tiles }) =>
-      `${key}: ${tiles.map(({ text, state, hasDot }) => `${text} ${state}${hasDot ? ' dot' : ''}`.trim()).join(', ')}`,
+    ({ key, tiles }) => `${key}: ${tiles.map(({ text, state }) => `${text} ${state}`.trim()).join(', ')}`,
   );
 
 const set = (key: string): string => `client c1 SET ${key} 1\nrun for=1s`;
@@ -31,7 +30,7 @@ test('[W16] a write that no replica has is only on its master, and is lost with 
       'run for=1s',
     ),
   );
-  expect(told(scene)).toEqual(['n1: a missing, b lost', 'n2: a only-here, c only-here dot']);
+  expect(told(scene)).toEqual(['n1: a missing, b lost', 'n2: a only-here, c only-here']);
   const [old, promoted] = scene.strips.map(({ tiles }) => tiles.map(({ x }) => x));
   // No write stands below the lost one, where it would pass for a copy.
   expect([promoted?.[0], Math.sign((promoted?.[1] ?? 0) - (old?.[1] ?? 0))]).toEqual([old?.[0], 1]);

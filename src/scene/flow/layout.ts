@@ -17,7 +17,7 @@ import { routeInFlow } from './routes';
 import { mostImportantNodes } from './rows';
 import type { FlowRow } from './rows';
 import { placeSentinels } from './sentinels';
-import { computeFlowSizes } from './sizes';
+import { bracketRoom, computeFlowSizes } from './sizes';
 import type { ColumnContents, FlowSizes } from './sizes';
 import { stackRows, relativeRowHeight } from './stack';
 import type { StackedIsland } from './stack';
@@ -28,12 +28,12 @@ import { tileWidthFor } from './tileScale';
 const SHARED_ROW_SPACING = 2.4;
 /** The number of keys that a click on a tile lists. */
 const NAMED_KEYS = 3;
-/** The gap between a strip and a caption below it, in px. */
-const CAPTION_GAP_PX = 6;
 /** A strip is as long as this many square tiles, or this many em if that is more. */
-const MAX_TILES_PER_STRIP = 9;
+const MAX_TILES_PER_STRIP = 14;
 const MAX_STRIP_EM = 24;
 const RESERVED_TILES_STEP = 4;
+/** A text as long as the value for which a tile has room while a key is followed. */
+const USUAL_VALUE = ' "value"';
 /** A client's card shows at most this many letters of its name. */
 const MAX_NAME_LETTERS = 20;
 /** The width that the rows keep when the clients' column grows for a long name, in em. */
@@ -89,7 +89,7 @@ function placeRow(row: FlowRow, middle: number, sizes: FlowSizes, request: ViewL
   const { isWide, tile, lines, lift } = sizes;
   const labelHeight = lines * type.line;
   const isShared = row.kind === 'others';
-  const captionLine = sizes.caption === null ? type.line + CAPTION_GAP_PX : 0;
+  const captionLine = sizes.caption === null ? type.line + bracketRoom(isWide, type) : 0;
   const y = isWide || isShared ? middle : middle + (labelHeight + lift - captionLine) / 2;
   const positions = positionsInRow(row, captionLine > 0 ? y : middle, sizes, request);
   const button = addButtonOn(size);
@@ -105,7 +105,7 @@ function placeRow(row: FlowRow, middle: number, sizes: FlowSizes, request: ViewL
   const stripEnd = Math.min(endAt(y + tile / 2) - inset, (sizes.caption ?? Infinity) - type.facts * 0.7);
   const strip = { left: sizes.strip, right: stripEnd, top: y - tile / 2, bottom: y + tile / 2 };
   const captionHeight = isWide ? labelHeight : tile + 2 * lift;
-  const captionTop = captionLine > 0 ? strip.bottom + CAPTION_GAP_PX : y - captionHeight / 2;
+  const captionTop = captionLine > 0 ? strip.bottom + bracketRoom(isWide, type) : y - captionHeight / 2;
   const captionBottom = captionTop + (captionLine > 0 ? type.line : captionHeight);
   const caption = {
     left: sizes.caption ?? sizes.strip,
@@ -142,7 +142,7 @@ export const rowLabels = (rows: readonly PlacedRow[]): (readonly [string, LabelP
  * writes that its author has made, in steps, so that most writes move nothing.
  */
 function neededStripLength(square: number, request: ViewLayoutRequest): number {
-  const { data, processes, hasField, texts } = request.input;
+  const { data, processes, hasField, texts, key } = request.input;
   const { rows = [], longestKey = '', hasInitialKeys = false } = data?.tiles ?? {};
   const lengthOf = (text: string): number => Math.max(square, tileWidthFor(text, request) + square / 4);
   if (hasField || data?.disk || processes.some(isTrafficName))
@@ -150,7 +150,7 @@ function neededStripLength(square: number, request: ViewLayoutRequest): number {
   const writes = Math.max(1, ...rows.map(({ tiles }) => countWrites(tiles)));
   const head = hasInitialKeys ? 2 * lengthOf(texts.flow.initial[0] ?? '') : 0;
   const tiles = Math.ceil(writes / RESERVED_TILES_STEP) * RESERVED_TILES_STEP;
-  return head + tiles * lengthOf(keyText(longestKey)) + request.type.facts;
+  return head + tiles * lengthOf(keyText(longestKey) + (key ? USUAL_VALUE : '')) + request.type.facts;
 }
 
 /**

@@ -8,12 +8,14 @@ import { ballotBoxes, withSpokenChips } from '../diagram/nodes';
 import type { ChipShape, LinkShape, NodeShape } from '../diagram/shapes';
 import { statusContextOf } from '../diagram/status';
 import { truncateToWidth } from '../diagram/fontSizes';
-import { captionsOf, isResyncShown, placeCaptions, scaleLegend } from './captions';
+import { captionsOf, isResyncShown, scaleLegend } from './captions';
 import { flowClientShapes } from './clients';
 import type { FlowSceneRequest } from './clients';
 import { flowWallShapes, linkSignShare, withoutSharedTrack } from './cuts';
 import { labelledNodes } from './labels';
 import type { PlacedRow } from './layoutTypes';
+import { placeCaptions } from './placeCaptions';
+import { withPromotion } from './promotion';
 import { routeBetweenServers } from './routes';
 import type { FlowScene, StrokeShape } from './shapes';
 import { storageShapes } from './storage';
@@ -106,7 +108,8 @@ function dataShapes(rows: readonly PlacedRow[], request: FlowSceneRequest) {
   const tiles = request.input.data?.tiles;
   const scale = tiles && tileScaleOf(tiles, request);
   if (request.layout.disk) {
-    const asTiles = scale && tiles.pace !== 'few' ? storageAsTiles(scale, request) : null;
+    const asTiles =
+      scale && (tiles.hasWorkload || tiles.pace !== 'few') ? storageAsTiles(scale, request) : null;
     return asTiles ?? { ...storageShapes(request), strips: [] };
   }
   const parts = rows.flatMap((row) => {
@@ -114,7 +117,10 @@ function dataShapes(rows: readonly PlacedRow[], request: FlowSceneRequest) {
     return strip ? { strip, ...placeCaptions(captionsOf(strip, request), strip, row, request) } : [];
   });
   return {
-    strips: parts.map(({ strip }) => strip),
+    strips: parts.map(({ strip, texts }) => ({
+      ...strip,
+      hasCaptionBelow: texts.length > 0 && request.layout.sizes.caption === null,
+    })),
     texts: parts.flatMap(({ texts }) => texts),
     strokes: parts.flatMap(({ strokes }) => strokes),
     boxes: [],
@@ -138,7 +144,8 @@ export function flowScene(request: FlowSceneRequest): FlowScene {
   const rows = layout.islands.flatMap((island) => island.rows);
   const statusContext = statusContextOf(input, input.deployment);
   const data = dataShapes(rows, request);
-  const chips = rows.flatMap((row) => valueChipOf(row, request));
+  const isValueShown = data.boxes.some(({ held }) => held?.isFollowed);
+  const chips = isValueShown ? [] : rows.flatMap((row) => valueChipOf(row, request));
   const nodes = withSpokenChips(labelledNodes(request, statusContext, chips), input.key).map((node) =>
     withSpokenContents(withCrown(node, request), input.playing ? [] : data.spoken),
   );
@@ -157,7 +164,7 @@ export function flowScene(request: FlowSceneRequest): FlowScene {
   const texts = annotations
     .flatMap((each) => each.texts)
     .filter(({ y }) => pills.length === 0 || y >= (layout.islands[0]?.box.top ?? 0));
-  return {
+  const scene: FlowScene = {
     layout,
     nodes: nodes.map((node) => (node.watch && node.name === asked ? { ...node, highlighted: true } : node)),
     links,
@@ -165,6 +172,7 @@ export function flowScene(request: FlowSceneRequest): FlowScene {
     walls: walls.map((wall) => withoutSharedTrack(wall, watching, layout)),
     chips,
     watching,
+    promotion: [],
     rays,
     pills: [...pills, ...tileTooltip(request)],
     clients,
@@ -176,4 +184,5 @@ export function flowScene(request: FlowSceneRequest): FlowScene {
     strokes: [...shardSeparators(request), ...annotations.flatMap(({ strokes }) => strokes)],
     taken: texts.map((text) => textBox(text, request)),
   };
+  return withPromotion(scene, request);
 }

@@ -4,6 +4,7 @@ import type { Box, Point } from '../diagram/geometry';
 import type { Scene, TextShape, Tone } from '../diagram/shapes';
 import type { SentinelTie } from '../diagram/sentinelTies';
 import type { TileRow, WriteState } from '../../story/state/run';
+import type { ArrowShape } from '../signs/messageArrows';
 import type { FlowLayout } from './layoutTypes';
 
 /** A rectangle in a strip, which shows one write or a share of many. */
@@ -21,10 +22,11 @@ export interface TileShape extends Point {
   readonly height: number;
   readonly state: WriteState;
   readonly writes: number;
-  /** The position of its writes in the history of writes, or -1 for the initial keys. */
+  /** The position of its writes in the history of writes, or -1 for the initial keys and for folded writes. */
   readonly place: number;
-  /** The text on the tile: its key, or a symbol. */
+  /** The text on the tile: its key, a key with its value in one or two lines, or a symbol. */
   readonly text: string;
+  readonly fontSize: number;
   /** The name of the server, if the tile's text is the followed key's value there. */
   readonly valueOn?: string;
   /** Whether the tile is a single write, which is animated on its own. */
@@ -33,7 +35,6 @@ export interface TileShape extends Point {
   readonly isSent: boolean;
   /** Whether the tile's writes are in a single server's memory, but not on its disk. */
   readonly isUnsaved?: boolean;
-  readonly hasDot: boolean;
   readonly isPicked: boolean;
   /** The lines of the tooltip that a click shows: how many writes, and their keys. */
   readonly told: readonly string[];
@@ -57,6 +58,8 @@ export interface StripShape {
   readonly catchUp: NonNullable<TileRow['catchUp']>['kind'] | null;
   /** The name of the server from whose strip new tiles come. Null for a master. */
   readonly source: string | null;
+  /** Whether a caption is below the tiles, so that none may travel down from there. */
+  readonly hasCaptionBelow?: boolean;
   /** The two ends of the arrow from the clients, along which a master's new tiles come. */
   readonly inlet: readonly [Point, Point] | null;
 }
@@ -98,7 +101,7 @@ export interface StorageBox {
   readonly box: Box;
   readonly text?: string;
   /** The key and its server, if this box is a key in memory. */
-  readonly held?: { readonly key: string; readonly on: string };
+  readonly held?: { readonly key: string; readonly on: string; readonly isFollowed: boolean };
 }
 
 export interface FlowScene extends Scene<FlowLayout> {
@@ -113,5 +116,7 @@ export interface FlowScene extends Scene<FlowLayout> {
   readonly texts: readonly TextShape[];
   readonly strokes: readonly StrokeShape[];
   readonly watching: readonly WatchLine[];
+  /** The arrow from a sentinel to the server that it has promoted since the last action, if any. */
+  readonly promotion: readonly ArrowShape[];
   readonly storage: readonly StorageBox[];
 }

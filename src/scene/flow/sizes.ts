@@ -70,11 +70,31 @@ const clamp = (min: number, value: number, max: number): number => Math.max(min,
 /** The breakpoints of the stage's width, in em. `most` is the widest that the picture gets. */
 const breakpoints = { client: 24, longStreams: 29, beside: 42, wide: 46, roomy: 64, most: 84 };
 
-/** The width (em) that labels, strips and captions need to stand side by side, and strips and captions alone. */
-const MIN_ROW_EM = { wide: 28, captionColumn: 26 };
+/** The width (em) that labels, strips and captions need to stand side by side, strips and captions alone, and a caption. */
+const MIN_ROW_EM = { wide: 28, captionColumn: 26, caption: 18 };
+
+/** The side of a tile in a row that has its caption below, in em. */
+const largeTile = { min: 2, usual: 2.9, max: 4 };
+/** Such tiles shrink until a strip holds `usual` of them. Below their usual size, `min` are enough. */
+const tilesPerStrip = { min: 8, usual: 10 };
+
+/** Returns the room for the bracket between a strip and the caption below it, in px. */
+export const bracketRoom = (isWide: boolean, { facts }: FontSizes): number => (isWide ? facts * 0.6 : 6);
+
+const gapBeside = (tile: number): number => Math.round(clamp(3, tile / 7, 8));
+
+/** Returns the side of the largest square tiles for a strip of this length, in px. */
+function largeTileIn(length: number, em: number): number {
+  const sideFor = (count: number): number => length / count - gapBeside(length / count);
+  return clamp(
+    Math.min(largeTile.usual * em, sideFor(tilesPerStrip.min)),
+    sideFor(tilesPerStrip.usual),
+    largeTile.max * em,
+  );
+}
 
 /** Returns the smallest and the largest height of a row, in px. */
-export const rowHeightRange = ({ facts }: FontSizes): readonly [number, number] => [facts * 2.9, facts * 8.6];
+export const rowHeightRange = ({ facts }: FontSizes): readonly [number, number] => [facts * 2.9, facts * 12];
 
 const marginOn = (width: number, em: number): number =>
   Math.max(
@@ -112,26 +132,35 @@ function clientColumn(width: number, em: number, contents: ColumnContents) {
   };
 }
 
-/** Returns the columns of a row whose label, followed key, strip and caption stand side by side. */
-function wideRow(room: number, chip: number, rowHeight: number, { facts: em, line }: FontSizes) {
+/** Returns the columns of a row whose label is beside its strip. A tall one has large tiles, with the caption below. */
+function wideRow(room: number, chip: number, rowHeight: number, type: FontSizes) {
+  const { facts: em, line } = type;
   const label = clamp(10.5 * em, (room - chip) * 0.31, 13 * em);
+  const aboveCaption = rowHeight - 2 * (line + bracketRoom(true, type));
+  const captionWidth = clamp(7.5 * em, (room - chip) * 0.24, 13 * em);
+  const besideCaption = largeTileIn(room - label - chip - captionWidth, em);
+  const hasCaptionLine = aboveCaption >= clamp(em * 1.3, besideCaption, largeTile.min * em);
+  const tile = hasCaptionLine
+    ? Math.min(aboveCaption, largeTileIn(room - label - chip, em))
+    : clamp(em * 1.3, rowHeight - line - 10, em * 2.4);
   return {
     chip: chip > 0 ? label : null,
     strip: label + chip,
-    captionWidth: clamp(7.5 * em, (room - chip) * 0.24, 13 * em),
+    captionWidth: hasCaptionLine ? 0 : captionWidth,
     lines: rowHeight >= 2 * line + 4 ? 2 : 1,
-    tile: Math.round(clamp(em * 1.3, rowHeight - line - 10, em * 2.4)),
+    tile: Math.floor(tile),
     lift: 0,
   };
 }
 
-/** Returns the columns of a row whose label is above its strip. A narrow one has its caption below, if it is tall. */
+/** Returns the columns of a row whose label is above its strip. A tall one has its caption below. */
 function stackedRow(room: number, rowHeight: number, { facts: em, line }: FontSizes) {
-  const hasCaptionLine = room < MIN_ROW_EM.captionColumn * em && rowHeight >= 2 * line + em * 1.17 + 12;
+  const hasCaptionLine =
+    rowHeight >= (room < MIN_ROW_EM.captionColumn * em ? 2 * line + em * 1.17 : 3 * line + em * 2) + 12;
   const captionHeight = hasCaptionLine ? line + 6 : 0;
   const lines = rowHeight >= 2 * line + captionHeight + 6 + em * (room < em * 16 ? 1.17 : 2) ? 2 : 1;
   const free = rowHeight - lines * line - captionHeight;
-  const tile = Math.round(clamp(em * 1.17, free - 12, em * (room < em * 16 ? 1.8 : 2.4)));
+  const tile = Math.round(clamp(em * 1.17, free - 12, Math.max(em * 2.6, largeTileIn(room, em))));
   return {
     chip: null,
     strip: 0,
@@ -169,8 +198,9 @@ export function computeFlowSizes(
   const chip = contents.hasFollowedKey && rowHeight < line * 4.6 ? type.mono * 9 : 0;
   const isWide = room - chip >= MIN_ROW_EM.wide * em;
   const row = isWide ? wideRow(room, chip, rowHeight, type) : stackedRow(room, rowHeight, type);
-  const gap = Math.round(clamp(3, row.tile / 6, 8));
-  const unused = isWide ? room - row.strip - row.captionWidth - contents.stripLength(row.tile + gap) : 0;
+  const gap = gapBeside(row.tile);
+  const needed = Math.max(MIN_ROW_EM.caption * em, row.captionWidth + contents.stripLength(row.tile + gap));
+  const unused = isWide ? room - row.strip - needed : 0;
   const inset = Math.max(0, unused) / 2;
   return {
     isWide,

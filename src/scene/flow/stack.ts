@@ -11,13 +11,11 @@ import { rowHeightRange, sentinelColumnOn } from './sizes';
 import { sum } from '../../runs/share/lists';
 
 const BOTTOM_MARGIN_PX = 4;
-/** The height of a sentinel with room to spare, relative to a server's row. */
-const SHORT_ROW_HEIGHT = 0.85;
+/** The height of a sentinel relative to a server's row: with room to spare, and at least if its label is beside it. */
+const sentinelHeights = { roomy: 0.85, beside: 0.7 };
 /** The numbers of labelled sentinels per band to try, best first. */
 const LABEL_COUNTS = [Infinity, 3, 2];
 const MIN_ROW_HEIGHT_PX = 12;
-/** How much taller rows may be on the upright stage of a phone. */
-const TALL_STAGE_ROW_SCALE = 1.25;
 
 export const relativeRowHeight = ({ kind }: Pick<FlowRow, 'kind'>): number =>
   ({ server: 1, others: 1, disk: 1.9 })[kind];
@@ -51,6 +49,7 @@ function stackAt(
   const roominess = Math.max(0, Math.min(1, pitch / line / 2 - 2));
   const pad = isPartitioned ? 2 + line * 0.5 * roominess : 0;
   const gap = line * (1.3 + roominess * 0.8);
+  const sentinelHeight = Math.max(sentinelHeights.roomy * roominess, isBeside ? sentinelHeights.beside : 0);
   let y = start + line + 4;
   let spare = Infinity;
   const place = (band: FlowBand) => {
@@ -63,7 +62,7 @@ function stackAt(
     const height = Math.max(
       weight * pitch,
       minBottom - rowsTop,
-      Math.min(3, sentinels.length) * pitch * SHORT_ROW_HEIGHT * roominess,
+      Math.min(3, sentinels.length) * pitch * sentinelHeight,
     );
     if (sentinels.length > 0) spare = sentinelBottomLimit(request) - minBottom;
     const middleOf = (row: FlowRow, at: number): number =>
@@ -114,8 +113,7 @@ function* plansOf(request: ViewLayoutRequest, radius: number) {
  * height (`pitch`), and the islands with their y positions.
  */
 export function stackRows(request: ViewLayoutRequest, radius: number) {
-  const { input, size, type } = request;
-  const [minPitch, maxPitch] = rowHeightRange(type);
+  const [minPitch, maxPitch] = rowHeightRange(request.type);
   const spareAt = (plan: StackPlan, pitch: number): number => stackAt(plan, pitch, 0, request).spare;
   let best: (StackPlan & { readonly shown: readonly { readonly name: string }[] }) | null = null;
   for (const plan of plansOf(request, radius)) {
@@ -123,7 +121,7 @@ export function stackRows(request: ViewLayoutRequest, radius: number) {
     if (spareAt(best, minPitch) >= 0) break;
   }
   const plan = best ?? { shown: [], islands: [], labelled: 0, radius };
-  let pitch = maxPitch * (input.isPlayground && size.height > size.width ? TALL_STAGE_ROW_SCALE : 1);
+  let pitch = maxPitch;
   while (pitch > MIN_ROW_HEIGHT_PX && spareAt(plan, pitch) < 0)
     pitch = pitch > minPitch ? Math.max(minPitch, pitch - 1) : pitch - 1;
   const servers = plan.shown.map(({ name }) => name);

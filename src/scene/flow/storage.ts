@@ -6,10 +6,12 @@ import type { StorageView } from '../../engine/survey/view';
 import { writePilesIn, storageSummariesIn } from '../diagram/dataTexts';
 import { roundToTenth } from '../diagram/geometry';
 import type { Box } from '../diagram/geometry';
-import { keyTextWithin } from '../../story/commands/text';
+import { pileCaptions } from './captions';
 import type { FlowSceneRequest } from './clients';
 import type { FlowLayout } from './layoutTypes';
+import { hangCaptions } from './placeCaptions';
 import type { StrokeShape } from './shapes';
+import { bracketRoom } from './sizes';
 import { aofShapes, rdbShapes } from './storageFiles';
 import { keyValueText, keyChips, fittedLine } from './storageTextsAndChips';
 import type { BoxesAndTexts } from './storageTextsAndChips';
@@ -22,11 +24,14 @@ export interface StorageShapes extends BoxesAndTexts {
   readonly spoken: readonly string[];
 }
 
-/** Returns the keys of the lost writes. A key may still exist, with an older value. */
-function lostKeys({ input: { data } }: FlowSceneRequest): string[] {
+/** Returns the texts of the lost writes: a key, with the lost value if an older one may be left. */
+function lostTexts({ input: { data, key: followed } }: FlowSceneRequest): string[] {
   if (!data?.tiles || data.lost.length === 0) return [];
   const tiles = data.tiles.rows.flatMap((row) => row.tiles.filter(({ state }) => state === 'lost'));
-  return [...new Set(tiles.flatMap(({ keys }) => keys))];
+  return [...new Set(tiles.flatMap(({ keys }) => keys))].map((key) => {
+    const lost = followed?.lostValues?.find((each) => each.key === key)?.value;
+    return keyValueText({ key, value: lost?.type === 'string' ? (lost.elements[0]?.[0] ?? null) : null });
+  });
 }
 
 /** Returns the box around a single server and its memory, or undefined if the picture has no disk. */
@@ -77,8 +82,42 @@ function memoryStateTexts(
       );
 }
 
+/** Returns the chips of the keys in memory and of the lost writes, and the caption that hangs under those. */
+function memoryContents(
+  view: StorageView,
+  server: string,
+  room: Box,
+  chipHeight: number,
+  request: FlowSceneRequest,
+) {
+  const { input, layout, type } = request;
+  const hasPlainValue = input.key?.chips.some(({ value }) => value !== undefined) ?? false;
+  const named = view.memory.keys.map((entry) => ({
+    kind: 'key' as const,
+    text: keyValueText(entry),
+    held: {
+      key: entry.key,
+      on: server,
+      isFollowed: hasPlainValue && entry.key === input.key?.name && entry.value !== null,
+    },
+  }));
+  const lost = lostTexts(request).map((text) => ({ kind: 'lost' as const, text }));
+  const captionHeight = lost.length > 0 ? bracketRoom(layout.sizes.isWide, type) + type.line : 0;
+  const bottom = Math.max(room.top + chipHeight, room.bottom - captionHeight);
+  const contents = { kind: 'key', named, count: view.memory.count, lost } as const;
+  const chips = keyChips(contents, { ...room, bottom, chipHeight }, request);
+  const struck = chips.flatMap(({ kind, box }) => (kind === 'lost' ? box : []));
+  const tiles = struck.map(({ left, right }) => ({ x: left, width: right - left }));
+  const below = struck[0]?.bottom ?? Infinity;
+  const captions = pileCaptions({ server, tiles: [] }, request)
+    .filter(({ pile }) => pile === 'lost' && below + captionHeight <= room.bottom + 3)
+    .map((caption) => ({ ...caption, tiles }));
+  return { chips, ...hangCaptions(captions, { key: server, server }, { ...room, bottom: below }, request) };
+}
+
 /**
- * Returns the shapes of the memory: its box, its keys, and above it the title with what is lost or not saved.
+ * Returns the shapes of the memory: its box, its keys, and above it the title with what is not saved. A loss is
+ * counted there too if its caption has no room under its tiles.
  */
 function memoryShapes(
   view: StorageView,
@@ -86,27 +125,18 @@ function memoryShapes(
   strip: Box,
   box: Box,
   request: FlowSceneRequest,
-): BoxesAndTexts {
+): Omit<StorageShapes, 'spoken'> {
   const { input, layout, type, measure } = request;
   const { texts } = input;
-  const half = Math.min(type.mono * 0.85, (strip.bottom - strip.top) / 2);
-  const top = (strip.top + strip.bottom) / 2 - half;
+  const half = Math.min(type.mono * (layout.sizes.isWide ? 1.3 : 0.85), (strip.bottom - strip.top) / 2);
+  const top = layout.sizes.isWide ? (strip.top + strip.bottom) / 2 - half : strip.top;
   const room = {
     left: strip.left,
     right: box.right - 4,
     top,
     bottom: Math.max(top + 2 * half, box.bottom - 3),
   };
-  const named = view.memory.keys.map((entry) => ({
-    kind: 'key' as const,
-    text: keyValueText(entry),
-    held: { key: entry.key, on: server },
-  }));
-  const lost = lostKeys(request).map((key) => ({
-    kind: 'lost' as const,
-    text: keyTextWithin(key, 14),
-  }));
-  const chips = keyChips({ kind: 'key', named, count: view.memory.count, lost }, room, request);
+  const { chips, texts: captions, strokes } = memoryContents(view, server, room, 2 * half, request);
   const line = {
     left: box.left + 4,
     right: box.right - 4,
@@ -119,7 +149,10 @@ function memoryShapes(
     left: line.left + measure(title, 'strong', type.facts) + type.facts,
     anchor: 'end',
   } as const;
-  const state = memoryStateTexts(rest, request).map((text) => ({ ...text, captionOf: server }));
+  const state =
+    captions.length > 0
+      ? captions
+      : memoryStateTexts(rest, request).map((text) => ({ ...text, captionOf: server }));
   const empty =
     chips.length + view.memory.count === 0
       ? fittedLine('memory empty', [texts.data.empty], 'quiet', { ...room, y: top + half }, request)
@@ -127,6 +160,7 @@ function memoryShapes(
   return {
     boxes: [{ kind: 'memory', box }, ...usedMemoryBox(server, box, request), ...chips],
     texts: [...fittedLine('memory', [title], 'quiet', line, request), ...state, ...empty],
+    strokes,
   };
 }
 
@@ -225,7 +259,8 @@ export function storageShapes(request: FlowSceneRequest): StorageShapes {
     };
     return { ...fileShapes(file, view, box, request), arrow: fileArrow(file, view, above, request) };
   });
-  const parts = [memoryShapes(view, row.names[0] ?? '', row.strip, memory, request), ...files];
+  const inMemory = memoryShapes(view, row.names[0] ?? '', row.strip, memory, request);
+  const parts = [inMemory, ...files];
   const title = {
     left: disk.left + pad,
     right: left,
@@ -238,7 +273,7 @@ export function storageShapes(request: FlowSceneRequest): StorageShapes {
       ...[...parts, ...files.map(({ arrow }) => arrow)].flatMap(({ texts }) => texts),
       ...fittedLine('disk', [word], 'ink', title, request),
     ],
-    strokes: files.flatMap(({ arrow }) => arrow.strokes),
+    strokes: [...inMemory.strokes, ...files.flatMap(({ arrow }) => arrow.strokes)],
     spoken: parts.map(spokenOf),
   };
 }

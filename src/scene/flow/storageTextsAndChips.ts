@@ -2,6 +2,7 @@
 // values. Pure.
 import type { KeySample } from '../../engine/survey/view';
 import { quotable } from '../../runs/rediscli/printable';
+import { sum } from '../../runs/share/lists';
 import type { Box } from '../diagram/geometry';
 import type { TextShape, Tone } from '../diagram/shapes';
 import type { TextFace, Typography } from '../diagram/fontSizes';
@@ -41,20 +42,28 @@ export const keyValueText = ({ key, value }: KeySample['keys'][number]): string 
   keyTextWithin(key, 14) + (value === null ? '' : ` ${truncateWithEllipsis(quotable(value), 16)}`);
 
 type KeyChip = Omit<StorageBox, 'box'> & { readonly text: string };
+type ChipRoom = Box & { readonly chipHeight?: number };
 
-/** Lays chips out in wrapping rows, and returns as many as fit. */
-function wrapChips(chips: readonly KeyChip[], room: Box, { type, measure }: Typography): StorageBox[] {
-  const height = Math.min(type.mono * 1.7, room.bottom - room.top);
+/**
+ * Lays chips out in wrapping rows, and returns as many as fit. The lost ones share one row, so that one
+ * bracket fits under them.
+ */
+function wrapChips(chips: readonly KeyChip[], room: ChipRoom, { type, measure }: Typography): StorageBox[] {
+  const height = Math.min(room.chipHeight ?? type.mono * 1.7, room.bottom - room.top);
   const gap = type.mono * 0.35;
+  const widthOf = ({ text }: KeyChip): number => measure(text, 'mono', type.mono) + height * 0.47;
+  const lost = chips.filter(({ kind }) => kind === 'lost');
   const placed: StorageBox[] = [];
   let { left, top } = room;
   for (const chip of height < type.mono * 1.1 ? [] : chips) {
-    const width = measure(chip.text, 'mono', type.mono) + type.mono * 0.8;
-    if (left + width > room.right) {
+    const width = widthOf(chip);
+    const hasNextRow = left > room.left && top + 2 * height + gap <= room.bottom + 0.5;
+    const needed = chip === lost[0] ? sum(lost.map((each) => widthOf(each) + gap)) - gap : width;
+    if (left + needed > room.right && hasNextRow && lost.indexOf(chip) < 1) {
       left = room.left;
       top += height + gap;
     }
-    if (left + width > room.right || top + height > room.bottom + 0.5) break;
+    if (left + width > room.right) break;
     placed.push({ ...chip, box: { left, top, right: left + width, bottom: top + height } });
     left += width + gap;
   }
@@ -72,7 +81,7 @@ export function keyChips(
     count,
     lost = [],
   }: Pick<KeyChip, 'kind'> & { named: readonly KeyChip[]; count: number; lost?: readonly KeyChip[] },
-  room: Box,
+  room: ChipRoom,
   request: FlowSceneRequest,
 ): StorageBox[] {
   for (let shown = named.length; shown >= 0; shown--) {

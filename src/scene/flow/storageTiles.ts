@@ -1,11 +1,12 @@
-// Shows a single server's memory and disk as two strips of tiles, when it gets more writes than an eye can
-// follow. The writes that are not on disk are amber, and struck out once they are lost. Pure.
+// Shows a single server's memory and disk as two strips of tiles, when a workload writes to it.
+// The writes that are not on disk are amber, and struck out once they are lost. Pure.
 import type { StorageView } from '../../engine/survey/view';
 import type { Box } from '../diagram/geometry';
-import { pileCaptions, placeCaptions } from './captions';
+import { pileCaptions } from './captions';
 import type { Caption } from './captions';
 import type { FlowSceneRequest } from './clients';
 import type { PlacedRow } from './layoutTypes';
+import { placeCaptions } from './placeCaptions';
 import type { StripShape } from './shapes';
 import { fileArrow, memoryBoxOf, usedMemoryBox } from './storage';
 import type { StorageShapes } from './storage';
@@ -40,7 +41,9 @@ function titleAbove(name: 'memory' | 'disk', { left, right, top }: Box, request:
 const withUnsavedMarks = (strip: StripShape): StripShape => ({
   ...strip,
   tiles: strip.tiles.map((tile) =>
-    tile.state === 'only-here' ? { ...tile, isUnsaved: true, text: tile.place < 0 ? tile.text : '!' } : tile,
+    tile.state === 'only-here'
+      ? { ...tile, isUnsaved: true, text: tile.place < 0 ? tile.text : tile.text || '!' }
+      : tile,
   ),
 });
 

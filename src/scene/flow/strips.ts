@@ -10,9 +10,9 @@ import { clientArrowEnds } from './clients';
 import type { FlowSceneRequest } from './clients';
 import type { PlacedRow } from './layoutTypes';
 import type { StripShape, TileShape } from './shapes';
-import { cellsFor, foldOldest, isLostTile, mergeByState, wasSentByResync } from './tileGrid';
-import type { TileRun } from './tileGrid';
-import { tileWidthFor } from './tileScale';
+import { cellsFor, foldNewest, foldOldest, isLostTile, mergeByState, wasSentByResync } from './tileGrid';
+import type { GridRow, TileRun } from './tileGrid';
+import { fontSizeOn, tileWidthFor } from './tileScale';
 import type { TileScale } from './tileScale';
 import { valueTiles } from './valueTiles';
 
@@ -20,8 +20,8 @@ import { valueTiles } from './valueTiles';
 const MIN_STATE_SHARE = 0.4;
 /** The gap between the parts of the first tile, in px. */
 const HEAD_GAP_PX = 2;
-/** The largest ratio of height to width of a tile that stands for many writes. */
-const MAX_TILE_ASPECT = 1.2;
+/** The height of the narrowest tiles, in em. All others are at most as high as wide. */
+const MIN_TILE_HEIGHT_EM = 1.5;
 /** The gap between the tiles and the backlog's outline, in px. */
 const BACKLOG_GAP_PX = 4;
 
@@ -57,7 +57,7 @@ const isOnServer = ({ state }: Tile): boolean => state === 'copied' || state ===
 /** Returns the shape of a tile in the cell `box`, with the first of its `wordings` that fits. */
 function tileShape(tile: Tile, box: Box, wordings: readonly string[], context: StripContext): TileShape {
   const { input, layout, row, view, scale } = context;
-  const { state, writes, place, isPromoted } = tile;
+  const { state, writes, place } = tile;
   const isSingle = scale.writesPerTile === 1 && place >= 0 && writes === 1;
   const bundle = `${row.name}${row.isDisk ? ' disk' : ''} ${place} ${isOnServer(tile) && isSingle ? 'held' : state}`;
   const width = Math.max(1, box.right - box.left - layout.sizes.gap);
@@ -74,35 +74,49 @@ function tileShape(tile: Tile, box: Box, wordings: readonly string[], context: S
     place,
     // A dead server's pale tiles are the writes that it had, and keep their names.
     text: state === 'missing' && !context.isDead ? '' : (fitting ?? ''),
+    fontSize: fontSizeOn(fitting ?? '', width, scale.fontSize, context),
     isSingle,
     isSent: isOnServer(tile) && wasSentByResync(row, Math.max(0, place)),
-    hasDot: isPromoted && isOnServer(tile) && place >= 0,
     isPicked: input.pickedTile?.key === bundle,
     told: tooltipLines(tile, view.isPartial && place < 0, context),
   };
 }
 
 /**
- * Returns the first tile of a strip, which holds the initial keys and the `folded` writes. It has a separate
- * part only for writes that the server lacks, has lost or may lose.
+ * Returns the tile in the cell `box` that holds folded writes: the oldest with the initial keys, or the newest.
+ * It has a separate part only for writes that the server lacks, has lost or may lose.
  */
-function headShapes(folded: readonly Tile[], context: StripContext): TileShape[] {
-  const { input, layout, row, strip, scale, view, isDead } = context;
+function foldedShapes(
+  end: 'head' | 'tail',
+  folded: readonly Tile[],
+  box: Box,
+  context: StripContext,
+): TileShape[] {
+  const { input, layout, row, view, scale, isDead } = context;
   const { gap } = layout.sizes;
-  const byState = mergeByState([...row.tiles.filter(({ place }) => place < 0), ...folded]);
+  const byState = mergeByState(folded);
   const held = byState.filter((tile) => isOnServer(tile) || (isDead && tile.state === 'missing'));
   const heldState = held[0]?.state ?? 'copied';
   const parts = mergeByState(
     byState.map((tile) => (held.includes(tile) ? { ...tile, state: heldState } : tile)),
   );
-  const right = strip.left + scale.head - gap + HEAD_GAP_PX;
-  return sideBySide(parts, { ...strip, right }).map(([tile, box]) => {
-    const wordings = view.hasInitialKeys ? input.texts.flow.initial : [`+${tile.writes}`, '…'];
-    const cell = { ...box, right: box.right + gap - HEAD_GAP_PX };
+  return sideBySide(parts, { ...box, right: box.right - gap + HEAD_GAP_PX }).map(([tile, part]) => {
+    const counts = end === 'head' || scale.writesPerTile === 1 ? [`+${tile.writes}`, '…'] : ['…'];
+    const wordings = end === 'head' && view.hasInitialKeys ? input.texts.flow.initial : counts;
+    const cell = { ...part, right: part.right + gap - HEAD_GAP_PX };
     const shape = tileShape({ ...tile, place: -1 }, cell, wordings, context);
-    return held.length > 1 && tile.state === heldState
-      ? { ...shape, told: held.flatMap((each) => tooltipLines(each, view.isPartial, context).slice(0, 1)) }
-      : shape;
+    const bundle = `${shape.bundle} ${end}`;
+    return {
+      ...shape,
+      key: bundle,
+      bundle,
+      isPicked: input.pickedTile?.key === bundle,
+      ...(end === 'tail' && { isSent: isOnServer(tile) && wasSentByResync(row, tile.place) }),
+      ...(held.length > 1 &&
+        tile.state === heldState && {
+          told: held.flatMap((each) => tooltipLines(each, view.isPartial, context).slice(0, 1)),
+        }),
+    };
   });
 }
 
@@ -114,8 +128,7 @@ function runShapes({ tile, cell }: TileRun, context: StripContext): TileShape[] 
   // Squeezed tiles lose their names together.
   const hasNames =
     writesPerTile === 1 && tileWidthFor(keyText(view.longestKey), context) <= pitch - layout.sizes.gap;
-  const values =
-    hasNames && count === 1 && !isLostTile(tile) && state !== 'missing' ? valueTiles(context) : null;
+  const values = hasNames && count === 1 ? valueTiles(context) : null;
   const signs = state === 'at-risk' ? ['!'] : state === 'moved' ? ['→'] : [];
   return Array.from({ length: count }, (_, at) => {
     const left = strip.left + head + (cell + at) * pitch;
@@ -130,7 +143,9 @@ function runShapes({ tile, cell }: TileRun, context: StripContext): TileShape[] 
       ...shape,
       key: `${shape.bundle} ${at}`,
       writes: Math.min(writesPerTile, writes - at * writesPerTile),
-      ...(values?.places.get(row.name) === place && { valueOn: row.name }),
+      ...(values?.places.get(row.name) === place &&
+        !isLostTile(tile) &&
+        state !== 'missing' && { valueOn: row.name }),
     };
   });
 }
@@ -139,23 +154,30 @@ function runShapes({ tile, cell }: TileRun, context: StripContext): TileShape[] 
  * Returns the tiles of a strip. Many folded writes that differ from the oldest go into the first visible tile
  * of their own state, which then shows an ellipsis too.
  */
-function stripTiles({ folded, runs }: ReturnType<typeof foldOldest>, context: StripContext): TileShape[] {
-  const { row, scale, isDead } = context;
-  const visible = runs.flatMap((run) => runShapes(run, context));
+function stripTiles(gridRow: GridRow, grid: TileScale['grids'][number], context: StripContext): TileShape[] {
+  const { row, strip, scale, isDead } = context;
+  const { folded, runs } = foldOldest(gridRow, grid.firstCell, scale.writesPerTile);
+  const newest = foldNewest(runs, grid.tailCell, scale.writesPerTile);
+  const visible = newest.runs.flatMap((run) => runShapes(run, context));
   const oldest = row.tiles.find(({ place }) => place < 0) ?? folded[0];
   const differs = ({ state }: Tile): boolean =>
     state !== oldest?.state && state !== 'copied' && !(isDead && state === 'missing');
-  const inHead: Tile[] = [];
+  const inHead = row.tiles.filter(({ place }) => place < 0);
   for (const tile of mergeByState(folded)) {
     const at = visible.findIndex(({ state }) => state === tile.state);
     const first = visible[at];
     if (first && scale.writesPerTile > 1 && differs(tile)) {
       const writes = tile.writes + first.writes;
       const told = tooltipLines({ ...tile, writes }, context.view.isPartial, context);
-      visible[at] = { ...first, writes, told, place: -1, text: '…', hasDot: false };
+      visible[at] = { ...first, writes, told, place: -1, text: '…' };
     } else inHead.push(tile);
   }
-  return [...headShapes(inHead, context), ...visible];
+  const tail = strip.left + scale.head + grid.tailCell * scale.pitch;
+  return [
+    ...foldedShapes('head', inHead, { ...strip, right: strip.left + scale.head }, context),
+    ...visible,
+    ...foldedShapes('tail', newest.folded, { ...strip, left: tail, right: tail + scale.pitch }, context),
+  ];
 }
 
 /** Returns the outline of a backlog. One that begins among the folded writes begins inside their tile. */
@@ -163,8 +185,8 @@ function backlogOutline(grid: TileScale['grids'][number], context: StripContext)
   const { row, strip, scale, view, layout } = context;
   if (!row.backlog) return null;
   const { gap } = layout.sizes;
-  const from = grid.cellAt(row.backlog.from) - grid.firstCell;
-  const to = grid.cellAt(row.backlog.to) - grid.firstCell;
+  const from = Math.min(grid.tailCell, grid.cellAt(row.backlog.from) - grid.firstCell);
+  const to = Math.min(grid.tailCell + 1, grid.cellAt(row.backlog.to) - grid.firstCell);
   const insideHead = row.backlog.from === 0 && !view.hasInitialKeys ? 0 : scale.head / 2;
   if (to <= Math.max(0, from)) return null;
   return {
@@ -175,10 +197,10 @@ function backlogOutline(grid: TileScale['grids'][number], context: StripContext)
   };
 }
 
-/** Returns the box of a strip's tiles. Narrow tiles without names are lower, so that they stay nearly square. */
-function tileArea(box: Box, { writesPerTile, pitch }: TileScale, { layout, type }: FlowSceneRequest): Box {
-  const height = Math.max(type.mono * 1.2, (pitch - layout.sizes.gap) * MAX_TILE_ASPECT);
-  const inset = writesPerTile === 1 ? 0 : Math.max(0, box.bottom - box.top - height) / 2;
+/** Returns the box of a strip's tiles. Narrow tiles are lower, so that they stay square. */
+function tileArea(box: Box, { pitch }: TileScale, { layout, type }: FlowSceneRequest): Box {
+  const height = Math.max(type.mono * MIN_TILE_HEIGHT_EM, pitch - layout.sizes.gap);
+  const inset = Math.max(0, box.bottom - box.top - height) / 2;
   return { ...box, top: box.top + inset, bottom: box.bottom - inset };
 }
 
@@ -213,7 +235,7 @@ export function stripShape(
       ', ',
     ),
     box: context.strip,
-    tiles: stripTiles(foldOldest(gridRow, grid.firstCell, scale.writesPerTile), context),
+    tiles: stripTiles(gridRow, grid, context),
     writesPerTile: scale.writesPerTile,
     backlog: backlogOutline(grid, context),
     catchUp: row.catchUp?.kind ?? null,

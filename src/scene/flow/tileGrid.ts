@@ -28,6 +28,8 @@ export interface TileGrid {
    * The number of cells that should stay visible, because they hold lost writes or the servers differ there.
    */
   readonly recent: number;
+  /** The cells of the latest loss, from `cell` up to but not including `end`. */
+  readonly lastLoss: { readonly cell: number; readonly end: number } | undefined;
   /**
    * Returns the first cell that holds writes at or after `place`, a position in the shard's write history.
    */
@@ -101,9 +103,7 @@ function mergeAlikeColumns(columns: readonly Column[], rows: readonly TileRow[])
   const looksOf = ({ place, tiles }: Column): string[] =>
     rows.map((row, at) =>
       (tiles[at] ?? [])
-        .map(({ state, isPromoted }) =>
-          [state, isPromoted, wasSentByResync(row, place), place >= (row.backlog?.from ?? 0)].join(),
-        )
+        .map(({ state }) => [state, wasSentByResync(row, place), place >= (row.backlog?.from ?? 0)].join())
         .join(' '),
     );
   const merged: Column[] = [];
@@ -201,7 +201,8 @@ export function tileGridOf(
       sum + (isLoss && cell < firstRecent ? Math.min(end, firstRecent) - cell : 0),
     0,
   );
-  return { rows: gridRows, length, recent: length - firstRecent + earlierLost, cellAt };
+  const lastLoss = starts.findLast(({ isLoss }) => isLoss);
+  return { rows: gridRows, length, recent: length - firstRecent + earlierLost, lastLoss, cellAt };
 }
 
 /**
@@ -227,4 +228,18 @@ export function foldOldest({ runs }: GridRow, firstCell: number, writesPerTile: 
     end = run.cell + cellsFor(run.tile, writesPerTile);
   }
   return { folded, runs: visible };
+}
+
+/** Splits runs at a cell. Returns the `runs` before it, and the writes from there on as `folded` tiles. */
+export function foldNewest(all: readonly TileRun[], lastCell: number, writesPerTile: number) {
+  const folded: Tile[] = [];
+  const runs: TileRun[] = [];
+  for (const run of all) {
+    const { tile, cell } = run;
+    const kept = Math.max(0, Math.min(tile.writes, (lastCell - cell) * writesPerTile));
+    if (kept === tile.writes) runs.push(run);
+    else if (kept > 0) runs.push({ ...run, tile: { ...tile, writes: kept, keys: [] } });
+    if (kept < tile.writes) folded.push({ ...tile, writes: tile.writes - kept });
+  }
+  return { folded, runs };
 }

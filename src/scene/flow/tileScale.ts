@@ -1,5 +1,6 @@
 // Chooses the scale that all of Flow's strips share: how many writes a tile stands for, and how long it is.
-// A full strip folds its oldest writes into its first tile. The scale grows only when the lost writes no
+// A full strip folds its oldest writes into its first tile, or while it shows a loss its newest into its last.
+// The scale grows only when the lost writes no
 // longer fit. Their number does not fall, so neither does the scale. Pure.
 import { isTrafficName } from '../../engine/names';
 import { keyText } from '../../story/commands/text';
@@ -9,7 +10,7 @@ import type { Typography } from '../diagram/fontSizes';
 import type { FlowSceneRequest } from './clients';
 import { countCells, countWrites, tileGridOf } from './tileGrid';
 import type { TileGrid } from './tileGrid';
-import { valueTiles } from './valueTiles';
+import { tileTextWidth, valueTiles } from './valueTiles';
 
 export interface TileScale {
   readonly writesPerTile: number;
@@ -17,15 +18,20 @@ export interface TileScale {
   readonly pitch: number;
   /** The length of the first tile, which holds the initial keys and the folded writes. 0 if there are none. */
   readonly head: number;
-  /** The grid of each shard, with its first visible cell. */
-  readonly grids: readonly (TileGrid & { readonly firstCell: number })[];
+  /** The font size of the names on tiles, in px. */
+  readonly fontSize: number;
+  /**
+   * The grid of each shard, with its first visible cell. `tailCell` counts from there, and holds all writes
+   * from there on. It is Infinity if no writes are folded at the end.
+   */
+  readonly grids: readonly (TileGrid & { readonly firstCell: number; readonly tailCell: number })[];
 }
 
 /** The initial number of writes per tile when writes come too fast to be shown one by one. */
 const USUAL_WRITES_PER_TILE = 50;
 const SCALE_STEPS = Array.from({ length: 9 }, (_, power) => [1, 2, 5].map((n) => n * 10 ** power)).flat();
 /** The number of tiles that should fit in a strip. A short strip narrows its tiles to reach it. */
-const TILES_PER_STRIP = { named: 8, bundled: 9 };
+const TILES_PER_STRIP = { named: 7, bundled: 9 };
 /** The largest share of a strip that the initial keys take, for each pace of writes. */
 const MAX_INITIAL_SHARE = { few: 0.45, surge: 0.2, many: 0.2 };
 const MIN_PITCH_PX = 11;
@@ -36,10 +42,21 @@ const MIN_PITCH_PX = 11;
 const MAX_PINNED_SHARE = 0.75;
 /** The padding around a tile's text, in px. */
 const TILE_PADDING_PX = 6;
+/** The largest font size on a tile, as a share of its shorter side. */
+const MAX_FONT_SHARE = 0.46;
+/** The number of cells that a strip keeps for the writes after a loss. */
+const CELLS_AFTER_LOSS = 2;
 
-/** Returns the width of a tile that has room for a text, in px. */
-export const tileWidthFor = (text: string, { type, measure }: Typography): number =>
-  measure(text, 'mono', type.mono) + TILE_PADDING_PX;
+/** Returns the width of a tile that has room for a text of one or two lines, in px. */
+export const tileWidthFor = (text: string, letters: Typography): number =>
+  tileTextWidth(text, letters) + TILE_PADDING_PX;
+
+/** Returns the largest font size up to `max` at which a text fits a tile, and at least the usual one. In px. */
+export function fontSizeOn(text: string, width: number, max: number, letters: Typography): number {
+  const { mono } = letters.type;
+  const fitting = (mono * (width - 2 * TILE_PADDING_PX)) / Math.max(1, tileTextWidth(text, letters));
+  return Math.max(mono, Math.floor(Math.min(max / text.split('\n').length, fitting)));
+}
 
 function rowsByShard({ rows }: TilesView, { input, layout }: FlowSceneRequest): TileRow[][] {
   const shards = new Map(input.nodes.filter(isServer).map(({ name, shard }) => [name, shard]));
@@ -47,6 +64,9 @@ function rowsByShard({ rows }: TilesView, { input, layout }: FlowSceneRequest): 
   const shown = rows.filter(({ name, isDisk }) => layout.labels.has(name) && (!isDisk || layout.disk));
   return [...new Set(shown.map(shardOf))].map((shard) => shown.filter((row) => shardOf(row) === shard));
 }
+
+const longestText = (view: TilesView, request: FlowSceneRequest): string =>
+  valueTiles(request)?.longest ?? keyText(view.longestKey);
 
 /**
  * Returns four tile lengths in px: of a single write with its key (`named`), of a tile of many writes
@@ -62,12 +82,12 @@ function tileLengths(view: TilesView, request: FlowSceneRequest) {
     request.input.texts.flow.initial
       .map(lengthOf)
       .find((each) => each >= bundled && each <= stripLength * MAX_INITIAL_SHARE[view.pace]) ?? bundled;
-  const fold = view.pace === 'few' ? Math.min(stripLength / 3, lengthOf('+99')) : bundled;
+  const fold = view.pace === 'few' ? Math.min(stripLength / 3, Math.max(bundled, lengthOf('+99'))) : bundled;
   // Without a workload, a wide layout has reserved room for square tiles.
   const isReserved = sizes.isWide && !request.input.processes.some(isTrafficName);
   const named = Math.max(
     isReserved ? square : Math.min(square, stripLength / TILES_PER_STRIP.named),
-    lengthOf(valueTiles(request)?.longest ?? keyText(view.longestKey)),
+    lengthOf(longestText(view, request)),
   );
   return { named, bundled, initial, fold };
 }
@@ -92,6 +112,31 @@ function pinnedAmounts(grids: readonly TileGrid[], writesPerTile: number) {
   };
 }
 
+/**
+ * Returns the loss that a grid holds in place, so that the workload does not push it along. There is none
+ * while a key is followed, since the user's next write must be seen.
+ */
+function heldLossOf({ rows, lastLoss }: TileGrid, { input: { data, key } }: FlowSceneRequest) {
+  const isShown = rows.some(({ row }) => data?.lost.some(({ name }) => name === row.name));
+  return isShown && data?.tiles?.hasWorkload && !key ? lastLoss : undefined;
+}
+
+/** Returns the cells of a grid that decide the layout: how many there are, and how many should stay visible. */
+function extentOf(grid: TileGrid, request: FlowSceneRequest): Pick<TileGrid, 'length' | 'recent'> {
+  const loss = heldLossOf(grid, request);
+  return loss
+    ? { length: loss.end + CELLS_AFTER_LOSS, recent: loss.end + CELLS_AFTER_LOSS - loss.cell }
+    : grid;
+}
+
+function withVisibleCells(grid: TileGrid, capacity: number, request: FlowSceneRequest) {
+  const loss = heldLossOf(grid, request);
+  if (!loss || loss.end - loss.cell >= capacity)
+    return { ...grid, firstCell: Math.max(0, grid.length - capacity), tailCell: Infinity };
+  const firstCell = Math.max(0, Math.min(loss.cell, loss.end + CELLS_AFTER_LOSS - capacity));
+  return { ...grid, firstCell, tailCell: grid.length - firstCell > capacity ? capacity - 1 : Infinity };
+}
+
 export function tileScaleOf(view: TilesView, request: FlowSceneRequest): TileScale {
   const { input, layout } = request;
   const lengths = tileLengths(view, request);
@@ -99,12 +144,13 @@ export function tileScaleOf(view: TilesView, request: FlowSceneRequest): TileSca
   const roomBeside = (head: number): number => Math.max(MIN_PITCH_PX, layout.stripLength - head);
   function scaleWith(writesPerTile: number) {
     const grids = shards.map((rows) => tileGridOf(rows, writesPerTile, input));
-    const length = Math.max(1, ...grids.map((grid) => grid.length));
+    const extents = grids.map((grid) => extentOf(grid, request));
+    const length = Math.max(1, ...extents.map((extent) => extent.length));
     const pinned = pinnedAmounts(grids, writesPerTile);
     const isSingle = writesPerTile === 1;
     const usualPitch = isSingle ? lengths.named : lengths.bundled;
     // Single writes get narrower, so that those in which the copies differ stay in sight.
-    const squeezed = isSingle ? Math.max(1, pinned.cells, ...grids.map(({ recent }) => recent)) : 1;
+    const squeezed = isSingle ? Math.max(1, pinned.cells, ...extents.map(({ recent }) => recent)) : 1;
     const pitchIn = (room: number): number => Math.max(MIN_PITCH_PX, Math.min(usualPitch, room / squeezed));
     const isWhole = length * pitchIn(layout.stripLength) <= layout.stripLength + 0.01;
     const head = view.hasInitialKeys ? lengths.initial : isWhole ? 0 : lengths.fold;
@@ -117,8 +163,11 @@ export function tileScaleOf(view: TilesView, request: FlowSceneRequest): TileSca
     const fits =
       pinned.writes <= Math.max(1, maxPinnedCells) * writesPerTile &&
       (pinned.cells <= capacity || pinned.writes <= writesPerTile);
-    const withFirstCell = grids.map((grid) => ({ ...grid, firstCell: Math.max(0, grid.length - capacity) }));
-    return { fits, scale: { writesPerTile, pitch, head, grids: withFirstCell } };
+    const width = pitch - layout.sizes.gap;
+    const maxFontSize = Math.min(width, layout.sizes.tile) * MAX_FONT_SHARE;
+    const fontSize = fontSizeOn(isSingle ? longestText(view, request) : '!', width, maxFontSize, request);
+    const visible = grids.map((grid) => withVisibleCells(grid, capacity, request));
+    return { fits, scale: { writesPerTile, pitch, head, fontSize, grids: visible } };
   }
   for (let step = SCALE_STEPS.indexOf(view.pace === 'few' ? 1 : USUAL_WRITES_PER_TILE); ; step++) {
     const { fits, scale } = scaleWith(SCALE_STEPS[step] ?? Number.MAX_SAFE_INTEGER);

@@ -1,13 +1,16 @@
-// On a narrow stage, shows the followed key's value in the tile of the write that set it, instead of in a
-// chip. Pure.
-import { keyText } from '../../story/commands/text';
+// Shows values in the tiles of the writes that set them: the followed key's, which then needs no chip, and
+// those that are lost. Pure.
+import { keyText, valueText } from '../../story/commands/text';
 import type { Tile } from '../../story/state/run';
+import { MAX_SMALL_VALUE_CHARS } from '../diagram/stageKey';
+import type { Typography } from '../diagram/fontSizes';
 import type { FlowSceneRequest } from './clients';
+import { countWrites, isLostTile } from './tileGrid';
 
 export interface ValueTiles {
   /**
-   * Returns the followed key's value to show in a tile, if any. The tile of an older write also shows its
-   * value if that is still the current value on another server.
+   * Returns the text with a value to show in a tile, if any. The tile of an older write also shows its value
+   * if that is still the current value on another server.
    */
   textAt(server: string, tile: Tile): string | undefined;
   /** The position in the write history of the write that set each server's current value, by server name. */
@@ -15,47 +18,94 @@ export interface ValueTiles {
   readonly longest: string;
 }
 
-/**
- * Returns which tiles show the followed key's value. That is done only on a narrow stage with few writes, no
- * initial keys and no disk. Returns null otherwise, or if the strips have no room for tiles that wide.
- */
-export function valueTiles({
-  input: { data, key },
-  layout,
-  type,
-  measure,
-}: FlowSceneRequest): ValueTiles | null {
-  const { rows = [], pace, hasInitialKeys, longestKey = '' } = data?.tiles ?? {};
-  if (!key || layout.disk || layout.sizes.isWide || pace !== 'few' || hasInitialKeys) return null;
-  const currentValues = key.chips.flatMap(({ node, isEmpty, value }) => {
-    const tile = rows
-      .find(({ name, isDisk }) => name === node && !isDisk)
+/** The text of a value, and the position in the write history of the write that set it. */
+interface PlacedValue {
+  readonly key: string;
+  readonly value: string;
+  readonly place: number;
+}
+
+/** The height of a tile that has room for two lines, in em. */
+const TWO_LINES_EM = 2.3;
+
+/** Returns the width of a tile's text in the usual font size, in px. */
+export const tileTextWidth = (text: string, { type, measure }: Typography): number =>
+  Math.max(...text.split('\n').map((line) => measure(line, 'mono', type.mono)));
+
+/** Returns a key and its value. A string needs no quotes after its key. */
+const pairText = ({ key, value }: PlacedValue, separator: string): string =>
+  keyText(key) + separator + value.replace(/^"(.+)"$/, '$1');
+
+/** Returns the followed key's value on each server that has a tile for it. */
+function currentValuesIn({ input: { data, key } }: FlowSceneRequest) {
+  const { name = '', chips = [] } = key ?? {};
+  return chips.flatMap(({ node, isEmpty, value }) => {
+    const tile = data?.tiles?.rows
+      .find((row) => row.name === node && !row.isDisk)
       ?.tiles.findLast(
-        ({ state, keys }) =>
-          ['copied', 'only-here', 'at-risk'].includes(state) && keys.includes(key.name ?? ''),
+        ({ state, keys }) => ['copied', 'only-here', 'at-risk'].includes(state) && keys.includes(name),
       );
     return tile?.writes === 1 && !isEmpty && value
-      ? { node, value, place: tile.place, state: tile.state }
+      ? { key: name, node, value, place: tile.place, state: tile.state }
       : [];
   });
-  const count = Math.max(...rows.map(({ tiles }) => tiles.reduce((sum, { writes }) => sum + writes, 0)));
+}
+
+/** Returns the lost values, each at the last lost write of its key. */
+function lostValuesIn(tiles: readonly Tile[], { input }: FlowSceneRequest): PlacedValue[] {
+  return (input.key?.lostValues ?? []).flatMap(({ key, value }) => {
+    const places = tiles.flatMap((tile) => (isLostTile(tile) && tile.keys.includes(key) ? tile.place : []));
+    const text = valueText(value, MAX_SMALL_VALUE_CHARS);
+    return places.length > 0 ? { key, value: text, place: Math.max(...places) } : [];
+  });
+}
+
+/**
+ * Returns which tiles show values. That is done only without a workload, initial keys, a disk or a column for
+ * chips. Returns null otherwise, or if the strips have no room for tiles that wide.
+ */
+export function valueTiles(request: FlowSceneRequest): ValueTiles | null {
+  const { input, layout, type } = request;
+  const { rows = [], pace, hasInitialKeys, hasWorkload, longestKey = '' } = input.data?.tiles ?? {};
+  const { key: followed } = input;
+  if (!followed || layout.disk || layout.sizes.chip !== null) return null;
+  if (pace !== 'few' || hasInitialKeys || hasWorkload) return null;
+  const tiles = rows.flatMap((row) => row.tiles);
+  const current = currentValuesIn(request);
+  const lost = lostValuesIn(tiles, request);
+  const count = Math.max(...rows.map((row) => countWrites(row.tiles)));
   // After a promotion, two masters may have different writes at the same place.
-  const hasDiverged = rows.some(({ tiles }) => tiles.some(({ isPromoted }) => isPromoted));
-  const widthOf = (text: string): number => measure(text, 'mono', type.mono);
-  for (const prefix of currentValues.length > 0 ? [`${keyText(key.name ?? '')} `, ''] : []) {
-    const textAt: ValueTiles['textAt'] = (server, { place, state }) => {
-      const here = currentValues.filter((each) => each.place === place);
-      const found =
-        here.find(({ node }) => node === server) ??
-        here.find((each) => state === 'copied' && each.state === state && !hasDiverged);
-      return found && prefix + found.value;
+  const isDisputed = (place: number): boolean =>
+    tiles.some((tile) => tile.place === place && tile.state === 'at-risk');
+  function valueOn(server: string, tile: Tile): PlacedValue | undefined {
+    const isOwn = ({ key, place }: PlacedValue): boolean => place === tile.place && tile.keys.includes(key);
+    if (isLostTile(tile)) return lost.find(isOwn);
+    const here = current.filter(isOwn);
+    if (tile.state === 'missing') return isDisputed(tile.place) ? undefined : here[0];
+    return (
+      here.find(({ node }) => node === server) ??
+      here.find(({ state }) => state === 'copied' && tile.state === state && !isDisputed(tile.place))
+    );
+  }
+  const widthOf = (text: string): number => tileTextWidth(text, request);
+  const wordings = [
+    (each: PlacedValue) => pairText(each, ' '),
+    ...(layout.sizes.tile >= TWO_LINES_EM * type.mono ? [(each: PlacedValue) => pairText(each, '\n')] : []),
+    ({ key, value }: PlacedValue) => (key === followed.name ? value : keyText(key)),
+  ];
+  for (const textOf of current.length + lost.length > 0 ? wordings : []) {
+    const [longest = ''] = [keyText(longestKey), ...[...current, ...lost].map(textOf)].toSorted(
+      (a, b) => widthOf(b) - widthOf(a),
+    );
+    if (Math.max(1.5, count) * (widthOf(longest) + layout.sizes.gap + 8) > layout.stripLength) continue;
+    return {
+      textAt(server, tile) {
+        const found = valueOn(server, tile);
+        return found && textOf(found);
+      },
+      longest,
+      places: new Map(current.map(({ node, place }) => [node, place])),
     };
-    const [longest = ''] = [
-      keyText(longestKey),
-      ...currentValues.map(({ value }) => prefix + value),
-    ].toSorted((a, b) => widthOf(b) - widthOf(a));
-    if (Math.max(1.5, count) * (widthOf(longest) + layout.sizes.gap + 8) <= layout.stripLength)
-      return { textAt, longest, places: new Map(currentValues.map(({ node, place }) => [node, place])) };
   }
   return null;
 }

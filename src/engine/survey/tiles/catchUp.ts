@@ -4,7 +4,7 @@ import type { Write } from '../../checkers/write';
 import type { RunState } from '../../kernel/state';
 import { replicasOf } from '../../server/replication/attached';
 import type { ServerState } from '../../server/state';
-import { resyncsOf } from '../observers';
+import { resyncsOf, sinceActionOf } from '../observers';
 import type { CatchUp, Places, TileRow } from '../view';
 import type { Holder } from './holders';
 import type { Shard } from './shard';
@@ -13,8 +13,6 @@ import type { Shard } from './shard';
  * The lag above which a replica on a working link is shown as behind, µs. Less is only a write on its way.
  */
 const LAG_US = 500_000;
-/** What a resync has sent is shown for so long, µs. */
-const SHOWN_US = 3_000_000;
 
 /**
  * Returns the range of positions, in the shard's sequence of writes, from the first to the last of the
@@ -66,7 +64,7 @@ function catchUpOf(run: RunState, shard: Shard, replica: Holder, master: Holder)
   if ((view.behind ?? 0) > (replica.grows ? LAG_US : 0)) return { kind: 'behind' };
   const resync = resyncsOf(run).get(replica.name);
   const since = link.upSince;
-  if (!resync || run.now - since > SHOWN_US) return null;
+  if (!resync || since <= sinceActionOf(run).at) return null;
   const isLater = endsAfter(master.server, resync.offset);
   if (resync.isFull)
     return { kind: 'gotFull', from: -1, to: placesOf(shard, replica, (write) => !isLater(write))?.to ?? 0 };
@@ -94,21 +92,26 @@ function backlogOf(shard: Shard, master: Holder, replicas: readonly Holder[]): P
 
 export type CatchUps = ReadonlyMap<Holder, Pick<TileRow, 'backlog' | 'catchUp'>>;
 
-export function catchUpsIn(run: RunState, shard: Shard): CatchUps {
+/** With `areFew`, writes can be counted, and the backlog that explains a resync stays after it. */
+export function catchUpsIn(run: RunState, shard: Shard, areFew: boolean): CatchUps {
   const found = new Map<Holder, Pick<TileRow, 'backlog' | 'catchUp'>>();
   const living = shard.holders.filter(({ isDead, isDisk }) => !isDead && !isDisk);
   for (const master of living) {
     const replicas = living.filter(({ view }) => view.master === master.name);
-    let isNeeded = false;
+    const kinds: CatchUp['kind'][] = [];
     for (const replica of replicas) {
       const catchUp = catchUpOf(run, shard, replica, master);
       if (!catchUp) continue;
       found.set(replica, { ...found.get(replica), catchUp });
-      // The backlog explains nothing to a replica that has caught up, or has another history.
-      isNeeded ||= !('from' in catchUp) && sharesStream(replica.server, master.server);
+      // The backlog explains nothing to a replica that has another history.
+      if ('from' in catchUp ? areFew : sharesStream(replica.server, master.server)) kinds.push(catchUp.kind);
     }
-    const backlog = isNeeded && backlogOf(shard, master, replicas);
-    if (backlog) found.set(master, { ...found.get(master), backlog });
+    const backlog = kinds.length > 0 && backlogOf(shard, master, replicas);
+    // After a resync, a backlog that has every write explains neither a full copy nor a change of master.
+    const isExplained = (kind: CatchUp['kind']): boolean =>
+      kind !== 'gotFull' && (kind !== 'gotPartial' || master.server.secondOffset <= 0);
+    if (backlog && (backlog.from > 0 || kinds.some(isExplained)))
+      found.set(master, { ...found.get(master), backlog });
   }
   return found;
 }

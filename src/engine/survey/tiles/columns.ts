@@ -6,6 +6,8 @@ import type { Span } from './shard';
 const SINGLES = 24;
 /** A backlog of up to so many writes is shown write by write. */
 const SHORT_BACKLOG = 8;
+/** What a partial resync has sent is kept in sight until so many writes have followed. */
+const WRITES_AFTER_RESYNC = 3;
 
 /**
  * Returns the position in the shard's sequence of writes at which each column of tiles begins (`starts`), and
@@ -20,7 +22,8 @@ export function columnsOf({ from, end, breaks }: Span, catchUps: CatchUps, areFe
     if (backlog && backlog.from > 0 && end - backlog.from <= SHORT_BACKLOG)
       news = Math.min(news, backlog.from);
     if (catchUp && 'from' in catchUp) starts.add(catchUp.from).add(catchUp.to);
-    if (catchUp?.kind === 'gotPartial') news = Math.min(news, catchUp.from);
+    if (catchUp?.kind === 'gotPartial' && end - catchUp.to <= WRITES_AFTER_RESYNC)
+      news = Math.min(news, catchUp.from);
   }
   return { news, starts: [...starts].filter((at) => at >= 0).sort((a, b) => a - b) };
 }

@@ -69,7 +69,7 @@ export function createTileReader(): TileReader {
       const members = views.filter((view) => groupOf(view) === group);
       const holders = holdersOf(run, members, !isCluster && views.length === 1);
       const shard = shardOf({ ledger, now: run.now, troubles }, holders, sequences);
-      const catchUps = catchUpsIn(run, shard);
+      const catchUps = catchUpsIn(run, shard, pace === 'few');
       const { starts, news } = columnsOf(shard.span, catchUps, pace === 'few');
       return holders
         .filter(({ name }) => servers.includes(name))
@@ -86,6 +86,7 @@ export function createTileReader(): TileReader {
       pace,
       longestKey: pace === 'many' ? '' : longestKeyOf(writes),
       hasInitialKeys: ledger.preloaded.shares.length > 0,
+      hasWorkload: config.rate * (1 - config.reads) > 0,
       isPartial: ledger.rows.foldedRows > 0,
     };
   };

@@ -41,14 +41,10 @@ export interface Span {
 export interface Shard {
   readonly holders: readonly Holder[];
   readonly histories: readonly HeldHistory[];
-  /**
-   * The latest history that began with a promotion, while its first write is recent or writes are at risk.
-   */
-  readonly promoted: HeldHistory | undefined;
   readonly span: Span;
 }
 
-/** A loss or a promotion stays in sight for so long, µs. */
+/** A loss stays in sight for so long, µs. */
 const RECENT_US = 15_000_000;
 
 function whereabouts(ledger: Ledger, { atRisk }: Troubles, holders: readonly Holder[], writes: Sequence) {
@@ -88,7 +84,6 @@ export function shardOf(
   const histories = own.map((each, i) => ({ ...each, start: places[i]?.start ?? 0 }));
   const latest = histories.findLast(({ writes }) => beganWithPromotion(ledger.histories, writes[0]));
   const isSplit = histories.some(({ atRiskOn }) => atRiskOn.some(Boolean));
-  const promoted = latest && (isSplit || now - latest.writes[0].at < RECENT_US) ? latest : undefined;
   const end = Math.max(0, ...histories.map(({ start, writes }) => start + writes.length));
   const placesOf = (find: (history: HeldHistory) => number): number[] =>
     histories.flatMap((history) => [find(history)].flatMap((i) => (i < 0 ? [] : history.start + i)));
@@ -102,7 +97,7 @@ export function shardOf(
     ...tips.flatMap(({ tip, isDead }) => (tip < 0 || isDead ? [] : tip + 1)),
     ...placesOf(({ atRiskOn }) => atRiskOn.findIndex(Boolean)),
     ...placesOf(({ lostOn, writes }) => lostOn.findIndex((on, i) => on && isNews(writes[i] as Write))),
-    isSplit && promoted ? promoted.start : Infinity,
+    isSplit && latest ? latest.start : Infinity,
   );
   const breaks = [
     ...tips.map(({ tip }) => tip + 1),
@@ -112,5 +107,5 @@ export function shardOf(
       ...placesOf((history) => history[trouble].findLastIndex(Boolean)).map((last) => last + 1),
     ]),
   ];
-  return { holders, histories, promoted, span: { from, end, breaks } };
+  return { holders, histories, span: { from, end, breaks } };
 }

@@ -49,7 +49,6 @@ function countWrites(reading: TileStripContext, holder: Holder, history: HeldHis
   const held = history.held[shard.holders.indexOf(holder)] as Uint8Array;
   const expected = heldBy(ledger.histories, holder.expected, writes);
   const own = holder.isDisk ? null : holder.name;
-  const isPromoted = history === shard.promoted;
   function stateAt(i: number): WriteState | null {
     const write = writes[i] as Write;
     if (lostOn[i] === own) return 'lost';
@@ -68,7 +67,6 @@ function countWrites(reading: TileStripContext, holder: Holder, history: HeldHis
     if (state === null) continue;
     if (!tile || tile.place !== starts[column - 1] || tile.state !== state) tile = tileAt(column, state);
     tile.writes += 1;
-    tile.isPromoted ||= isPromoted;
     if (tile.keys.length < keys) tile.keys.unshift((writes[i] as Write).key);
   }
 }
@@ -99,7 +97,6 @@ export function stripOf(reading: TileStripContext, holder: Holder): Tile[] {
       writes: 0,
       initialKeys: 0,
       keys: [],
-      isPromoted: false,
     });
   for (const history of shard.histories.toReversed()) countWrites(reading, holder, history, tileAt);
   countInitialKeys(reading, holder, tileAt);

@@ -11,6 +11,13 @@ export interface DataSubscription {
   readonly storage?: true;
 }
 
+export interface Promotion {
+  readonly immutable: true;
+  /** The names of the leading sentinel, and of the replica that it made the master. */
+  readonly leader: string;
+  readonly server: string;
+}
+
 export interface DataView {
   readonly hot: HotKey | null;
   readonly unreplicated: readonly UnreplicatedWrites[];
@@ -32,6 +39,8 @@ export interface DataView {
   readonly lostSinceFault?: readonly string[];
   /** The servers of the last action that was about any. Unlike `focus`, it is there before a view asks for data. */
   readonly actionTargets?: readonly string[];
+  /** W17. The promotion that a sentinel has made since the last action. */
+  readonly promotion?: Promotion;
   /** Whether the workload is heavy: it uses a connection pool, or some server is slow or has much to do. */
   readonly isHeavy?: boolean;
   readonly focus?: FocusView;
@@ -116,8 +125,6 @@ export interface Tile {
   readonly initialKeys: number;
   /** The keys of its latest writes, as bytes. */
   readonly keys: readonly string[];
-  /** Whether some of its writes went to a master that was promoted recently, or beside writes at risk. */
-  readonly isPromoted: boolean;
 }
 
 /** A range of positions in a shard's sequence of writes, from `from` up to but not including `to`. */
@@ -128,7 +135,7 @@ export interface Places {
 
 /**
  * W17. How a replica catches up. It is `behind` while its connection is open. Without one, it needs a partial
- * or a full resync. For a moment after that, the places are those that were sent. `pastBacklog` needs a full
+ * or a full resync. From its end until the next action, the places are those that were sent. `pastBacklog` needs a full
  * one only because the backlog is too short.
  */
 export type CatchUp =
@@ -145,7 +152,7 @@ export interface TileRow {
    * copies agree, or nothing has changed for long.
    */
   readonly news: number;
-  /** W17. The range of writes in this master's backlog, only while one of its replicas catches up. */
+  /** W17. The range of writes in this master's backlog, while a replica catches up, or has just done so. */
   readonly backlog?: Places;
   readonly catchUp?: CatchUp;
 }
@@ -160,6 +167,8 @@ export interface TilesView {
   /** The longest key of all remembered writes. Empty if `pace` is `many`. */
   readonly longestKey: string;
   readonly hasInitialKeys: boolean;
+  /** Whether the world began with a workload that writes. */
+  readonly hasWorkload: boolean;
   /** Whether there are more writes than the tiles count, because the ledger has dropped their rows. */
   readonly isPartial: boolean;
 }

@@ -31,9 +31,10 @@ export function pausedIn<L extends Layout, S extends Scene<L>>(
   selection: string | null = null,
   size = { width: 1060, height: 670 },
   changes: Partial<StageInput> = {},
+  follow: string | null = null,
 ) {
   const done = ran(lines);
-  const watcher = watch(done.triple, null);
+  const watcher = watch(done.triple, follow);
   const staging = createStageState(size, estimateTextWidth, view);
   function* look() {
     const moment = yield* watcher.momentAt(done.instants.at(-1) ?? 0);

@@ -18,7 +18,6 @@ export type Sign =
   | 'load'
   | 'queue'
   | 'copied'
-  | 'onlyHere'
   | 'missing'
   | 'atRisk'
   | 'lost';

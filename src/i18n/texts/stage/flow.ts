@@ -40,11 +40,8 @@ export interface FlowTexts {
   readonly backlog: string;
   /** The label below the writes that a replica lacks or has just got, the longest wording first. */
   readonly catchUp: Readonly<Record<CatchUp['kind'], (writes: number) => readonly string[]>>;
-  /**
-   * The label below the tiles with a dot, which are the writes since a promotion. The longest wording comes
-   * first.
-   */
-  readonly promoted: readonly string[];
+  /** Describes a sentinel's arrow to the server that it has promoted, for screen readers. */
+  promoted(leader: string): string;
   /** The accessible name of a server's row of write tiles. */
   strip(server: string): string;
   /**

@@ -144,7 +144,7 @@ export interface Doubt {
 }
 
 /** The messages that are drawn as arrows. */
-export type ArrowKind = SentMessage['kind'] | 'update' | 'handover' | 'publish';
+export type ArrowKind = SentMessage['kind'] | 'update' | 'handover' | 'publish' | 'promoted';
 
 /**
  * The causes of an outage that need no label of their own. The label of the server's state names them, or

@@ -23,7 +23,7 @@ const commonSigns = [
 const signsByView: Readonly<Record<ReturnType<typeof shownView>, readonly Sign[]>> = {
   ring: [...commonSigns, 'arc', 'unserved', 'lost'],
   shards: [...commonSigns, 'bar', 'key', 'squares', 'load', 'queue'],
-  flow: [...commonSigns, 'copied', 'onlyHere', 'missing', 'atRisk', 'lost'],
+  flow: [...commonSigns, 'copied', 'missing', 'atRisk', 'lost'],
   sequence: [],
 };
 

@@ -1,0 +1,9 @@
+// The promotion that a sentinel has made since the last action, remembered from its note. Source: SPEC W17.
+import type { NoteBody } from '../../kernel/process';
+import type { Promotion } from '../view';
+
+/** Returns the promotion that a note reports, or null for any other note. */
+export const promotionIn = (leader: string, body: NoteBody): Promotion | null =>
+  body.type === '+promoted-slave' && 'about' in body
+    ? { immutable: true, leader, server: String(body.about) }
+    : null;

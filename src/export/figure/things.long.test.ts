@@ -1,0 +1,136 @@
+// Flow draws things: large tiles, lost values with their captions, and traces that last until the next action.
+import { expect, test } from 'vitest';
+import { flow } from '../../scene/flow';
+import type { FlowScene, TileShape } from '../../scene/flow/shapes';
+import { pausedIn } from './testdata/paused';
+
+const desktop = { width: 1060, height: 670 };
+const phone = { width: 390, height: 420 };
+const letters = 'rate=1 reads=0% keys=26 distribution=alphabet';
+
+const sceneAfter = (lines: readonly string[], size = desktop, follow: string | null = null): FlowScene =>
+  pausedIn(flow, lines, null, size, {}, follow).scene;
+
+/** Returns the ends and the top of each bracket. */
+const bracketsIn = ({ strokes }: FlowScene) =>
+  strokes
+    .filter(({ kind }) => kind === 'bracket')
+    .map(({ path }) => {
+      const [left = 0, top = 0, , right = 0] = path.match(/[\d.]+/g)?.map(Number) ?? [];
+      return { left, top, right };
+    });
+
+const tilesIn = ({ strips }: FlowScene): TileShape[] => strips.flatMap(({ tiles }) => tiles);
+
+const isBracketed = ({ x, y, width, height }: TileShape, scene: FlowScene): boolean =>
+  bracketsIn(scene).some(
+    ({ left, top, right }) => left < x + 1 && x + width - 1 < right && Math.abs(top - y - height - 5) < 5,
+  );
+
+const bracketedIn = (scene: FlowScene): string[] =>
+  tilesIn(scene).flatMap((tile) => (isBracketed(tile, scene) ? tile.text : []));
+
+test.for([
+  ['replication', 44],
+  ['sentinel replicas=2', 36],
+  ['standalone', 44],
+] as const)('on a desktop, the few writes of %s are large squares with large names', ([world, side]) => {
+  const tiles = tilesIn(sceneAfter([`${world} ${letters}`, 'run for=3500ms']));
+  expect(tiles.map(({ text }) => text).slice(0, 3)).toEqual(['a', 'b', 'c']);
+  for (const { width, height, fontSize } of tiles) {
+    expect(width).toBeGreaterThanOrEqual(side);
+    expect(height).toBeCloseTo(width);
+    expect(fontSize).toBeGreaterThanOrEqual(16);
+  }
+});
+
+const restart = ['node n1 SAVE', 'node n1 SET owner Grace', 'kill n1', 'restart n1', 'run for=1s'];
+
+test.for([desktop, phone])('a lost value is struck in memory, above its caption: $width px', (size) => {
+  const scene = sceneAfter(['standalone', 'node n1 SET owner Ada', ...restart], size, 'owner');
+  const [kept, lost] = ['key', 'lost'].map((wanted) => scene.storage.find(({ kind }) => kind === wanted));
+  const [bracket] = bracketsIn(scene);
+  expect([kept?.text, lost?.text, scene.chips]).toEqual(['owner Ada', 'owner Grace', []]);
+  expect(bracket?.left).toBeCloseTo(lost?.box.left ?? 0, 0);
+  expect(scene.texts.find(({ pile }) => pile === 'lost')?.y).toBeGreaterThan(bracket?.top ?? Infinity);
+});
+
+test.for([desktop, phone])(
+  'a struck tile has the lost value, and no chip repeats a tile: $width px',
+  (size) => {
+    const lines = ['replication replicas=1', 'node n1 SET owner Ada', 'run for=1s', 'cut n1 | n2'];
+    const failover = ['node n1 SET owner Grace', 'kill n1', 'node n2 REPLICAOF NO ONE', 'run for=1s'];
+    const scene = sceneAfter([...lines, ...failover], size, 'owner');
+    expect(tilesIn(scene).find(({ state }) => state === 'lost')?.text).toBe('owner Grace');
+    expect(bracketedIn(scene)).toContain('owner Grace');
+    expect(scene.chips).toEqual([]);
+  },
+);
+
+test('a narrow tile has the value under its key', () => {
+  const lines = ['sentinel replicas=1', 'node n1 SET owner Ada', 'run for=1s', 'cut n1 | n2'];
+  const scene = sceneAfter([...lines, 'node n1 SET owner Grace', 'run for=1s'], phone, 'owner');
+  expect(scene.strips[0]?.tiles.map(({ text }) => text)).toEqual(['owner\nAda', 'owner\nGrace']);
+});
+
+test.for([letters, 'rate=50 reads=0%'])(
+  'with %s, a row does not scroll while it shows a loss',
+  (workload) => {
+    const lines = [`standalone ${workload}`, 'run for=6s', 'node n1 SAVE', 'run for=2s', 'kill n1'];
+    const [dead, ...later] = [[], ['restart n1', 'run for=3s'], ['restart n1', 'run for=30s']].map((rest) => {
+      const [memory = [], disk = []] = sceneAfter([...lines, 'run for=1s', ...rest]).strips.map(
+        ({ tiles }) => tiles,
+      );
+      return [...memory.filter(({ state }) => state === 'lost'), ...disk].map(({ x, width }) => [x, width]);
+    });
+    expect(later).toEqual([dead, dead]);
+  },
+);
+
+test('[W17] what a resync has sent stays in a bracket, and the backlog in its frame, until the next action', () => {
+  const lines = [`replication replicas=1 ${letters}`, 'run until=1500ms', 'cut n1 | n2'];
+  const healed = [
+    ...lines,
+    'node n2 CLIENT KILL TYPE master',
+    'run until=4500ms',
+    'heal',
+    'run until=9800ms',
+  ];
+  const traces = [healed, [...healed, 'node n1 PING']].map((each) => {
+    const scene = sceneAfter(each);
+    return [bracketedIn(scene).slice(0, 2), scene.strokes.some(({ kind }) => kind === 'backlog')];
+  });
+  expect(traces).toEqual([
+    [[expect.stringMatching(/[bc]/), expect.stringMatching(/[cd]/)], true],
+    [[], false],
+  ]);
+});
+
+test.for([desktop, phone])('[W17] the leader keeps its arrow until the next action: $width px', (size) => {
+  const lines = ['sentinel replicas=2 down-after-milliseconds=1000', 'run for=3s', 'kill n1', 'run for=30s'];
+  const { scene, said } = pausedIn(flow, lines, null, size);
+  const master = scene.nodes.find(({ crowned }) => crowned);
+  const [arrow] = scene.promotion;
+  expect([arrow?.to, arrow?.words?.text], said.headline).toEqual([master?.name, 'promoted']);
+  expect(master?.described).toContain(`promoted by ${arrow?.from}`);
+  expect(sceneAfter([...lines, 'restart n1'], size).promotion).toEqual([]);
+});
+
+test('the label of a redirect is at the card at which its arrow ends', () => {
+  const lines = [
+    'cluster',
+    'client app SET foo 1',
+    'node n6 CLUSTER FAILOVER',
+    'run for=2s',
+    'client app GET foo',
+  ];
+  const { pills, clients } = sceneAfter(lines, { width: 760, height: 570 });
+  expect(pills[0]?.lines.join(' ')).toBe('MOVED to n6');
+  expect(Math.abs((pills[0]?.y ?? 0) - (clients[0]?.box.top ?? Infinity))).toBeLessThan(25);
+});
+
+test('a server that is named after its role has the word once', () => {
+  const lines = ['replication', 'server master 10.0.0.1:6379', 'server copy 10.0.0.2:6379 master=master'];
+  const texts = sceneAfter([...lines, 'run for=1s']).nodes[0]?.label?.lines.map(({ text }) => text);
+  expect(texts?.join(' ').match(/master/g)).toEqual(['master']);
+});

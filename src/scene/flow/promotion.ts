@@ -1,0 +1,33 @@
+// The arrow that stays after a failover, from the leading sentinel to the server that it has promoted. Pure.
+import { arrowMessagesIn } from '../diagram/arrowMessages';
+import { flowArrows } from './arrows';
+import type { FlowSceneRequest } from './clients';
+import { hasCutLine } from './cuts';
+import type { FlowScene } from './shapes';
+
+/**
+ * Adds the arrow to a scene, in place of the lines of the sentinels that watch the same server. It gives way
+ * to the messages of the next failover, and to a server that is no running master any more.
+ */
+export function withPromotion(scene: FlowScene, request: FlowSceneRequest): FlowScene {
+  const { input } = request;
+  const { leader: from = '', server: to = '' } = input.data?.promotion ?? {};
+  const message = { kind: 'promoted', from, to, about: null } as const;
+  const isMaster = input.nodes.some(
+    ({ name, role, process }) => name === to && role === 'master' && process === 'up',
+  );
+  if (!isMaster || hasCutLine(message, scene.walls) || arrowMessagesIn(input, []).length > 0) return scene;
+  const promotion = flowArrows([message], scene, input, request).filter(({ isLeftOut }) => !isLeftOut);
+  if (promotion.length === 0) return scene;
+  const spoken = input.texts.flow.promoted(from);
+  return {
+    ...scene,
+    promotion,
+    watching: scene.watching.filter((line) => line.to !== to),
+    nodes: scene.nodes.map((node) =>
+      node.name === to && !input.playing
+        ? { ...node, described: [node.described, spoken].filter(Boolean).join(', ') }
+        : node,
+    ),
+  };
+}
