@@ -101,8 +101,18 @@ export const judges = {
     },
   },
   shards: {
-    profiles: ['plain', 'cache', 'versions', 'lab'],
-    kinds: ['stored', 'sending', 'copy', 'gone', 'squares', 'promoted', 'becameMaster', 'replicaMigrated'],
+    profiles: ['plain', 'cache', 'versions', 'lab', 'load'],
+    kinds: [
+      'stored',
+      'sending',
+      'copy',
+      'gone',
+      'squares',
+      'vessel',
+      'promoted',
+      'becameMaster',
+      'replicaMigrated',
+    ],
     check({ seed, profile }) {
       const reached = new Map<string, number>();
       return { findings: checkShards(seed, profile, reached), reached };

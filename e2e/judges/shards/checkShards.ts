@@ -15,9 +15,10 @@ import { truthOf } from '../claims/labels/truth';
 import type { ProfileName } from '../runs/profiles';
 import { actionOf, randomRun, transcriptOf } from '../runs/randomRun';
 import { deploymentOf, oneOf } from '../runs/randomWorld';
-import { memoriesOf, wrongChoice, wrongKeys, wrongSquares } from './keys';
+import { memoriesOf, wrongChoice, wrongKeys } from './keys';
 import { FOLLOWED, drawMoves } from './moves';
 import { isComparable, wrongBar, wrongNumbers, wrongPlaces } from './scene';
+import { wrongSquares, wrongTraces } from './squares';
 
 const EVERY = 500_000; // µs
 const sizes = [
@@ -49,7 +50,12 @@ function drawerOf(simulation: Simulation, placement: PlacementView): Draw {
 }
 
 /** Each look returns what is wrong, by kind. `turn` is a note of the last event. */
-function createEye(simulation: Simulation, chance: Chance, reached: Map<string, number>) {
+function createEye(
+  simulation: Simulation,
+  notes: readonly Note[],
+  chance: Chance,
+  reached: Map<string, number>,
+) {
   const read = createPlacementReader();
   const reach = (kind: string): void => void reached.set(kind, (reached.get(kind) ?? 0) + 1);
   let last: Draw | null = null;
@@ -65,6 +71,7 @@ function createEye(simulation: Simulation, chance: Chance, reached: Map<string, 
     const cards = scenes.flatMap((scene) => scene.cards);
     for (const { state } of cards.flatMap(({ keys }) => keys)) reach(state);
     if (scenes.some(({ squares }) => squares.length > 0)) reach('squares');
+    if (scenes.some(({ vessels }) => vessels.length > 0)) reach('vessel');
     const places = sizes.flatMap((size, at) => {
       const before = turn && last?.(size);
       const scene = scenes[at];
@@ -76,7 +83,8 @@ function createEye(simulation: Simulation, chance: Chance, reached: Map<string, 
     return {
       keys: [...placement.servers, ...cards].flatMap((shown) => wrongKeys(shown, memories)),
       choice: wrongChoice(placement, memories, simulation),
-      squares: scenes.flatMap((scene) => wrongSquares(scene, memories)),
+      squares: scenes.flatMap((scene) => wrongSquares(scene, memories, simulation)),
+      traces: scenes.flatMap((scene) => wrongTraces(scene, notes)),
       numbers: scenes.flatMap(wrongNumbers),
       bar: scenes.flatMap((scene) => wrongBar(scene, simulation)),
       places,
@@ -90,9 +98,10 @@ export function checkShards(seed: number, profile: ProfileName, reached: Map<str
   const config: Partial<Config> = hasSpares ? { replicas: 2 } : {};
   const run = randomRun(seed, { profile, config });
   const { simulation, notes } = run;
-  const look = createEye(simulation, chance, reached);
+  const look = createEye(simulation, notes, chance, reached);
   const sent = [] as TimedAction[];
-  const lines = [] as string[];
+  // One server gets a limit of its own, so that vessels stand beside other vessels, or beside none.
+  const lines = profile === 'load' ? [`node n1 CONFIG SET maxmemory ${oneOf(chance, [3, 8, 20])}mb`] : [];
   const findings = new Map<string, Finding>();
   function judge(turn?: Note): void {
     for (const [kind, [wrong]] of Object.entries(look(turn))) {

@@ -2,7 +2,6 @@
 import type { PlacedKey, PlacementView, Simulation } from '../../../src/engine';
 import { keyAt, keysIn } from '../../../src/engine/server/keyspace/dataset';
 import { keySlot } from '../../../src/engine/server/keyspace/slot';
-import type { ShardsScene } from '../../../src/scene/shards/shapes';
 import { truthOf } from '../claims/labels/truth';
 import { openMarks } from '../availability/openMarks';
 import { FOLLOWED } from './moves';
@@ -84,20 +83,4 @@ export function wrongChoice(
         : `slot ${slot} is not open`,
     ),
   ];
-}
-
-/** Squares agree with the memories by the scale that the caption states, and stay in their cards. */
-export function wrongSquares({ squares, cards, texts }: ShardsScene, memories: Memories): string[] {
-  const caption = texts.find(({ key }) => key === 'caption')?.text ?? '';
-  const scale = Number(/= ([\d,]+) key/.exec(caption)?.[1]?.replaceAll(',', ''));
-  return squares.flatMap(({ server, count, columns, pitch, x, y }) => {
-    const keys = memories.get(server)?.keys.length ?? NaN;
-    if (keys === 0 && count === 0) return []; // on any scale
-    const excess = count * scale - keys;
-    if (!(excess >= 0 && excess < scale))
-      return `${server} has ${keys} keys, not ${count} squares of ${scale}`;
-    const { right = 0, bottom = 0 } = cards.find(({ name }) => name === server)?.box ?? {};
-    const isInside = x + columns * pitch <= right && y + Math.ceil(count / columns) * pitch <= bottom;
-    return isInside ? [] : `the squares of ${server} leave its card`;
-  });
 }

@@ -8,6 +8,7 @@ import { truthOf } from '../claims/labels/truth';
 const SLOTS = 16_384;
 /** The gap between two pieces, px. */
 const SLACK = 3;
+const SCATTERED_RANGES = 16;
 
 export function wrongBar({ bar, cards, layout }: ShardsScene, simulation: Simulation): string[] {
   const { slotted, named, isUp, cluster } = truthOf(simulation);
@@ -25,6 +26,11 @@ export function wrongBar({ bar, cards, layout }: ShardsScene, simulation: Simula
     if (owner === undefined) return shard < 0;
     return shard >= 0 && shard === (cards.find(({ name }) => name === owner)?.shard ?? shard);
   }
+  // While the slots without an owner are scattered, the bar says only that there are some.
+  const isScattered = tables.some(
+    (table) => table.firsts.filter((slot) => hasColour(ownerOf(table, slot), -1)).length > SCATTERED_RANGES,
+  );
+  if (isScattered && bar.length === 1 && bar[0]?.shard === -1) return [];
   const edges = new Set([
     ...tables.flatMap(({ firsts }) => firsts),
     ...bar.flatMap(({ first, last }) => [first, (last + 1) % SLOTS]),

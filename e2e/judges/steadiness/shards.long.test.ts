@@ -10,10 +10,10 @@ import { SECOND, findingsIn as unsteadyFindingsIn, randomRunToPlay, scenario } f
 
 function geometryOf({ cards, squares }: ShardsScene): FrameGeometry {
   const boxes = new Map(cards.map(({ name, box }) => [name, box]));
-  const marks = squares.map(({ server, keysEach, x, y, columns, pitch }) => {
-    const { left = 0, top = 0 } = boxes.get(server) ?? {};
-    const placement = `${columns} columns of ${pitch.toFixed(1)} px at ${Math.round(x - left)},${Math.round(y - top)}`;
-    return [server, { unit: keysEach, placement }] as const;
+  const marks = squares.map(({ server, unit, x, y, columns, pitch }) => {
+    const { left = 0, bottom = 0 } = boxes.get(server) ?? {};
+    const placement = `${columns} columns of ${pitch.toFixed(1)} px at ${Math.round(x - left)},${Math.round(y - bottom)}`;
+    return [server, { unit, placement }] as const;
   });
   const amounts = cards.flatMap(({ name, count }) => (count === null ? [] : [[name, count] as const]));
   return { boxes, marks: new Map(marks), amounts: new Map(amounts) };

@@ -54,10 +54,13 @@ import { createFocus, followFocus } from './placement/focus';
 import type { Focus } from './placement/focus';
 import { createKeyCounts, sampleKeyCounts } from './placement/keyCounts';
 import type { KeyCounts } from './placement/keyCounts';
+import { addReplicaMove, createTraces, followKeyMoves } from './placement/traces';
+import type { Traces } from './placement/traces';
 import { createTrails, followTrails } from './placement/trails';
 import type { Trails } from './placement/trails';
 import { createRows, followRow } from './rows';
 import type { Rows } from './rows';
+import { reshardedSlots } from './slots/duties';
 import { createShards, followShard } from './shards';
 import type { Shards } from './shards';
 import { createStrains, followChange, followStrains } from './load/strains';
@@ -93,6 +96,7 @@ interface ObserverState {
   readonly shards: Shards;
   readonly rows: Rows;
   readonly trails: Trails;
+  traces: Traces;
   readonly keyCounts: KeyCounts;
   readonly focus: Focus;
   readonly pauses: Pauses;
@@ -130,6 +134,7 @@ function createObserved(run: RunState, config: Config, checks: PromiseChecks | n
     shards,
     rows: createRows(shards, config),
     trails: createTrails(),
+    traces: createTraces(),
     keyCounts: createKeyCounts(config),
     focus: createFocus(run),
     pauses: new Map(),
@@ -201,6 +206,9 @@ export function createObservers(
 function followAction(run: RunState, config: Config, action: Action): void {
   followFocus(focusOf(run), run, action);
   Object.assign(sinceActionOf(run), { at: run.now, promotion: null });
+  for (const trail of trailsOf(run).migrations) trail.isSinceAction = false;
+  // An action in the middle of a reshard would leave a trace of only a part of it.
+  if (reshardedSlots(run).length === 0) stateOf(run).traces = createTraces();
   if (action.type === 'cut' || action.type === 'heal') {
     followIsolation(monitorOf(run), run, config, action);
     stateOf(run).network = { immutable: true, cuts: cutsIn(run) }; // V1
@@ -250,7 +258,9 @@ function followNote(
   followPast(state.past, run, process, body);
   if (config.lab && isWrite(body)) followWrite(run, state.monitor, state.roles, body.by);
   const moved = followShard(state.shards, run, config, { process, body });
-  if (moved !== null) followRow(state, run, moved);
+  const left = moved === null ? null : followRow(state, run, moved);
+  if (left && 'master' in body) addReplicaMove(state.traces, left);
+  followKeyMoves(state.traces, run, state.focus.ownership, { process, body });
   followTrails(state.trails, run, process, body);
   onNote(state.checkers, n, process, body);
 }
@@ -272,6 +282,7 @@ export const copyLoopsOf = (run: RunState): CopyLoops => stateOf(run).copyLoops;
 export const resyncsOf = (run: RunState): Resyncs => stateOf(run).resyncs;
 export const sinceActionOf = (run: RunState): ObserverState['sinceAction'] => stateOf(run).sinceAction;
 export const trailsOf = (run: RunState): Trails => stateOf(run).trails;
+export const tracesOf = (run: RunState): Traces => stateOf(run).traces;
 export const keyCountsOf = (run: RunState): KeyCounts => stateOf(run).keyCounts;
 export const focusOf = (run: RunState): Focus => stateOf(run).focus;
 export const meterOf = (run: RunState): Meter => stateOf(run).meter;

@@ -4,7 +4,7 @@ import type { Config } from '../config';
 import { processAtIndex } from '../kernel/state';
 import type { RunState } from '../kernel/state';
 import type { Shards } from './shards';
-import type { ServerView } from './view';
+import type { ReplicaMove, ServerView } from './view';
 
 /** For each shard, the index of the server in each row, or null where one has left. */
 export type Rows = Map<number, (number | null)[]>;
@@ -34,16 +34,24 @@ function takeRow(rows: Rows, index: number, shard: number): void {
   rows.set(shard, members);
 }
 
-/** Gives a server a row in its shard if it is new or has changed shards, and frees its old row. */
-export function followRow({ shards, rows }: RowAssignment, run: RunState, index: number): void {
-  const { kind } = processAtIndex(run, index);
+/**
+ * Gives a server a row in its shard if it is new or has changed shards, and frees its old row. Returns that old
+ * place, if others stay in its shard.
+ */
+export function followRow({ shards, rows }: RowAssignment, run: RunState, index: number): ReplicaMove | null {
+  const { kind, name } = processAtIndex(run, index);
   const shard = kind === 'node' ? (shards.get(index) ?? 0) : 0;
-  if (!isServer(kind) || rows.get(shard)?.includes(index)) return;
+  if (!isServer(kind) || rows.get(shard)?.includes(index)) return null;
+  let left: ReplicaMove | null = null;
   for (const [old, members] of rows) {
-    if (members.includes(index)) members[members.indexOf(index)] = null;
-    if (members.every((member) => member === null)) rows.delete(old); // a new shard may get its number
+    const row = members.indexOf(index);
+    if (row < 0) continue;
+    members[row] = null;
+    if (members.some((member) => member !== null)) left = { name, shard: old, row };
+    else rows.delete(old); // a new shard may get its number
   }
   takeRow(rows, index, shard);
+  return left;
 }
 
 export function rowIn(rows: Rows, shard: number, index: number): Pick<ServerView, 'row' | 'rows'> {

@@ -40,7 +40,7 @@ const cache = (policy: string): string[] => [
 describe('squares', () => {
   test('are the same on a replica, and gone with a dead server', () => {
     const { squares } = after(['replication replicas=2 preload=500', 'kill n3', 'run for=1s']).scene;
-    expect(squares.map(({ server, count, keysEach }) => `${server} ${count * keysEach}`)).toEqual([
+    expect(squares.map(({ server, count, unit }) => `${server} ${count * unit}`)).toEqual([
       'n1 500',
       'n2 500',
     ]);
@@ -49,10 +49,31 @@ describe('squares', () => {
   test('make a new master look like the others', () => {
     const world = 'cluster replicas=0 preload=600 version=redis-8.8';
     const { squares, cards } = after([world, 'add', 'operator scale-out', 'run for=500ms']).scene;
-    expect(squares.map(({ count, keysEach }) => Math.round((count * keysEach) / 50))).toEqual([3, 3, 3, 3]);
+    expect(squares.map(({ count, unit }) => Math.round((count * unit) / 50))).toEqual([3, 3, 3, 3]);
     expect(cards.flatMap(({ keys }) => keys)).toEqual([]);
-    const { keysEach, pitch } = after([world, 'add', 'run for=1s']).scene.squares[0] ?? {};
-    expect(squares[0]).toMatchObject({ keysEach, pitch });
+    const { unit, pitch } = after([world, 'add', 'run for=1s']).scene.squares[0] ?? {};
+    expect(squares[0]).toMatchObject({ unit, pitch });
+  });
+
+  test('leave outlines and one arrow where keys have left, until the next action', () => {
+    for (const version of ['redis-7.0', 'redis-8.8']) {
+      const lines = [
+        `cluster replicas=0 preload=600 version=${version}`,
+        'add',
+        'operator scale-out',
+        'run for=6s',
+      ];
+      const { scene, caption } = after(lines);
+      expect(caption).toContain(`${scene.cards[3]?.count} keys moved`);
+      expect(scene.squares.map(({ outlines, unit }) => Math.round((outlines * unit) / 50))).toEqual([
+        1, 1, 1, 0,
+      ]);
+      expect([scene.arrows.length, new Set(scene.arrows.map(({ head }) => head)).size]).toEqual([3, 1]);
+      expect(scene.nodes[3]?.label?.lines[0]?.text).toBe('new master');
+      const later = after([...lines, 'node n1 PING']).scene;
+      expect([later.arrows, later.squares.filter(({ outlines }) => outlines > 0)]).toEqual([[], []]);
+      expect(later.nodes[3]?.label?.lines[0]?.text).toBe('master');
+    }
   });
 
   test('show that a modulo would move three quarters', () => {
@@ -65,14 +86,17 @@ describe('squares', () => {
 });
 
 describe('a full server', () => {
-  test('has a gauge twice as long with twice the memory, and a mark at the old limit', () => {
-    const gaugeAfter = (...lines: string[]) =>
-      after([...cache('allkeys-lru'), ...lines]).scene.gauges.find(({ kind }) => kind === 'memory') ??
-      expect.unreachable();
-    const before = gaugeAfter().box;
-    const { box, oldLimitX } = gaugeAfter('node n1 CONFIG SET maxmemory 14mb');
-    expect((box.right - box.left) / (before.right - before.left)).toBeCloseTo(2);
-    expect(oldLimitX).toBeCloseTo(before.right);
+  test('is filled to its rim, which twice the memory raises above a mark at the old limit', () => {
+    const [full, larger] = [[], ['node n1 CONFIG SET maxmemory 14mb', 'run for=3s']].map((lines) => {
+      const { vessels, squares } = after([...cache('allkeys-lru'), ...lines]).scene;
+      return { ...(vessels[0] ?? expect.unreachable()), ...(squares[0] ?? expect.unreachable()) };
+    });
+    if (!full || !larger) throw new Error('a vessel is missing');
+    expect(full.y - ((full.base + full.count) / full.columns) * full.pitch).toBeCloseTo(full.box.top);
+    expect([full.isFull, larger.isFull, full.oldLimitY]).toEqual([true, false, null]);
+    expect(larger).toMatchObject({ unit: full.unit, pitch: full.pitch, y: expect.closeTo(full.y) });
+    expect(larger.y - larger.box.top).toBeCloseTo(2 * (full.y - full.box.top));
+    expect(larger.oldLimitY).toBeCloseTo(full.box.top);
   });
 
   test('shows the evictions of its INFO, and that reads miss the keys that it lacks', () => {

@@ -1,4 +1,4 @@
-// Finds the zones and hosts that a figure does not show, so that its author can be warned. Pure.
+// Finds the zones, hosts and servers that a figure does not show, so that its author can be warned. Pure.
 import { zoneName } from '../../i18n/texts/stage/stage';
 import type { StageInput } from '../../scene/diagram/input';
 import type { Scene } from '../../scene/diagram/shapes';
@@ -7,7 +7,7 @@ import type { StageView } from '../../scene/stage/view';
 
 /**
  * Returns the titles, such as "zone a", of the zones and named hosts that neither the view nor a label shows.
- * Only the nodes that the figure is about count.
+ * The names of the nodes that had no room follow. Only the nodes that the figure is about count.
  */
 export function omittedPlacesIn(scene: Scene, { nodes, only, texts }: StageInput, view: StageView): string[] {
   const shown = new Set(view.placesShown?.(scene));
@@ -21,5 +21,8 @@ export function omittedPlacesIn(scene: Scene, { nodes, only, texts }: StageInput
   const hosts = wanted.flatMap(({ host }) =>
     host === null || !isNamedHost(host) || shown.has(host) ? [] : texts.place(null, host),
   );
-  return [...new Set([...zones, ...hosts])].filter((title) => !labelParts.has(title));
+  const hidden = wanted.flatMap(({ name }) =>
+    view.leavesOutNodes && !scene.layout.positions.has(name) ? name : [],
+  );
+  return [...[...new Set([...zones, ...hosts])].filter((title) => !labelParts.has(title)), ...hidden];
 }

@@ -38,3 +38,25 @@ test('hosts give way to zones, and are listed', () => {
 test('neither addresses nor the zones of servers outside `only` are listed', () => {
   expect(stillAfter(oneEach('zone'), { view: 'flow', only: ['M1', 'R1'] }).omittedPlaces).toEqual([]);
 });
+
+test('Shards lists the servers for which it has no room', () => {
+  const { svg, omittedPlaces = [] } = stillAfter(['cluster masters=3 replicas=5'], {
+    view: 'shards',
+    width: 760,
+  });
+  expect(omittedPlaces).not.toEqual([]);
+  expect(svg).toContain(`+${omittedPlaces.length} nodes`);
+});
+
+test('Shards names the hosts in its cards if they have no room for rows', () => {
+  const servers = [
+    'a slots=0-5460',
+    'b slots=5461-10922',
+    'c slots=10923-16383',
+    'a master=pod0',
+    'c master=pod1',
+    'b master=pod2',
+  ];
+  const lines = ['cluster', ...servers.map((rest, at) => `server pod${at} host=node-${rest}`)];
+  expect(stillAfter(lines, { view: 'shards', width: 760 }).omittedPlaces).toEqual([]);
+});

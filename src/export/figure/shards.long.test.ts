@@ -2,7 +2,6 @@
 import { describe, expect, test } from 'vitest';
 import { catalogue as en } from '../../i18n/en';
 import { catalogue as ko } from '../../i18n/ko';
-import { describeMistake, isMistake, parseTranscript, runTranscript } from '../../runs/transcript';
 import { labelLineBoxes, pillBox, textBox } from '../../scene/diagram/textBounds';
 import { boxAround, padBox, overlaps } from '../../scene/diagram/geometry';
 import { boxAt, sceneObstacles } from '../../scene/diagram/boxPlacement';
@@ -14,46 +13,7 @@ import type { VirtualSvgElement } from '../../scene/draw/virtualSvg';
 import { drawVirtualSvg } from '../../scene/stage/still';
 import { shards } from '../../scene/shards';
 import type { ShardsScene } from '../../scene/shards/shapes';
-import { inputFrom } from './moment';
-import { watch } from './watch';
-import { carryOut } from './work';
-
-function afterFollowing(key: string | null, ...lines: readonly string[]): StageInput {
-  const script = parseTranscript(lines.join('\n'));
-  const done = isMistake(script) ? script : runTranscript(script, {});
-  if (isMistake(done)) throw new Error(describeMistake(done));
-  const watcher = watch(done.triple, key);
-  const end = done.instants.at(-1) ?? 0;
-  function* look() {
-    const moment = yield* watcher.momentAt(end);
-    const servers = moment.facts.nodes.map(({ name }) => name);
-    return {
-      ...inputFrom(moment, en),
-      data: yield* watcher.dataWith({ placement: { servers }, evictions: true }),
-    };
-  }
-  return carryOut(look());
-}
-
-const after = (...lines: readonly string[]): StageInput => afterFollowing(null, ...lines);
-
-const stages = {
-  laptop: { width: 1060, height: 670, theme: 'auto', hasField: true },
-  phone: { width: 390, height: 330, theme: 'auto', hasField: true },
-  projector: { width: 1280, height: 540, theme: 'slide', hasField: false },
-} as const;
-
-function drawn(input: StageInput, stage: keyof typeof stages = 'laptop') {
-  const { theme, hasField, ...size } = stages[stage];
-  const staging = createStageState(size, estimateTextWidth, shards);
-  const sheet = drawVirtualSvg(staging, {
-    ...input,
-    hasField,
-    isPlayground: true,
-    settings: { ...input.settings, theme },
-  });
-  return { ...sheet, streams: staging.streams };
-}
+import { after, afterFollowing, drawn, stages, textsOf } from './testdata/shards';
 
 const keysIn = (element: VirtualSvgElement): string[] => [
   ...(element.getAttribute('data-key') === null
@@ -68,7 +28,6 @@ const shaftsIn = (element: VirtualSvgElement): number[][] =>
         .filter(({ name }) => name === 'line')
         .map((line) => ['y1', 'y2'].map((end) => Number(line.getAttribute(end))))
     : element.children.flatMap(shaftsIn);
-const textsOf = ({ texts }: ShardsScene): string[] => texts.map(({ text }) => text);
 const namesOf = ({ nodes }: ShardsScene): string => nodes.map(({ name }) => name).join(' ');
 
 const THREE = ['cluster masters=3 replicas=0', 'run until=1s'];
@@ -127,7 +86,7 @@ describe.each(['laptop', 'phone', 'projector'] as const)('on a %s', (stage) => {
     }
   });
 
-  test('among many keys, a replica names the same keys as its master, without a count after them', () => {
+  test('among many keys, a replica names the same keys as its master, and both count the others if one has no room', () => {
     const pairs = Array.from({ length: 8 }, (_, at) => `{cart}:${at} 1`).join(' ');
     const input = after(
       'cluster preload=300',
@@ -144,7 +103,9 @@ describe.each(['laptop', 'phone', 'projector'] as const)('on a %s', (stage) => {
       keysIn(root).flatMap((each) => (each.endsWith(server) ? each.split(' ').slice(0, 1) : []));
     expect(keysOn('n2')).toEqual(['{cart}:7']);
     expect(keysOn('n3')).toEqual(expect.arrayContaining(keysOn('n6')));
-    expect(textsOf(scene).filter((text) => text.startsWith('+'))).toEqual([]);
+    const counted = scene.texts.flatMap(({ key, text }) => (text.startsWith('+') ? key : []));
+    expect(counted).not.toContain('more n2');
+    expect(counted.includes('more n3')).toBe(keysOn('n3').length > 1 && keysOn('n3').length < 7);
   });
 
   test('the arrows of a redirect leave the slot numbers readable', () => {
@@ -209,13 +170,11 @@ describe.each(['laptop', 'phone', 'projector'] as const)('on a %s', (stage) => {
     expect(dots.filter(({ x }) => x > scene.layout.width - 3)).toEqual([]);
   });
 
-  test('a full server has a full gauge, and evicted keys leave it', () => {
+  test('a full server has a full vessel, and evicted keys fall out without their names', () => {
     const { root, scene } = drawn(full, stage);
-    expect(scene.gauges.map(({ kind, isAtLimit }) => `${kind} ${isAtLimit}`)).toEqual([
-      'load false',
-      'memory true',
-    ]);
+    expect(scene.vessels.map(({ isFull }) => isFull)).toEqual([true]);
     expect(scene.evicted).not.toEqual([]);
+    expect(scene.evicted.filter(({ box }) => overlaps(box, scene.vessels[0]?.box ?? box))).toEqual([]);
     expect(keysIn(root)).toEqual([]);
   });
 
@@ -299,18 +258,14 @@ test('lost writes are struck tiles in the card of the master that acknowledged t
   }
 });
 
-test.each([
-  ['load', 'cpu n1 command-time=5ms'],
-  ['load', 'cpu * command-time=5ms'],
-  ['memory', 'node n1 CONFIG SET maxmemory 14mb'],
-])(
-  'twice the capacity makes the %s gauge twice as long, with an arrow from the old limit: %s',
-  (kind, remedy) => {
-    const start = [`standalone ${SLOWED} rate=60 maxmemory=7mb`, 'run until=2s'];
-    const scenes = [after(...start), after(...start, remedy, 'run for=1s')].map(
+test.each(['n1', '*'])(
+  'twice the speed of %s doubles the gauge, with an arrow from the old limit',
+  (name) => {
+    const start = [`standalone ${SLOWED} rate=60`, 'run until=2s'];
+    const scenes = [after(...start), after(...start, `cpu ${name} command-time=5ms`, 'run for=1s')].map(
       (input) => drawn(input).scene,
     );
-    const [before, now] = scenes.map(({ gauges }) => gauges.find((gauge) => gauge.kind === kind));
+    const [before, now] = scenes.map(({ gauges }) => gauges[0]);
     if (!before || !now) throw new Error('a gauge is missing');
     expect(now.box.right - now.box.left).toBeCloseTo(2 * (before.box.right - before.box.left));
     expect([before.oldLimitX, now.oldLimitX]).toEqual([null, expect.closeTo(before.box.right)]);
@@ -318,14 +273,6 @@ test.each([
     expect(scenes.map((scene) => textsOf(scene).includes('old limit'))).toEqual([false, true]);
   },
 );
-
-test('the arrow of a migration among many keys ends with it', () => {
-  const start = ['cluster replicas=0 preload=300', 'run until=1s'];
-  const move = 'operator reshard n1 --cluster-from n1 --cluster-to n2 --cluster-slots 200 --cluster-yes';
-  const moved = after(...start, move);
-  expect(moved.data?.placement?.servers[0]?.keys).toContainEqual(expect.objectContaining({ state: 'gone' }));
-  expect([halfMoved, moved].map((input) => drawn(input).scene.arrows.length)).toEqual([1, 0]);
-});
 
 test('a single server is enlarged with its text on the page, and a cluster is not', () => {
   const emOf = (input: StageInput): number => drawn(input).scene.layout.em;
@@ -376,8 +323,8 @@ test('the cards of a still end with their contents', () => {
   const few = drawn({ ...after(...THREE, 'client c1 SET pet cat'), isStill: true }).scene;
   expect(few.layout.cards.map(({ lines }) => lines)).toEqual([1, 1, 1]);
   const { squares, layout } = drawn({ ...after('cluster replicas=0 preload=100'), isStill: true }).scene;
-  const lowest = Math.max(
-    ...squares.map(({ y, count, columns, pitch }) => y + Math.ceil(count / columns) * pitch),
+  const level = Math.min(
+    ...squares.map(({ y, count, columns, pitch }) => y - Math.ceil(count / columns) * pitch),
   );
-  expect(layout.grid.bottom - lowest).toBeLessThan(layout.em);
+  expect(level - (layout.cards[0]?.keys.top ?? 0)).toBeLessThan(layout.em);
 });

@@ -8,7 +8,7 @@ import type { FlowScene, TileShape } from '../../scene/flow/shapes';
 import type { RingScene } from '../../scene/ring/shapes';
 import type { ShardsScene } from '../../scene/shards/shapes';
 import type { StageState } from '../../scene/stage/stageState';
-import { centredBox, pointBetween } from '../../scene/diagram/geometry';
+import { centredBox, padBox, pointBetween } from '../../scene/diagram/geometry';
 
 /**
  * The pictures that only the legend uses, for signs that no card has. Each is a pause of a clicker in a
@@ -17,6 +17,7 @@ import { centredBox, pointBetween } from '../../scene/diagram/geometry';
 export const legendPictures = {
   outage: ['three-masters', 0],
   overload: ['too-busy', 0],
+  full: ['too-big', 0],
   gap: ['catching-up', 0],
 } as const satisfies Record<string, readonly [PresetName, pause: number]>;
 
@@ -99,10 +100,23 @@ export const signPlaces: Readonly<Record<Sign, readonly [PictureName, SceneBoxFi
     (scene) =>
       shardsOf(scene).squares.map(({ x, y, pitch }) => ({
         left: x,
-        top: y,
+        top: y - 2 * pitch,
         right: x + 5 * pitch,
-        bottom: y + 2 * pitch,
+        bottom: y,
       }))[0],
+  ],
+  vessel: ['full', (scene) => shardsOf(scene).vessels.map(({ box }) => padBox(box, 4))[0]],
+  moved: [
+    'growth',
+    (scene) =>
+      shardsOf(scene).squares.flatMap(({ x, y, pitch, count, outlines, columns }) => {
+        const last = count + outlines - 1;
+        const centre = {
+          x: x + ((last % columns) + 0.5) * pitch,
+          y: y - (Math.floor(last / columns) + 0.5) * pitch,
+        };
+        return outlines > 0 ? centredBox(centre, pitch, pitch) : [];
+      })[0],
   ],
   load: ['growth', (scene) => shardsOf(scene).gauges[0]?.box],
   queue: ['overload', (scene) => shardsOf(scene).queues[0]?.box],

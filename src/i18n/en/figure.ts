@@ -12,7 +12,7 @@ export const figure: FigureTexts = {
   emptySequence:
     'The diagram is empty: it leaves out heartbeats. Add a command or a fault before this instant.',
   omittedPlaces: (titles) =>
-    `The picture leaves out ${titles.join(', ')}. It shows zones before hosts, and only those that fit and tell servers apart. Try another view, or fewer servers.`,
+    `The picture leaves out ${titles.join(', ')}. It shows only what fits, and one grouping that tells servers apart. Try another view, or fewer servers.`,
   languageMissing: 'The labels are in English, because their language could not be loaded.',
   choices: {
     serversAndKeys: 'Servers and keys',

@@ -1,5 +1,5 @@
 // Shards, in English.
-import { megabytes, perSecond } from '../texts/stage/shards';
+import { megabytes, perSecond, roughSize } from '../texts/stage/shards';
 import type { ShardsTexts } from '../texts/stage/shards';
 import { count, length, number } from './format';
 
@@ -7,6 +7,7 @@ export const shards: ShardsTexts = {
   unserved: 'not served',
   slow: 'overloaded',
   noOwner: 'no owner',
+  unassigned: 'not all slots are assigned',
   pin(hashed, slot, owner) {
     const found = `slot ${slot}${owner === null ? '' : ` → ${owner}`}`;
     return [`CRC16(${hashed}) mod 16384 = ${found}`, `CRC16 → ${found}`, found, `slot ${slot}`, `${slot}`];
@@ -15,6 +16,7 @@ export const shards: ShardsTexts = {
   takes: (slot) => [`takes slot ${slot}`, 'takes the slot', 'takes it'],
   gives: (slot) => [`still owns slot ${slot}`, 'still owns it', 'owns it'],
   copies: ['gets a copy first', 'gets a copy'],
+  new: 'new',
   more: (keys) => [`+${number(keys)} more`, `+${number(keys)}`],
   load: (us) => [
     ...(us > 0
@@ -25,8 +27,7 @@ export const shards: ShardsTexts = {
   memory: (limit, isEvicting) => [
     ...(isEvicting ? [`memory · ${number(megabytes(limit))} MB · evicts keys`] : []),
     `memory · ${number(megabytes(limit))} MB`,
-    'memory',
-    'mem',
+    `${number(megabytes(limit))} MB`,
   ],
   percent: (share) => `${Math.round(share * 100)} %`,
   answersIn: (us) => [`answers in ${length(us)}`, length(us)],
@@ -40,6 +41,12 @@ export const shards: ShardsTexts = {
     const wordings = [`1 square = ${count(keys, 'key', 'keys')}`, `■ = ${count(keys, 'key', 'keys')}`];
     return keys === firstKeys ? wordings : [`${wordings[0]} (at first ${number(firstKeys)})`, ...wordings];
   },
+  byteScale(bytes) {
+    const { amount, unit } = roughSize(bytes);
+    return [`1 square ≈ ${number(amount)} ${unit}`, `■ ≈ ${number(amount)} ${unit}`];
+  },
+  moved: (keys) => [`□ ${count(keys, 'key', 'keys')} moved`, `□ ${number(keys)} moved`],
+  wasHere: (name) => [`${name} was here`, name],
   modulo: (divisor, keys) => [
     `For comparison: mod ${divisor} would move the ${count(keys, 'hollow key', 'hollow keys')}`,
     `Hollow: mod ${divisor} would move ${count(keys, 'key', 'keys')}`,

@@ -63,6 +63,8 @@ export const topics = (roleNoun: RoleNoun): TopicTexts => ({
     bar: 'The slots of one shard',
     key: 'One of your keys',
     squares: 'Many keys',
+    vessel: 'Memory (the rim is maxmemory, the grey base is overhead)',
+    moved: 'Keys that have moved to another server',
     load: 'How busy a server is',
     queue: 'Requests that wait',
     copied: 'Writes that others have too',

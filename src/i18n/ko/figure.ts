@@ -12,7 +12,7 @@ export const figure: FigureTexts = {
   emptySequence:
     '하트비트는 그리지 않으므로 다이어그램이 비어 있습니다. 이 시점 앞에 명령이나 장애를 추가하세요.',
   omittedPlaces: (titles) =>
-    `그림에서 빠진 항목: ${titles.join(', ')}. 호스트보다 존을 먼저 그리며, 공간이 있고 서버를 구분할 수 있을 때만 그립니다. 보기를 바꾸거나 서버를 줄여 보세요.`,
+    `그림에서 빠진 항목: ${titles.join(', ')}. 공간이 있는 만큼만 그리며, 존과 호스트는 서버를 구분할 수 있는 한 가지만 표시합니다. 보기를 바꾸거나 서버를 줄여 보세요.`,
   languageMissing: '선택한 언어를 불러오지 못해 라벨을 영어로 표시합니다.',
   choices: {
     serversAndKeys: '서버와 키',

@@ -1,5 +1,5 @@
 // Shards, in Korean.
-import { megabytes, perSecond } from '../texts/stage/shards';
+import { megabytes, perSecond, roughSize } from '../texts/stage/shards';
 import type { ShardsTexts } from '../texts/stage/shards';
 import { length, number } from './format';
 
@@ -7,6 +7,7 @@ export const shards: ShardsTexts = {
   unserved: '서비스 중단',
   slow: '과부하',
   noOwner: '미할당',
+  unassigned: '할당되지 않은 슬롯이 있음',
   pin(hashed, slot, owner) {
     const found = `슬롯 ${slot}${owner === null ? '' : ` → ${owner}`}`;
     return [`CRC16(${hashed}) mod 16384 = ${found}`, `CRC16 → ${found}`, found, `슬롯 ${slot}`, `${slot}`];
@@ -15,12 +16,13 @@ export const shards: ShardsTexts = {
   takes: (slot) => [`슬롯 ${slot} 받는 중`, '슬롯 받는 중', '받는 중'],
   gives: (slot) => [`아직 슬롯 ${slot} 담당`, '아직 담당'],
   copies: ['먼저 복사하는 중', '복사 중'],
+  new: '신규',
   more: (keys) => [`외 ${number(keys)}개`, `+${number(keys)}`],
   load: (us) => [...(us > 0 ? [`부하 · 초당 최대 ${number(perSecond(us))}개`] : []), '부하'],
   memory: (limit, isEvicting) => [
     ...(isEvicting ? [`메모리 · ${number(megabytes(limit))} MB · 키 축출 중`] : []),
     `메모리 · ${number(megabytes(limit))} MB`,
-    '메모리',
+    `${number(megabytes(limit))} MB`,
   ],
   percent: (share) => `${Math.round(share * 100)}%`,
   answersIn: (us) => [`응답 시간 ${length(us)}`, `응답 ${length(us)}`, length(us)],
@@ -34,6 +36,12 @@ export const shards: ShardsTexts = {
     const wordings = [`한 칸 = 키 ${number(keys)}개`];
     return keys === firstKeys ? wordings : [`${wordings[0]}(처음에는 ${number(firstKeys)}개)`, ...wordings];
   },
+  byteScale(bytes) {
+    const { amount, unit } = roughSize(bytes);
+    return [`한 칸 ≈ ${number(amount)} ${unit}`];
+  },
+  moved: (keys) => [`□ 옮겨 간 키 ${number(keys)}개`, `□ ${number(keys)}개 이동`],
+  wasHere: (name) => [`${name}의 이전 자리`, name],
   modulo: (divisor, keys) => [
     `비교: mod ${divisor} 방식이라면 빈 칸의 키 ${number(keys)}개 이동`,
     `□ mod ${divisor} 사용 시 ${number(keys)}개 이동`,

@@ -58,6 +58,8 @@ export const topics = (roleNoun: RoleNoun): TopicTexts => ({
     bar: '샤드 하나의 슬롯',
     key: '내가 저장한 키',
     squares: '여러 개의 키',
+    vessel: '메모리(그릇 높이는 maxmemory, 회색 바닥은 오버헤드)',
+    moved: '다른 서버로 옮겨 간 키',
     load: '서버의 부하',
     queue: '대기 중인 요청',
     copied: '다른 서버에도 있는 쓰기',

@@ -84,7 +84,7 @@ export async function figure(given: Arguments): Promise<number> {
     warn(['the sequence diagram is empty, since it leaves out heartbeats; add a command or a fault']);
   if (made.omittedPlaces?.length)
     warn([
-      `the picture leaves out ${made.omittedPlaces.join(', ')}, since it shows zones before hosts, and only those that fit and tell servers apart; try --view flow with --bare, or --only`,
+      `the picture leaves out ${made.omittedPlaces.join(', ')}, since it shows only what fits, and one grouping that tells servers apart; try --view flow with --bare, or --only`,
     ]);
   if (
     options.mesh &&

@@ -7,12 +7,15 @@ import { migrationShapes, segmentShapes } from '../diagram/segments';
 import type { ClientShape } from '../diagram/shapes';
 import type { AreaShape, BarPieceShape, ShardsLayout, ShardsSceneRequest } from './shapes';
 import { segmentAt, slotX } from './slots';
+import { slotsName } from '../../story/state/selectionNames';
 import { displayName } from '../diagram/abbreviations';
 import { pathToCard } from './client';
 import { cardOf } from './cards';
 
 /** The largest number of pieces in the bar. With more ranges, the bar samples them at even steps. */
 const MAX_BAR_PIECES = 256;
+/** The most ranges without an owner that the bar tells apart. */
+const MAX_UNOWNED_PIECES = 16;
 /** The minimum width of a piece in px, so that a single slot is visible. */
 const MIN_PIECE_WIDTH_PX = 3;
 
@@ -35,7 +38,7 @@ function pieceTitle(
           ? texts.partly[service]
           : texts.shards[service === 'slow' ? 'slow' : 'unserved'];
   const owner = displayName(segmentAt(ring, first)?.owner ?? '');
-  // Once a shard has several pieces, funnels cross each other, so the title names the owner too.
+  // Once a shard has several pieces, some have no funnel, so the title names the owner too.
   const isScattered = new Set(ring.map((segment) => segment.owner)).size < ring.length;
   const healthyTitles = isScattered ? [`${owner} · ${range}`, owner] : [range, owner];
   for (const text of trouble ? [`${range} · ${trouble}`, trouble] : healthyTitles) {
@@ -46,8 +49,33 @@ function pieceTitle(
   return null;
 }
 
+/**
+ * Returns the bar as one piece without an owner. A server that becomes a cluster first claims only the slots in
+ * which it has keys, and these are scattered over the whole bar.
+ */
+function unassignedBar(box: Box, { input, type, measure }: ShardsSceneRequest): BarPieceShape {
+  const name = slotsName(0, SLOTS - 1);
+  const text = input.texts.shards.unassigned;
+  const left = box.left + type.facts * 0.45;
+  const right = left + measure(text, 'strong', type.facts);
+  return {
+    key: 'unassigned',
+    name,
+    first: 0,
+    last: SLOTS - 1,
+    shard: -1,
+    service: 'unserved',
+    resumes: false,
+    selected: input.selection === name,
+    spoken: text,
+    box,
+    title: right < box.right ? { text, left, right } : null,
+  };
+}
+
 export function barPieces(bar: Box, request: ShardsSceneRequest): BarPieceShape[] {
   const all = segmentShapes(request.input, false);
+  if (all.filter(({ shard }) => shard < 0).length > MAX_UNOWNED_PIECES) return [unassignedBar(bar, request)];
   const step = all.length > MAX_BAR_PIECES ? SLOTS / MAX_BAR_PIECES : 1;
   const snapped = (angle: number): number => Math.ceil(slotAt(angle) / step) * step;
   return all
@@ -99,7 +127,10 @@ export function funnelsTo(server: string, pieces: readonly BarPieceShape[], layo
   }));
 }
 
-/** Returns the funnels and channels that join each shard's pieces of the bar to its owner's card. */
+/**
+ * Returns the funnels and channels that join each shard's pieces of the bar to its owner's card. Only a piece
+ * that lies above that card has a funnel, so that no two cross.
+ */
 export function funnelAreas(
   pieces: readonly BarPieceShape[],
   { input, layout }: ShardsSceneRequest,
@@ -108,10 +139,11 @@ export function funnelAreas(
   const owners = new Map(input.ring.flatMap(({ shard, owner }) => (owner ? [[shard, owner]] : [])));
   return [...owners].flatMap(([shard, owner]): AreaShape[] => {
     const [entry, ...rest] = pathToCard(owner, layout);
-    if (!entry) return [];
-    const paths = funnelsTo(owner, pieces, layout).map(({ piece: { box }, mouth }) =>
-      trapezoidPath(box, box.bottom, mouth, bottom),
-    );
+    const card = cardOf(owner, layout)?.box;
+    if (!entry || !card) return [];
+    const paths = funnelsTo(owner, pieces, layout)
+      .filter(({ piece: { box } }) => box.left < card.right && card.left < box.right)
+      .map(({ piece: { box }, mouth }) => trapezoidPath(box, box.bottom, mouth, bottom));
     const funnel = { kind: 'funnel', shard, path: paths.join('') } as const;
     return rest.length > 0
       ? [funnel, { kind: 'channel', shard, path: pathThrough([{ ...entry, y: bottom }, ...rest]) }]

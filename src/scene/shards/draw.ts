@@ -24,8 +24,9 @@ import { drawCuts } from '../draw/drawCuts';
 import type { Layers } from '../draw/layers';
 import { tween } from '../draw/tween';
 import { drawKeys, drawPins } from './drawKeys';
-import { drawGauges, drawEvicted } from './drawLoad';
+import { drawGauges } from './drawLoad';
 import { drawSquares } from './drawSquares';
+import { drawEvicted, drawVessels } from './drawVessels';
 import type { AreaShape, CardArrowShape, CardShape, BarPieceShape, ShardsScene } from './shapes';
 
 function drawAreas(layer: Layer, { areas }: ShardsScene): void {
@@ -38,20 +39,23 @@ function drawAreas(layer: Layer, { areas }: ShardsScene): void {
     });
 }
 
+const HATCH_SPACING_PX = 9;
+
 /** Returns the SVG path of the hatching on an unserved piece of the bar, with a gap for its title. */
 function hatchingPath({
   box: { left, right, top, bottom },
   title,
 }: Pick<BarPieceShape, 'box' | 'title'>): string {
-  const places = Array.from({ length: Math.floor((right - left) / 9) || 1 }, (_, at) =>
-    Math.max(left, right - 4 - 9 * at),
+  const slant = Math.min((bottom - top) / 2, right - left);
+  const places = Array.from({ length: Math.floor((right - left - slant) / HATCH_SPACING_PX) || 1 }, (_, at) =>
+    Math.max(left, right - slant - 4 - HATCH_SPACING_PX * at),
   );
   return places
     .flatMap((x) =>
       title && x < title.right + 4
         ? []
         : pathThrough([
-            { x, y: top + 3 },
+            { x: x + slant, y: top + 3 },
             { x, y: bottom - 3 },
           ]),
     )
@@ -76,6 +80,7 @@ function drawBar(layer: Layer, { bar }: ShardsScene, { type }: DrawOptions): voi
       setAttributes(group.node(), {
         class: `hs-segment hs-piece ${hueClass(shard)}`,
         'data-service': service,
+        'data-owned': `${shard >= 0}`,
         'aria-label': spoken,
         'aria-pressed': `${selected}`,
       });
@@ -146,7 +151,6 @@ export function drawShards(layers: Layers, scene: ShardsScene, brush: DrawOption
   drawBar(layers.segments, scene, brush);
   drawCards(layers.cards, scene, brush);
   drawGauges(layers, scene, brush);
-  drawEvicted(layers, scene, brush);
   drawCardArrows(layers.watching, scene, brush);
   layers.links.attr('data-large', brush.type.facts >= THICK_LINES_FROM_PX || null);
   drawLinks(layers.links, scene);
@@ -155,6 +159,8 @@ export function drawShards(layers: Layers, scene: ShardsScene, brush: DrawOption
   drawRays(layers, scene, brush);
   drawNodes(layers.nodes, scene, brush);
   drawSquares(layers.squares, scene, brush);
+  drawVessels(layers.squares, scene, brush);
+  drawEvicted(layers, scene);
   drawKeys(layers.keys, scene, brush);
   drawTexts(layers.data, scene.texts);
   drawLabels(layers.labels, scene, brush);

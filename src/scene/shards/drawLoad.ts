@@ -1,17 +1,11 @@
-// Draws the signs of load in the Shards view as SVG: gauges, request queues, and evicted keys.
-import { centreOf, padBox, pathThrough } from '../diagram/geometry';
+// Draws the signs of load in the Shards view as SVG: gauges and request queues.
+import { padBox, pathThrough } from '../diagram/geometry';
 import type { Point } from '../diagram/geometry';
 import { hueClass } from '../diagram/hues';
-import {
-  rectAttributes,
-  setAttributes,
-  setLine,
-  animateAttributes,
-  setTextContent,
-} from '../draw/drawHelpers';
+import { rectAttributes, setAttributes, animateAttributes } from '../draw/drawHelpers';
 import type { DrawOptions, Layer } from '../draw/drawHelpers';
 import type { Layers } from '../draw/layers';
-import type { EvictedShape, GaugeShape, QueueShape, ShardsScene } from './shapes';
+import type { GaugeShape, QueueShape, ShardsScene } from './shapes';
 import { dotsPath } from '../draw/drawTraffic';
 
 function drawQueues(layer: Layer, queues: readonly QueueShape[], width: number): void {
@@ -57,7 +51,7 @@ export function drawGauges(layers: Layers, { gauges, queues }: ShardsScene, brus
   drawQueues(layers.spokes, queues, em * 0.46);
   const groups = layers.gauges
     .selectAll<SVGGElement, GaugeShape>('g')
-    .data(gauges, ({ server, kind }) => `${server} ${kind}`)
+    .data(gauges, ({ server }) => server)
     .join((enter) => {
       const group = enter.append('g');
       group.append('rect').attr('class', 'hs-gauge-track');
@@ -67,51 +61,19 @@ export function drawGauges(layers: Layers, { gauges, queues }: ShardsScene, brus
       return group;
     })
     .each(function mark(gauge) {
-      const { kind, shard, isAtLimit } = gauge;
+      const { shard, isAtLimit } = gauge;
       drawGrowth(this, gauge, em);
       setAttributes(this, {
         class: `hs-gauge ${hueClass(shard)}`,
-        'data-gauge': kind,
         'data-at-limit': `${isAtLimit}`,
       });
     });
   groups
     .select<SVGRectElement>('.hs-gauge-track')
-    .call(animateAttributes, brush, ({ box, kind }: GaugeShape) =>
-      rectAttributes(box, kind === 'memory' ? 2 : em * 0.28),
-    );
+    .call(animateAttributes, brush, ({ box }: GaugeShape) => rectAttributes(box, em * 0.28));
   groups
     .select<SVGRectElement>('.hs-gauge-fill')
-    .call(animateAttributes, brush, ({ box: track, kind, share }: GaugeShape) => {
-      const box = kind === 'memory' ? padBox(track, -1.3) : track;
-      return rectAttributes(
-        { ...box, right: box.left + share * Math.max(0, box.right - box.left) },
-        kind === 'memory' ? 1 : em * 0.28,
-      );
-    });
-}
-
-export function drawEvicted(
-  layers: Layers,
-  { evicted }: ShardsScene,
-  { type: { facts: em } }: DrawOptions,
-): void {
-  layers.tags
-    .selectAll<SVGGElement, EvictedShape>('g')
-    .data(evicted)
-    .join((enter) => {
-      const group = enter.append('g').attr('class', 'hs-key hs-key-evicted');
-      group.append('rect');
-      group.append('text').attr('class', 'hs-mono');
-      group.append('line');
-      return group;
-    })
-    .each(function place({ text, box, opacity }) {
-      setAttributes(this, { opacity });
-      setAttributes(this.querySelector('rect'), rectAttributes(box, em * 0.35));
-      const words = this.querySelector('text');
-      setAttributes(words, { ...centreOf(box), 'font-size': em });
-      setTextContent(words, text);
-      setLine(this.querySelector('line'), { x: box.left, y: box.bottom }, { x: box.right, y: box.top });
-    });
+    .call(animateAttributes, brush, ({ box, share }: GaugeShape) =>
+      rectAttributes({ ...box, right: box.left + share * Math.max(0, box.right - box.left) }, em * 0.28),
+    );
 }

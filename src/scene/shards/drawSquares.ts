@@ -1,6 +1,6 @@
-// Draws the small squares that represent a server's keys as SVG. Each row of squares is one dashed line,
+// Draws the small squares that represent a server's data as SVG. Each row of squares is one dashed line,
 // which keeps the SVG small. New squares fly in from their source server.
-import { pointBetween, roundToTenth } from '../diagram/geometry';
+import { pathThrough, pointBetween, roundToTenth } from '../diagram/geometry';
 import type { Point } from '../diagram/geometry';
 import { hueClass } from '../diagram/hues';
 import {
@@ -13,24 +13,26 @@ import {
 import type { DrawOptions, Layer } from '../draw/drawHelpers';
 import { tween } from '../draw/tween';
 import type { ShardsScene, SquaresShape } from './shapes';
+import { SQUARE_SIDE_SHARE } from './squareRoom';
 
-/** The side of a square, as a share of the distance between two squares. */
-const SQUARE_SIDE_SHARE = 0.78;
+/** Returns the distance between squares as it is drawn, so that rounding errors do not add up along a row. */
+const stepOf = (pitch: number): number => Math.floor(10 * pitch) / 10;
 
 /**
  * Returns the SVG attributes that draw the squares from index `first` on, each smaller by `inset` px on all
  * sides.
  */
-function attributesOf({ count, columns, pitch, shard }: SquaresShape, first = 0, inset = 0) {
-  const step = Math.floor(10 * pitch) / 10;
+function attributesOf({ base, count, columns, pitch, shard }: SquaresShape, first = 0, inset = 0) {
+  const step = stepOf(pitch);
   const side = roundToTenth(pitch * SQUARE_SIDE_SHARE - 2 * inset);
   const gap = roundToTenth(step - side);
+  const margin = (columns * (pitch - step) + gap) / 2;
   let d = '';
-  for (let at = first; at < count;) {
+  for (let at = base + first; at < base + count;) {
     const column = at % columns;
-    const length = Math.min(count - at, columns - column);
-    const y = (Math.floor(at / columns) + 0.5) * step;
-    d += `M${roundToTenth(column * step + inset)},${roundToTenth(y)}h${roundToTenth(length * step - gap)}`;
+    const length = Math.min(base + count - at, columns - column);
+    const y = -(Math.floor(at / columns) + 0.5) * pitch;
+    d += `M${roundToTenth(margin + column * step)},${roundToTenth(y)}h${roundToTenth(length * step - gap)}`;
     at += length;
   }
   return {
@@ -39,6 +41,20 @@ function attributesOf({ count, columns, pitch, shard }: SquaresShape, first = 0,
     'stroke-width': side,
     'stroke-dasharray': `${side} ${gap}`,
   };
+}
+
+/** Returns the outline of the cells that the server's overhead takes. */
+function basePath({ base, columns, pitch }: SquaresShape): string {
+  const [rows, rest] = [Math.floor(base / columns), base % columns];
+  const corners = [
+    [0, 0],
+    [columns, 0],
+    [columns, rows],
+    [rest, rows],
+    [rest, rows + 1],
+    [0, rows + 1],
+  ] as const;
+  return `${pathThrough(corners.map(([column, row]) => ({ x: column * pitch, y: -row * pitch })))}Z`;
 }
 
 function flySquares(
@@ -62,15 +78,43 @@ function scatterMovedSquares(layer: Layer, from: SquaresShape, all: readonly Squ
   others.forEach((to, at) => flySquares(layer, { ...from, count: edge(at) }, edge(at + 1), { from, to }));
 }
 
-function drawHollowSquares(layer: Layer, squares: readonly SquaresShape[]): void {
+/** Draws one path of this class for each shape. It follows its card when that moves. */
+function drawPart(
+  layer: Layer,
+  name: string,
+  squares: readonly SquaresShape[],
+  attributesFor: (shape: SquaresShape) => Readonly<Record<string, string | number>>,
+  brush: DrawOptions,
+): void {
   layer
-    .selectAll<SVGPathElement, SquaresShape>('path.hs-holes')
-    .data(squares.filter(({ hollow }) => hollow > 0))
+    .selectAll<SVGPathElement, SquaresShape>(`path.${name}`)
+    .data(squares, ({ server }) => server)
     .join('path')
     .each(function place(shape) {
-      const holes = attributesOf(shape, shape.count - shape.hollow, 1.2);
-      setAttributes(this, { ...holes, class: 'hs-squares hs-holes', transform: translateTo(shape) });
-    });
+      const attributes = attributesFor(shape);
+      setAttributes(this, { ...attributes, class: `${attributes['class'] ?? ''} ${name}`.trim() });
+    })
+    .call(animateAttributes, brush, (shape: SquaresShape) => ({ transform: translateTo(shape) }));
+}
+
+/** Draws the base, and the outlines and hollow squares. Those are squares with a smaller, blank one on top. */
+function drawOtherCells(layer: Layer, squares: readonly SquaresShape[], brush: DrawOptions): void {
+  const withOutlines = (shape: SquaresShape): SquaresShape => ({
+    ...shape,
+    count: shape.count + shape.outlines,
+  });
+  const based = squares.filter(({ base }) => base > 0);
+  const outlined = squares.filter(({ outlines }) => outlines > 0);
+  const holed = squares.filter(({ hollow, outlines }) => hollow + outlines > 0);
+  drawPart(layer, 'hs-base', based, (shape) => ({ d: basePath(shape) }), brush);
+  drawPart(layer, 'hs-outlines', outlined, (shape) => attributesOf(withOutlines(shape), shape.count), brush);
+  drawPart(
+    layer,
+    'hs-holes',
+    holed,
+    (shape) => attributesOf(withOutlines(shape), shape.count - shape.hollow, Math.min(1.2, shape.pitch / 6)),
+    brush,
+  );
 }
 
 /**
@@ -80,7 +124,7 @@ function shrinkOldSquares(layer: Layer, before: SquaresShape, now: SquaresShape)
   const path = layer.append('path').node();
   if (!path) return;
   setAttributes(path, { ...attributesOf(before), transform: translateTo(now) });
-  const lastSize = Math.sqrt(before.keysEach / now.keysEach);
+  const lastSize = Math.sqrt(before.unit / now.unit);
   const shrink = (share: number): void =>
     setAttributes(path, {
       transform: `${translateTo(now)} scale(${1 + (lastSize - 1) * share})`,
@@ -97,7 +141,7 @@ export function drawSquares(layer: Layer, { squares }: ShardsScene, brush: DrawO
     .data(squares, ({ server }) => server)
     .join('path')
     .each(function fill(shape) {
-      const { server, count, keysEach, source } = shape;
+      const { server, count, unit, source } = shape;
       const attributes = attributesOf(shape);
       setAttributes(this, {
         ...attributes,
@@ -107,14 +151,14 @@ export function drawSquares(layer: Layer, { squares }: ShardsScene, brush: DrawO
       });
       const before = lastDrawnSquares.get(this);
       lastDrawnSquares.set(this, shape);
-      const previousCount = before ? Math.ceil((before.count * before.keysEach) / keysEach) : count;
+      const previousCount = before ? Math.ceil((before.count * before.unit) / unit) : count;
       const from = squares.find((other) => other.server === source);
       if (from && !brush.still && previousCount < count)
         flySquares(layer, shape, previousCount, { from, to: shape });
-      if (before && before.keysEach < keysEach && !brush.still) shrinkOldSquares(layer, before, shape);
+      if (before && before.unit < unit && !brush.still) shrinkOldSquares(layer, before, shape);
       if (before?.hollow === 0 && shape.hollow > 0 && !brush.still)
         scatterMovedSquares(layer, shape, squares);
     })
     .call(animateAttributes, brush, (shape: SquaresShape) => ({ transform: translateTo(shape) }));
-  drawHollowSquares(layer, squares);
+  drawOtherCells(layer, squares, brush);
 }

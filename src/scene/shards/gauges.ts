@@ -1,12 +1,12 @@
-// Computes the gauges in a server's card: its load, and its used memory as a share of maxmemory. Pure.
-import { loadOf, memoryShareOf } from '../diagram/metrics';
+// Computes the load gauge in a server's card. Its length grows with the server's speed. Pure.
+import { isServer } from '../../story/state/servers';
+import { loadOf } from '../diagram/metrics';
 import type { TextShape } from '../diagram/shapes';
 import type { ServerView } from '../diagram/input';
 import type { Box } from '../diagram/geometry';
-import { gaugeLength } from './capacity';
 import { quietText } from './notes';
 import { arrowAlong } from './routes';
-import type { NodeCard, GaugeKind, GaugeShape, GaugeSize, ShardsSceneRequest } from './shapes';
+import type { NodeCard, GaugeShape, GaugeSize, ShardsSceneRequest } from './shapes';
 
 /** The distance from the top of a gauge's box to its bar, and the height of the bar, in em. */
 const barPlaces: Readonly<Record<GaugeSize, { readonly top: number; readonly height: number }>> = {
@@ -21,43 +21,43 @@ const GROWTH_LINE_EM = 0.7;
  * the card's width.
  */
 const MIN_TEXT_WIDTH_EM = 12;
+/** The factor by which the speed of a single server can grow before its gauge fills the card. */
+const GROWTH_TO_RESERVE = 2;
+/** The length of the shortest gauge, as a share of the longest. */
+const MIN_GAUGE_SHARE = 0.2;
 
-/**
- * The share of maxmemory from which a server counts as full. It is needed for a replica, which does not evict
- * but is as full as its master.
- */
-const FULL_SHARE = 0.99;
-
-const isFull = ({ isEvicting, outOfMemory }: ServerView): boolean => isEvicting || outOfMemory === true;
 export const isOverloaded = ({ condition }: ServerView): boolean => condition === 'overloaded';
 
+/** Returns the requests that a server answers in 1 µs. */
+const speedOf = ({ commandTime }: ServerView): number => 1 / Math.max(1, commandTime);
+
 /**
- * Returns a gauge's value, whether it is at its limit, and its possible titles. Null for the memory of a
- * server without maxmemory.
+ * Returns the length of a server's gauge as a share of the available width. If the server has been made
+ * faster, `oldLimit` is the share that marks its initial speed. All gauges use the same scale.
  */
-function readingOf(kind: GaugeKind, node: ServerView, { input: { metrics, texts } }: ShardsSceneRequest) {
-  if (kind === 'load') {
-    const { share } = loadOf(node, metrics);
-    const titles = texts.shards.load(node.role === 'master' ? node.commandTime : 0);
-    return { share, isAtLimit: isOverloaded(node), titles };
-  }
-  const share = memoryShareOf(node, metrics);
-  return share === null
-    ? null
-    : {
-        share,
-        isAtLimit: isFull(node) || share >= FULL_SHARE,
-        titles: texts.shards.memory(node.maxmemory, node.isEvicting),
-      };
+function gaugeLength(node: ServerView, { input, layout }: ShardsSceneRequest) {
+  const initial = 1 / (input.data?.initialCommandTime ?? Infinity) || 0;
+  const own = speedOf(node);
+  const isSingle = layout.cards.every(({ column }) => column === 0);
+  const largest = Math.max(
+    isSingle ? GROWTH_TO_RESERVE * initial : 0,
+    ...input.nodes.filter(isServer).map(speedOf),
+  );
+  return {
+    length: Math.max(MIN_GAUGE_SHARE, own / largest),
+    oldLimit: initial > 0 && own > initial ? initial / largest : null,
+  };
 }
 
-type Reading = NonNullable<ReturnType<typeof readingOf>>;
+interface Reading extends Pick<GaugeShape, 'share' | 'isAtLimit'> {
+  readonly titles: readonly string[];
+}
 
 /** Returns the texts above a gauge: its title, the name of the mark at `oldLimitX`, and its percentage. */
 function gaugeTexts(
   key: string,
   { share, isAtLimit, titles }: Reading,
-  { box, oldLimitX, isAlone }: { box: Box; oldLimitX: number | null; isAlone: boolean },
+  { box, oldLimitX }: { box: Box; oldLimitX: number | null },
   { input: { texts }, type, measure }: ShardsSceneRequest,
 ): TextShape[] {
   const em = type.facts;
@@ -78,9 +78,7 @@ function gaugeTexts(
     const mark = quietText(`${key} old limit`, texts.shards.oldLimit, { x: oldLimitX, y }, type);
     return [titleShape(titleBeforeMark), { ...mark, anchor: 'middle', tone: 'ink' }, value];
   }
-  // The bar shows the share anyway, so with two gauges the name matters more than the percentage.
-  const onlyName = !isAlone && !titleUpTo(valueLeft) && titleUpTo(box.right);
-  return onlyName ? [titleShape(onlyName)] : [titleShape(titleUpTo(valueLeft)), value];
+  return [titleShape(titleUpTo(valueLeft)), value];
 }
 
 /** Returns the line below a large gauge: the name of the old limit, and an arrow from there to the new one. */
@@ -104,36 +102,32 @@ export function gaugeShapes(
   card: NodeCard,
   node: ServerView,
   request: ShardsSceneRequest,
-): { gauge: GaugeShape; texts: TextShape[]; spoken: string }[] {
+): { server: string; gauge: GaugeShape; texts: TextShape[]; spoken: string } | null {
+  if (!card.gauge || node.process === 'dead') return null;
+  const { box: room, size } = card.gauge;
+  const { metrics, texts } = request.input;
   const em = request.type.facts;
   const { name: server, shard } = node;
-  return card.gauges.flatMap(({ kind, box: room, size }) => {
-    const reading = node.process === 'dead' ? null : readingOf(kind, node, request);
-    if (!reading) return [];
-    const { share, isAtLimit, titles } = reading;
-    const { length, oldLimit } = gaugeLength(kind, node, request);
-    const xAt = (part: number): number => room.left + part * (room.right - room.left);
-    const right = xAt(length);
-    const oldLimitX = oldLimit && xAt(oldLimit);
-    const box = right - room.left >= MIN_TEXT_WIDTH_EM * em ? { ...room, right } : room;
-    const top = room.top + barPlaces[size].top * em;
-    const bar = { ...room, right, top, bottom: top + barPlaces[size].height * em };
-    const key = `${kind} ${server}`;
-    const growth = size === 'large' && oldLimitX !== null ? growthLine(key, bar, oldLimitX, request) : null;
-    const place = { box, oldLimitX: growth ? null : oldLimitX, isAlone: card.gauges.length === 1 };
-    return {
-      gauge: {
-        server,
-        kind,
-        shard,
-        share,
-        isAtLimit,
-        oldLimitX,
-        growthArrow: growth?.arrow ?? null,
-        box: bar,
-      },
-      texts: size === 'thin' ? [] : [...gaugeTexts(key, reading, place, request), ...(growth?.texts ?? [])],
-      spoken: `${titles[0]} ${request.input.texts.shards.percent(share)}`,
-    };
-  });
+  const { share } = loadOf(node, metrics);
+  const isAtLimit = isOverloaded(node);
+  const titles = texts.shards.load(node.role === 'master' ? node.commandTime : 0);
+  const { length, oldLimit } = gaugeLength(node, request);
+  const xAt = (part: number): number => room.left + part * (room.right - room.left);
+  const right = xAt(length);
+  const oldLimitX = oldLimit && xAt(oldLimit);
+  const box = right - room.left >= MIN_TEXT_WIDTH_EM * em ? { ...room, right } : room;
+  const top = room.top + barPlaces[size].top * em;
+  const bar = { ...room, right, top, bottom: top + barPlaces[size].height * em };
+  const key = `load ${server}`;
+  const growth = size === 'large' && oldLimitX !== null ? growthLine(key, bar, oldLimitX, request) : null;
+  const place = { box, oldLimitX: growth ? null : oldLimitX };
+  return {
+    server,
+    gauge: { server, shard, share, isAtLimit, oldLimitX, growthArrow: growth?.arrow ?? null, box: bar },
+    texts:
+      size === 'thin'
+        ? []
+        : [...gaugeTexts(key, { share, isAtLimit, titles }, place, request), ...(growth?.texts ?? [])],
+    spoken: `${titles[0]} ${texts.shards.percent(share)}`,
+  };
 }

@@ -3,8 +3,8 @@
 // pins. Under heavy traffic, the keys go first.
 // Boundary: all lengths are in em of a label.
 import { LANE_EM } from './lanes';
-import type { GaugeKind, GaugeSize } from './shapes';
-import { maxBandHeight, noSquareRoom, squareRooms } from './squareRoom';
+import type { GaugeSize } from './shapes';
+import { noSquareRoom, squareRooms } from './squareRoom';
 import type { SquareRoom } from './squareRoom';
 
 export const KEY_LINE_EM = 1.9;
@@ -77,8 +77,10 @@ export interface HeightConstraints {
   readonly maxKeyLines: number;
   /** Whether the cards name any keys. */
   readonly hasNames: boolean;
-  /** The gauges that each server has. */
-  readonly gauges: readonly GaugeKind[];
+  /** Whether each server has a gauge for its load. */
+  readonly hasGauges: boolean;
+  /** Whether squares fill vessels, because a server has a memory limit. */
+  readonly hasVessels: boolean;
 }
 
 /**
@@ -125,7 +127,7 @@ function heightLeftForKeys(
 ): number {
   const above =
     funnel + zoneTitleHeight(constraints) + pins + (constraints.isSlotted ? sectionHeights.bar : 0);
-  const gauges = constraints.gauges.length * (gaugeHeights[first] + (rows - 1) * gaugeHeights[others]);
+  const gauges = constraints.hasGauges ? gaugeHeights[first] + (rows - 1) * gaugeHeights[others] : 0;
   const cards = rows * (cardHeaderHeight(head) + squares.height);
   return constraints.height - above - gauges - cards - (rows - 1) * gap;
 }
@@ -177,7 +179,7 @@ function withSquareRooms(
 ): readonly PreferredHeights[] {
   const { hasSquares, hasNames } = constraints;
   if (!hasSquares) return candidates;
-  const rooms = squareRooms(constraints);
+  const rooms = squareRooms(constraints, rows);
   const withRooms = candidates.flatMap((candidate) =>
     // A candidate with lines to spare is a generous one, which is not worth cramped squares.
     (candidate.lines > rows ? rooms.slice(0, 1) : rooms).map((squares) => ({
@@ -196,33 +198,26 @@ function withSquareRooms(
 
 /**
  * Returns the first candidate that fits, with the best header for it and the height that is `left` for names.
- * If none fits, it returns the last. A band of squares grows into the height that the candidate does not need.
+ * If none fits, it returns the last.
  */
 function firstFitting(candidates: readonly PreferredHeights[], constraints: HeightConstraints, rows: number) {
   const headers = headerCandidates(constraints);
   const gaps = [LANE_EM.wide, LANE_EM.narrow].map((lane) => rowGap(constraints, lane));
-  const { squares = noSquareRoom, ...fitting } = withSquareRooms(candidates, constraints, rows)
+  return withSquareRooms(candidates, constraints, rows)
     .map((candidate) => ({
       ...candidate,
       lines: Math.min(candidate.lines, constraints.isHeavy ? Infinity : rows * constraints.maxKeyLines),
     }))
-    .flatMap((candidate) => gaps.map((gap) => ({ gap, ...candidate })))
+    .flatMap((candidate) => gaps.map((gap) => ({ gap, squares: noSquareRoom, ...candidate })))
     .flatMap((candidate) =>
       // Squares beside the label need the width that the smallest header leaves.
-      headers.slice(candidate.squares?.place === 'beside' ? -1 : 0).map((head) => ({
+      headers.slice(candidate.squares.place === 'beside' ? -1 : 0).map((head) => ({
         ...candidate,
         head,
         left: heightLeftForKeys(constraints, rows, head, candidate),
       })),
     )
     .reduce((best, next) => (best.left >= best.lines * KEY_LINE_EM ? best : next));
-  const spare = (fitting.left - fitting.lines * KEY_LINE_EM) / rows;
-  const growth = squares.place === 'band' ? Math.min(spare, maxBandHeight(constraints) - squares.height) : 0;
-  return {
-    ...fitting,
-    squares: { ...squares, height: squares.height + growth },
-    left: fitting.left - rows * growth,
-  };
 }
 
 /**
@@ -271,10 +266,7 @@ function usualHeights(constraints: HeightConstraints, rows: number): ShardsHeigh
   const candidates = (constraints.hasWorkload ? candidatesWithWorkload : candidatesWithoutWorkload)(
     constraints,
     rows,
-  ).flatMap((candidate): PreferredHeights[] => [
-    { ...candidate, gauges: ['full', 'full'] },
-    { ...candidate, gauges: ['full', 'thin'] },
-  ]);
+  ).map((candidate): PreferredHeights => ({ ...candidate, gauges: minimalHeights.gauges }));
   const {
     head,
     pins,
@@ -311,26 +303,25 @@ function usualHeights(constraints: HeightConstraints, rows: number): ShardsHeigh
 
 /**
  * Returns the heights under heavy traffic, where requests fly above the bar and queue below it. The first row
- * has a line for keys, including those that are evicted. If there is room, replicas name their copies too.
+ * has a line for keys. If there is room, replicas name their copies too.
  */
 function heavyHeights(constraints: HeightConstraints, rows: number): ShardsHeights {
   const pins = heightAboveBar(constraints);
-  const evicts = constraints.gauges.includes('memory') ? 1 : 0;
-  const withLargeGauges: PreferredHeights = { pins, funnel: 3.2, gauges: ['large', 'large'], lines: evicts };
+  const withLargeGauges: PreferredHeights = { pins, funnel: 3.2, gauges: ['large', 'large'], lines: 0 };
   const withCopies: PreferredHeights = { pins, funnel: 3.2, gauges: ['full', 'full'], lines: rows };
-  const mayNameCopies = constraints.hasNames && !evicts && rows > 1;
+  const mayNameCopies = constraints.hasNames && rows > 1;
   const candidates: PreferredHeights[] = [
-    ...(constraints.isSingleServer ? [withLargeGauges] : []),
+    ...(constraints.isSingleServer && !constraints.hasVessels ? [withLargeGauges] : []),
     ...(mayNameCopies ? [withCopies] : []),
-    { pins, funnel: 3.2, gauges: ['full', 'full'], lines: 1 + evicts },
+    { pins, funnel: 3.2, gauges: ['full', 'full'], lines: 1 },
     { pins, funnel: 3.2, gauges: ['full', 'thin'], lines: 1 },
-    ...(evicts ? [] : [{ ...minimalHeights, pins, funnel: rows > 1 ? 1.6 : 2.6, lines: 1 }]),
+    { ...minimalHeights, pins, funnel: rows > 1 ? 1.6 : 2.6, lines: 1 },
     { pins, funnel: 2.6, gauges: ['full', 'thin'], lines: 0 },
     { ...minimalHeights, pins, funnel: 2.6 },
     { ...minimalHeights, pins },
   ];
   const { head, gauges, squares, left, ...candidate } = firstFitting(candidates, constraints, rows);
-  const usefulLines = constraints.hasSquares && !constraints.hasNames ? 0 : rows > 1 ? 1 : 1 + evicts;
+  const usefulLines = constraints.hasSquares && !constraints.hasNames ? 0 : rows > 1 ? 1 : 2;
   const lines = Math.max(candidate.lines, Math.min(usefulLines, Math.floor((left - 4) / KEY_LINE_EM)));
   const namesCopies = mayNameCopies && lines === rows;
   const rest = Math.max(0, left - lines * KEY_LINE_EM);

@@ -2,7 +2,7 @@
 import { zoneTargets } from '../diagram/targets';
 import type { StageView } from '../stage/view';
 import { drawShards } from './draw';
-import { drawEvicted } from './drawLoad';
+import { drawEvicted } from './drawVessels';
 import { createShardsLayout } from './layout';
 import { shardsMessageArrows } from './messageArrows';
 import { shardsScene } from './scene';
@@ -13,8 +13,8 @@ import { textBox } from '../diagram/textBounds';
 
 export const shards: StageView<ShardsLayout, ShardsScene> = {
   name: 'shards',
-  wants: ({ positions, cards, modulo }) => ({
-    ...(cards.some(({ gauges }) => gauges.length > 0) && { evictions: true }),
+  wants: ({ positions, hasVessels, modulo }) => ({
+    ...(hasVessels && { evictions: true }),
     placement: {
       servers: [...positions.values()].flatMap(({ name, shard }) => (shard < 0 ? [] : name)),
       ...(modulo > 0 && { modulo }),
@@ -40,9 +40,10 @@ export const shards: StageView<ShardsLayout, ShardsScene> = {
   ],
   moving: {
     scene: (request, before) =>
-      request.input.data?.evictions?.length ? { ...before, evicted: evictedShapes(request) } : null,
+      request.input.data?.evictions?.length ? { ...before, evicted: evictedShapes(before, request) } : null,
     draw: drawEvicted,
   },
   placesShown: ({ layout }) => layout.zones.map(({ name }) => name),
+  leavesOutNodes: true,
   bareHeight: ({ nodes, isEmpty }) => (isEmpty && nodes.length <= 6 ? 300 : 380),
 };

@@ -118,8 +118,26 @@ const countStoredKeys = (items: readonly CardItem[]): number =>
   items.filter(({ key }) => key && key.state !== 'gone').length;
 
 /**
+ * Returns the wordings of the text after the `shown` items. It counts the server's other keys, if one of `keys`
+ * has no room, or if nothing else tells of them.
+ */
+function tailsAfter(
+  shown: readonly CardItem[],
+  keys: readonly PlacedKey[],
+  count: number,
+  isCountInLabel: boolean,
+  { input: { data, texts } }: ShardsSceneRequest,
+): readonly string[] {
+  const named = countStoredKeys(shown);
+  if (named === 0) return [isCountInLabel || count === 0 ? '' : texts.data.keys(count)];
+  const isComplete = named === keys.filter(({ state }) => state !== 'gone').length;
+  const isToldElsewhere = isCountInLabel || data?.placement?.hasManyKeys;
+  return named === count || (isComplete && isToldElsewhere) ? [''] : texts.shards.more(count - named);
+}
+
+/**
  * Drops the items of lowest priority until the rest fit, together with one wording of the text after them
- * (the `tail`, such as "+3 more").
+ * (the `tail`, such as "+3 more"). Only a last key, or the followed key with its value, may go without it.
  */
 function fitItems(
   items: readonly CardItem[],
@@ -129,7 +147,7 @@ function fitItems(
 ): { items: readonly CardItem[]; boxes: Box[]; tail: string } {
   const em = letters.type.facts;
   const lowest = Math.min(...items.map(({ rank }) => rank));
-  const mayLackTail = lowest >= 1 || items.length <= 1;
+  const mayLackTail = items.length <= 1 || (lowest >= 3 && items.length <= 2);
   for (const tail of [...tailsOf(items), ...(mayLackTail ? [''] : [])]) {
     const widths = [
       ...items.map(({ width }) => width),
@@ -156,27 +174,17 @@ export interface CardContents {
   readonly texts: TextShape[];
 }
 
-/**
- * Returns the keys that a card lists by name. If there are many keys, these are only the person's own, and
- * those of a slot that a person migrates by hand.
- */
-function namedKeys(
-  serverKeys: ServerKeys,
-  node: Pick<NodeShape, 'name' | 'role'>,
-  { squares }: NodeCard,
-  { input }: ShardsSceneRequest,
-): readonly PlacedKey[] {
-  const { hasManyKeys, open = [], resharded = [] } = input.data?.placement ?? {};
-  // If no squares show the migration, names do.
-  const isMoveNamed = (key: PlacedKey): boolean =>
-    node.role === 'master' &&
-    (!squares || (resharded.length === 0 && open.some(({ slot }) => slot === key.slot)));
+/** Whether a person or a script has named a key, which has this reason to be shown. */
+export const isOwnKey = (reason: PlacedKey['reason']): boolean => reason === 'typed' || reason === 'followed';
+
+/** Returns the keys that a card lists by name. If there are many keys, these are only the person's own. */
+function namedKeys(serverKeys: ServerKeys, { input }: ShardsSceneRequest): readonly PlacedKey[] {
   const named = serverKeys.keys.filter(
-    (key) => !hasManyKeys || (key.reason === 'migration' ? isMoveNamed(key) : key.reason !== undefined),
+    ({ reason }) => !input.data?.placement?.hasManyKeys || isOwnKey(reason),
   );
   const lost = (input.key?.lost ?? []).filter(
     ({ key, master, isOlder }) =>
-      master === node.name && !isOlder && serverKeys.keys.every((each) => each.key !== key),
+      master === serverKeys.name && !isOlder && serverKeys.keys.every((each) => each.key !== key),
   );
   return [
     ...named,
@@ -199,8 +207,9 @@ function asNamedByMaster(
   const master = data?.placement?.servers.find(({ name }) => name === replica?.master);
   const card = master && cardOf(master.name, request.layout);
   if (!data?.placement?.hasManyKeys || !replica?.linkUp || !master || !card) return keys;
-  const masterKeys = namedKeys(master, { name: card.name, role: 'master' }, card, request);
-  const { items } = fitItems(itemsOf(card, masterKeys, pinned, request), () => [''], card, request);
+  const masterKeys = namedKeys(master, request);
+  const tailsOf = (shown: readonly CardItem[]) => tailsAfter(shown, masterKeys, master.count, true, request);
+  const { items } = fitItems(itemsOf(card, masterKeys, pinned, request), tailsOf, card, request);
   const named = new Set([...pinned, ...items.map(({ key }) => key?.key)]);
   return keys.filter(({ key, state }) => state === 'gone' || named.has(key));
 }
@@ -223,7 +232,7 @@ function keyAt(node: NodeShape, { key, slot, state, from, to }: PlacedKey, { inp
 
 /** Returns the key chips, the value chip and the count of other keys in a node's card. */
 export function cardContents(
-  fullCard: NodeCard,
+  card: NodeCard,
   node: NodeShape,
   pinned: readonly string[],
   request: ShardsSceneRequest,
@@ -233,19 +242,11 @@ export function cardContents(
   const serverKeys = input.data?.placement?.servers.find(({ name }) => name === server);
   if (!serverKeys || process === 'dead') return { count: null, keys: [], chips: [], texts: [] };
   const { count } = serverKeys;
-  // Evicted keys leave along the last line.
-  const isEvicting = input.data?.evictions?.some((each) => each.server === server);
-  const card = { ...fullCard, lines: Math.max(0, fullCard.lines - (isEvicting ? 1 : 0)) };
-  const keys = asNamedByMaster(namedKeys(serverKeys, node, card, request), server, pinned, request);
-  const total = input.texts.data.keys(count);
-  const isCountInLabel = label?.lines.some(({ text }) => text.endsWith(total));
-  const tailsOf = (shown: readonly CardItem[]): readonly string[] => {
-    const named = countStoredKeys(shown);
-    const isComplete = shown.filter(({ key }) => key).length === keys.length;
-    if (named === count || (isCountInLabel && (isComplete || input.data?.placement?.hasManyKeys)))
-      return [''];
-    return named > 0 ? input.texts.shards.more(count - named) : [isCountInLabel ? '' : total];
-  };
+  const ownKeys = namedKeys(serverKeys, request);
+  const keys = asNamedByMaster(ownKeys, server, pinned, request);
+  const isCountInLabel =
+    label?.lines.some(({ text }) => text.endsWith(input.texts.data.keys(count))) ?? false;
+  const tailsOf = (shown: readonly CardItem[]) => tailsAfter(shown, ownKeys, count, isCountInLabel, request);
   const { items, boxes, tail } = fitItems(itemsOf(card, keys, pinned, request), tailsOf, card, request);
   const placed = items.map((item, at) => ({ ...item, box: boxes[at] ?? card.keys }));
   const chip = input.key?.chips.find((each) => each.node === server);

@@ -4,9 +4,9 @@ import { keySlot } from '../../engine/server/keyspace/slot';
 import { labelLineBoxes } from '../diagram/textBounds';
 import type { LabelPosition } from '../diagram/labels';
 import { labelTexts, labelWordings } from '../diagram/labelWordings';
-import { isLongName } from '../diagram/abbreviations';
+import { displayName, isLongName } from '../diagram/abbreviations';
 import { fitLossSign, lossesByServer } from '../diagram/lossSign';
-import { loadOf, memoryShareOf } from '../diagram/metrics';
+import { loadOf } from '../diagram/metrics';
 import { nodesWithTexts } from '../diagram/nodes';
 import type { NodeWithTexts } from '../diagram/nodes';
 import { mastersRefusingRequests, requestsByServer } from '../diagram/requests';
@@ -14,6 +14,8 @@ import { isServer } from '../../story/state/servers';
 import type { LossShape, NodeLabel, NodeShape } from '../diagram/shapes';
 import { isUsualStatus } from '../diagram/status';
 import type { StatusContext } from '../diagram/status';
+import { isNamedHost, nodeGroupsOf } from '../diagram/zones';
+import { keyMovesShown } from './traces';
 import { pinnedKeys } from './pins';
 import { cardOf } from './cards';
 import type { ShardsSceneRequest } from './shapes';
@@ -34,24 +36,15 @@ function migrationTitles(name: string, request: ShardsSceneRequest): readonly st
 }
 
 /**
- * Returns a server's state texts under heavy traffic: its response time, or its higher gauge reading if the
- * gauges have no room for text. Null if it has no load gauge or nothing to report.
+ * Returns a server's state texts under heavy traffic: its response time, or its load if the gauge has no
+ * room for text. Null if it has no load gauge or nothing to report.
  */
 function loadStates(name: string, { input, layout }: ShardsSceneRequest): readonly string[] | null {
   const node = input.nodes.filter(isServer).find((each) => each.name === name);
-  const gauge = cardOf(name, layout)?.gauges.find(({ kind }) => kind === 'load');
+  const gauge = cardOf(name, layout)?.gauge;
   if (!node || !gauge) return null;
   const { share, responseTime } = loadOf(node, input.metrics);
   const { shards } = input.texts;
-  const memory = gauge.size === 'thin' ? memoryShareOf(node, input.metrics) : null;
-  if (memory !== null && memory > share)
-    return [
-      ...shards
-        .memory(node.maxmemory, false)
-        .slice(1)
-        .map((name) => `${name} ${shards.percent(memory)}`),
-      shards.percent(memory),
-    ];
   if (responseTime === null) return node.role === 'replica' && node.linkUp ? shards.noReads : null;
   return gauge.size === 'thin'
     ? [`${shards.load(0).at(-1)} ${shards.percent(share)}`, shards.percent(share)]
@@ -72,6 +65,24 @@ function readReplicaTitles(
     : [];
 }
 
+/** Returns the title of a master that has got its first keys since the last action. */
+function newMasterTitles({ shape, titles }: NodeWithTexts, request: ShardsSceneRequest): string[] {
+  const node = request.input.nodes.filter(isServer).find(({ name }) => name === shape.name);
+  const isNew = keyMovesShown(request).some(({ to, isToNewMaster }) => isToNewMaster && to === shape.name);
+  if (!node || !isNew || shape.slots === '' || isLongName(node.name) || titles.includes(node.name)) return [];
+  return [request.input.texts.role({ ...node, zone: null }, 'promoted'), request.input.texts.shards.new];
+}
+
+/** Returns the titles with the server's host, if hosts tell servers apart but have no room for their own rows. */
+function hostTitles({ shape, titles }: NodeWithTexts, { input, layout }: ShardsSceneRequest): string[] {
+  const host = input.nodes.find(({ name }) => name === shape.name)?.host;
+  if (!host || !isNamedHost(host) || layout.zones.length > 0) return [];
+  const place = input.texts.place(null, displayName(host));
+  return nodeGroupsOf(input).some(({ kind }) => kind === 'host')
+    ? titles.map((title) => `${title} · ${place}`)
+    : [];
+}
+
 function withShardsWording(worded: NodeWithTexts, request: ShardsSceneRequest): NodeWithTexts {
   const { input } = request;
   const { shape, status, titles, states } = worded;
@@ -86,7 +97,13 @@ function withShardsWording(worded: NodeWithTexts, request: ShardsSceneRequest): 
     ...worded,
     shape: { ...shape, slots: '' },
     keys: null,
-    titles: [...migrationTitles(shape.name, request), ...readReplicaTitles(worded, request), ...titles],
+    titles: [
+      ...migrationTitles(shape.name, request),
+      ...newMasterTitles(worded, request),
+      ...readReplicaTitles(worded, request),
+      ...hostTitles(worded, request),
+      ...titles,
+    ],
     states:
       (shape.look === 'master' && mastersRefusingRequests(input).has(shape.name)
         ? input.texts.refusing

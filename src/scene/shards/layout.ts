@@ -2,18 +2,16 @@
 // card for each node. Pure.
 import { MAX_NODES_WITH_MESSAGES } from '../../engine/config';
 import type { Box } from '../diagram/geometry';
-import type { LabelPosition } from '../diagram/labels';
 import { addButtonOn, hasAddButton, reuseEqualLayout, arrowAndDotSizes } from '../diagram/layout';
-import type { NodePosition } from '../diagram/layout';
 import { hasWorkload } from '../diagram/requests';
-import { isServer, shardOf } from '../../story/state/servers';
-import type { NodeView, StageInput } from '../diagram/input';
+import type { StageInput } from '../diagram/input';
 import type { ViewLayoutRequest } from '../stage/view';
+import { cardInterior, labelIn, nodePositionIn } from './cardInterior';
+import { hasGauges, hasNames, hasOutgrownFirstLimit, hasSquares, hasVessels, isHeavy } from './contents';
 import { enlargedIfSmall } from './enlargement';
-import { shardColumns, chooseGrid, isMigrating, nodesToKeepVisible } from './grid';
+import { shardColumns, chooseGrid, nodesToKeepVisible } from './grid';
 import type { ShardGrid } from './grid';
 import {
-  CROWN_TOP_RADII,
   KEY_HEIGHT_EM,
   KEY_LINE_EM,
   LABEL_LINE_EM,
@@ -24,18 +22,18 @@ import {
   chooseHeights,
   maxCardRows,
 } from './heights';
-import type { CardHeader, ShardsHeights } from './heights';
+import type { ShardsHeights } from './heights';
 import { LANE_EM } from './lanes';
 import { routeBetweenCards, routeInLane } from './routes';
-import type { NodeCard, GaugeKind, GaugeSize, ShardsLayout } from './shapes';
-import { SQUARE_BAND_MARGIN_EM } from './squareRoom';
+import type { NodeCard, ShardsLayout } from './shapes';
+import { withSpareRows } from './squareRoom';
 import { cardCapacity, sufficientCardWidth } from './stillContents';
 
 /**
  * Widths in em. `least` is the narrowest column with its gap, and `heavy` the same under heavy traffic,
  * without keys. `card` is the widest card among several; `single` is the widest
- * card in a single column. `zones` is for zone names at the left, `channel` for requests there if the names
- * are above, and `label` is the narrowest label that has squares beside it.
+ * card in a single column. `zones` is for zone names at the left, and `channel` for requests there if the
+ * names are above.
  */
 const widthsInEm = {
   least: 7,
@@ -44,7 +42,6 @@ const widthsInEm = {
   single: 34,
   zones: 6.5,
   channel: 0.7,
-  label: 7.6,
 } as const;
 
 /** The height below the last row for a lane and the caption, in em. A figure without controls has a mere margin. */
@@ -79,72 +76,15 @@ function horizontalLayout(stage: Box, columns: number, hasZones: boolean, reques
   return { zoneMargin, hasNamesBeside, gap, card, left, right: left + width };
 }
 
-/** Returns the distance from a card's left edge to a label beside its node, in em. */
-const labelInset = ({ r, inset }: CardHeader): number => inset + r * 1.48;
-const nodeMiddleFromTop = (r: number): number => 0.25 + r * CROWN_TOP_RADII;
-
-function nodePositionIn(
-  { box }: NodeCard,
-  node: NodeView,
-  { r, isStacked, inset }: CardHeader,
-  em: number,
-): NodePosition {
-  const front = node.role === 'master';
-  return {
-    name: node.name,
-    shard: shardOf(node),
-    front,
-    beside: [],
-    x: isStacked ? (box.left + box.right) / 2 : box.left + inset * em,
-    y: box.top + nodeMiddleFromTop(r) * em,
-    r: (front ? r : Math.max(0.92, r * 0.8)) * em,
-  };
-}
-
-function labelIn(
-  { box: card, squares }: NodeCard,
-  position: NodePosition,
-  head: CardHeader,
-  em: number,
-): LabelPosition {
-  const { r, isStacked, lines } = head;
-  const half = (lines * LABEL_LINE_EM * em) / 2;
-  const y = position.y + (isStacked ? r * 1.25 * em + half : 0);
-  const left = isStacked ? card.left + 1 : card.left + labelInset(head) * em;
-  const right = squares && squares.top < y ? squares.left : card.right;
-  const box = { left, right: right - 3, top: y - half, bottom: y + half };
-  const [anchor, x] = isStacked ? (['middle', position.x] as const) : (['start', left] as const);
-  return { anchor, x, y, box, lines, beside: !isStacked, extent: box.right - left };
-}
-
-const isHeavy = ({ data, whatIf }: StageInput): boolean => data?.isHeavy === true && !whatIf;
-
-/** Whether squares represent the keys. Until the worker has counted them, a workload is taken to have many. */
-const hasSquares = (input: StageInput): boolean => input.data?.placement?.hasManyKeys ?? hasWorkload(input);
-
-/** Whether slots are moving or have moved, or a master has several ranges. */
-const hasMovedSlots = ({ ring, nodes, data }: StageInput): boolean =>
-  data?.placement?.hasMigrated === true ||
-  nodes.some(isMigrating) ||
-  new Set(ring.map(({ shard }) => shard)).size < ring.length;
-
 /**
- * Whether the cards need lines for names beside their squares: for a followed key, a slot that a person
- * migrates by hand, or evicted keys. Other typed keys get a line once slots move, in a world about load, where
- * servers are added, or if nobody can type more.
+ * Lowers a single row of cards with vessels, until a server gets more memory. The cards then grow upwards with
+ * their rims, and the squares stay where they are.
  */
-function hasNames(input: StageInput): boolean {
-  const { hasTypedKeys = false, open = [], resharded = [] } = input.data?.placement ?? {};
-  const isMigratedByHand = open.length > 0 && resharded.length === 0;
-  const showsTypedKeys = hasTypedKeys && (!input.hasField || isHeavy(input) || hasMovedSlots(input));
-  return showsTypedKeys || Boolean(input.key) || isMigratedByHand || gaugesIn(input).includes('memory');
-}
-
-/** Returns the gauges that the cards show. There are none for a student who is to find a fault. */
-function gaugesIn(input: StageInput): GaugeKind[] {
-  const hasLimit = Boolean(input.data) && input.nodes.some((node) => isServer(node) && node.maxmemory > 0);
-  if (input.hidesConditions) return [];
-  return [...(isHeavy(input) ? (['load'] as const) : []), ...(hasLimit ? (['memory'] as const) : [])];
+function withRoomToGrow(heights: ShardsHeights, input: StageInput): ShardsHeights {
+  if (heights.keyLines.length > 1 || !hasVessels(input) || hasOutgrownFirstLimit(input)) return heights;
+  const squares = withSpareRows(heights.squares);
+  const free = input.isStill ? 'unused' : 'funnel';
+  return { ...heights, squares, [free]: heights[free] + squares.spareRows * squares.pitch };
 }
 
 /** Chooses the grid of cards, and the widths and heights that suit it. */
@@ -155,7 +95,6 @@ function planGrid(request: ViewLayoutRequest, stage: Box) {
   const columns = shardColumns(input, Math.max(2, Math.floor((stage.right - stage.left) / em / minColumnEm)));
   const shown = columns.flatMap(({ members }) => members).length;
   const wanted = input.nodes.filter(({ name }) => input.only?.includes(name) ?? true).length;
-  const gauges = gaugesIn(input);
   const isSingleRow = shown === columns.length;
   const hasCaption = !input.hasField && (shown < wanted || hasSquares(input));
   // Without a key field, the stage already ends with a margin of one line.
@@ -180,7 +119,8 @@ function planGrid(request: ViewLayoutRequest, stage: Box) {
       hasWorkload: hasWorkload(input),
       hasSquares: hasSquares(input),
       hasNames: hasNames(input),
-      gauges,
+      hasGauges: hasGauges(input),
+      hasVessels: hasVessels(input),
       ...cardCapacity(x.card, request),
     };
   };
@@ -193,24 +133,23 @@ function planGrid(request: ViewLayoutRequest, stage: Box) {
     columns,
     grid,
     x: room.x,
-    gauges,
-    heights: chooseHeights(room, grid.rows),
+    heights: withRoomToGrow(chooseHeights(room, grid.rows), input),
     hidden: wanted - grid.cells.length,
   };
 }
 
-function verticalLayout(stage: Box, heights: ShardsHeights, gauges: number, em: number) {
+function verticalLayout(stage: Box, heights: ShardsHeights, isGauged: boolean, em: number) {
   const { unused, pins, bar, funnel, head, gap, keyLines, squares } = heights;
   const fixedHeight = cardHeaderHeight(head) + squares.height + gap;
   const top = stage.top + unused * em * 0.45;
   const barBottom = top + (pins + bar) * em;
-  const gaugeIn = (row: number): number => gaugeHeights[heights.gauges[row === 0 ? 0 : 1]];
+  const gaugeIn = (row: number): number => (isGauged ? gaugeHeights[heights.gauges[row === 0 ? 0 : 1]] : 0);
   const rowTop = (row: number): number =>
     barBottom +
     em *
       keyLines
         .slice(0, row)
-        .reduce((y, lines, at) => y + fixedHeight + gauges * gaugeIn(at) + lines * KEY_LINE_EM, funnel);
+        .reduce((y, lines, at) => y + fixedHeight + gaugeIn(at) + lines * KEY_LINE_EM, funnel);
   const heightForPins = pins - KEY_HEIGHT_EM - heights.arrows;
   const stem = heights.client > 0 ? Math.min(0.8, (heightForPins - heights.client) * 0.55) : 0.8;
   const pinsTop = top + (heightForPins - stem) * em;
@@ -223,45 +162,6 @@ function verticalLayout(stage: Box, heights: ShardsHeights, gauges: number, em: 
       top: rowTop(first),
       bottom: rowTop(last + 1) - gap * em,
     }),
-  };
-}
-
-/** Returns the area for squares at the right of a card's label, which keeps the larger part of the width. */
-function areaBesideLabel(card: Box, head: CardHeader, em: number): Box {
-  const { r, lines } = head;
-  const labelLeft = card.left + labelInset(head) * em;
-  const right = card.right - CARD_PADDING_EM * em;
-  const top = card.top + (nodeMiddleFromTop(r) - (lines * LABEL_LINE_EM) / 2) * em;
-  const left = labelLeft + Math.max(widthsInEm.label * em, 0.6 * (right - labelLeft));
-  return { left, right, top, bottom: top + lines * LABEL_LINE_EM * em };
-}
-
-/** Returns the boxes in a card: the gauges, then the squares, and then the keys' names. */
-function cardInterior(
-  box: Box,
-  { head, squares }: ShardsHeights,
-  kinds: readonly GaugeKind[],
-  size: GaugeSize,
-  em: number,
-) {
-  const height = gaugeHeights[size];
-  const pad = (box.right - box.left < 14 * em ? CARD_PADDING_EM / 2 : CARD_PADDING_EM * 1.5) * em;
-  const top = box.top + (cardHeaderHeight(head) - 0.1) * em;
-  const span = {
-    left: box.left + Math.max(pad, CARD_PADDING_EM * em),
-    right: box.right - Math.max(pad, CARD_PADDING_EM * em),
-  };
-  const bandTop = top + kinds.length * height * em;
-  const keysTop = bandTop + squares.height * em;
-  const band = { ...span, top: bandTop, bottom: keysTop - SQUARE_BAND_MARGIN_EM * em };
-  return {
-    squares: { band, beside: areaBesideLabel(box, head, em), none: null }[squares.place],
-    gauges: kinds.map((kind, at) => ({
-      kind,
-      box: { ...span, top: top + at * height * em, bottom: top + (at + 1) * height * em },
-      size,
-    })),
-    keys: { ...box, left: box.left + pad, right: box.right - pad, top: keysTop },
   };
 }
 
@@ -301,15 +201,16 @@ function computeShardsLayout(request: ViewLayoutRequest): ShardsLayout {
   const { input, size, type } = request;
   const em = type.facts;
   const stage = stageBox(request);
-  const { columns, grid, x, gauges, heights, hidden } = planGrid(request, stage);
+  const { columns, grid, x, heights, hidden } = planGrid(request, stage);
   const { head, keyLines } = heights;
-  const y = verticalLayout(stage, heights, gauges.length, em);
+  const y = verticalLayout(stage, heights, hasGauges(input), em);
   const cards = grid.cells.map((cell): NodeCard => {
     const left = x.left + cell.column * (x.card + x.gap);
     const box = { left, right: left + x.card, ...y.rows(cell.row, cell.row) };
+    const gaugeSize = hasGauges(input) ? heights.gauges[cell.row === 0 ? 0 : 1] : null;
     return {
       ...cell,
-      ...cardInterior(box, heights, gauges, heights.gauges[cell.row === 0 ? 0 : 1], em),
+      ...cardInterior(box, heights, { gaugeSize, hasVessel: hasVessels(input) }, em),
       box,
       lines: keyLines[cell.row] ?? 0,
       isStacked: head.isStacked,
@@ -342,6 +243,8 @@ function computeShardsLayout(request: ViewLayoutRequest): ShardsLayout {
     modulo: input.showsModulo ? input.nodes.filter(({ role }) => role === 'master').length : 0,
     bar,
     taken: bar ? [{ ...bar, top: y.top }] : [],
+    squareRoom: heights.squares,
+    hasVessels: hasVessels(input),
     isHeavy: isHeavy(input),
     grid: { ...span, ...y.rows(0, grid.rows - 1) },
     gap: { x: x.gap, y: heights.gap * em },
@@ -370,7 +273,9 @@ function layoutDependencies({ input, size, type }: ViewLayoutRequest): readonly 
     hasNames(input),
     isHeavy(input),
     hasWorkload(input),
-    gaugesIn(input).length,
+    hasGauges(input),
+    hasVessels(input),
+    hasOutgrownFirstLimit(input),
   ];
 }
 

@@ -10,11 +10,13 @@ import { sentinelTieTones, sentinelTiesOf } from '../diagram/sentinelTies';
 import type { SentinelTie } from '../diagram/sentinelTies';
 import { arrowAlong, roundedBoxPath } from './routes';
 import type { CardArrowShape, ShardsSceneRequest } from './shapes';
+import { keyMovesShown } from './traces';
 import { MAX_CUT_LINKS, cutLinkShape, cutLinksOf, cutShapeDefaults } from '../signs/cuts';
 
-type Line = Pick<SentinelTie, 'from' | 'to'> & Pick<CardArrowShape, 'kind'>;
+type Line = Pick<SentinelTie, 'from' | 'to'> & { readonly kind: SentinelTie['kind'] | 'keys' };
 
-export function cardArrows({ input, layout }: ShardsSceneRequest): CardArrowShape[] {
+export function cardArrows(request: ShardsSceneRequest): CardArrowShape[] {
+  const { input, layout } = request;
   const { nodes, data, subject, hidesConditions } = input;
   const lines = nodes
     .filter(({ name }) => layout.positions.has(name))
@@ -27,15 +29,18 @@ export function cardArrows({ input, layout }: ShardsSceneRequest): CardArrowShap
       const currentTargets = [
         movesSlotsTo ?? [],
         migrations.flatMap(({ end, peer }) => (end === 'source' ? peer : [])),
+        keyMovesShown(request).flatMap(({ from, to }) => (from === name ? to : [])),
         subject?.message === 'migration' && subject.link?.[0] === name ? subject.link[1] : [],
       ].flat();
-      // Among few keys, an arrow explains the outline of one that has just left. Squares leave no outline.
+      // Among few keys, an arrow explains the outline of one that has just left.
       const leaving = (keys ?? []).filter(({ state }) => state !== 'gone' || !data?.placement?.hasManyKeys);
       const targets = new Set([...currentTargets, ...leaving.flatMap(({ to }) => to ?? [])]);
       return [...targets].map((to): Line => ({ kind: 'keys', from: name, to }));
     });
+  // In a lane with a single track, the ways of all keys to one server merge into one arrow.
+  const singleTrack = { ...layout, laneHeight: 0 };
   return lines.flatMap(({ kind, from, to }) => {
-    const path = messagePath(from, to, 'ping', layout);
+    const path = messagePath(from, to, 'ping', kind === 'keys' ? singleTrack : layout);
     return path
       ? {
           kind,

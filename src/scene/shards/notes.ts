@@ -8,7 +8,7 @@ import type { FontSizes } from '../diagram/fontSizes';
 import { wrapText } from '../diagram/wrap';
 import { nodeGroupTitle } from '../diagram/zones';
 import { roundedBoxPath } from './routes';
-import type { AreaShape, ShardsSceneRequest, SquaresShape } from './shapes';
+import type { AreaShape, ShardsSceneRequest } from './shapes';
 
 export const quietText = (key: string, text: string, { x, y }: Point, type: FontSizes): TextShape => ({
   key,
@@ -66,14 +66,16 @@ export function shardsZoneShapes({
 
 /**
  * Returns the caption below the grid, centred and clear of a figure's "+" button. It mentions hidden nodes, the
- * cost of evictions, the comparison with a modulo, and the scale of the squares.
+ * cost of evictions, the keys that have moved or that a modulo would move, and the scale of the squares.
  */
-export function shardsCaption(squares: readonly SquaresShape[], request: ShardsSceneRequest): TextShape[] {
+export function shardsCaption(
+  { scale, keysMoved }: { readonly scale: readonly string[] | null; readonly keysMoved: number },
+  request: ShardsSceneRequest,
+): TextShape[] {
   const { input, layout, type, measure } = request;
   const { hidden, grid, width, height } = layout;
   const { shards } = input.texts;
   const { keysEvicted = 0, missRatio = 0, servers = [] } = input.data?.placement ?? {};
-  const scale = squares.find(({ count }) => count > 0);
   const moved = servers
     .filter(({ name }) => layout.modulo > 0 && layout.positions.get(name)?.front)
     .reduce((sum, { movedByModulo = 0 }) => sum + movedByModulo, 0);
@@ -81,7 +83,8 @@ export function shardsCaption(squares: readonly SquaresShape[], request: ShardsS
     ...(hidden > 0 ? [[shards.hidden(hidden)]] : []),
     ...(keysEvicted > 0 && !input.hidesConditions ? [shards.evicted(keysEvicted, missRatio)] : []),
     ...(moved > 0 ? [shards.modulo(layout.modulo, moved)] : []),
-    ...(scale ? [shards.scale(scale.keysEach, scale.firstKeysEach)] : []),
+    ...(keysMoved > 0 ? [shards.moved(keysMoved)] : []),
+    ...(scale ? [scale] : []),
   ];
   if (parts.length === 0) return [];
   const add = addButtonOn(layout);

@@ -21,22 +21,24 @@ import { queueShapes } from './queues';
 import { cardOf } from './cards';
 import type { NodeCard, CardShape, ShardsSceneRequest, ShardsScene } from './shapes';
 import { segmentAt } from './slots';
-import { squareShapes } from './squares';
+import { squareScale, squareShapes } from './squares';
+import { keyMovesShown, replicaTraces } from './traces';
+import { vesselShapes } from './vessels';
 import { evictedShapes } from './evictions';
 
 /**
- * Adds a server's keys and gauges to its description for screen readers. Gauge readings change all the time,
+ * Adds a server's keys, load and memory to its description for screen readers. The readings change all the time,
  * so they are included only while paused.
  */
 function withSpokenContents(
   { node, keys, count }: CardContents & { readonly node: NodeShape },
-  gauges: ReturnType<typeof gaugeShapes>,
+  readings: readonly { readonly server: string; readonly spoken: string }[],
   { texts, playing }: StageInput,
 ): NodeShape {
   const names = keys.flatMap(({ state, text }) => (state === 'gone' ? [] : text));
   const lost = keys.flatMap(({ isLost, text }) => (isLost ? text : []));
   const contents = [
-    ...gauges.flatMap(({ gauge, spoken }) => (gauge.server === node.name && !playing ? spoken : [])),
+    ...readings.flatMap(({ server, spoken }) => (server === node.name && !playing ? spoken : [])),
     ...(names.length > 0 ? [texts.shards.holds(names)] : []),
     ...(lost.length > 0 ? [texts.shards.lost(lost)] : []),
   ];
@@ -55,28 +57,42 @@ function withSpokenContents(
 /** Gives a text an outline, so that it stays readable as requests pass behind it. */
 const outlined = (text: TextShape): TextShape => ({ ...text, isOutlined: true });
 
-/** Returns the gauges and the queue of each server that has a card with gauges. */
-const loadShapes = (request: ShardsSceneRequest) =>
-  request.input.nodes.filter(isServer).flatMap((node) => {
+/** Returns the gauge and the queue of each server that has a card with a gauge. */
+function loadShapes(request: ShardsSceneRequest) {
+  const gauged = request.input.nodes.filter(isServer).flatMap((node) => {
     const card = cardOf(node.name, request.layout);
-    if (!card || card.gauges.length === 0) return [];
-    return {
-      gauges: gaugeShapes(card, node, request),
-      queue: request.layout.isHeavy ? queueShapes(card, node, request) : null,
-    };
+    return card?.gauge ? { card, node } : [];
   });
+  return {
+    gauges: gauged.flatMap(({ card, node }) => gaugeShapes(card, node, request) ?? []),
+    piles: gauged.map(({ card, node }) => queueShapes(card, node, request)),
+  };
+}
+
+/** Returns the squares of each server, the vessels around them, and the caption that explains them. */
+function dataShapes(request: ShardsSceneRequest) {
+  const scale = squareScale(request);
+  const squares = scale ? squareShapes(scale, request) : [];
+  const hasOutlines = squares.some(({ outlines }) => outlines > 0);
+  const caption = shardsCaption(
+    {
+      scale: scale && squares.some(({ count }) => count > 0) ? scale.wordings : null,
+      keysMoved: hasOutlines ? keyMovesShown(request).reduce((sum, { keys }) => sum + keys, 0) : 0,
+    },
+    request,
+  );
+  return { squares, caption, limits: squares.flatMap((each) => vesselShapes(each, request) ?? []) };
+}
 
 /** Returns the card of each node. `owners` are the servers that own the slots of the pinned keys. */
 function cardShapes(
   contents: readonly (CardContents & { readonly node: NodeShape; readonly card: NodeCard })[],
-  loads: ReturnType<typeof loadShapes>,
+  gauges: ShardsScene['gauges'],
   owners: readonly (string | null | undefined)[],
 ): CardShape[] {
   return contents.map(
     ({ node: { name, shard, process }, card: { box, isApart }, count, keys }): CardShape => {
-      const isStrained = loads.some(({ gauges }) =>
-        gauges.some(({ gauge }) => gauge.server === name && gauge.isAtLimit),
-      );
+      const isStrained = gauges.some(({ server, isAtLimit }) => server === name && isAtLimit);
       const lookIfAlive = isApart
         ? 'apart'
         : isStrained
@@ -121,20 +137,18 @@ export function shardsScene(request: ShardsSceneRequest): ShardsScene {
     const card = cardOf(node.name, layout);
     return card ? { node, card, ...cardContents(card, node, pinned, request) } : [];
   });
-  const loads = loadShapes(request);
-  const cards = cardShapes(contents, loads, owners);
-  const gauges = loads.flatMap((load) => load.gauges);
-  const piles = loads.flatMap(({ queue }) => queue ?? []);
+  const { gauges: loads, piles } = loadShapes(request);
+  const gauges = loads.map(({ gauge }) => gauge);
+  const cards = cardShapes(contents, gauges, owners);
   const queues = piles.map(({ queue }) => queue);
   const bar = layout.bar ? barPieces(layout.bar, request) : [];
   const links = linkShapes(input, layout);
   const zones = shardsZoneShapes(request);
   const client = shardsClientShapes(request, pinLineOf(pins, pinTexts, request), queues);
-  const squares = squareShapes(contents, request);
-  const notes = [
-    ...[...zones, ...contents].flatMap(({ texts }) => texts),
-    ...shardsCaption(squares, request),
-  ];
+  const { squares, limits, caption } = dataShapes(request);
+  const vessels = limits.map(({ vessel }) => vessel);
+  const traces = replicaTraces(request);
+  const notes = [...[...zones, ...contents, ...limits, ...traces].flatMap(({ texts }) => texts), ...caption];
   return {
     ...client,
     layout,
@@ -142,26 +156,27 @@ export function shardsScene(request: ShardsSceneRequest): ShardsScene {
     pins: withClientLinks(pins, client, request),
     cards,
     squares,
+    vessels,
     losses: lossShapes(request),
     links: links.filter((link) => !isUnderPill(link, client.pills)),
     queues,
-    gauges: gauges.map(({ gauge }) => gauge),
-    evicted: evictedShapes(request),
-    nodes: contents.map((each) => withSpokenContents(each, gauges, input)),
+    gauges,
+    evicted: evictedShapes({ vessels, squares }, request),
+    nodes: contents.map((each) => withSpokenContents(each, [...loads, ...limits], input)),
     chips: contents.flatMap(({ chips }) => chips),
     thread: selectedLinkPoints(input, layout),
     walls: shardsWallShapes(request, links, client.clients),
-    areas: [...zones.map(({ area }) => area), ...barAreas(bar, client.clients, request)],
-    arrows: cardArrows(request),
+    areas: [...[...zones, ...traces].map(({ area }) => area), ...barAreas(bar, client.clients, request)],
+    arrows: [...cardArrows(request), ...traces.map(({ arrow }) => arrow)],
     texts: [
       ...(layout.isHeavy ? pinTexts.map(outlined) : pinTexts),
       ...notes,
-      ...[...gauges, ...piles].flatMap(({ texts }) => texts),
+      ...[...loads, ...piles].flatMap(({ texts }) => texts),
     ],
     taken: [
       ...(layout.client && client.clients.length > 0 ? [layout.client] : []),
       ...cards.flatMap(({ keys }) => keys.map(({ box }) => box)),
-      ...layout.cards.flatMap((card) => card.gauges.map(({ box }) => box)),
+      ...layout.cards.flatMap((card) => card.gauge?.box ?? []),
       ...squares.flatMap(({ server }) => cardOf(server, layout)?.squares ?? []),
       ...notes.map((text) => textBox(text, request)),
     ],

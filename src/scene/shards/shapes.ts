@@ -8,6 +8,7 @@ import type { SentinelTie } from '../diagram/sentinelTies';
 import type { SceneRequest } from '../stage/view';
 import type { NodeGroup } from '../diagram/zones';
 import type { PlacedKey } from '../../story/state/run';
+import type { SquareRoom } from './squareRoom';
 
 export interface GridCell {
   readonly name: string;
@@ -15,15 +16,14 @@ export interface GridCell {
   readonly row: number;
 }
 
-export type GaugeKind = 'load' | 'memory';
 export type GaugeSize = 'large' | 'full' | 'thin';
 
 /** The card of one node in the layout: its cell in the grid, and the boxes inside it. */
 export interface NodeCard extends GridCell {
   readonly box: Box;
-  /** The box of each gauge. A thin gauge has only its bar, and no text. */
-  readonly gauges: readonly { readonly kind: GaugeKind; readonly box: Box; readonly size: GaugeSize }[];
-  /** The area for the squares that represent its keys. Null if keys are few, or if there is no room. */
+  /** The box of the load gauge, under heavy traffic. A thin gauge has only its bar, and no text. */
+  readonly gauge: { readonly box: Box; readonly size: GaugeSize } | null;
+  /** The area that its squares fill from the bottom. Null if keys are few, or if there is no room. */
   readonly squares: Box | null;
   /** The area of the card in which its keys are named. */
   readonly keys: Box;
@@ -53,6 +53,10 @@ export interface ShardsLayout extends Layout {
   readonly pins: Box | null;
   /** The box for the clients' cards. Null on a low stage. */
   readonly client: Box | null;
+  /** The room for squares, which is the same in every card. */
+  readonly squareRoom: SquareRoom;
+  /** Whether a server has a memory limit, so that squares stand for bytes, and not for keys. */
+  readonly hasVessels: boolean;
   /** Whether traffic is heavy, so that servers show queues. */
   readonly isHeavy: boolean;
   /**
@@ -78,22 +82,36 @@ export interface KeyShape extends Pick<PlacedKey, 'key' | 'state' | 'from' | 'to
   readonly box: Box;
 }
 
-/** A block of small squares that represent a server's keys. `x` and `y` are its top left corner. */
+/**
+ * The squares that represent a server's data. They lie in a grid of cells, which fills row by row from its
+ * bottom left corner at `x` and `y`: first the base, then the squares, then the outlines.
+ */
 export interface SquaresShape extends Point {
   readonly server: string;
   readonly shard: number;
   /** The server from which new squares fly in: its master, or the source of a migration. */
   readonly source: string | null;
+  /** The number of cells for the server's own overhead. It is 0 if squares stand for keys. */
+  readonly base: number;
   /** The number of squares. */
   readonly count: number;
-  /** The number of keys that each square represents. The last one may represent fewer. */
-  readonly keysEach: number;
-  /** The number of keys that each square represented before the data outgrew its scale. */
-  readonly firstKeysEach: number;
+  /** The number of keys or bytes that each cell represents. The last square may represent fewer. */
+  readonly unit: number;
   /** How many of the last squares are drawn hollow, because sharding by a modulo would move their keys. */
   readonly hollow: number;
+  /** The number of empty outlines, for the keys that have moved away since the last action. */
+  readonly outlines: number;
   readonly columns: number;
   readonly pitch: number;
+}
+
+/** The walls around the squares of a server with a memory limit. The top of `box` is the rim, at that limit. */
+export interface VesselShape {
+  readonly server: string;
+  readonly box: Box;
+  readonly isFull: boolean;
+  /** The y of the rim before the server was given more memory, or null. */
+  readonly oldLimitY: number | null;
 }
 
 export interface CardShape extends Pick<NodeCard, 'name' | 'box'> {
@@ -115,9 +133,10 @@ export interface BarPieceShape extends Omit<SegmentShape, 'from' | 'to'> {
 /**
  * A background shape. A `fan` leads from the clients to the slots, a `funnel` from slots to their shard, and a
  * `channel` on to an owner in a lower row. An atomic migration is a `range` under the bar that fills with `copied`.
+ * `vacated` is the place that a replica has left.
  */
 export interface AreaShape {
-  readonly kind: 'fan' | 'funnel' | 'channel' | 'range' | 'copied' | 'zone' | 'lost-zone';
+  readonly kind: 'fan' | 'funnel' | 'channel' | 'range' | 'copied' | 'zone' | 'lost-zone' | 'vacated';
   readonly shard: number;
   readonly path: string;
 }
@@ -140,9 +159,9 @@ export interface PinShape {
   readonly clientBottom?: number;
 }
 
-/** An arrow between two cards: a sentinel's line to a server, or migrating keys if `kind` is `keys`. */
+/** An arrow between two cards: a sentinel's line to a server, or the way that keys or a replica have moved. */
 export interface CardArrowShape {
-  readonly kind: SentinelTie['kind'] | 'keys';
+  readonly kind: SentinelTie['kind'] | 'keys' | 'replica';
   readonly tone: Tone;
   readonly path: string;
   readonly head: string;
@@ -150,13 +169,12 @@ export interface CardArrowShape {
 
 export interface GaugeShape {
   readonly server: string;
-  readonly kind: GaugeKind;
   readonly shard: number;
   /** How full the gauge is, from 0 to 1. */
   readonly share: number;
-  /** Whether the server is overloaded, or its memory is full. */
+  /** Whether the server is overloaded. */
   readonly isAtLimit: boolean;
-  /** The x at which the gauge ended before the server was made faster or given more memory, or null. */
+  /** The x at which the gauge ended before the server was made faster, or null. */
   readonly oldLimitX: number | null;
   /** The arrow below a large gauge, from its old limit to its end. Null if the capacity has not grown. */
   readonly growthArrow: Pick<CardArrowShape, 'path' | 'head'> | null;
@@ -172,7 +190,8 @@ export interface QueueShape {
   readonly box: Box;
 }
 
-export interface EvictedShape extends Pick<KeyShape, 'server' | 'text' | 'box'> {
+/** A square that falls out of a full vessel. */
+export interface EvictedShape extends Pick<KeyShape, 'server' | 'shard' | 'box'> {
   readonly opacity: number;
 }
 
@@ -182,6 +201,7 @@ export interface ShardsScene extends Scene<ShardsLayout> {
   readonly pins: readonly PinShape[];
   readonly cards: readonly CardShape[];
   readonly squares: readonly SquaresShape[];
+  readonly vessels: readonly VesselShape[];
   readonly arrows: readonly CardArrowShape[];
   readonly gauges: readonly GaugeShape[];
   readonly queues: readonly QueueShape[];

@@ -1,21 +1,25 @@
-// Computes the small squares that represent each server's keys, on one scale for all cards. The scale depends
-// only on the layout and on the most keys that a server has had, so it stays while servers fail or keys move.
-// Pure.
-import type { PlacementView } from '../../engine/survey/view';
+// Computes the small squares that fill each server from the bottom, on one scale for all cards. They stand for
+// keys, or for bytes if a server has a memory limit. The scale depends only on the layout and on the most that a
+// server has had, so it stays while servers fail or keys move. Pure.
+import type { PlacementView, ServerKeys } from '../../engine/survey/view';
 import type { Box } from '../diagram/geometry';
 import { isServer } from '../../story/state/servers';
-import type { NodeShape } from '../diagram/shapes';
-import type { CardContents } from './keys';
-import type { NodeCard, ShardsSceneRequest, SquaresShape } from './shapes';
+import { cardOf } from './cards';
+import type { ShardsSceneRequest, SquaresShape } from './shapes';
 import { SQUARE_PITCH_EM, USUAL_SQUARE_COUNT } from './squareRoom';
+import { keyMovesShown } from './traces';
 
 const MAX_SQUARES = 250;
 /** The factor by which a master's keys may exceed the planned number, since slots hold unequal shares. */
 const HEADROOM = 1.05;
 
-interface FilledCard extends Pick<CardContents, 'count'> {
-  readonly card: NodeCard;
-  readonly node: NodeShape;
+export interface SquareScale {
+  /** The number of keys or bytes that a square stands for. */
+  readonly unit: number;
+  /** The distance between two squares, px. */
+  readonly pitch: number;
+  /** The caption's wordings for the scale. */
+  readonly wordings: readonly string[];
 }
 
 /** Returns how many squares fit in a length. The tolerance absorbs rounding errors in an exact fit. */
@@ -41,56 +45,94 @@ export const largestCount = ({ servers }: PlacementView): number =>
  * Returns the number of keys for each square, and the distance between squares in px. The planned keys decide
  * the number, unless the area is too small for the fullest server even with the smallest squares.
  */
-function scaleFor(card: NodeCard, area: Box, placement: PlacementView, { input, type }: ShardsSceneRequest) {
-  const { large, usual, small, tiny } = SQUARE_PITCH_EM;
+function keyScaleFor(area: Box, placement: PlacementView, { input, layout, type }: ShardsSceneRequest) {
+  const { tiny } = SQUARE_PITCH_EM;
   const em = type.facts;
   const maxKeys = input.isStill
     ? largestCount(placement)
     : Math.max(placement.peakKeys, HEADROOM * placement.plannedKeys);
   const capacityWith = (pitch: number): number => Math.max(1, squareCapacity(area, pitch * em));
-  const keysEach = roundUpToNiceNumber(Math.max(plannedKeysEach(placement), maxKeys / capacityWith(tiny)));
-  // A server with a memory limit is expected to fill up, so its squares are small from the start.
-  const pitches =
-    !input.isStill && card.gauges.some(({ kind }) => kind === 'memory') ? [small] : [large, usual, small];
-  const pitch = pitches.find((each) => maxKeys <= keysEach * capacityWith(each)) ?? tiny;
-  return { keysEach, pitch: pitch * em };
+  const unit = roundUpToNiceNumber(Math.max(plannedKeysEach(placement), maxKeys / capacityWith(tiny)));
+  const pitch = Object.values(SQUARE_PITCH_EM).find(
+    (each) => each <= layout.squareRoom.pitch && maxKeys <= unit * capacityWith(each),
+  );
+  return { unit, pitch: (pitch ?? tiny) * em };
+}
+
+/** Returns the bytes for each square. If there is room, the run's first limit is a whole number of rows. */
+function bytesPerSquare(
+  area: Box,
+  pitch: number,
+  { firstLimit, peak }: NonNullable<PlacementView['memoryRange']>,
+): number {
+  const rows = Math.max(1, squaresAlong(area.bottom - area.top, pitch));
+  const firstRows = Math.floor(rows / 2 ** Math.max(0, Math.ceil(Math.log2(peak / firstLimit))));
+  return (firstRows > 0 ? firstLimit / firstRows : peak / rows) / squaresAlong(area.right - area.left, pitch);
+}
+
+/** Returns the scale of all squares, or null if the cards have none. */
+export function squareScale(request: ShardsSceneRequest): SquareScale | null {
+  const { input, layout, type } = request;
+  const placement = input.data?.placement;
+  // The areas of all cards have the same size.
+  const area = layout.cards[0]?.squares;
+  if (!placement || !area) return null;
+  if (layout.hasVessels) {
+    if (!placement.memoryRange) return null;
+    const pitch = layout.squareRoom.pitch * type.facts;
+    const unit = bytesPerSquare(area, pitch, placement.memoryRange);
+    return { unit, pitch, wordings: input.texts.shards.byteScale(unit) };
+  }
+  const scale = keyScaleFor(area, placement, request);
+  const first = keyScaleFor(area, { ...placement, peakKeys: 0 }, request);
+  return { ...scale, wordings: input.texts.shards.scale(scale.unit, first.unit) };
 }
 
 /**
  * Returns the server from which a server's new keys come: its master, or the source of a migration. Null if
  * clients write them.
  */
-function sourceOf(name: string, { input: { nodes, data } }: ShardsSceneRequest): string | null {
-  const keys = data?.placement?.servers.find((server) => server.name === name)?.keys;
-  const master = nodes.filter(isServer).find((node) => node.name === name)?.master;
-  return master ?? keys?.findLast(({ from }) => from)?.from ?? null;
+function sourceOf(name: string, { input }: ShardsSceneRequest): string | null {
+  const servers = input.nodes.filter(isServer);
+  const { master, migrations } = servers.find((node) => node.name === name) ?? {};
+  const copying = migrations?.find(({ end }) => end === 'target');
+  return master ?? copying?.peer ?? servers.find(({ movesSlotsTo }) => movesSlotsTo === name)?.name ?? null;
 }
 
-export function squareShapes(filled: readonly FilledCard[], request: ShardsSceneRequest): SquaresShape[] {
+/** Returns the cells of a server's overhead, and its squares. A server with any key has a square. */
+function levelOf({ count: keys, memory }: ServerKeys, unit: number, cells: number, hasVessel: boolean) {
+  if (!hasVessel) return { base: 0, count: Math.ceil(keys / unit) };
+  const least = Math.min(1, keys);
+  const level = Math.min(cells, Math.max(least, Math.round(memory.used / unit)));
+  const base = keys > 0 ? Math.min(level - least, Math.round(memory.overhead / unit)) : level;
+  return { base, count: level - base };
+}
+
+export function squareShapes({ unit, pitch }: SquareScale, request: ShardsSceneRequest): SquaresShape[] {
   const { input, layout } = request;
-  const placement = input.data?.placement;
-  // The areas of all cards have the same size.
-  const [first] = layout.cards;
-  if (!placement || !first?.squares) return [];
-  const movedFrom = (server: string): number =>
-    layout.modulo && (placement.servers.find(({ name }) => name === server)?.movedByModulo ?? 0);
-  const { keysEach, pitch } = scaleFor(first, first.squares, placement, request);
-  const firstScale = scaleFor(first, first.squares, { ...placement, peakKeys: 0 }, request);
-  return filled.flatMap(({ count: keys, node: { name, shard }, card: { squares } }) =>
-    keys === null || !squares
-      ? []
-      : {
-          server: name,
-          shard,
-          source: sourceOf(name, request),
-          count: Math.ceil(keys / keysEach),
-          keysEach,
-          firstKeysEach: firstScale.keysEach,
-          hollow: Math.round(movedFrom(name) / keysEach),
-          columns: squaresAlong(squares.right - squares.left, pitch),
-          pitch,
-          x: squares.left,
-          y: squares.top,
-        },
-  );
+  return input.nodes.filter(isServer).flatMap(({ name, shard, process }) => {
+    const area = cardOf(name, layout)?.squares;
+    const held = input.data?.placement?.servers.find((server) => server.name === name);
+    if (!area || !held || process === 'dead') return [];
+    const columns = squaresAlong(area.right - area.left, pitch);
+    const cells = columns * squaresAlong(area.bottom - area.top, pitch);
+    const { base, count } = levelOf(held, unit, cells, layout.hasVessels);
+    // Keys that have left are taken to be as large as those that have stayed.
+    const keysEach = layout.hasVessels ? held.count / Math.max(1, count) || Infinity : unit;
+    const left = keyMovesShown(request).reduce((sum, { from, keys }) => sum + (from === name ? keys : 0), 0);
+    return {
+      server: name,
+      shard,
+      source: sourceOf(name, request),
+      base,
+      count,
+      unit,
+      hollow: layout.modulo && Math.round((held.movedByModulo ?? 0) / keysEach),
+      outlines: Math.max(0, Math.min(cells - base - count, Math.ceil(left / keysEach))),
+      columns,
+      pitch,
+      x: layout.hasVessels ? (area.left + area.right - columns * pitch) / 2 : area.left,
+      y: area.bottom,
+    };
+  });
 }

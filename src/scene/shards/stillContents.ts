@@ -2,21 +2,22 @@
 // A picture that moves keeps room for what may come. Pure.
 import type { ServerKeys } from '../../engine/survey/view';
 import type { ViewLayoutRequest } from '../stage/view';
-import { keyChipWidth } from './keys';
+import { hasVessels } from './contents';
+import { isOwnKey, keyChipWidth } from './keys';
 import { USUAL_SQUARE_COUNT } from './squareRoom';
 import { largestCount, plannedKeysEach } from './squares';
 
 /**
- * Widths in em: of a card's padding, of the gap after a key, of a text like "+12 more", and of a card that
- * has room for the longest status.
+ * Widths in em: of a card's padding, of the gap after a key, of a text like "+12 more", of a card that has
+ * room for the longest status, and of one with a vessel and a text beside it.
  */
-const widthsInEm = { padding: 1.4, gap: 0.35, tail: 6, header: 22 } as const;
+const widthsInEm = { padding: 1.4, gap: 0.35, tail: 6, header: 22, vessel: 29 } as const;
 
 /** Returns the width in px of each key, value and count that a server's card lists. */
 function itemWidths({ name, count, keys }: ServerKeys, request: ViewLayoutRequest): number[] {
   const { key: followed, data, texts } = request.input;
   const em = request.type.facts;
-  const named = keys.filter(({ reason }) => reason !== undefined || !data?.placement?.hasManyKeys);
+  const named = keys.filter(({ reason }) => isOwnKey(reason) || !data?.placement?.hasManyKeys);
   const value = followed?.chips.find(({ node, isEmpty, differs }) => node === name && (differs || !isEmpty));
   const lost = followed?.lost?.filter(({ master }) => master === name) ?? [];
   const chips = [
@@ -42,11 +43,12 @@ function keyLinesOf(server: ServerKeys, width: number, request: ViewLayoutReques
 }
 
 /**
- * Returns the card width in em at which every card fits its keys in one line. Returns Infinity if cards
- * should be as wide as possible: in a moving picture, with many keys, or under heavy traffic.
+ * Returns the card width in em that suffices: for a vessel, or for a still's keys in one line. Returns Infinity
+ * if cards should be as wide as possible: in a moving picture, with many keys, or under heavy traffic.
  */
 export function sufficientCardWidth(request: ViewLayoutRequest): number {
   const { isStill, data } = request.input;
+  if (hasVessels(request.input)) return widthsInEm.vessel;
   if (!isStill || !data?.placement || data.placement.hasManyKeys || data.isHeavy) return Infinity;
   const lineWidths = data.placement.servers.map((server) =>
     itemWidths(server, request).reduce(

@@ -83,6 +83,8 @@ export interface StageView<L extends Layout = Layout, S extends Scene<L> = Scene
   readonly backdrop?: Backdrop<S>;
   /** Returns the names of the zones and hosts that the scene shows with a box, a border or a tag. */
   placesShown?(scene: S): readonly string[];
+  /** Whether the view means to draw every node, but leaves out those for which it has no room. */
+  readonly leavesOutNodes?: true;
   /**
    * Returns the stage's height in a small figure between paragraphs (`isBare`), px. It is the same at every
    * width. web/player/bareFigure.ts has the same numbers.

@@ -39,7 +39,7 @@ export function readOptionalData(
   simulation: Pick<Simulation, 'read'>,
   nodes: Survey['nodes'],
   followed: readonly string[],
-): Pick<DataView, keyof DataSubscription | 'focus' | 'initialMaxmemory' | 'initialCommandTime'> {
+): Pick<DataView, keyof DataSubscription | 'focus' | 'initialCommandTime'> {
   const { wanted, elapsedMs } = optionalData;
   const { tiles, placement, evictions, storage } = wanted;
   optionalData.elapsedMs = placement ? 0 : Infinity;
@@ -55,6 +55,5 @@ export function readOptionalData(
     }),
     ...(evictions && { evictions: evictionsIn(run) }),
     ...(storage && { storage: storageOf(run, followed) }),
-    ...(config.parameters['maxmemory'] && { initialMaxmemory: config.parameters['maxmemory'] }),
   }));
 }

@@ -5,9 +5,10 @@ import type { RunState } from '../../kernel/state';
 import { keysEvictedIn } from '../load/load';
 import { missRatioOf } from '../load/misses';
 import { reshardedSlots } from '../slots/duties';
-import { keyCountsOf, strainsOf, trailsOf } from '../observers';
+import { keyCountsOf, strainsOf, tracesOf, trailsOf } from '../observers';
 import type { PlacementView, PlacementWanted } from '../view';
 import { keysOn } from './keys';
+import { memoryLevelOf, memoryRangeOf } from './memory';
 import { chooseMigrants, crossedIn } from './migrants';
 import type { Migrant } from './migrants';
 import { movedByModulo } from './modulo';
@@ -53,14 +54,15 @@ export function createPlacementReader(): PlacementReader {
       ...crossed.filter(({ key }) => followed.includes(key) || trails.typed.has(key)),
     ];
     const chosen = { followed, typed: [...trails.typed].toReversed(), migrants };
-    const shown = servers
-      .flatMap((name) => underWay.servers.get(name) ?? [])
-      .map((seen) => ({
-        ...keysOn(seen, chosen, underWay),
-        ...(modulo > 1 && { movedByModulo: movedByModulo(seen.server, modulo) }),
-      }));
+    const counts = keyCountsOf(run);
+    const wanted = servers.flatMap((name) => underWay.servers.get(name) ?? []);
+    const shown = wanted.map((seen) => ({
+      ...keysOn(seen, chosen, underWay),
+      memory: memoryLevelOf(seen, counts),
+      ...(modulo > 1 && { movedByModulo: movedByModulo(seen.server, modulo) }),
+    }));
     const expectedKeys = config ? expectedKeysIn(run, config) : 0;
-    const { planned, peak } = keyCountsOf(run);
+    const { planned, peak } = counts;
     return {
       servers: shown,
       hasManyKeys: expectedKeys > FEW_KEYS || shown.some(({ count }) => count > FEW_KEYS),
@@ -68,6 +70,8 @@ export function createPlacementReader(): PlacementReader {
       hasMigrated: trails.migrations.length > 0,
       plannedKeys: planned,
       peakKeys: Math.max(peak, ...shown.map(({ count }) => count)),
+      memoryRange: memoryRangeOf(wanted, counts),
+      ...tracesOf(run),
       keysEvicted: keysEvictedIn(run),
       missRatio: missRatioOf(strainsOf(run).lookups),
       open: underWay.open,

@@ -25,7 +25,7 @@ export function keysOn(
   seen: SeenServer,
   { followed, typed, migrants }: ChosenKeys,
   underWay: MigrationsInProgress,
-): ServerKeys {
+): Omit<ServerKeys, 'memory'> {
   const { name, server, cluster } = seen;
   const count = keyCount(server);
   const placed = new Map<string, PlacedKey>();

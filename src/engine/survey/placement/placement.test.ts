@@ -38,7 +38,7 @@ test('[V6] a server names all of a few keys, and of many those that were typed o
 });
 
 test.each([0, 300])(
-  '[V6] an open slot shows both halves until some seconds after its end, among %i keys',
+  '[V6] an open slot shows both halves until the next action after its end, among %i keys',
   (preload) => {
     const { wait, node, say, told } = world({ keys: 300, preload });
     say('c1', 'MSET {foo}1 a {foo}2 b {foo}3 c');
@@ -55,6 +55,8 @@ test.each([0, 300])(
     for (const name of ['n1', 'n3']) say(name, `CLUSTER SETSLOT 12182 NODE ${node('n1').id}`);
     expect(told('n3')).toHaveLength(3);
     wait(5000);
+    expect(told('n3')).toHaveLength(3);
+    say('n2', 'PING');
     expect(told('n3')).toEqual([]);
   },
 );

@@ -2,13 +2,13 @@
 // Boundary: an observer's memory, of bounded size. Whether a server has a key is always read from the server.
 import { nodeNamed } from '../../checkers/world';
 import { keysOf } from '../../client/keys';
-import { tasksOf } from '../../cluster/migration/task';
-import { contains, slotsText } from '../../cluster/slots';
+import { contains } from '../../cluster/slots';
 import type { NoteBody } from '../../kernel/process';
 import type { RunState } from '../../kernel/state';
 import type { NoteContent } from '../../record';
 import { keySlot } from '../../server/keyspace/slot';
 import { FEW_KEYS, hasKey, sampleOf } from './sample';
+import { slotsOfTakeover } from './traces';
 
 interface Ends {
   readonly from: string;
@@ -25,6 +25,8 @@ export interface Trail extends Ends {
   /** The slot that the migration has worked on last, or null after an atomic migration. */
   slot: number | null;
   activeAt: number;
+  /** Whether it has been active since the last action. */
+  isSinceAction: boolean;
 }
 
 /** The keys that a person has typed, and the recent migrations. In both, the latest is at the end. */
@@ -35,7 +37,7 @@ export interface Trails {
 
 const TYPED_KEPT = 32;
 const TRAILS_KEPT = 16;
-/** How long a migration is shown after its end, µs. */
+/** How long a migration is shown after its end at least, µs. */
 const TRAIL_US = 5_000_000;
 
 export const createTrails = (): Trails => ({ typed: new Set(), migrations: [] });
@@ -76,11 +78,14 @@ function rememberTyped({ typed }: Trails, argv: readonly string[]): void {
 }
 
 /**
- * Returns the keys of a migration that are still shown: all while it goes on and for a moment after, and then
- * only those in open slots.
+ * Returns the keys of a migration that are still shown: all until the next action and for a moment after its
+ * end, and then only those in open slots.
  */
-export function recentKeys(run: RunState, { from, to, keys, slot, activeAt }: Trail): string[] {
-  if (run.now - activeAt < TRAIL_US) return keys;
+export function recentKeys(
+  run: RunState,
+  { from, to, keys, slot, activeAt, isSinceAction }: Trail,
+): string[] {
+  if (isSinceAction || run.now - activeAt < TRAIL_US) return keys;
   const source = nodeNamed(run, from);
   const target = nodeNamed(run, to);
   const isOpen = (each: number): boolean =>
@@ -91,12 +96,13 @@ export function recentKeys(run: RunState, { from, to, keys, slot, activeAt }: Tr
 
 function extend(trails: Trails, run: RunState, { from, to }: Ends, slot: number | null): Trail {
   const found = trails.migrations.findLast((each) => each.from === from && each.to === to);
-  const trail = found ?? { from, to, keys: [], slot, activeAt: run.now };
+  const trail = found ?? { from, to, keys: [], slot, activeAt: run.now, isSinceAction: true };
   if (trail !== trails.migrations.at(-1))
     trails.migrations = [...trails.migrations.filter((each) => each !== trail), trail].slice(-TRAILS_KEPT);
   trail.keys = recentKeys(run, trail);
   trail.slot = slot;
   trail.activeAt = run.now;
+  trail.isSinceAction = true;
   return trail;
 }
 
@@ -117,6 +123,7 @@ function onSlotEnd({ migrations }: Trails, run: RunState, process: string, slot:
   for (const trail of migrations) {
     if (trail.slot !== slot || (trail.from !== process && trail.to !== process)) continue;
     trail.activeAt = run.now;
+    trail.isSinceAction = true;
   }
 }
 
@@ -126,14 +133,13 @@ function onSlotEnd({ migrations }: Trails, run: RunState, process: string, slot:
  */
 function onTakeover(trails: Trails, run: RunState, note: Ends & { readonly slots: string }): void {
   const source = nodeNamed(run, note.from);
-  const target = nodeNamed(run, note.to);
-  const task = target && tasksOf(target.cluster).find(({ slots }) => slotsText(slots) === note.slots);
-  if (!source || !task) return;
+  const slots = slotsOfTakeover(run, note);
+  if (!source || !slots) return;
   const trail = extend(trails, run, note, null);
   const typed = [...trails.typed].filter(
-    (key) => contains(task.slots, keySlot(key)) && hasKey(source.server, key),
+    (key) => contains(slots, keySlot(key)) && hasKey(source.server, key),
   );
-  const sample = sampleOf(source.server, task.slots);
+  const sample = sampleOf(source.server, slots);
   for (const key of [...typed.filter((each) => !sample.includes(each)), ...sample])
     addKey(trails, trail, key);
 }

@@ -44,8 +44,6 @@ export interface DataView {
   /** Whether the workload is heavy: it uses a connection pool, or some server is slow or has much to do. */
   readonly isHeavy?: boolean;
   readonly focus?: FocusView;
-  /** The world's `maxmemory` at time 0, as in redis.conf. */
-  readonly initialMaxmemory?: string;
   /** The µs that a command took on each server at time 0. */
   readonly initialCommandTime?: number;
   /**

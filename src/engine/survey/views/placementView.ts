@@ -25,12 +25,41 @@ export interface PlacedKey {
   readonly reason?: 'typed' | 'followed' | 'migration';
 }
 
+/** A server's memory, in bytes. */
+export interface MemoryLevel {
+  /** `used_memory` in INFO. */
+  readonly used: number;
+  /** The part of `used` that the server needs without any key. */
+  readonly overhead: number;
+  /** Its `maxmemory`, or 0 for no limit. */
+  readonly limit: number;
+  /** The first limit that it has had. */
+  readonly firstLimit: number;
+}
+
+/** The keys that have migrated from one server to another. */
+export interface KeyMove {
+  readonly from: string;
+  readonly to: string;
+  readonly keys: number;
+  /** Whether the target had no slots before. */
+  readonly isToNewMaster: boolean;
+}
+
+/** A replica that has changed shards, with the shard and the row that it has left. */
+export interface ReplicaMove {
+  readonly name: string;
+  readonly shard: number;
+  readonly row: number;
+}
+
 export interface ServerKeys {
   readonly name: string;
   /** The number of keys in its memory, including those that an unfinished atomic migration has brought. */
   readonly count: number;
   /** All keys while they are few, else those that matter, up to a limit. Their order stays from one instant to the next. */
   readonly keys: readonly PlacedKey[];
+  readonly memory: MemoryLevel;
   readonly movedByModulo?: number;
 }
 
@@ -57,6 +86,11 @@ export interface PlacementView {
   readonly plannedKeys: number;
   /** The largest number of keys that one server has had so far. */
   readonly peakKeys: number;
+  /** The run's first `maxmemory`, and about the most bytes that a limit or a server has reached. Null before any limit. */
+  readonly memoryRange: { readonly firstLimit: number; readonly peak: number } | null;
+  /** What has moved since the last action. */
+  readonly keyMoves: readonly KeyMove[];
+  readonly replicaMoves: readonly ReplicaMove[];
   /** The sum of `evicted_keys` in INFO, over all servers. */
   readonly keysEvicted: number;
   /** The share of the latest reads that have found no key, 0…1. */

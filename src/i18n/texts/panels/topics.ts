@@ -15,6 +15,8 @@ export type Sign =
   | 'bar'
   | 'key'
   | 'squares'
+  | 'vessel'
+  | 'moved'
   | 'load'
   | 'queue'
   | 'copied'

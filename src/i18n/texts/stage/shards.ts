@@ -5,6 +5,8 @@ export interface ShardsTexts {
   readonly unserved: string;
   /** The label on a segment of the slot bar whose slots have no owner. */
   readonly noOwner: string;
+  /** The label on the whole bar while many scattered slots have no owner. */
+  readonly unassigned: string;
   readonly slow: string;
   /**
    * The label beside the pin of a key. `hashed` is the piece of its name that is hashed. The first two
@@ -19,11 +21,13 @@ export interface ShardsTexts {
   gives(slot: number): readonly string[];
   /** The label of the target of an atomic migration, before the switch. */
   readonly copies: readonly string[];
+  /** The label of a new master in a narrow card. */
+  readonly new: string;
   /** Counts the keys beyond those that a server shows by name. */
   more(keys: number): readonly string[];
   /** The title of a server's load gauge. `commandTime` is in µs, and 0 leaves it out. */
   load(commandTime: number): readonly string[];
-  /** The title of a server's memory gauge. `limit` is its maxmemory in bytes. */
+  /** The title of a server's vessel. `limit` is its maxmemory in bytes. */
   memory(limit: number, isEvicting: boolean): readonly string[];
   /** Formats a share from 0 to 1 as a percentage. */
   percent(share: number): string;
@@ -34,12 +38,18 @@ export interface ShardsTexts {
   /** Lists a server's keys for a screen reader. */
   holds(keys: readonly string[]): string;
   lost(keys: readonly string[]): string;
-  /** Names the mark at which a gauge ended before its server got more capacity. */
+  /** Names the mark at which a gauge or a vessel ended before its server got more capacity. */
   readonly oldLimit: string;
   /** Names a key that is back at an older value. */
   older(key: string): string;
   /** Says in the caption how many keys a square means, and how many it meant at first if that differs. */
   scale(keysEach: number, firstKeysEach: number): readonly string[];
+  /** Says in the caption how much memory a square means. */
+  byteScale(bytes: number): readonly string[];
+  /** Counts the keys that have left outlines. */
+  moved(keys: number): readonly string[];
+  /** The text in the place that a replica has left. */
+  wasHere(name: string): readonly string[];
   modulo(divisor: number, keys: number): readonly string[];
   evicted(keys: number, missRatio: number): readonly string[];
   /** The label below the name of a zone or host in which nothing runs. */
@@ -52,3 +62,9 @@ export const perSecond = (us: number): number => Math.round(1_000_000 / us);
 
 /** Converts bytes to megabytes as in redis.conf, where 1mb is 1024 × 1024 bytes. */
 export const megabytes = (bytes: number): number => Number((bytes / 2 ** 20).toPrecision(3));
+
+/** Returns a size with two digits, in kilobytes or else in megabytes. */
+export function roughSize(bytes: number): { readonly amount: number; readonly unit: 'KB' | 'MB' } {
+  const [size, unit] = bytes < 2 ** 20 ? ([2 ** 10, 'KB'] as const) : ([2 ** 20, 'MB'] as const);
+  return { amount: Number((bytes / size).toPrecision(2)), unit };
+}

@@ -1,0 +1,28 @@
+// The memory of each server, and the range of bytes that a picture of it must cover. Source: SPEC V6, K25.
+// Boundary: reads only.
+import type { SeenServer } from '../../checkers/world';
+import { memoryUse } from '../../server';
+import type { MemoryLevel, PlacementView } from '../view';
+import { bytesToShow } from './keyCounts';
+import type { KeyCounts } from './keyCounts';
+
+export function memoryLevelOf({ name, server }: SeenServer, { firstLimits }: KeyCounts): MemoryLevel {
+  const { total, startup, backlog, clients } = memoryUse(server);
+  const limit = server.parameters.maxmemory;
+  return {
+    used: total,
+    overhead: startup + backlog + clients,
+    limit,
+    firstLimit: firstLimits.get(name) ?? limit,
+  };
+}
+
+export function memoryRangeOf(
+  servers: readonly SeenServer[],
+  { firstLimits, peakBytes }: KeyCounts,
+): PlacementView['memoryRange'] {
+  const limit = servers.map(({ server }) => server.parameters.maxmemory).find((bytes) => bytes > 0);
+  const [firstLimit = limit] = firstLimits.values();
+  if (firstLimit === undefined) return null;
+  return { firstLimit, peak: Math.max(peakBytes, ...servers.map(({ server }) => bytesToShow(server))) };
+}

@@ -1,0 +1,78 @@
+// What Shards draws while a deployment grows: its funnels, its bar, a moved replica, and a card with many own keys.
+import { describe, expect, test } from 'vitest';
+import { boxAt, sceneObstacles } from '../../scene/diagram/boxPlacement';
+import { estimateTextWidth, fontSizesFor } from '../../scene/diagram/fontSizes';
+import { overlaps } from '../../scene/diagram/geometry';
+import { placePrompt } from '../../scene/diagram/promptPlacement';
+import { after, afterFollowing, drawn, stages, textsOf } from './testdata/shards';
+
+const SLOWED = 'version=redis-8.8 command-time=10ms connections=4';
+const three = [`cluster replicas=0 ${SLOWED} rate=30 preload=1000`, 'run until=1s'];
+const before = after(...three);
+const scaledOut = after(...three, 'add', 'operator scale-out', 'run for=1s');
+const withSpare = [
+  'cluster seed=2 cluster-node-timeout=1000',
+  'server n1 slots=0-5460',
+  'server n2 slots=5461-10922',
+  'server n3 slots=10923-16383',
+  ...['n1', 'n2', 'n3', 'n1'].map((master, at) => `server n${at + 4} master=${master}`),
+  'run until=1s',
+  'kill n5',
+  'run for=10s',
+];
+const migrated = after(...withSpare);
+const names = ['name', 'city', 'favourite:pet', 'favourite:colour', 'favourite:language', 'shopping:cart'];
+const typed = afterFollowing(
+  'name',
+  `standalone ${SLOWED} rate=30 preload=1000`,
+  ...names.map((name) => `client c1 SET ${name} 1`),
+);
+
+describe.each(['laptop', 'phone', 'projector'] as const)('on a %s', (stage) => {
+  test('a new master makes no square larger, and only the range above it has a funnel', () => {
+    const [old, now] = [before, scaledOut].map((input) => drawn(input, stage).scene);
+    expect(now?.squares[0]?.pitch).toBeLessThanOrEqual(old?.squares[0]?.pitch ?? 0);
+    expect(now?.bar.filter(({ shard }) => shard === 3).length).toBeGreaterThan(1);
+    expect(
+      now?.areas.find(({ kind, shard }) => kind === 'funnel' && shard === 3)?.path.match(/Z/g),
+    ).toHaveLength(1);
+    expect(now?.vessels).toEqual([]);
+  });
+
+  test('a replica that has migrated leaves an outline and an arrow', () => {
+    const { scene } = drawn(migrated, stage);
+    expect(textsOf(scene)).toContain('n7 was here');
+    expect(scene.areas.filter(({ kind }) => kind === 'vacated')).toHaveLength(1);
+    expect(scene.arrows.map(({ kind }) => kind)).toEqual(['replica']);
+  });
+
+  test('a card counts the keys that it has no room to name, and a suggested button covers no name', () => {
+    const { scene } = drawn(typed, stage);
+    const keys = scene.cards.flatMap((card) => card.keys);
+    expect(textsOf(scene).some((text) => text.startsWith('+'))).toBe(keys.length < names.length);
+    const type = scene.layout.type ?? fontSizesFor(stages[stage].width, stages[stage].theme);
+    const shown = sceneObstacles(scene, { type, measure: estimateTextWidth });
+    const size = { width: 80, height: 36 };
+    const button = boxAt(placePrompt({ ...scene.layout, shown }, 'n1', size) ?? expect.unreachable(), size);
+    expect(keys.filter(({ box }) => overlaps(box, button))).toEqual([]);
+  });
+});
+
+test('the outline of a replica ends with the next action', () => {
+  expect(textsOf(drawn(after(...withSpare, 'restart n5')).scene)).not.toContain('n7 was here');
+});
+
+test('scattered slots without an owner are one piece of the bar, without funnels', () => {
+  const slots = Array.from({ length: 40 }, (_, at) => at * 100).join(' ');
+  const { bar, areas } = drawn(
+    after('cluster masters=1 replicas=0', `node n1 CLUSTER DELSLOTS ${slots}`),
+  ).scene;
+  expect(bar.map(({ title }) => title?.text)).toEqual(['not all slots are assigned']);
+  expect(areas.filter(({ kind, path }) => kind === 'funnel' && path)).toEqual([]);
+});
+
+test('among many keys, those that a reshard moves have no names', () => {
+  const move = 'operator reshard n1 --cluster-from n1 --cluster-to n2 --cluster-slots 200 --cluster-yes';
+  const moved = after('cluster replicas=0 preload=300', 'run until=1s', move);
+  expect(drawn(moved, 'phone').scene.cards.flatMap(({ keys }) => keys)).toEqual([]);
+});

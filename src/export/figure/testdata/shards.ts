@@ -1,0 +1,51 @@
+// Test helpers that draw Shards at the end of a transcript, with the frame that a paused page gets.
+import { catalogue as en } from '../../../i18n/en';
+import { describeMistake, isMistake, parseTranscript, runTranscript } from '../../../runs/transcript';
+import { estimateTextWidth } from '../../../scene/diagram/fontSizes';
+import type { StageInput } from '../../../scene/diagram/input';
+import { shards } from '../../../scene/shards';
+import type { ShardsScene } from '../../../scene/shards/shapes';
+import { createStageState } from '../../../scene/stage/stageState';
+import { drawVirtualSvg } from '../../../scene/stage/still';
+import { inputFrom } from '../moment';
+import { watch } from '../watch';
+import { carryOut } from '../work';
+
+export function afterFollowing(key: string | null, ...lines: readonly string[]): StageInput {
+  const script = parseTranscript(lines.join('\n'));
+  const done = isMistake(script) ? script : runTranscript(script, {});
+  if (isMistake(done)) throw new Error(describeMistake(done));
+  const watcher = watch(done.triple, key);
+  const end = done.instants.at(-1) ?? 0;
+  function* look() {
+    const moment = yield* watcher.momentAt(end);
+    const servers = moment.facts.nodes.map(({ name }) => name);
+    return {
+      ...inputFrom(moment, en),
+      data: yield* watcher.dataWith({ placement: { servers }, evictions: true }),
+    };
+  }
+  return carryOut(look());
+}
+
+export const after = (...lines: readonly string[]): StageInput => afterFollowing(null, ...lines);
+
+export const stages = {
+  laptop: { width: 1060, height: 670, theme: 'auto', hasField: true },
+  phone: { width: 390, height: 330, theme: 'auto', hasField: true },
+  projector: { width: 1280, height: 540, theme: 'slide', hasField: false },
+} as const;
+
+export function drawn(input: StageInput, stage: keyof typeof stages = 'laptop') {
+  const { theme, hasField, ...size } = stages[stage];
+  const staging = createStageState(size, estimateTextWidth, shards);
+  const sheet = drawVirtualSvg(staging, {
+    ...input,
+    hasField,
+    isPlayground: true,
+    settings: { ...input.settings, theme },
+  });
+  return { ...sheet, streams: staging.streams };
+}
+
+export const textsOf = ({ texts }: ShardsScene): string[] => texts.map(({ text }) => text);
