@@ -3,6 +3,8 @@ import { puzzleNames } from '../../lessons/order';
 import type { Topic } from '../../runs/share/topics';
 import type { TopicTexts } from '../texts/panels/topics';
 
+const NO_BREAK_SPACE = '\u00a0';
+
 export function contentsOf({ lessons, variants }: Topic, { counts }: TopicTexts): string {
   const puzzles = lessons.filter((name) => puzzleNames.includes(name)).length;
   const amounts = [
@@ -10,5 +12,7 @@ export function contentsOf({ lessons, variants }: Topic, { counts }: TopicTexts)
     ['puzzles', puzzles],
     ['variants', variants.length],
   ] as const;
-  return amounts.flatMap(([kind, amount]) => (amount > 0 ? counts[kind](amount) : [])).join(' · ');
+  return amounts
+    .flatMap(([kind, amount]) => (amount > 0 ? counts[kind](amount).replace(' ', NO_BREAK_SPACE) : []))
+    .join(`${NO_BREAK_SPACE}· `);
 }
