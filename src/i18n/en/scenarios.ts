@@ -105,8 +105,8 @@ export const scenarios = (roleNoun: RoleNoun): ScenarioTexts => ({
     title: 'Acknowledged, then lost',
     summary: `A ${roleNoun.master} dies before its replica has the last writes`,
     opening: {
-      title: 'n2 gets each write four seconds late',
-      line: 'n1 answers OK at once. Kill n1: its last writes are lost.',
+      title: 'n2 gets each write three seconds late',
+      line: 'n1 answers OK at once. Kill n1: what has not reached n2 by its promotion is lost.',
     },
   },
   snapshot: {

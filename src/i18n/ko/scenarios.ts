@@ -105,8 +105,8 @@ export const scenarios = (roleNoun: RoleNoun): ScenarioTexts => ({
     title: 'OK를 받고도 유실된 쓰기',
     summary: `마지막 쓰기가 복제되기 전에 ${roleNoun.master}가 종료됩니다`,
     opening: {
-      title: '쓰기를 4초 늦게 받는 n2',
-      line: 'n1은 복제를 기다리지 않고 OK로 응답합니다. n1을 종료하면 마지막 쓰기 몇 개가 유실됩니다.',
+      title: '쓰기를 3초 늦게 받는 n2',
+      line: 'n1은 복제를 기다리지 않고 OK로 응답합니다. n1을 종료하면 n2가 승격될 때까지 도착하지 못한 쓰기는 유실됩니다.',
     },
   },
   snapshot: {

@@ -81,7 +81,7 @@ export const presetClaims: Readonly<Record<PresetName, Claim | null>> = {
   'lost-writes': (copy, screen) => {
     const [master, replica] = copy.simulation.survey().nodes;
     const gap = (master?.keys ?? 0) - (replica?.keys ?? 0); // one write a second
-    return Math.abs(gap - 4) <= 1 && after(['kill n1', 10], () => lost(copy) > 0)(copy, screen);
+    return Math.abs(gap - 3) <= 1 && after(['kill n1', 10], () => lost(copy) > 0)(copy, screen);
   },
   snapshot: (copy, screen) => {
     const written = keysOf(copy);

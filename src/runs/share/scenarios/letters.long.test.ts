@@ -8,7 +8,7 @@ import type { PresetName } from '.';
 /** Waits in µs, up to about a minute. They fall on many phases of the writes, the saves and the pings. */
 const waits = Array.from({ length: 24 }, (_, i) => i * 2_370_000);
 
-/** Returns the roles of the running servers, and the writes in order: `x` for a lost one, `o` for any other. */
+/** Returns the roles of the running servers, and the writes in order: `x` if lost, `-` if failed, or else `o`. */
 function endingOf(name: PresetName, wait: number, ...later: Action[]) {
   const { config, seed, timeline, from } = presetFor(name);
   const simulation = create(config, seed);
@@ -25,7 +25,7 @@ function endingOf(name: PresetName, wait: number, ...later: Action[]) {
   expect(new Set(ledger.map(({ key }) => key)).size).toBe(ledger.length);
   return {
     roles: simulation.survey().nodes.flatMap(({ process, role }) => (process === 'up' ? role : [])),
-    writes: ledger.map(({ lost }) => (lost ? 'x' : 'o')).join(''),
+    writes: ledger.map(({ lost, failed }) => (failed ? '-' : lost ? 'x' : 'o')).join(''),
   };
 }
 
@@ -33,7 +33,7 @@ test('lost-writes loses its last few writes, and goes on with n2', () => {
   for (const wait of waits)
     expect(endingOf('lost-writes', wait)).toEqual({
       roles: ['master'],
-      writes: expect.stringMatching(/^o+x{2,4}o+$/),
+      writes: expect.stringMatching(/^o+x{1,3}o+$/),
     });
 });
 
@@ -47,6 +47,6 @@ test('sentinel-failover promotes a replica, and loses nothing', () => {
 
 test('snapshot loses the writes since its last save, unless the kill comes just after one', () => {
   const endings = waits.map((wait) => endingOf('snapshot', wait, { type: 'restart', id: 'n1' }).writes);
-  for (const writes of endings) expect(writes).toMatch(/^o+x{0,7}o+$/);
+  for (const writes of endings) expect(writes).toMatch(/^o+x{0,7}-?o+$/);
   expect(endings.filter((writes) => !writes.includes('x')).length).toBeLessThanOrEqual(1);
 });

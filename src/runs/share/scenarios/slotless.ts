@@ -17,6 +17,8 @@ const sentinel = { deployment: 'sentinel', replicas: 2, 'down-after-milliseconds
 const lettersAsKeys = { rate: 1, reads: 0, keys: 26, distribution: 'alphabet', preload: 0 } as const;
 /** The same with a2, b2 and so on after z, so that no write replaces an earlier one while a person watches. */
 const newLetters = { ...lettersAsKeys, keys: 1000 } as const;
+/** Sentinels with a client that outwaits their failover. A failed write would leave a gap that looks like a loss. */
+const watchedLetters = { ...sentinel, ...newLetters, 'client-timeout': 10_000_000 as Duration } as const;
 const minReplicas = { 'min-replicas-to-write': '1', 'min-replicas-max-lag': '3' };
 
 /** Puts the master with the clients on one side, and the sentinels and replicas on the other. */
@@ -168,9 +170,9 @@ export const slotlessScenarios = {
     figureView: 'flow',
     guide: killOnly('n1'),
     world: oneMaster(
-      { ...sentinel, ...newLetters, replicas: 1, 'down-after-milliseconds': 1000 },
-      [{ at: at(0.5), action: { type: 'link', from: 'n1', to: 'n2', latency: 4_000_000 as Duration } }],
-      at(6.5),
+      { ...watchedLetters, replicas: 1, 'down-after-milliseconds': 1000 },
+      [{ at: at(0.5), action: { type: 'link', from: 'n1', to: 'n2', latency: 3_000_000 as Duration } }],
+      at(5.7),
     ),
   },
   // With this seed, a write closely follows each save of the first minute, so the file is seldom complete.
@@ -203,6 +205,6 @@ export const slotlessScenarios = {
     view: 'flow',
     figureView: 'flow',
     guide: killOnly('n1'),
-    world: oneMaster({ ...sentinel, ...newLetters, sentinels: 3, quorum: 2 }, [], at(3.5)),
+    world: oneMaster({ ...watchedLetters, 'down-after-milliseconds': 3000 }, [], at(3.5)),
   },
 } satisfies Record<string, Scenario>;
