@@ -277,7 +277,7 @@ const corePaths = [
   'insight/command.ts',
   'insight/keyCopies.ts',
   'survey/tiles/resyncs.ts',
-  ...['focus', 'keyCounts', 'sample', 'trails'].map((name) => `survey/placement/${name}.ts`),
+  ...['focus', 'keyCounts', 'sample', 'traces', 'trails'].map((name) => `survey/placement/${name}.ts`),
   'server/collections/doubles.ts',
 ];
 

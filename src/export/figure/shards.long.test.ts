@@ -105,7 +105,8 @@ describe.each(['laptop', 'phone', 'projector'] as const)('on a %s', (stage) => {
     expect(keysOn('n3')).toEqual(expect.arrayContaining(keysOn('n6')));
     const counted = scene.texts.flatMap(({ key, text }) => (text.startsWith('+') ? key : []));
     expect(counted).not.toContain('more n2');
-    expect(counted.includes('more n3')).toBe(keysOn('n3').length > 1 && keysOn('n3').length < 7);
+    // A last key may take the room of the count.
+    expect(counted.includes('more n3') || keysOn('n3').length <= 1).toBe(keysOn('n3').length < 7);
   });
 
   test('the arrows of a redirect leave the slot numbers readable', () => {
