@@ -107,12 +107,15 @@ test('[W17] what a resync has sent stays in a bracket, and the backlog in its fr
 });
 
 test.for([desktop, phone])('[W17] the leader keeps its arrow until the next action: $width px', (size) => {
-  const lines = ['sentinel replicas=2 down-after-milliseconds=1000', 'run for=3s', 'kill n1', 'run for=30s'];
-  const { scene, said } = pausedIn(flow, lines, null, size);
-  const master = scene.nodes.find(({ crowned }) => crowned);
-  const [arrow] = scene.promotion;
-  expect([arrow?.to, arrow?.words?.text], said.headline).toEqual([master?.name, 'promoted']);
-  expect(master?.described).toContain(`promoted by ${arrow?.from}`);
+  const killed = ['sentinel replicas=2 down-after-milliseconds=1000', 'run for=3s', 'kill n1'];
+  const lines = [...killed, 'run for=30s'];
+  const leader = sceneAfter([...killed, 'run until=+elected-leader']).nodes.find(
+    ({ watch }) => watch?.failover,
+  );
+  const { nodes, promotion } = sceneAfter(lines, size);
+  const master = nodes.find(({ crowned }) => crowned);
+  expect(promotion).toMatchObject([{ from: leader?.name, to: master?.name, words: { text: 'promoted' } }]);
+  expect(master?.described).toContain(`promoted by ${leader?.name}`);
   expect(sceneAfter([...lines, 'restart n1'], size).promotion).toEqual([]);
 });
 

@@ -211,8 +211,8 @@ describe.for(exampleNames)('%s', (name) => {
 });
 
 test.for([
-  ['partial', /caught up: \d sent/],
-  ['gap', /gap beyond the backlog/],
+  ['partial', /caught up: only \d writes were sent/],
+  ['gap', /the gap reaches beyond the backlog/],
   ['full', /full copy/],
 ] as const)(
   'at the mark %s of the resync, the note at the replica agrees with the headline',
