@@ -107,7 +107,7 @@ test('two worlds on a phone show their whole names, and no answer covers a ring'
   await page.setViewportSize({ width: 390, height: 720 });
   await openPage(page, '?scenario=partition&compare=guarded&view=ring&t=3s&autoplay=no');
   await typeInKeyField(page, 'SET name Ada');
-  await expect(page.locator('.other-pane')).toContainText(/[GS]ET/);
+  await expect(page.locator('.field-answer')).toContainText(/OK.*OK/);
   const hidden = await page
     .locator('.world-name')
     .evaluateAll((all) =>

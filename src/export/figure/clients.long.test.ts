@@ -37,7 +37,7 @@ describe.each(views)('in $name', (view) => {
     expect(raysIn(scene)).toEqual(['moved n1', 'again n4']);
   });
 
-  test('a lesson about something else shows no redirect, table or pin on the ring', () => {
+  test('a lesson about something else shows no redirect or slot table, and a headline about a migration does', () => {
     const redirected = [
       ...shop,
       'node n4 CLUSTER FAILOVER',
@@ -48,6 +48,8 @@ describe.each(views)('in $name', (view) => {
     const scene = underText(view, redirected, false);
     expect([raysIn(scene), tableIn(scene), scene.pills]).toEqual([['again n4'], [], []]);
     expect(scene).not.toHaveProperty('mark.angles');
+    const subject = { nodes: ['n1', 'n4'], message: 'migration' } as const;
+    expect(raysIn(pausedIn(view, redirected, null, undefined, { subject }).scene)).toContain('moved n1');
   });
 
   test.for(['node n2 REPLICAOF NO ONE', 'node n2 SET a 1', 'node n1 GET a', 'client c1 SET a 1'])(

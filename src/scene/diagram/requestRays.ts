@@ -199,7 +199,10 @@ export function requestToDraw(
   if (/^CLIENT SETNAME /i.test(exchange.text) && exchange.hops.at(-1)?.how === 'ok') return null;
   if (requests && !hidesConditions && isWorkloadName(exchange.client) && subject?.message !== 'request')
     return null;
-  return (subject?.isAboutSlots ?? !mutesRequests(subject)) ? exchange : withoutFollowedRedirects(exchange);
+  const isRedirectTold =
+    !isWorkloadName(exchange.client) ||
+    exchange.hops.some((hop) => isRedirectHop(hop) && hop.to === subject?.nodes[0]);
+  return (subject?.isAboutSlots ?? isRedirectTold) ? exchange : withoutFollowedRedirects(exchange);
 }
 
 /**
