@@ -33,6 +33,7 @@ export const topics = (roleNoun: RoleNoun): TopicTexts => ({
     deadLane: 'It is dead',
     message: 'A message',
     lostMessage: 'A message that never arrives',
+    frozen: 'A frozen server',
     promoted: `A new ${roleNoun.master}`,
     condition: 'A server is busy, full or refuses writes',
     suspicion: 'How many suspect a server',
@@ -47,6 +48,9 @@ export const topics = (roleNoun: RoleNoun): TopicTexts => ({
     pin: 'The slot of a key',
     otherValue: 'A copy with another value',
     mesh: 'Two nodes know each other',
+    oldPlace: 'Where a replica was before it moved',
+    backlog: 'The backlog: writes that can be sent again',
+    bracket: 'The writes that a caption is about',
     watch: 'A sentinel watches a server',
   },
   signs: {

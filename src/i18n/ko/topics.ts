@@ -28,6 +28,7 @@ export const topics = (roleNoun: RoleNoun): TopicTexts => ({
     deadLane: '종료된 구간',
     message: '메시지',
     lostMessage: '도착하지 못한 메시지',
+    frozen: '정지된 서버',
     promoted: `새 ${roleNoun.master}`,
     condition: '바쁘거나 가득 찼거나 쓰기를 거부하는 서버',
     suspicion: '장애를 의심하는 노드 수',
@@ -42,6 +43,9 @@ export const topics = (roleNoun: RoleNoun): TopicTexts => ({
     pin: '키가 속한 슬롯',
     otherValue: '값이 다른 사본',
     mesh: '서로 알고 있는 노드',
+    oldPlace: '레플리카가 이동하기 전의 자리',
+    backlog: '백로그(다시 보낼 수 있는 쓰기)',
+    bracket: '설명이 가리키는 쓰기',
     watch: '센티널의 서버 감시',
   },
   signs: {

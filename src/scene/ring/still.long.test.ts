@@ -57,7 +57,7 @@ test('has a colour for everything that it names, light and dark', () => {
 test('keeps text as text', () => {
   const [asked] = election.exchanges;
   const exchanges = asked ? [{ ...asked, text: 'GET <b>&' }] : [];
-  const { svg } = draw({ ...election, exchanges }, '"<script>"');
+  const { svg } = draw({ ...election, exchanges, processes: ['c1'] }, '"<script>"');
   expect(svg).toContain('<title>&quot;&lt;script&gt;&quot;</title>');
   expect(svg).toContain('>GET &lt;b&gt;&amp;</text>');
 });

@@ -30,6 +30,7 @@ export type SketchedSign =
   | 'deadLane'
   | 'message'
   | 'lostMessage'
+  | 'frozen'
   | 'promoted'
   | 'condition'
   | 'suspicion'
@@ -44,6 +45,9 @@ export type SketchedSign =
   | 'pin'
   | 'otherValue'
   | 'mesh'
+  | 'oldPlace'
+  | 'backlog'
+  | 'bracket'
   | 'watch';
 
 export interface TopicTexts {

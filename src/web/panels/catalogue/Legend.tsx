@@ -22,7 +22,7 @@ const commonSigns = [
 
 const signsByView: Readonly<Record<ReturnType<typeof shownView>, readonly Sign[]>> = {
   ring: [...commonSigns, 'arc', 'unserved', 'lost'],
-  shards: [...commonSigns, 'bar', 'key', 'squares', 'vessel', 'moved', 'load', 'queue'],
+  shards: [...commonSigns, 'bar', 'key', 'squares', 'vessel', 'moved', 'load', 'queue', 'lost'],
   flow: [...commonSigns, 'copied', 'missing', 'atRisk', 'lost'],
   sequence: [],
 };

@@ -50,6 +50,7 @@ export const sketches: Readonly<Record<SketchedSign, Sketch>> = {
     views: ['sequence'],
     strokes: [line('M4,16L38,19', 'ink'), line('M34,15l8,8m0,-8l-8,8', 'failed')],
   },
+  frozen: { views, strokes: [line('M23,6h10l7,7v10l-7,7h-10l-7,-7v-10z', 'frozen')] },
   promoted: {
     views,
     strokes: [{ ...solid(circle(28, 15), 'agreed'), fillOpacity: 0.2 }, solid(circle(28, 10), 'shard-0')],
@@ -121,6 +122,15 @@ export const sketches: Readonly<Record<SketchedSign, Sketch>> = {
     views: ['ring'],
     deployments: cluster,
     strokes: [line('M13,18H43', 'quiet'), solid(circle(8, 5), 'shard-0'), solid(circle(48, 5), 'shard-1')],
+  },
+  oldPlace: {
+    views: ['shards'],
+    strokes: [line('M3,7h22v22h-22z', 'shard-0', '4 3'), line('M28,18H52m-6,-4l6,4l-6,4', 'shard-0')],
+  },
+  backlog: { views: ['flow'], strokes: [{ ...solid('M4,7h48v22h-48z', 'agreed'), fillOpacity: 0.25 }] },
+  bracket: {
+    views: ['flow'],
+    strokes: [solid('M11,5h14v14h-14zM31,5h14v14h-14z', 'shard-0'), line('M10,25v5H46v-5', 'agreed')],
   },
   watch: { views: ['flow'], deployments: ['sentinel'], strokes: arrow('heartbeat') },
 };
