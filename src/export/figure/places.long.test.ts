@@ -53,10 +53,10 @@ test('Shards names the hosts in its cards if they have no room for rows', () => 
     'a slots=0-5460',
     'b slots=5461-10922',
     'c slots=10923-16383',
-    'a master=pod0',
-    'c master=pod1',
-    'b master=pod2',
+    'a master=shard-pod0',
+    'c master=shard-pod1',
+    'b master=shard-pod2',
   ];
-  const lines = ['cluster', ...servers.map((rest, at) => `server pod${at} host=node-${rest}`)];
+  const lines = ['cluster', ...servers.map((rest, at) => `server shard-pod${at} host=node-${rest}`)];
   expect(stillAfter(lines, { view: 'shards', width: 760 }).omittedPlaces).toEqual([]);
 });

@@ -73,14 +73,18 @@ function newMasterTitles({ shape, titles }: NodeWithTexts, request: ShardsSceneR
   return [request.input.texts.role({ ...node, zone: null }, 'promoted'), request.input.texts.shards.new];
 }
 
-/** Returns the titles with the server's host, if hosts tell servers apart but have no room for their own rows. */
-function hostTitles({ shape, titles }: NodeWithTexts, { input, layout }: ShardsSceneRequest): string[] {
+/** Adds the server's host to its role, if hosts tell servers apart but have no room for their own rows. */
+function withHost(worded: NodeWithTexts, { input, layout }: ShardsSceneRequest): NodeWithTexts {
+  const { shape, titles, roles } = worded;
   const host = input.nodes.find(({ name }) => name === shape.name)?.host;
-  if (!host || !isNamedHost(host) || layout.zones.length > 0) return [];
+  if (!host || !isNamedHost(host) || layout.zones.length > 0) return worded;
+  if (nodeGroupsOf(input).every(({ kind }) => kind !== 'host')) return worded;
   const place = input.texts.place(null, displayName(host));
-  return nodeGroupsOf(input).some(({ kind }) => kind === 'host')
-    ? titles.map((title) => `${title} · ${place}`)
-    : [];
+  const placed = (texts: readonly string[]): string[] => texts.map((text) => `${text} · ${place}`);
+  // A long name takes the first line, so the role is in the second.
+  return isLongName(shape.name)
+    ? { ...worded, roles: [...placed(roles), place, ...roles] }
+    : { ...worded, titles: [...placed(titles), ...titles] };
 }
 
 function withShardsWording(worded: NodeWithTexts, request: ShardsSceneRequest): NodeWithTexts {
@@ -101,7 +105,6 @@ function withShardsWording(worded: NodeWithTexts, request: ShardsSceneRequest): 
       ...migrationTitles(shape.name, request),
       ...newMasterTitles(worded, request),
       ...readReplicaTitles(worded, request),
-      ...hostTitles(worded, request),
       ...titles,
     ],
     states:
@@ -125,7 +128,7 @@ export const lossShapes = (request: ShardsSceneRequest): LossShape[] =>
 function labelOf(worded: NodeWithTexts, place: LabelPosition, request: ShardsSceneRequest): NodeLabel | null {
   const { anchor, x, box, extent } = place;
   return (
-    labelWordings(withShardsWording(worded, request))
+    labelWordings(withShardsWording(withHost(worded, request), request))
       .filter(({ lines }) => lines.length > 0 && lines.length <= place.lines)
       .map(({ lines }) => ({
         lines,
