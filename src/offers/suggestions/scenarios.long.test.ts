@@ -64,7 +64,7 @@ const outcomes: Readonly<Record<PresetName, Outcome>> = {
   'lagging-replica': { chapter: 'lost', headlines: [/new master.* writes were lost/] },
   partition: { chapter: 'promoted', headlines: [/cut off/, /new master.*at risk/] },
   zones: { chapter: 'followed', headlines: [/Zone 1 is down/, ...failover] },
-  'spare-replica': { chapter: 'promoted', headlines: [/n7 is a replica of n2/, /n7 is the new master/] },
+  'spare-replica': { chapter: 'follows', headlines: [/n7 is a replica of n2/] },
   upgrade: {
     chapter: 'copied',
     headlines: [/told to take over/, /cannot read the full copy/, /n1 now runs Valkey 9\.1/],

@@ -162,7 +162,7 @@ export const clusterScenarios = {
     isMain: true,
     view: 'shards',
     figureView: 'shards',
-    guide: { steps: [step('kill', 'n5'), step('kill', 'n2')], awaitsReplicaMigration: true },
+    guide: { ...killOnly('n5'), awaitsReplicaMigration: true },
     world: {
       config: { servers: serversWithSpare, rate: 100, parameters: { 'repl-diskless-sync-delay': '0' } },
       seed: 2,

@@ -75,10 +75,7 @@ export interface Guide {
    * killing that key's master.
    */
   readonly ignoresFollowedKey?: true;
-  /**
-   * Set if the steps kill a replica and then its master. In between, the page waits for another replica to
-   * migrate to that master.
-   */
+  /** Set if the step kills a replica. The page then suggests nothing until another one has migrated to its master. */
   readonly awaitsReplicaMigration?: true;
 }
 

@@ -33,7 +33,7 @@ const answers: Readonly<Record<TopicName, Partial<ReturnType<typeof factsOf>>>> 
   persistence: { roles: 'master', hasLoss: true },
   replication: { roles: 'dead master', hasLoss: false },
   sentinel: { roles: 'dead n3 master' },
-  operations: { roles: 'master dead master n1 dead n3 master' },
+  operations: { roles: 'master master master n1 dead n3 n2' },
 };
 
 function* drawEnding({ scenario }: (typeof topics)[number]) {
