@@ -31,7 +31,7 @@ export const shards: ShardsTexts = {
   ],
   percent: (share) => `${Math.round(share * 100)} %`,
   answersIn: (us) => [`answers in ${length(us)}`, length(us)],
-  noReads: ['takes no reads', 'no reads'],
+  noReads: ['gets no reads', 'no reads'],
   waiting: (requests) => [`${number(requests)} waiting`],
   holds: (keys) => `holds ${keys.join(', ')}`,
   lost: (keys) => `has lost ${keys.join(', ')}`,
