@@ -20,7 +20,6 @@ import { changesTopology, userCommandOf } from './userCommand';
 import type { UserCommand } from './userCommand';
 
 export interface CommandOutcome extends CommandResult {
-  readonly kind: 'command';
   /** What the sentence is about: the reply, the redirect, the followed key's state, or the keys' slots. */
   readonly topic: 'reply' | 'redirected' | 'followedKey' | PlacementReason;
   /** In a cluster, where the keys belong now. */
@@ -114,13 +113,12 @@ export const findCommandOutcome: OutcomeFinder<CommandOutcome> = ({ note, isScri
   const placement = placementOf(command, facts);
   const redirect = command.redirect && describeRedirect(facts, command.redirect, isClientName(note.process));
   const outcome = {
-    kind: 'command',
     ...result,
     placement,
     slots: placement ? command.keys.map(keySlot) : [],
     unreached: result.unreached === (node ?? placement?.owner ?? result.unreached) ? null : result.unreached,
     redirect,
-  } as const;
+  };
   const topic = chooseTopic(command, outcome, facts, keyView);
   // A scenario's commands are there to show routing.
   if (!isScripted || (topic !== 'reply' && topic !== 'followedKey')) return { ...outcome, topic };

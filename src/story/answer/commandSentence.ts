@@ -1,19 +1,18 @@
 // Puts the outcome of a command into words, and gives it its subject and tone. Pure.
 import type { Catalogue, HeadlineText } from '../../i18n';
 import { sentences } from '../../i18n/formatting/sentences';
+import type { KeyView } from '../../worker/key/keyView';
 import type { Headline } from '../subjects/shared';
 import { keyNewsOf, keyNewsSentence } from '../situations/keyNews';
 import { serverOwnsSlot } from '../situations/anyDeployment/nodes';
 import type { Tone } from '../chapters/tone';
 import { nodesSubject, requestSubject } from '../subjects/shared';
-import type { SentenceWithSubject } from '../subjects/shared';
 import type { Subject } from '../subjects/subject';
 import { valueFormatterFor } from '../commands/text';
 import type { RunFacts } from '../state/facts';
 import { isAllServed } from '../state/run';
 import type { CommandOutcome } from './commandOutcome';
 import { severityOf } from './commandResult';
-import type { FollowedKeyOptions } from '../history/outcomeShapes';
 
 const tones = { error: 'failed', warning: 'suspected', none: 'ink' } as const satisfies Record<string, Tone>;
 
@@ -47,15 +46,6 @@ function textOf(outcome: CommandOutcome, { commands, situations }: Catalogue): H
   return { ...text, ...commands.placements[topic]({ ...outcome, ...placement }) };
 }
 
-function followedKeySentence(
-  facts: RunFacts,
-  words: Catalogue,
-  { keyView, isScripted }: FollowedKeyOptions,
-): SentenceWithSubject | null {
-  const news = keyView && keyNewsOf(keyView, facts.notes, valueFormatterFor(words));
-  return news && keyNewsSentence(news, keyView.key, facts, words, isScripted);
-}
-
 /** Whether the reply must be quoted below the headline, because the sentence does not tell it. */
 function lacksReply({ status, topic, reason, reply, shortReply, command }: CommandOutcome): boolean {
   if (status === 'refused') return topic === 'reply' && (reason === 'plain' || reason === 'wrote');
@@ -72,14 +62,15 @@ export function describeCommandOutcome(
   outcome: CommandOutcome,
   facts: RunFacts,
   words: Catalogue,
-  options: FollowedKeyOptions,
+  { keyView, isScripted }: { readonly keyView?: KeyView | null; readonly isScripted?: boolean },
 ): Headline {
   const { topic, redirect, isRetrying, unreached } = outcome;
   const { commands } = words;
-  const sentence = (topic === 'followedKey' && followedKeySentence(facts, words, options)) || {
-    ...textOf(outcome, words),
-    subject: subjectOf(outcome, facts),
-  };
+  const news =
+    topic === 'followedKey' && keyView && keyNewsOf(keyView, facts.notes, valueFormatterFor(words));
+  const sentence = news
+    ? keyNewsSentence(news, keyView.key, facts, words, isScripted)
+    : { ...textOf(outcome, words), subject: subjectOf(outcome, facts) };
   // A third sentence would not fit on a phone. The picture shows the redirect, but not the failed attempt.
   const tellsRedirect = topic !== 'redirected' && (topic !== 'followedKey' || unreached === null);
   const line = sentences(

@@ -8,7 +8,7 @@ import type { Catalogue } from '../../i18n';
 import { sentences } from '../../i18n/formatting/sentences';
 import { OPERATOR, commandText, toolText } from '../../i18n/formatting/wire';
 import type { KeyView } from '../../worker/key/keyView';
-import { findCommandEnd } from '../commands/commands';
+import { findCommandEnd, isConfigRewrite } from '../commands/commands';
 import { keyText } from '../commands/text';
 import { historyOf } from '../history/history';
 import { latestActionAmong } from '../history/latestAction';
@@ -63,8 +63,7 @@ function answeredAction({ notes, run }: RunFacts): Note | undefined {
     )
     .filter((note) => endOf(note) > last.n)
     .toSorted((a, b) => endOf(b) - endOf(a));
-  const isRewrite = last.type === 'command' && last.argv.join(' ') === 'CONFIG REWRITE';
-  return unblocked ?? earlier.findLast(({ at }) => isRewrite && at === last.at) ?? last;
+  return unblocked ?? earlier.findLast(({ at }) => isConfigRewrite(last) && at === last.at) ?? last;
 }
 
 /** Returns the reason, with the command's way to its server as far as there is room. */

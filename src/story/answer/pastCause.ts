@@ -2,7 +2,7 @@
 // on another server. It reads only what had happened by the time of the reply. Pure.
 import type { PastReason } from '../../i18n/texts/story/commands';
 import type { KeyView } from '../../worker/key/keyView';
-import { isCommandOnKey } from '../commands/commands';
+import { isCommandLike, isCommandOnKey } from '../commands/commands';
 import type { CommandNote } from '../commands/commands';
 import { historyOf, resultsOf } from '../history/history';
 import type { Note } from '../state/run';
@@ -20,13 +20,11 @@ const commandsBefore = ({ n }: Note, notes: readonly Note[]): CommandNote[] =>
 const repliesTo = (command: Note, notes: readonly Note[]) =>
   resultsOf(command, notes).filter((note) => note.type === 'reply');
 
-const begins = ({ argv }: CommandNote, words: RegExp): boolean => words.test(argv.join(' '));
-
 function missingScript({ note, argv, node }: UserCommand, notes: readonly Note[]): PastCause | null {
   const earlier = commandsBefore(note, notes);
   const loads = earlier
-    .slice(earlier.findLastIndex((command) => begins(command, /^script flush/i)) + 1)
-    .filter((command) => begins(command, /^script load /i))
+    .slice(earlier.findLastIndex((command) => isCommandLike(command, /^script flush/i)) + 1)
+    .filter((command) => isCommandLike(command, /^script load /i))
     .flatMap((command) => repliesTo(command, notes))
     .filter(({ n, reply }) => n < note.n && reply.type === 'bulk' && reply.value === argv[1]?.toLowerCase());
   const load = loads.findLast(({ from }) => from === node) ?? loads.at(-1);
@@ -46,10 +44,10 @@ function lostGroup(
   notes: readonly Note[],
 ): PastCause | null {
   const removesGroups = (command: CommandNote): boolean =>
-    begins(command, /^(?:flush|swapdb|del|unlink|rename|exec|eval|fcall)/i) ||
-    (isCommandOnKey(command, view.key) && begins(command, /^(?:xgroup (?:create|destroy) |[^x])/i));
+    isCommandLike(command, /^(?:flush|swapdb|del|unlink|rename|exec|eval|fcall)/i) ||
+    (isCommandOnKey(command, view.key) && isCommandLike(command, /^(?:xgroup (?:create|destroy) |[^x])/i));
   const last = commandsBefore(note, notes).findLast(removesGroups);
-  if (!last || !begins(last, /^xgroup create /i) || !error.includes(`'${last.argv[3]}'`)) return null;
+  if (!last || !isCommandLike(last, /^xgroup create /i) || !error.includes(`'${last.argv[3]}'`)) return null;
   const created = repliesTo(last, notes).find(({ reply }) => reply.type === 'simple');
   if (!created) return null;
   const since = view.fates.filter(({ at }) => at >= created.at && at <= note.at).map(({ type }) => type);
@@ -70,8 +68,8 @@ function fateOfWrite(
   { fates, receipts }: KeyView,
 ): PastCause | null {
   if (!reply || !replyNote) return null;
-  const stale = fates.find(({ type, n }) => type === 'stale' && n === replyNote.n);
-  if (stale) return { reason: 'stale', other: '' };
+  if (fates.some(({ type, n }) => type === 'stale' && n === replyNote.n))
+    return { reason: 'stale', other: '' };
   const fate = fates.findLast(({ type, at }) => type !== 'stale' && at <= note.at);
   if (!fate || receipts.some(({ causes }) => causes.some((n) => n > fate.n && n <= note.n))) return null;
   if (fate.type === 'lost') return { reason: 'lost', other: fate.node };

@@ -7,6 +7,12 @@ import { historyOf, resultsOf } from '../history/history';
 
 export type CommandNote = Extract<Note, { readonly type: 'command' }>;
 
+/** Whether the note is a command whose words, joined by spaces, match the pattern. */
+export const isCommandLike = (note: Note, pattern: RegExp): boolean =>
+  note.type === 'command' && pattern.test(note.argv.join(' '));
+
+export const isConfigRewrite = (note: Note): boolean => isCommandLike(note, /^CONFIG REWRITE$/);
+
 /** Whether the note is a command whose first key is `key`. Commands of redis-cli --cluster do not count. */
 export const isCommandOnKey = (note: Note, key: string): note is CommandNote =>
   note.type === 'command' &&

@@ -7,7 +7,8 @@ import { traitsOf, versionName, versionsAmong } from '../../engine/versions';
 import type { Traits } from '../../engine/versions';
 import type { Difference } from '../../i18n/texts/panels/compare';
 import type { NodeView, Note } from '../state/run';
-import { isStaleReplicaAbort } from '../state/facts';
+import { isCommandLike } from '../commands/commands';
+import { isPromotion, isStaleReplicaAbort } from '../state/facts';
 import { failoverTime } from './failoverTime';
 
 /** One of the two runs that are compared. */
@@ -25,15 +26,16 @@ interface VersionedRun extends ComparedRun {
   readonly traits: Traits;
 }
 
+/** A difference without the names of the versions. */
+type Behaviour<D = Difference> = D extends unknown ? Omit<D, 'has' | 'lacks'> : never;
+
 /**
  * Tests whether one version-specific behaviour explains why two runs differ, and returns the explanation or
  * null. `has` is taken as the run whose version has the behaviour, and `lacks` as the other run.
  */
-type DifferenceRule = (has: VersionedRun, lacks: VersionedRun) => Difference | null;
+type DifferenceRule = (has: VersionedRun, lacks: VersionedRun) => Behaviour | null;
 
-const ruleVersionNames = (has: VersionedRun, lacks: VersionedRun) => ({ has: has.name, lacks: lacks.name });
-const promotionIn = ({ notes }: VersionedRun): Note | undefined =>
-  notes.find(({ type }) => type === 'promoted' || type === 'becameMaster');
+const promotionIn = ({ notes }: VersionedRun): Note | undefined => notes.find(isPromotion);
 
 /**
  * Returns the timing of the run's first failover in µs, if the masters agreed on the failure and one election
@@ -55,9 +57,9 @@ function firstFailoverTiming(side: VersionedRun) {
   const suspicions = before.filter(
     (note) => note.type === 'pfail' && note.about === node && note.context?.isMaster && note.n < first.n,
   );
-  const hasChangedId = failed.by === 'stranger';
+  if (failed.by === 'stranger') return null; // a changed ID has a rule of its own
   const took = failoverTime(side.notes, 0) ?? 0;
-  return { node, took, at: promoted.at, waited: election.at - first.at, suspicions, hasChangedId };
+  return { node, took, at: promoted.at, waited: election.at - first.at, suspicions };
 }
 
 /**
@@ -86,19 +88,13 @@ const isOutweighed = (a: VersionedRun, b: VersionedRun, gapUs: number): boolean 
 const explainTiming: DifferenceRule = (has, lacks) => {
   const withTrait = firstFailoverTiming(has);
   const withoutTrait = firstFailoverTiming(lacks);
-  if (
-    !withTrait ||
-    withTrait.node !== withoutTrait?.node ||
-    withTrait.hasChangedId ||
-    withoutTrait.hasChangedId
-  )
-    return null;
+  if (!withTrait || withTrait.node !== withoutTrait?.node) return null;
   if (withTrait.at - withTrait.took !== withoutTrait.at - withoutTrait.took) return null; // they follow different faults
   const gapUs = Math.abs(withTrait.at - withoutTrait.at);
   if (isOutweighed(has, lacks, gapUs)) return null;
-  const ifSignificant = (rule: 'electionDelay' | 'limitsReconnects', part: number): Difference | null =>
+  const ifSignificant = (rule: 'electionDelay' | 'limitsReconnects', part: number): Behaviour | null =>
     gapUs >= MIN_SHOWN_DIFFERENCE_US && part >= MIN_EXPLAINED_US && 2 * part >= gapUs
-      ? { rule, ...ruleVersionNames(has, lacks), node: withTrait.node, part }
+      ? { rule, node: withTrait.node, part }
       : null;
   if (withTrait.at < withoutTrait.at)
     return has.traits.electionDelay === 'scaled' && lacks.traits.electionDelay === 'fixed'
@@ -114,9 +110,9 @@ const explainTiming: DifferenceRule = (has, lacks) => {
 };
 
 /** Finds each master that came back with another ID, and that only one version marked FAIL and replaced. */
-function findChangedIdFailovers(has: VersionedRun, lacks: VersionedRun): Difference[] {
+function findChangedIdFailovers(has: VersionedRun, lacks: VersionedRun): Behaviour[] {
   if (lacks.traits.strangerFails) return [];
-  return has.notes.flatMap((failed): Difference[] => {
+  return has.notes.flatMap((failed): Behaviour[] => {
     if (failed.type !== 'fail' || failed.by !== 'stranger') return [];
     const node = failed.about;
     const end = has.notes.findLast(
@@ -137,7 +133,7 @@ function findChangedIdFailovers(has: VersionedRun, lacks: VersionedRun): Differe
       ({ type, process }) => process === promoted.process && (type === 'fullResync' || type === 'promoted'),
     );
     const isEmptied = next?.type === 'fullResync' && lacks.lost > has.lost;
-    return [{ rule: 'strangerFails', ...ruleVersionNames(has, lacks), node, isEmptied }];
+    return [{ rule: 'strangerFails', node, isEmptied }];
   });
 }
 
@@ -155,24 +151,15 @@ const explainAbortedFailover: DifferenceRule = (has, lacks) => {
   if (!has.traits.failoverMarksDown || lacks.traits.failoverMarksDown) return null;
   const aborted = has.notes.find(isStaleReplicaAbort);
   const isFailoverCommand = (note: Note): boolean =>
-    note.type === 'command' &&
-    note.process === aborted?.process &&
-    /^SENTINEL FAILOVER /i.test(note.argv.join(' '));
+    note.process === aborted?.process && isCommandLike(note, /^SENTINEL FAILOVER /i);
   const command = aborted && has.notes.findLast((note) => note.n < aborted.n && isFailoverCommand(note));
   if (!command) return null;
   const after = lacks.notes.filter(({ at }) => at >= command.at);
   const choice = after.find(({ type }) => type === '+selected-slave' || type.startsWith('-failover-abort'));
   const promoted = after.find(({ type }) => type === 'becameMaster');
-  return promoted &&
-    choice?.type === '+selected-slave' &&
-    choice.process === command.process &&
-    'about' in aborted
-    ? {
-        rule: 'failoverMarksDown',
-        ...ruleVersionNames(has, lacks),
-        node: aborted.about,
-        heir: promoted.process,
-      }
+  if (!promoted || choice?.type !== '+selected-slave' || choice.process !== command.process) return null;
+  return 'about' in aborted
+    ? { rule: 'failoverMarksDown', node: aborted.about, heir: promoted.process }
     : null;
 };
 
@@ -193,7 +180,7 @@ const explainMigrationRetry: DifferenceRule = (has, lacks) => {
   const hasCommandFailed = ended?.type === 'operatorDone' && !ended.ok;
   const hasFailed = lastIn(lacks) ? lastIn(lacks) === 'slotMigrationFailed' : hasCommandFailed;
   return starts.length === 1 && lastIn(has) === 'slotsTakenOver' && hasFailed
-    ? { rule: 'retriesMigration', ...ruleVersionNames(has, lacks) }
+    ? { rule: 'retriesMigration' }
     : null;
 };
 
@@ -217,7 +204,7 @@ const explainOpenSlot: DifferenceRule = (has, lacks) => {
   );
   if (!withTrait?.context?.inherited || !withoutTrait || lacks.traits.replicatesOpenSlots) return null;
   return wasLeftOpen(lacks, withoutTrait, withTrait.context.inherited.slot)
-    ? { rule: 'replicatesOpenSlots', ...ruleVersionNames(has, lacks), node: withTrait.process }
+    ? { rule: 'replicatesOpenSlots', node: withTrait.process }
     : null;
 };
 
@@ -269,8 +256,10 @@ export function explainVersionDifference(first: ComparedRun, second: ComparedRun
     explainMigrationRetry,
     explainTiming,
   ]) {
-    const found = rule(a, b) ?? rule(b, a);
-    if (found) return found;
+    const inFirst = rule(a, b);
+    if (inFirst) return { ...inFirst, has: a.name, lacks: b.name };
+    const inSecond = rule(b, a);
+    if (inSecond) return { ...inSecond, has: b.name, lacks: a.name };
   }
   return null;
 }

@@ -59,12 +59,7 @@ export type Fact = { [K in FactKind]: { readonly kind: K; readonly data: FactDat
  */
 export type Role = 'lead' | 'detail' | 'either' | 'extra';
 
-export interface FoundFact<K extends FactKind> {
-  readonly data: FactData[K];
-  readonly role: Role;
-}
-
 export type FactFinder<K extends FactKind> = (
   facts: RunFacts,
   options: SentenceOptions,
-) => FoundFact<K> | null;
+) => { readonly data: FactData[K]; readonly role: Role } | null;

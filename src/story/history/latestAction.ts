@@ -3,7 +3,7 @@ import { isAction } from '../../engine/actions/notes';
 import { ALL_SERVERS } from '../../engine/names';
 import { OPERATOR } from '../../i18n/formatting/wire';
 import { presetNamed } from '../../runs/share/presets';
-import { scriptedInstants } from './scripted';
+import { actorOf, scriptedInstants } from './scripted';
 import { historyOf } from './history';
 import type { RunFacts } from '../state/facts';
 import type { Note } from '../state/run';
@@ -19,7 +19,7 @@ export interface UserAction {
   readonly kind: ActionKind;
   readonly note: Note;
   /** Set for a command from a scenario's script. Its outcome only describes how it was routed. */
-  readonly isScripted?: true;
+  readonly isScripted: boolean;
 }
 
 function kindOf({ type, process }: Note): ActionKind {
@@ -28,26 +28,17 @@ function kindOf({ type, process }: Note): ActionKind {
 }
 
 /**
- * Whether the action was made by chaos (random faults), the scenario's script or the setup of a pasted
- * deployment. A scripted command on a key in a cluster counts as the user's from the instant at which the
- * scenario opens, since the user is meant to watch it.
- */
-function isAutomatic(note: Note, run: RunFacts['run']): boolean {
-  if ('by' in note && note.by === 'chaos') return true;
-  if (!scriptedInstants(run).has(note.at)) return false;
-  const opensAt = (run.preset === null ? null : presetNamed(run.preset)?.from) ?? Infinity;
-  return note.context?.slot === undefined || note.at < opensAt;
-}
-
-/**
- * Returns the user's latest action, or null if there is none or an automatic one has followed it. A run of
- * redis-cli --cluster becomes the latest action again when it succeeds, even if other actions came in
- * between.
+ * Returns the user's latest action, or null if there is none, or one of chaos or of the scenario has followed it.
+ * A run of redis-cli --cluster becomes the latest action again when it succeeds. A scripted command on a key in
+ * a cluster counts as the user's once the scenario has opened, since the user is meant to watch it.
  */
 export function findLatestAction({ notes, run }: Pick<RunFacts, 'notes' | 'run'>): UserAction | null {
   const note = latestActionAmong(notes, (each) => isAction(each) || isJobEnd(each));
-  if (!note || isAutomatic(note, run)) return null;
-  return { kind: kindOf(note), note, ...(scriptedInstants(run).has(note.at) && { isScripted: true }) };
+  if (!note) return null;
+  const actor = actorOf(note, scriptedInstants(run));
+  const opensAt = (run.preset === null ? null : presetNamed(run.preset)?.from) ?? Infinity;
+  const isScripted = actor === 'world' && note.context?.slot !== undefined && note.at >= opensAt;
+  return actor === 'you' || isScripted ? { kind: kindOf(note), note, isScripted } : null;
 }
 
 /**

@@ -5,8 +5,6 @@ import type { RunFacts } from '../state/facts';
 import type { UserAction } from './latestAction';
 
 export interface OutcomeBase {
-  /** Selects the function that puts the outcome into words. */
-  readonly kind: string;
   /**
    * The last note that the outcome covers, such as the end of a run of redis-cli --cluster. Only an event
    * after this note replaces the outcome in the headline. The default is the action's own note.
@@ -14,20 +12,8 @@ export interface OutcomeBase {
   readonly through?: Readonly<Record<'n' | 'at', number>>;
 }
 
-/** The followed key, for sentences that show its state. */
-export interface FollowedKeyOptions {
-  /** The state of the followed key, or null if no key is followed. */
-  readonly keyView: KeyView | null;
-  /** Whether a lesson wrote the key, and the reader has done nothing yet. */
-  readonly isScripted?: boolean | undefined;
-}
-
 /**
  * Returns what has come of an action so far, or null if this finder does not apply. The next finder is then
  * tried, and after the last one the headline describes the situation.
  */
-export type OutcomeFinder<O extends OutcomeBase> = (
-  action: UserAction,
-  facts: RunFacts,
-  keyView: KeyView | null,
-) => O | null;
+export type OutcomeFinder<O> = (action: UserAction, facts: RunFacts, keyView: KeyView | null) => O | null;

@@ -33,8 +33,7 @@ const trouble = (text: HeadlineText, nodes: readonly string[]): FactWords => ({
 
 const describers: { readonly [K in FactKind]: Describer<K> } = {
   situation: (situation, _, words) => describeSituation(situation, words),
-  command: (outcome, facts, words, { keyView = null, isScripted }) =>
-    describeCommandOutcome(outcome, facts, words, { keyView, isScripted }),
+  command: describeCommandOutcome,
   action: describeOutcome,
   lostKeys: (keys, _, words) => trouble(words.key.lostKeys(keys), keys.masters),
   followedKey({ key, news }, facts, words, { keyView, isScripted }) {

@@ -2,7 +2,6 @@
 // that the service goes on. Pure.
 import type { Catalogue } from '../../../i18n';
 import type { ChapterSummary } from '../../../i18n/texts/story/chapters';
-import type { KeyView } from '../../../worker/key/keyView';
 import { chapterText } from '../../chapters/text';
 import { situationOf } from '../../situations';
 import type { Headline } from '../../subjects/shared';
@@ -10,7 +9,6 @@ import { nodesSubject } from '../../subjects/shared';
 import type { RunFacts } from '../../state/facts';
 import { isAllServed } from '../../state/run';
 import type { Note } from '../../state/run';
-import { isLoadDescribed } from './loadOutcome';
 import { serviceLine } from './serviceLine';
 import type { OutcomeBase, OutcomeFinder } from '../../history/outcomeShapes';
 
@@ -26,15 +24,12 @@ export interface GeneralOutcome extends OutcomeBase {
 const AFTERMATH_US = 1_000_000;
 
 /** Whether the situation already describes what the action has done. */
-function isDescribedBySituation(note: Note, facts: RunFacts, keyView: KeyView | null): boolean {
+function isDescribedBySituation(note: Note, facts: RunFacts): boolean {
   const { phase, data } = situationOf(facts);
   switch (note.type) {
     case 'chaosChanged':
     case 'diskStalled':
       return false;
-    case 'workloadChanged':
-    case 'cpuChanged':
-      return isLoadDescribed(note, facts, keyView);
     case 'added':
       return isAllServed(facts) || facts.run.config.lab === true;
     case 'linkChanged':
@@ -44,8 +39,8 @@ function isDescribedBySituation(note: Note, facts: RunFacts, keyView: KeyView | 
   }
 }
 
-export const findGeneralOutcome: OutcomeFinder<GeneralOutcome> = ({ note }, facts, keyView) => {
-  if (isDescribedBySituation(note, facts, keyView)) return null;
+export const findGeneralOutcome: OutcomeFinder<GeneralOutcome> = ({ note }, facts) => {
+  if (isDescribedBySituation(note, facts)) return null;
   if (note.type !== 'diskStalled' && note.type !== 'added') return { kind: 'general', note };
   const stall = note.type === 'diskStalled' ? note.stall : 0;
   return { kind: 'general', note, through: { n: note.n, at: note.at + stall + AFTERMATH_US } };

@@ -97,20 +97,14 @@ function transferBetween(start: Note, end: JobEnd): SlotTransfer {
 
 function failureOf(words: readonly string[], end: JobEnd, facts: RunFacts): JobResult {
   const { lastLine: line = '', newcomer } = end.context ?? {};
-  if (newcomer)
-    return { result: 'failed', tool: toolOf(words), why: 'justJoined', node: newcomer, error: '' };
+  const failure = { result: 'failed', tool: toolOf(words) } as const;
+  if (newcomer) return { ...failure, why: 'justJoined', node: newcomer, error: '' };
   const [why = null, pattern] = refusals.find(([, each]) => each.test(line)) ?? [];
   const address = pattern?.exec(line)?.[1] ?? '';
   const error = /^(?:\*\*\*|\[ERR\]|Could not|>>> Failed|[A-Z]{3,} )/.test(line)
     ? line
     : (MOVE_ERROR.exec(line)?.[1] ?? '');
-  return {
-    result: 'failed',
-    tool: toolOf(words),
-    why,
-    node: serverMeantBy(address, facts) ?? address,
-    error,
-  };
+  return { ...failure, why, node: serverMeantBy(address, facts) ?? address, error };
 }
 
 /**

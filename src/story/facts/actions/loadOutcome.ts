@@ -16,6 +16,7 @@ import { latestNoteOfType } from '../../state/facts';
 import type { RunFacts } from '../../state/facts';
 import { hasConnectionPool } from '../../state/run';
 import type { Note } from '../../state/run';
+import type { GeneralOutcome } from './generalOutcome';
 import { serviceLine } from './serviceLine';
 import type { OutcomeFinder } from '../../history/outcomeShapes';
 
@@ -78,24 +79,16 @@ function isSharingDescribed(facts: RunFacts, keyView: KeyView | null): boolean {
   return !keyHeadline || isMereValue(keyHeadline.news);
 }
 
-/** Whether the situation tells more about reads from replicas: who shares the load, or a stale read. */
-const isReadingDescribed = (note: Note, facts: RunFacts, keyView: KeyView | null): boolean =>
-  isSharingDescribed(facts, keyView) ||
-  (latestNoteOfType(facts.notes, 'staleRead')?.n ?? 0) >= Math.max(note.n, facts.justFrom);
-
 /**
- * Whether the headline should describe the situation, such as an overload that goes on, instead of this
- * change of load.
+ * Finds what came of a change of load. Null if the situation tells more: an overload that goes on or, for reads
+ * from replicas, who shares the load or a stale read.
  */
-export const isLoadDescribed = (note: Note, facts: RunFacts, keyView: KeyView | null): boolean =>
-  isStrained(facts) ||
-  (note.type === 'workloadChanged' &&
-    (note.readFrom ?? 'master') !== 'master' &&
-    isReadingDescribed(note, facts, keyView));
-
-export const findLoadOutcome: OutcomeFinder<LoadOutcome> = ({ note }, facts, keyView) => {
-  const change = isLoadDescribed(note, facts, keyView) ? null : loadChangeOf(note, facts);
-  if (!change) return null;
+export const findLoadOutcome: OutcomeFinder<LoadOutcome | GeneralOutcome> = ({ note }, facts, keyView) => {
+  const readsReplicas = note.type === 'workloadChanged' && (note.readFrom ?? 'master') !== 'master';
+  const isStale = (latestNoteOfType(facts.notes, 'staleRead')?.n ?? 0) >= Math.max(note.n, facts.justFrom);
+  if (isStrained(facts) || (readsReplicas && (isStale || isSharingDescribed(facts, keyView)))) return null;
+  const change = loadChangeOf(note, facts);
+  if (!change) return { kind: 'general', note };
   const demands = demandOnMasters(facts.nodes, facts);
   const demand =
     change.change === 'hot'

@@ -10,7 +10,7 @@ import type { Headline } from '../../subjects/shared';
 import { describeSituation } from '../../situations/words';
 import { isStrained } from '../../situations/anyDeployment/load';
 import { nodesSubject, replicationLinkSubject } from '../../subjects/shared';
-import { findCommandEnd } from '../../commands/commands';
+import { findCommandEnd, isCommandLike } from '../../commands/commands';
 import { keyText } from '../../commands/text';
 import { isPromotion } from '../../state/facts';
 import type { RunFacts } from '../../state/facts';
@@ -30,29 +30,23 @@ export type MemberOutcome = OutcomeBase & { readonly kind: 'member'; readonly no
  */
 const UNTIL_NOW = { n: Number.MAX_SAFE_INTEGER, at: Number.MAX_SAFE_INTEGER };
 
-const isCommand = (note: Note, pattern: RegExp): boolean =>
-  note.type === 'command' && pattern.test(note.argv.join(' '));
-
-/** Whether all keys are served, and no fault or loss has followed the note. */
+/** Whether all keys are served, and no fault, promotion or loss has followed the note. */
 function hasGoneWell({ n, at }: Note, facts: RunFacts): boolean {
   const { notes, nodes, atRisk } = facts;
   const hasLostKeys = nodes.some(({ keyLosses = [] }) => keyLosses.some((loss) => loss.at >= at));
   const hasTrouble = notes.some(
-    (note) => note.n > n && (isProcessOrLinkLoss(note) || note.type === 'writeLost'),
+    (note) => note.n > n && (isProcessOrLinkLoss(note) || isPromotion(note) || note.type === 'writeLost'),
   );
   return isAllServed(facts) && atRisk === 0 && !isStrained(facts) && !hasLostKeys && !hasTrouble;
 }
 
-const hasPromotionSince = ({ n }: Note, { notes }: RunFacts): boolean =>
-  notes.some((note) => note.n > n && isPromotion(note));
-
 /** Finds a server that REPLICAOF has given a master, and that is in sync with it. */
 export const findReplicaOutcome: OutcomeFinder<MemberOutcome> = ({ note }, facts) => {
-  if (!isCommand(note, /^(?:replicaof|slaveof) \S+ \d+$/i) || !hasGoneWell(note, facts)) return null;
+  if (!isCommandLike(note, /^(?:replicaof|slaveof) \S+ \d+$/i) || !hasGoneWell(note, facts)) return null;
   const changes = facts.notes.filter(({ n, type }) => n > note.n && type === 'becameReplica');
   const replica = facts.nodes.find(({ name }) => changes.length === 1 && name === changes[0]?.process);
   const { phase } = situationOf(facts);
-  const isSettled = (phase === 'calm' || phase === 'outcome') && !hasPromotionSince(note, facts);
+  const isSettled = phase === 'calm' || phase === 'outcome';
   return replica?.master && isUp(replica) && replica.linkUp && replica.prospects?.feed === 'open' && isSettled
     ? { kind: 'member', change: 'replicated', node: replica.name, master: replica.master, through: UNTIL_NOW }
     : null;
@@ -63,14 +57,14 @@ export const findUpgradeOutcome: OutcomeFinder<MemberOutcome> = ({ note }, facts
   if (note.type !== 'restarted' || !isVersion(note.version) || !hasGoneWell(note, facts)) return null;
   const { type } = situationOf(facts).data;
   const version = versionName(note.version);
-  return (type === 'recovered' || type === 'well') && !hasPromotionSince(note, facts)
+  return type === 'recovered' || type === 'well'
     ? { kind: 'member', change: 'upgraded', node: note.process, version, through: UNTIL_NOW }
     : null;
 };
 
 /** Finds a client whose first command has given it a name, which is how the "+" menu adds one. */
 export const findNewClientOutcome: OutcomeFinder<MemberOutcome> = ({ note }, { notes }) => {
-  if (note.type !== 'command' || !isClientName(note.process) || !isCommand(note, /^CLIENT SETNAME \w+$/))
+  if (note.type !== 'command' || !isClientName(note.process) || !isCommandLike(note, /^CLIENT SETNAME \w+$/))
     return null;
   const end = findCommandEnd(note, notes);
   const isFirst =

@@ -9,6 +9,7 @@ import { replyText } from '../../../i18n/formatting/wire';
 import type { Headline } from '../../subjects/shared';
 import { nodesSubject, requestSubject } from '../../subjects/shared';
 import { WHOLE_WORLD_SUBJECT } from '../../subjects/subject';
+import { isConfigRewrite } from '../../commands/commands';
 import type { CommandNote } from '../../commands/commands';
 import { keyTextWithin } from '../../commands/text';
 import { memoryUseOf } from '../../state/demand';
@@ -59,9 +60,6 @@ export function settingPairsOf(note: Note): Pair[] {
   return words.flatMap((word, at): Pair[] => (at % 2 ? [[words[at - 1]?.toLowerCase() ?? '', word]] : []));
 }
 
-const isRewrite = (note: Note): boolean =>
-  note.type === 'command' && note.argv.join(' ') === 'CONFIG REWRITE';
-
 /**
  * Returns the CONFIG SET or SENTINEL SET commands of the button press whose last note is `last`. A menu sends
  * the same parameters to several servers, and may add a CONFIG REWRITE. Empty if the page only repeats
@@ -69,7 +67,7 @@ const isRewrite = (note: Note): boolean =>
  */
 export function settingCommandsOf(last: Note, notes: readonly Note[]): readonly CommandNote[] {
   const press = notes.filter((note) => note.at === last.at && note.n <= last.n && isAction(note));
-  const set = isRewrite(last) ? press.at(-2) : last;
+  const set = isConfigRewrite(last) ? press.at(-2) : last;
   if (set?.type !== 'command' || settingPairsOf(set).length === 0) return [];
   if (set.process === ALL_SERVERS)
     return press.some(({ type }) => type === 'added' || type === 'restarted') ? [] : [set];
@@ -106,7 +104,7 @@ export const findSettingOutcome: OutcomeFinder<SettingOutcome> = ({ kind, note }
       ? { nodes: errors.map(({ from }) => from).toSorted(inOrder), error: replyText(errors[0].reply) }
       : null,
     memory: isLimit ? memoryUseOf(facts.nodes.filter(({ name }) => nodes.includes(name))) : null,
-    isUnsaved: !areSentinels && nodes.length > 0 && !isRewrite(note),
+    isUnsaved: !areSentinels && nodes.length > 0 && !isConfigRewrite(note),
   };
 };
 
