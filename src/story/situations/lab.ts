@@ -4,15 +4,11 @@ import type { LabSituation } from '../../i18n/texts/story/lab';
 import { isAllWritable, isUp, namesOf } from '../state/run';
 import type { NodeView } from '../state/run';
 import type { RunFacts } from '../state/facts';
-import { WHOLE_WORLD_SUBJECT } from '../subjects/subject';
 import { nodesSubject, requestSubject } from '../subjects/shared';
 import type { SubjectTable } from '../subjects/shared';
 
-/** The subject of each lab situation: the nodes that the picture emphasises. */
+/** The subjects of the lab situations that need their own: the nodes that the picture emphasises. */
 export const labSubjects: SubjectTable<LabSituation> = {
-  empty: () => WHOLE_WORLD_SUBJECT,
-  forming: () => WHOLE_WORLD_SUBJECT,
-  waiting: ({ node }) => nodesSubject(node),
   apart: ({ nodes }) => requestSubject(nodes),
   few: ({ nodes }) => requestSubject(nodes),
   sharedId: ({ one, other }) => nodesSubject(one, other),

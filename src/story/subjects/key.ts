@@ -9,9 +9,8 @@ const holdersSubject = ({ master, differingCopy, otherHolders }: ValueHolders) =
   requestSubject(master, differingCopy?.node, otherHolders);
 
 /**
- * The function that returns the subject, for each type of fact ("news") about the followed key. `master` is
- * the key's current master. `nodesSubject` emphasises only nodes; `requestSubject` also highlights clients'
- * requests, and `replicationLinkSubject` the link from `master` to the replica `node`.
+ * The function that returns the subject, for each type of fact ("news") about the followed key that needs
+ * its own. `master` is the key's current master.
  */
 export const keySubjects: SubjectTable<KeyNews> = {
   // The user has just set the key, or it simply has a value.
@@ -23,16 +22,6 @@ export const keySubjects: SubjectTable<KeyNews> = {
   stale: (news) => ({ ...replicationLinkSubject(news), message: 'request' }),
   // Two masters have different values (split brain).
   rivals: ({ master, node: otherMaster }) => nodesSubject(master, otherMaster),
-  // The write has survived a failover, or a restart.
-  promoted: ({ master }) => nodesSubject(master),
-  loaded: ({ master }) => nodesSubject(master),
-  // The master lacks an acknowledged write. It is gone for good, or (`missed`) may still be on another server.
-  lost: ({ master, by: acknowledgedBy }) => nodesSubject(master, acknowledgedBy),
-  missed: ({ master, by: acknowledgedBy }) => nodesSubject(master, acknowledgedBy),
-  // The master lacks what a script wrote before it failed.
-  undone: ({ master }) => nodesSubject(master),
   // The master has no such key.
-  expired: ({ master }) => nodesSubject(master),
-  evicted: ({ node: evictedBy, master }) => nodesSubject(evictedBy, master),
   absent: ({ master, differingCopy }) => requestSubject(master, differingCopy?.node),
 };

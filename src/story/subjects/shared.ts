@@ -15,9 +15,9 @@ export interface Headline extends SentenceWithSubject {
   readonly tone: Tone;
 }
 
-/** A table that has, for each type of situation, the function that returns its subject. */
+/** The functions that return the subject, for the types of situation that need more than `namedSubject`. */
 export type SubjectTable<S extends { readonly type: string }> = {
-  readonly [K in S['type']]: (situation: Extract<S, { readonly type: K }>, facts: RunFacts) => Subject;
+  readonly [K in S['type']]?: (situation: Extract<S, { readonly type: K }>, facts: RunFacts) => Subject;
 };
 
 type Names = readonly (string | null | undefined | readonly string[])[];
@@ -80,7 +80,7 @@ export const writesAtRiskSubject = ({ nodes }: RunFacts): Subject =>
   );
 
 /** The subject functions for the situations that occur both in a cluster and in a world without slots. */
-export const sharedSubjects: SubjectTable<Extract<Situation, { type: SharedSituationType }>> = {
+export const sharedSubjects = {
   cutLine({ from, to }) {
     const [here] = from;
     const [there] = to;
@@ -101,19 +101,11 @@ export const sharedSubjects: SubjectTable<Extract<Situation, { type: SharedSitua
   repeatedCopy: resyncSubject,
   unreadableCopy: resyncSubject,
   wrongPassword: replicationLinkSubject,
-};
+} satisfies SubjectTable<Situation>;
 
-type SharedSituationType =
-  | 'cutLine'
-  | 'outage'
-  | 'strained'
-  | 'balanced'
-  | 'awaitsCopy'
-  | 'copying'
-  | 'resynced'
-  | 'repeatedCopy'
-  | 'unreadableCopy'
-  | 'wrongPassword';
+/** The usual subject: the processes that the situation names. If it names none, that is the whole world. */
+const namedSubject = ({ replica, node, nodes, master, by }: Readonly<Record<string, Names[number]>>) =>
+  nodesSubject(replica, node, nodes, master, by);
 
 /**
  * Looks up the subject of a situation in its table. Names of clients and addresses are dropped, since a
@@ -124,10 +116,8 @@ export function lookUpSubject<S extends { readonly type: string }>(
   situation: S,
   facts: RunFacts,
 ): Subject {
-  const subject = (table[situation.type as S['type']] as (situation: S, facts: RunFacts) => Subject)(
-    situation,
-    facts,
-  );
+  const subjectOf = table[situation.type as S['type']] as ((of: S, facts: RunFacts) => Subject) | undefined;
+  const subject = subjectOf ? subjectOf(situation, facts) : namedSubject(situation);
   const names = new Set([...facts.nodes, ...facts.sentinels].map(({ name }) => name));
   const nodes = subject.nodes.filter((name) => names.has(name));
   if (nodes.length === subject.nodes.length) return subject;

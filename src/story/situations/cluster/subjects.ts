@@ -2,7 +2,6 @@
 // The nodes that the headline names come first. Pure.
 import type { Situation } from '../../../i18n';
 import { isUp, namesOf } from '../../state/run';
-import { WHOLE_WORLD_SUBJECT } from '../../subjects/subject';
 import type { Subject } from '../../subjects/subject';
 import { isSlotOwner, findServerByName } from '../anyDeployment/nodes';
 import { replacedMasterOf } from './outcome';
@@ -51,67 +50,42 @@ const slotTransferSubject: typeof slotMoveSubject = ({ from, to }, facts) => ({
   ...(from && to && { link: [from, to] }),
 });
 
-/**
- * The function that returns the subject, for each type of situation. i18n/texts/story/situation.ts explains the types and
- * their fields.
- */
+/** The subjects of the situations that need their own. i18n/texts/story/situation.ts has the types. */
 export const clusterSubjects: SubjectTable<Situation> = {
   ...sharedSubjects,
-  quiet: () => WHOLE_WORLD_SUBJECT,
-  ready: () => WHOLE_WORLD_SUBJECT,
   unformed: () => gossipSubject(),
-  unowned: () => WHOLE_WORLD_SUBJECT,
-  recovered: () => WHOLE_WORLD_SUBJECT,
-  nobodyLeft: () => WHOLE_WORLD_SUBJECT,
   lagging: ({ replicas, masters, node, master, behind }, facts) =>
     behind > 0
       ? { ...replicationLinkSubject({ node, master }), ...nodesSubject(node, master, replicas) }
       : replicasSubject(replicas, masters, facts),
   unfed: replicationLinkSubject,
-  unnoticed: ({ nodes }) => nodesSubject(nodes),
   suspected: ({ node }, facts) =>
     nodesSubject(
       node,
       votingMasters(facts).filter((name) => findServerByName(facts, node)?.suspectedBy.includes(name)),
     ),
   failed: ({ nodes }, facts) => nodesSubject(nodes, replicasOf(nodes, facts)),
-  undecided: ({ node }) => nodesSubject(node),
   stranded: ({ heir, node }) => nodesSubject(heir, node),
   asksVotes: ({ nodes, masters }, facts) => voteSubject(nodes, masters, votingMasters(facts)),
   retry: ({ replica, node }, facts) => voteSubject(replica, node, votingMasters(facts)),
-  newAddresses: ({ nodes }) => nodesSubject(nodes),
   noQuorum: ({ nodes }, facts) => nodesSubject(nodes, votingMasters(facts)),
-  minority: ({ nodes }) => nodesSubject(nodes),
   noReplica: ({ nodes }, facts) => nodesSubject(nodes, replicasOf(nodes, facts)),
-  replicaCutOff: ({ replica, node }) => nodesSubject(replica, node),
-  dataTooOld: ({ replica, node }) => nodesSubject(replica, node),
-  forbidden: ({ replica, node }) => nodesSubject(replica, node),
   forgotten: ({ node, by }) => gossipSubject(node, by),
   switchover: ({ nodes }, facts) => promotionSubject(nodes, facts),
   promoted: ({ nodes }, facts) => promotionSubject(nodes, facts),
-  returning: ({ node }) => nodesSubject(node),
-  twoMasters: ({ node, master }) => nodesSubject(node, master),
   rejoined: replicationLinkSubject,
   manualFailover: replicationLinkSubject,
-  handedOver: ({ node, master }) => nodesSubject(node, master),
   notHandedOver: replicationLinkSubject,
   moving: slotTransferSubject,
   migrating: slotTransferSubject,
   openSlot: slotMoveSubject,
   drained: replicationLinkSubject,
   reset: ({ node, heir }) => nodesSubject(node, heir),
-  separate: ({ node }) => nodesSubject(node),
   newcomer: ({ node }) => gossipSubject(node),
   follows: replicationLinkSubject,
   redirected: ({ by, to }) => requestSubject(by, to),
-  doubted: ({ nodes }) => nodesSubject(nodes),
   unsynced: resyncSubject,
   replicaAway: ({ nodes, masters }) => nodesSubject(nodes, masters),
-  orphaned: ({ node, master }, { nodes }) =>
-    nodesSubject(
-      node,
-      master,
-      nodes.flatMap((one) => (one.master === master ? one.name : [])),
-    ),
+  orphaned: ({ node, master }, facts) => nodesSubject(node, master, replicasOf([master], facts)),
   clusterDown: ({ nodes }) => requestSubject(nodes),
 };

@@ -22,23 +22,14 @@ const masterWatchedBy = (sentinel: string, { sentinels }: RunFacts) =>
 const sentinelsSuspecting = (node: string, { nodes }: RunFacts) =>
   nodes.find(({ name }) => name === node)?.suspectedBy;
 
-/**
- * The function that returns the subject, for each type of situation. i18n/texts/story/slotlessSituation.ts explains the
- * types and their fields.
- */
+/** The subjects of the situations that need their own. i18n/texts/story/slotlessSituation.ts has the types. */
 export const slotlessSubjects: SubjectTable<SlotlessSituation> = {
   ...sharedSubjects,
   watched: () => WHOLE_WORLD_SUBJECT,
-  well: () => WHOLE_WORLD_SUBJECT,
   // A server by itself has nothing to show but its requests.
   alone: ({ node }) => requestSubject(node),
   copied: ({ node, replicas: count }) => (count === 0 ? requestSubject(node) : WHOLE_WORLD_SUBJECT),
-  unwatched: ({ node }) => nodesSubject(node),
-  noPassword: ({ node, by }) => nodesSubject(node, by),
-  unnoticed: ({ node, by }) => nodesSubject(node, by),
   sdown: ({ node, by }, facts) => nodesSubject(node, by, sentinelsSuspecting(node, facts)),
-  noQuorum: ({ node, by }) => nodesSubject(node, by),
-  doubted: ({ node, by }) => nodesSubject(node, by),
   odown: ({ node, alone }, facts) => nodesSubject(node, alone, sentinelsSuspecting(node, facts)),
   leader: ({ sentinel, node, alone }, facts) =>
     voteSubject(sentinel, node, alone, runningSentinelNames(facts)),
@@ -51,15 +42,11 @@ export const slotlessSubjects: SubjectTable<SlotlessSituation> = {
   noReplica: ({ node }, facts) => nodesSubject(node, replicaNames(facts)),
   delayed: ({ node }, facts) => nodesSubject(node, runningSentinelNames(facts)),
   misdirected: ({ node }, facts) => nodesSubject(node, runningSentinelNames(facts)),
-  sentinelAway: ({ nodes }) => nodesSubject(nodes),
   ignored: ({ node, master }) => requestSubject(node, master),
   tilt: ({ sentinel }) => nodesSubject(sentinel),
-  returning: ({ node, master }) => nodesSubject(node, master),
   silent: ({ node, all, awaited }) => nodesSubject(awaited?.node, node, all),
   oldAddress: ({ node, master }) => requestSubject(node, master),
-  noMaster: ({ node }) => nodesSubject(node),
   awaitsHeir: ({ node, heir }) => nodesSubject(node, heir),
-  twoMasters: ({ nodes }) => nodesSubject(nodes),
   starting: ({ node, keepers }) => nodesSubject(node, keepers),
   back: ({ node, keepers }) => nodesSubject(node, keepers),
   promoted: ({ node, others }, { nodes }) =>
@@ -70,5 +57,4 @@ export const slotlessSubjects: SubjectTable<SlotlessSituation> = {
   connecting: resyncSubject,
   unfed: ({ nodes, master }, facts) => replicasSubject(nodes, [master], facts),
   serverAway: ({ nodes, master, behind }) => nodesSubject(nodes, master, behind),
-  spare: ({ node }) => nodesSubject(node),
 };
