@@ -56,6 +56,16 @@ export const notesOfType = <K extends NoteType>(
   ...types: readonly K[]
 ): (Note & { readonly type: K })[] =>
   notes.filter((note): note is Note & { readonly type: K } => types.some((type) => type === note.type));
+/** Returns a summarizer that needs only the chapter's first note of this type, and says nothing without one. */
+export const fromFirstNote =
+  <K extends NoteType, S>(
+    type: K,
+    summarize: (note: Note & { readonly type: K }, chapter: DraftChapter) => S,
+  ) =>
+  (chapter: DraftChapter): S | null => {
+    const [note] = notesOfType(chapter, type);
+    return note ? summarize(note, chapter) : null;
+  };
 export const hasNoteOfType = ({ notes }: DraftChapter, type: NoteType): boolean =>
   notes.some((note) => note.type === type);
 /** Returns the names without duplicates, in natural order: n2 before n10. */

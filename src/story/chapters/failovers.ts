@@ -1,7 +1,7 @@
 // Computes the summaries of the chapters of a failover, in a cluster and with sentinels. Pure.
 import { wasNever } from '../../i18n/formatting/format';
 import type { Note } from '../state/run';
-import { notesOfType, distinctNames, hasNoteOfType, processesOf } from './chapter';
+import { notesOfType, distinctNames, fromFirstNote, hasNoteOfType, processesOf } from './chapter';
 import type { DraftChapter, NoteChapterType, ChapterSummarizer, ChapterSummarizers } from './chapter';
 
 /**
@@ -122,31 +122,21 @@ export const failoverSummarizers = {
       ? { node: chapter.about, heir: first.owner, count: first.context?.stranded ?? 0, down }
       : null;
   },
-  standsNot(chapter) {
-    const [note] = notesOfType(chapter, 'electionRefused');
-    if (!note) return null;
-    return {
-      node: note.process,
-      why: note.why === 'dataTooOld' && wasNever(note.age) ? 'neverSynced' : note.why,
-    };
-  },
+  standsNot: fromFirstNote('electionRefused', (note) => ({
+    node: note.process,
+    why: note.why === 'dataTooOld' && wasNever(note.age) ? 'neverSynced' : note.why,
+  })),
   replaced(chapter) {
     const [note] = notesOfType(chapter, 'demoted', 'becameReplica');
     if (note?.type === 'becameReplica') return { node: note.process, master: note.master, how: 'converted' };
     const how = note?.context?.isManual ? 'planned' : note?.context?.isDrained ? 'drained' : 'failed';
     return note ? { node: note.process, master: note.master, how } : null;
   },
-  converted(chapter) {
-    const [note] = notesOfType(chapter, 'becameReplica');
-    return note ? { node: note.process, master: note.master } : null;
-  },
-  ordered(chapter) {
-    const [note] = notesOfType(chapter, 'manualFailoverStarted');
+  converted: fromFirstNote('becameReplica', ({ process, master }) => ({ node: process, master })),
+  ordered: fromFirstNote('manualFailoverStarted', ({ process: node, master, how, byMaster }, chapter) => {
     const timedOut = hasNoteOfType(chapter, 'manualFailoverTimedOut');
-    if (!note) return null;
-    const { process: node, master, how, byMaster } = note;
     return { node, master, how, timedOut, ...(byMaster && { byMaster }) };
-  },
+  }),
   missed(chapter) {
     const { symptom = 'silence', quorum = 1, quorumsDiffer, othersAgree } = chapter.notes[0].context ?? {};
     const by = processesOf(notesOfType(chapter, '+sdown'));
@@ -159,12 +149,10 @@ export const failoverSummarizers = {
     const notes = notesOfType(chapter, '+sdown');
     return { by: processesOf(notes), nodes: distinctNames(notes.map(({ about }) => about)) };
   },
-  down(chapter) {
-    const [note] = notesOfType(chapter, '+odown');
-    if (!note) return null;
+  down: fromFirstNote('+odown', (note) => {
     const whose = note.context?.quorumsDiffer && { whose: note.process };
     return { node: note.about, have: note.count, quorum: note.quorum, ...whose };
-  },
+  }),
   lead(chapter) {
     const heard = notesOfType(chapter, 'leaderVoteReceived').filter((vote) => vote.for === chapter.about);
     const yes = distinctNames([
@@ -179,10 +167,7 @@ export const failoverSummarizers = {
       step: hasNoteOfType(chapter, '+elected-leader') ? 'won' : isLost ? 'expired' : undecided,
     };
   },
-  forced(chapter) {
-    const [note] = notesOfType(chapter, '+try-failover');
-    return note ? { by: note.process, master: note.about } : null;
-  },
+  forced: fromFirstNote('+try-failover', ({ process, about }) => ({ by: process, master: about })),
   chosen(chapter) {
     const [note] = notesOfType(chapter, '+selected-slave');
     const [promoted] = notesOfType(chapter, 'becameMaster');

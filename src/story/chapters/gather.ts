@@ -4,11 +4,17 @@ import type { NoteOf } from '../../i18n/catalogue';
 import { secondsAndTenths } from '../../i18n/formatting/format';
 import { OPERATOR } from '../../i18n/formatting/wire';
 import type { Note } from '../state/run';
-import { notesOfType, hasNoteOfType } from './chapter';
+import { hasNoteOfType } from './chapter';
 import type { DraftChapter, NoteChapterType } from './chapter';
 import { isConversion } from './growth';
 import { isAnotherMove, isTooLateForChapter, findChapterNaming } from './lateNotes';
-import { initialGatherState, isSetupNote, openChapterKey, updateGatherState } from './gatherState';
+import {
+  initialGatherState,
+  isOperatorsWork,
+  isSetupNote,
+  openChapterKey,
+  updateGatherState,
+} from './gatherState';
 import type { GatherState } from './gatherState';
 import { chapterPlacesOf } from './place';
 import type { ChapterPlace } from './chapterPlace';
@@ -90,10 +96,6 @@ const closesAtFault = ({ type, about }: DraftChapter, hit: readonly string[]): b
   ((type === 'suspected' || type === 'missed') && hit.includes(about));
 
 const stopsOperator = ({ type, process }: Note): boolean => type === 'killed' && process === OPERATOR;
-const isOperatorsWork = (chapter: DraftChapter, { byHand }: GatherState): boolean =>
-  notesOfType(chapter, 'slotOpened', 'slotsAssigned', 'migrationFailed').some(
-    ({ causes }) => !causes.some((n) => byHand.has(n)),
-  );
 
 /**
  * Returns a test for the slot-move chapters that close when redis-cli starts, ends or is killed, or null for

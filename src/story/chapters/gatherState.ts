@@ -3,6 +3,7 @@
 import { isAction, isProcessEnd } from '../../engine/actions/notes';
 import { isNodeName } from '../../engine/names';
 import type { Note } from '../state/run';
+import { notesOfType } from './chapter';
 import type { DraftChapter, NoteChapterType } from './chapter';
 
 /**
@@ -105,6 +106,12 @@ export const isSetupNote = ({ setUp, scripted }: GatherState, note: Note): boole
   (SETUP_NOTE_TYPES.has(note.type) && scripted.has(note.at) && !isStoryCommand(note)) ||
   note.causes.some((cause) => setUp.has(cause));
 
+/** Whether redis-cli --cluster has made any step of the chapter's slot move. */
+export const isOperatorsWork = (chapter: DraftChapter, { byHand }: GatherState): boolean =>
+  notesOfType(chapter, 'slotOpened', 'slotsAssigned', 'migrationFailed').some(
+    ({ causes }) => !causes.some((n) => byHand.has(n)),
+  );
+
 /** Whether no node is dead, frozen or cut off from the majority. */
 export const areAllNodesReachable = ({ stopped, isolated }: GatherState): boolean =>
   stopped.size === 0 && isolated.size === 0;
@@ -132,12 +139,6 @@ function trackLeader(announced: Map<string, string>, { type, process, context }:
     announced.delete(process);
 }
 
-function trackAgreement(agreed: Set<string>, note: Note): void {
-  if (note.type === 'fail') agreed.add(note.about);
-  else if (note.type === 'failCleared' || note.type === 'pfailCleared') agreed.delete(note.about);
-  else if (note.type === 'restarted' || note.type === 'thawed') agreed.delete(note.process);
-}
-
 function trackUserActions({ past, scripted }: GatherState, note: Note): void {
   if (['slotOpened', 'slotsAssigned', 'slotsTakenOver'].includes(note.type)) past.add('resharded');
   else if (isAction(note) && note.type !== 'workloadChanged' && !scripted.has(note.at)) past.add('acted');
@@ -161,7 +162,6 @@ export function updateGatherState(state: GatherState, note: Note): void {
   forgetSuccessors(state, note);
   trackMajority(outnumbered, note);
   trackRefusal(state, note);
-  trackAgreement(state.agreed, note);
   trackUserActions(state, note);
   trackLeader(state.announced, note);
   switch (note.type) {
@@ -175,8 +175,10 @@ export function updateGatherState(state: GatherState, note: Note): void {
     case 'thawed':
       stopped.delete(note.process);
       declared.delete(note.process);
+      state.agreed.delete(note.process);
       break;
     case 'fail':
+      state.agreed.add(note.about);
       if (stopped.has(note.about)) declared.add(note.about);
       break;
     case 'cut':
@@ -194,6 +196,7 @@ export function updateGatherState(state: GatherState, note: Note): void {
     case 'failCleared':
     case '-sdown':
       suspected.delete(note.about);
+      if (note.type !== '-sdown') state.agreed.delete(note.about);
       break;
     case 'command':
     case 'typed':

@@ -8,6 +8,7 @@ import type { NodeView, Note, RunInfo } from '../state/run';
 import type { Chapter } from './chapter';
 import { withCommandDetails } from './commandDetails';
 import { withEndTime } from './endTimes';
+import { serversOf } from './forecastTypes';
 import { gatherChapters } from './gather';
 import { strainChapters, withRemedies } from './load';
 import { withNewClient, withVersionChanges } from './presses';
@@ -30,17 +31,8 @@ export function chaptersOf(notes: readonly Note[], run: StoryInput['run']): read
   const scripted = scriptedInstants(run);
   const chapters = gatherChapters(notes, scripted).flatMap((gathered) => {
     const summary = summarizeChapter(gathered, scripted);
-    const { type, notes: chapterNotes } = gathered;
-    return summary
-      ? [
-          {
-            key: `${type} ${chapterNotes[0].n}`,
-            at: chapterTimeOf(gathered, summary),
-            notes: chapterNotes,
-            summary,
-          },
-        ]
-      : [];
+    const key = `${gathered.type} ${gathered.notes[0].n}`;
+    return summary ? { key, at: chapterTimeOf(gathered, summary), notes: gathered.notes, summary } : [];
   });
   const typed = run.config?.lab ? [] : terminalChapters(notes, scripted); // in the lab, the screen is the record
   const growth = growthChapters(notes);
@@ -143,7 +135,7 @@ export function withLostWriteCounts(
   nodes: readonly NodeView[],
 ): readonly Chapter[] {
   const starts = chapters.flatMap(({ summary }) => (summary.type === 'lost' ? summary.before : []));
-  const recoveries = nodes.flatMap((node) => (node.role === 'sentinel' ? [] : (node.recoveries ?? [])));
+  const recoveries = serversOf(nodes).flatMap((node) => node.recoveries ?? []);
   const recoveredBefore = (losses: number): number =>
     recoveries.reduce((sum, { lossesBefore, writes }) => sum + (lossesBefore < losses ? writes : 0), 0);
   const firstCommand = chapters.find(({ summary }) => summary.type === 'asked' && summary.by === 'you');
@@ -163,10 +155,8 @@ export function withLostWriteCounts(
 
 /** Adds a chapter for each loss of keys that the run began with. The engine makes no note for such a loss. */
 export function withKeyLosses(chapters: readonly Chapter[], nodes: readonly NodeView[]): readonly Chapter[] {
-  const losses = nodes
-    .flatMap((node) =>
-      (node.role === 'sentinel' ? [] : (node.keyLosses ?? [])).map((loss) => ({ ...loss, node: node.name })),
-    )
+  const losses = serversOf(nodes)
+    .flatMap(({ name, keyLosses = [] }) => keyLosses.map((loss) => ({ ...loss, node: name })))
     .toSorted((a, b) => a.at - b.at)
     .map(({ at, node, keys }, rank): Chapter => ({
       key: `keysLost ${node} ${at}`,
@@ -203,8 +193,8 @@ export function withConditions(
   // An exiting process is busy, too, but its exit already has a chapter.
   const isEnding = (name: string, from: number): boolean =>
     chapters.some(({ at, summary }) => at === from && summary.type === 'ended' && summary.node === name);
-  const conditions = nodes.flatMap((node) =>
-    (node.role === 'sentinel' ? [] : (node.history ?? []))
+  const conditions = serversOf(nodes).flatMap((node) =>
+    (node.history ?? [])
       .filter(
         ({ from, condition }) =>
           !isEnding(node.name, from) && !(condition === 'overloaded' && hasConnectionPool(config)),
@@ -223,7 +213,7 @@ export function withConditions(
     from !== undefined && at >= from && at <= (until ?? from + 1_000_000);
   const more = [
     ...conditions.filter((chapter) => !isDuringConversion(chapter)),
-    ...strainChapters(nodes.filter((node) => node.role !== 'sentinel')),
+    ...strainChapters(serversOf(nodes)),
   ];
   return more.length === 0 ? chapters : [...chapters, ...more].toSorted(byTime);
 }

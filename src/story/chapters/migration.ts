@@ -5,30 +5,21 @@ import type { MigrationNote } from '../../i18n/texts/story/migration';
 import type { Note } from '../state/run';
 import { notesOfType } from './chapter';
 import type { DraftChapter, ChapterSummarizer } from './chapter';
+import { begins, joinsChapter } from './chapterPlace';
+import type { ChapterPlace } from './chapterPlace';
 import { latestOpenChapter } from './gatherState';
 import type { GatherState } from './gatherState';
-
-interface MigrationChapterPlace {
-  readonly type: 'migration';
-  readonly about: string;
-  readonly how: 'joins' | 'begins';
-}
 
 /**
  * Chooses the chapter for a note of an atomic slot migration. The note joins the last chapter about the same
  * slots if it continues that chapter's step. Otherwise it begins a new chapter, except that a write pause or
  * the deletion of moved keys gets none.
  */
-export function migrationPlace(
-  note: NoteOf<MigrationNote>,
-  state: GatherState,
-): MigrationChapterPlace | null {
+export function migrationPlace(note: NoteOf<MigrationNote>, state: GatherState): ChapterPlace | null {
   const last = latestOpenChapter(state, 'migration', ({ about }) => about === note.slots);
-  const place = { type: 'migration', about: note.slots } as const;
-  if (last && continuesMigrationStep(note, last.notes[0])) return { ...place, how: 'joins' };
-  return note.type === 'slotMigrationPaused' || note.type === 'slotsTrimmed'
-    ? null
-    : { ...place, how: 'begins' };
+  if (last && continuesMigrationStep(note, last.notes[0])) return joinsChapter(last);
+  const isMinor = note.type === 'slotMigrationPaused' || note.type === 'slotsTrimmed';
+  return isMinor ? null : begins('migration', note.slots);
 }
 
 /** The time within which the source's and the target's reports of a failed migration share a chapter. */

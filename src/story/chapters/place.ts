@@ -5,9 +5,8 @@ import type { NoteOf } from '../../i18n/catalogue';
 import type { ActionNote } from '../../engine/record';
 import { OPERATOR } from '../../i18n/formatting/wire';
 import type { Note, NoteType } from '../state/run';
-import { notesOfType } from './chapter';
 import type { NoteChapterType } from './chapter';
-import { openChapterKey, latestOpenChapter } from './gatherState';
+import { isOperatorsWork, openChapterKey, latestOpenChapter } from './gatherState';
 import type { GatherState } from './gatherState';
 import { settlesSlotClaim } from './slotClaim';
 import { migrationPlace } from './migration';
@@ -157,10 +156,9 @@ function assignedPlace(note: NoteOf<'slotsAssigned'>, state: GatherState): Place
  * Chooses the chapter for the note that redis-cli --cluster has ended: that of the open slot move. Returns
  * null if there is none, or if that move was made entirely by hand.
  */
-function operatorEndPlace(_: Note, { open, byHand }: GatherState): ChapterPlace | null {
-  const chapter = open.get(openChapterKey(joins('moved')));
-  const steps = chapter ? notesOfType(chapter, 'slotOpened', 'slotsAssigned', 'migrationFailed') : [];
-  return steps.every(({ causes }) => causes.some((n) => byHand.has(n))) ? null : joins('moved');
+function operatorEndPlace(_: Note, state: GatherState): ChapterPlace | null {
+  const chapter = state.open.get(openChapterKey(joins('moved')));
+  return chapter && isOperatorsWork(chapter, state) ? joins('moved') : null;
 }
 
 /**

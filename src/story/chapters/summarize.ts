@@ -8,7 +8,7 @@ import type { ChapterSummary } from '../../i18n/texts/story/chapters';
 import type { Side } from '../../i18n/texts/story/cut';
 import { commandText, replyText } from '../../i18n/formatting/wire';
 import type { Note } from '../state/run';
-import { notesOfType, distinctNames, hasNoteOfType, processesOf } from './chapter';
+import { notesOfType, distinctNames, fromFirstNote, hasNoteOfType, processesOf } from './chapter';
 import type { DraftChapter, NoteChapterType, ChapterSummarizer, ChapterSummarizers } from './chapter';
 import { isErrorReply } from './errorReplies';
 import { failoverSummarizers } from './failovers';
@@ -185,8 +185,7 @@ const summarizers: ChapterSummarizers<NoteChapterType> = {
   migration: summarizeMigration,
   claimed: summarizeSlotClaim,
   copied: summarizeFullResync,
-  continued: ({ notes: [note] }) =>
-    note.type === 'partialResync' ? { node: note.process, master: note.master } : null,
+  continued: fromFirstNote('partialResync', ({ process, master }) => ({ node: process, master })),
   asked: summarizeCommand,
   redirected: summarizeRedirect,
   followed: summarizeClientsFollowing,
@@ -196,17 +195,11 @@ const summarizers: ChapterSummarizers<NoteChapterType> = {
     const isScripted = isScenarioAction(note, scripted);
     return { outcome: end ? (end.ok ? 'finished' : 'failed') : null, ...(isScripted && { isScripted }) };
   },
-  loaded: (chapter) => {
-    const note = notesOfType(chapter, 'loaded')[0];
+  loaded: fromFirstNote('loaded', ({ process: node, from, keys }, chapter) => {
     const deleted = notesOfType(chapter, 'keysDeleted')[0]?.keys;
-    return note && note.keys > 0
-      ? { node: note.process, from: note.from, keys: note.keys, ...(deleted && { deleted }) }
-      : null;
-  },
-  ended: (chapter) => {
-    const note = notesOfType(chapter, 'exited')[0];
-    return note ? { node: note.process, how: note.how } : null;
-  },
+    return keys > 0 ? { node, from, keys, ...(deleted && { deleted }) } : null;
+  }),
+  ended: fromFirstNote('exited', ({ process, how }) => ({ node: process, how })),
   healed: ({ notes: [note] }, scripted) => ({
     by: actorOf(note, scripted),
     isWhole: note.context?.isWhole === true,
@@ -249,28 +242,15 @@ const summarizers: ChapterSummarizers<NoteChapterType> = {
   added: ({ about }) => ({ node: about }),
   joined: ({ about }) => ({ node: about }),
   forgotten: ({ about, notes }) => ({ node: about, by: processesOf(notes) }),
-  leftShard: (chapter) => {
-    const note = notesOfType(chapter, 'leftShard')[0];
-    return note ? { node: note.process, master: note.master } : null;
-  },
-  reset: (chapter) => {
-    const note = notesOfType(chapter, 'nodeReset')[0];
-    return note ? { node: note.process, how: note.how } : null;
-  },
-  answered: (chapter) => {
-    const note = notesOfType(chapter, 'reply')[0];
-    return note
-      ? { from: note.from, text: replyText(note.reply), isError: note.reply.type === 'error' }
-      : null;
-  },
-  abandoned: (chapter) => {
-    const [note] = notesOfType(chapter, 'gaveUp');
-    return note && note.why !== 'cancelled' ? { isLoop: note.why === 'hops' } : null;
-  },
-  stale: (chapter) => {
-    const note = notesOfType(chapter, 'staleRead')[0];
-    return note ? { from: note.from, key: note.key, behind: note.behind } : null;
-  },
+  leftShard: fromFirstNote('leftShard', ({ process, master }) => ({ node: process, master })),
+  reset: fromFirstNote('nodeReset', ({ process, how }) => ({ node: process, how })),
+  answered: fromFirstNote('reply', ({ from, reply }) => ({
+    from,
+    text: replyText(reply),
+    isError: reply.type === 'error',
+  })),
+  abandoned: fromFirstNote('gaveUp', ({ why }) => (why === 'cancelled' ? null : { isLoop: why === 'hops' })),
+  stale: fromFirstNote('staleRead', ({ from, key, behind }) => ({ from, key, behind })),
   refused: (chapter) => {
     const note = notesOfType(chapter, 'clientError', 'socketReply')[0];
     if (note?.type !== 'socketReply') return note ? { from: note.from, error: note.error } : null;

@@ -2,7 +2,7 @@
 // Requests are computed from the workload's settings, so a figure is steady, and is right before any request
 // has been sent.
 import type { MasterDemand, MemoryUse } from '../../i18n/texts/story/actionOutcomes';
-import { countSlots } from '../../runs/share/slotRanges';
+import { countSlots, hasSlot } from '../../runs/share/slotRanges';
 import { memoryPercentOf } from '../../worker/frames/statedFigures';
 import type { WorkloadSettings } from './facts';
 import { isUp } from './run';
@@ -19,9 +19,6 @@ const MIN_KEYS_PER_MASTER = 100;
 /** Returns the share of all slots that a server owns, 0…1. */
 export const slotShareOf = ({ slots }: ServerView): number => countSlots(slots) / SLOTS;
 
-const ownsKey = ({ slots }: ServerView, key: string): boolean =>
-  slots.some(([first, last]) => first <= keySlot(key) && keySlot(key) <= last);
-
 const toTwoDigits = (value: number): number => Number(value.toPrecision(2));
 
 function demandOn(
@@ -30,7 +27,7 @@ function demandOn(
   workload: WorkloadSettings,
 ): MasterDemand {
   const { rate = 0, reads = 0, readFrom = 'master', hotKey, hotShare = 0 } = workload;
-  const hasHotKey = hotKey !== undefined && ownsKey(master, hotKey);
+  const hasHotKey = hotKey !== undefined && hasSlot(master.slots, keySlot(hotKey));
   const ofKeys = (1 - hotShare) * slotShareOf(master) + (hasHotKey ? hotShare : 0);
   const replicas = servers.filter((node) => isUp(node) && node.master === master.name).length;
   const ofReads = readFrom === 'master' || replicas === 0 ? 1 : readFrom === 'any' ? 1 / (1 + replicas) : 0;

@@ -7,6 +7,7 @@ import type { AbsenceReason, Cost, CutLine } from '../../i18n';
 import type { FailoverCost } from '../../i18n/texts/story/situation';
 import { failoverProgressOf, redirectOnScreen } from '../../runs/timeline/failoverRedirect';
 import type { RedirectNote } from '../../runs/timeline/failoverRedirect';
+import { createCutTest } from './cuts';
 import { isAllServed, isAllWritable } from './run';
 import type { NodeView, Note, SentinelView, ServerView, RunInfo, RunView, Totals } from './run';
 import { isNodeName } from '../../engine/names';
@@ -115,6 +116,10 @@ type NoteOf<K extends Note['type']> = Extract<Note, { readonly type: K }>;
 export const latestNoteOfType = <K extends Note['type']>(notes: readonly Note[], ...types: readonly K[]) =>
   notes.findLast((note): note is NoteOf<K> => (types as readonly string[]).includes(note.type));
 
+/** Returns the last note of any of the given types that the process has made. */
+export const latestNoteBy = <K extends Note['type']>(notes: readonly Note[], name: string, ...types: K[]) =>
+  notes.findLast((note): note is NoteOf<K> => note.process === name && types.includes(note.type as K));
+
 /** Whether the note says that a replica has become a master, in a cluster or outside one. */
 export const isPromotion = ({ type }: Note): boolean => type === 'promoted' || type === 'becameMaster';
 
@@ -129,13 +134,6 @@ export const isStaleReplicaAbort = ({ type, context }: Note): boolean =>
 export const smallerSide = ({ from, to }: Pick<NoteOf<'cut'>, 'from' | 'to'>): readonly string[] =>
   from.length <= to.length ? from : to;
 
-/** Whether a cut drops the messages that `a` sends to `b`. */
-export const isCutTowards = (cuts: RunFacts['cuts'], a: string, b: string): boolean =>
-  cuts.some(
-    ({ from, to, oneWay }) =>
-      (from.includes(a) && to.includes(b)) || (!oneWay && from.includes(b) && to.includes(a)),
-  );
-
 /**
  * Returns the situation that describes the cut which separates the most pairs of nodes, or null if no cut
  * touches a server or a sentinel.
@@ -147,10 +145,11 @@ export function findWidestCut({ cuts, ring, nodes }: RunFacts): CutLine | null {
   const [widest] = visibleCuts.toSorted((a, b) => b.from.length * b.to.length - a.from.length * a.to.length);
   const served = isAllServed({ ring });
   if (!widest) return null;
+  const isCut = createCutTest(cuts);
   const unreplicatedMaster = nodes.find(({ name, slots }) => {
     if (!served || slots.length === 0) return false;
     const replicas = nodes.filter(({ master, process }) => master === name && process !== 'dead');
-    return replicas.length > 0 && replicas.every((one) => isCutTowards(cuts, name, one.name));
+    return replicas.length > 0 && replicas.every((one) => isCut(name, one.name));
   });
   const line: CutLine = { type: 'cutLine', ...widest, more: visibleCuts.length > 1, served };
   return unreplicatedMaster?.process === 'up' ? { ...line, unreplicated: unreplicatedMaster.name } : line;

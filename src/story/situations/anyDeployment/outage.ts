@@ -5,7 +5,8 @@ import type { Blocker } from '../../../engine/survey/view';
 import type { Outage } from '../../../i18n';
 import { chainedReplicasOf } from '../../state/servers';
 import { hasConnectionPool } from '../../state/run';
-import { absenceReasonOf, isCutTowards } from '../../state/facts';
+import { createCutTest } from '../../state/cuts';
+import { absenceReasonOf } from '../../state/facts';
 import type { RunFacts } from '../../state/facts';
 
 /**
@@ -65,8 +66,8 @@ const losesOnlyAnswers = ({ cause, client, node }: Blocker, { cuts }: RunFacts):
   cause === 'unreachable' &&
   client !== null &&
   node !== null &&
-  isCutTowards(cuts, node, client) &&
-  !isCutTowards(cuts, client, node);
+  createCutTest(cuts)(node, client) &&
+  !createCutTest(cuts)(client, node);
 
 /**
  * Finds a server that is busy, overloaded, loading or has a stalled disk. The result says nothing about

@@ -2,17 +2,12 @@
 // Pure.
 import type { ResyncSituation } from '../../../i18n/texts/story/resync';
 import { findServerByName, notesSinceFaultOrRepair, reachesMaster } from './nodes';
-import { latestNoteOfType } from '../../state/facts';
+import { latestNoteBy, latestNoteOfType } from '../../state/facts';
 import type { RunFacts } from '../../state/facts';
 
 /** Describes a full resync in progress, and whether it is needed because the backlog was too short. */
 export function describeFullResync(node: string, master: string, { notes }: RunFacts): ResyncSituation {
-  const last = latestNoteOfType(
-    notes.filter(({ process }) => process === node),
-    'fullResync',
-    'replicaLinkUp',
-    'restarted',
-  );
+  const last = latestNoteBy(notes, node, 'fullResync', 'replicaLinkUp', 'restarted');
   return { type: 'copying', node, master, ...(last?.context?.isPastBacklog && { isPastBacklog: true }) };
 }
 

@@ -23,6 +23,7 @@ import {
   isSlotOwner,
   notesSinceFaultOrRepair,
   reachesMaster,
+  serverOwnsSlot,
 } from '../anyDeployment/nodes';
 import { describeRedirect } from './operations';
 
@@ -67,9 +68,7 @@ function findSeparateNode({ nodes, notes }: RunFacts): Situation | null {
 export function findTwoMasters({ nodes }: RunFacts, among = nodes): Situation | null {
   for (const claimant of nodes.filter((node) => isUp(node) && !isSlotOwner(node) && claimsSlots(node))) {
     const slot = claimant.claims?.[0]?.[0] ?? -1;
-    const owner = among.find(
-      (node) => node.claims === null && node.slots.some(([first, last]) => first <= slot && slot <= last),
-    );
+    const owner = among.find((node) => node.claims === null && serverOwnsSlot(node, slot));
     if (owner && claimant.movesSlotsTo === null && !claimant.relations.isSeparate)
       return {
         type: 'twoMasters',
@@ -253,7 +252,8 @@ export function describeHealthyCluster(facts: RunFacts): Situation {
   const resynced = findFinishedResync(facts);
   if (resynced) return resynced;
   if (hasRecovered) return { type: 'recovered', ...incidentCostOf(facts) };
-  const replicaCounts = new Map(nodes.filter(isSlotOwner).map(({ name }) => [name, 0]));
+  const owners = nodes.filter(isSlotOwner);
+  const replicaCounts = new Map(owners.map(({ name }) => [name, 0]));
   const mastersOfReplicas = nodes.flatMap(({ master }) =>
     master !== null && replicaCounts.has(master) ? master : [],
   );
@@ -262,12 +262,7 @@ export function describeHealthyCluster(facts: RunFacts): Situation {
     new Set(replicaCounts.values()).size === 1 ? mastersOfReplicas.length / replicaCounts.size : null;
   const size = { masters: replicaCounts.size, replicas: mastersOfReplicas.length };
   if (!isJustCreated(facts) || mastersOfReplicas.length === 0)
-    return {
-      type: 'quiet',
-      ...size,
-      each: replicasPerMaster,
-      stops: outageScopeOf(nodes.filter(isSlotOwner)),
-    };
+    return { type: 'quiet', ...size, each: replicasPerMaster, stops: outageScopeOf(owners) };
   const waiting = nodes.filter(({ master, linkUp }) => replicaCounts.has(master ?? '') && !linkUp).length;
   return { type: 'ready', ...size, waiting };
 }

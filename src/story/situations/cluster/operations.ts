@@ -6,7 +6,7 @@ import type { SituationOf } from '../../../i18n/texts/story/situation';
 import { keyText } from '../../commands/text';
 import { isUp } from '../../state/run';
 import type { Note, ServerView } from '../../state/run';
-import { latestNoteOfType } from '../../state/facts';
+import { latestNoteBy, latestNoteOfType } from '../../state/facts';
 import type { RunFacts } from '../../state/facts';
 import {
   claimsSlots,
@@ -24,10 +24,8 @@ export function findManualFailover(facts: RunFacts): Situation | null {
   const node = facts.nodes.find((one) => isUp(one) && one.role === 'replica' && one.relations.manualFailover);
   const master = findServerByName(facts, node?.master);
   if (!node || !master) return null;
-  const start = facts.notes.findLast(
-    ({ type, process }) => type === 'manualFailoverStarted' && process === node.name,
-  );
-  if (start?.type !== 'manualFailoverStarted') return null;
+  const start = latestNoteBy(facts.notes, node.name, 'manualFailoverStarted');
+  if (!start) return null;
   const isPaused = isUp(master) && master.relations.manualFailover;
   const step = start.how === 'FORCE' ? 'forced' : isPaused ? 'paused' : 'asked';
   return {
@@ -94,13 +92,7 @@ const isBlankNode = (node: ServerView): boolean => isUp(node) && node.knows === 
 export function findResetMaster(facts: RunFacts): Situation | null {
   const { nodes, notes, ring } = facts;
   const softReset = nodes.find((node) => isBlankNode(node) && isSlotOwner(node));
-  if (softReset)
-    return {
-      type: 'reset',
-      node: softReset.name,
-      how: 'soft',
-      heir: forcedFailoverCandidate(softReset, softReset.name, facts),
-    };
+  if (softReset) return describeReset(softReset, 'soft', facts);
   // A hard reset gives the node a new ID. Its slots then have no owner, but the others still list the old ID.
   const hasUnownedSlots = ring.some(({ owner }) => owner === null);
   const hasMemberWithFullTable = nodes.some(
@@ -113,26 +105,15 @@ export function findResetMaster(facts: RunFacts): Situation | null {
       (note.type === 'restarted' && note.disk === 'empty'),
   );
   const [hardReset, another] = nodes.filter(({ name }) => resets.some(({ process }) => process === name));
-  return hardReset && !another && isBlankNode(hardReset)
-    ? {
-        type: 'reset',
-        node: hardReset.name,
-        how: 'hard',
-        heir: forcedFailoverCandidate(hardReset, null, facts),
-      }
-    : null;
+  return hardReset && !another && isBlankNode(hardReset) ? describeReset(hardReset, 'hard', facts) : null;
 }
 
 /**
- * Returns the replica that a forced failover would promote in place of a reset master. Null if the cluster
- * has any other trouble. `masterName` is the master that the replica follows, or null if that master's ID is
- * gone.
+ * Describes a reset master. `heir` is the replica that a forced failover would promote in its place, or null if
+ * the cluster has any other trouble.
  */
-function forcedFailoverCandidate(
-  resetMaster: ServerView,
-  masterName: string | null,
-  { nodes, cuts }: RunFacts,
-): string | null {
+function describeReset(resetMaster: ServerView, how: 'soft' | 'hard', { nodes, cuts }: RunFacts): Situation {
+  const masterName = how === 'soft' ? resetMaster.name : null; // a hard reset drops the ID that replicas follow
   const others = nodes.filter(
     (node) => node !== resetMaster && (isSlotOwner(node) || node.role === 'replica'),
   );
@@ -145,8 +126,9 @@ function forcedFailoverCandidate(
     !addressUnknown &&
     !mustWait &&
     slowTo.length + lacks.length + freeSlots.length === 0;
-  if (cuts.length > 0 || !others.every(isHealthy) || others.filter(isSlotOwner).length < 2) return null;
-  return others.find(({ role, master }) => role === 'replica' && master === masterName)?.name ?? null;
+  const canFailOver = cuts.length === 0 && others.every(isHealthy) && others.filter(isSlotOwner).length >= 2;
+  const replica = others.find(({ role, master }) => role === 'replica' && master === masterName);
+  return { type: 'reset', node: resetMaster.name, how, heir: canFailOver && replica ? replica.name : null };
 }
 
 /** Whether the node was reset, and the others have forgotten it. */

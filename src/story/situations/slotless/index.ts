@@ -12,7 +12,7 @@ import {
   incidentCostOf,
   findWidestCut,
   failoverCostOf,
-  isCutTowards,
+  latestNoteBy,
   latestNoteOfType,
   wasIsolated,
 } from '../../state/facts';
@@ -21,6 +21,7 @@ import { findAwaitedFirstSync } from '../anyDeployment/firstSync';
 import { findStoppedAlike, detachedReplicaNames, masterGroupOf, OLD_MASTER_CAUSES } from './masterGroup';
 import type { MasterGroup } from './masterGroup';
 import { findOverload, preferLoadSituation } from '../anyDeployment/load';
+import { findServerByName, processesCutFrom } from '../anyDeployment/nodes';
 import { findOutage, findHinderedServer } from '../anyDeployment/outage';
 import { describeFullResync, findFinishedResync } from '../anyDeployment/resync';
 import {
@@ -80,7 +81,7 @@ const lastNoteNumber = (
   { notes }: MasterGroup,
   { name }: ServerView,
   ...types: readonly Note['type'][]
-): number => notes.findLast(({ type, process }) => process === name && types.includes(type))?.n ?? 0;
+): number => latestNoteBy(notes, name, ...types)?.n ?? 0;
 
 /**
  * Returns the `Note.n` of the server's latest promotion to master, or 0 if it was not promoted since its last
@@ -111,18 +112,12 @@ const isActiveMaster = (node: ServerView): boolean => isUp(node) && node.role ==
  * Finds a master whose FAILOVER command still waits for the target replica. The master refuses REPLICAOF
  * while it waits.
  */
-function findPendingHandover({
-  master,
-  nodes,
-  notes,
-  cuts,
-  served,
-  readable,
-}: MasterGroup): SlotlessSituation | null {
+function findPendingHandover(group: MasterGroup): SlotlessSituation | null {
+  const { master, notes, served, readable } = group;
   const { name: node, master: heir } = master;
   if (!isUp(master) || !master.relations.handsOver || heir === null) return null;
-  const target = nodes.find(({ name }) => name === heir);
-  const isCutOff = isCutTowards(cuts, node, heir) || isCutTowards(cuts, heir, node);
+  const target = findServerByName(group, heir);
+  const isCutOff = processesCutFrom(group, node).has(heir);
   const away = target && (!isUp(target) || isCutOff) ? absenceReasonOf(target, notes) : null;
   const isPromoted = target !== undefined && isActiveMaster(target);
   return { type: 'awaitsHeir', node, heir, away, isPromoted, served, readable };

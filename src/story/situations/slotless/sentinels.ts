@@ -12,6 +12,7 @@ import type { SentinelView } from '../../state/run';
 import { absenceReasonOf, isStaleReplicaAbort } from '../../state/facts';
 import { findStoppedAlike, OLD_MASTER_CAUSES } from './masterGroup';
 import type { MasterGroup } from './masterGroup';
+import { processesCutFrom } from '../anyDeployment/nodes';
 import { findOutage } from '../anyDeployment/outage';
 
 const watchingSentinels = ({ sentinels }: MasterGroup): readonly SentinelView[] =>
@@ -145,14 +146,12 @@ function describeUnansweredMaster(
   group: MasterGroup,
   { step, missedBy, timeout, have, need }: SentinelOutlook,
 ): SlotlessSituation {
-  const { master, cuts, notes } = group;
+  const { master, notes } = group;
   const node = master.name;
   const by = missedBy.length < watchingSentinels(group).length ? missedBy : null;
   if (step === 'sdown') return { type: 'sdown', node, by, have, need };
-  const cutFromMaster = cuts.flatMap(({ from, to }) =>
-    from.includes(node) ? to : to.includes(node) ? from : [],
-  );
-  const isAway = !isUp(master) || (by === null && missedBy.every((name) => cutFromMaster.includes(name)));
+  const cutFromMaster = processesCutFrom(group, node);
+  const isAway = !isUp(master) || (by === null && missedBy.every((name) => cutFromMaster.has(name)));
   return {
     type: 'unnoticed',
     node,
