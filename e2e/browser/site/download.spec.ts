@@ -33,7 +33,8 @@ const onPage = [
   'd3-{selection,interpolate,color,ease}',
   'engine/{config,ipAddress,names,rangeCheck,servers,versions}', // the tables and formats that the page shares with it
   'engine/actions/{fields,notes,ranges}',
-  'engine/{client/programs,server/quoting,server/rawReply,server/keyspace/slot,terminal/format,terminal/outputs}',
+  'engine/client/{blockingTime,programs}',
+  'engine/{server/quoting,server/rawReply,server/keyspace/slot,terminal/format,terminal/outputs}',
   'worker/*',
   'worker/{director,frames,messages,page,time}',
   'runs/timeline',
