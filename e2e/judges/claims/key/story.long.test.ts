@@ -132,7 +132,7 @@ test('a loss stays before a restart of the same instant', () => {
   expect(page.titles().slice(0, before.length)).toEqual(before);
 });
 
-test('a key with a space is quoted in the story and in the middle', () => {
+test('a key with a space is quoted in the story and in the featured request', () => {
   expect(commandText(['SET', 'Mina Kim', ''])).toBe('SET "Mina Kim" ""');
   const page = open('smallest', 1_000_000);
   page.press({
@@ -142,13 +142,7 @@ test('a key with a space is quoted in the story and in the middle', () => {
     lingers: true,
   });
   page.play('director', { ticks: 3 });
-  expect(
-    page
-      .picture()
-      .scene.clients.flatMap(({ lines }) => lines)
-      .map(({ text }) => text)
-      .join(' '),
-  ).toContain('GET "Mina Kim"');
+  expect(page.picture().request?.text).toBe('GET "Mina Kim"');
 });
 
 test('a master whose cut link leads to a dead server has its usual label', () => {
