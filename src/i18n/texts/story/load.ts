@@ -6,7 +6,7 @@ export type Remedy = 'faster' | 'larger' | 'replicas' | 'master';
 /** Why a remedy cannot help. */
 export type Futility = 'noMemory' | 'noSpeed' | 'noRoom' | 'noWrites' | 'oneKey';
 
-interface StrainedNodes extends Pick<Strain, 'kind' | 'hotKey'> {
+export interface StrainedNodes extends Pick<Strain, 'kind' | 'hotKey'> {
   readonly nodes: readonly string[];
 }
 
