@@ -13,7 +13,7 @@ export const commands = (roleNoun: RoleNoun): CommandTexts => ({
     wrote: () => 'The script failed, but its write was not taken back.',
     readOnly: ({ node, other }) =>
       `${node} was a replica${other && ` of ${other}`}, and a replica is read-only.`,
-    wrongType: () => 'The key held another type. TYPE shows which, and DEL frees its name.',
+    wrongType: () => 'The key held another type. TYPE shows which.',
     uncovered: ({ node }) => `Some slots had no working ${roleNoun.master}, so ${node} refused all keys.`,
     minority: ({ node }) => `${node} could not reach a majority of the ${roleNoun.masters}.`,
     joined: ({ node }) => `${node} had only just joined. A new node waits a few seconds before it serves.`,
