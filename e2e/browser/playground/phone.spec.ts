@@ -103,7 +103,7 @@ test('the loss of a followed key is told in full, also above an open drawer', as
   await page.setViewportSize({ width: 390, height: 660 });
   await openDrawer(page);
   await expect(sentence).toMatchAriaSnapshot(
-    '- text: /Your write to waiting:jobs:log is lost.*n1 acknowledged/',
+    '- text: /Your write to waiting:jobs:log is lost.*writes are lost/',
   );
   expect(await cutOff('.sentence')).toBe(0);
 });
