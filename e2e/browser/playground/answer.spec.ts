@@ -58,7 +58,7 @@ test('on a low phone, a kill ends a blocking command in sight, beside the counte
   const place = await answer(page).boundingBox();
   expect(counters && place && counters.y + counters.height <= place.y).toBe(true);
   await page.locator('.type-button').click();
-  await expect(answer(page)).toHaveCSS('opacity', '0');
+  await expect(answer(page).locator('.answer-lines')).toHaveCSS('opacity', '0');
 });
 
 test('the up arrow recalls the last line, with the caret at its end', async ({ page }) => {

@@ -112,6 +112,7 @@ function usePageAttributes(isKeyFieldOpen: boolean) {
     'data-prefers-key-field': useStore(({ run }) => scenarioNamed(run?.preset)?.prefersKeyField === true),
     'data-beside': panel,
     'data-typing': panel === 'terminal',
+    'data-field-open': drawer === 'closed' && isKeyFieldOpen,
     'data-keyboard': height !== null,
     'data-behind': useLagText(() => '') !== null,
     'data-computing': useReplayProgress() !== null,

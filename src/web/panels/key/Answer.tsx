@@ -87,7 +87,13 @@ function AnswerLines({
 }) {
   const { command, reply, reason, severity, isLong, remedy } = answer;
   return (
-    <p className="answer-lines" data-severity={severity} data-long={isLong} title={`${reply} ${reason}`}>
+    <p
+      className="answer-lines"
+      data-severity={severity}
+      data-long={isLong}
+      data-command={Boolean(command)}
+      title={`${reply} ${reason}`}
+    >
       <span className="answer-exchange">
         {letter && <b className="answer-world">{`${letter} `}</b>}
         {command && <code className="answer-command">{command}</code>}
