@@ -156,14 +156,21 @@ function forgetSuccessors({ successors, suspected, stopped }: GatherState, note:
   else if (isStop) successors.delete(note.process);
 }
 
+function trackCommands({ asked, byHand }: GatherState, note: Note): void {
+  if (note.type !== 'command' && note.type !== 'typed') return;
+  asked.add(note.n);
+  if (note.type === 'typed' ? !note.line.includes('--cluster') : note.process !== 'op') byHand.add(note.n);
+}
+
 /** Updates the state with the next note. */
 export function updateGatherState(state: GatherState, note: Note): void {
-  const { stopped, isolated, outnumbered, suspected, declared, successors, replaced, asked, byHand } = state;
+  const { stopped, isolated, outnumbered, suspected, declared, successors, replaced } = state;
   forgetSuccessors(state, note);
   trackMajority(outnumbered, note);
   trackRefusal(state, note);
   trackUserActions(state, note);
   trackLeader(state.announced, note);
+  trackCommands(state, note);
   switch (note.type) {
     case 'killed':
     case 'unplugged':
@@ -197,12 +204,6 @@ export function updateGatherState(state: GatherState, note: Note): void {
     case '-sdown':
       suspected.delete(note.about);
       if (note.type !== '-sdown') state.agreed.delete(note.about);
-      break;
-    case 'command':
-    case 'typed':
-      asked.add(note.n);
-      if (note.type === 'typed' ? !note.line.includes('--cluster') : note.process !== 'op')
-        byHand.add(note.n);
       break;
     case 'promoted':
     case 'becameMaster':
