@@ -17,7 +17,9 @@ export function withPromotion(scene: FlowScene, request: FlowSceneRequest): Flow
     ({ name, role, process }) => name === to && role === 'master' && process === 'up',
   );
   if (!isMaster || hasCutLine(message, scene.walls) || arrowMessagesIn(input, []).length > 0) return scene;
-  const promotion = flowArrows([message], scene, input, request).filter(({ isLeftOut }) => !isLeftOut);
+  const promotion = flowArrows([message], scene, input, request).filter(
+    ({ isLeftOut, words }) => words && !isLeftOut,
+  );
   if (promotion.length === 0) return scene;
   const spoken = input.texts.flow.promoted(from);
   return {
