@@ -1,9 +1,14 @@
 // The arrow that stays after a failover, from the leading sentinel to the server that it has promoted. Pure.
+import type { Box, Point } from '../diagram/geometry';
 import { arrowMessagesIn } from '../diagram/arrowMessages';
 import { flowArrows } from './arrows';
 import type { FlowSceneRequest } from './clients';
 import { hasCutLine } from './cuts';
 import type { FlowScene } from './shapes';
+
+/** Whether the box is centred on a straight part of the line. */
+const isAcrossLine = ({ left, right, top, bottom }: Box, points: readonly Point[]): boolean =>
+  points.some(({ x, y }) => Math.abs(x - (left + right) / 2) < 1 || Math.abs(y - (top + bottom) / 2) < 1);
 
 /**
  * Adds the arrow to a scene, in place of the lines of the sentinels that watch the same server. It gives way
@@ -18,7 +23,7 @@ export function withPromotion(scene: FlowScene, request: FlowSceneRequest): Flow
   );
   if (!isMaster || hasCutLine(message, scene.walls) || arrowMessagesIn(input, []).length > 0) return scene;
   const promotion = flowArrows([message], scene, input, request).filter(
-    ({ isLeftOut, words }) => words && !isLeftOut,
+    ({ isLeftOut, words, path }) => !isLeftOut && words && isAcrossLine(words.box, path.points),
   );
   if (promotion.length === 0) return scene;
   const spoken = input.texts.flow.promoted(from);
