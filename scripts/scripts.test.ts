@@ -1,4 +1,5 @@
 // The parts of the scripts that could report success by mistake.
+import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
@@ -108,6 +109,13 @@ describe('installed packages', () => {
     expect(isCurrent(lock, { 'node_modules/a': { version: '1.0.1' } })).toBe(false);
     expect(isCurrent(lock, null)).toBe(false);
   });
+});
+
+test('npm start -- --help prints its usage, and ends', () => {
+  const options = { cwd: root, encoding: 'utf8', timeout: 20_000 } as const;
+  expect(execFileSync(process.execPath, ['scripts/start.mjs', '--help'], options)).toMatch(
+    /^usage: npm start/,
+  );
 });
 
 test('the lock names versions and checksums, but no registry', () => {
