@@ -1,8 +1,8 @@
 // Places Flow's callout: the pill that shows a redirect, an error, or a client's query to a sentinel. Its place
-// is the line above all rows, on the arrow to the sentinel, or for a refusal or redirect at the client's card. Pure.
+// is the line above all rows, on the arrow to the sentinel, or for an error or redirect at the client's card. Pure.
 import type { RayCallout } from '../clients/clientRays';
 import { rayTones } from '../diagram/requestRays';
-import { pointBetween } from '../diagram/geometry';
+import { centredBox, padBox, pointBetween, touchesCircle } from '../diagram/geometry';
 import type { Box, Point } from '../diagram/geometry';
 import type { PillShape } from '../diagram/shapes';
 import type { SceneRequest } from '../stage/view';
@@ -17,23 +17,33 @@ interface CalloutOwner {
 /** How far a pill may reach beyond the right edge of its card, where the arrows begin, in px. */
 const MAX_OVERHANG_PX = 4;
 
+/** The least gap between a pill and a node or the stage's edge, in px. */
+const CLEARANCE_PX = 2;
+
 /**
- * Returns the middle of a pill just above or below its card, on the side away from its arrow. Null if another
- * card is there, or if there is no room.
+ * Returns the middle of a pill just below or above its card, on a side that its arrow does not pass. Null if
+ * another card or a node is there, or if the card's island has no room.
  */
 function besideCard(
   { ray }: RayCallout,
   { width, height }: Pick<PillShape, 'width' | 'height'>,
   { card, cards }: CalloutOwner,
-  { islands }: FlowLayout,
+  { islands, positions, sizes }: FlowLayout,
 ): Point | null {
-  const isAbove = ray.from.y > card.bottom;
   const reach = height / 2 + 3.5;
-  const x = Math.min(card.left + width / 2, card.right + MAX_OVERHANG_PX - width / 2);
-  const y = isAbove ? card.top - reach : card.bottom + reach;
-  const isTaken = cards.some(({ top }) => (isAbove ? top < card.top : top > card.top));
-  const fits = x > width / 2 && islands.some(({ box }) => box.top <= y - reach && y + reach <= box.bottom);
-  return islands.length === 1 && fits && !isTaken ? { x, y } : null;
+  const left = Math.max(CLEARANCE_PX, Math.min(card.left, card.right + MAX_OVERHANG_PX - width));
+  if (left + width > sizes.node - CLEARANCE_PX) return null; // the replication arrows run there
+  const island = islands.findLast(({ box }) => box.top <= (card.top + card.bottom) / 2)?.box ?? card;
+  const isBelowFree = ray.from.y <= card.bottom && cards.every(({ top }) => top <= card.top);
+  const isAboveFree = ray.from.y >= card.top && cards.every(({ top }) => top >= card.top);
+  const top = island === islands[0]?.box ? 0 : island.top;
+  const levels = [isBelowFree ? card.bottom + reach : [], isAboveFree ? card.top - reach : []].flat();
+  const isClear = (middle: Point): boolean => {
+    const box = padBox(centredBox(middle, width, height), CLEARANCE_PX);
+    const touchesNode = [...positions.values()].some((position) => touchesCircle(box, position));
+    return !touchesNode && top <= box.top && box.bottom <= island.bottom;
+  };
+  return levels.map((y) => ({ x: left + width / 2, y })).find(isClear) ?? null;
 }
 
 /**
@@ -67,9 +77,13 @@ export function calloutPill(
   const [turn] = ray.rest ?? [];
   if (turn) return [{ ...pill, ...pointBetween(ray.to, turn, 0.5) }];
   const wrapped = wordings.filter(({ length }) => length > 1).map(pillOf);
-  for (const each of ray.isRefusal || ray.kind === 'moved' || ray.kind === 'ask' ? [pill, ...wrapped] : []) {
+  for (const each of ray.kind === 'error' || ray.kind === 'moved' || ray.kind === 'ask'
+    ? [pill, ...wrapped]
+    : []) {
     const middle = besideCard(callout, each, owner, layout);
     if (middle) return [{ ...each, ...middle }];
   }
+  // Far from its arrow, an error would seem to belong to nothing. The arrow's colour and cross still show it.
+  if (ray.kind === 'error') return [];
   return [{ ...pill, x: left + pill.width / 2, y: (layout.islands[0]?.box.top ?? 0) - type.line / 2 - 2.5 }];
 }

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { catalogue as en } from '../../i18n/en';
 import { catalogue as ko } from '../../i18n/ko';
 import { pillBox } from '../diagram/textBounds';
-import { boxAround, overlaps } from '../diagram/geometry';
+import { boxAround, overlaps, padBox } from '../diagram/geometry';
 import type { Box } from '../diagram/geometry';
 import type { Exchange, StageInput } from '../diagram/input';
 import { inputAfter } from '../testdata/afterTranscript';
@@ -118,6 +118,20 @@ test('a redirect names its server, unless the headline is about something else',
     expect(scene.rays.map(({ kind }) => kind)).toContain('moved');
     expect(scene.pills).toEqual([]);
   }
+});
+
+test.each([
+  ['w1', 'NOREPLICAS', ['replication replicas=1 seed=7']],
+  ['c1', 'CLUSTERDOWN', ['cluster masters=3 replicas=1 seed=7', 'cut n1 | n2 n3 n4 n5 n6', 'run for=1s']],
+])('the error of %s, %s, stands at the card where its arrow ends', (client, answer, lines) => {
+  const hops = [{ to: 'n1', how: 'error', answer, askedAt: 1, answeredAt: 2 }] as const;
+  const exchange = { client, number: 1, text: 'SET a 1', key: 'a', slot: null, done: true, hops };
+  const subject = { nodes: ['n1'], message: 'request' } as const;
+  const scenes = scenesOf({ ...inputAfter(...lines), processes: [client], subject }, exchange);
+  const isAtCard = ({ pills, clients }: FlowScene): boolean =>
+    pills.every((pill) => clients.some(({ box }) => overlaps(padBox(box, 6), pillBox(pill))));
+  expect(scenes[0]?.pills).toHaveLength(1);
+  expect(scenes.map(isAtCard)).not.toContain(false);
 });
 
 test.each(['1) "bg:1734678" 2) "bg:64769193" 3) "bg…', '"1767225601432-0"'])(
