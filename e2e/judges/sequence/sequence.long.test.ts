@@ -187,3 +187,12 @@ test('a partial resync shows PSYNC and CONTINUE', () => {
   const { text } = drawn('replication replicas=1 seed=7; node n1 CLIENT KILL TYPE replica; run for=1s');
   expect(text).toMatch(/n2.*n1.*PSYNC.*\n.*n1.*n2.*CONTINUE/);
 });
+
+test('votes that come from one side share a label, which neither arrow crosses', () => {
+  const { layout } = drawn(
+    'cluster masters=3 replicas=1 rate=0 preload=300 seed=7; run until=3s; kill n1; run until=promoted within=60s; run for=2s',
+    { room: phone },
+  );
+  const votes = layout.rows.filter(({ row }) => row.text === 'yes');
+  expect(votes.map(({ lines }) => lines)).toEqual([['yes'], []]);
+});

@@ -73,23 +73,30 @@ export const labelLiftOf = (row: SequenceRow): number =>
 const goesRight = ({ from, to }: ArrowRow, lanes: readonly Lane[]): boolean =>
   lanes.find(({ id }) => id === from || id === to)?.id === from;
 
-/** Whether a row is another message of the same broadcast as the row above, going to the same side. */
-const repeatsBroadcast = (
+/**
+ * Whether a row shares the label of the arrow above: both go to the same side, and are one broadcast, or equal
+ * answers that reach one lane together.
+ */
+function sharesLabel(
   row: SequenceRow,
   above: SequenceRow | undefined,
   lanes: readonly Lane[],
-): boolean =>
-  row.type === 'arrow' &&
-  above?.type === 'arrow' &&
-  above.from === row.from &&
-  above.at === row.at &&
-  goesRight(above, lanes) === goesRight(row, lanes) &&
-  above.text === row.text &&
-  lateDelayOf(row) + lateDelayOf(above) === 0;
+  words: Catalogue,
+): boolean {
+  if (row.type !== 'arrow' || above?.type !== 'arrow' || above.text !== row.text) return false;
+  if (goesRight(above, lanes) !== goesRight(row, lanes) || lateDelayOf(row) + lateDelayOf(above) > 0)
+    return false;
+  if (above.from === row.from) return above.at === row.at;
+  return (
+    above.to === row.to &&
+    [above, row].every(({ fate, messages }) => fate === 'arrived' && messages.length === 1) &&
+    formatRowTime(above.at, words) === formatRowTime(row.at, words)
+  );
+}
 
-function heightUnitsOf(row: SequenceRow, above: SequenceRow | undefined, lanes: readonly Lane[]): number {
+function heightUnitsOf(row: SequenceRow, above: SequenceRow | undefined, hasLabel: boolean): number {
   if (row.type !== 'arrow') return row.type === 'event' ? 0.9 : 1.3;
-  return repeatsBroadcast(row, above, lanes) ? 0.4 : above?.type === 'arrow' ? 1 : 1.15;
+  return hasLabel ? (above?.type === 'arrow' ? 1 : 1.15) : 0.4;
 }
 
 /**
@@ -217,11 +224,11 @@ function placeRowHorizontally(row: SequenceRow, isRepeat: boolean, { room, gutte
  * and on both sides of any other row.
  */
 function placeRowsVertically(
-  { rows, lanes }: Sequence,
+  { rows }: Sequence,
   lineCounts: readonly number[],
   { height, fontSize }: SequenceSpace,
 ) {
-  const units = rows.map((row, i) => heightUnitsOf(row, rows[i - 1], lanes));
+  const units = rows.map((row, i) => heightUnitsOf(row, rows[i - 1], lineCounts[i] !== 0));
   const extras = rows.map((row, i) => {
     const count = lineCounts[i] ?? 0;
     return count === 0 ? 0 : (count - 1) * ROW_LABEL_LINE_EM * fontSize + labelLiftOf(row);
@@ -257,7 +264,7 @@ export function layOutSequence(
   const context = { room: { ...available, width }, gutter, xOf, words };
   const labelled = rows.map((row, i) => ({
     row,
-    ...placeRowHorizontally(row, repeatsBroadcast(row, rows[i - 1], sequence.lanes), context),
+    ...placeRowHorizontally(row, sharesLabel(row, rows[i - 1], sequence.lanes, words), context),
   }));
   const lineCounts = labelled.map(({ lines }) => lines.length);
   const belowHeads = { ...available, height: available.height - headHeight };
