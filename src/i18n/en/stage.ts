@@ -305,6 +305,7 @@ export const stage = (roleNoun: RoleNoun): StageTexts => ({
       publish: ['passes it on', 'PUBLISH'],
     })[kind],
   refusing: ['refuses: cluster down', 'cluster down'],
+  replaces: (master) => `replaces ${master}`,
   missingVote: ['vote missing', 'no vote'],
   voteShortage: ({ have, need }, role) =>
     role === 'master'

@@ -10,7 +10,17 @@ import { anchorShares } from '../diagram/labels';
 import type { LabelRoom } from './shapes';
 
 /** The parts of a label, from top to bottom. */
-const partNames = ['role', 'status', 'rivalry', 'count', 'keys', 'pile', 'loss', 'chip'] as const;
+const partNames = [
+  'role',
+  'predecessor',
+  'status',
+  'rivalry',
+  'count',
+  'keys',
+  'pile',
+  'loss',
+  'chip',
+] as const;
 export type PartName = (typeof partNames)[number];
 
 /**

@@ -73,6 +73,15 @@ function calmStatusTexts(
   return shape.slots.includes(' ') ? [range, ...states.slice(1)] : [range];
 }
 
+/** Returns the line that names the dead master in whose place a node serves, unless there are several. */
+function predecessorTexts({ shape }: NodeWithTexts, { nodes, texts }: StageInput): string[] {
+  if (!shape.isPromoted || shape.slots === '') return [];
+  const [former, another] = nodes
+    .filter(isServer)
+    .filter(({ role, shard, name }) => role === 'master' && shard === shape.shard && name !== shape.name);
+  return former?.process === 'dead' && !another ? [texts.replaces(displayName(former.name))] : [];
+}
+
 /** Whether to show a master's number of keys: if it is selected, or the number matters to the headline. */
 function isCountSubject({ shape }: NodeWithTexts, { subject, deployment, nodes }: StageInput): boolean {
   if (shape.selected || subject?.message === 'migration') return true;
@@ -156,11 +165,16 @@ export function labelPartsIn(
     const isCalm = isUsualStatus(node.status) || node.states.length === 0;
     const role = part('role', roleWordings(node, isCalm, input));
     const status = part('status', statusWordings(node, isCalm));
+    const isServing = isCalm && !refusing.has(node.shape.name);
+    const predecessor = isServing
+      ? part('predecessor', wordingsIn({ tone: 'ink' }, [predecessorTexts(node, input)]))
+      : [];
     const { urgent, optional } = dataPartsOf(node);
     const isRoleFirst = needsName(node) || node.isToldByRole || node.shape.look === 'master';
     // In a room of one line, a loss matters more than a role that the node's shape shows too.
     const first = needsName(node) ? [] : urgent.filter(({ name }) => name === 'loss');
-    if (isRoleFirst) return [...new Set([...first, ...role, ...urgent, ...status, ...optional])];
+    if (isRoleFirst)
+      return [...new Set([...first, ...role, ...urgent, ...predecessor, ...status, ...optional])];
     return [...urgent, ...(isCalm ? [...role, ...status] : [...status, ...role]), ...optional];
   };
 }

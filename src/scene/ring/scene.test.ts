@@ -80,7 +80,7 @@ describe('a failover', () => {
   });
   test('ends with another crown and the same colours', () => {
     const after = drawn(moments.promoted);
-    expect(lineOf(moments.promoted, 'n4')).toBe('n4 master, crowned: promoted | 0–5460');
+    expect(lineOf(moments.promoted, 'n4')).toBe('n4 master, crowned: promoted | replaces n1 | 0–5460');
     expect(lineOf(moments.promoted, 'n1')).toBe('n1 dead: former | dead');
     expect(after.segments.map(({ shard, service }) => `${shard} ${service}`)).toEqual([
       '0 served',

@@ -26,7 +26,7 @@ const said = ({ nodes }: RingScene, name: string): string =>
 test.for(stages)('a failover tells who is dead, asks and wins, at $width px', (size) => {
   const vote = sceneOn(about(election, 'n4', 'n1'), size);
   expect(['n1', 'n4'].map((name) => said(vote, name)).join()).toMatch(/^dead.*,candidate/);
-  expect(said(sceneOn(about(promoted, 'n4', 'n1'), size), 'n4')).toContain('new master');
+  expect(said(sceneOn(about(promoted, 'n4', 'n1'), size), 'n4')).toContain('new master replaces n1');
 });
 
 test.for([phone, halfPhone])(

@@ -44,6 +44,7 @@ export const plainTexts: StageTexts = {
   says: (kind) => [kind],
   refusing: ['refuses'],
   voteShortage: ({ have, need }) => [`${have} of ${need} voters`],
+  replaces: (master) => `replaces ${master}`,
   missingVote: ['no vote'],
   arrowTo: (receiver, words) => `to ${receiver}: ${words}`,
   rank: (rank) => `rank ${rank}`,

@@ -228,6 +228,8 @@ export interface StageTexts {
   says(kind: ArrowKind, about: string | null): readonly string[];
   /** The label of a healthy master while the cluster is down. */
   readonly refusing: readonly string[];
+  /** The line of a new master's label that names the dead master whose slots it has taken. */
+  replaces(master: string): string;
   readonly missingVote: readonly string[];
   /** The state of a node that reaches too few voters for a majority, the longest wording first. */
   voteShortage(shortage: VoteShortage, role: NodeView['role']): readonly string[];
