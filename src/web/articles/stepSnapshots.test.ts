@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest';
 import { create } from '../../engine';
 import { parseLesson } from '../../lessons/format/parse';
+import { stepViewOf } from '../../lessons/stepView';
 import { isMistake } from '../../runs/transcript';
 import { takeOpeningSnapshot, takeStepSnapshots } from './stepSnapshots';
 
@@ -62,4 +63,13 @@ test('the same run, played again, comes to the same moment', () => {
 test('the latest request is in the middle of the picture', () => {
   const [first] = moments;
   expect(first?.exchanges[0]?.hops.at(-1)?.askedAt).toBeGreaterThan(1_900_000);
+});
+
+test('a lab keeps the view with which it opens, when its servers make it a cluster', () => {
+  const lab = parseLesson(
+    '# A lab (1 minute)\n\n```world\nlab\n$ redis-server --cluster-enabled yes --daemonize yes\nrun for=1s\n```\n\nLook.',
+  );
+  const [snapshot] = isMistake(lab) ? [] : lab.parts.flatMap(takeStepSnapshots);
+  expect(snapshot?.facts.run.config.deployment).toBe('cluster');
+  expect([snapshot?.view, stepViewOf({}, snapshot?.triple.config)]).toEqual(['ring', 'ring']);
 });

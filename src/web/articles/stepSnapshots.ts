@@ -8,10 +8,10 @@ import type { Part } from '../../lessons/lesson';
 import { beginnings, scriptOf } from '../../lessons/play/script';
 import { lengthsFrom, movesOf } from '../../lessons/play/solution';
 import type { Move } from '../../lessons/play/solution';
+import { stepViewOf } from '../../lessons/stepView';
 import { toBytes } from '../../runs/transcript/bytes';
 import { describeMistake, isMistake, runTranscript } from '../../runs/transcript';
 import type { FinishedTranscript, Mistake, Triple } from '../../runs/transcript';
-import { defaultView } from '../../runs/share/defaultView';
 import { dataWantedBy } from './stepPicture';
 import type { ShownMoment } from './stepPicture';
 
@@ -51,9 +51,7 @@ export function takeStepSnapshots(part: Part): readonly StepSnapshot[] {
     const moments: StepSnapshot[] = [];
     for (const [i, step] of steps.slice(1).entries()) {
       const observation = yield* watcher.momentAt(step.end, step.timeline);
-      const view =
-        part.steps[i]?.view ??
-        defaultView({ config: { deployment: observation.facts.run.config.deployment } });
+      const view = stepViewOf(part.steps[i], triple.config);
       const seen = i < first ? { ...observation, keyView: null } : observation;
       moments.push({
         ...seen,

@@ -8,7 +8,7 @@ import { PLAIN_SIZE } from '../../../../scene/plain/layout';
 import { controls, front, nodeByName, useStore } from '../../../store';
 import { useLessonStepDisplay } from '../../../store/stage/lessonStepDisplay';
 import { useAuthorOptions } from '../../../store/figure/authorOptions';
-import { defaultView } from '../../../../runs/share/defaultView';
+import { stepViewOf } from '../../../../lessons/stepView';
 import { subjectAttributes, getHeadlineSubject, subjects } from '../../story/subjects';
 import { ErrorBoundary } from '../../../ui/lazyComponent';
 import { NodeMenu } from '../../act/NodeMenu';
@@ -93,11 +93,10 @@ function LessonStage({ view, isAdmitted, ...props }: Props & { readonly view: St
 }
 
 /**
- * Returns the deployment of the open run. It is read from the run's `Opening`, because a run that is still
+ * Returns the config with which the open run begins. It is read from the run's `Opening`, because a run that is still
  * opening has sent no frame yet.
  */
-const useDeployment = (): Config['deployment'] | '' =>
-  useStore(({ opened }) => (opened?.world.config as Partial<Config> | undefined)?.deployment ?? '');
+const useOpeningConfig = () => useStore(({ opened }) => opened?.world.config as Partial<Config> | undefined);
 
 /**
  * Turns on the overlays that the step asks for. `hasMesh` draws lines between the nodes that know each other.
@@ -116,10 +115,10 @@ function useStepOverlays({ located: { step }, state }: Props): void {
 export function LessonStepPicture(props: Props) {
   const { located, state } = props;
   const { isTour = false, step } = located;
-  const deployment = useDeployment();
+  const config = useOpeningConfig();
   const chosenView = useStore(({ view }) => view);
   const isStoryHidden = useLessonStepDisplay((scene) => scene.isStoryHidden);
-  const stepView = step.view ?? defaultView({ config: { deployment: deployment || 'standalone' } });
+  const stepView = stepViewOf(step, config);
   useStepOverlays(props);
   // No sequence diagram while a question or task needs the servers, or while it would give away a case.
   const isSequence =
@@ -136,7 +135,7 @@ export function LessonStepPicture(props: Props) {
       <div className="stage-frame" tabIndex={-1}>
         <ErrorBoundary>
           {isTour ? (
-            <TourStage deployment={deployment} view={stepView} />
+            <TourStage deployment={config?.deployment ?? ''} view={stepView} />
           ) : isSequence ? (
             <SequenceView looks={false} from={continuesSequence ? range?.begin.from : null} />
           ) : (
