@@ -97,7 +97,7 @@ function buildNodeElement(group: Selection<SVGGElement, NodeShape, SVGGElement, 
   body.append('circle').attr('class', 'hs-halo').attr('r', 35);
   body.append('path').attr('class', 'hs-body');
   body.append('circle').attr('class', 'hs-selected').attr('r', 36);
-  body.append('circle').attr('class', 'hs-focus').attr('r', 41);
+  body.append('circle').attr('class', 'hs-focus').attr('r', 36);
   body.append('g').attr('class', 'hs-arcs');
   body.append('path').attr('class', 'hs-crown').attr('d', crownPath);
   body.append('g').attr('class', 'hs-ballots');
