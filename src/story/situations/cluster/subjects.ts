@@ -53,7 +53,7 @@ const slotTransferSubject: typeof slotMoveSubject = ({ from, to }, facts) => ({
 /** The subjects of the situations that need their own. i18n/texts/story/situation.ts has the types. */
 export const clusterSubjects: SubjectTable<Situation> = {
   ...sharedSubjects,
-  unformed: () => gossipSubject(),
+  unformed: (_, { nodes }) => (nodes.some(({ knows }) => knows > 1) ? gossipSubject() : nodesSubject()),
   lagging: ({ replicas, masters, node, master, behind }, facts) =>
     behind > 0
       ? { ...replicationLinkSubject({ node, master }), ...nodesSubject(node, master, replicas) }
