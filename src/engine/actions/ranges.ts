@@ -12,7 +12,7 @@ export type Quantity =
   | { readonly kind: 'flag' };
 
 /** How a workload chooses its keys. */
-export const distributions = ['uniform', 'zipf', 'hot', 'tagged', 'alphabet'] as const;
+export const distributions = ['uniform', 'zipf', 'hot', 'tagged', 'alphabet', 'gapless'] as const;
 export const keyNamings = ['app', 'background'] as const;
 /** Where a client sends its reads. */
 export const readSources = ['master', 'replica', 'any'] as const;

@@ -58,10 +58,9 @@ const letterName = (number: number): string =>
   `${String.fromCharCode(97 + (number % 26))}${number < 26 ? '' : Math.floor(number / 26) + 1}`;
 
 const nameIn = (distribution: Distribution, number: number, naming: KeyNaming): string =>
-  (distribution === 'tagged' ? taggedName : distribution === 'alphabet' ? letterName : keyName)(
-    number,
-    naming,
-  );
+  distribution === 'alphabet' || distribution === 'gapless'
+    ? letterName(number)
+    : (distribution === 'tagged' ? taggedName : keyName)(number, naming);
 
 /** Returns the names of the first `count` keys of a workload with this distribution. */
 export const keyNames = (distribution: Distribution, count: number, naming: KeyNaming): readonly string[] =>
@@ -70,12 +69,12 @@ export const keyNames = (distribution: Distribution, count: number, naming: KeyN
 /** C79. In a hot distribution, one request in two uses the first key. */
 const HOT_IN = 2;
 
-/** The name of the next key out of `keys`, after `sent` requests. */
+/** The name of the next key out of `keys`, after so many `requests`, of which `errors` have failed. */
 export function nextKey(
   distribution: Distribution,
   { keys, octaves, naming }: KeySet,
   draw: Draw,
-  sent = 0,
+  { requests, errors } = { requests: 0, errors: 0 },
 ): string {
   switch (distribution) {
     case 'uniform':
@@ -83,7 +82,9 @@ export function nextKey(
     case 'tagged':
       return taggedName(draw(keys), naming);
     case 'alphabet':
-      return letterName(sent % keys);
+      return letterName(requests % keys);
+    case 'gapless':
+      return letterName((requests - errors) % keys);
     case 'hot':
       return keyName(keys === 1 || draw(HOT_IN) === 0 ? 0 : 1 + draw(keys - 1), naming);
     case 'zipf':

@@ -50,12 +50,7 @@ function scheduleNext(workload: Workload, out: Outbox): void {
 export function onRequestDue(client: ClientState, workload: Workload, out: Outbox): void {
   scheduleNext(workload, out);
   if (client.exchanges.length < MAX_UNANSWERED_REQUESTS) {
-    const exchange = beginExchange(
-      client,
-      { argv: nextCommand(workload, client.requests, out) },
-      NO_NOTE,
-      out,
-    );
+    const exchange = beginExchange(client, { argv: nextCommand(workload, client, out) }, NO_NOTE, out);
     askByTable(client, exchange, out);
   } else {
     client.requests += 1;
@@ -70,8 +65,8 @@ export function onRequestDue(client: ClientState, workload: Workload, out: Outbo
  * Draws the next GET or SET. Each value has the number of its write, so that a later read shows which write
  * survived.
  */
-function nextCommand(workload: Workload, sent: number, out: Outbox): readonly string[] {
-  const key = nextKey(workload.distribution, workload, (below) => out.random('workload', below), sent);
+function nextCommand(workload: Workload, client: ClientState, out: Outbox): readonly string[] {
+  const key = nextKey(workload.distribution, workload, (below) => out.random('workload', below), client);
   if (out.random('workload', SECOND) < workload.reads * SECOND) return ['GET', key];
   workload.writes += 1;
   return ['SET', key, latestValue(workload)];

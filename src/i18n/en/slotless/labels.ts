@@ -9,6 +9,7 @@ export const distributions = {
   hot: 'one hot key takes half',
   tagged: 'groups with a hash tag',
   alphabet: 'a, b, c in turn',
+  gapless: 'a, b, c, retrying a failed key',
 };
 
 export const labels = (roleNoun: RoleNoun): SlotlessLabels => ({

@@ -69,6 +69,7 @@ export const labels = (roleNoun: RoleNoun): SlotlessLabels => ({
     hot: '핫 키 1개에 요청 절반',
     tagged: '해시 태그별 그룹',
     alphabet: 'a, b, c 순서대로',
+    gapless: 'a, b, c 순서, 실패한 키는 재시도',
   },
   start: '시작',
   threeMasters:

@@ -46,7 +46,9 @@ export interface SlotlessLabels {
   readonly own: string;
   readonly fields: Readonly<Record<FormField, string>>;
   readonly persistence: Readonly<Record<'nothing' | 'rdb' | 'aof', string>>;
-  readonly distributions: Readonly<Record<'uniform' | 'zipf' | 'hot' | 'tagged' | 'alphabet', string>>;
+  readonly distributions: Readonly<
+    Record<'uniform' | 'zipf' | 'hot' | 'tagged' | 'alphabet' | 'gapless', string>
+  >;
   readonly start: string;
   /** redis-cli's message for a cluster with fewer than three masters. */
   readonly threeMasters: string;

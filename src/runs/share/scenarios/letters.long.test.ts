@@ -1,6 +1,7 @@
 // The scenarios with lettered writes end on their answer, however long a person waits before the kill.
 import { expect, test } from 'vitest';
 import { create } from '../../../engine';
+import { keyNames } from '../../../engine/client/distribution';
 import type { Action, Instant } from '../../../engine/record';
 import { presetFor } from '../presets';
 import type { PresetName } from '.';
@@ -22,7 +23,8 @@ function endingOf(name: PresetName, wait: number, ...later: Action[]) {
   }
   simulation.runUntil((simulation.now + 10_000_000) as Instant);
   const ledger = simulation.wholeLedger();
-  expect(new Set(ledger.map(({ key }) => key)).size).toBe(ledger.length);
+  const taken = ledger.flatMap(({ key, failed }) => (failed ? [] : key));
+  expect(taken.toSorted()).toEqual(keyNames('alphabet', taken.length, 'app').toSorted());
   return {
     roles: simulation.survey().nodes.flatMap(({ process, role }) => (process === 'up' ? role : [])),
     writes: ledger.map(({ lost, failed }) => (failed ? '-' : lost ? 'x' : 'o')).join(''),
@@ -47,6 +49,14 @@ test('sentinel-failover promotes a replica, and loses nothing', () => {
 
 test('snapshot loses the writes since its last save, unless the kill comes just after one', () => {
   const endings = waits.map((wait) => endingOf('snapshot', wait, { type: 'restart', id: 'n1' }).writes);
-  for (const writes of endings) expect(writes).toMatch(/^o+x{0,7}-?o+$/);
+  for (const writes of endings) expect(writes).toMatch(/^o+x{0,7}-*o+$/);
   expect(endings.filter((writes) => !writes.includes('x')).length).toBeLessThanOrEqual(1);
+});
+
+test('promote-replica skips no letter, although writes fail until the clients are repointed', () => {
+  const promote: Action = { type: 'command', id: 'n2', argv: ['REPLICAOF', 'NO', 'ONE'] };
+  for (const wait of waits)
+    expect(endingOf('promote-replica', wait, promote, { type: 'repoint', id: 'n2' }).writes).toMatch(
+      /^o+-+o+$/,
+    );
 });

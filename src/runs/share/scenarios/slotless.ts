@@ -19,6 +19,12 @@ const lettersAsKeys = { rate: 1, reads: 0, keys: 26, distribution: 'alphabet', p
 const newLetters = { ...lettersAsKeys, keys: 1000 } as const;
 /** Sentinels with a client that outwaits their failover. A failed write would leave a gap that looks like a loss. */
 const watchedLetters = { ...sentinel, ...newLetters, 'client-timeout': 10_000_000 as Duration } as const;
+/** For an outage of any length: a write fails before the next is due, which then takes its letter. */
+const gaplessLetters = {
+  ...newLetters,
+  distribution: 'gapless',
+  'client-timeout': 400_000 as Duration,
+} as const;
 const minReplicas = { 'min-replicas-to-write': '1', 'min-replicas-max-lag': '3' };
 
 /** Puts the master with the clients on one side, and the sentinels and replicas on the other. */
@@ -184,7 +190,7 @@ export const slotlessScenarios = {
     guide: killAndRestart('n1'),
     world: {
       ...oneMaster(
-        { ...standalone, ...newLetters, parameters: { save: '5 1', appendonly: 'no' } },
+        { ...standalone, ...gaplessLetters, parameters: { save: '5 1', appendonly: 'no' } },
         [],
         at(7.7),
       ),
@@ -197,7 +203,7 @@ export const slotlessScenarios = {
     view: 'flow',
     figureView: 'flow',
     guide: { steps: [step('kill', 'n1'), step('promote', 'n2'), step('repoint', 'n2')] },
-    world: oneMaster({ ...replication, ...newLetters, replicas: 1 }, [], at(3.5)),
+    world: oneMaster({ ...replication, ...gaplessLetters, replicas: 1 }, [], at(3.5)),
   },
   'sentinel-failover': {
     topic: 'sentinel',
