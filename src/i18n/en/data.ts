@@ -6,8 +6,7 @@ export const data: DataTexts = {
   keys: (keys) => count(keys, 'key', 'keys'),
   unreplicated: (writes, plus) => [
     [`${number(writes)}${plus} ${writes === 1 && !plus ? 'write' : 'writes'} only here`],
-    [`${number(writes)}${plus} only here`],
-    [`${number(writes)}${plus} only`, 'here'],
+    [`${number(writes)}${plus} ${writes === 1 && !plus ? 'write' : 'writes'}`, 'only here'],
   ],
   atRisk: (writes, isOnDisk) => [
     [`${count(writes, 'write', 'writes')} at risk${isOnDisk ? ' on its disk' : ''}`],

@@ -228,12 +228,17 @@ export const states = (roleNoun: RoleNoun): Readonly<Record<StateKind, StateText
   },
   waitingDelay: () => ['waits to ask for votes', 'waits to ask'],
   chosen: () => ['chosen to take over', 'chosen'],
-  cannotCopy: () => ['cannot read the full copy', 'cannot read copy'],
-  copiesAgain: ({ copyLoop }) => [`full copy again: attempt ${copyLoop?.attempts}`, 'full copy again'],
-  copying: ({ copying }) => [
-    `copies everything: ${percentOf(copying ?? 0)}`,
-    `copies ${percentOf(copying ?? 0)}`,
+  cannotCopy: ({ keys }) => [
+    ...(keys === 0
+      ? ['0 keys · cannot read the full copy', '0 keys · cannot read copy', '0 keys · copy fails']
+      : ['cannot read the full copy']),
+    'cannot read copy',
   ],
+  copiesAgain: ({ copyLoop }) => [`full copy again: attempt ${copyLoop?.attempts}`, 'full copy again'],
+  copying: ({ copying }) =>
+    ['copies everything', 'full copy'].map((text) =>
+      copying === 1 ? text : `${text}: ${percentOf(copying ?? 0)}`,
+    ),
   noMaster: () => [`cannot find its ${roleNoun.master}`, `no ${roleNoun.master}`],
   awaitsCopy: () => ['waits for its first copy', 'waits for first copy', 'waits for copy'],
   parted: () => ['not replicating'],

@@ -6,8 +6,7 @@ export const data: DataTexts = {
   keys: (keys) => `키 ${number(keys)}개`,
   unreplicated: (writes, plus) => [
     [`복제 안 된 쓰기 ${number(writes)}개${plus && ' 이상'}`],
-    [`미복제 ${number(writes)}${plus}개`],
-    ['미복제', `${number(writes)}${plus}개`],
+    [`쓰기 ${number(writes)}${plus}개`, '미복제'],
   ],
   atRisk: (writes, isOnDisk) => [
     [`${isOnDisk ? '디스크의 ' : ''}쓰기 ${number(writes)}개 유실 위험`],

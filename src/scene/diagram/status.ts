@@ -232,7 +232,9 @@ function replicaStateKind(
   if (lagNote) return lagNote;
   if (isStale(behind)) return 'behind';
   if (isCut) return 'linkCut';
-  return behind === null ? 'up' : 'keepsUp';
+  // Over a slow link, a replica is up to date only between writes.
+  const isDelayed = isServer(master) && master.relations.slowTo.includes(node.name);
+  return behind === null || isDelayed ? 'up' : 'keepsUp';
 }
 
 function serverStateKind(
