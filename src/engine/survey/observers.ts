@@ -103,7 +103,7 @@ interface ObserverState {
   readonly meter: Meter;
   readonly strains: Strains;
   readonly elections: Elections;
-  /** The instant of the last action, µs, and the promotion that has followed it. */
+  /** The instant of the last action, µs, and the promotion since the last one that was no command. */
   readonly sinceAction: { at: number; promotion: Promotion | null };
 }
 
@@ -205,7 +205,8 @@ export function createObservers(
 
 function followAction(run: RunState, config: Config, action: Action): void {
   followFocus(focusOf(run), run, action);
-  Object.assign(sinceActionOf(run), { at: run.now, promotion: null });
+  sinceActionOf(run).at = run.now;
+  if (action.type !== 'command') sinceActionOf(run).promotion = null;
   for (const trail of trailsOf(run).migrations) trail.isSinceAction = false;
   // An action in the middle of a reshard would leave a trace of only a part of it.
   if (reshardedSlots(run).length === 0) stateOf(run).traces = createTraces();

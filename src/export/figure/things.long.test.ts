@@ -67,6 +67,51 @@ test.for([desktop, phone])(
   },
 );
 
+test.for([desktop, phone, { width: 1280, height: 330 }])(
+  'the values of a lock are on its tiles: $width px',
+  (size) => {
+    const taken = ['cluster', 'run for=1s', 'cut n1 | n4', 'node n1 SET lock:job Ada EX 60', 'run for=1s'];
+    const twice = [
+      ...taken,
+      'kill n1',
+      'run until=promoted',
+      'node n4 SET lock:job Grace EX 60',
+      'run for=1s',
+    ];
+    const [before, after] = [taken, twice].map((lines) => sceneAfter(lines, size, 'lock:job'));
+    expect([before?.chips, after?.chips]).toEqual([[], []]);
+    expect(after?.strips.map(({ tiles }) => tiles[0]?.text)).toEqual([
+      expect.stringContaining('Ada'),
+      expect.stringContaining('Grace'),
+    ]);
+    expect(before?.strokes.filter(({ kind }) => kind === 'backlog')).toEqual([]);
+  },
+);
+
+test('on a phone, four lost writes keep their names beside the sentinels', () => {
+  const world = `sentinel replicas=1 down-after-milliseconds=2000 ${letters} seed=7`;
+  const lines = [world, 'run until=3.5s', 'cut n1 w1 | *', 'run until=7.6s', 'heal', 'run until=25s'];
+  const lost = tilesIn(sceneAfter(lines, { width: 390, height: 380 })).filter(
+    ({ state }) => state === 'lost',
+  );
+  expect(lost.map(({ text }) => text)).toEqual(['e', 'f', 'g', 'h']);
+});
+
+test('only the shard of the followed key has rows', () => {
+  const { strips } = sceneAfter(['cluster', 'node n1 SET owner Ada', 'run for=1s'], phone, 'owner');
+  expect(strips.map(({ server }) => server)).toEqual(['n1', 'n4']);
+});
+
+test('a replica on a slow link is not said to keep up', () => {
+  const { nodes } = sceneAfter(['replication replicas=1', 'link n1 n2 latency=1s', 'node n1 SET a 1']);
+  expect(nodes[1]?.label?.lines.map(({ text }) => text)).toEqual(['replica']);
+});
+
+test('a tile of initial keys counts them', () => {
+  const tiles = tilesIn(sceneAfter(['replication replicas=1 preload=20', 'run for=1s'], phone));
+  expect(tiles.map(({ text }) => text)).toEqual(['20 keys', '20 keys']);
+});
+
 test('a narrow tile has the value under its key', () => {
   const lines = ['sentinel replicas=1', 'node n1 SET owner Ada', 'run for=1s', 'cut n1 | n2'];
   const scene = sceneAfter([...lines, 'node n1 SET owner Grace', 'run for=1s'], phone, 'owner');
@@ -116,6 +161,7 @@ test.for([desktop, phone])('[W17] the leader keeps its arrow until the next acti
   const master = nodes.find(({ crowned }) => crowned);
   expect(promotion).toMatchObject([{ from: leader?.name, to: master?.name, words: { text: 'promoted' } }]);
   expect(master?.described).toContain(`promoted by ${leader?.name}`);
+  expect(sceneAfter([...lines, 'client c1 SET x 1', 'run for=1s'], size).promotion).toHaveLength(1);
   expect(sceneAfter([...lines, 'restart n1'], size).promotion).toEqual([]);
 });
 

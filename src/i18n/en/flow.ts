@@ -5,7 +5,6 @@ import type { RoleNoun } from './roleNoun';
 
 export const flow = (roleNoun: RoleNoun): FlowTexts => ({
   clients: 'clients',
-  sameClients: ['same', 'clients'],
   cut: (oneWay) => (oneWay ? 'network cut one way' : 'network cut'),
   scale: (writes) => (writes === 1 ? '1 tile = 1 write' : `1 tile = up to ${number(writes)} writes`),
   delay: (us) => [`link delay ${length(us)}`, `delay ${length(us)}`],
@@ -37,6 +36,7 @@ export const flow = (roleNoun: RoleNoun): FlowTexts => ({
     age: (seconds) => (seconds < 120 ? `${seconds} s old` : `${number(Math.floor(seconds / 60))} min old`),
     base: (keys) => `base: ${count(keys, 'key', 'keys')}`,
     earlier: (commands) => `${number(commands)} earlier`,
+    more: (keys) => `${number(keys)} more`,
     unsynced: (commands) => [
       `${number(commands)} not fsynced: at risk in a power cut`,
       `${number(commands)} not fsynced yet`,

@@ -5,7 +5,6 @@ import type { RoleNoun } from './roleNoun';
 
 export const flow = (roleNoun: RoleNoun): FlowTexts => ({
   clients: '클라이언트',
-  sameClients: ['같은', '클라이언트'],
   cut: (oneWay) => (oneWay ? '네트워크 단방향 단절' : '네트워크 단절'),
   scale: (writes) => `타일 1개 = 쓰기 ${writes === 1 ? '' : '최대 '}${number(writes)}개`,
   delay: (us) => [`링크 지연 ${length(us)}`, `지연 ${length(us)}`],
@@ -29,6 +28,7 @@ export const flow = (roleNoun: RoleNoun): FlowTexts => ({
     age: (seconds) => (seconds < 120 ? `${seconds}초 전` : `${number(Math.floor(seconds / 60))}분 전`),
     base: (keys) => `베이스: 키 ${number(keys)}개`,
     earlier: (commands) => `이전 명령 ${number(commands)}개`,
+    more: (keys) => `외 ${number(keys)}개`,
     unsynced: (commands) => [
       `fsync 전 ${number(commands)}개: 정전 시 유실`,
       `fsync 전 ${number(commands)}개`,

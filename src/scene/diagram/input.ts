@@ -138,8 +138,10 @@ export interface FollowedKeyChip {
    * first.
    */
   readonly wordings: readonly string[];
-  /** The text of the key's value alone, without the key's name. Absent if the key has a TTL to show, too. */
+  /** The text of the key's value alone, without the key's name. */
   readonly value?: string;
+  /** The text of the key's time to live, if it has one. */
+  readonly ttl?: string;
   /** Whether this copy differs from the one on the key's master. */
   readonly differs: boolean;
   /** Whether the server lacks the key. */
@@ -161,7 +163,12 @@ export interface StageKey {
   /** The keys among those that the user wrote last whose last write was lost, each with its master. */
   readonly lost?: readonly LostKey[];
   /** What the user's last write had stored, if it is lost: for the followed key, and for keys that survive. */
-  readonly lostValues?: readonly { readonly key: string; readonly value: ShortValue }[];
+  readonly lostValues?: readonly {
+    readonly key: string;
+    readonly value: ShortValue;
+    /** Whether the key was written again, so that a later write of it may be lost too. */
+    readonly isRewritten: boolean;
+  }[];
 }
 
 export interface WhatIf {

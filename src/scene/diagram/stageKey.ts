@@ -33,7 +33,8 @@ function chipsOf({ key, copies, master }: KeyView, words: Catalogue): FollowedKe
         text(MAX_SMALL_VALUE_CHARS) + suffix,
         isSmall ? text() : text(5),
       ],
-      ...(ttl === null && { value: text(MAX_SMALL_VALUE_CHARS) }),
+      value: text(MAX_SMALL_VALUE_CHARS),
+      ...(ttl !== null && { ttl: `TTL ${ttl}` }),
       differs: differs !== null,
       isEmpty: value === null,
       spoken: words.key.spoken({
@@ -46,17 +47,18 @@ function chipsOf({ key, copies, master }: KeyView, words: Catalogue): FollowedKe
   });
 }
 
-/** A write that changed a time to live is left out, since its value may be the one that survives. */
-function lostValuesOf({ key: followed, write, own }: KeyView): NonNullable<StageKey['lostValues']> {
+/** A write that changed a time to live is left out if its value may be the one that survives. */
+function lostValuesOf({ key: followed, write, own, copies }: KeyView): NonNullable<StageKey['lostValues']> {
   return (own?.changes ?? []).flatMap((change) => {
     const { key, n } = change;
     const isLastWrite =
       key === followed
         ? write?.fate?.n === n
         : own?.lost.some((each) => each.key === key && each.n === n && each.isOlder);
-    return isLastWrite && change.type === 'lost' && change.value && !change.ttl
-      ? { key, value: change.value }
-      : [];
+    if ((!isLastWrite && key !== followed) || change.type !== 'lost' || !change.value) return [];
+    const text = valueText(change.value);
+    const maySurvive = key !== followed || copies.some(({ value }) => value && valueText(value) === text);
+    return change.ttl && maySurvive ? [] : { key, value: change.value, isRewritten: !isLastWrite };
   });
 }
 

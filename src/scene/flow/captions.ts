@@ -122,12 +122,8 @@ export function captionsOf(strip: StripShape, request: FlowSceneRequest): Captio
   const urgent = counts.filter(({ tone }) => tone !== 'quiet');
   const slowLink = slowLinkCaption(strip, request);
   if (urgent.length > 0) return [...urgent, ...slowLink];
-  const backlog = backlogCaption(strip, request);
-  const { isBare, data } = request.input;
-  const hasCountableWrites = !isBare && data?.tiles?.pace === 'few';
-  return isBacklogDecisive(strip, request)
-    ? [...slowLink, ...backlog, ...counts.slice(0, 1)]
-    : [...slowLink, ...counts.slice(0, 1), ...(hasCountableWrites ? backlog : [])];
+  const backlog = isBacklogDecisive(strip, request) ? backlogCaption(strip, request) : [];
+  return [...slowLink, ...backlog, ...counts.slice(0, 1)];
 }
 
 /** Returns the legend above the strips, which says how many writes a tile stands for. */

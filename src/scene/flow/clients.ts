@@ -214,7 +214,9 @@ function steadyRays(
     if (!line || isAbandoned) return [];
     const kind = steadyRayKind(node, placed, input);
     // The lane of a stream takes the place of the arrow. Its crosses show the requests that fail.
-    if (requests.has(node.index) && placed.names.some(isTrafficName)) return [];
+    // With few writes the lane is mostly empty, and would not join the clients to their master.
+    const isSparse = kind === 'again' && input.data?.tiles?.pace === 'few';
+    if (requests.has(node.index) && placed.names.some(isTrafficName) && !isSparse) return [];
     return {
       key: `to ${server}`,
       kind,
@@ -298,15 +300,8 @@ function contentsOn(
   const [ownCard] = lastCommandCards(placed, input);
   if (ownCard) return [ownCard];
   const name = placed.names.findLast(isTrafficName) ?? exchange?.client ?? placed.names[0] ?? null;
-  const first = layout.clients.find(({ names }) => name !== null && names.includes(name));
-  const { clients, sameClients } = input.texts.flow;
   const label = placed.names.length === 1 && input.clientDetails?.find((each) => each.name === name)?.label;
-  const labels = [
-    ...(label ? [[label]] : []),
-    ...(first && first !== placed ? [sameClients] : []),
-    [clients],
-    [name ?? ''],
-  ];
+  const labels = [...(label ? [[label]] : []), [input.texts.flow.clients], [name ?? '']];
   return [{ ...sharedClientCard(name, ...labels), isSender: true }];
 }
 

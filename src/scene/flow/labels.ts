@@ -53,13 +53,15 @@ export function labelledNodes(
 ): NodeShape[] {
   const { input, layout } = request;
   const texts = labelTexts(input.texts, layout.zones);
+  // A growing count would contradict the number of keys that a restart has loaded.
+  const omitsKeys = layout.disk !== undefined && input.data?.tiles?.hasWorkload;
   return nodesWithTexts({ ...request, input: { ...input, texts } }, statusContext).map((worded) => {
     const { shape } = worded;
     const place = layout.labels.get(shape.name);
     const chip = chips.find(({ node }) => node === shape.name);
     return {
       ...shape,
-      label: place ? labelOf(worded, place, chip, request) : null,
+      label: place ? labelOf(omitsKeys ? { ...worded, keys: null } : worded, place, chip, request) : null,
       ballots: place?.anchor === 'middle' ? 0 : 1,
     };
   });

@@ -60,7 +60,7 @@ export function mostImportantNodes<N extends NodeView>(
   return nodes.filter((node) => chosen.has(node));
 }
 
-/** The number of healthy servers from which they share a row while other shards have a fault. */
+/** The number of healthy servers from which they share a row while another shard has a fault or the followed key. */
 const MIN_BYSTANDERS_TO_FOLD = 3;
 
 /** Returns the servers that have stopped, are cut off, or have a slow link to another server. */
@@ -109,8 +109,10 @@ export function shownServers(input: StageInput, maxRows: number): ServerView[] {
   const candidates = servers.filter(
     ({ shard }) => !isCluster || (shards.length > 0 ? shards.includes(shard) : shard === servers[0]?.shard),
   );
+  // In the playground, the followed key changes with each command, and the rows would too.
+  const hasFocus = faulty.length > 0 || (Boolean(key?.master) && !input.isPlayground);
   const hasBystanders =
-    faulty.length > 0 && !input.isBare && servers.length - candidates.length >= MIN_BYSTANDERS_TO_FOLD;
+    hasFocus && !input.isBare && servers.length - candidates.length >= MIN_BYSTANDERS_TO_FOLD;
   if (servers.length <= maxRows && !hasBystanders) return servers;
   const shardPriorities = new Map<number, number>();
   for (const node of candidates)

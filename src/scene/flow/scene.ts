@@ -1,5 +1,6 @@
 // Builds Flow's scene: all shapes of one instant as plain data, with nodes, arrows and chips in rows, and
 // strips of tiles. Pure.
+import { keyText } from '../../story/commands/text';
 import { sharedWordingIndex } from '../diagram/chipWordings';
 import { textBox } from '../diagram/textBounds';
 import { distance, roundToTenth } from '../diagram/geometry';
@@ -19,10 +20,11 @@ import { withPromotion } from './promotion';
 import { routeBetweenServers } from './routes';
 import type { FlowScene, StrokeShape } from './shapes';
 import { storageShapes } from './storage';
+import type { StorageShapes } from './storage';
 import { storageAsTiles } from './storageTiles';
 import { tileTooltip, stripShape } from './strips';
+import { isLostTile } from './tileGrid';
 import { tileScaleOf } from './tileScale';
-import { valueTiles } from './valueTiles';
 import { watchLines } from './watchLines';
 import { absenceNotes, sharedRowLabel } from './annotations';
 import { flowZoneShapes } from './zones';
@@ -37,7 +39,7 @@ function valueChipOf(
 ): ChipShape[] {
   const { input, layout, type, measure } = request;
   const chip = kind === 'server' && input.key?.chips.find((each) => each.node === node);
-  if (!chip || !strip || valueTiles(request)?.places.has(node)) return [];
+  if (!chip || !strip) return [];
   const pad = type.mono * 1.1;
   const height = type.mono * 1.6;
   const { isWide, chip: column, right } = layout.sizes;
@@ -59,6 +61,27 @@ function valueChipOf(
   return [
     { node, text, differs: chip.differs, isEmpty: chip.isEmpty, isSource: node === input.key?.master, box },
   ];
+}
+
+/**
+ * Whether the tiles already tell what a server has of the followed key: one shows its value there, or the key
+ * is absent and its row is empty, or only struck tiles or those of other servers name it.
+ */
+function isToldByTiles(
+  server: string,
+  { strips, boxes }: Pick<FlowScene, 'strips'> & Pick<StorageShapes, 'boxes'>,
+  { input: { key } }: FlowSceneRequest,
+): boolean {
+  const tiles = strips.flatMap((strip) => strip.tiles.map((tile) => ({ ...tile, server: strip.server })));
+  if (boxes.some(({ held }) => held?.isFollowed) || tiles.some(({ valueOn }) => valueOn === server))
+    return true;
+  if (!key?.chips.some(({ node, isEmpty }) => node === server && isEmpty)) return false;
+  if (strips.some((strip) => strip.server === server && strip.tiles.length === 0)) return true;
+  const namesKey = ({ text = '' }): boolean =>
+    `${text} `.replace('\n', ' ').startsWith(`${keyText(key.name ?? '')} `);
+  const named = tiles.filter(namesKey);
+  if (named.some((tile) => tile.server === server && !isLostTile(tile))) return false;
+  return named.length > 0 || boxes.some((box) => box.kind === 'lost' && namesKey(box));
 }
 
 /** Returns the hairlines that separate the shards of a cluster, and the shared row of the other masters. */
@@ -144,8 +167,9 @@ export function flowScene(request: FlowSceneRequest): FlowScene {
   const rows = layout.islands.flatMap((island) => island.rows);
   const statusContext = statusContextOf(input, input.deployment);
   const data = dataShapes(rows, request);
-  const isValueShown = data.boxes.some(({ held }) => held?.isFollowed);
-  const chips = isValueShown ? [] : rows.flatMap((row) => valueChipOf(row, request));
+  const chips = rows
+    .flatMap((row) => valueChipOf(row, request))
+    .filter(({ node }) => !isToldByTiles(node, data, request));
   const nodes = withSpokenChips(labelledNodes(request, statusContext, chips), input.key).map((node) =>
     withSpokenContents(withCrown(node, request), input.playing ? [] : data.spoken),
   );

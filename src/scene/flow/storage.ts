@@ -29,7 +29,7 @@ function lostTexts({ input: { data, key: followed } }: FlowSceneRequest): string
   if (!data?.tiles || data.lost.length === 0) return [];
   const tiles = data.tiles.rows.flatMap((row) => row.tiles.filter(({ state }) => state === 'lost'));
   return [...new Set(tiles.flatMap(({ keys }) => keys))].map((key) => {
-    const lost = followed?.lostValues?.find((each) => each.key === key)?.value;
+    const lost = followed?.lostValues?.find((each) => each.key === key && !each.isRewritten)?.value;
     return keyValueText({ key, value: lost?.type === 'string' ? (lost.elements[0]?.[0] ?? null) : null });
   });
 }
@@ -91,7 +91,7 @@ function memoryContents(
   request: FlowSceneRequest,
 ) {
   const { input, layout, type } = request;
-  const hasPlainValue = input.key?.chips.some(({ value }) => value !== undefined) ?? false;
+  const hasPlainValue = input.key?.chips.some(({ ttl }) => ttl === undefined) ?? false;
   const named = view.memory.keys.map((entry) => ({
     kind: 'key' as const,
     text: keyValueText(entry),

@@ -84,8 +84,9 @@ export function keyChips(
   room: ChipRoom,
   request: FlowSceneRequest,
 ): StorageBox[] {
+  const { flow, data } = request.input.texts;
   for (let shown = named.length; shown >= 0; shown--) {
-    const text = shown > 0 ? `+${count - shown}` : request.input.texts.data.keys(count);
+    const text = shown > 0 ? flow.storage.more(count - shown) : data.keys(count);
     const chips = [...named.slice(0, shown), ...(count > shown ? [{ kind, text }] : [])];
     const placed = wrapChips([...chips, ...lost], room, request);
     if (placed.length >= chips.length + (shown > 0 ? Math.min(1, lost.length) : 0)) return placed;

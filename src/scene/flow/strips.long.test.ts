@@ -42,9 +42,9 @@ test('[W16] every wiped copy shows the loss, and one of them counts it', () => {
   const world = 'replication replicas=2 save=no repl-diskless-sync-delay=0 preload=30';
   const run = after(world, 'client c1 SET a 1', 'run for=1s', 'kill n1', 'restart n1', 'run for=4s');
   expect(told(flowOf(run)).toSorted()).toEqual([
-    'older writes dropped, a dropped',
-    'older writes dropped, a lost',
-    'older writes lost, a dropped',
+    '30 keys dropped, a dropped',
+    '30 keys dropped, a lost',
+    '30 keys lost, a dropped',
   ]);
 });
 
@@ -62,7 +62,7 @@ test.for([
 });
 
 test.for([
-  [['run for=2s'], /backlog.*2 writes behind/],
+  [['run for=2s'], /^2 writes only here 2 writes behind$/],
   [['run for=12s'], /backlog.*12 writes behind/], // its connection still has them
   [['node n2 CLIENT KILL TYPE master', 'run for=2s'], /backlog.*still in the backlog/],
   [['node n2 CLIENT KILL TYPE master', 'run for=12s'], /backlog.*beyond the backlog/],

@@ -4,6 +4,7 @@ import { keyText } from '../../story/commands/text';
 import { isServer } from '../../story/state/servers';
 import { truncateToWidth } from '../diagram/fontSizes';
 import type { Box } from '../diagram/geometry';
+import { keyCountFromMetrics } from '../diagram/metrics';
 import type { PillShape } from '../diagram/shapes';
 import type { Tile, TileRow, TilesView } from '../../story/state/run';
 import { clientArrowEnds } from './clients';
@@ -82,6 +83,15 @@ function tileShape(tile: Tile, box: Box, wordings: readonly string[], context: S
   };
 }
 
+/** Returns the texts of a tile with initial keys. It counts them if it has nothing else, and the server has not fewer. */
+function initialWordings(tile: Tile, { input, row, isDead }: StripContext): readonly string[] {
+  const { nodes, metrics, texts } = input;
+  const node = nodes.filter(isServer).find(({ name }) => name === row.name);
+  const isShrunk =
+    isOnServer(tile) && !isDead && node && keyCountFromMetrics(node, metrics) < tile.initialKeys;
+  return [...(tile.writes > 0 || isShrunk ? [] : [texts.data.keys(tile.initialKeys)]), ...texts.flow.initial];
+}
+
 /**
  * Returns the tile in the cell `box` that holds folded writes: the oldest with the initial keys, or the newest.
  * It has a separate part only for writes that the server lacks, has lost or may lose.
@@ -102,7 +112,7 @@ function foldedShapes(
   );
   return sideBySide(parts, { ...box, right: box.right - gap + HEAD_GAP_PX }).map(([tile, part]) => {
     const counts = end === 'head' || scale.writesPerTile === 1 ? [`+${tile.writes}`, '…'] : ['…'];
-    const wordings = end === 'head' && view.hasInitialKeys ? input.texts.flow.initial : counts;
+    const wordings = end === 'head' && view.hasInitialKeys ? initialWordings(tile, context) : counts;
     const cell = { ...part, right: part.right + gap - HEAD_GAP_PX };
     const shape = tileShape({ ...tile, place: -1 }, cell, wordings, context);
     const bundle = `${shape.bundle} ${end}`;

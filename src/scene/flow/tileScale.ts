@@ -124,9 +124,7 @@ function heldLossOf({ rows, lastLoss }: TileGrid, { input: { data, key } }: Flow
 /** Returns the cells of a grid that decide the layout: how many there are, and how many should stay visible. */
 function extentOf(grid: TileGrid, request: FlowSceneRequest): Pick<TileGrid, 'length' | 'recent'> {
   const loss = heldLossOf(grid, request);
-  return loss
-    ? { length: loss.end + CELLS_AFTER_LOSS, recent: loss.end + CELLS_AFTER_LOSS - loss.cell }
-    : grid;
+  return loss ? { length: loss.end + CELLS_AFTER_LOSS, recent: loss.end + 1 - loss.cell } : grid;
 }
 
 function withVisibleCells(grid: TileGrid, capacity: number, request: FlowSceneRequest) {

@@ -23,6 +23,7 @@ interface PlacedValue {
   readonly key: string;
   readonly value: string;
   readonly place: number;
+  readonly ttl?: string | undefined;
 }
 
 /** The height of a tile that has room for two lines, in em. */
@@ -39,47 +40,51 @@ const pairText = ({ key, value }: PlacedValue, separator: string): string =>
 /** Returns the followed key's value on each server that has a tile for it. */
 function currentValuesIn({ input: { data, key } }: FlowSceneRequest) {
   const { name = '', chips = [] } = key ?? {};
-  return chips.flatMap(({ node, isEmpty, value }) => {
+  return chips.flatMap(({ node, isEmpty, value, ttl }) => {
     const tile = data?.tiles?.rows
       .find((row) => row.name === node && !row.isDisk)
       ?.tiles.findLast(
         ({ state, keys }) => ['copied', 'only-here', 'at-risk'].includes(state) && keys.includes(name),
       );
     return tile?.writes === 1 && !isEmpty && value
-      ? { key: name, node, value, place: tile.place, state: tile.state }
+      ? { key: name, node, value, ttl, place: tile.place, state: tile.state }
       : [];
   });
 }
 
 /** Returns the lost values, each at the last lost write of its key. */
 function lostValuesIn(tiles: readonly Tile[], { input }: FlowSceneRequest): PlacedValue[] {
-  return (input.key?.lostValues ?? []).flatMap(({ key, value }) => {
+  return (input.key?.lostValues ?? []).flatMap(({ key, value, isRewritten }) => {
     const places = tiles.flatMap((tile) => (isLostTile(tile) && tile.keys.includes(key) ? tile.place : []));
     const text = valueText(value, MAX_SMALL_VALUE_CHARS);
-    return places.length > 0 ? { key, value: text, place: Math.max(...places) } : [];
+    const isPlaced = isRewritten ? new Set(places).size === 1 : places.length > 0;
+    return isPlaced ? { key, value: text, place: Math.max(...places) } : [];
   });
 }
 
 /**
- * Returns which tiles show values. That is done only without a workload, initial keys, a disk or a column for
- * chips. Returns null otherwise, or if the strips have no room for tiles that wide.
+ * Returns which tiles show values. That is done only without a workload, initial keys or a disk.
+ * Returns null otherwise, or if the strips have no room for tiles that wide.
  */
 export function valueTiles(request: FlowSceneRequest): ValueTiles | null {
   const { input, layout, type } = request;
   const { rows = [], pace, hasInitialKeys, hasWorkload, longestKey = '' } = input.data?.tiles ?? {};
   const { key: followed } = input;
-  if (!followed || layout.disk || layout.sizes.chip !== null) return null;
+  if (!followed || layout.disk) return null;
   if (pace !== 'few' || hasInitialKeys || hasWorkload) return null;
   const tiles = rows.flatMap((row) => row.tiles);
   const current = currentValuesIn(request);
   const lost = lostValuesIn(tiles, request);
-  const count = Math.max(...rows.map((row) => countWrites(row.tiles)));
+  // Lost writes have columns of their own.
+  const columnsOf = (isLost: boolean): number =>
+    Math.max(...rows.map((row) => countWrites(row.tiles.filter((tile) => isLostTile(tile) === isLost))));
+  const count = columnsOf(false) + columnsOf(true);
   // After a promotion, two masters may have different writes at the same place.
   const isDisputed = (place: number): boolean =>
     tiles.some((tile) => tile.place === place && tile.state === 'at-risk');
   function valueOn(server: string, tile: Tile): PlacedValue | undefined {
     const isOwn = ({ key, place }: PlacedValue): boolean => place === tile.place && tile.keys.includes(key);
-    if (isLostTile(tile)) return lost.find(isOwn);
+    if (isLostTile(tile)) return lost.findLast(isOwn);
     const here = current.filter(isOwn);
     if (tile.state === 'missing') return isDisputed(tile.place) ? undefined : here[0];
     return (
@@ -88,9 +93,10 @@ export function valueTiles(request: FlowSceneRequest): ValueTiles | null {
     );
   }
   const widthOf = (text: string): number => tileTextWidth(text, request);
+  const hasTwoLines = layout.sizes.tile >= TWO_LINES_EM * type.mono;
   const wordings = [
-    (each: PlacedValue) => pairText(each, ' '),
-    ...(layout.sizes.tile >= TWO_LINES_EM * type.mono ? [(each: PlacedValue) => pairText(each, '\n')] : []),
+    (each: PlacedValue) => pairText(each, ' ') + (hasTwoLines && each.ttl ? `\n${each.ttl}` : ''),
+    ...(hasTwoLines ? [(each: PlacedValue) => pairText(each, '\n')] : []),
     ({ key, value }: PlacedValue) => (key === followed.name ? value : keyText(key)),
   ];
   for (const textOf of current.length + lost.length > 0 ? wordings : []) {

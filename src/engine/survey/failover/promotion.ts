@@ -1,4 +1,4 @@
-// The promotion that a sentinel has made since the last action, remembered from its note. Source: SPEC W17.
+// The promotion that a sentinel has made, remembered from its note. Source: SPEC W17.
 import type { NoteBody } from '../../kernel/process';
 import type { Promotion } from '../view';
 

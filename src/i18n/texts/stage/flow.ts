@@ -14,6 +14,8 @@ interface StorageTexts {
   /** The label for the keys that the append-only file has before its listed commands: "base: 3 keys". */
   base(keys: number): string;
   earlier(commands: number): string;
+  /** Counts the keys that have no room after those that are named. */
+  more(keys: number): string;
   unsynced(commands: number): readonly string[];
   /** The caption of the writes that are only in memory: "3 writes not on disk". */
   unsaved(writes: number): readonly string[];
@@ -23,8 +25,6 @@ interface StorageTexts {
 
 export interface FlowTexts {
   readonly clients: string;
-  /** The label "same clients", in two lines. */
-  readonly sameClients: readonly string[];
   /** The label of a cut between two groups of servers. */
   cut(oneWay: boolean): string;
   /** The legend above the servers' rows of tiles: "1 tile = up to 50 writes". */
