@@ -50,6 +50,53 @@ export const sketches: Readonly<Record<SketchedSign, Sketch>> = {
     views: ['sequence'],
     strokes: [line('M4,16L38,19', 'ink'), line('M34,15l8,8m0,-8l-8,8', 'failed')],
   },
+  clients: { views, strokes: [line('M13,8h30a10,10 0 0 1 0,20h-30a10,10 0 0 1 0,-20M16,18H40', 'ink')] },
+  zone: {
+    views,
+    strokes: [
+      { ...line('M2,4h24v28h-24z', 'road-edge'), fill: color('road') },
+      { ...line('M30,4h24v28h-24z', 'failed', '4 3'), fill: color('road') },
+      solid(circle(14, 5), 'shard-0'),
+    ],
+  },
+  storage: {
+    views: ['ring', 'flow'],
+    deployments: ['standalone'],
+    strokes: [
+      line('M4,3h48v13h-48zM4,20h48v13h-48z', 'heartbeat'),
+      { d: 'M4,3h38v13h-38zM4,20h24v13h-24z', fill: color('shard-0'), fillOpacity: 0.3 },
+    ],
+  },
+  unservedRange: {
+    views: ['shards'],
+    deployments: cluster,
+    strokes: [
+      { d: 'M3,9h50v18h-50z', fill: color('shard-0'), fillOpacity: 0.16 },
+      line('M8,24l7,-12M19,24l7,-12M30,24l7,-12M41,24l7,-12', 'failed'),
+    ],
+  },
+  migratingRange: {
+    views: ['ring', 'shards'],
+    deployments: cluster,
+    strokes: [
+      solid('M4,7h48v10h-48z', 'shard-2'),
+      line('M12,22h32v8h-32z', 'shard-1', '4 3'),
+      solid('M12,22h16v8h-16z', 'shard-1'),
+    ],
+  },
+  hotKey: {
+    views: ['ring'],
+    strokes: [solid('M6,5h44v10h-44z', 'shard-1'), solid('M28,20l7,11h-14z', 'suspected')],
+  },
+  hotKeyPin: {
+    views: ['shards'],
+    deployments: cluster,
+    strokes: [
+      line('M14,3h28v12h-28z', 'shard-1'),
+      solid('M6,23h44v10h-44z', 'shard-1'),
+      line('M28,15V34', 'ink'),
+    ],
+  },
   frozen: { views, strokes: [line('M23,6h10l7,7v10l-7,7h-10l-7,-7v-10z', 'frozen')] },
   promoted: {
     views,
@@ -126,6 +173,24 @@ export const sketches: Readonly<Record<SketchedSign, Sketch>> = {
   oldPlace: {
     views: ['shards'],
     strokes: [line('M3,7h22v22h-22z', 'shard-0', '4 3'), line('M28,18H52m-6,-4l6,4l-6,4', 'shard-0')],
+  },
+  keysMove: {
+    views: ['shards'],
+    deployments: cluster,
+    strokes: [line('M8,10V26H46V10m-4,6l4,-6l4,6', 'ink')],
+  },
+  oldLimit: {
+    views: ['shards'],
+    strokes: [
+      solid('M4,12h30v10h-30z', 'shard-0'),
+      line('M24,11h28v12h-28', 'agreed'),
+      line('M24,6V30', 'ink'),
+    ],
+  },
+  drained: {
+    views: ['shards'],
+    deployments: ['standalone', 'replication', 'sentinel'],
+    strokes: [line('M14,6h28v21h-28z', 'shard-0', '4 3'), line('M3,31H53', 'road-edge')],
   },
   backlog: { views: ['flow'], strokes: [{ ...solid('M4,7h48v22h-48z', 'agreed'), fillOpacity: 0.25 }] },
   bracket: {
