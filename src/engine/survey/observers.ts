@@ -54,7 +54,7 @@ import { createFocus, followFocus } from './placement/focus';
 import type { Focus } from './placement/focus';
 import { createKeyCounts, sampleKeyCounts } from './placement/keyCounts';
 import type { KeyCounts } from './placement/keyCounts';
-import { addReplicaMove, createTraces, followKeyMoves } from './placement/traces';
+import { addReplicaMove, createTraces, followKeyMoves, queuesIn } from './placement/traces';
 import type { Traces } from './placement/traces';
 import { createTrails, followTrails } from './placement/trails';
 import type { Trails } from './placement/trails';
@@ -209,7 +209,7 @@ function followAction(run: RunState, config: Config, action: Action): void {
   if (action.type !== 'command') sinceActionOf(run).promotion = null;
   for (const trail of trailsOf(run).migrations) trail.isSinceAction = false;
   // An action in the middle of a reshard would leave a trace of only a part of it.
-  if (reshardedSlots(run).length === 0) stateOf(run).traces = createTraces();
+  if (reshardedSlots(run).length === 0) stateOf(run).traces = createTraces(queuesIn(run, meterOf(run)));
   if (action.type === 'cut' || action.type === 'heal') {
     followIsolation(monitorOf(run), run, config, action);
     stateOf(run).network = { immutable: true, cuts: cutsIn(run) }; // V1

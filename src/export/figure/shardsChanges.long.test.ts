@@ -28,6 +28,31 @@ const typed = afterFollowing(
   ...names.map((name) => `client c1 SET ${name} 1`),
 );
 
+const asked = after(
+  'cluster masters=3 replicas=0 spares=1',
+  'client c1 MSET user:7 Ada {user:7}:a 1',
+  'node n4 CLUSTER MEET 127.0.0.1 7000',
+  'run for=8s',
+  'node n4 CLUSTER SETSLOT 2780 IMPORTING <n1>',
+  'node n1 CLUSTER SETSLOT 2780 MIGRATING <n4>',
+  'node n1 MIGRATE 127.0.0.1 7003 user:7 0 1000',
+  'client c1 GET user:7',
+);
+const busy = [`cluster replicas=0 ${SLOWED} rate=200 preload=1000`, 'run until=1s'];
+const relieved = after(...busy, 'add', 'operator scale-out', 'run for=2s');
+const spedUp = after(
+  `standalone ${SLOWED} rate=140`,
+  'run until=4s',
+  'cpu n1 command-time=5ms',
+  'run for=5s',
+);
+const untouched = [`standalone ${SLOWED} rate=30 preload=1000`, 'cluster rate=30 preload=1000'].map(
+  (world) => [
+    after(world, 'run until=1s'),
+    afterFollowing('name', world, 'run until=1s', 'client c1 SET name 1'),
+  ],
+);
+
 describe.each(['laptop', 'phone', 'projector'] as const)('on a %s', (stage) => {
   test('a new master makes no square larger, and only the range above it has a funnel', () => {
     const [old, now] = [before, scaledOut].map((input) => drawn(input, stage).scene);
@@ -37,6 +62,35 @@ describe.each(['laptop', 'phone', 'projector'] as const)('on a %s', (stage) => {
       now?.areas.find(({ kind, shard }) => kind === 'funnel' && shard === 3)?.path.match(/Z/g),
     ).toHaveLength(1);
     expect(now?.vessels).toEqual([]);
+  });
+
+  test('the request that follows ASK does not start under the slots of a third master', () => {
+    const { rays, layout } = drawn(asked, stage).scene;
+    const toTarget = rays.filter(({ server }) => server === 'n4');
+    expect(toTarget.filter(({ from }) => from.y > (layout.bar?.top ?? 0))).toEqual([]);
+  });
+
+  test('each master tells the keys that it gave or got, and its requests stay out of other funnels', () => {
+    const { scene, streams } = drawn(relieved, stage);
+    const states = scene.nodes.map(({ label }) => label?.lines.at(-1)?.text.split(' ')[0]);
+    expect(states).toEqual(['gave', 'gave', 'gave', 'got']);
+    const { left = 0 } = scene.cards[3]?.box ?? {};
+    const dots = streams.find(({ server }) => server === 'n4')?.dots ?? [];
+    expect(dots).not.toEqual([]);
+    expect(dots.filter(({ x, y }) => y > (scene.layout.bar?.bottom ?? 0) && x < left - 20)).toEqual([]);
+  });
+
+  test('a queue that has drained leaves an outline with its length', () => {
+    const { scene } = drawn(spedUp, stage);
+    expect(scene.areas.map(({ kind }) => kind)).toEqual(['drained']);
+    expect(textsOf(scene).join()).toMatch(/\d+ were waiting/);
+  });
+
+  test('a command with a key does not move the clients', () => {
+    for (const inputs of untouched) {
+      const [old, now] = inputs.map((input) => drawn(input, stage).scene.clients[0]?.box.bottom ?? NaN);
+      expect(Math.abs((now ?? NaN) - (old ?? NaN))).toBeLessThan(1);
+    }
   });
 
   test('a replica that has migrated leaves an outline and an arrow', () => {

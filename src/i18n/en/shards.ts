@@ -36,6 +36,9 @@ export const shards: ShardsTexts = {
   holds: (keys) => `holds ${keys.join(', ')}`,
   lost: (keys) => `has lost ${keys.join(', ')}`,
   oldLimit: 'old limit',
+  wereWaiting: (requests) => [`${number(requests)} were waiting`, `was ${number(requests)}`],
+  gave: (keys) => [`gave ${count(keys, 'key', 'keys')}`, `gave ${number(keys)}`, `−${number(keys)}`],
+  got: (keys) => [`got ${count(keys, 'key', 'keys')}`, `got ${number(keys)}`, `+${number(keys)}`],
   older: (key) => `${key} (older)`,
   scale(keys, firstKeys) {
     const wordings = [`1 square = ${count(keys, 'key', 'keys')}`, `■ = ${count(keys, 'key', 'keys')}`];

@@ -31,6 +31,9 @@ export const shards: ShardsTexts = {
   holds: (keys) => `저장된 키 ${keys.join(', ')}`,
   lost: (keys) => `유실된 키 ${keys.join(', ')}`,
   oldLimit: '이전 한도',
+  wereWaiting: (requests) => [`대기하던 요청 ${number(requests)}개 해소`, `이전 대기 ${number(requests)}개`],
+  gave: (keys) => [`키 ${number(keys)}개 넘김`, `키 −${number(keys)}`, `−${number(keys)}`],
+  got: (keys) => [`키 ${number(keys)}개 받음`, `키 +${number(keys)}`, `+${number(keys)}`],
   older: (key) => `${key}(이전 값)`,
   scale(keys, firstKeys) {
     const wordings = [`한 칸 = 키 ${number(keys)}개`];

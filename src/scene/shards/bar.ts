@@ -106,15 +106,19 @@ const trapezoidPath = (upper: Span, top: number, lower: Span, bottom: number): s
   ])}Z`;
 
 /**
- * Returns the pieces of a server's shard, each with the span at which its funnel ends: on top of the server's
- * card, or at the channel that leads to a card in a lower row.
+ * Returns the pieces of a server's shard that have a funnel, each with the span at which that ends: on top of the
+ * server's card, or at the channel that leads to a card in a lower row. Only a piece that lies above the card
+ * has a funnel, so that no two cross.
  */
 export function funnelsTo(server: string, pieces: readonly BarPieceShape[], layout: ShardsLayout) {
   const column = cardOf(server, layout)?.box;
   if (!column) return [];
   const [entry, ...rest] = pathToCard(server, layout);
   const channelStart = rest.length > 0 ? entry : undefined;
-  const shardPieces = pieces.filter(({ shard }) => shard === layout.positions.get(server)?.shard);
+  const shardPieces = pieces.filter(
+    ({ shard, box }) =>
+      shard === layout.positions.get(server)?.shard && box.left < column.right && column.left < box.right,
+  );
   const totalWidth = shardPieces.reduce((sum, { box }) => sum + widthOf(box), 0);
   const scale = Math.min(
     4,
@@ -127,10 +131,7 @@ export function funnelsTo(server: string, pieces: readonly BarPieceShape[], layo
   }));
 }
 
-/**
- * Returns the funnels and channels that join each shard's pieces of the bar to its owner's card. Only a piece
- * that lies above that card has a funnel, so that no two cross.
- */
+/** Returns the funnels and channels that join each shard's pieces of the bar to its owner's card. */
 export function funnelAreas(
   pieces: readonly BarPieceShape[],
   { input, layout }: ShardsSceneRequest,
@@ -139,11 +140,10 @@ export function funnelAreas(
   const owners = new Map(input.ring.flatMap(({ shard, owner }) => (owner ? [[shard, owner]] : [])));
   return [...owners].flatMap(([shard, owner]): AreaShape[] => {
     const [entry, ...rest] = pathToCard(owner, layout);
-    const card = cardOf(owner, layout)?.box;
-    if (!entry || !card) return [];
-    const paths = funnelsTo(owner, pieces, layout)
-      .filter(({ piece: { box } }) => box.left < card.right && card.left < box.right)
-      .map(({ piece: { box }, mouth }) => trapezoidPath(box, box.bottom, mouth, bottom));
+    if (!entry) return [];
+    const paths = funnelsTo(owner, pieces, layout).map(({ piece: { box }, mouth }) =>
+      trapezoidPath(box, box.bottom, mouth, bottom),
+    );
     const funnel = { kind: 'funnel', shard, path: paths.join('') } as const;
     return rest.length > 0
       ? [funnel, { kind: 'channel', shard, path: pathThrough([{ ...entry, y: bottom }, ...rest]) }]

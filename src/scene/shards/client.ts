@@ -94,10 +94,17 @@ function refusalX(server: string, request: ShardsSceneRequest): number | undefin
   return Math.max(left + side, Math.min(middleOf(card.box), right - pill - side));
 }
 
+/** Whether a request is the workload's, and has succeeded at once. Below the bar, the dots show it already. */
+const isBackgroundRequest = (exchange: Exchange | null): boolean =>
+  exchange !== null && isTrafficName(exchange.client) && exchange.hops.every(({ how }) => how === 'ok');
+
+const ownerAbove = (x: number, bar: Box, { input }: ShardsSceneRequest) =>
+  input.ring.findLast(({ first }) => slotX(bar, first) <= x)?.owner;
+
 /**
  * Returns the line from a client's card to the start of a server's path. If the client stands above its key's
  * name, or the line would cross a name or a text, it begins below the bar instead: where the key's pin points,
- * unless the server has refused the request.
+ * unless the server has refused the request. There is no line if it would begin below another server's slots.
  */
 function lineToServer(server: string, client: Box, request: ShardsSceneRequest, { pins, boxes }: PinLine) {
   const { layout } = request;
@@ -116,6 +123,8 @@ function lineToServer(server: string, client: Box, request: ShardsSceneRequest, 
   const isAbovePin = pin?.box && pins.length === 1 && client.left < pin.x && pin.x < client.right;
   if (!bar || !(isAbovePin || crossesPins(start, end, boxes))) return [start, end] as const;
   if (fixedX !== undefined) return [{ x: fixedX, y: bar.bottom + 2 }, end] as const;
+  if (!pin && isBackgroundRequest(request.exchange)) return undefined;
+  if (!pin && rest.length === 0 && ownerAbove(end.x, bar, request) !== server) return undefined;
   const x = pin ? Math.max(card.left + em, Math.min(card.right - em, pin.x)) : end.x;
   return [
     { x: pin?.x ?? x, y: bar.bottom + 2 },
@@ -224,32 +233,31 @@ export function shardsClientShapes(
   pinLine: PinLine,
   queues: readonly QueueShape[],
 ): Pick<ShardsScene, 'clients' | 'rays' | 'pills'> {
-  const { input, layout, quiet } = request;
+  const { input, layout } = request;
   const isShownAsDot = layout.isHeavy && isTrafficName(request.exchange?.client ?? '');
   const isInSight = !isShownAsDot && request.exchange?.hops.some(({ to }) => layout.positions.has(to));
   const exchange = isInSight ? request.exchange : null;
   const line = layout.client;
   if (!line || input.whatIf || (!exchange && senderNameOf(input.processes, null) === null))
     return { clients: [], rays: [], pills: [] };
-  // A request that is drawn without text is not worth a detour around other cards.
-  const isDirect = ({ server }: RayShape): boolean =>
-    !quiet && layout.positions.get(server)?.front === true && pathToCard(server, layout).length < 3;
   const arrange = (isPillInLine: boolean) =>
     placeClientCards(line, exchange, isPillInLine, request).map(({ content, shape, free }) => {
       const rays = raysFrom(shape.box, content, exchange, request, pinLine).map((ray) =>
         behindBar(ray, layout, queues),
       );
-      if (exchange && isRequestMuted(exchange, input)) {
-        const faint = rays.filter(isDirect).map((ray) => ({ ...ray, past: true }));
-        return { shape, rays: faint, pills: [], lacksPill: false };
-      }
+      if (exchange && isRequestMuted(exchange, input))
+        return { shape, rays: [], pills: [], lacksPill: false };
       const callout = rayCalloutOf(content, shape, rays, input);
       if (!callout) return { shape, rays, pills: [], lacksPill: false };
       const pills =
         isPillInLine || (content.hidesCommand && isOutgoingRay(callout.ray.kind))
           ? pillAfterClient(shape.box, free, callout, request)
           : pillAtServer(callout, rays, request);
-      return { shape, rays, pills, lacksPill: pills.length === 0 };
+      const lacksPill = pills.length === 0;
+      // Without words or a pinned key, the arrow of a command from the clients' box would explain nothing.
+      const isStray =
+        lacksPill && content.hidesCommand && isOutgoingRay(callout.ray.kind) && pinLine.pins.length === 0;
+      return { shape, rays: isStray ? [] : rays, pills, lacksPill };
     });
   const preferred = arrange(false);
   const perCard = preferred.some(({ lacksPill }) => lacksPill) ? arrange(true) : preferred;

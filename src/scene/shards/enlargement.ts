@@ -5,18 +5,22 @@ import type { ShardsLayout } from './shapes';
 const MAX_SCALE = 1.5;
 /** The shares of the stage's width and height that an enlarged drawing may take, without its caption. */
 const MAX_WIDTH_SHARE = 0.9;
-const MAX_HEIGHT_SHARE = 0.82;
+const MAX_HEIGHT_SHARE = 0.9;
 
-/** Returns the layout for a request, with larger fonts if the drawing has room for them. */
+/**
+ * Returns the layout for a request, with larger fonts if the drawing has room for them. It is measured with the
+ * lines for names, so that a typed key does not change the scale.
+ */
 export function enlargedIfSmall(
   request: ViewLayoutRequest,
-  layoutOf: (request: ViewLayoutRequest) => ShardsLayout,
+  layoutOf: (request: ViewLayoutRequest, withNames?: boolean) => ShardsLayout,
 ): ShardsLayout {
   const layout = layoutOf(request);
   const { input, size, type } = request;
-  const { grid, client, zones } = layout;
   // A figure keeps the text size of the article around it, and a slide's text is large already.
-  if (!input.hasField || input.settings.theme === 'slide' || !client || zones.length > 0) return layout;
+  if (!input.hasField || input.settings.theme === 'slide' || layout.zones.length > 0) return layout;
+  const { grid, client } = layoutOf(request, true);
+  if (!client) return layout;
   const room = Math.min(
     (MAX_WIDTH_SHARE * size.width) / (grid.right - grid.left),
     (MAX_HEIGHT_SHARE * size.height) / (grid.bottom - client.top),

@@ -51,6 +51,19 @@ function loadStates(name: string, { input, layout }: ShardsSceneRequest): readon
     : shards.answersIn(responseTime);
 }
 
+/**
+ * Returns the texts for the keys that a server has given or got since the last action, or null if there are none.
+ * They are for a card with a gauge, whose label does not count its keys.
+ */
+function movedKeyStates(name: string, request: ShardsSceneRequest): readonly string[] | null {
+  const gain = keyMovesShown(request).reduce(
+    (sum, { from, to, keys }) => sum + (to === name ? keys : from === name ? -keys : 0),
+    0,
+  );
+  if (gain === 0 || (cardOf(name, request.layout)?.gauge?.size ?? 'thin') === 'thin') return null;
+  return request.input.texts.shards[gain > 0 ? 'got' : 'gave'](Math.abs(gain));
+}
+
 /** Returns the title of a replica that serves reads in a cluster, whose streams have no room for that word. */
 function readReplicaTitles(
   { shape, titles }: NodeWithTexts,
@@ -111,6 +124,7 @@ function withShardsWording(worded: NodeWithTexts, request: ShardsSceneRequest): 
       (shape.look === 'master' && mastersRefusingRequests(input).has(shape.name)
         ? input.texts.refusing
         : null) ??
+      movedKeyStates(shape.name, request) ??
       loadStates(shape.name, request) ??
       (isCounted ? [input.texts.data.keys(count)] : shape.slots === '' ? states : []),
   };

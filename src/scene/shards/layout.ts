@@ -1,6 +1,7 @@
 // Computes and caches the pixel layout of the Shards view, from top to bottom: clients, pins, slot bar, and a
 // card for each node. Pure.
 import { MAX_NODES_WITH_MESSAGES } from '../../engine/config';
+import { isServer } from '../../story/state/servers';
 import type { Box } from '../diagram/geometry';
 import { addButtonOn, hasAddButton, reuseEqualLayout, arrowAndDotSizes } from '../diagram/layout';
 import { hasWorkload } from '../diagram/requests';
@@ -50,11 +51,13 @@ const FOOT_EM = { withCaption: 2.9, margin: 1.3 };
 /** Returns the part of the stage that is left for the drawing, above the caption and a figure's "+" button. */
 function stageBox({ size, input, type: { facts: em } }: ViewLayoutRequest): Box {
   const side = em * (size.width < 45 * em ? 0.9 : 1.6);
+  // Reads from a replica pass its master on the right, and need a margin there.
+  const hasChannels = isHeavy(input) && input.nodes.some((node) => isServer(node) && (node.rows ?? 0) > 1);
   const add = addButtonOn(size);
   const foot = em * (input.hasField ? FOOT_EM.withCaption : FOOT_EM.margin);
   return {
     left: side,
-    right: size.width - side,
+    right: size.width - Math.max(side, hasChannels ? 1.5 * em : 0),
     top: 3,
     bottom: hasAddButton(input) ? add.y - add.r - 2 : size.height - foot,
   };
@@ -88,7 +91,7 @@ function withRoomToGrow(heights: ShardsHeights, input: StageInput): ShardsHeight
 }
 
 /** Chooses the grid of cards, and the widths and heights that suit it. */
-function planGrid(request: ViewLayoutRequest, stage: Box) {
+function planGrid(request: ViewLayoutRequest, stage: Box, withNames: boolean) {
   const { input, type } = request;
   const em = type.facts;
   const minColumnEm = isHeavy(input) ? widthsInEm.heavy : widthsInEm.least;
@@ -118,7 +121,7 @@ function planGrid(request: ViewLayoutRequest, stage: Box) {
       isSingleServer: shown === 1,
       hasWorkload: hasWorkload(input),
       hasSquares: hasSquares(input),
-      hasNames: hasNames(input),
+      hasNames: withNames,
       hasGauges: hasGauges(input),
       hasVessels: hasVessels(input),
       ...cardCapacity(x.card, request),
@@ -129,11 +132,14 @@ function planGrid(request: ViewLayoutRequest, stage: Box) {
     plain: maxCardRows(roomWith(false)),
   });
   const room = roomWith(grid.zones.length > 0);
+  const heights = withRoomToGrow(chooseHeights(room, grid.rows), input);
+  // The margin above the clients is the same with names as without, so a typed key does not move them.
+  const { unused } = input.isStill ? heights : chooseHeights({ ...room, hasNames: true }, grid.rows);
   return {
     columns,
     grid,
     x: room.x,
-    heights: withRoomToGrow(chooseHeights(room, grid.rows), input),
+    heights: { ...heights, unused: Math.min(unused, heights.unused) },
     hidden: wanted - grid.cells.length,
   };
 }
@@ -197,11 +203,11 @@ function zoneBoxes(
   }));
 }
 
-function computeShardsLayout(request: ViewLayoutRequest): ShardsLayout {
+function computeShardsLayout(request: ViewLayoutRequest, withNames = hasNames(request.input)): ShardsLayout {
   const { input, size, type } = request;
   const em = type.facts;
   const stage = stageBox(request);
-  const { columns, grid, x, heights, hidden } = planGrid(request, stage);
+  const { columns, grid, x, heights, hidden } = planGrid(request, stage, withNames);
   const { head, keyLines } = heights;
   const y = verticalLayout(stage, heights, hasGauges(input), em);
   const cards = grid.cells.map((cell): NodeCard => {

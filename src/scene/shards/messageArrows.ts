@@ -72,16 +72,18 @@ function labelOn(
 /**
  * Returns a label or null for each arrow of a `group` with the same text. It uses the longest wording that
  * fits on as many arrows as possible. A label may cover a replication link or the path of requests only if it
- * has no other place. A failure report gets no label in that case.
+ * has no other place. A failure report gets no label in that case. If the group's arrows are optional (`isOptional`), one
+ * label that covers no link is enough.
  */
 function labelsOf(
-  group: readonly RoutedMessage[],
-  lines: Readonly<Record<'arrows' | 'links', readonly (readonly Point[])[]>>,
+  { group, isOptional }: { readonly group: readonly RoutedMessage[]; readonly isOptional: boolean },
+  lines: Readonly<Record<'arrows' | 'links' | 'channels', readonly (readonly Point[])[]>>,
   taken: readonly Box[],
   letters: Typography,
 ): (Label | null)[] {
-  const fallbacks = group[0]?.message.kind === 'report' ? [] : [lines.arrows, []];
-  const attempts = [[...lines.arrows, ...lines.links], ...fallbacks].flatMap((avoided) =>
+  const kind = group[0]?.message.kind;
+  const { arrows, links, channels } = lines;
+  const attemptsAvoiding = (avoided: typeof arrows) =>
     (group[0]?.wordings ?? []).map((text) => {
       const labels: (Label | null)[] = [];
       const covered = [...taken];
@@ -91,9 +93,14 @@ function labelsOf(
         covered.push(runBox(route), ...(label ? [label.box] : []));
       }
       return labels;
-    }),
-  );
+    });
   const countOf = (labels: readonly (Label | null)[]): number => labels.filter(Boolean).length;
+  const clear = [
+    [...arrows, ...links, ...channels],
+    ...(kind === 'report' ? [] : [[...arrows, ...links]]),
+  ].flatMap(attemptsAvoiding);
+  const isEnough = kind === 'report' || (isOptional && clear.some(countOf));
+  const attempts = isEnough ? clear : [...clear, ...[arrows, []].flatMap(attemptsAvoiding)];
   return attempts.reduce((best, next) => (countOf(next) > countOf(best) ? next : best), []);
 }
 
@@ -120,6 +127,10 @@ function arrowOf({ message, points }: RoutedMessage, words: Label | null): Arrow
   return { ...message, path, words, isLeftOut: message.kind === 'report' && !words };
 }
 
+/** Whether an arrow passes none of the labels that its group has. */
+const missesLabels = (route: RoutedMessage, labels: readonly (Label | null)[]): boolean =>
+  labels.some(Boolean) && labels.every((label) => !label || !overlaps(label.box, runBox(route)));
+
 export function shardsMessageArrows(
   messages: readonly ArrowMessage[],
   { layout, links }: ShardsScene,
@@ -140,7 +151,7 @@ export function shardsMessageArrows(
     const to = layout.positions.get(key);
     return from && to ? [layout.route(from, to, layout).points] : [];
   });
-  const lines = { arrows: shown.map(({ points }) => points), links: [...replication, ...channels] };
+  const lines = { arrows: shown.map(({ points }) => points), links: replication, channels };
   // Earlier arrows are drawn above later ones, so a label keeps clear of their lines as well as their labels.
   const arrows: ArrowShape[] = [];
   const taken: Box[] = [];
@@ -148,8 +159,15 @@ export function shardsMessageArrows(
     const group = shown
       .filter(({ wordings }) => wordings[0] === wording)
       .toSorted((a, b) => runLength(a) - runLength(b));
-    const labels = labelsOf(group, lines, taken, letters);
-    arrows.push(...group.map((route, at) => arrowOf(route, labels[at] ?? null)));
+    // In a cluster, a missing answer without words is left out. The suspected node shows how many suspect it.
+    const isOptional = layout.bar !== undefined && group[0]?.message.kind === 'noAnswer';
+    const labels = labelsOf({ group, isOptional }, lines, taken, letters);
+    arrows.push(
+      ...group.map((route, at) => {
+        const arrow = arrowOf(route, labels[at] ?? null);
+        return isOptional && missesLabels(route, labels) ? { ...arrow, isLeftOut: true } : arrow;
+      }),
+    );
     taken.push(...group.map(runBox), ...labels.flatMap((label) => label?.box ?? []));
   }
   return [

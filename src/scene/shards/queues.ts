@@ -1,13 +1,14 @@
 // Computes a server's queue of waiting requests: a pile of dots on top of its card, with the counts of
-// waiting and failing requests. Pure.
+// waiting and failing requests. A queue that has drained since the last action leaves an outline. Pure.
 import type { Box } from '../diagram/geometry';
 import { loadOf } from '../diagram/metrics';
 import type { TextShape } from '../diagram/shapes';
 import type { ServerView } from '../diagram/input';
 import { isOverloaded } from './gauges';
 import { quietText } from './notes';
-import { isClearTo } from './cards';
-import type { NodeCard, QueueShape, ShardsSceneRequest } from './shapes';
+import { cardOf, isClearTo } from './cards';
+import { roundedBoxPath } from './routes';
+import type { AreaShape, NodeCard, QueueShape, ShardsSceneRequest } from './shapes';
 
 /** The distance from one dot to the next, in em. */
 export const QUEUE_DOT_SPACING_EM = 0.58;
@@ -32,11 +33,37 @@ function roomAbove(card: NodeCard, { layout, type }: ShardsSceneRequest): Box {
   return { ...box, top: (layout.bar?.bottom ?? (layout.client?.bottom ?? 0) + type.facts) + 3, bottom };
 }
 
+/**
+ * Returns the outline of the queue that a server had at the last action, with its length beside it. `pileOf` gives
+ * the box of a queue. Only the first row of a deployment without slots has room for that.
+ */
+function drainedQueue(
+  { name, shard }: ServerView,
+  room: Box,
+  pileOf: (length: number) => Box,
+  { input, layout, type, measure }: ShardsSceneRequest,
+): { area?: AreaShape; texts: TextShape[] } {
+  const waiting = input.data?.placement?.formerQueues.find((each) => each.name === name)?.waiting ?? 0;
+  if (layout.bar || cardOf(name, layout)?.row !== 0 || waiting < MIN_QUEUE_LENGTH) return { texts: [] };
+  const em = type.facts;
+  const pile = pileOf(waiting);
+  const box = { ...pile, left: pile.left - em / 2, right: pile.right + em / 2 };
+  const place = { x: box.right + em * 0.4, y: box.bottom - em * 0.8 };
+  const text = input.texts.shards
+    .wereWaiting(waiting)
+    .find((each) => place.x + measure(each, 'plain', em) <= room.right);
+  if (!text) return { texts: [] };
+  return {
+    area: { kind: 'drained', shard, path: roundedBoxPath(box) },
+    texts: [{ ...quietText(`queue ${name} before`, text, place, type), tone: 'ink' }],
+  };
+}
+
 export function queueShapes(
   card: NodeCard,
   node: ServerView,
   request: ShardsSceneRequest,
-): { queue: QueueShape; texts: TextShape[] } {
+): { queue: QueueShape; area?: AreaShape; texts: TextShape[] } {
   const { input, type, measure } = request;
   const em = type.facts;
   const room = roomAbove(card, request);
@@ -62,13 +89,12 @@ export function queueShapes(
     return { x: center + ((at % columns) - (inLine - 1) / 2) * pitch, y: room.bottom - (line + 0.5) * pitch };
   });
   const half = (columns * pitch) / 2;
-  const box = {
-    left: center - half,
-    right: center + half,
-    top: room.bottom - Math.ceil(count / columns) * pitch,
-    bottom: room.bottom,
-  };
+  const topOf = (length: number): number =>
+    room.bottom - Math.min(lines, Math.ceil(length / columns)) * pitch;
+  const box = { ...room, left: center - half, right: center + half, top: topOf(count) };
   const queue = { server, shard, dots, box };
+  if (count === 0 && node.process === 'up' && !isOverloaded(node))
+    return { queue, ...drainedQueue(node, room, (length) => ({ ...box, top: topOf(length) }), request) };
   if (!isOverloaded(node) || height < 1.1 * em || !(isWide || textHeightAbove)) return { queue, texts: [] };
   const left = isWide ? room.right - box.right - em * 0.4 : width;
   const lineTexts = [

@@ -149,6 +149,7 @@ export function shardsScene(request: ShardsSceneRequest): ShardsScene {
   const vessels = limits.map(({ vessel }) => vessel);
   const traces = replicaTraces(request);
   const notes = [...[...zones, ...contents, ...limits, ...traces].flatMap(({ texts }) => texts), ...caption];
+  const areas = [...zones, ...traces, ...piles].flatMap(({ area }) => area ?? []);
   return {
     ...client,
     layout,
@@ -166,7 +167,7 @@ export function shardsScene(request: ShardsSceneRequest): ShardsScene {
     chips: contents.flatMap(({ chips }) => chips),
     thread: selectedLinkPoints(input, layout),
     walls: shardsWallShapes(request, links, client.clients),
-    areas: [...[...zones, ...traces].map(({ area }) => area), ...barAreas(bar, client.clients, request)],
+    areas: [...areas, ...barAreas(bar, client.clients, request)],
     arrows: [...cardArrows(request), ...traces.map(({ arrow }) => arrow)],
     texts: [
       ...(layout.isHeavy ? pinTexts.map(outlined) : pinTexts),

@@ -133,10 +133,19 @@ export interface BarPieceShape extends Omit<SegmentShape, 'from' | 'to'> {
 /**
  * A background shape. A `fan` leads from the clients to the slots, a `funnel` from slots to their shard, and a
  * `channel` on to an owner in a lower row. An atomic migration is a `range` under the bar that fills with `copied`.
- * `vacated` is the place that a replica has left.
+ * `vacated` is the place that a replica has left, and `drained` that of a queue which is gone.
  */
 export interface AreaShape {
-  readonly kind: 'fan' | 'funnel' | 'channel' | 'range' | 'copied' | 'zone' | 'lost-zone' | 'vacated';
+  readonly kind:
+    | 'fan'
+    | 'funnel'
+    | 'channel'
+    | 'range'
+    | 'copied'
+    | 'zone'
+    | 'lost-zone'
+    | 'vacated'
+    | 'drained';
   readonly shard: number;
   readonly path: string;
 }

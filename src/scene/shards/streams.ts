@@ -60,23 +60,31 @@ function straightCourse(end: Point, width: number, scene: ShardsScene): Course {
 }
 
 /**
- * Returns the course through the bar, down to `endY`. A request keeps to its lane in the funnel of its slot, or
- * else in the widest funnel. Requests for a pinned slot cross the bar at its pin.
+ * Returns the course through the bar, down to `end`. A request reaches the bar at its slot's piece or pin. Below
+ * the bar it keeps to the funnel of that piece, or else to the widest one. Without a funnel it falls straight.
  */
-function courseThroughBar(server: string, bar: Box, endY: number, scene: ShardsScene): Course {
+function courseThroughBar(server: string, bar: Box, end: Point, scene: ShardsScene): Course {
   const { layout, pins } = scene;
   const funnels = funnelsTo(server, scene.bar, layout);
   const [widest] = funnels.toSorted((a, b) => b.piece.last - b.piece.first - (a.piece.last - a.piece.first));
   const source = sourceOf(scene);
   const isShort = startsAtBar(scene);
+  const straight = { left: end.x - layout.em, right: end.x + layout.em };
   return (share, lane, slot = -1) => {
-    const funnel = funnels.find(({ piece }) => piece.first <= slot && slot <= piece.last) ?? widest;
+    const piece = scene.bar.find(({ first, last }) => first <= slot && slot <= last);
+    const own = funnels.find((each) => each.piece === piece);
+    const funnel = own ?? widest;
     const xIn = ({ left, right }: Pick<Box, 'left' | 'right'>): number =>
       left + (lane + 0.5) * (right - left);
     const isPinned = pins.some((pin) => pin.slot === slot);
-    const x = isPinned ? slotX(bar, slot) : xIn(funnel?.piece.box ?? bar);
+    const funnelX = xIn(funnel?.piece.box ?? straight);
+    const x = isPinned ? slotX(bar, slot) : piece ? xIn(piece.box) : funnelX;
     const below = (part: number): Point =>
-      pointBetween({ x, y: bar.bottom + 3 }, { x: xIn(funnel?.mouth ?? bar), y: endY }, part);
+      pointBetween(
+        { x: own ? x : funnelX, y: bar.bottom + 3 },
+        { x: xIn(funnel?.mouth ?? straight), y: end.y },
+        part,
+      );
     if (isShort) return below(share);
     return share < SHARE_TO_BAR
       ? pointBetween(source, { x, y: bar.top - 3 }, share / SHARE_TO_BAR)
@@ -122,7 +130,7 @@ export function shardsStreamTo(
   const queue = queues.find((each) => each.server === server && each.dots.length > 0)?.box;
   const end = queue && !channel ? { x: (queue.left + queue.right) / 2, y: queue.top } : entry;
   const toGrid = bar
-    ? courseThroughBar(server, bar, end.y, scene)
+    ? courseThroughBar(server, bar, end, scene)
     : straightCourse(end, channel ? em : Math.min(5 * em, (card.right - card.left) / 2), scene);
   const isCramped = bar !== undefined && end.y - bar.bottom < MIN_HEIGHT_EM.belowBar * em;
   // The funnels and channels lead to the masters, so only a replica that serves reads needs a lane.

@@ -1,6 +1,7 @@
-// Remembers what has moved since the last action: slots with their keys, and replicas. Source: SPEC V6.
+// Remembers the queues at the last action, and what has moved since: slots with their keys, and replicas.
+// Source: SPEC V6.
 // Boundary: an observer's memory. It makes no notes and touches no process.
-import { nodeNamed } from '../../checkers/world';
+import { isServer, nodeNamed } from '../../checkers/world';
 import { tasksOf } from '../../cluster/migration/task';
 import { contains, slotsText } from '../../cluster/slots';
 import type { Ownership, SlotSet } from '../../cluster/slots';
@@ -8,14 +9,28 @@ import type { NoteBody } from '../../kernel/process';
 import type { RunState } from '../../kernel/state';
 import type { NoteContent } from '../../record';
 import { databaseAt, slotEntries, slotsWithKeys } from '../../server/keyspace/dataset';
-import type { KeyMove, ReplicaMove } from '../view';
+import { idle, loadOf } from '../load/load';
+import type { Meter } from '../load/load';
+import type { FormerQueue, KeyMove, ReplicaMove } from '../view';
 
 export interface Traces {
   keyMoves: readonly KeyMove[];
   replicaMoves: readonly ReplicaMove[];
+  readonly formerQueues: readonly FormerQueue[];
 }
 
-export const createTraces = (): Traces => ({ keyMoves: [], replicaMoves: [] });
+export const createTraces = (formerQueues: readonly FormerQueue[] = []): Traces => ({
+  keyMoves: [],
+  replicaMoves: [],
+  formerQueues,
+});
+
+/** Returns the queue of each server for which requests wait. */
+export const queuesIn = (run: RunState, meter: Meter): FormerQueue[] =>
+  run.processes.flatMap(({ name, kind }, index) => {
+    const { waiting } = isServer(kind) ? loadOf(meter, run, index) : idle;
+    return waiting > 0 ? { name, waiting } : [];
+  });
 
 type Ends = Pick<KeyMove, 'from' | 'to'>;
 

@@ -70,6 +70,12 @@ export interface MovingSlot {
   readonly to: string;
 }
 
+/** The number of requests that waited for a server at the last action. */
+export interface FormerQueue {
+  readonly name: string;
+  readonly waiting: number;
+}
+
 export interface PlacementView {
   /** The keys of each server that is not dead. */
   readonly servers: readonly ServerKeys[];
@@ -91,6 +97,7 @@ export interface PlacementView {
   /** What has moved since the last action. */
   readonly keyMoves: readonly KeyMove[];
   readonly replicaMoves: readonly ReplicaMove[];
+  readonly formerQueues: readonly FormerQueue[];
   /** The sum of `evicted_keys` in INFO, over all servers. */
   readonly keysEvicted: number;
   /** The share of the latest reads that have found no key, 0…1. */

@@ -40,6 +40,11 @@ export interface ShardsTexts {
   lost(keys: readonly string[]): string;
   /** Names the mark at which a gauge or a vessel ended before its server got more capacity. */
   readonly oldLimit: string;
+  /** Names the outline of a queue that has drained. */
+  readonly wereWaiting: (requests: number) => readonly string[];
+  /** The keys that have moved from a server, or to it. */
+  readonly gave: (keys: number) => readonly string[];
+  readonly got: (keys: number) => readonly string[];
   /** Names a key that is back at an older value. */
   older(key: string): string;
   /** Says in the caption how many keys a square means, and how many it meant at first if that differs. */
