@@ -172,7 +172,6 @@ test.each([
 const script = 'client c1 SCRIPT LOAD "return 1"; run for=0.1s';
 const callScript = 'client c1 EVALSHA e0e1f9fabfc9d4800c877a703b823ac0578ff8db 0; run for=2s';
 const replaced = 'kill n1; run until=+switch-master within=60s; run for=2s';
-const createGroup = 'client c1 XGROUP CREATE a workers $ MKSTREAM; run for=0.1s';
 
 test.each([
   [`${watched}; ${script}; ${replaced}; ${callScript}`, '/ You loaded this script on n1. n2 did not have it'],
@@ -185,10 +184,6 @@ test.each([
   [
     `${watched}; cut n1 | n2; client c1 SET a 1; run for=0.1s; ${replaced}; client c1 SET a 2; run for=2s; client c1 GET a`,
     '"2" / n2 answered.',
-  ],
-  [
-    `${watched}; cut n1 | n2; ${createGroup}; ${replaced}; client c1 XREADGROUP GROUP workers w STREAMS a >; run for=2s`,
-    '/ You created this group on n1, but that write was lost.',
   ],
   [`${alone}; client c1 SET a 1 PX 100; run for=1s; client c1 GET a`, '(nil) / Your key a had expired.'],
   [

@@ -141,10 +141,6 @@ export const reasonClaims: Readonly<Record<Reason, Claim>> = {
     loadsOf(exchange).some(
       ({ from, n }) => from === node && n < (lastOf(exchange, node, 'restarted')?.n ?? 0),
     ),
-  groupLost: ({ other }, exchange) =>
-    exchange.text.includes('NOGROUP') &&
-    hasLost(exchange) &&
-    repliesTo(exchange, /^xgroup create/i).some(({ from }) => from === other),
   lost: ({ other }, exchange) =>
     hasLost(exchange) && repliesTo(exchange, /./).some(({ from }) => from === other),
   expired: (_, exchange) =>

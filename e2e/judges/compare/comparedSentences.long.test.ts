@@ -94,7 +94,7 @@ test('a late SENTINEL FAILOVER finds no replica on Valkey, and its headline says
     [70, order('s1', 'SENTINEL FAILOVER mymaster')],
     [100],
   ]);
-  expect(between([a, b])).toMatchObject({ rule: 'failoverMarksDown', has: 'Valkey 9.1', node: 'n1' });
+  expect(between([a, b])).toBeNull();
   expect(said(b, true).headline).toBe('No replica can replace n1');
   expect(said(b, true).line).toMatch(/lost its link long ago/);
 });

@@ -54,8 +54,6 @@ function isDecisive(script: Script, difference: Difference): boolean {
       return suspectedAt(own) - suspectedAt(without) > difference.part / 3;
     case 'strangerFails':
       return has(({ type }) => type === 'promoted');
-    case 'failoverMarksDown':
-      return timeOf(own, 'becameMaster') > timeOf(without, 'becameMaster');
     case 'replicatesOpenSlots':
       return has(({ context }) => context?.inherited !== undefined);
     default:
@@ -134,15 +132,6 @@ test('the source of an atomic migration dies', () => {
       `node ${version === 'redis-8.8' ? 'n2 CLUSTER MIGRATION IMPORT 0 999' : 'n1 CLUSTER MIGRATESLOTS SLOTSRANGE 0 999 NODE <n2>'}; run until=2.3s; kill n1; run for=8s`,
     )(version);
   expect(ruleOf(script)).toBe('retriesMigration');
-});
-
-test('SENTINEL FAILOVER long after the master has died', () => {
-  const after =
-    (wait: string): Script =>
-    (version) =>
-      `sentinel sentinels=2 quorum=1 down-after-milliseconds=1000 rate=0 seed=7 version=${version}; run until=2s; kill s2; kill n1; run for=${wait}; node s1 SENTINEL FAILOVER mymaster; run for=3s`;
-  expect(ruleOf(after('25s'))).toBe('failoverMarksDown');
-  expect(ruleOf(after('500ms'))).toBeNull();
 });
 
 test('nothing is said of versions with the same rules, of a manual failover, or of different faults', () => {

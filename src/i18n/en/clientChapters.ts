@@ -8,10 +8,9 @@ import type { RoleNoun } from './roleNoun';
 export const otherClientLine = (name: string): string =>
   `It went through another client (${name})${name === BESIDE_WORKLOAD ? ', which is on the same side of each cut as the background clients' : ''}.`;
 
-export const lateLine = ({ at: when, took, retriedAfter, overtakenBy }: LateAnswer): string =>
+export const lateLine = ({ at: when, took, retriedAfter }: LateAnswer): string =>
   (retriedAfter === null ? '' : `The client retried after ${retriedAfter}. `) +
-  `The answer came ${length(took)} later, at ${at(when)}.` +
-  (overtakenBy === null ? '' : ` ${overtakenBy} was sent later, but answered first.`);
+  `The answer came ${length(took)} later, at ${at(when)}.`;
 
 export const followed = (roleNoun: RoleNoun) => ({
   title: ({ to, isBarred, isWaiting, isRefused }: SummaryOf<'followed'>) =>

@@ -68,8 +68,6 @@ export const commands = (roleNoun: RoleNoun): CommandTexts => ({
     scriptElsewhere: ({ node, other }) =>
       `You loaded this script on ${other}. ${node} did not have it: send it again.`,
     scriptForgotten: ({ node }) => `${node} restarted after you loaded this script: send it again.`,
-    groupLost: ({ node, other }) =>
-      `You created this group on ${other}, but that write was lost. ${node} did not have it.`,
     lost: ({ keys: [key], other }) =>
       `Your last write to ${key} was lost, although ${other} had acknowledged it.`,
     expired: ({ keys: [key] }) => `Your key ${key} had expired.`,

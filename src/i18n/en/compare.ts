@@ -14,8 +14,6 @@ function why(of: Difference): string {
       return `The failover was faster on ${lacks}, mainly because ${has} pauses between attempts to reconnect, and suspected ${of.node} later.`;
     case 'strangerFails':
       return `${has} marked ${of.node} as failed when it came back with another ID, so its replica took over${of.isEmptied ? `. On ${lacks} the replica copied the empty server, and data was lost` : `; ${lacks} has no such rule`}.`;
-    case 'failoverMarksDown':
-      return `On ${has}, SENTINEL FAILOVER resets the time that ${of.node} has been down, so its replicas counted as too far behind. ${lacks} promoted ${of.heir}.`;
     case 'replicatesOpenSlots':
       return `${has} tells replicas of an open slot, so ${of.node} inherited the unfinished move; on ${lacks} it knew nothing of it.`;
     default:

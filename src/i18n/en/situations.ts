@@ -223,13 +223,6 @@ export const situations = (roleNoun: RoleNoun): SituationTexts => ({
     headline: `${replica} may not replace ${node}`,
     line: 'Its setting cluster-replica-no-failover keeps it from asking for votes.',
   }),
-  forgotten: ({ node, away, by, refused }) => ({
-    headline: `${isAway([node], away)}, and ${does(by, 'has', 'have', roleNoun.masters)} forgotten it`,
-    line: sentences(
-      `CLUSTER FORGET has left too few ${roleNoun.masters} to vote for a replica.`,
-      briefly[refused],
-    ),
-  }),
   retry: ({ replica, have, need }) => ({
     headline: `${replica} did not get enough votes`,
     line: `It got ${few(have)} of ${few(need)} in time. It will ask again.`,

@@ -8,10 +8,9 @@ import { at, length } from './format';
 export const otherClientLine = (name: string): string =>
   `다른 클라이언트인 ${name}에서 보냈습니다.${name === BESIDE_WORKLOAD ? ' 이 클라이언트에는 백그라운드 클라이언트와 같은 네트워크 차단이 적용됩니다.' : ''}`;
 
-export const lateLine = ({ at: when, took, retriedAfter, overtakenBy }: LateAnswer): string =>
+export const lateLine = ({ at: when, took, retriedAfter }: LateAnswer): string =>
   (retriedAfter === null ? '' : `클라이언트가 ${retriedAfter} 오류를 받고 재시도했습니다. `) +
-  `응답은 ${length(took)} 뒤인 ${at(when)}에 도착했습니다.` +
-  (overtakenBy === null ? '' : ` 나중에 보낸 ${overtakenBy} 명령이 먼저 응답을 받았습니다.`);
+  `응답은 ${length(took)} 뒤인 ${at(when)}에 도착했습니다.`;
 
 export const unanswered = {
   timeout: '클라이언트가 응답을 기다리다 포기했습니다.',

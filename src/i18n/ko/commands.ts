@@ -72,7 +72,6 @@ export const commands = (roleNoun: RoleNoun): CommandTexts => ({
     scriptElsewhere: ({ node, other }) =>
       `이 스크립트는 ${other}에 로드했고 ${node}에는 없었습니다. 다시 로드하세요.`,
     scriptForgotten: ({ node }) => `스크립트를 로드한 뒤 ${subject(node)} 재시작됐습니다. 다시 로드하세요.`,
-    groupLost: ({ node, other }) => `${other}에 만든 그룹이 유실돼 ${node}에는 없었습니다.`,
     lost: ({ keys: [key], other }) => `${key} 키의 마지막 쓰기는 ${subject(other)} 응답했지만 유실됐습니다.`,
     expired: ({ keys: [key] }) => `${key} 키가 이미 만료됐습니다.`,
     evicted: ({ keys: [key], other }) =>

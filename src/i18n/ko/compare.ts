@@ -13,8 +13,6 @@ function why(of: Difference): string {
       return `페일오버는 ${has}에서 더 빨랐습니다. 주된 이유는 ${lacks}의 선거 전 대기 시간이 더 길기 때문입니다.`;
     case 'limitsReconnects':
       return `페일오버는 ${lacks}에서 더 빨랐습니다. 주된 이유는 ${has}의 재연결 시도 간격이 길어 ${of.node} 장애 의심이 늦었기 때문입니다.`;
-    case 'failoverMarksDown':
-      return `${has}에서는 SENTINEL FAILOVER 명령이 ${of.node}의 다운 시간을 초기화하므로, 복제가 끊긴 지 오래된 레플리카가 후보에서 빠졌습니다. ${josa(lacks, '은/는')} ${josa(of.heir, '을/를')} 승격했습니다.`;
     case 'strangerFails':
       if (of.isEmptied)
         return `${josa(has, '은/는')} 다른 ID로 돌아온 ${josa(of.node, '을/를')} 바로 FAIL로 처리해 레플리카가 승격됐습니다. ${lacks}에서는 레플리카가 빈 서버를 복제해 데이터가 유실됐습니다.`;

@@ -197,13 +197,6 @@ export const situations = (roleNoun: RoleNoun): SituationTexts => ({
     headline: `${josa(replica, '은/는')} ${josa(node, '을/를')} 대신할 수 없습니다`,
     line: 'cluster-replica-no-failover 설정 때문에 투표를 요청하지 않습니다.',
   }),
-  forgotten: ({ node, by, refused }) => ({
-    headline: `${josa(names(by, roleNoun.master), '이/가')} 응답 없는 ${josa(node, '을/를')} 노드 목록에서 제거했습니다`,
-    line: sentences(
-      `CLUSTER FORGET 때문에 레플리카에 투표할 ${roleNoun.master}가 부족합니다.`,
-      refusal(roleNoun, refused, [node]),
-    ),
-  }),
   retry: ({ replica, have, need }) => ({
     headline: `${josa(replica, '이/가')} 과반수를 얻지 못했습니다`,
     line: `필요한 ${need}표 중 ${have === 0 ? '한 표도 받지 못했습니다' : `${have}표만 받았습니다`}. 대기한 뒤 다시 투표를 요청합니다.`,

@@ -80,7 +80,7 @@ const anything = (
         if (key === 'also') return { node: name, cause: 'paused', fails: 'reads' };
         if (key === 'awaited') return { node: name, away: 'killed' };
         if (key === 'uneven') return [figure, figure].map((slots) => ({ node: name, slots }));
-        if (key === 'late') return { at: figure, took: figure, retriedAfter: 'TRYAGAIN', overtakenBy: name };
+        if (key === 'late') return { at: figure, took: figure, retriedAfter: 'TRYAGAIN' };
         if (key === 'unreadable') return { format: figure, dropped: true };
         if (key === 'inherited') return { count: figure, slot: figure, how: 'importing', other: name };
         if (key === 'choice') return { why: 'priorityZero', rivals: [name] };

@@ -2,7 +2,7 @@
 // on another server. It reads only what had happened by the time of the reply. Pure.
 import type { PastReason } from '../../i18n/texts/story/commands';
 import type { KeyView } from '../../worker/key/keyView';
-import { isCommandLike, isCommandOnKey } from '../commands/commands';
+import { isCommandLike } from '../commands/commands';
 import type { CommandNote } from '../commands/commands';
 import { historyOf, resultsOf } from '../history/history';
 import type { Note } from '../state/run';
@@ -34,25 +34,6 @@ function missingScript({ note, argv, node }: UserCommand, notes: readonly Note[]
     ({ type, process, n }) => type === 'restarted' && process === node && n > load.n && n < note.n,
   );
   return hasRestarted ? { reason: 'scriptForgotten', other: node } : null;
-}
-
-/** Finds the creation of the group that the error names, if a loss followed, and no command that could remove it. */
-function lostGroup(
-  { note }: UserCommand,
-  error: string,
-  view: KeyView,
-  notes: readonly Note[],
-): PastCause | null {
-  const removesGroups = (command: CommandNote): boolean =>
-    isCommandLike(command, /^(?:flush|swapdb|del|unlink|rename|exec|eval|fcall)/i) ||
-    (isCommandOnKey(command, view.key) && isCommandLike(command, /^(?:xgroup (?:create|destroy) |[^x])/i));
-  const last = commandsBefore(note, notes).findLast(removesGroups);
-  if (!last || !isCommandLike(last, /^xgroup create /i) || !error.includes(`'${last.argv[3]}'`)) return null;
-  const created = repliesTo(last, notes).find(({ reply }) => reply.type === 'simple');
-  if (!created) return null;
-  const since = view.fates.filter(({ at }) => at >= created.at && at <= note.at).map(({ type }) => type);
-  const isLost = since.includes('lost') && !since.includes('expired') && !since.includes('evicted');
-  return isLost ? { reason: 'groupLost', other: created.from } : null;
 }
 
 /** Whether a reply is what a read of a missing key returns. */
@@ -87,6 +68,5 @@ export function pastCauseOf(
   const error = reply?.type === 'error' ? reply.text : '';
   if (error.startsWith('NOSCRIPT ')) return missingScript(command, notes);
   if (!view || keys.length !== 1 || keys[0] !== view.key) return null;
-  if (error.startsWith('NOGROUP ')) return lostGroup(command, error, view, notes);
   return error || (reply?.type === 'simple' && reply.text === 'QUEUED') ? null : fateOfWrite(command, view);
 }

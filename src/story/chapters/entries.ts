@@ -1,10 +1,11 @@
 // Builds the list that the story shows: always the actions and outcomes, and the steps between them while
 // they are recent. Pure.
-import type { RedisTerm, SummaryType } from '../../i18n/texts/story/chapters';
+import type { RedisTerm } from '../../i18n/texts/story/chapters';
 import type { SetChapter } from '../../i18n/texts/story/key';
 import type { KeyView } from '../../worker/key/keyView';
 import type { KeyEvent } from '../../worker/key/keyRecord';
 import { setChapterOf, withKeyEvents } from './keyChapters';
+import { chapterTraits } from './kinds';
 import { groupOwnKeyChanges } from './ownKeyEvents';
 import type { OwnKeyGroup } from './ownKeyEvents';
 import { redisTermOf } from './terms';
@@ -29,35 +30,8 @@ export interface StoryEntry {
   readonly term?: RedisTerm;
 }
 
-const ACTION_CHAPTERS: readonly SummaryType[] = [
-  'action',
-  'cut',
-  'healed',
-  'repointed',
-  'did',
-  'asked',
-  'added',
-  'traffic',
-  'remedy',
-];
-const STEP_CHAPTERS: readonly SummaryType[] = [
-  'suspected',
-  'cleared',
-  'failed',
-  'followed',
-  'replaced',
-  'resumed',
-  'missed',
-  'unreached',
-  'down',
-  'told',
-  'follows',
-  'joined',
-  'forgotten',
-];
-
 /**
- * Whether a chapter is an intermediate step rather than an outcome. A failed attempt is an outcome, since it
+ * Whether a chapter without a fixed weight is an intermediate step. A failed attempt is an outcome, since it
  * explains why nothing more has happened.
  */
 function isStep({ summary, at }: Chapter, chapters: readonly Chapter[]): boolean {
@@ -76,12 +50,12 @@ function isStep({ summary, at }: Chapter, chapters: readonly Chapter[]): boolean
     case 'redirected':
       return summary.isWorkload;
     default:
-      return STEP_CHAPTERS.includes(summary.type);
+      return false;
   }
 }
 
 const weightOf = (chapter: Chapter, chapters: readonly Chapter[]): EntryWeight =>
-  ACTION_CHAPTERS.includes(chapter.summary.type) ? 'action' : isStep(chapter, chapters) ? 'step' : 'outcome';
+  chapterTraits[chapter.summary.type].weight ?? (isStep(chapter, chapters) ? 'step' : 'outcome');
 
 /**
  * Returns the entries with `set` added to the entry of the SET command `asked`. If the SET was redirected,
@@ -113,7 +87,7 @@ function withSet(entries: readonly StoryEntry[], asked: Chapter, set: SetChapter
  */
 function ownKeyGroupsOf(chapters: readonly Chapter[], view: KeyView | null): readonly OwnKeyGroup[] {
   const actionNotes = chapters.flatMap(({ summary, notes: [first] }) =>
-    first && ACTION_CHAPTERS.includes(summary.type) ? first.n : [],
+    first && chapterTraits[summary.type].weight === 'action' ? first.n : [],
   );
   return groupOwnKeyChanges(view?.own?.changes ?? [], actionNotes).filter(({ changes }) =>
     changes.some(({ key }) => key !== view?.key),

@@ -7,6 +7,8 @@ import type { Note } from '../state/run';
 import { hasNoteOfType } from './chapter';
 import type { DraftChapter, NoteChapterType } from './chapter';
 import { isConversion } from './growth';
+import { chapterTraits } from './kinds';
+import type { ClosingEvent } from './kinds';
 import { isAnotherMove, isTooLateForChapter, findChapterNaming } from './lateNotes';
 import {
   initialGatherState,
@@ -18,48 +20,6 @@ import {
 import type { GatherState } from './gatherState';
 import { chapterPlacesOf } from './place';
 import type { ChapterPlace } from './chapterPlace';
-
-const SUSPICION_CHAPTERS: readonly NoteChapterType[] = ['suspected', 'failed', 'missed', 'down', 'stranded'];
-/** The types of chapter about something that a process is doing. They close when the process ends. */
-const ACTIVITY_CHAPTERS: readonly NoteChapterType[] = [
-  'election',
-  'ordered',
-  'lead',
-  'forced',
-  'chosen',
-  'copied',
-  'replaced',
-  'converted',
-  'tilt',
-];
-const CLOSED_BY_PROMOTION: readonly NoteChapterType[] = [
-  'election',
-  'ordered',
-  'followed',
-  'told',
-  'replaced',
-  'converted',
-  'copied',
-];
-/**
- * The types of chapter that report a consequence of a fault. They close at each fault or repair, so that they
- * can be reported again. A repair also closes the types in `BELIEF_CHAPTERS`.
- */
-const CONSEQUENCE_CHAPTERS: readonly NoteChapterType[] = [
-  'lost',
-  'refused',
-  'stale',
-  'cleared',
-  'noneChosen',
-  'standsNot',
-];
-const BELIEF_CHAPTERS: readonly NoteChapterType[] = [
-  ...SUSPICION_CHAPTERS,
-  'unreached',
-  'oldAddress',
-  'minority',
-  'uncovered',
-];
 
 /** Q7, Q10. The notes after which a sentinel is no longer a candidate for leader. */
 const LEADER_ATTEMPT_ENDS: ReadonlySet<Note['type']> = new Set([
@@ -73,6 +33,13 @@ const matchChaptersAbout =
   (name: string, ...types: readonly NoteChapterType[]) =>
   (chapter: DraftChapter) =>
     chapter.about === name && types.includes(chapter.type);
+const closesAt = (event: ClosingEvent, { type }: DraftChapter): boolean =>
+  chapterTraits[type].closedBy?.includes(event) === true;
+
+/** Returns a test for the chapters about the process `name` that the event closes. */
+const matchClosedBy = (event: ClosingEvent, name: string) => (chapter: DraftChapter) =>
+  chapter.about === name && closesAt(event, chapter);
+
 const isElectionWait = (chapter: DraftChapter): boolean =>
   chapter.type === 'election' && !hasNoteOfType(chapter, 'electionStarted');
 
@@ -89,11 +56,9 @@ const matchElection =
  * Whether a chapter must close when a fault hits the processes `hit`. The fault's consequences must not join
  * a chapter that began before the fault.
  */
-const closesAtFault = ({ type, about }: DraftChapter, hit: readonly string[]): boolean =>
-  CONSEQUENCE_CHAPTERS.includes(type) ||
-  type === 'minority' ||
-  type === 'uncovered' ||
-  ((type === 'suspected' || type === 'missed') && hit.includes(about));
+const closesAtFault = (chapter: DraftChapter, hit: readonly string[]): boolean =>
+  closesAt('fault', chapter) ||
+  (['suspected', 'missed'].includes(chapter.type) && hit.includes(chapter.about));
 
 const stopsOperator = ({ type, process }: Note): boolean => type === 'killed' && process === OPERATOR;
 
@@ -117,7 +82,7 @@ function chaptersClosedBy(note: Note): ((chapter: DraftChapter) => boolean) | nu
     case 'exited':
       return (chapter) =>
         closesAtFault(chapter, [note.process]) ||
-        matchChaptersAbout(note.process, ...ACTIVITY_CHAPTERS)(chapter) ||
+        matchClosedBy('end', note.process)(chapter) ||
         matchElectionWait(note)(chapter);
     case 'frozen':
       return (chapter) => closesAtFault(chapter, [note.process]);
@@ -126,8 +91,7 @@ function chaptersClosedBy(note: Note): ((chapter: DraftChapter) => boolean) | nu
     case 'restarted':
     case 'thawed':
     case 'healed':
-      return ({ type }) =>
-        type === 'resumed' || CONSEQUENCE_CHAPTERS.includes(type) || BELIEF_CHAPTERS.includes(type);
+      return (chapter) => closesAt('repair', chapter);
     case 'pfail':
     case '+sdown':
       return (chapter) =>
@@ -135,10 +99,10 @@ function chaptersClosedBy(note: Note): ((chapter: DraftChapter) => boolean) | nu
         (matchChaptersAbout(note.about, 'replaced')(chapter) && hasNoteOfType(chapter, 'demoted'));
     case 'pfailCleared':
     case '-sdown':
-      return matchChaptersAbout(note.about, ...SUSPICION_CHAPTERS);
+      return matchClosedBy('answer', note.about);
     case 'failCleared':
       return (chapter) =>
-        matchChaptersAbout(note.about, ...SUSPICION_CHAPTERS)(chapter) ||
+        matchClosedBy('answer', note.about)(chapter) ||
         ((isElectionWait(chapter) || matchChaptersAbout(note.process, 'election')(chapter)) &&
           chapter.notes[0].context?.master === note.about);
     case 'clusterDown':
@@ -161,7 +125,7 @@ function chaptersClosedBy(note: Note): ((chapter: DraftChapter) => boolean) | nu
       return note.context?.isMasterFailed ? null : matchElection(note);
     case 'promoted':
     case 'becameMaster':
-      return matchChaptersAbout(note.process, ...CLOSED_BY_PROMOTION);
+      return matchClosedBy('promotion', note.process);
     case 'becameReplica':
       return matchChaptersAbout(note.process, 'replaced', 'converted');
     case '+try-failover':

@@ -3,7 +3,8 @@
 import type { NoteOf } from '../../i18n/catalogue';
 import type { Note } from '../state/run';
 import { notesOfType } from './chapter';
-import type { DraftChapter, NoteChapterType } from './chapter';
+import type { DraftChapter } from './chapter';
+import { chapterTraits } from './kinds';
 
 /**
  * The longest time between notes of one event. Sentinels exchange news every two seconds, so a process that
@@ -11,24 +12,8 @@ import type { DraftChapter, NoteChapterType } from './chapter';
  */
 const MAX_EVENT_SPREAD_US = 3_000_000;
 
-/** The main notes of each type of chapter: those whose processes it names, or that it counts. */
-const MAIN_NOTE_TYPES: { readonly [K in NoteChapterType]?: readonly Note['type'][] } = {
-  suspected: ['pfail'],
-  oldAddress: ['pfail', '+sdown'],
-  cleared: ['pfailCleared', 'failCleared', '-sdown'],
-  minority: ['clusterDown'],
-  uncovered: ['clusterDown'],
-  resumed: ['clusterUp'],
-  stranded: ['slotsUpdated'],
-  forgotten: ['forgotten'],
-  missed: ['+sdown'],
-  unreached: ['+sdown'],
-  told: ['+switch-master', '+failover-state-reconf-slaves'],
-  lost: ['writeLost'],
-};
-
 const isMainNote = ({ type }: DraftChapter, note: Note): boolean =>
-  MAIN_NOTE_TYPES[type]?.includes(note.type) === true &&
+  chapterTraits[type].mainNotes?.includes(note.type) === true &&
   (type !== 'suspected' || note.context?.isMaster === true);
 
 /**

@@ -2,6 +2,7 @@
 // with all its steps, and the relief. Pure.
 import { inOrder } from '../../engine/names';
 import { strainWavesOf } from '../../worker/frames/strainWaves';
+import type { NoteOf } from '../../i18n/catalogue';
 import type { SummaryOf } from '../../i18n/texts/story/chapters';
 import type { Note, RunInfo, ServerView } from '../state/run';
 import { remedyAttemptOf } from './remedies';
@@ -21,6 +22,25 @@ interface LoadChapterInput {
  */
 const MERGE_WINDOW_US = 2_000_000;
 
+/** Whether a change of the workload has more than one setting, so that no sentence of its own fits it. */
+export const changesSeveralSettings = (note: NoteOf<'workloadChanged'>): boolean =>
+  [note.rate, note.keys, note.reads, note.distribution, note.readFrom].filter((each) => each !== undefined)
+    .length > 1;
+
+/** Compares a rate of requests with the one that held before the note. */
+export function rateChangeSince(
+  { n }: Note,
+  rate: number,
+  notes: readonly Note[],
+  config?: RunInfo['config'],
+) {
+  const earlier = notes.findLast(
+    (each) => each.n < n && each.type === 'workloadChanged' && each.rate !== undefined,
+  );
+  const before = (earlier?.type === 'workloadChanged' ? earlier.rate : config?.rate) ?? 0;
+  return { change: rate < before ? 'less' : 'more', amount: rate } as const;
+}
+
 function toTrafficChapter(
   chapter: Chapter,
   last: Chapter | undefined,
@@ -28,9 +48,8 @@ function toTrafficChapter(
 ): Chapter | null {
   const [note] = chapter.notes;
   if (note?.type !== 'workloadChanged') return null;
-  const { rate, keys, reads, distribution, readFrom } = note;
-  if ([rate, keys, reads, distribution, readFrom].filter((value) => value !== undefined).length > 1)
-    return null;
+  if (changesSeveralSettings(note)) return null;
+  const { rate, keys, distribution } = note;
   const base = { type: 'traffic', by: actorOf(note, scripted) } as const;
   if (rate === undefined) {
     if (distribution === 'hot') return { ...chapter, summary: { ...base, change: 'hot' } };
@@ -41,12 +60,7 @@ function toTrafficChapter(
     last?.summary.type === 'traffic' && last.summary.by === base.by ? last.notes.at(-1) : undefined;
   const drag =
     last && previous && 'rate' in previous && note.at - previous.at <= MERGE_WINDOW_US ? last : null;
-  const first = drag?.notes[0] ?? note;
-  const earlier = notes.findLast(
-    (each) => each.n < first.n && each.type === note.type && each.rate !== undefined,
-  );
-  const before = (earlier?.type === 'workloadChanged' ? earlier.rate : config?.rate) ?? 0;
-  const summary = { ...base, change: rate < before ? 'less' : 'more', amount: rate } as const;
+  const summary = { ...base, ...rateChangeSince(drag?.notes[0] ?? note, rate, notes, config) };
   return drag ? { ...drag, notes: [...drag.notes, note], summary } : { ...chapter, summary };
 }
 

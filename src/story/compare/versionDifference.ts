@@ -7,8 +7,7 @@ import { traitsOf, versionName, versionsAmong } from '../../engine/versions';
 import type { Traits } from '../../engine/versions';
 import type { Difference } from '../../i18n/texts/panels/compare';
 import type { NodeView, Note } from '../state/run';
-import { isCommandLike } from '../commands/commands';
-import { isPromotion, isStaleReplicaAbort } from '../state/facts';
+import { isPromotion } from '../state/facts';
 import { failoverTime } from './failoverTime';
 
 /** One of the two runs that are compared. */
@@ -143,26 +142,6 @@ const explainEmptiedReplica: DifferenceRule = (has, lacks) =>
   null;
 const explainChangedId: DifferenceRule = (has, lacks) => findChangedIdFailovers(has, lacks).at(-1) ?? null;
 
-/**
- * Q7. Explains a SENTINEL FAILOVER that found all replicas too far behind in one run, but promoted one in the
- * other.
- */
-const explainAbortedFailover: DifferenceRule = (has, lacks) => {
-  if (!has.traits.failoverMarksDown || lacks.traits.failoverMarksDown) return null;
-  const aborted = has.notes.find(isStaleReplicaAbort);
-  const isFailoverCommand = (note: Note): boolean =>
-    note.process === aborted?.process && isCommandLike(note, /^SENTINEL FAILOVER /i);
-  const command = aborted && has.notes.findLast((note) => note.n < aborted.n && isFailoverCommand(note));
-  if (!command) return null;
-  const after = lacks.notes.filter(({ at }) => at >= command.at);
-  const choice = after.find(({ type }) => type === '+selected-slave' || type.startsWith('-failover-abort'));
-  const promoted = after.find(({ type }) => type === 'becameMaster');
-  if (!promoted || choice?.type !== '+selected-slave' || choice.process !== command.process) return null;
-  return 'about' in aborted
-    ? { rule: 'failoverMarksDown', node: aborted.about, heir: promoted.process }
-    : null;
-};
-
 /** Explains an atomic slot migration that succeeded on a retry in one run, and failed in the other. */
 const explainMigrationRetry: DifferenceRule = (has, lacks) => {
   const failure = has.notes.find((note) => note.type === 'slotMigrationFailed' && note.retries);
@@ -250,7 +229,6 @@ export function explainVersionDifference(first: ComparedRun, second: ComparedRun
   if (!a || !b) return null;
   for (const rule of [
     explainEmptiedReplica,
-    explainAbortedFailover,
     explainChangedId,
     explainOpenSlot,
     explainMigrationRetry,

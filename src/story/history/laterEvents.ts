@@ -1,17 +1,13 @@
 // Tells whether a failure, a promotion, a recovery or a loss has happened since a note. Such an event takes
 // the headline from an action's outcome. Pure.
+import { isProcessOrLinkLoss } from '../../engine/actions/notes';
 import type { KeyView } from '../../worker/key/keyView';
 import type { RunFacts } from '../state/facts';
 import { hasConnectionPool } from '../state/run';
 import type { Note, ServerView } from '../state/run';
 
 const EVENT_NOTE_TYPES: ReadonlySet<Note['type']> = new Set([
-  // Failures.
-  'killed',
-  'unplugged',
-  'exited',
-  'frozen',
-  'cut',
+  // Failures that peers notice.
   'pfail',
   'fail',
   'clusterDown',
@@ -71,7 +67,7 @@ export function hasEventAfter(
 ): boolean {
   const { notes, nodes, lastOutageFrom = -1 } = facts;
   return (
-    (notes.findLast(({ type }) => EVENT_NOTE_TYPES.has(type))?.n ?? -1) > n ||
+    (notes.findLast((note) => isProcessOrLinkLoss(note) || EVENT_NOTE_TYPES.has(note.type))?.n ?? -1) > n ||
     lastOutageFrom > at ||
     (keyView !== null && keyRemovedAt(keyView) > at) ||
     nodes.some((node) => eventTimesOf(node, hasConnectionPool(facts.run.config)).some((time) => time > at))

@@ -1,7 +1,6 @@
 // The claims about the course of a person's command, checked against all notes of the run.
 import type { Note } from '../../../../src/engine';
 import type { Course } from '../../../../src/i18n/texts/story/course';
-import { commandText } from '../../../../src/i18n/formatting/wire';
 import type { Clauses } from '../headlines/truth';
 
 /** `n` is the number of the command's note. `isAnswered`: the chapter tells the answer. */
@@ -29,14 +28,6 @@ export function courseClauses(
       !late?.retriedAfter ||
       effectsOf(n).some(
         (note) => note.type === 'clientError' && note.error.split(' ')[0] === late.retriedAfter,
-      ),
-    'a later command was answered first':
-      !late?.overtakenBy ||
-      commands.some(
-        (note) =>
-          note.n > n &&
-          commandText(note.argv) === late.overtakenBy &&
-          (replyTo(note.n)?.n ?? Infinity) < (reply?.n ?? 0),
       ),
   };
 }

@@ -308,28 +308,6 @@ export const failoverClaims = {
       };
     },
   },
-  forgotten: {
-    alarms: true,
-    now({ node, away, by, refused }, screen) {
-      const { id } = nodeOf(screen, node).cluster;
-      const aware = running(screen).filter((one) => hasSlots(one) && knows(one.cluster.table, id));
-      return {
-        'it is away in that way': away !== 'cutOff' && endedAs(screen, node, away),
-        'these masters were told to forget it, and do not know it': by.every(
-          (name) =>
-            hasSlots(nodeOf(screen, name)) &&
-            !knows(nodeOf(screen, name).cluster.table, id) &&
-            screen.run.notes.some(
-              (note) => note.type === 'forgotten' && note.process === name && note.about === node,
-            ),
-        ),
-        'too few masters know it for any of its replicas': replicasOf(screen, node).every(
-          ({ cluster }) => aware.length < quorum(cluster),
-        ),
-        ...refusedClauses(refused, [node], screen),
-      };
-    },
-  },
   forbidden: {
     alarms: true,
     now: ({ node, replica }, screen) => ({

@@ -88,7 +88,7 @@ test.each([
   page.type('SET hello C', 1000);
   const told = page.story().split('\n');
   expect(told.find((each) => each.startsWith(title))).toMatch(
-    /retried after CLUSTERDOWN\. The answer came \d+ ms later, at 14\.\d s\. SET hello C was sent later, but answered first\./,
+    /retried after CLUSTERDOWN\. The answer came \d+ ms later, at 14\.\d s\./,
   );
   expect(told.find((each) => each.startsWith('You set hello to "A"'))).not.toContain('later');
 });
@@ -102,7 +102,6 @@ test('the judges accept a wait, another client and an overtaken write', () => {
   const { story } = judged(...lines);
   expect(story).toMatch(/You sent GET name.*The answer came 30\d ms later, at 3\.3 s\./);
   expect(story).toContain('another client (c0)');
-  expect(story).toContain('SET name Mina was sent later, but answered first.');
   expect(checkClaims(following(runOf(lines.join('\n')), 'name'), [keyJudge])).toEqual([]);
 });
 

@@ -12,8 +12,6 @@ export type Difference = { readonly has: string; readonly lacks: string } &
   (
     | { readonly rule: 'strangerFails'; readonly node: string; readonly isEmptied: boolean }
     | { readonly rule: 'replicatesOpenSlots'; readonly node: string }
-    /** `heir` has replaced `node` on the version without the rule. */
-    | { readonly rule: 'failoverMarksDown'; readonly node: string; readonly heir: string }
     | { readonly rule: 'retriesMigration' }
     /** `part` is how many µs of the difference in the failover of `node` the rule accounts for. */
     | {

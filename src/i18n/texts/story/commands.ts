@@ -81,14 +81,7 @@ type ReplyReason =
   | 'publishedInShard';
 
 /** The earlier events that explain a reply. */
-export type PastReason =
-  | 'scriptElsewhere'
-  | 'scriptForgotten'
-  | 'groupLost'
-  | 'lost'
-  | 'expired'
-  | 'evicted'
-  | 'stale';
+export type PastReason = 'scriptElsewhere' | 'scriptForgotten' | 'lost' | 'expired' | 'evicted' | 'stale';
 
 type NoReplyReason =
   | 'waiting'

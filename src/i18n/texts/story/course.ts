@@ -7,8 +7,6 @@ export interface LateAnswer {
   readonly took: number;
   /** The first word of the error that made the client try again, or null if there was none. */
   readonly retriedAfter: string | null;
-  /** The text of the last command on the same key that was sent later but answered earlier, or null. */
-  readonly overtakenBy: string | null;
 }
 
 export interface Course {

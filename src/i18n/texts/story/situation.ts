@@ -264,14 +264,6 @@ export type Situation =
    */
   | { readonly type: 'dataTooOld'; readonly node: string; readonly replica: string; readonly never: boolean }
   | { readonly type: 'forbidden'; readonly node: string; readonly replica: string }
-  /** The masters `by` have run CLUSTER FORGET on `node`, and too few others can vote for its replica. */
-  | {
-      readonly type: 'forgotten';
-      readonly node: string;
-      readonly away: AbsenceReason;
-      readonly by: readonly string[];
-      readonly refused: RefusedRequests;
-    }
 
   // What came of it.
   /** New masters, while requests still fail: at the `old` master, or else at masters with an outdated table. */

@@ -4,6 +4,7 @@ import { ALL_SERVERS } from '../../../engine/names';
 import type { Catalogue } from '../../../i18n';
 import type { MasterDemand, MemoryUse } from '../../../i18n/texts/story/actionOutcomes';
 import type { KeyView } from '../../../worker/key/keyView';
+import { changesSeveralSettings, rateChangeSince } from '../../chapters/load';
 import { remedyAttemptOf } from '../../chapters/remedies';
 import { situationOf } from '../../situations';
 import type { Headline } from '../../subjects/shared';
@@ -55,18 +56,14 @@ function loadChangeOf(note: Note, { notes, run, hotKey }: RunFacts): LoadChange 
     return amount > 0 && amount < Infinity ? { change: 'speed', node, amount } : null;
   }
   if (note.type !== 'workloadChanged') return null;
-  const { rate, keys, reads, distribution, readFrom, valueSize } = note;
+  const { rate, keys, distribution, readFrom, valueSize } = note;
   if (valueSize !== undefined) return { change: 'valueSize', amount: valueSize };
-  if ([rate, keys, reads, distribution, readFrom].filter((value) => value !== undefined).length > 1)
-    return null;
+  if (changesSeveralSettings(note)) return null;
   if (keys !== undefined) return { change: 'keys', amount: keys };
   if (readFrom) return { change: 'readFrom', source: readFrom };
   if (distribution === 'uniform') return { change: 'even' };
   if (distribution === 'hot' && hotKey !== undefined) return { change: 'hot', key: keyText(hotKey) };
-  if (rate === undefined) return null;
-  const earlier = notes.findLast((each) => each.n < note.n && each.type === note.type && 'rate' in each);
-  const before = (earlier?.type === 'workloadChanged' ? earlier.rate : run.config.rate) ?? 0;
-  return { change: rate < before ? 'less' : 'more', amount: rate };
+  return rate === undefined ? null : rateChangeSince(note, rate, notes, run.config);
 }
 
 /**

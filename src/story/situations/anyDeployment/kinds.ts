@@ -56,7 +56,6 @@ export const clusterTraits: Readonly<Record<Situation['type'], SituationTraits>>
   noQuorum: { tone: 'failed', namesZone: true },
   dataTooOld: { tone: 'failed' },
   forbidden: { tone: 'failed' },
-  forgotten: { tone: 'failed' },
   retry: { tone: 'asking' },
   rejoined: { tone: 'agreed', phase: 'outcome', isRoutine: true },
   recovered: { tone: 'agreed', phase: 'outcome', reassures: 'headline', reportsCost: true, isRoutine: true },

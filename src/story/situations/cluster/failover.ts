@@ -73,7 +73,6 @@ export function findClusterFailover(facts: RunFacts): Situation | null {
     const situation =
       master &&
       (findStrandedSlots(outlook, master, facts) ??
-        findForgottenMaster(outlook, master, facts) ??
         describeFailoverStep(outlook, master, sameState, facts) ??
         describeFailoverObstacle(outlook, sameState, facts));
     if (situation) return situation;
@@ -96,31 +95,6 @@ function findStrandedSlots({ state }: Outlook, master: ServerView, facts: RunFac
     heir: successor.name,
     count,
     refused: failingRequestsOf([master.name], facts),
-  };
-}
-
-/**
- * E6. Finds a stopped master that cannot be replaced, because too many masters have forgotten it. They give
- * no vote to the replica of a node that they do not know.
- */
-function findForgottenMaster({ state }: Outlook, master: ServerView, facts: RunFacts): Situation | null {
-  const { nodes, notes } = facts;
-  const { name: node, needed } = master;
-  // Votes that were given earlier may still be in flight.
-  if (isUp(master) || !isSlotOwner(master) || state === 'waitingVotes' || state === 'noReplica') return null;
-  const voters = nodes.filter((one) => isUp(one) && isSlotOwner(one));
-  const unaware = namesOf(voters.filter(({ relations }) => relations.lacks.includes(node)));
-  const forgottenBy = unaware.filter((name) =>
-    notes.some((note) => note.type === 'forgotten' && note.process === name && note.about === node),
-  );
-  const isForgettingDecisive = voters.length >= needed && voters.length - forgottenBy.length < needed;
-  if (!isForgettingDecisive) return null;
-  return {
-    type: 'forgotten',
-    node,
-    away: absenceReasonOf(master, notes),
-    by: forgottenBy,
-    refused: failingRequestsOf([node], facts),
   };
 }
 

@@ -6,7 +6,7 @@ import type { SituationOf } from '../../../i18n/texts/story/situation';
 import { keyText } from '../../commands/text';
 import { isUp } from '../../state/run';
 import type { Note, ServerView } from '../../state/run';
-import { latestNoteBy, latestNoteOfType } from '../../state/facts';
+import { latestNoteBy } from '../../state/facts';
 import type { RunFacts } from '../../state/facts';
 import {
   claimsSlots,
@@ -137,36 +137,9 @@ const hasLeft = ({ name, scaling, relations }: ServerView, { notes }: RunFacts):
   !relations.stillListed &&
   notes.some((note) => note.type === 'forgotten' && note.about === name);
 
-/**
- * Returns a master without slots if its joining is the latest change to the cluster in `recentNotes`, and a
- * master was demoted before. It does not matter how long ago the server was started.
- */
-function lastJoinedMaster(recentNotes: readonly Note[], facts: RunFacts): ServerView | undefined {
-  const last = latestNoteOfType(
-    recentNotes,
-    'met',
-    'promoted',
-    'demoted',
-    'replicates',
-    'replicaMigrated',
-    'slotOpened',
-  );
-  if (last?.type !== 'met' || latestNoteOfType(recentNotes, 'demoted') === undefined) return undefined;
-  return facts.nodes.find(
-    (node) =>
-      [last.process, last.with].includes(node.name) &&
-      isUp(node) &&
-      node.role === 'master' &&
-      !claimsSlots(node) &&
-      node.knows > 1,
-  );
-}
-
 /** Finds a server without slots that was just added, or has just left. */
 export function findJoiningOrLeavingNode(facts: RunFacts): Situation | null {
   const recentNotes = notesSinceFaultOrRepair(facts);
-  const joined = lastJoinedMaster(recentNotes, facts);
-  if (joined) return { type: 'newcomer', node: joined.name, step: 'joined' };
   const [lastFault] = recentNotes;
   if (lastFault?.type !== 'added' && lastFault?.type !== 'nodeReset' && lastFault?.type !== 'restarted')
     return null;

@@ -70,7 +70,6 @@ export const clusterSubjects: SubjectTable<Situation> = {
   retry: ({ replica, node }, facts) => voteSubject(replica, node, votingMasters(facts)),
   noQuorum: ({ nodes }, facts) => nodesSubject(nodes, votingMasters(facts)),
   noReplica: ({ nodes }, facts) => nodesSubject(nodes, replicasOf(nodes, facts)),
-  forgotten: ({ node, by }) => gossipSubject(node, by),
   switchover: ({ nodes }, facts) => promotionSubject(nodes, facts),
   promoted: ({ nodes }, facts) => promotionSubject(nodes, facts),
   rejoined: replicationLinkSubject,

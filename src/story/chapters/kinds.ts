@@ -1,0 +1,93 @@
+// The traits of each type of chapter: its colour, its weight in the story's list, and when it closes. Pure.
+// Boundary: i18n/texts/story/chapters.ts says what each type means.
+import type { SummaryType } from '../../i18n/texts/story/chapters';
+import type { NoteType } from '../state/run';
+import type { Tone } from './tone';
+
+/**
+ * An event after which a note of the same kind means something new, and begins a new chapter: any `fault` or
+ * `repair`, the `end` or `promotion` of the process that the chapter is about, or its `answer` to a peer
+ * that suspected it.
+ */
+export type ClosingEvent = 'fault' | 'repair' | 'end' | 'promotion' | 'answer';
+
+interface ChapterTraits {
+  /** The default tone. A few fields of a summary override it. */
+  readonly tone: Tone;
+  /** Whether it tells an action or an intermediate step. Without one it is an outcome, or its summary decides. */
+  readonly weight?: 'action' | 'step';
+  readonly closedBy?: readonly ClosingEvent[];
+  /** The notes whose processes it names, or that it counts. */
+  readonly mainNotes?: readonly NoteType[];
+}
+
+export const chapterTraits: Readonly<Record<SummaryType, ChapterTraits>> = {
+  action: { tone: 'failed', weight: 'action' },
+  loaded: { tone: 'agreed' },
+  ended: { tone: 'failed' },
+  cut: { tone: 'failed', weight: 'action' },
+  healed: { tone: 'agreed', weight: 'action' },
+  did: { tone: 'quiet', weight: 'action' },
+  repointed: { tone: 'agreed', weight: 'action' },
+  condition: { tone: 'suspected' },
+  traffic: { tone: 'quiet', weight: 'action' },
+  strain: { tone: 'failed' },
+  growth: { tone: 'ink' },
+  remedy: { tone: 'asking', weight: 'action' },
+  relief: { tone: 'agreed' },
+  keysLost: { tone: 'failed' },
+  oldAddress: { tone: 'failed', closedBy: ['repair'], mainNotes: ['pfail', '+sdown'] },
+  forced: { tone: 'asking', closedBy: ['end'] },
+  converted: { tone: 'quiet', closedBy: ['end', 'promotion'] },
+  added: { tone: 'quiet', weight: 'action' },
+  suspected: { tone: 'suspected', weight: 'step', closedBy: ['repair', 'answer'], mainNotes: ['pfail'] },
+  cleared: {
+    tone: 'agreed',
+    weight: 'step',
+    closedBy: ['fault', 'repair'],
+    mainNotes: ['pfailCleared', 'failCleared', '-sdown'],
+  },
+  resumed: { tone: 'agreed', weight: 'step', closedBy: ['repair'], mainNotes: ['clusterUp'] },
+  failed: { tone: 'failed', weight: 'step', closedBy: ['repair', 'answer'] },
+  election: { tone: 'asking', closedBy: ['end', 'promotion'] },
+  standsNot: { tone: 'failed', closedBy: ['fault', 'repair'] },
+  promoted: { tone: 'agreed' },
+  followed: { tone: 'agreed', weight: 'step', closedBy: ['promotion'] },
+  replaced: { tone: 'quiet', weight: 'step', closedBy: ['end', 'promotion'] },
+  minority: { tone: 'failed', closedBy: ['fault', 'repair'], mainNotes: ['clusterDown'] },
+  uncovered: { tone: 'failed', closedBy: ['fault', 'repair'], mainNotes: ['clusterDown'] },
+  ordered: { tone: 'asking', closedBy: ['end', 'promotion'] },
+  missed: { tone: 'suspected', weight: 'step', closedBy: ['repair', 'answer'], mainNotes: ['+sdown'] },
+  unreached: { tone: 'suspected', weight: 'step', closedBy: ['repair'], mainNotes: ['+sdown'] },
+  stranded: { tone: 'failed', closedBy: ['repair', 'answer'], mainNotes: ['slotsUpdated'] },
+  down: { tone: 'failed', weight: 'step', closedBy: ['repair', 'answer'] },
+  lead: { tone: 'asking', closedBy: ['end'] },
+  chosen: { tone: 'agreed', closedBy: ['end'] },
+  noneChosen: { tone: 'failed', closedBy: ['fault', 'repair'] },
+  told: {
+    tone: 'agreed',
+    weight: 'step',
+    closedBy: ['promotion'],
+    mainNotes: ['+switch-master', '+failover-state-reconf-slaves'],
+  },
+  tilt: { tone: 'suspected', closedBy: ['end'] },
+  master: { tone: 'agreed' },
+  follows: { tone: 'quiet', weight: 'step' },
+  copied: { tone: 'quiet', closedBy: ['end', 'promotion'] },
+  continued: { tone: 'quiet' },
+  lost: { tone: 'failed', closedBy: ['fault', 'repair'], mainNotes: ['writeLost'] },
+  moved: { tone: 'suspected' },
+  migration: { tone: 'suspected' },
+  claimed: { tone: 'asking' },
+  joined: { tone: 'quiet', weight: 'step' },
+  forgotten: { tone: 'quiet', weight: 'step', mainNotes: ['forgotten'] },
+  leftShard: { tone: 'quiet' },
+  reset: { tone: 'failed' },
+  asked: { tone: 'quiet', weight: 'action' },
+  redirected: { tone: 'suspected' },
+  answered: { tone: 'agreed' },
+  abandoned: { tone: 'failed' },
+  stale: { tone: 'suspected', closedBy: ['fault', 'repair'] },
+  refused: { tone: 'failed', closedBy: ['fault', 'repair'] },
+  fault: { tone: 'failed' },
+};
