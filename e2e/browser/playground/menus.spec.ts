@@ -115,3 +115,32 @@ test('the guide stays below a tool, and Back returns to the run', async ({ page 
   await page.goBack();
   await expect(node(page, 'n1')).toHaveAttribute('data-process', 'dead');
 });
+
+test('a setting that is chosen but not applied is kept, with a reminder', async ({ page }) => {
+  await openPage(page, '?scenario=grow');
+  await page.getByRole('tab', { name: 'Settings' }).click();
+  const row = page.locator('[data-setting="disk"]');
+  await row.getByLabel('nothing').check();
+  await expect(row).toContainText('also deletes the old data files');
+  await page.getByRole('tab', { name: 'Story' }).click();
+  const reminder = page.locator('.panels > .notice');
+  await expect(reminder).toContainText('“On disk” is not applied yet');
+  await reminder.getByRole('button', { name: 'Show it' }).click();
+  await row.getByRole('button', { name: 'From now on' }).click();
+  await page.getByRole('tab', { name: 'Story' }).click();
+  await expect(page.locator('.chapter').last()).toContainText('CONFIG SET');
+  await expect(page.locator('.panels')).not.toContainText('deleted');
+  await expect(reminder).toHaveCount(0);
+});
+
+test('the key of a replica is read from that replica', async ({ page }) => {
+  await openPage(page, '?scenario=three-masters');
+  const field = page.getByRole('textbox', { name: 'Try a key or a command' });
+  await field.fill('SET name Ada');
+  await field.press('Enter');
+  const chips = page.locator('.hs-target[data-target="key"]');
+  await expect(chips).toHaveCount(3);
+  await chips.last().click();
+  await page.getByRole('menuitem', { name: 'Read name from n5' }).click();
+  await expect(page.locator('.field-answer')).toContainText(/GET name → "Ada".*n5/);
+});

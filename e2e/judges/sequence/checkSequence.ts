@@ -66,7 +66,7 @@ function* wrongRows({ run, flights, layout: { rows, lanes } }: Evidence): Genera
     const note = noteIn(shape);
     if (note && !run.notes.some(({ n, type, at }) => n === note.n && type === note.type && at === row.at))
       yield `"${sentence}" did not happen`;
-    const [, have] = /^(\d+) of \d+ masters?: /.exec(row.text) ?? [];
+    const [, have] = /^(\d+)(?: of \d+)? masters?: /.exec(row.text) ?? [];
     if (have && note?.type === 'fail' && Number(have) > suspectersOf(note, run))
       yield `"${sentence}", but fewer did`;
     const causes = ancestors(reasons, run);

@@ -56,10 +56,13 @@ export const failoverChapters = (roleNoun: RoleNoun) =>
     failed: {
       title: ({ node, have }) =>
         have <= 1 ? `${node} counts as failed` : `The ${roleNoun.masters} agree: ${node} has failed`,
+      // A master without slots may report, but does not raise the majority. The total would then mislead.
       line: ({ have, masters, isStranger }) =>
         isStranger
           ? 'A node with another ID answers at its address. Valkey needs no majority then.'
-          : `${number(have)} of ${count(masters, roleNoun.master, roleNoun.masters)} ${have === 1 ? 'says' : 'say'} so. Replicas do not count.`,
+          : 2 * have <= masters
+            ? `${count(have, `${roleNoun.master} says`, `${roleNoun.masters} say`)} so, which is enough. Replicas do not count.`
+            : `${number(have)} of ${count(masters, roleNoun.master, roleNoun.masters)} ${have === 1 ? 'says' : 'say'} so. Replicas do not count.`,
     },
     election: {
       title: ({ node, step }) => `${node} ${electionSteps[step]}`,

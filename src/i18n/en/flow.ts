@@ -42,7 +42,10 @@ export const flow = (roleNoun: RoleNoun): FlowTexts => ({
       `${number(commands)} not fsynced yet`,
       'not fsynced',
     ],
-    unsaved: (writes) => [`${count(writes, 'write', 'writes')} not on disk`, `${number(writes)} not on disk`],
+    unsaved: (writes) => [
+      `up to ${count(writes, 'write', 'writes')} not on disk`,
+      `${number(writes)} not on disk`,
+    ],
     sinceRestart: (writes) => [
       `${count(writes, 'new write', 'new writes')} since restart`,
       `${number(writes)} since restart`,

@@ -71,5 +71,8 @@ export const menus: MenuTexts = {
     withOldFile: (servers) =>
       `${does(servers, 'has', 'have', 'servers')} an old file, which a restart loads. SAVE and a replica’s full copy still write one.`,
     deleteFiles: 'Delete old files',
+    deletesFiles: 'Applying this also deletes the old data files.',
+    reminder: (setting) => `Your change to “${setting}” is not applied yet.`,
+    showPending: 'Show it',
   },
 };

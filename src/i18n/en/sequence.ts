@@ -80,7 +80,9 @@ export const sequence = (roleNoun: RoleNoun): SequenceTexts => ({
     keyLost: (key) => `a write to ${key} is lost`,
   },
   counted: ({ node, have, masters }) =>
-    `${have} of ${count(masters, roleNoun.master, roleNoun.masters)}: ${node} failed`,
+    2 * have <= masters
+      ? `${count(have, roleNoun.master, roleNoun.masters)}: ${node} failed`
+      : `${have} of ${count(masters, roleNoun.master, roleNoun.masters)}: ${node} failed`,
   refusals: {
     notMaster: 'no vote: has no slots',
     starting: 'no vote: has just started',

@@ -58,7 +58,9 @@ export const failoverChapters = (roleNoun: RoleNoun) =>
       line: ({ have, masters, isStranger }) =>
         isStranger
           ? '같은 주소에서 ID가 다른 노드가 응답합니다. 이 경우 Valkey는 과반수 동의 없이 확정합니다.'
-          : `${roleNoun.master} ${masters}대 중 ${have}대가 동의했습니다. 레플리카는 집계되지 않습니다.`,
+          : 2 * have <= masters
+            ? `${roleNoun.master} ${have}대가 동의해 필요한 수를 채웠습니다. 레플리카는 집계되지 않습니다.`
+            : `${roleNoun.master} ${masters}대 중 ${have}대가 동의했습니다. 레플리카는 집계되지 않습니다.`,
     },
     election: {
       title: ({ node, step }) => `${josa(node, '이/가')} ${electionSteps[step]}`,

@@ -34,7 +34,7 @@ export const flow = (roleNoun: RoleNoun): FlowTexts => ({
       `fsync 전 ${number(commands)}개`,
       'fsync 전',
     ],
-    unsaved: (writes) => [`디스크에 없는 쓰기 ${number(writes)}개`, `미저장 ${number(writes)}개`],
+    unsaved: (writes) => [`디스크에 없는 쓰기 최대 ${number(writes)}개`, `미저장 ${number(writes)}개`],
     sinceRestart: (writes) => [
       `재시작 후 새 쓰기 ${number(writes)}개`,
       `재시작 후 ${number(writes)}개`,

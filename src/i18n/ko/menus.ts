@@ -67,5 +67,8 @@ export const menus: MenuTexts = {
     withOldFile: (servers) =>
       `${names(servers, '서버')}에 예전 파일이 남아 있어 재시작할 때 불러옵니다. SAVE를 실행하거나 레플리카가 전체 동기화를 하면 이 설정에서도 파일이 생깁니다.`,
     deleteFiles: '남은 파일 삭제',
+    deletesFiles: '적용하면 기존 데이터 파일도 삭제됩니다.',
+    reminder: (setting) => `‘${setting}’ 설정 변경을 아직 적용하지 않았습니다.`,
+    showPending: '보기',
   },
 };

@@ -80,7 +80,8 @@ export const sequence = (roleNoun: RoleNoun): SequenceTexts => ({
     forgets: (node) => `목록에서 ${node} 제거`,
     keyLost: (key) => `${key} 키의 쓰기 유실`,
   },
-  counted: ({ node, have, masters }) => `${roleNoun.master} ${masters}대 중 ${have}대: ${node} 장애 확정`,
+  counted: ({ node, have, masters }) =>
+    `${roleNoun.master} ${2 * have <= masters ? '' : `${masters}대 중 `}${have}대: ${node} 장애 확정`,
   refusals: {
     notMaster: '투표 거부: 슬롯 없음',
     starting: '투표 거부: 방금 시작함',

@@ -47,10 +47,21 @@ export interface ReplicaRead {
   readonly commands: readonly (readonly string[])[];
 }
 
+/** Returns how to send the command `read` to a replica. In a cluster it needs READONLY first. */
+export const replicaReadOf = (
+  node: string,
+  read: readonly string[],
+  { cuts, deployment }: Pick<OfferContext, 'cuts' | 'deployment'>,
+): ReplicaRead => ({
+  node,
+  isLocal: isCutFromClients(node, cuts),
+  commands: deployment === 'cluster' ? [['READONLY'], read] : [read],
+});
+
 /**
- * Suggests reading the key from a running replica whose value differs from its master's, or returns null. In
- * a cluster the read needs READONLY first. A replica is skipped if it would redirect the read to another
- * master, or while it considers the cluster down, as right after its start.
+ * Suggests reading the key from a running replica whose value differs from its master's, or returns null. A
+ * replica is skipped if it would redirect the read to another master, or while it considers the cluster
+ * down, as right after its start.
  */
 export function suggestReplicaRead(view: KeyView, context: OfferContext): ReplicaRead | null {
   const answers = (name: string): boolean =>
@@ -68,11 +79,7 @@ export function suggestReplicaRead(view: KeyView, context: OfferContext): Replic
   );
   if (!late || !isAllServed(context)) return null;
   const read = commandToReadKey(view.key, (late.value ?? masterCopyOf(view)?.value)?.type);
-  return {
-    node: late.name,
-    isLocal: isCutFromClients(late.name, context.cuts),
-    commands: context.deployment === 'cluster' ? [['READONLY'], read] : [read],
-  };
+  return replicaReadOf(late.name, read, context);
 }
 
 /** A suggested move of the followed key's slot to the master named `to`, with the action that does it. */

@@ -7,6 +7,8 @@ import type { Typography } from './fontSizes';
 export interface HitTarget {
   readonly kind: 'key' | 'disk' | 'zone' | 'world';
   readonly name: string;
+  /** For a key, the server whose copy is drawn there. */
+  readonly holder?: string;
   readonly box: Box;
 }
 

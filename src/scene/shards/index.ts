@@ -30,7 +30,9 @@ export const shards: StageView<ShardsLayout, ShardsScene> = {
     ...pins.flatMap(({ key: name, box }) =>
       name !== undefined && box ? ({ kind: 'key', name, box } as const) : [],
     ),
-    ...cards.flatMap(({ keys }) => keys.map(({ key: name, box }) => ({ kind: 'key', name, box }) as const)),
+    ...cards.flatMap(({ name: holder, keys }) =>
+      keys.map(({ key: name, box }) => ({ kind: 'key', name, holder, box }) as const),
+    ),
   ],
   occupied: ({ cards, texts, clients, pins, bar, losses = [] }, letters) => [
     ...[...cards.flatMap(({ keys }) => keys), ...clients, ...pins, ...bar, ...losses].flatMap(

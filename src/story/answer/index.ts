@@ -70,9 +70,12 @@ function answeredAction({ notes, run }: RunFacts): Note | undefined {
 function reasonText(command: UserCommand, result: CommandResult, { commands }: Catalogue): string {
   const { reason, status, unreached, isRetrying } = result;
   const explanation = reason !== 'waiting' && commands.reasons[reason](result);
+  const { note, keys, redirect } = command;
+  const slots = keys.map((key) => ({ key: keyText(key), slot: keySlot(key) }));
+  const stray = reason === 'crossSlot' && slots.find(({ slot }) => slot !== slots[0]?.slot);
+  if (stray && slots[0]) return commands.twoSlots(slots[0], stray);
   if (!/^(?:plain|waiting|unanswered)$/.test(reason))
     return sentences(explanation, isRetrying && commands.retrying);
-  const { note, keys, redirect } = command;
   const [key] = note.context?.slot === undefined || status !== 'answered' ? [] : keys;
   const tag = key === undefined || tagOf(key) === key ? null : keyText(tagOf(key));
   if (unreached !== null)

@@ -1,5 +1,6 @@
 // Predicts the next steps of a cluster's failover, or why there will be none. Pure.
 // Source: the engine's outlook on each master that does not answer.
+import { wordsOf } from '../commands/commands';
 import type { BlockedStep } from '../../i18n/texts/story/upcomingSteps';
 import type { Outlook } from '../state/run';
 import type { Chapter } from './chapter';
@@ -99,10 +100,8 @@ const mayRaiseEpochs = ({ notes }: ForecastInput): boolean =>
  */
 function isRemovingNode({ nodes, notes }: ForecastInput): boolean {
   if (!nodes.some(({ relations }) => relations.operated)) return false;
-  const lineOf = (note: ForecastInput['notes'][number]): string =>
-    note.type === 'typed' ? note.line : note.type === 'command' ? note.argv.join(' ') : '';
-  const latest = notes.findLast((note) => /--cluster\s/.test(lineOf(note)));
-  return latest !== undefined && /del-node|--cluster-weight\s.*=0\b/.test(lineOf(latest));
+  const latest = notes.map((note) => wordsOf(note).join(' ')).findLast((line) => /--cluster\s/.test(line));
+  return /del-node|--cluster-weight\s.*=0\b/.test(latest ?? '');
 }
 
 /** Whether a master has started since the latest request for votes, which then did not reach it. */

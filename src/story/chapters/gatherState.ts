@@ -122,15 +122,13 @@ function nodesIsolatedBy({ from, to, context }: Note & { readonly type: 'cut' })
   return (isMajority(to) ? from : isMajority(from) ? to : []).filter(isNodeName);
 }
 
-function trackMajority(outnumbered: Set<string>, note: Note): void {
-  if (note.type === 'clusterDown' && note.why === 'minority') outnumbered.add(note.process);
-  else if (['clusterDown', 'clusterUp', 'restarted'].includes(note.type)) outnumbered.delete(note.process);
-}
-
 function trackRefusal(state: GatherState, note: Note): void {
-  if (note.type === 'clusterDown' && latestOpenChapter(state, 'uncovered')?.notes.at(-1) === note)
-    state.refusing.add(note.process);
-  else if (['clusterDown', 'clusterUp', 'restarted'].includes(note.type)) state.refusing.delete(note.process);
+  if (!['clusterDown', 'clusterUp', 'restarted'].includes(note.type)) return;
+  state.outnumbered.delete(note.process);
+  state.refusing.delete(note.process);
+  if (note.type !== 'clusterDown') return;
+  if (note.why === 'minority') state.outnumbered.add(note.process);
+  if (latestOpenChapter(state, 'uncovered')?.notes.at(-1) === note) state.refusing.add(note.process);
 }
 
 function trackLeader(announced: Map<string, string>, { type, process, context }: Note): void {
@@ -164,9 +162,8 @@ function trackCommands({ asked, byHand }: GatherState, note: Note): void {
 
 /** Updates the state with the next note. */
 export function updateGatherState(state: GatherState, note: Note): void {
-  const { stopped, isolated, outnumbered, suspected, declared, successors, replaced } = state;
+  const { stopped, isolated, suspected, declared, successors, replaced } = state;
   forgetSuccessors(state, note);
-  trackMajority(outnumbered, note);
   trackRefusal(state, note);
   trackUserActions(state, note);
   trackLeader(state.announced, note);

@@ -13,6 +13,7 @@ import { gatherChapters } from './gather';
 import { strainChapters, withRemedies } from './load';
 import { withNewClient, withVersionChanges } from './presses';
 import { withPlannedRemoval } from './removal';
+import { isCommandLike } from '../commands/commands';
 import { scriptedInstants } from '../history/scripted';
 import { summarizeChapter } from './summarize';
 import { chapterTimeOf } from './time';
@@ -88,10 +89,15 @@ function isSettingUpkeep({ notes: [note] }: Chapter, notes: readonly Note[]): bo
 }
 
 /**
- * Whether a chapter is a side effect of changing a setting: a server's OK, or the connection pool that
- * clients get when all servers are slowed down. The story shows a change of setting as one step.
+ * Whether a chapter is a side effect of changing a setting: a server's OK, the deletion of old files,
+ * or the connection pool that clients get when all servers are slowed down. The story shows a change of
+ * setting as one step.
  */
 function isPartOfSetting({ notes: [note] }: Chapter, notes: readonly Note[]): boolean {
+  if (note?.type === 'erased')
+    return notes.some(
+      (next) => next.n > note.n && next.at === note.at && isCommandLike(next, /^CONFIG SET save /),
+    );
   if (note?.type === 'workloadChanged' && note.connections !== undefined && note.rate === undefined)
     return notes.some(({ type, process, at }) => type === 'cpuChanged' && process === '*' && at === note.at);
   if (note?.type !== 'reply' || replyText(note.reply) !== 'OK') return false;

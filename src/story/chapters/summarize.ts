@@ -146,9 +146,7 @@ const summarizeCommand: ChapterSummarizer<'asked'> = (chapter, scripted) => {
  * Summarizes a redirect. A workload always remembers the new owner, but a user's command may come from a
  * client that does not follow redirects.
  */
-const summarizeRedirect: ChapterSummarizer<'redirected'> = (chapter) => {
-  const [note] = notesOfType(chapter, 'redirected');
-  if (!note) return null;
+const summarizeRedirect: ChapterSummarizer<'redirected'> = fromFirstNote('redirected', (note, chapter) => {
   const remembers = note.causes.length === 0 || hasNoteOfType(chapter, 'redirectFollowed');
   return {
     by: note.process,
@@ -158,9 +156,9 @@ const summarizeRedirect: ChapterSummarizer<'redirected'> = (chapter) => {
     isOwner: note.context?.isOwner === true,
     remembers,
     isWorkload: chapter.about === '',
-    ...(note.context?.isProgram && { isProgram: true }),
+    ...(note.context?.isProgram && { isProgram: true as const }),
   };
-};
+});
 
 const summarizeClientsFollowing: ChapterSummarizer<'followed'> = (chapter) => {
   const [note] = notesOfType(chapter, 'redirected', 'foundMaster', 'slotTableUpdated');

@@ -11,6 +11,10 @@ export type CommandNote = Extract<Note, { readonly type: 'command' }>;
 export const isCommandLike = (note: Note, pattern: RegExp): boolean =>
   note.type === 'command' && pattern.test(note.argv.join(' '));
 
+/** Returns the words of a command or of a typed line. Empty for any other note. */
+export const wordsOf = (note: Note): readonly string[] =>
+  note.type === 'command' ? note.argv : note.type === 'typed' ? note.line.trim().split(/\s+/) : [];
+
 export const isConfigRewrite = (note: Note): boolean => isCommandLike(note, /^CONFIG REWRITE$/);
 
 /** Whether the note is a command whose first key is `key`. Commands of redis-cli --cluster do not count. */

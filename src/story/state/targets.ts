@@ -5,9 +5,10 @@ import { parseLinkOrMessage, parseSlotSelection } from './selectionNames';
 /** The thing that a context menu is opened for. */
 export type MenuTarget =
   /**
-   * A client, a key, a disk or a zone. A key's name is a byte string, and a disk has the name of its server.
+   * A client, a key, a disk or a zone. A key's name is a byte string, and its `holder` is the server whose
+   * copy was pressed. A disk has the name of its server.
    */
-  | { readonly kind: 'client' | 'key' | 'disk' | 'zone'; readonly name: string }
+  | { readonly kind: 'client' | 'key' | 'disk' | 'zone'; readonly name: string; readonly holder?: string }
   /** A server or sentinel. It is a target only in views that have no room for its actions beside it. */
   | { readonly kind: 'node'; readonly name: string }
   | { readonly kind: 'link'; readonly from: string; readonly to: string }

@@ -17,6 +17,7 @@ import { ErrorBoundary, lazyComponent } from '../ui/lazyComponent';
 import { RunStoresContext } from '../ui/runStores';
 import { PanelSplitter } from './PanelSplitter';
 import { KeptRunBanner } from '../panels/time/KeptRunBanner';
+import { PendingSettingNotice } from '../panels/menus/PendingSettingNotice';
 import { CurrentTool, PlaygroundTask } from './CurrentTool';
 import type { ToolPanelName } from './CurrentTool';
 import { Guide } from '../panels/story/Guide';
@@ -191,6 +192,7 @@ export function SidePanel() {
     <aside className="panels" data-panel={shown} data-comparing={comparing} data-open={!isClosed}>
       {drawer === null ? <PanelSplitter /> : <DrawerHandle onClose={() => closeDrawer(home)} />}
       <PanelHeader {...header} />
+      {shown !== 'settings' && !isClosed && <PendingSettingNotice />}
       <div
         ref={panel}
         className="panel"

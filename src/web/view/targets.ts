@@ -21,7 +21,9 @@ export function drawTargets(
   const name = key?.name;
   const all: HitTarget[] = [
     ...viewTargets,
-    ...(name === undefined ? [] : chips.map(({ box }) => ({ kind: 'key', name, box }) as const)),
+    ...(name === undefined
+      ? []
+      : chips.map(({ node: holder, box }) => ({ kind: 'key', name, holder, box }) as const)),
     { kind: 'world', name: '', box: { left: 5, top: 5, right: layout.width - 5, bottom: layout.height - 5 } },
   ];
   select(picture)

@@ -152,12 +152,11 @@ describe('with named servers', () => {
   });
 });
 
-test('the headline of a returned master gives way to a server that joins, and to a move', () => {
+test('the headline of a returned master gives way to a move', () => {
   const back =
     'cluster masters=3 replicas=1 cluster-node-timeout=2000 seed=7; run until=2s; kill n1; run for=6s; add; restart n1; run for=8s';
   const joined = `${back}; operator add-node n7 n2; run for=5s`;
   expect(told(back).at(-1)).toMatch(/^n1 is a replica of n4 now/);
-  expect(told(joined).at(-1)).toMatch(/^n7 has joined the cluster/);
   const move = 'operator reshard n2 --cluster-from n2 --cluster-to n7 --cluster-slots 1 --cluster-yes';
   expect(told(`${joined}; ${move}; run for=5s`).at(-1)).toContain('(Four masters share all keys /');
 });

@@ -1,5 +1,5 @@
 // The claims of sentences about a missing master: how far its replacement has come, or why none comes.
-import { clock, quorum } from '../../../../src/engine/cluster/cluster';
+import { clock } from '../../../../src/engine/cluster/cluster';
 import { FAIL, FAILING, knows } from '../../../../src/engine/cluster/table';
 import { replicaLink } from '../../../../src/engine/server';
 import type { Screen } from '../../runs/screens';

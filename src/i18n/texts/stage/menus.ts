@@ -68,5 +68,10 @@ export interface MenuTexts {
     /** Warns that the servers would load an old file, although the setting keeps nothing on disk. */
     withOldFile(servers: readonly string[]): string;
     readonly deleteFiles: string;
+    /** Warns that keeping nothing on disk also deletes the files that exist. */
+    readonly deletesFiles: string;
+    /** The reminder outside the Settings tab that a choice has not been applied, and its button. */
+    reminder(setting: string): string;
+    readonly showPending: string;
   };
 }

@@ -25,6 +25,11 @@ export interface CommandReport {
   readonly suggestion: string;
 }
 
+interface KeyInSlot {
+  readonly key: string;
+  readonly slot: number;
+}
+
 export interface KeyPlacement {
   /** The slot of the first key. */
   readonly slot: number;
@@ -118,6 +123,8 @@ export interface CommandTexts {
   readonly noReply: Readonly<Record<'waiting' | 'unanswered' | 'unsent', string>>;
   /** Quotes the reply below a headline that does not quote it. */
   readonly answer: (report: CommandReport) => string;
+  /** Explains CROSSSLOT by two of the command's keys and their slots. */
+  readonly twoSlots: (first: KeyInSlot, other: KeyInSlot) => string;
   /** Says in which slot the command's keys are. `tag` is their hash tag, if they have one. */
   readonly slot: (of: { readonly key: string; readonly tag: string | null; readonly slot: number }) => string;
   /** Says that the node `by` redirected the command. */

@@ -7,6 +7,7 @@ import { OPERATOR } from '../../../i18n/formatting/wire';
 import { MAKE_CLUSTER, SCALE_IN } from '../../../runs/timeline/growth';
 import type { KeyView } from '../../../worker/key/keyView';
 import { situationOf } from '../../situations';
+import { wordsOf } from '../../commands/commands';
 import { keyText } from '../../commands/text';
 import { isPromotion } from '../../state/facts';
 import type { RunFacts } from '../../state/facts';
@@ -56,9 +57,6 @@ const refusals: readonly (readonly [JobRefusal, RegExp])[] = [
 
 /** Matches the line in which redis-cli passes on a server's error during a move. */
 const MOVE_ERROR = /^clusterManagerMoveSlot failed: (?!\(null\))(.+)/;
-
-const wordsOf = (start: Note): readonly string[] =>
-  start.type === 'command' ? start.argv : start.type === 'typed' ? start.line.trim().split(/\s+/) : [];
 
 /**
  * Returns the subcommand of redis-cli --cluster, or the name of one of Hashslot's own operator commands, such

@@ -1,12 +1,13 @@
 // The Settings tab, with a few settings of all servers or of one. A change is applied to the running world. For
 // all servers, it can also be opened in a second world beside it.
-import { useId, useState } from 'react';
+import { useEffect, useId } from 'react';
 import { configAtStart } from '../../../engine/config';
 import { ALL_SERVERS } from '../../../engine/names';
 import type { ServerSettings } from '../../../engine';
 import type { Action } from '../../../engine/record';
 import type { SettingName, SettingValues } from '../../../i18n/texts/stage/menus';
 import {
+  isNothingOnDisk,
   settingChoices,
   settingActions,
   settingsIn,
@@ -19,7 +20,12 @@ import { isRetired } from '../../../story/state/servers';
 import { isUp } from '../../../story/state/run';
 import { controls, useStore } from '../../store';
 import { setDrawerOpen } from '../../store/page/drawer';
-import { chooseSettingsTarget, useSettingsTarget } from '../../store/page/settingsTab';
+import {
+  chooseSettingsTarget,
+  setPendingSetting,
+  usePendingSettings,
+  useSettingsTarget,
+} from '../../store/page/settingsTab';
 import { useQuery } from '../../ui/useQuery';
 import { useRunState } from '../../ui/runStores';
 import { useWords } from '../../ui/words';
@@ -72,6 +78,7 @@ function compareWithSetting(name: SettingName, values: SettingValues): void {
   const { run } = useStore.getState();
   const opened = controls.currentOpening();
   if (!run || !opened) return;
+  setPendingSetting(ALL_SERVERS, name, null);
   const isSame = (action: Action): boolean =>
     name === 'speed'
       ? (action.type === 'cpu' && action.id === '*') || 'connections' in action
@@ -128,7 +135,8 @@ function SettingRow({ name, target, isDisabled, settings, context }: SettingRowP
   const words = useWords();
   const texts = words.menus.settings;
   const id = useId();
-  const [chosen, choose] = useState<SettingValues | null>(null);
+  const chosen = usePendingSettings().find((each) => each.target === target && each.name === name)?.values;
+  const choose = (values: SettingValues | null): void => setPendingSetting(target, name, values);
   const choices = settingChoices(name, context);
   const parameters = Object.keys(choices[0] ?? {});
   const current = Object.fromEntries(
@@ -137,6 +145,10 @@ function SettingRow({ name, target, isDisabled, settings, context }: SettingRowP
   const textOf = (values: SettingValues): string => settingText(name, values, words);
   const options = new Map([...choices, current, chosen ?? current].map((values) => [textOf(values), values]));
   const pending = chosen && !isDisabled && textOf(chosen) !== textOf(current) ? chosen : null;
+  const isObsolete = chosen !== undefined && pending === null;
+  useEffect(() => {
+    if (isObsolete) setPendingSetting(target, name, null);
+  }, [isObsolete, target, name]);
   function apply(values: SettingValues): void {
     controls.perform(...settingActions(name, values, context, target));
     controls.play();
@@ -154,6 +166,7 @@ function SettingRow({ name, target, isDisabled, settings, context }: SettingRowP
       {name === 'memory' &&
         (pending ?? current)['maxmemory'] !== '0' &&
         context.config?.['value-size'] === 0 && <p>{texts.memoryHint}</p>}
+      {pending && isNothingOnDisk(pending) && <p>{texts.deletesFiles}</p>}
       {!pending && (
         <SettingCaveatLines
           {...{ id, target, context }}

@@ -9,6 +9,9 @@ import { slotMoveRefusal } from '../../../offers/gestures/gestures';
 import { growthStateOf } from '../../../offers/available/growth';
 import { isInOfferGroup } from '../../../offers/actions/offer';
 import type { Offer } from '../../../offers/actions/offer';
+import { replicaReadOf } from '../../../offers/suggestions/keyOffers';
+import { hasSlots } from '../../../story/state/servers';
+import { commandToReadKey } from '../../../worker/readCommand';
 import type { MenuTarget } from '../../../story/state/targets';
 import { controls, frames, openPanelOf, useStore } from '../../store';
 import { closeMenu, useMenu } from '../../store/page/menu';
@@ -19,6 +22,7 @@ import { Menu, MenuItem } from '../../ui/menu/Menu';
 import { Popover } from '../../ui/menu/Popover';
 import type { PopoverProps } from '../../ui/menu/Popover';
 import { useIsPhoneLayout } from '../../ui/phoneLayout';
+import { useQuery } from '../../ui/useQuery';
 import { useWords } from '../../ui/words';
 import { MoreItem, MoreList, useMoreLevel } from '../act/moreLevel';
 import { showTab } from '../act/showTab';
@@ -109,7 +113,27 @@ function StageMenuItem({
   );
 }
 
-function KeyItems({ name }: { readonly name: string }) {
+interface KeyItemsProps {
+  readonly name: string;
+  readonly holder?: string | undefined;
+  readonly context: MenuContext;
+}
+
+/** The entry that reads a key. It asks the server whose copy was pressed, unless clients would ask that anyway. */
+function ReadItem({ name, holder, context }: KeyItemsProps) {
+  const { menus, key } = useWords();
+  const type = useQuery({ kind: 'value', key: name })?.found?.type;
+  const server = context.servers.find((each) => each.name === holder && !hasSlots(each));
+  if (!server) return <StageMenuItem text={menus.key.read} onPress={() => void controls.readKey(name)} />;
+  const { node, isLocal, commands } = replicaReadOf(server.name, commandToReadKey(name, type), context);
+  function read(): void {
+    controls.followKey(name);
+    void controls.sendKeyFieldCommands(commands, { server: node });
+  }
+  return <StageMenuItem text={key.offerRead(keyText(name), node, isLocal)} onPress={read} />;
+}
+
+function KeyItems({ name, holder, context }: KeyItemsProps) {
   const texts = useWords().menus.key;
   function send(...argv: string[]): void {
     controls.followKey(name);
@@ -117,7 +141,7 @@ function KeyItems({ name }: { readonly name: string }) {
   }
   return (
     <>
-      <StageMenuItem text={texts.read} onPress={() => void controls.readKey(name)} />
+      <ReadItem {...{ name, holder, context }} />
       <StageMenuItem text={texts.expire} onPress={() => send('EXPIRE', name, '5')} />
       <StageMenuItem text={texts.delete} onPress={() => send('DEL', name)} />
     </>
@@ -233,7 +257,7 @@ function OpenTargetMenu(menu: OpenMenu) {
         />
       ) : (
         <Menu>
-          {target.kind === 'key' && <KeyItems name={target.name} />}
+          {target.kind === 'key' && <KeyItems name={target.name} holder={target.holder} context={context} />}
           <OfferItems {...{ shown, offers }} onChoose={chooseOffer} />
           {target.kind === 'cut' && (
             <StageMenuItem text={words.menus.cancel} className="quiet" onPress={closeAndDeselect} />

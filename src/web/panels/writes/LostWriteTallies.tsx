@@ -1,12 +1,12 @@
 // Two small tables of the keys and the clients with the most lost writes.
 import type { ReactNode } from 'react';
-import { CLIENTS } from '../../../engine/names';
 import { commandText } from '../../../i18n/formatting/wire';
 import { writesTextsOf } from '../../../i18n/lazy/writes';
 import type { AnswerTo } from '../../store';
 import { useQuery } from '../../ui/useQuery';
 import { useHasRealClients } from '../../ui/runStatus';
 import { useWords } from '../../ui/words';
+import { useClientLabel } from './useClientLabel';
 
 /** The polling interval. It is long because each query may count 120,000 rows. */
 const LOSSES_POLL_MS = 1000;
@@ -45,7 +45,7 @@ function TallyTable({ title, tally: { top, others, otherWrites }, nameOf }: Prop
 }
 
 export function LostWriteTallies() {
-  const { served } = useWords();
+  const labelOf = useClientLabel();
   const writes = writesTextsOf(useWords());
   const hasPrograms = useHasRealClients();
   const losses = useQuery({ kind: 'losses' }, LOSSES_POLL_MS);
@@ -58,7 +58,7 @@ export function LostWriteTallies() {
       <TallyTable
         title={hasPrograms ? texts.byConnection : texts.byClient}
         tally={byClient}
-        nameOf={(name) => (name === CLIENTS ? served.programs.unnamed : name)}
+        nameOf={labelOf}
       />
       {hasFurtherKeys && <p className="muted">{texts.eachKey}</p>}
       {forgotten > 0 && <p className="muted">{texts.forgotten(forgotten)}</p>}

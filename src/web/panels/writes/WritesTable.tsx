@@ -1,6 +1,5 @@
 // The table of individual writes in the Writes tool, latest first. A wider panel shows more columns.
 import { Fragment } from 'react';
-import { CLIENTS } from '../../../engine/names';
 import { stamp } from '../../../i18n';
 import type { WritesTexts } from '../../../i18n';
 import { commandText, readable } from '../../../i18n/formatting/wire';
@@ -10,6 +9,7 @@ import type { LedgerPage } from '../../store';
 import { useRunState } from '../../ui/runStores';
 import { useWords } from '../../ui/words';
 import { findWriteLossCause } from './lossCause';
+import { useClientLabel } from './useClientLabel';
 
 const wideColumns = ['client', 'by', 'sentAt', 'durable'] as const;
 
@@ -81,17 +81,20 @@ function FateLines({ server, end }: WriteFate) {
 }
 
 /** Shows a write's key. If a real program sent the write, its name and command are shown below. */
-function KeyAndCommand({ row: { key, db, client, command } }: { readonly row: LedgerEntry }) {
-  const { served } = useWords();
-  // A real program that has not named its connection has the shared client name `CLIENTS`.
-  const programName = client === CLIENTS ? served.programs.unnamed : client;
+function KeyAndCommand({
+  row: { key, db, command },
+  client,
+}: {
+  readonly row: LedgerEntry;
+  readonly client: string;
+}) {
   return (
     <>
       {commandText([key])}
       {db !== null && db > 0 && <span className="muted"> db {db}</span>}
       {command !== undefined && (
         <small>
-          {programName}: {readable(echoedLine(command))}
+          {client}: {readable(echoedLine(command))}
         </small>
       )}
     </>
@@ -103,9 +106,10 @@ const namesOf = (servers: readonly string[], texts: WritesTexts) =>
 
 const wideCells = (
   row: LedgerEntry,
+  client: string,
   texts: WritesTexts,
 ): Readonly<Record<(typeof wideColumns)[number], string>> => ({
-  client: row.client,
+  client,
   by: row.by || texts.nobody,
   sentAt: row.sentAt === null ? '–' : stamp(row.sentAt),
   durable: namesOf(row.durableOn, texts),
@@ -117,6 +121,7 @@ const wideCells = (
  */
 function Body({ rows, texts, hasCopies }: Props & { readonly hasCopies: boolean }) {
   const fateOf = useFateOf(texts, rows.some(isMissingOnMaster));
+  const labelOf = useClientLabel();
   const lines = rows.toReversed().map((row) => ({ row, fate: fateOf(row) }));
   return lines.map(({ row, fate }, at) => (
     <Fragment key={row.number ?? `${row.client} ${row.sentAt} ${row.at} ${row.key}`}>
@@ -130,13 +135,13 @@ function Body({ rows, texts, hasCopies }: Props & { readonly hasCopies: boolean 
       <tr data-lost={row.lost !== null}>
         <td>{stamp(row.at)}</td>
         <th scope="row">
-          <KeyAndCommand row={row} />
+          <KeyAndCommand row={row} client={labelOf(row.client)} />
           {hasCopies && <FateLines {...fate} />}
         </th>
         {hasCopies && <td>{row.lost === null ? namesOf(row.on, texts) : '–'}</td>}
         {wideColumns.map((column) => (
           <td key={column} className="writes-wide">
-            {wideCells(row, texts)[column]}
+            {wideCells(row, labelOf(row.client), texts)[column]}
           </td>
         ))}
       </tr>

@@ -1,6 +1,8 @@
-// Whether the page has a guide and the Settings tab, and whose settings that tab shows.
+// Whether the page has a guide and the Settings tab, whose settings that tab shows, and which choices there
+// have not been applied.
 import { create } from 'zustand';
 import { ALL_SERVERS } from '../../../engine/names';
+import type { SettingName, SettingValues } from '../../../i18n/texts/stage/menus';
 import { defaultPanelOf, useStore } from '..';
 
 /**
@@ -28,4 +30,29 @@ export const chooseSettingsTarget = (target: string): void =>
 export function useSettingsTarget(): string {
   const { target, run } = useChoice();
   return useStore((state) => (state.run?.number === run ? target : ALL_SERVERS));
+}
+
+/** A value that the user has chosen for a setting, but has not applied. */
+interface PendingSetting {
+  readonly run: number | undefined;
+  readonly target: string;
+  readonly name: SettingName;
+  readonly values: SettingValues;
+}
+
+const usePendingStore = create<{ readonly all: readonly PendingSetting[] }>(() => ({ all: [] }));
+
+/** Keeps a choice until it is applied or another run opens, also while the tab is hidden. Null drops it. */
+export function setPendingSetting(target: string, name: SettingName, values: SettingValues | null): void {
+  const run = useStore.getState().run?.number;
+  const others = usePendingStore
+    .getState()
+    .all.filter((each) => each.run === run && (each.target !== target || each.name !== name));
+  usePendingStore.setState({ all: values ? [...others, { run, target, name, values }] : others });
+}
+
+/** Returns the choices of this run that have not been applied, the latest last. */
+export function usePendingSettings(): readonly PendingSetting[] {
+  const run = useStore((state) => state.run?.number);
+  return usePendingStore(({ all }) => all).filter((each) => each.run === run);
 }
