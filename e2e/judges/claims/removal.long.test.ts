@@ -1,6 +1,6 @@
 // A server joins, is emptied and leaves as planned: the page follows, and nothing looks like a fault.
 import { expect, test } from 'vitest';
-import { toneOfSummary } from '../../../src/story/chapters/tone';
+import { toneOfSummary } from '../../../src/story/chapters/kinds';
 import { chaptersOn } from './chapters';
 import { judged } from './judged';
 

@@ -7,7 +7,7 @@ import { chaptersOf } from '../../../src/story/chapters';
 import { storyEntriesOf } from '../../../src/story/chapters/entries';
 import { terminalErrorCount } from '../../../src/story/chapters/errorReplies';
 import { ownKeyGroupText } from '../../../src/story/chapters/ownKeyEvents';
-import { toneOfSummary } from '../../../src/story/chapters/tone';
+import { toneOfSummary } from '../../../src/story/chapters/kinds';
 import { kill, operate, restart, say } from '../../../src/story/testdata/playPreset';
 import { openPage } from './page';
 

@@ -1,6 +1,6 @@
 // The traits of each type of chapter: its colour, its weight in the story's list, and when it closes. Pure.
 // Boundary: i18n/texts/story/chapters.ts says what each type means.
-import type { SummaryType } from '../../i18n/texts/story/chapters';
+import type { ChapterSummary, SummaryType } from '../../i18n/texts/story/chapters';
 import type { NoteType } from '../state/run';
 import type { Tone } from './tone';
 
@@ -91,3 +91,22 @@ export const chapterTraits: Readonly<Record<SummaryType, ChapterTraits>> = {
   refused: { tone: 'failed', closedBy: ['fault', 'repair'] },
   fault: { tone: 'failed' },
 };
+
+/** The actions that are repairs. Unlike other actions, they are not red. */
+const REPAIR_ACTIONS = new Set(['thawed', 'restarted', 'emptied']);
+
+/**
+ * Returns the tone of a chapter from its summary, the data that its text is made from. A few fields override
+ * the type's default: a planned stop or a repair is not red, for example.
+ */
+export function toneOfSummary(summary: ChapterSummary): Tone {
+  if ('isError' in summary && summary.isError) return 'failed';
+  if (summary.type === 'loaded' && summary.deleted) return 'suspected';
+  if (summary.type === 'lost' && summary.recovered && summary.writes === 0) return 'quiet';
+  if (summary.type === 'growth' && summary.step === 'stopped') return 'failed';
+  if (summary.type === 'growth' && summary.step === 'done') return summary.hasLost ? 'failed' : 'agreed';
+  if ('isPlanned' in summary && summary.isPlanned) return 'quiet';
+  if (summary.type === 'followed' && summary.isRefused) return 'suspected';
+  if (summary.type === 'action' && REPAIR_ACTIONS.has(summary.did)) return 'agreed';
+  return chapterTraits[summary.type].tone;
+}

@@ -6,7 +6,7 @@ import type { GrowthSummary } from '../../i18n/texts/story/growth';
 import type { LabSituation } from '../../i18n/texts/story/lab';
 import { isIdleHeal } from '../chapters/gather';
 import { sinceConversion } from '../chapters/growth';
-import { toneOfSummary } from '../chapters/tone';
+import { toneOfSummary } from '../chapters/kinds';
 import type { RunFacts } from '../state/facts';
 import { isAllServed, isUp, namesOf } from '../state/run';
 import { lookUpSubject, nodesSubject } from '../subjects/shared';

@@ -3,7 +3,7 @@ import type { Note, Simulation } from '../../../../src/engine';
 import { replyText } from '../../../../src/i18n/formatting/wire';
 import type { Answer } from '../../../../src/story/answer';
 import { chaptersOf } from '../../../../src/story/chapters';
-import { toneOfSummary } from '../../../../src/story/chapters/tone';
+import { toneOfSummary } from '../../../../src/story/chapters/kinds';
 import type { Sentence } from '../../../../src/story/sentence';
 import type { Screen } from '../../runs/screens';
 import type { Clauses } from '../headlines/truth';

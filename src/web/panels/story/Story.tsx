@@ -12,7 +12,7 @@ import type { Chapter } from '../../../story/chapters';
 import type { StepForecast } from '../../../story/chapters/forecast';
 import { NoteRow } from './NoteRow';
 import { noteRowsOf } from '../../../story/chapters/rows';
-import { toneOfSummary } from '../../../story/chapters/tone';
+import { toneOfSummary } from '../../../story/chapters/kinds';
 import { chapterText } from '../../../story/chapters/text';
 import {
   useAwaitsPlay,
