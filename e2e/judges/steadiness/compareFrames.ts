@@ -20,7 +20,9 @@ export interface FrameGeometry {
 }
 
 export interface JudgedFrame extends FrameGeometry {
-  /** The largest amount that a server has held in any frame so far. */
+  /** Whether a server has a memory limit. Shards then measures bytes instead of keys, on another scale. */
+  readonly hasMemoryLimit: boolean;
+  /** The largest amount that a server has held in any frame since `hasMemoryLimit` last changed. */
   readonly peakAmount: number;
   /**
    * Everything that a layout may depend on, as a text to compare: the actions so far, the servers and their
@@ -75,5 +77,5 @@ function changedMarks(before: JudgedFrame, now: JudgedFrame): string[] {
 /** Returns a sentence for each change between two consecutive frames that has no reason. */
 export const unexplainedChanges = (before: JudgedFrame, now: JudgedFrame): string[] => [
   ...(before.layoutReasons === now.layoutReasons ? movedBoxes(before, now) : []),
-  ...changedMarks(before, now),
+  ...(before.hasMemoryLimit === now.hasMemoryLimit ? changedMarks(before, now) : []),
 ];

@@ -178,11 +178,14 @@ export function playFrames<L extends Layout, S extends Scene<L>>(
     }
     scenes.map(geometryOf).forEach((geometry, index) => {
       const frames = recorders[index]?.recording.frames ?? [];
+      const hasMemoryLimit = input.nodes.some((node) => isServer(node) && node.maxmemory > 0);
+      const before = frames.at(-1)?.hasMemoryLimit === hasMemoryLimit ? frames.at(-1) : undefined;
       frames.push({
         ...geometry,
         at: input.at,
         isVote: input.nodes.some((node) => isServer(node) && node.election?.phase === 'waitingVotes'),
-        peakAmount: Math.max(frames.at(-1)?.peakAmount ?? 0, ...geometry.amounts.values()),
+        hasMemoryLimit,
+        peakAmount: Math.max(before?.peakAmount ?? 0, ...geometry.amounts.values()),
         layoutReasons: layoutReasonsOf(input, geometry, triple),
         actionsAndFaults: actionsAndFaultsOf(input, triple),
         outsiders: [...nonMemberNames(input.nodes, input.deployment)],

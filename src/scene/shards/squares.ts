@@ -66,8 +66,8 @@ function bytesPerSquare(
   { firstLimit, peak }: NonNullable<PlacementView['memoryRange']>,
 ): number {
   const rows = Math.max(1, squaresAlong(area.bottom - area.top, pitch));
-  const firstRows = Math.floor(rows / 2 ** Math.max(0, Math.ceil(Math.log2(peak / firstLimit))));
-  return (firstRows > 0 ? firstLimit / firstRows : peak / rows) / squaresAlong(area.right - area.left, pitch);
+  const firstRows = rows / 2 ** Math.max(0, Math.ceil(Math.log2(peak / firstLimit)));
+  return firstLimit / (Math.floor(firstRows) || firstRows) / squaresAlong(area.right - area.left, pitch);
 }
 
 /** Returns the scale of all squares, or null if the cards have none. */
