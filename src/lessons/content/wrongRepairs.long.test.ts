@@ -124,7 +124,7 @@ test.each([
   ['replica', 'node n2 REPLICAOF NO ONE; node n2 MULTI; node n2 SWAPDB 0 1; node n2 EXEC; repoint n2; 2'],
   [
     'replica',
-    'node n2 REPLICAOF NO ONE; node n2 DEL user:0 user:1 user:2 user:3 user:4 user:5 user:6 user:7; repoint n2; 2',
+    'node n2 REPLICAOF NO ONE; node n2 DEL a b c; repoint n2; 2',
   ],
   ['failover', 'node n4 FLUSHALL; node n1 CLUSTER FAILOVER; 4'],
   ['spare', `node n2 FLUSHALL; ${MOVE_SPARE}; 8`],
