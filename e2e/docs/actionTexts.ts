@@ -142,6 +142,13 @@ export const actionTexts: { readonly [A in keyof Table]: ActionText<keyof Table[
       readFrom: 'where its reads go; it then looks for new replicas each second',
       connections: 'size of its pool for each server; 0 removes the pool',
       valueSize: 'bytes to which written values are padded',
+      clientTimeout: 'how long every client waits for a reply',
+      clientRetry: 'whether it sends a request again after an error',
+      clientDiscovery: 'whether it looks for a new master',
+      app: 'its job',
+      cacheTtl: 'time to live of a cached key',
+      databaseRate: 'queries a second that the database answers',
+      databaseTimeout: 'how long it waits for the database',
     },
   },
   command: {

@@ -49,6 +49,12 @@ const descriptions: Readonly<Record<Name, Description>> = {
   connections: ['clients'],
   'pool-timeout': ['clients'],
   'client-timeout': ['clients'],
+  'client-retry': ['clients'],
+  'client-discovery': ['clients'],
+  app: ['clients'],
+  'cache-ttl': ['clients'],
+  'database-rate': ['clients'],
+  'database-timeout': ['clients'],
   'slot-table': ['clients'],
 };
 

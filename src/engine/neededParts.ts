@@ -1,5 +1,6 @@
 // Foresees which optional parts a world or an action needs, so that they can be loaded before it runs.
 // Boundary: a part that is forgotten here costs a replay of the run, and never changes it.
+import type { Job } from './actions/ranges';
 import { migrationSubcommands } from './cluster/migration/hooks';
 import type { Config } from './config';
 import type { PartName } from './kernel/optional';
@@ -11,6 +12,7 @@ import { partOfCommand } from './server/commands/every';
 const usedBy: Readonly<Record<PartName, readonly PartName[]>> = {
   commands: [],
   queries: [],
+  application: ['commands'],
   lua: ['commands'],
   migration: ['commands'],
   sentinel: ['commands'],
@@ -22,9 +24,12 @@ const usedBy: Readonly<Record<PartName, readonly PartName[]>> = {
 /** Returns a part together with the parts that it may use. */
 export const withUsedParts = (part: PartName): readonly PartName[] => [part, ...usedBy[part]];
 
-export function partsOfWorld({ lab, deployment }: Config): readonly PartName[] {
-  if (lab) return ['sentinel', ...withUsedParts('shell')];
-  return deployment === 'sentinel' ? withUsedParts('sentinel') : [];
+const partsOfJob = (job: Job = 'none'): readonly PartName[] =>
+  job === 'none' ? [] : withUsedParts('application');
+
+export function partsOfWorld({ lab, deployment, app }: Config): readonly PartName[] {
+  if (lab) return ['sentinel', ...withUsedParts('shell'), ...partsOfJob(app)];
+  return [...(deployment === 'sentinel' ? withUsedParts('sentinel') : []), ...partsOfJob(app)];
 }
 
 function partsOfCommand([first = '', second = '']: readonly string[]): readonly PartName[] {
@@ -37,6 +42,7 @@ function partsOfCommand([first = '', second = '']: readonly string[]): readonly 
 
 export function partsOfAction(action: Action): readonly PartName[] {
   if (action.type === 'command') return partsOfCommand(action.argv);
+  if (action.type === 'workload') return partsOfJob(action.app);
   if (action.type === 'add') return action.sentinels === undefined ? [] : withUsedParts('sentinel');
   if (action.type === 'operate')
     return [...withUsedParts('operator'), ...(action.argv[0] === 'call' ? withUsedParts('lua') : [])];

@@ -12,6 +12,7 @@ const installers: Readonly<Record<PartName, () => Promise<void>>> = {
   shell: async () => (await import('../engine/parts/shell')).installShell(),
   bridge: async () => (await import('../engine/parts/bridge')).installBridge(),
   queries: async () => (await import('../engine/parts/queries')).installQueries(),
+  application: async () => (await import('../engine/parts/application')).installApplication(),
 };
 
 export const createDownloads = (post: HostOptions['post']): Downloads => ({

@@ -9,7 +9,6 @@ import { addSentinels } from './reconfigure';
 import { checkAction } from './check';
 import { conditions } from './conditions';
 import { MAX_NODES } from '../config';
-import { checkVolume } from './ranges';
 import { tamper } from './tamper';
 import { followUnsent } from './unsent';
 import { optional } from '../kernel/optional';
@@ -30,8 +29,8 @@ import { hasAddress, restart, whyNotThere, whyNotVersion } from './restart';
 import type { Refusal } from './refusals';
 import { erase } from './erase';
 import { overLiveConnection } from './connection';
-import { workloadIn } from '../client/observe';
-import { changeConfig, indexOf, noteAction, refuse } from './context';
+import { changeWorkload } from './workload';
+import { indexOf, noteAction, refuse } from './context';
 import type { Context } from './context';
 
 type ActionHandler<T extends Action['type']> = (
@@ -175,26 +174,6 @@ function addNode(context: Context, action: Extract<Action, { type: 'add' }>): Re
     ...(action.version && { version }),
   });
   loop.give(index, { type: 'boot', cause });
-  return null;
-}
-
-function changeWorkload(context: Context, action: Extract<Action, { type: 'workload' }>): Refusal {
-  const { loop, config } = context;
-  const { connections, valueSize } = action;
-  const { type: _, ...change } = action;
-  if (!hasServer(context.run)) return refuse('noServer', '');
-  const present = workloadIn(context.run)?.workload ?? { ...config, valueSize: config['value-size'] };
-  const volume = valueSize === undefined ? change : { rate: present.rate, keys: present.keys, ...change };
-  const excess = checkVolume(volume, valueSize ?? present.valueSize);
-  if (excess) return { why: 'outOfRange', about: excess.field, allowed: excess.allowed };
-  const index = context.workload();
-  const cause = noteAction(context, 'w1', { type: 'workloadChanged', ...change });
-  changeConfig(context, {
-    ...(connections !== undefined && { connections }),
-    ...(valueSize !== undefined && { 'value-size': valueSize }),
-  });
-  const order = { ...action, poolTimeout: config['pool-timeout'] };
-  loop.give(index, { type: 'action', action: order, cause });
   return null;
 }
 

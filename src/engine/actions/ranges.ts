@@ -17,6 +17,12 @@ export const keyNamings = ['app', 'background'] as const;
 /** Where a client sends its reads. */
 export const readSources = ['master', 'replica', 'any'] as const;
 export type ReadFrom = (typeof readSources)[number];
+/** The job that the workload does. With `none` it only sends GET and SET. */
+export const jobs = ['none', 'cache', 'orders'] as const;
+export type Job = (typeof jobs)[number];
+/** Whether the workload looks for a new master by itself. */
+export const discoveries = ['auto', 'fixed'] as const;
+export type Discovery = (typeof discoveries)[number];
 /** The most connections that the workload's pool may have to one server. */
 export const MAX_CONNECTIONS = 100;
 export const MINUTE = 60_000_000;
@@ -27,6 +33,12 @@ export const share = { kind: 'fraction' } as const;
 export const commandTime = time(0, MINUTE);
 /** The allowed range of how many elements a slow command handles in a millisecond. */
 export const elementsPerMs = count(1, 1_000_000);
+
+/** The allowed ranges of the client's timeout and of the application's numbers. */
+export const clientTimeout = time(1000, 10 * MINUTE);
+export const cacheTtl = time(1000, 24 * 60 * MINUTE);
+export const databaseRate = count(1, 100_000);
+export const databaseTimeout = time(1000, MINUTE);
 
 /** The error for a field of a configuration or an action whose value is not allowed. */
 export interface ConfigError {

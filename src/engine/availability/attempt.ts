@@ -167,7 +167,7 @@ const isTroubleOld = ({ table, refreshedAt, timeout }: ClientState, now: number)
  * again.
  */
 export function staysAt({ run, index, client }: Caller, cause: OutageCause, at: number, link: Link): boolean {
-  if (final.has(cause)) return true;
+  if (final.has(cause) || (client?.isFixed && !client.retries)) return true;
   if (cause === 'dead' && !isCut(run.paths, index, at) && !isCut(run.paths, at, index)) return false;
   const comesAgain =
     link.trouble !== '' &&

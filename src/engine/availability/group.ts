@@ -141,7 +141,8 @@ function atReplicas(caller: Caller): Attempt | null {
  * the master to which the assumed client is connected.
  */
 export function attemptInGroup(caller: Caller, address: Address & { readonly name: string }): Attempt {
-  const hasSentinels = caller.run.processes.some(({ kind }) => kind === 'sentinel');
+  const hasSentinels =
+    !caller.client?.isFixed && caller.run.processes.some(({ kind }) => kind === 'sentinel');
   return (
     atReplicas(caller) ?? (hasSentinels ? withSentinels(caller, address) : atFixedAddress(caller, address))
   );

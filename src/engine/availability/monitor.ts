@@ -24,7 +24,7 @@ export interface Monitor {
   isCluster: boolean;
   /** L1. Whether outages count yet. False in a lab until it has served for the first time. */
   isSetUp: boolean;
-  readonly timeout: number;
+  timeout: number;
   /** The requirepass that the world's servers had at time 0, or ''. */
   readonly password: string;
   hasPool: boolean;

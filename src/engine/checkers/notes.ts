@@ -11,6 +11,9 @@ export type CheckerNote = NoteBody &
         readonly offset: number;
         readonly why: WriteLossReason;
       }
+    /** Y7. So many further orders are lost, or doubled. `latest` is the highest number among all that are. */
+    | { readonly type: 'ordersLost'; readonly orders: number; readonly latest: number }
+    | { readonly type: 'ordersDoubled'; readonly orders: number; readonly latest: number }
     /**
      * An invariant of the simulation is broken. That is a fault in Hashslot, never in what the learner did.
      */

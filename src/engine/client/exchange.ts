@@ -7,6 +7,7 @@ import { after, milliseconds } from '../kernel/time';
 import type { ReplyMessage } from '../server/messages';
 import { createRequest } from '../server/resp';
 import { keySlot } from '../server/keyspace/slot';
+import { endForApp } from './application';
 import { BLOCKED_TIMER } from './blocked';
 import { countFailure, end, giveUp } from './failures';
 import { memberFor, watchAge } from './group';
@@ -30,7 +31,14 @@ import { say, sayTrouble, tell } from './said';
 import { findMaster, leaveMaster } from './sentinels';
 import { TRANSACTION, isWait, nodeAt, sessionFor, waitsForTransaction } from './sessions';
 import { repeatCommand, takePassword } from './setup';
-import { MOVED_PAUSE, TROUBLE_PAUSE, correctSlot, nodeFor, refreshTable } from './slotTable';
+import {
+  MOVED_PAUSE,
+  TROUBLE_PAUSE,
+  correctSlot,
+  nodeFor,
+  refreshAfterTrouble,
+  refreshTable,
+} from './slotTable';
 import { exchangeOf, forgetExchange, ownLink } from './state';
 import type { ClientState, Exchange, Pool, QueuedRequest } from './state';
 import { trace } from './trace';
@@ -194,7 +202,9 @@ function askGroup(client: ClientState, group: ClientGroup, exchange: Exchange, o
   exchange.meantFor = node >= 0 ? node : client.lastMaster;
   if (node >= 0) return ask(client, exchange, node, out);
   findMaster(client, group, out);
-  pause(client, exchange, out);
+  // C100. The first search is no error.
+  if (client.why === NO_NOTE) retryLater(client, exchange, out);
+  else pause(client, exchange, out);
 }
 
 export function onAnswer(client: ClientState, exchange: Exchange, message: ReplyMessage, out: Outbox): void {
@@ -260,6 +270,7 @@ function finish(client: ClientState, exchange: Exchange, { reply, aside }: Reply
     link.trouble = '';
     link.answered += 1;
     link.responseTime += out.now - exchange.askedAt;
+    endForApp(client, exchange, reply, out);
   }
   if (aside.write && reply.type !== 'error') {
     client.writesAcknowledged += 1;
@@ -354,14 +365,20 @@ function turnAway(client: ClientState, exchange: Exchange): void {
   exchange.next = 'another';
 }
 
+/** C25, C100. Tries again after a pause, or fails the command if the client does not retry. */
 function pause(client: ClientState, exchange: Exchange, out: Outbox): void {
+  if (client.retries) retryLater(client, exchange, out);
+  else end(client, exchange, 'unreachable', null, out);
+  refreshAfterTrouble(client, exchange.lost, out);
+}
+
+function retryLater(client: ClientState, exchange: Exchange, out: Outbox): void {
   const { number, request } = exchange;
   if (request.aside.cause === NO_NOTE)
     exchange.request = createRequest(request.argv, { exchange: number, cause: client.why });
   exchange.node = -1;
   endExtension(client, exchange, out);
   out.setTimer('retry', exchange.number, after(out.now, exchange.quiet ? TROUBLE_PAUSE : RETRY_PAUSE));
-  refreshTable(client, { but: exchange.lost, pause: TROUBLE_PAUSE }, out);
 }
 
 export function onRetry(client: ClientState, number: number, out: Outbox): void {

@@ -3,6 +3,7 @@
 import { NO_NOTE } from '../kernel/process';
 import type { NoteNumber, Outbox } from '../kernel/process';
 import type { Instant } from '../kernel/time';
+import { endForApp } from './application';
 import { firstKey, isWrite } from './keys';
 import { linkAt } from './links';
 import type { ClientNote } from './notes';
@@ -71,6 +72,7 @@ export function countFailure(client: ClientState, exchange: Exchange, word: stri
   client.errors += 1;
   client.errorsBy.set(word, (client.errorsBy.get(word) ?? 0) + 1);
   if (isWrite(request.argv)) failWrite(client, request.argv, askedAt, word);
+  endForApp(client, exchange, null, out);
 }
 
 /** W10. Records a write that was not acknowledged, for the ledger. */

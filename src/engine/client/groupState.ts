@@ -46,10 +46,14 @@ export interface GroupOptions {
 
 export const MASTER_NAME = 'mymaster';
 
-export const createGroup = ({ members, sentinels, name = MASTER_NAME }: GroupOptions): ClientGroup => ({
+/** `isFixed`: the client begins at its first server, whatever sentinels there are. */
+export const createGroup = (
+  { members, sentinels, name = MASTER_NAME }: GroupOptions,
+  isFixed: boolean,
+): ClientGroup => ({
   name,
-  master: sentinels.length > 0 ? -1 : 0,
-  replicas: sentinels.length > 0 ? [] : Array.from({ length: Math.max(0, members - 1) }, (_, i) => i + 1),
+  master: sentinels.length > 0 && !isFixed ? -1 : 0,
+  replicas: Array.from({ length: sentinels.length > 0 && !isFixed ? 0 : members - 1 }, (_, i) => i + 1),
   sentinels,
   next: 0,
   search: null,

@@ -6,6 +6,7 @@ import { after } from '../kernel/time';
 import { SLOTS } from '../server/keyspace/slot';
 import type { Reply } from '../server/reply';
 import type { ReplyMessage, ServerMessage } from '../server/messages';
+import { DATABASE_TIMER, optionalJobs } from './application';
 import { BLOCKED_TIMER, extendWait } from './blocked';
 import {
   ask,
@@ -44,12 +45,13 @@ import {
 } from './sentinels';
 import { TRANSACTION, nodeAt } from './sessions';
 import type { Duration } from '../kernel/time';
-import type { ReadFrom } from '../actions/ranges';
-import { MOVED_PAUSE, TROUBLE_PAUSE, onSlots, refreshTable } from './slotTable';
+import { MOVED_PAUSE, onSlots, refreshAfterTrouble, refreshTable } from './slotTable';
 import { SESSIONS, exchangeOf, forgetExchange, type Reconfiguration } from './state';
 import type { ClientState, Exchange, KnownNode, Link } from './state';
 import { HELD_TIMER, onHeldTimer } from './transaction';
-import { changeWorkload, onRequestDue, startWorkload } from './workload';
+import { changeTimeout, changeWorkload } from './settings';
+import type { WorkloadChange } from './settings';
+import { onRequestDue, startWorkload } from './workload';
 
 export function handleClient(client: ClientState, input: Input, out: Outbox): void {
   if (client.failed.length > 0) client.failed.length = 0;
@@ -66,7 +68,7 @@ export function handleClient(client: ClientState, input: Input, out: Outbox): vo
       return onAction(client, input.action, input.cause, out);
     case 'boot':
       if (client.group) findMaster(client, client.group, out);
-      if (client.workload) startWorkload(client.workload, out);
+      if (client.workload) startWorkload(client, client.workload, out);
       if (client.workload && !client.group) refreshTopology(client, out);
       return;
     case 'connected':
@@ -92,13 +94,8 @@ type ClientAction =
       readonly once?: false;
     }
   | { readonly type: 'interrupt' }
-  | {
-      readonly type: 'workload';
-      readonly rate?: number;
-      readonly readFrom?: ReadFrom;
-      readonly connections?: number;
-      readonly poolTimeout: Duration;
-    };
+  | { readonly type: 'timeout'; readonly timeout: Duration }
+  | WorkloadChange;
 
 function onAction(
   client: ClientState,
@@ -116,12 +113,8 @@ function onAction(
   } else if (asked.type === 'repoint') repoint(client, asked.to, cause, out);
   else if (asked.type === 'interrupt') cancelCommands(client, out);
   else if (asked.type === 'reconfigure') reconfigure(client, asked, cause, out);
-  else if (client.workload) {
-    changeWorkload(client.workload, asked, out);
-    client.readFrom = asked.readFrom ?? client.readFrom;
-    if (asked.readFrom) refreshTopology(client, out);
-    if (asked.connections !== undefined) replacePool(client, asked.connections, asked.poolTimeout, out);
-  }
+  else if (asked.type === 'timeout') changeTimeout(client, asked.timeout, out);
+  else if (client.workload) changeWorkload(client, client.workload, asked, out);
 }
 
 /** C99. Gives up the person's unanswered commands, and closes their connections, which unblocks them. */
@@ -136,17 +129,6 @@ function cancelCommands(client: ClientState, out: Outbox): void {
     if (index >= 0) sendAway(client, index, closeLink(linkAt(client, index), out), null, out);
     if (index === TRANSACTION) client.transaction = null;
   }
-}
-
-/**
- * C90. Replaces the pool, or removes it if `size` is 0. Requests that have been sent get their replies on the
- * old connections. Those that wait start again.
- */
-function replacePool(client: ClientState, size: number, timeout: Duration, out: Outbox): void {
-  const queued = [...(client.pool?.queues.values() ?? [])].flat();
-  client.pool = size > 0 ? { size, timeout, queues: new Map() } : null;
-  for (const exchange of queued.flatMap((each) => dequeued(client, each, out) ?? []))
-    askByTable(client, exchange, out);
 }
 
 /**
@@ -297,6 +279,8 @@ function onTimer(client: ClientState, timer: string, key: number, out: Outbox): 
     case 'request':
       if (client.workload) onRequestDue(client, client.workload, out);
       return;
+    case DATABASE_TIMER:
+      return optionalJobs.get().onQueryEnd(client, out);
     case 'retry':
       return onRetry(client, key, out);
     case 'refresh':
@@ -380,6 +364,6 @@ function onSilence(client: ClientState, node: number, out: Outbox): NoteNumber |
   sendAway(client, node, waiting, cause, out);
   if (node === TRANSACTION) client.transaction = null;
   else if (node >= SESSIONS) listenAgainSoon(client, out);
-  if (client.kind !== 'plain') refreshTable(client, { but: nodeAt(client, node), pause: TROUBLE_PAUSE }, out);
+  if (client.kind !== 'plain') refreshAfterTrouble(client, nodeAt(client, node), out);
   return cause;
 }

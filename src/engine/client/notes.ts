@@ -1,5 +1,6 @@
 // Notes of clients: replies, redirects, errors and lost connections.
 // Keys stand in the order in which a transcript prints them.
+import type { Job } from '../actions/ranges';
 import type { NoteBody } from '../kernel/process';
 import type { Reply } from '../server/reply';
 
@@ -67,4 +68,18 @@ export type ClientNote = NoteBody &
         readonly key: string;
         readonly offset: number;
       }
+    /** Y6. A request of the application has failed for its user, after none had for a while. */
+    | { readonly type: 'appFailing'; readonly job: Exclude<Job, 'none'> }
+    /** Y6. None has failed for a while. `lasted` is the time from the first failure to the last, µs. */
+    | {
+        readonly type: 'appRecovered';
+        readonly job: Exclude<Job, 'none'>;
+        readonly failed: number;
+        readonly lasted: number;
+      }
+    /** Y6. A query will not be answered within `database-timeout`, after all were for a while. */
+    | { readonly type: 'databaseOverloaded' }
+    | { readonly type: 'databaseRecovered'; readonly lasted: number }
+    /** Y5. The application has placed as many orders as a run may have. */
+    | { readonly type: 'ordersStopped'; readonly orders: number }
   );

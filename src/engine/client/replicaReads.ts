@@ -32,7 +32,7 @@ export const isReadReplica = ({ readFrom, replicas }: ClientState, node: number)
 export function refreshTopology(client: ClientState, out: Outbox): void {
   const { group, readFrom } = client;
   if (readFrom === 'master') return;
-  out.setTimer(TOPOLOGY_TIMER, 0, after(out.now, TOPOLOGY_EVERY));
+  if (!client.isFixed) out.setTimer(TOPOLOGY_TIMER, 0, after(out.now, TOPOLOGY_EVERY));
   if (group === null) refreshTable(client, { but: -1, pause: MOVED_PAUSE }, out);
   else if (group.master >= 0 && !linkAt(client, group.master).waiting.includes(MEMBERS_ANSWER))
     transmit(client, group.master, MEMBERS_ANSWER, roleRequest(), out);

@@ -35,9 +35,12 @@ const LISTEN_PAUSE = seconds(1);
 
 const ask = (...argv: string[]) => createRequest(argv, { exchange: 0, cause: NO_NOTE });
 
+const asksSentinels = ({ isFixed }: ClientState, { sentinels }: ClientGroup): boolean =>
+  sentinels.length > 0 && !isFixed;
+
 /** C75. Starts a search for the master, unless one is running. */
 export function findMaster(client: ClientState, group: ClientGroup, out: Outbox): void {
-  if (group.sentinels.length === 0 || group.search !== null) return;
+  if (!asksSentinels(client, group) || group.search !== null) return;
   group.search = { step: 'pause', asked: -1 };
   askSentinel(client, group, group.search, out);
 }
@@ -151,7 +154,7 @@ export function onGroupLost(
 
 /** C75. Forgets the master and looks for the new one. Does nothing without sentinels. */
 export function leaveMaster(client: ClientState, group: ClientGroup, out: Outbox): void {
-  if (group.sentinels.length === 0) return;
+  if (!asksSentinels(client, group)) return;
   group.master = -1;
   findMaster(client, group, out);
 }
@@ -172,6 +175,15 @@ export function replacedMaster(client: ClientState, group: ClientGroup, reply: R
   const [name, , , ip, port] = message.split(' ');
   const { ip: oldIp, port: oldPort } = linkAt(client, group.master);
   return name === group.name && (ip !== oldIp || Number(port) !== oldPort) ? group.master : -1;
+}
+
+/** C101. Stops asking the sentinels. The client stays with the last master that it has heard of. */
+export function keepMaster(client: ClientState, group: ClientGroup, out: Outbox): void {
+  if (group.master < 0) group.master = Math.max(0, client.lastMaster);
+  group.search = null;
+  out.cancelTimer(SEARCH_TIMER, 0);
+  out.cancelTimer(LISTEN_SWITCH_TIMER, 0);
+  leaveSentinels(client, out);
 }
 
 /** C95. Closes all connections to sentinels. */

@@ -44,6 +44,11 @@ export function refreshTable(
   out.setTimer('refresh', 0, after(out.now, client.timeout));
 }
 
+/** C25, C101. Refreshes the table after an error, a timeout or a lost connection at the node `but`. */
+export function refreshAfterTrouble(client: ClientState, but: number, out: Outbox): void {
+  if (!client.isFixed) refreshTable(client, { but, pause: TROUBLE_PAUSE }, out);
+}
+
 /** C23. Replaces the client's slot table by a reply to CLUSTER SLOTS. An empty reply is ignored. */
 export function onSlots(client: ClientState, from: Link, reply: Reply, cause: NoteNumber, out: Outbox): void {
   client.refreshing = -1;

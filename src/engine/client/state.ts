@@ -1,9 +1,11 @@
 // What a client remembers: the nodes that it knows, its slot table, and the requests that wait for a reply. Plain data.
 // Source: the design that ioredis and node-redis share (a pool of nodes, a slot table, commands in flight).
+import { NO_JOB } from './application';
 import { addressText } from '../kernel/state';
 import type { Distribution, KeyNaming } from './distribution';
 import { createGroup } from './groupState';
 import type { ClientGroup, GroupOptions } from './groupState';
+import type { ApplicationState, JobSettings } from './application';
 import type { ReadFrom } from '../actions/ranges';
 import { NO_NOTE } from '../kernel/process';
 import type { Address, ConnectionId, NoteNumber } from '../kernel/process';
@@ -97,9 +99,11 @@ export interface Exchange {
   hasShutDown?: true;
   /** C98. It was sent with `once=no`. */
   readonly isRepeated?: true;
+  /** Y2, Y4. The application waits for its end. */
+  isForApp?: true;
 }
 
-export interface Workload {
+export interface Workload extends JobSettings {
   rate: number;
   keys: number;
   /** The share of the requests that are reads, 0…1. */
@@ -175,7 +179,11 @@ export const isSentinelConnection = (index: number): boolean =>
 export interface ClientState {
   /** client: cluster-aware · plain: one node, follows no redirects · workload: cluster-aware, sends requests by itself. */
   readonly kind: 'client' | 'plain' | 'workload';
-  readonly timeout: Duration;
+  timeout: Duration;
+  /** C100. Whether it sends a command again after an error. */
+  retries: boolean;
+  /** C101. Whether it looks for a new master only when a MOVED names one. */
+  isFixed: boolean;
   readonly nodes: Link[];
   /**
    * The further connections, for transactions, subscriptions, sentinels and the pool, by an index from
@@ -204,6 +212,8 @@ export interface ClientState {
   replicas: Map<number, readonly number[]>;
   readonly workload: Workload | null;
   pool: Pool | null;
+  /** Y1. Null until the workload has had a job. */
+  application: ApplicationState | null;
   /**
    * V9. The workload's recently ended requests, as a flat list of ENTRY numbers each: see client/trace.ts.
    */
@@ -258,12 +268,14 @@ export interface ClientOptions {
   /** Slot -> index in `seeds`, or -1. Without it no slot is known. */
   readonly slotTable?: Int16Array;
   readonly timeout: Duration;
+  readonly retries?: boolean;
+  readonly isFixed?: boolean;
   readonly group?: GroupOptions;
   readonly readFrom?: ReadFrom;
   readonly replicas?: ClientState['replicas'];
   readonly pool?: Pick<Pool, 'size' | 'timeout'> | undefined;
   readonly workload?: Pick<Workload, 'rate' | 'keys' | 'reads'> &
-    Partial<Pick<Workload, 'distribution' | 'naming' | 'valueSize'>>;
+    Partial<Pick<Workload, 'distribution' | 'naming' | 'valueSize' | keyof JobSettings>>;
 }
 
 export const createLink = ({ ip, port, name }: KnownNode): Link => ({
@@ -287,6 +299,8 @@ export function createClient({
   seeds,
   slotTable,
   timeout,
+  retries = true,
+  isFixed = false,
   group,
   readFrom = 'master',
   replicas = new Map(),
@@ -297,6 +311,8 @@ export function createClient({
   return {
     kind: kind === 'cluster' ? 'client' : kind,
     timeout,
+    retries,
+    isFixed,
     nodes: seeds.map(createLink),
     sessions: new Map(),
     transaction: null,
@@ -306,10 +322,11 @@ export function createClient({
     watching: false,
     refreshing: -1,
     refreshedAt: null,
-    group: group ? createGroup(group) : null,
+    group: group ? createGroup(group, isFixed) : null,
     readFrom,
     replicas,
     pool: pool ? { ...pool, queues: new Map() } : null,
+    application: null,
     trace: [],
     lastMaster: -1,
     oldTable: null,
@@ -319,6 +336,7 @@ export function createClient({
             distribution: 'uniform',
             naming: 'app',
             valueSize: 0,
+            ...NO_JOB,
             ...settings,
             octaves: [],
             since: ZERO,

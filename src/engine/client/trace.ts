@@ -14,7 +14,7 @@ export const ENTRY = 7;
 type TracedRequest = Pick<Exchange, 'number' | 'askedAt' | 'meantFor' | 'slot'> &
   Partial<Pick<Exchange, 'request'>>;
 
-/** Whether a request of the workload is a read. The workload sends only GET and SET. */
+/** Whether a request of the workload is a read. It reads only with GET. */
 export const isGet = (request: TracedRequest['request']): boolean => request?.argv[0] === 'GET';
 
 const GOLDEN_RATIO = 0.618_033_988_749_895;

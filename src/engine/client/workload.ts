@@ -3,6 +3,7 @@
 import { NO_NOTE } from '../kernel/process';
 import type { Outbox } from '../kernel/process';
 import { after, microseconds } from '../kernel/time';
+import { optionalJobs } from './application';
 import { askByTable, beginExchange } from './exchange';
 import { nextKey, zipfOctaves } from './distribution';
 import type { ClientState, Workload } from './state';
@@ -14,25 +15,13 @@ export const MAX_UNANSWERED_REQUESTS = 1000;
 
 const SECOND = 1_000_000;
 /** Starts or restarts the workload with its present settings. */
-export function startWorkload(workload: Workload, out: Outbox): void {
+export function startWorkload(client: ClientState, workload: Workload, out: Outbox): void {
+  if (workload.app !== 'none') client.application ??= optionalJobs.get().create();
   workload.octaves = workload.distribution === 'zipf' ? zipfOctaves(workload.keys) : [];
   workload.since = out.now;
   workload.due = 0;
   if (workload.rate > 0) scheduleNext(workload, out);
   else out.cancelTimer('request', 0);
-}
-
-export function changeWorkload(
-  workload: Workload,
-  change: Partial<Pick<Workload, 'rate' | 'keys' | 'reads' | 'distribution' | 'valueSize'>>,
-  out: Outbox,
-): void {
-  workload.rate = change.rate ?? workload.rate;
-  workload.keys = change.keys ?? workload.keys;
-  workload.valueSize = change.valueSize ?? workload.valueSize;
-  workload.reads = change.reads ?? workload.reads;
-  workload.distribution = change.distribution ?? workload.distribution;
-  startWorkload(workload, out);
 }
 
 /**
@@ -49,16 +38,22 @@ function scheduleNext(workload: Workload, out: Outbox): void {
 
 export function onRequestDue(client: ClientState, workload: Workload, out: Outbox): void {
   scheduleNext(workload, out);
-  if (client.exchanges.length < MAX_UNANSWERED_REQUESTS) {
-    const exchange = beginExchange(client, { argv: nextCommand(workload, client, out) }, NO_NOTE, out);
-    askByTable(client, exchange, out);
-  } else {
-    client.requests += 1;
-    client.errors += 1;
-    // V9. The requests that pile up are its cause.
-    const { meantFor = -1, slot = 0 } = client.exchanges[client.requests % MAX_UNANSWERED_REQUESTS] ?? {};
-    trace(client, { number: client.requests, askedAt: out.now, meantFor, slot }, out.now, 1);
+  if (workload.app !== 'none') optionalJobs.get().onRequest(client, out);
+  else if (!dropsRequest(client, out)) {
+    const argv = nextCommand(workload, client, out);
+    askByTable(client, beginExchange(client, { argv }, NO_NOTE, out), out);
   }
+}
+
+/** C30. Counts the next request as an error if too many are unanswered, and returns whether it did. */
+export function dropsRequest(client: ClientState, out: Outbox): boolean {
+  if (client.exchanges.length < MAX_UNANSWERED_REQUESTS) return false;
+  client.requests += 1;
+  client.errors += 1;
+  // V9. The requests that pile up are its cause.
+  const { meantFor = -1, slot = 0 } = client.exchanges[client.requests % MAX_UNANSWERED_REQUESTS] ?? {};
+  trace(client, { number: client.requests, askedAt: out.now, meantFor, slot }, out.now, 1);
+  return true;
 }
 
 /**

@@ -10,6 +10,7 @@ export const partNames = [
   'shell',
   'bridge',
   'queries',
+  'application',
 ] as const;
 export type PartName = (typeof partNames)[number];
 

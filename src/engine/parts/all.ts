@@ -1,5 +1,6 @@
 // All optional parts at once, for Node, the single files and the main thread.
 // Boundary: the site's worker loads each part on demand, so scripts/vite/engineCore.ts empties this file there.
+import { installApplication } from './application';
 import { installBridge } from './bridge';
 import { installCommands } from './commands';
 import { installLua } from './lua';
@@ -19,4 +20,5 @@ export function installBundledParts(): void {
   installShell();
   installBridge();
   installQueries();
+  installApplication();
 }

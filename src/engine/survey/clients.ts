@@ -6,6 +6,7 @@ import type { ClientState } from '../client/state';
 import type { Address } from '../kernel/process';
 import { listenerAt } from '../kernel/state';
 import type { RunState } from '../kernel/state';
+import { optionalApplicationObserver } from './application';
 import { activityOf } from './clientActivity';
 import type { ClientView, ProgramView } from './view';
 
@@ -45,19 +46,27 @@ function real({ processes }: RunState): ClientView[] {
 
 export const clients = (run: RunState): ClientView[] => [...simulated(run), ...real(run)];
 
-function settingsOf({ workload, readFrom }: ClientState): Pick<ClientView, 'workload'> {
-  if (workload === null) return {};
-  const { rate, keys, reads, distribution } = workload;
-  const hot = hottestKey(distribution, workload);
+function workloadOf(run: RunState, client: ClientState): Pick<ClientView, 'workload' | 'app'> {
+  if (client.workload === null) return {};
+  const { rate, keys, reads, distribution, app, cacheTtl, databaseRate, databaseTimeout } = client.workload;
+  const hot = app === 'orders' ? null : hottestKey(distribution, client.workload);
   return {
     workload: {
       rate,
       keys,
       reads,
       distribution,
-      readFrom,
+      readFrom: client.readFrom,
+      clientTimeout: client.timeout,
+      clientRetry: client.retries,
+      clientDiscovery: client.isFixed ? 'fixed' : 'auto',
+      app,
+      cacheTtl,
+      databaseRate,
+      databaseTimeout,
       ...(hot && { hotKey: hot.key, hotShare: hot.share }),
     },
+    ...(app !== 'none' && { app: optionalApplicationObserver.get().viewIn(run) }),
   };
 }
 
@@ -74,7 +83,7 @@ const simulated = (run: RunState): ClientView[] =>
       master: targetOf(run, nodes[group?.master ?? -1]),
       staleReads: group?.staleReads ?? 0,
       stalest: group?.stalest ?? 0,
-      ...settingsOf(state),
+      ...workloadOf(run, state),
       ...activityOf(run, state),
     };
   });

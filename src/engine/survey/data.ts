@@ -98,7 +98,8 @@ export function lossesOf(run: RunState, index: number): Pick<ServerView, 'keyLos
 function hotKeyIn({ processes }: RunState): HotKey | null {
   for (const { kind, status, state } of processes) {
     const workload = kind === 'workload' && status === 'up' ? (state as ClientState).workload : null;
-    const hot = workload && workload.rate > 0 ? hottestKey(workload.distribution, workload) : null;
+    const usesKeys = workload && workload.rate > 0 && workload.app !== 'orders';
+    const hot = usesKeys ? hottestKey(workload.distribution, workload) : null;
     if (hot) return { ...hot, slot: keySlot(hot.key) };
   }
   return null;

@@ -81,6 +81,8 @@ import type { LedgerRow, RowsWanted } from '../checkers/row';
 import { followElection } from './failover/elections';
 import type { Elections } from './failover/elections';
 import { promotionIn } from './failover/promotion';
+import { applicationObserverOf, createReportedOrders } from './application';
+import type { ReportedOrders } from './application';
 import { clientsOf, terminalsOf } from './senders';
 
 interface ObserverState {
@@ -103,6 +105,7 @@ interface ObserverState {
   readonly meter: Meter;
   readonly strains: Strains;
   readonly elections: Elections;
+  readonly orders: ReportedOrders;
   /** The instant of the last action, µs, and the promotion since the last one that was no command. */
   readonly sinceAction: { at: number; promotion: Promotion | null };
 }
@@ -141,6 +144,7 @@ function createObserved(run: RunState, config: Config, checks: PromiseChecks | n
     meter: createMeter(),
     strains: createStrains(),
     elections: new Map(),
+    orders: createReportedOrders(),
     sinceAction: { at: 0, promotion: null },
   };
 }
@@ -192,7 +196,7 @@ export function createObservers(
       updateIncident(held.run);
       if (first.lab && monitorOf(held.run).changedAt === held.run.now) lookAtLab(held.run);
       followPause(stateOf(held.run).pauses, held.run, process);
-      if (held.run.now >= meterOf(held.run).dueAt) sampleLoad(held.run);
+      if (held.run.now >= meterOf(held.run).dueAt) sampleLoad(held.run, watch);
       checkAfterInput(monitorOf(held.run), held.run, process, input);
       afterInput(stateOf(held.run).checkers, watch, process, input);
     },
@@ -217,12 +221,14 @@ function followAction(run: RunState, config: Config, action: Action): void {
   if (action.type === 'add' && !action.sentinels) followAdd(scalingsOf(run), run);
   if (action.type === 'workload' && action.connections !== undefined)
     monitorOf(run).hasPool = action.connections > 0;
+  if (action.type === 'workload' && action.clientTimeout) monitorOf(run).timeout = action.clientTimeout;
 }
 
-function sampleLoad(run: RunState): void {
+function sampleLoad(run: RunState, { say }: Watch): void {
   takeSample(meterOf(run), run);
   sampleKeyCounts(keyCountsOf(run), run);
   followStrains(strainsOf(run), run, monitorOf(run));
+  applicationObserverOf(run)?.sample(run, say);
 }
 
 function updateIncident(run: RunState): void {
@@ -289,6 +295,7 @@ export const focusOf = (run: RunState): Focus => stateOf(run).focus;
 export const meterOf = (run: RunState): Meter => stateOf(run).meter;
 export const strainsOf = (run: RunState): Strains => stateOf(run).strains;
 export const electionsOf = (run: RunState): Elections => stateOf(run).elections;
+export const reportedOrdersOf = (run: RunState): ReportedOrders => stateOf(run).orders;
 export const rowsOf = (run: RunState): Rows => stateOf(run).rows;
 export const shardOf = (run: RunState, index: number): number => stateOf(run).shards.get(index) ?? 0;
 
@@ -370,6 +377,7 @@ export function totals(run: RunState): Totals {
   const writesLost = checkers.ledger.lost;
   const sum = { requests: 0, redirects: 0, errors: 0 };
   const isWatching = hasPrograms(run);
+  const app = applicationObserverOf(run)?.totalsIn(run);
   for (const client of clientsOf(run)) {
     sum.requests += client.requests;
     sum.redirects += client.redirects;
@@ -392,5 +400,6 @@ export function totals(run: RunState): Totals {
     unexplained: unexplainedTime(incident, run, monitor.isCluster),
     outageFrom: firstAfter(monitor.writes, before.unserved),
     lastOutageFrom: monitor.writes.ended.at(-1)?.[0],
+    ...(app && { app }),
   };
 }

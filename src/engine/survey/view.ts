@@ -1,5 +1,6 @@
 // What an observer can read off a run: what each node believes, the truth about its process, and what the others hold against it.
 // Boundary: types only, for the page; no process ever sees these values.
+import type { AppTotals } from './views/applicationView';
 import type { ClientView, ProgramView } from './views/clientView';
 import type { WriteLossReason as LossReason } from '../checkers/row';
 import type { Readiness, SentinelOutlook } from '../checkers/sentinelOutlook';
@@ -15,6 +16,7 @@ export type { SentinelObstacle, SentinelOutlook } from '../checkers/sentinelOutl
 export type { UnsuitableReplicaReason } from '../checkers/sentinelReach';
 export type { LedgerRow, RowsWanted } from '../checkers/row';
 export type { ClientTotals, WaitTotals } from './views/clientView';
+export type * from './views/applicationView';
 export type * from './views/dataView';
 export type * from './views/growthView';
 export type * from './views/storageView';
@@ -335,6 +337,8 @@ export interface Totals {
   readonly outageFrom?: number | undefined;
   /** When the last outage that is over began, µs. */
   readonly lastOutageFrom?: number | undefined;
+  /** Y7. Absent until the workload has had a job. */
+  readonly app?: AppTotals;
 }
 
 /** What a sentinel believes, and the truth about its process. */

@@ -254,6 +254,8 @@ function addWorkload(run: RunState, loop: Loop, config: Config, rate: number): n
   return addClient(run, loop, 'w1', {
     ...initialClientKnowledge(run, config),
     kind: 'workload',
+    retries: config['client-retry'],
+    isFixed: config['client-discovery'] === 'fixed',
     pool: poolOf(config),
     workload: {
       rate,
@@ -262,6 +264,10 @@ function addWorkload(run: RunState, loop: Loop, config: Config, rate: number): n
       distribution,
       naming: config['key-names'],
       valueSize: config['value-size'],
+      app: config.app,
+      cacheTtl: config['cache-ttl'],
+      databaseRate: config['database-rate'],
+      databaseTimeout: config['database-timeout'],
     },
   });
 }

@@ -23,7 +23,7 @@ export function preload(states: readonly State[], config: Config): void {
   for (const master of states.filter(({ server }) => server.master === null)) {
     const own = keysOf(master);
     if (own.length === 0) continue;
-    const dataset = datasetOf(own, value);
+    const dataset = datasetOf(own, value, config);
     // A replica that has never had a link has a history of its own.
     for (const { server } of states)
       if (server.replid === master.server.replid) load(server, dataset, config);
@@ -44,10 +44,15 @@ function sharesOf([first]: readonly State[], keys: readonly string[]): (master: 
   return (master) => (master.kind === 'node' && shares.get(master.cluster.id)) || [];
 }
 
-function datasetOf(keys: readonly string[], value: string): Dataset {
+function datasetOf(keys: readonly string[], value: string, config: Config): Dataset {
   const dataset = createDataset(1);
   const database = databaseAt(dataset, 0);
-  for (const key of keys) putEntry(database, { key, value, expiresAt: null, encoding: null }, 0);
+  for (const [index, key] of keys.entries()) {
+    // Y2. A cache that has run for a while has keys of every age.
+    const left = Math.ceil(((index + 1) * config['cache-ttl']) / keys.length / 1000);
+    const expiresAt = config.app === 'cache' ? config['start-time'] * 1000 + left : null;
+    putEntry(database, { key, value, expiresAt, encoding: null }, 0);
+  }
   return dataset;
 }
 

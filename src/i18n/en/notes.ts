@@ -251,6 +251,14 @@ export const notes = (roleNoun: RoleNoun): NoteTexts => ({
     say`reads an old value of ${printable(key)} from ${from}: its own write of ${length(behind)} ago is missing`,
   writeAcknowledged: ({ by, key }) =>
     say`gets a reply from ${by}: its write to ${printable(key)} is ${term('acknowledged', 'acknowledged')}`,
+  appFailing: ({ job }) => (job === 'cache' ? say`fails to load a page` : say`fails to place an order`),
+  appRecovered: ({ job, failed }) =>
+    say`works again: ${job === 'cache' ? count(failed, 'page', 'pages') : count(failed, 'order', 'orders')} failed`,
+  databaseOverloaded: () => say`sends the database more queries than it can answer in time`,
+  databaseRecovered: () => say`gets the database’s answers in time again`,
+  ordersLost: ({ orders }) => say`has lost ${count(orders, 'confirmed order', 'confirmed orders')}`,
+  ordersDoubled: ({ orders }) => say`has placed ${count(orders, 'order', 'orders')} twice`,
+  ordersStopped: ({ orders }) => say`stops at the limit of ${count(orders, 'order', 'orders')}`,
   replicasCounted: ({ replicas, offset }) =>
     say`counts ${count(replicas, 'replica', 'replicas')} that acknowledged ${term('offset', 'offset')} ${offset}`,
   operatorSaid: ({ text }) => say`prints: ${readable(text)}`,

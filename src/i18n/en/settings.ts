@@ -48,5 +48,12 @@ export const settings: Readonly<Record<Setting, string>> = {
     "size of the workload's pool for each server, with one request on each connection; 0: one pipelined connection",
   'pool-timeout': 'how long a request waits for a free connection before it fails',
   'client-timeout': 'how long a client waits for a reply',
+  'client-retry': 'whether the workload sends a request again after an error, until its timeout',
+  'client-discovery':
+    'with fixed, the workload keeps its first address despite sentinels, and only MOVED corrects its slot table',
+  app: 'the job of the workload: a cache in front of a database, or orders',
+  'cache-ttl': 'the time to live of a cached key',
+  'database-rate': 'how many queries a second the database behind the cache answers',
+  'database-timeout': 'how long the application waits for its database',
   'slot-table': 'in a cluster: whether a new client knows the owners of the slots',
 };

@@ -260,6 +260,14 @@ export const notes = (roleNoun: RoleNoun): NoteTexts => ({
     say`${from}에서 ${printable(key)}의 오래된 값을 읽었습니다(${length(behind)} 전에 쓴 값이 아직 없음)`,
   writeAcknowledged: ({ by, key }) =>
     say`${by}에서 ${printable(key)} 쓰기에 ${term('acknowledged', '성공 응답')}을 받았습니다`,
+  appFailing: ({ job }) => (job === 'cache' ? say`페이지를 불러오지 못했습니다` : say`주문에 실패했습니다`),
+  appRecovered: ({ job, failed }) =>
+    say`다시 정상으로 동작합니다(실패한 ${job === 'cache' ? '페이지 요청' : '주문'} ${number(failed)}건)`,
+  databaseOverloaded: () => say`데이터베이스가 제때 처리할 수 있는 것보다 많은 쿼리를 보냈습니다`,
+  databaseRecovered: () => say`데이터베이스의 응답을 다시 제때 받습니다`,
+  ordersLost: ({ orders }) => say`확정된 주문 ${number(orders)}건을 잃었습니다`,
+  ordersDoubled: ({ orders }) => say`주문 ${number(orders)}건을 중복으로 넣었습니다`,
+  ordersStopped: ({ orders }) => say`주문 한도인 ${number(orders)}건에 이르러 멈췄습니다`,
   replicasCounted: ({ replicas, offset }) =>
     replicas === 0
       ? say`${term('offset', '오프셋')} ${offset}까지 복제한 레플리카가 없었습니다`

@@ -104,6 +104,12 @@ const work = [
   'key-names',
   'read-from',
   'client-timeout',
+  'client-retry',
+  'client-discovery',
+  'app',
+  'cache-ttl',
+  'database-rate',
+  'database-timeout',
   'connections',
   'pool-timeout',
 ] as const;

@@ -39,6 +39,7 @@ export function totalsOf(
     currentPause,
     ...loadTotalsOf(nodes),
     keysEvicted: totals.keysEvicted,
+    ...(totals.app && { app: totals.app }),
   };
 }
 
@@ -55,7 +56,9 @@ export const inSeconds = (totals: ClientTotals): ClientTotals => ({
 const count = (number: number): string => number.toLocaleString('en');
 
 /** Formats each total for a sentence. The author writes the unit. */
-export function printTotals(totals: ClientTotals): Readonly<Record<keyof ClientTotals, string>> {
+export function printTotals(
+  totals: ClientTotals,
+): Readonly<Record<Exclude<keyof ClientTotals, 'app'>, string>> {
   const { longestPause, currentPause, responseTime } = inSeconds(totals);
   return {
     writesAcknowledged: count(totals.writesAcknowledged),

@@ -69,7 +69,7 @@ const readers: Readonly<Record<Field['kind'], Reader>> = {
 
 export const isWrongAction = (read: Action | WrongAction): read is WrongAction => 'wrong' in read;
 
-/** Reads an action from a parsed JSON value. Unknown fields are left out, and a missing flag is false. */
+/** Reads an action from a parsed JSON value. Unknown fields are left out, and a required flag that is missing is false. */
 export function readAction(value: unknown): Action | WrongAction {
   if (typeof value !== 'object' || value === null || Array.isArray(value))
     return { wrong: 'expected an object with a type' };
@@ -86,7 +86,7 @@ export function readAction(value: unknown): Action | WrongAction {
   const action: Record<string, unknown> = verbs.length > 0 ? { type, does } : { type };
   for (const [key, { kind, optional }] of Object.entries(row.takes)) {
     if (!Object.hasOwn(input, key) || input[key] === undefined) {
-      if (kind === 'flag') action[key] = false;
+      if (kind === 'flag' && !optional) action[key] = false;
       if (optional || kind === 'flag') continue;
       return { wrong: `${key} is missing` };
     }

@@ -199,6 +199,13 @@ const declared: {
   foundMaster: { master: 'word', from: 'word' },
   staleRead: { from: 'word', key: 'word', behind: 'time' },
   writeAcknowledged: { by: 'word', key: 'word', offset: 'number' },
+  appFailing: { job: 'word' },
+  appRecovered: { job: 'word', failed: 'number', lasted: 'time' },
+  databaseOverloaded: {},
+  databaseRecovered: { lasted: 'time' },
+  ordersLost: { orders: 'number', latest: 'number' },
+  ordersDoubled: { orders: 'number', latest: 'number' },
+  ordersStopped: { orders: 'number' },
 
   replicasCounted: { replicas: 'number', offset: 'number' },
   operatorSaid: { text: 'text' },
@@ -225,7 +232,7 @@ const declared: {
 
 const kindOf = (field: Field): Kind => {
   if (field.kind === 'integer') return field.unit ? 'time' : 'number';
-  if (field.kind === 'number') return 'number';
+  if (field.kind === 'number' || field.kind === 'flag') return field.kind;
   if (field.kind === 'fraction') return 'share';
   return field.kind === 'words' ? 'list' : 'word';
 };

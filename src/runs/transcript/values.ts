@@ -26,6 +26,11 @@ const share: ValueSyntax = {
   expected: 'a percentage from 0% to 100%',
 };
 const no: ValueSyntax = { read: (text) => (text === 'no' ? false : null), print: () => 'no', expected: 'no' };
+const flag: ValueSyntax = {
+  read: (text) => (text === 'yes' || text === 'no' ? text === 'yes' : null),
+  print: (value: boolean) => (value ? 'yes' : 'no'),
+  expected: 'yes or no',
+};
 const address: ValueSyntax = { read: (text) => text || null, print: String, expected: 'an IP address' };
 const answers: ValueSyntax = {
   read: (text) => text.split(','),
@@ -74,10 +79,21 @@ function oneOf(words: readonly string[], isList: boolean): ValueSyntax {
   return { read, print: String, expected: words.join(', ') }; // a list joins its words with commas
 }
 
-const plain = { number: decimal, fraction: share, no, address, answers, argv, quoted, packet, line } as const;
+const plain = {
+  number: decimal,
+  fraction: share,
+  flag,
+  no,
+  address,
+  answers,
+  argv,
+  quoted,
+  packet,
+  line,
+} as const;
 
 /**
- * Returns the syntax of a field's value. Null for processes, sides and flags, which are read by their place
+ * Returns the syntax of a field's value. Null for processes and sides, which are read by their place
  * in the line.
  */
 export function writingOf(field: Field): ValueSyntax | null {

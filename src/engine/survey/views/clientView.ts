@@ -1,4 +1,5 @@
 // What an observer sees of clients, as plain data. Boundary: types only; clients.ts fills them.
+import type { AppTotals, ApplicationView } from './applicationView';
 import type { WorkloadView } from './loadView';
 
 export interface ClientView {
@@ -25,6 +26,8 @@ export interface ClientView {
   readonly stalest: number;
   /** The settings of the workload. Other clients have none. */
   readonly workload?: WorkloadView;
+  /** Y8. What the users of the workload's job see. Absent while it has no job. */
+  readonly app?: ApplicationView;
   /**
    * The counters of real programs, one entry for each connection name. Only the process `clients` has them.
    */
@@ -60,6 +63,8 @@ export interface ClientTotals {
   readonly requestsWaiting: number;
   /** The sum of `evicted_keys` in INFO. */
   readonly keysEvicted: number;
+  /** The results of the application. Absent until the workload has had a job. */
+  readonly app?: AppTotals;
 }
 
 /**

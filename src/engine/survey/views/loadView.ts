@@ -1,5 +1,5 @@
 // How busy a server is, and the requests that a picture shows. Source: SPEC V8, V9. Boundary: types only.
-import type { ReadFrom, distributions } from '../../actions/ranges';
+import type { Discovery, Job, ReadFrom, distributions } from '../../actions/ranges';
 
 /** How busy a server is. All but `waiting` are averages of the last two seconds. */
 export interface LoadView {
@@ -26,6 +26,14 @@ export interface WorkloadView {
   readonly reads: number;
   readonly distribution: (typeof distributions)[number];
   readonly readFrom: ReadFrom;
+  /** The settings of the client and of its job, under the names of the action `workload`. Times are in µs. */
+  readonly clientTimeout: number;
+  readonly clientRetry: boolean;
+  readonly clientDiscovery: Discovery;
+  readonly app: Job;
+  readonly cacheTtl: number;
+  readonly databaseRate: number;
+  readonly databaseTimeout: number;
   /** V5. The key that gets far more requests than any other, if there is one. */
   readonly hotKey?: string;
   /** The hot key's share of the requests, 0…1. */

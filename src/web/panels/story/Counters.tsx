@@ -31,7 +31,7 @@ export type Metric =
   | 'missed';
 
 const totalKeyByMetric: Readonly<
-  Record<Metric, Exclude<keyof Totals, 'outageFrom' | 'lastOutageFrom' | 'unexplained'>>
+  Record<Metric, Exclude<keyof Totals, 'outageFrom' | 'lastOutageFrom' | 'unexplained' | 'app'>>
 > = {
   requests: 'requests',
   redirects: 'redirects',

@@ -14,7 +14,7 @@ import { useWords } from '../../ui/words';
 const MB = 1024 * 1024;
 
 interface LiveTotalProps {
-  readonly of: Exclude<keyof Totals, 'outageFrom' | 'lastOutageFrom' | 'unexplained'>;
+  readonly of: Exclude<keyof Totals, 'outageFrom' | 'lastOutageFrom' | 'unexplained' | 'app'>;
   readonly children: ReactNode;
 }
 

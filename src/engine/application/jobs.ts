@@ -1,0 +1,34 @@
+// The workload's side of the application: passes each of its events to the job. Source: SPEC Y1.
+import type { ApplicationState } from '../client/application';
+import type { Exchange } from '../client/state';
+import type { Outbox } from '../kernel/process';
+import { EMPTY } from '../server/keyspace/sequence';
+import type { Reply } from '../server/reply';
+import { loadPage, onLookup } from './cache';
+import { onPushed, placeOrder } from './orders';
+import type { AppClient } from './requests';
+
+export const createApplication = (): ApplicationState => ({
+  requests: 0,
+  failed: 0,
+  failing: null,
+  activity: [],
+  database: { busyUntil: 0, queries: 0, awaited: [], overload: null },
+  orders: {
+    placed: 0,
+    confirmed: 0,
+    failed: EMPTY,
+    current: { immutable: true, keys: [], at: null },
+    keys: new Set(),
+  },
+});
+
+export const onRequest = (client: AppClient, out: Outbox): void =>
+  (client.workload.app === 'cache' ? loadPage : placeOrder)(client, out);
+
+/** Whether a command places an order. It may be from before the job was changed. */
+export const isOrder = ({ isForApp, request }: Exchange): boolean =>
+  isForApp === true && request.argv[0] === 'RPUSH';
+
+export const onCommandEnd = (client: AppClient, exchange: Exchange, reply: Reply | null, out: Outbox): void =>
+  (isOrder(exchange) ? onPushed : onLookup)(client, exchange, reply, out);

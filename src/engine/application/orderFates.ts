@@ -1,0 +1,105 @@
+// What has become of the orders, by the servers' lists. Source: SPEC Y7.
+// Boundary: reads only. The result depends on the run's state alone; the cache only saves counting it all again.
+import { storesOf } from '../checkers/copies';
+import { ownersIn, serversOf } from '../checkers/world';
+import type { SeenServer } from '../checkers/world';
+import type { RunState } from '../kernel/state';
+import { databaseAt, findEntry } from '../server/keyspace/dataset';
+import type { Sequence } from '../server/keyspace/sequence';
+import { keySlot } from '../server/keyspace/slot';
+import { monitorOf, rolesOf } from '../survey/observers';
+import { actingMaster } from '../survey/slotless/roles';
+import type { OrderSet } from '../survey/view';
+import { isOrder } from './jobs';
+import { MAX_ORDERS, orderOf } from './orders';
+import type { AppClient } from './requests';
+import { createTally } from './tally';
+
+/** How many numbers an `OrderSet` names. */
+const NAMED_ORDERS = 3;
+
+export type OrderFate = 'lost' | 'doubled' | 'placedAnyway';
+const fates: readonly OrderFate[] = ['lost', 'doubled', 'placedAnyway'];
+
+const createCache = () => ({
+  anywhere: createTally(MAX_ORDERS),
+  served: createTally(MAX_ORDERS),
+  failed: createTally(MAX_ORDERS),
+  placed: 0,
+  open: new Set<number>(),
+  orders: { lost: new Set<number>(), doubled: new Set<number>(), placedAnyway: new Set<number>() },
+  summaries: new Map<OrderFate, OrderSet>(),
+});
+const caches = new WeakMap<RunState, ReturnType<typeof createCache>>();
+
+/** Returns a server's list of orders: in its memory or, if it is dead, in the file of its next start. */
+export function listAt({ server }: SeenServer, key: string): Sequence<string> | null {
+  const [store] = storesOf(server);
+  const value = store && findEntry(databaseAt(store.dataset, 0), key)?.value;
+  return typeof value === 'object' && value.type === 'list' ? value.items : null;
+}
+
+/**
+ * Returns every copy of the lists (`all`), and for each key the one that clients get (`served`). While its
+ * master is dead or lacks the key, the longest copy stands in.
+ */
+function listsIn(run: RunState, keys: ReadonlySet<string>) {
+  const servers = serversOf(run);
+  const owners = monitorOf(run).isCluster ? ownersIn(run) : null;
+  const acting = owners ? undefined : actingMaster(run, rolesOf(run), monitorOf(run));
+  const all: Sequence<string>[] = [];
+  const served: Sequence<string>[] = [];
+  for (const key of keys) {
+    const copies = servers.flatMap((seen) => listAt(seen, key) ?? []);
+    const master = owners?.of(keySlot(key)) ?? acting;
+    const own = master && master.status !== 'dead' ? listAt(master, key) : null;
+    all.push(...copies);
+    served.push(...(own ? [own] : copies.toSorted((a, b) => b.length - a.length).slice(0, 1)));
+  }
+  return { all, served };
+}
+
+function updatedCache(run: RunState, { application: { orders }, exchanges }: AppClient) {
+  const cache = caches.get(run) ?? createCache();
+  caches.set(run, cache);
+  const changed = cache.open;
+  for (; cache.placed < orders.placed; cache.placed++) changed.add(cache.placed + 1);
+  cache.open = new Set(exchanges.filter(isOrder).map((exchange) => Number(orderOf(exchange))));
+  const { all, served } = listsIn(run, orders.keys);
+  cache.anywhere.update(all, changed);
+  cache.served.update(served, changed);
+  cache.failed.update([orders.failed], changed);
+  for (const order of changed) {
+    if (order > orders.placed) continue;
+    const hasFailed = cache.failed.countOf(order) > 0;
+    const holds: Record<OrderFate, boolean> = {
+      lost: !hasFailed && !cache.open.has(order) && cache.anywhere.countOf(order) === 0,
+      doubled: cache.served.countOf(order) > 1,
+      placedAnyway: hasFailed && cache.served.countOf(order) > 0,
+    };
+    for (const fate of fates) {
+      if (holds[fate] === cache.orders[fate].has(order)) continue;
+      cache.orders[fate][holds[fate] ? 'add' : 'delete'](order);
+      cache.summaries.delete(fate);
+    }
+  }
+  return cache;
+}
+
+function summaryOf(orders: ReadonlySet<number>): OrderSet {
+  const latest = Array.from(Uint32Array.from(orders).sort().slice(-NAMED_ORDERS));
+  return { immutable: true, count: orders.size, latest };
+}
+
+/** Y7. Returns the orders that are lost, doubled, or placed although they failed, and a test for a single one. */
+export function orderFatesIn(run: RunState, client: AppClient) {
+  const { orders, summaries } = updatedCache(run, client);
+  return {
+    has: (fate: OrderFate, order: number): boolean => orders[fate].has(order),
+    all(fate: OrderFate): OrderSet {
+      const summary = summaries.get(fate) ?? summaryOf(orders[fate]);
+      summaries.set(fate, summary);
+      return summary;
+    },
+  };
+}
