@@ -21,8 +21,9 @@ export interface KeyCounts {
   peakBytes: number;
 }
 
-export function createKeyCounts({ preload, rate, reads, keys, deployment, masters }: Config): KeyCounts {
-  const written = rate > 0 && reads < 1 ? Math.min(keys, MAX_PLANNED_WORKLOAD_KEYS) : 0;
+export function createKeyCounts({ preload, rate, reads, keys, app, deployment, masters }: Config): KeyCounts {
+  const writesKeys = app === 'none' ? reads < 1 : app === 'cache';
+  const written = rate > 0 && writesKeys ? Math.min(keys, MAX_PLANNED_WORKLOAD_KEYS) : 0;
   return {
     planned: Math.max(preload, written) / (deployment === 'cluster' ? Math.max(1, masters) : 1),
     peak: 0,
