@@ -9,7 +9,7 @@ export const workload = (change: object): Action => ({ type: 'workload', ...chan
 
 export const sentinel = { deployment: 'sentinel', replicas: 1, 'down-after-milliseconds': 3000 };
 
-export function world(config: object) {
+export function world(config: Readonly<Record<string, unknown>>) {
   const notes: Note[] = [];
   const simulation = create(config, 7, { listener: { note: (note) => void notes.push(note) } });
   const client = () => simulation.survey().clients.find(({ name }) => name === 'w1');
