@@ -3,6 +3,7 @@ import type { ClientTexts } from '../texts/stage/clients';
 
 export const clients: ClientTexts = {
   cli: 'redis-cli',
+  app: 'my app',
   unnamed: 'client',
   from: (reply, server) => `${reply} from ${server}`,
   gets: (message) => `gets ${message}`,

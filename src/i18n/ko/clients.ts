@@ -3,6 +3,7 @@ import type { ClientTexts } from '../texts/stage/clients';
 
 export const clients: ClientTexts = {
   cli: 'redis-cli',
+  app: '내 앱',
   unnamed: '클라이언트',
   from: (reply, server) => `${server}의 응답 ${reply}`,
   gets: (message) => `${message} 수신`,

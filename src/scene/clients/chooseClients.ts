@@ -74,16 +74,21 @@ function otherRelevantClients(
   ].map(({ name }) => name);
 }
 
+/** Returns the title of the clients' box, which is the application's while the workload has a job. */
+export const workloadTitle = ({ data, texts }: StageInput): string =>
+  data?.app ? texts.clients.app : texts.idle;
+
 function clientTitles(
   name: string,
   givenName: string | undefined,
   isOnlyClient: boolean,
-  { texts }: StageInput,
+  input: StageInput,
 ): string[] {
+  const { texts } = input;
   const ownName = givenName || (isNamedClient(name) && shownName(name));
   if (ownName)
     return [20, 12, 7, 4].map((max) => (max < 12 ? truncateWithEllipsis : truncateInMiddle)(ownName, max));
-  if (isTrafficName(name)) return [texts.idle, name];
+  if (isTrafficName(name)) return [workloadTitle(input), name];
   if (!isClientName(name)) return [texts.clients.cli, 'cli'];
   return [isOnlyClient ? texts.clients.unnamed : texts.client(name), name];
 }
@@ -140,13 +145,15 @@ export function chooseClients(
   exchange: Exchange | null,
   maxCount: number,
 ): ClientContent[] {
-  const { clientDetails = [], processes, texts, subject } = input;
+  const { clientDetails = [], processes, subject } = input;
   // A command that finished long ago gives way to the named clients.
   const isOver = exchange?.hops.length === 0 && exchange.done && clientDetails.some(({ label }) => label);
   const featured = exchange && !isOver && !isRequestMuted(exchange, input) ? exchange : null;
   const { names, origin = exchange?.client } = cardNames(input, featured, maxCount);
   if (names.length === 0)
-    return [{ ...sharedClientCard(senderNameOf(processes, exchange), [texts.idle]), isSender: true }];
+    return [
+      { ...sharedClientCard(senderNameOf(processes, exchange), [workloadTitle(input)]), isSender: true },
+    ];
   const isRunning = (server?: string) =>
     input.nodes.some(({ name, process }) => name === server && process === 'up');
   const isOnlyClient = names.length === 1;

@@ -1,4 +1,5 @@
 // Where the data of a run is, as the picture shows it. Source: SPEC W13, V5. Boundary: types only.
+import type { ApplicationView } from './applicationView';
 import type { EvictedKey } from './loadView';
 import type { PlacementView, PlacementWanted } from './placementView';
 import type { StorageView } from './storageView';
@@ -43,6 +44,8 @@ export interface DataView {
   readonly promotion?: Promotion;
   /** Whether the workload is heavy: it uses a connection pool, or some server is slow or has much to do. */
   readonly isHeavy?: boolean;
+  /** The application, while the workload has a job. */
+  readonly app?: ApplicationView;
   readonly focus?: FocusView;
   /** The µs that a command took on each server at time 0. */
   readonly initialCommandTime?: number;

@@ -2,6 +2,8 @@
 export interface ClientTexts {
   /** The label of the only client, if it has no name. */
   readonly unnamed: string;
+  /** The label of the workload's box while it has a job. */
+  readonly app: string;
   /** The label of a terminal's client program. */
   readonly cli: string;
   from(reply: string, server: string): string;
