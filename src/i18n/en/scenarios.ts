@@ -246,6 +246,46 @@ export const scenarios = (roleNoun: RoleNoun): ScenarioTexts => ({
       line: `Store a key, and let the server grow. It is ${slowed}`,
     },
   },
+  cache: {
+    title: 'A cache on one server',
+    summary: 'Redis is back, and the site stays down',
+    opening: {
+      title: 'A cache protects your database',
+      line: 'Your site gets 200 requests a second. The database can answer 100, and Redis spares it most of them.',
+    },
+  },
+  'cache-sentinel': {
+    title: 'A cache with a replica',
+    summary: 'The site is down until the sentinels fail over',
+    opening: {
+      title: 'The same site, with a replica',
+      line: 'n2 has a copy of the cache. Kill n1: the sentinels wait five seconds, and then promote n2.',
+    },
+  },
+  'cache-cluster': {
+    title: 'A cache in a cluster',
+    summary: 'A third of the cache is away, and few pages fail',
+    opening: {
+      title: 'The same site, with a cluster',
+      line: `Each ${roleNoun.master} has a third of the cache, and a replica. Kill n1: few pages fail.`,
+    },
+  },
+  orders: {
+    title: 'An order is placed twice',
+    summary: 'A reply gets lost, and the client tries again',
+    opening: {
+      title: 'Your app places an order each second',
+      line: 'Without a reply, it sends the order again. Lose the replies of n1, and then kill it.',
+    },
+  },
+  'fixed-address': {
+    title: 'An app with a fixed address',
+    summary: 'Redis fails over, and the app does not follow',
+    opening: {
+      title: 'Your app knows only the address of n1',
+      line: 'It never asks the sentinels. Kill n1: they promote n2, but orders keep failing.',
+    },
+  },
   lab: {
     title: 'Lab',
     summary: 'An empty machine with a shell: start the servers yourself, as a tutorial does',

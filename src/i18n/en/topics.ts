@@ -7,6 +7,8 @@ export const topics = (roleNoun: RoleNoun): TopicTexts => ({
   title: 'What do you want to see?',
   questions: {
     failover: `What happens when a ${roleNoun.master} dies?`,
+    cache: 'What if my cache dies?',
+    app: 'Does my app survive a failover?',
     loss: 'Can a write get lost?',
     slots: 'Which server gets my key?',
     load: 'What if one server is too slow?',

@@ -240,6 +240,46 @@ export const scenarios = (roleNoun: RoleNoun): ScenarioTexts => ({
     summary: '내 키를 그대로 두고 Redis 8.8 클러스터까지 키웁니다',
     opening: { title: '서버 1대로 시작', line: `키를 저장한 뒤 구성을 키워 보세요. ${slowed}` },
   },
+  cache: {
+    title: '서버 1대로 만든 캐시',
+    summary: 'Redis가 돌아와도 사이트는 복구되지 않습니다',
+    opening: {
+      title: '데이터베이스를 보호하는 캐시',
+      line: '사이트에 초당 요청 200개가 들어옵니다. 데이터베이스는 100개까지만 처리하지만, 대부분은 Redis가 응답합니다.',
+    },
+  },
+  'cache-sentinel': {
+    title: '레플리카가 있는 캐시',
+    summary: '센티널이 페일오버할 때까지 사이트가 멈춥니다',
+    opening: {
+      title: '같은 사이트에 레플리카 추가',
+      line: 'n2에 캐시가 복제돼 있습니다. n1을 강제 종료하면 센티널이 5초 기다린 뒤 n2를 승격합니다.',
+    },
+  },
+  'cache-cluster': {
+    title: '클러스터로 만든 캐시',
+    summary: '캐시의 3분의 1만 빠져 실패하는 페이지가 적습니다',
+    opening: {
+      title: '같은 사이트를 클러스터로 구성',
+      line: `${roleNoun.master}마다 캐시의 3분의 1을 맡고 레플리카가 있습니다. n1을 강제 종료해도 실패하는 페이지 요청은 적습니다.`,
+    },
+  },
+  orders: {
+    title: '중복 주문',
+    summary: '응답이 유실돼 클라이언트가 재시도합니다',
+    opening: {
+      title: '1초에 주문 하나를 넣는 앱',
+      line: '응답이 없으면 주문을 다시 보냅니다. n1의 응답을 유실시킨 뒤 n1을 강제 종료해 보세요.',
+    },
+  },
+  'fixed-address': {
+    title: '주소가 고정된 앱',
+    summary: 'Redis는 페일오버했는데 앱이 따라가지 않습니다',
+    opening: {
+      title: 'n1의 주소만 설정된 앱',
+      line: '센티널에는 조회하지 않습니다. n1을 강제 종료하면 n2가 승격되지만 주문은 계속 실패합니다.',
+    },
+  },
   lab: {
     title: '실습실',
     summary: '셸만 있는 빈 머신에서 튜토리얼을 따라 서버를 직접 띄웁니다',

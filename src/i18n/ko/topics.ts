@@ -6,6 +6,8 @@ export const topics = (roleNoun: RoleNoun): TopicTexts => ({
   title: '무엇이 궁금한가요?',
   questions: {
     failover: `${roleNoun.master}가 죽으면 어떻게 될까?`,
+    cache: '캐시가 죽으면 어떻게 될까?',
+    app: '내 앱은 페일오버를 견딜까?',
     loss: '쓰기가 유실될 수 있을까?',
     slots: '내 키는 어느 서버에 저장될까?',
     load: '서버 1대로 부족하면?',

@@ -80,6 +80,11 @@ const outcomes: Readonly<Record<PresetName, Outcome>> = {
     chapter: 'loaded',
     headlines: [/keeps a copy/, /sentinels now watch/, /cannot keep up/, /on three masters/],
   },
+  cache: { chapter: 'lost', headlines: [] },
+  'cache-sentinel': { chapter: 'told', headlines: [] },
+  'cache-cluster': { chapter: 'promoted', headlines: [] },
+  orders: { chapter: 'told', headlines: [] },
+  'fixed-address': { chapter: 'follows', headlines: [] },
   lab: { chapter: 'added', headlines: [] },
 };
 

@@ -141,6 +141,18 @@ const symptoms: Readonly<Partial<Record<PresetName, Phrases>>> = {
     en: 'one shard or node uses much more CPU than the others, uneven load, hotspot, adding nodes does not help',
     ko: '특정 노드 하나만 CPU 높음, 부하 쏠림, 불균형, 핫키',
   },
+  cache: {
+    en: 'site stays down after a Redis restart, cold cache, cache stampede, thundering herd, database overloaded',
+    ko: '캐시 서버 재시작 후 DB 과부하, 캐시 스탬피드, 콜드 캐시',
+  },
+  orders: {
+    en: 'duplicate writes after a failover, command ran twice, retry is not idempotent',
+    ko: '페일오버 후 중복 처리, 재시도로 명령이 두 번 실행, 멱등성',
+  },
+  'fixed-address': {
+    en: 'client does not reconnect to the new master, READONLY errors after a failover',
+    ko: '페일오버 후 READONLY 오류, 클라이언트가 새 마스터에 연결하지 않음',
+  },
   grow: {
     en: 'migrate from a single instance to a cluster, convert standalone to cluster',
     ko: '단일 서버를 클러스터로 전환',

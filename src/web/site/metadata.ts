@@ -23,6 +23,8 @@ export interface PageMetadata {
 /** The gallery figure that is the link preview of each topic. */
 export const previewFigureByTopic: Readonly<Record<TopicName, string>> = {
   failover: 'failover',
+  cache: 'hot-key',
+  app: 'sentinel',
   loss: 'lost-write',
   slots: 'hash-slots',
   load: 'hot-key',

@@ -58,6 +58,8 @@ const isSlowed =
       nodes.every(({ role, load }) => role !== 'master' || Math.abs(load.answered - 100) < 10)
     );
   };
+const appOf = ({ simulation }: Fork) =>
+  simulation.survey().totals.app ?? { requests: NaN, failed: NaN, databaseQueries: NaN, ordersDoubled: NaN };
 const healed = [20, 'heal', 30];
 
 /** Null for a preset without a paragraph of its own. */
@@ -71,6 +73,19 @@ export const presetClaims: Readonly<Record<PresetName, Claim | null>> = {
   'scale-out': isSlowed(3),
   grow: isSlowed(1),
   'hot-key': isSlowed(6),
+  cache: after([5], (copy) => {
+    const { rate, 'database-rate': databaseRate } = copy.simulation.config;
+    return rate === 200 && databaseRate === 100 && appOf(copy).databaseQueries < appOf(copy).requests / 4;
+  }),
+  'cache-sentinel': (copy, screen) =>
+    after(['kill n1', 4], () => !noted('+promoted-slave')(copy))(copy, screen) &&
+    after([4], noted('+promoted-slave'))(copy, screen),
+  'cache-cluster': after(['kill n1', 20], (copy) => appOf(copy).failed < appOf(copy).requests / 20),
+  orders: after(['cut n1 -> w1', 2, 'kill n1', 10], (copy) => appOf(copy).ordersDoubled > 0),
+  'fixed-address': after(
+    ['kill n1', 20],
+    (copy) => noted('+promoted-slave')(copy) && !noted('appRecovered')(copy) && appOf(copy).failed > 300,
+  ),
   alone: null,
   replicas: null,
   sentinel: null,

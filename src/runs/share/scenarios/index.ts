@@ -1,4 +1,5 @@
 // The table of scenarios. Its keys are the values of `?scenario=`, and lists show the scenarios in its order.
+import { applicationScenarios } from './application';
 import { clusterScenarios } from './cluster';
 import { loadScenarios } from './load';
 import { at, noSteps } from './scenario';
@@ -9,6 +10,7 @@ const rows = {
   ...slotlessScenarios,
   ...clusterScenarios,
   ...loadScenarios,
+  ...applicationScenarios,
   lab: {
     topic: 'growth',
     view: null,

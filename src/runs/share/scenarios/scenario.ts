@@ -6,6 +6,8 @@ import type { StageViewName } from '../stageViewNames';
 /** The topics under which scenarios are listed. ../topics.ts has a row for each. */
 export type TopicName =
   | 'failover'
+  | 'cache'
+  | 'app'
   | 'loss'
   | 'slots'
   | 'load'

@@ -25,6 +25,8 @@ const factsOf = ({ facts: { nodes, cuts, stillLost: writesLost } }: Moment) => (
 /** What must still be true at the end of each topic, so that the picture can answer its question. */
 const answers: Readonly<Record<TopicName, Partial<ReturnType<typeof factsOf>>>> = {
   failover: { roles: 'dead master master master n2 n3' },
+  cache: { roles: 'master' },
+  app: { roles: 'dead master' },
   loss: { roles: 'dead master', hasLoss: true },
   slots: { keys: [1, 2, 1] },
   load: { roles: 'master' },
