@@ -19,6 +19,8 @@ export const BESIDE_WORKLOAD = 'c0';
 export const isTerminalName = (name: string): boolean => /^t\d+$/.test(name);
 /** Whether an action may create a terminal of this name. */
 export const isValidTerminalName = (name: string): boolean => /^t[1-9]\d?$/.test(name);
+/** The client that runs the workload. */
+export const WORKLOAD = 'w1';
 export const isWorkloadName = (name: string): boolean => /^w\d+$/.test(name);
 /**
  * C80. The name of the one process that represents all real programs, so that cuts and links treat them

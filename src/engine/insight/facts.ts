@@ -152,11 +152,29 @@ function numberOfServer(
   }
 }
 
+const appTotalNames = {
+  'app-requests': 'requests',
+  'app-failed': 'failed',
+  'database-queries': 'databaseQueries',
+  'orders-confirmed': 'ordersConfirmed',
+  'orders-lost': 'ordersLost',
+  'orders-doubled': 'ordersDoubled',
+} as const;
+
+/**
+ * Y8. Returns the share of the application's recent requests that have failed, rounded up. It is null without
+ * any, so that stopping the traffic reaches no goal.
+ */
+function failingPercent(clients: Survey['clients']): number | null {
+  const { failed = 0, succeeded = 0 } = clients.find(({ app }) => app)?.app?.recent ?? {};
+  return failed + succeeded > 0 ? Math.ceil((100 * failed) / (failed + succeeded)) : null;
+}
+
 function numberInRun(
   count: Exclude<Quantity, Gauge>,
   { nodes, ring, clients, totals }: Survey,
   { run, notes }: QueriedRun,
-): number {
+): number | null {
   const withRole = (role: string): number => nodes.filter((one) => runs(one) && one.role === role).length;
   switch (count) {
     case 'lost':
@@ -186,6 +204,15 @@ function numberInRun(
       return Math.round(nodes.reduce((sum, { load }) => sum + load.answered, 0));
     case 'failing':
       return Math.ceil(failureRate(meterOf(run)));
+    case 'app-failing':
+      return failingPercent(clients);
+    case 'app-requests':
+    case 'app-failed':
+    case 'database-queries':
+    case 'orders-confirmed':
+    case 'orders-lost':
+    case 'orders-doubled':
+      return totals.app?.[appTotalNames[count]] ?? 0;
     case 'synced':
       return nodes.filter((one) => one.role === 'master' && countSynced(run, one, nodes) > 0).length;
     case 'cut-off':

@@ -53,6 +53,13 @@ export const quantities = [
   'servers',
   'throughput',
   'failing',
+  'app-requests',
+  'app-failed',
+  'app-failing',
+  'database-queries',
+  'orders-confirmed',
+  'orders-lost',
+  'orders-doubled',
   ...gauges,
 ] as const;
 /**

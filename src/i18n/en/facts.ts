@@ -23,7 +23,7 @@ const states: Readonly<Record<State, (name: string, of: string | null) => string
 /** The singular and the plural of each thing that a fact counts. */
 const things: Readonly<
   Record<
-    | Exclude<Quantity, 'outage' | Gauge>
+    | Exclude<Quantity, 'outage' | 'app-failing' | Gauge>
     | 'unplugged'
     | 'cut'
     | 'restarted'
@@ -47,6 +47,12 @@ const things: Readonly<
   servers: ['server runs', 'servers run'],
   throughput: ['request a second is answered', 'requests a second are answered'],
   failing: ['request a second fails', 'requests a second fail'],
+  'app-requests': ['request has reached your app', 'requests have reached your app'],
+  'app-failed': ['request to your app has failed', 'requests to your app have failed'],
+  'database-queries': ['query has gone to the database', 'queries have gone to the database'],
+  'orders-confirmed': ['order is confirmed', 'orders are confirmed'],
+  'orders-lost': ['confirmed order is lost', 'confirmed orders are lost'],
+  'orders-doubled': ['order was placed twice', 'orders were placed twice'],
   unserved: ['slot is not served', 'slots are not served'],
   unsettled: ['slot is half moved or disputed', 'slots are half moved or disputed'],
   'cut-off': ['running server is cut off from another', 'running servers are cut off from another'],
@@ -140,6 +146,10 @@ export function fact(one: Fact): string {
   if (name !== null) return ofServers[count as keyof typeof ofServers](name, than);
   if (count === 'failing' && (isNone(than) || isSome(than)))
     return isNone(than) ? 'no request fails' : 'requests fail';
+  if (count === 'app-failing') {
+    if (isNone(than)) return 'every request to your app succeeds';
+    return `${isSome(than) ? 'some' : `${percent(than)} of the`} requests to your app fail`;
+  }
   if (count === 'unserved' && isNone(than)) return 'clients can write every key';
   if (isThing(count)) return counted(things[count], than);
   if (count !== 'outage') return `${count} happened ${counted(['time', 'times'], than)}`;

@@ -1,6 +1,6 @@
 // What can be done now, in English.
 import type { OfferTexts } from '../texts/stage/offers';
-import { count, length } from './format';
+import { count, length, number } from './format';
 import { loadOffers } from './load';
 import { isTrafficName, isZoneName } from '../../engine/names';
 import { versionName } from '../../engine/versions';
@@ -81,6 +81,12 @@ export const offers = (roleNoun: RoleNoun): OfferTexts => ({
     killShard: ({ who }) => `Kill ${who} and its replicas`,
     unplugAll: () => 'Cut the power to all servers',
     chaos: ({ amount }) => (amount > 0 ? 'Start random faults' : 'Stop random faults'),
+    job: ({ whom }) =>
+      ({ cache: 'Use Redis as a cache for a database', orders: 'Store orders in Redis' })[whom] ??
+      'Send plain reads and writes',
+    lessTraffic: ({ amount }) => `Lower the traffic to ${number(amount)} a second`,
+    followMaster: () => `Let the client follow the new ${roleNoun.master}`,
+    loseReplies: ({ who }) => `Lose the replies of ${who}`,
     hotKey: ({ amount }) => (amount > 0 ? 'Make one key hot' : 'Use all keys evenly'),
     readFrom: ({ amount }) => (amount > 0 ? 'Read from replicas too' : `Read from ${roleNoun.masters} only`),
     valueSize: ({ amount }) => (amount > 0 ? `Write large values (${size(amount)})` : 'Write short values'),

@@ -27,7 +27,7 @@ const states: Readonly<Record<State, (name: string, of: string | null) => string
 /** What is counted, and in which unit. */
 const things: Readonly<
   Record<
-    | Exclude<Quantity, 'outage' | Gauge>
+    | Exclude<Quantity, 'outage' | 'app-failing' | Gauge>
     | 'unplugged'
     | 'cut'
     | 'restarted'
@@ -51,6 +51,12 @@ const things: Readonly<
   servers: ['실행 중인 서버', '대'],
   throughput: ['초당 처리하는 요청', '개'],
   failing: ['초당 실패하는 요청', '개'],
+  'app-requests': ['앱이 받은 요청', '개'],
+  'app-failed': ['앱에서 실패한 요청', '개'],
+  'database-queries': ['데이터베이스 쿼리', '개'],
+  'orders-confirmed': ['확정된 주문', '건'],
+  'orders-lost': ['유실된 주문', '건'],
+  'orders-doubled': ['중복된 주문', '건'],
   unserved: ['서비스가 중단된 슬롯', '개'],
   unsettled: ['이동 중이거나 노드마다 담당이 다른 슬롯', '개'],
   'cut-off': ['실행 중인 서버 가운데 서로 단절된 서버', '대'],
@@ -137,6 +143,8 @@ export function fact(one: Fact): string {
   if (isGauge(count)) return gauges[count](name, than);
   if (name !== null) return ofServers[count as keyof typeof ofServers](name, than);
   if (count === 'failing' && isNone(than)) return '실패하는 요청 없음';
+  if (count === 'app-failing')
+    return isNone(than) ? '앱에서 실패하는 요청 없음' : `앱의 요청 실패율 ${percent(than)}`;
   if (count === 'unserved' && isNone(than)) return '클라이언트가 모든 키에 쓸 수 있음';
   if (isThing(count)) return counted(things[count], than);
   if (count !== 'outage') return counted([`${count} 이벤트`, '회'], than);

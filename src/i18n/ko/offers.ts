@@ -1,7 +1,7 @@
 // What can be done now, in Korean: buttons are nouns.
 import { josa } from '../formatting/josa';
 import type { OfferTexts } from '../texts/stage/offers';
-import { length } from './format';
+import { length, number } from './format';
 import { loadOffers } from './load';
 import { isTrafficName, isZoneName } from '../../engine/names';
 import { versionName } from '../../engine/versions';
@@ -78,6 +78,12 @@ export const offers = (roleNoun: RoleNoun): OfferTexts => ({
     killShard: ({ who }) => `${who} 샤드 전체 강제 종료`,
     unplugAll: () => '모든 서버 전원 차단',
     chaos: ({ amount }) => (amount > 0 ? '무작위 장애 시작' : '무작위 장애 중지'),
+    job: ({ whom }) =>
+      ({ cache: 'Redis를 데이터베이스의 캐시로 사용', orders: 'Redis에 주문 저장' })[whom] ??
+      '단순 읽기와 쓰기만 보내기',
+    lessTraffic: ({ amount }) => `트래픽을 초당 ${number(amount)}개로 줄이기`,
+    followMaster: () => `클라이언트가 새 ${roleNoun.master}를 따라가게 하기`,
+    loseReplies: ({ who }) => `${who}의 응답 유실시키기`,
     hotKey: ({ amount }) => (amount > 0 ? '핫 키 만들기' : '모든 키를 고르게 사용'),
     readFrom: ({ amount }) => (amount > 0 ? '레플리카에서도 읽기' : `${roleNoun.master}에서만 읽기`),
     valueSize: ({ amount }) => (amount > 0 ? `큰 값 쓰기(${size(amount)})` : '짧은 값 쓰기'),

@@ -125,6 +125,7 @@ const percent: Unit = {
 };
 const units: Readonly<Partial<Record<string, Unit>>> = {
   load: percent,
+  'app-failing': percent,
   'memory-share': percent,
   'response-time': { read: parseTime, example: 'a time such as 50ms' },
 };

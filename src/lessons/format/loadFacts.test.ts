@@ -1,4 +1,4 @@
-// The facts about load and memory, against arithmetic and INFO; and their words.
+// The facts about load, memory and the application, against arithmetic and INFO; and their words.
 import { expect, test } from 'vitest';
 import { answer, create } from '../../engine';
 import type { Simulation } from '../../engine';
@@ -75,8 +75,29 @@ test.each([
   ['evicting = 0', 'no server evicts keys', '축출되는 키 없음'],
   ['failing = 0', 'no request fails', '실패하는 요청 없음'],
   ['throughput >= 400', 'at least 400 requests a second are answered', '초당 처리하는 요청 400개 이상'],
+  ['app-failing < 5%', 'less than 5 % of the requests to your app fail', '앱의 요청 실패율 5% 미만'],
+  ['orders-doubled = 0', 'no order was placed twice', '중복된 주문 없음'],
   ['servers <= 5', 'at most 5 servers run', '실행 중인 서버 5대 이하'],
 ])('%s in words', async (text, ...said) => {
   const catalogues = await Promise.all([loadCatalogue('en'), loadCatalogue('ko')]);
   expect(catalogues.map((words) => learnTextsOf(words).fact(parseFact(text)))).toEqual(said);
+});
+
+test('a cache that comes back empty: pages fail until the traffic falls', () => {
+  const world = 'standalone app=cache rate=200 preload=1000 client-retry=no save=""';
+  const down = [world, 'run for=2s', 'kill n1', 'run for=5s', 'restart n1', 'run for=5s'];
+  const { number } = after(...down);
+  expect(number('app-requests')).toEqual(between(2300, 2500));
+  expect(number('app-failed')).toEqual(between(1400, 2000));
+  expect(number('database-queries')).toEqual(between(1800, 2100));
+  expect(number('app-failing')).toEqual(between(80, 100));
+  expect(after(...down, 'workload rate=50', 'run for=6s').number('app-failing')).toBe(0);
+  expect(after(...down, 'workload rate=0', 'run for=9s').number('app-failing')).toBeNull();
+});
+
+test('an order whose reply is lost is placed twice', () => {
+  const world = 'sentinel replicas=1 down-after-milliseconds=3000 app=orders rate=1 client-timeout=10s';
+  const { number } = after(world, 'run for=3s', 'cut n1 -> w1', 'run for=1s', 'kill n1', 'run for=9s');
+  const orders = ['orders-confirmed', 'orders-lost', 'orders-doubled'].map(number);
+  expect(orders).toEqual([between(11, 13), 0, 1]);
 });

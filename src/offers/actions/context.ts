@@ -34,6 +34,7 @@ export function offerContextOf({
   distribution,
   hotKey,
   hotShare,
+  isDatabaseOverloaded,
 }: OfferContextInput): OfferContext {
   const nodes = hasConnectionPool(run?.config) ? rawNodes.map(withoutQueue) : rawNodes;
   const isCut = createCutTest(cuts);
@@ -47,6 +48,7 @@ export function offerContextOf({
     reads: reads ?? run?.config.reads ?? 0,
     distribution: distribution ?? run?.config.distribution ?? 'uniform',
     ...(hotKey !== undefined && { hotKey, hotShare: hotShare ?? 0 }),
+    ...(isDatabaseOverloaded && { isDatabaseOverloaded }),
     nodes,
     servers: nodes.filter(isServer),
     sentinels: nodes.filter(isSentinel),

@@ -4,6 +4,7 @@
 import { isUp } from '../../story/state/run';
 import type { NodeView, ServerView } from '../../story/state/run';
 import { isServer } from '../../story/state/servers';
+import { loseRepliesOffers } from './applicationOffers';
 import { wholeClusterOffers, clusterRoleOffers } from './clusterOffers';
 import { offerKinds, offerRankOf } from '../actions/kinds';
 import { slotlessRoleOffers, sentinelRoleOffers } from './slotlessOffers';
@@ -72,6 +73,7 @@ const serverOffers = (server: ServerView, context: OfferContext): readonly Offer
   ...upgradeOffers(server),
   ...waitOffers(server, context),
   ...diskStallOffers(server),
+  ...loseRepliesOffers(server, context),
 ];
 
 /** Returns all offers for one node, the most important first. */

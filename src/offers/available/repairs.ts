@@ -9,6 +9,7 @@ import {
 } from '../../story/state/servers';
 import { isUp } from '../../story/state/run';
 import type { NodeView, OutageCause, ServerView } from '../../story/state/run';
+import { followMasterOffers } from './applicationOffers';
 import { wholeClusterOffers, clusterPromotionOffers } from './clusterOffers';
 import {
   assignSlotsOffers,
@@ -356,7 +357,7 @@ const REPAIRS_BY_CAUSE: Readonly<Record<OutageCause, OutageRepair>> = {
  */
 export function outageRepairOffers(context: OfferContext): readonly Offer[] {
   const blockers = new Map(context.blockers.toReversed().map(({ cause, node }) => [cause, node]));
-  return [...blockers]
+  const repairs = [...blockers]
     .toSorted(([a], [b]) => Number(a === 'clusterDown') - Number(b === 'clusterDown'))
     .flatMap(([cause, at]) =>
       REPAIRS_BY_CAUSE[cause](
@@ -364,4 +365,5 @@ export function outageRepairOffers(context: OfferContext): readonly Offer[] {
         context,
       ),
     );
+  return [...followMasterOffers(context), ...repairs];
 }

@@ -1,5 +1,6 @@
 // Lists the offers in the context menu of each thing on the stage, in a stable order. Pure.
 // Boundary: offers/safety.ts decides which of them may lose data.
+import { applicationOffers } from '../available/applicationOffers';
 import { deploymentOffers, growthStateOf, newReplicaOffer, scaleInOffers } from '../available/growth';
 import { nodeMenuOffers } from './nodeMenu';
 import { AOF_ONLY, settingActions } from './settings';
@@ -86,10 +87,10 @@ function linkOffers(from: string, to: string, { isApart, config, past }: MenuCon
 
 /**
  * Returns the toggles for the workload: hot key, reads from replicas, and large values. An `amount` of 0
- * means that the offer turns its feature off.
+ * means that the offer turns its feature off. None of them has an effect on orders.
  */
 function workloadOffers({ config, past, servers, readFrom, rate = 0, keys = 0 }: MenuContext): Offer[] {
-  if (!config || rate === 0) return [];
+  if (!config || rate === 0 || config.app === 'orders') return [];
   const distribution = past
     .flatMap((each) => (each.type === 'workload' ? (each.distribution ?? []) : []))
     .at(-1);
@@ -112,12 +113,17 @@ function workloadOffers({ config, past, servers, readFrom, rate = 0, keys = 0 }:
   ];
 }
 
+/** Whether a client's menu sets the traffic. That of the clients' box does, or that of any client until there is traffic. */
+export const setsTraffic = (client: string, { processes }: MenuContext): boolean =>
+  (processes.some(isTrafficName) ? isTrafficName : isClientName)(client);
+
 function clientOffers(who: string, context: MenuContext): Offer[] {
   const { nodes, isApart, processes } = context;
   // redis-cli runs on its server's machine, so no cut can part the two.
   if (!processes.includes(who) || !(isClientName(who) || isTrafficName(who))) return [];
   const isCut = nodes.some(({ name }) => isApart(who, name));
   return [
+    ...(setsTraffic(who, context) ? applicationOffers(context) : []),
     ...(isTrafficName(who) ? workloadOffers(context) : []),
     isCut
       ? createOffer('healAll', {}, { type: 'heal' })

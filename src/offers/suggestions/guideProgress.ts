@@ -7,6 +7,7 @@ import { isLabScenario } from '../../runs/share/scenarios';
 import { guideOf, isWatched, scriptOf } from '../../story/state/guide';
 import { hasConnectionPool } from '../../story/state/run';
 import { hasSlots } from '../../story/state/servers';
+import { lessTrafficOffers } from '../available/applicationOffers';
 import { growthStateOf } from '../available/growth';
 import { serversWithKeysFirst } from '../actions/offer';
 import type { Offer, OfferContext } from '../actions/offer';
@@ -53,6 +54,7 @@ export function countStepsLeft(context: OfferContext, progress: GuideProgress): 
 export function hasScenarioEnded(context: OfferContext, progress: GuideProgress): boolean {
   const guide = guideOf(progress.preset);
   if (!guide || isLabScenario(progress.preset) || context.blockers.length > 0) return false;
+  if (lessTrafficOffers(context).length > 0) return false;
   if (isWatched(progress.preset) && context.cuts.length > 0) return false;
   return countStepsLeft(context, progress) < Math.max(1, guide.steps.length);
 }
@@ -75,7 +77,7 @@ const endsOpening = (note: Note): boolean =>
   isAction(note) && note.type !== 'linkChanged' && note.type !== 'typed' && note.type !== 'hungUp';
 
 /**
- * Returns the kill to suggest as the first action in a healthy run: the guide's first step, or else the kill
+ * Returns the fault to suggest as the first action in a healthy run: the guide's first step, or else the kill
  * of a master. Returns null once a person has acted, in a scenario that is only watched, and if the workload
  * has a connection pool, as in the scenarios about load.
  */
@@ -85,7 +87,8 @@ export function openingKill(context: OfferContext, { notes, preset }: GuideProgr
   if (notes.some((note) => endsOpening(note) && !script.has(note.at))) return null;
   const step = guideOf(preset)?.steps[0] ?? { kind: 'kill', who: chooseMasterToKill(context) ?? '' };
   const node = context.nodes.find(({ name, zone }) => name === step.who || zone === step.who);
-  if (!node || step.kind !== 'kill') return null; // repairs are suggested only when something is broken
+  // Repairs are suggested only when something is broken.
+  if (!node || (step.kind !== 'kill' && step.kind !== 'loseReplies')) return null;
   const offers = node.name === step.who ? offersForNode(node, context) : offersForWorld(context);
   return offers.find(matchesStep(step)) ?? null;
 }

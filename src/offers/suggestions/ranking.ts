@@ -1,11 +1,12 @@
 // Ranks the offers that make sense now: first what restores service, then other repairs, then the steps of a server that
 // joins or leaves, then the kill of another master. Pure.
 // Boundary: a scenario's guide only chooses among the offers that the state calls for. nextActions.ts decides where they show.
-import { isSentinelName } from '../../engine/names';
+import { isSentinelName, WORKLOAD } from '../../engine/names';
 import { hasConnectionPool, isAllServed, isUp } from '../../story/state/run';
 import type { NodeView, ServerView } from '../../story/state/run';
 import { hasSlots } from '../../story/state/servers';
 import { isBystander } from '../risks/disputes';
+import { lessTrafficOffers } from '../available/applicationOffers';
 import { deploymentOffers, growthStateOf, nextGrowthOffers, scaleInOffers } from '../available/growth';
 import { guideOf, healsItself, isWatched } from '../../story/state/guide';
 import type { Suggestion } from '../../story/state/guide';
@@ -94,6 +95,18 @@ function guidedKill(
   )
     return [];
   return [...targets.flatMap(lifecycleOffers), ...zoneOffers(context)].filter(matchesStep(first));
+}
+
+/**
+ * Returns the kill that follows in a guide once a master's replies are lost, and the offer to heal that cut
+ * instead. Returns null at any other time.
+ */
+function killAfterLostReplies(steps: readonly Suggestion[], context: OfferContext): readonly Offer[] | null {
+  const [first, next] = steps;
+  const master = first?.kind === 'loseReplies' ? serverNamed(context, first.who) : undefined;
+  if (!master || !next || !hasSlots(master) || !context.isApart(master.name, WORKLOAD)) return null;
+  const kill = lifecycleOffers(master).filter(matchesStep(next));
+  return kill.length > 0 ? [...kill, ...networkRepairOffers(context)] : null;
 }
 
 /**
@@ -274,12 +287,16 @@ export function rankOffers(
   const steps = guide?.steps ?? [];
   const exclusive =
     makeClusterSuggestions(context) ??
+    killAfterLostReplies(steps, context) ??
     (guide?.awaitsReplicaMigration ? spareOffers(context, steps) : stuckFailoverOffers(context));
   if (exclusive) return exclusive;
   // After any other action, it would be too late for the rescue.
   const urgent = urgentRescueOffers(context);
   if (urgent.length > 0) return urgent;
   const openRepairs = guideStepsFirst(steps, allRepairOffers(context));
+  const lessTraffic = isAllServed(context) ? lessTrafficOffers(context) : [];
+  if (lessTraffic.length > 0)
+    return topDistinct([...lessTraffic, ...rankRepairsAndChanges(context, openRepairs, steps, false)]);
   const loadOffers =
     openRepairs.length > 0
       ? []

@@ -181,6 +181,7 @@ const SAFETY_CHECKS: Readonly<Partial<Record<OfferKind, SafetyCheck>>> = {
   // `addReplica` only starts an empty server.
   ...alwaysSafeKinds('add', 'addReplica', 'wait', 'keepAof', 'snapshot', 'newClient'),
   ...alwaysSafeKinds('readReplicas', 'split', 'moreTraffic', 'moreData', 'hotKey', 'readFrom', 'valueSize'),
+  ...alwaysSafeKinds('job', 'lessTraffic', 'followMaster'),
   // These are offered only in a healthy cluster. A new member is empty, and slots move with their keys.
   ...alwaysSafeKinds('join', 'joinAsReplica', 'fill', 'empty', 'rebalance', 'scaleOut'),
   ...alwaysSafeKinds('moveSlots', 'newReplica', 'newMaster', 'newSentinels', 'scaleIn'),

@@ -1,6 +1,6 @@
 // What a run has cost its clients so far, and its load. Boundary: numbers for `serve`, and for the text around a figure.
 import type { Simulation } from '../../engine';
-import type { ClientTotals, ServerView, Survey } from '../../engine/survey/view';
+import type { AppTotals, ClientTotals, ServerView, Survey } from '../../engine/survey/view';
 
 const highest = (shares: readonly number[]): number => Math.min(1, Math.max(0, ...shares));
 const sumOf = (numbers: readonly number[]): number => numbers.reduce((sum, number) => sum + number, 0);
@@ -55,10 +55,11 @@ export const inSeconds = (totals: ClientTotals): ClientTotals => ({
 
 const count = (number: number): string => number.toLocaleString('en');
 
-/** Formats each total for a sentence. The author writes the unit. */
-export function printTotals(
-  totals: ClientTotals,
-): Readonly<Record<Exclude<keyof ClientTotals, 'app'>, string>> {
+type TotalName = Exclude<keyof ClientTotals, 'app'> | `app.${keyof AppTotals}`;
+
+/** Formats each total for a sentence. The author writes the unit. Without a job, the application's are 0. */
+export function printTotals(totals: ClientTotals): Readonly<Record<TotalName, string>> {
+  const ofApp = (name: keyof AppTotals): string => count(totals.app?.[name] ?? 0);
   const { longestPause, currentPause, responseTime } = inSeconds(totals);
   return {
     writesAcknowledged: count(totals.writesAcknowledged),
@@ -73,5 +74,11 @@ export function printTotals(
     responseTime: responseTime.toFixed(3),
     requestsWaiting: count(totals.requestsWaiting),
     keysEvicted: count(totals.keysEvicted),
+    'app.requests': ofApp('requests'),
+    'app.failed': ofApp('failed'),
+    'app.databaseQueries': ofApp('databaseQueries'),
+    'app.ordersConfirmed': ofApp('ordersConfirmed'),
+    'app.ordersLost': ofApp('ordersLost'),
+    'app.ordersDoubled': ofApp('ordersDoubled'),
   };
 }

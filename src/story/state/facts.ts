@@ -32,11 +32,16 @@ export type RunFacts = Pick<RunView, 'ring' | 'outlook' | 'cuts' | 'notes'> & {
 } & RunMetrics;
 
 /** The current settings of the workload. Empty if there is no workload. */
-export type WorkloadSettings = Partial<WorkloadView>;
+export type WorkloadSettings = Partial<WorkloadView> & {
+  /** Set while the database behind the cache answers too late, or refuses queries. */
+  readonly isDatabaseOverloaded?: true;
+};
 
 /** Returns the settings of the first client with a workload, or {} if none has one. */
 export function workloadSettingsOf(clients: readonly ClientView[]): WorkloadSettings {
-  return clients.find((client) => client.workload)?.workload ?? {};
+  const { workload = {}, app } = clients.find((client) => client.workload) ?? {};
+  const isOverloaded = app?.job === 'cache' && app.database.overload?.isOver === false;
+  return isOverloaded ? { ...workload, isDatabaseOverloaded: true } : workload;
 }
 
 type RunMetrics = WorkloadSettings &

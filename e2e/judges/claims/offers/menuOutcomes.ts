@@ -33,6 +33,11 @@ export const menuOutcomes: Readonly<Record<MenuOfferKind, Outcome>> = {
     ),
   unplugAll: (_, after) => serversOf(after).every(({ process }) => process === 'dead'),
   chaos: ({ amount }, { simulation }) => (simulation.state.chaos !== null) === amount > 0,
+  job: ({ whom }, after) =>
+    clientOf(after)?.workload?.app === whom &&
+    (whom === 'none' ||
+      (after.simulation.survey().totals.app?.requests ?? 0) >
+        (workloadIn(after.before.state)?.application?.requests ?? 0)),
   hotKey: ({ amount }, after) => (clientOf(after)?.workload?.distribution === 'hot') === amount > 0,
   readFrom: ({ amount }, after) => clientOf(after)?.readFrom === (amount > 0 ? 'any' : 'master'),
   valueSize: ({ amount }, after) => clientOf(after)?.workload?.valueSize === amount,

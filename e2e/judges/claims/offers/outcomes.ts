@@ -189,6 +189,17 @@ export const outcomes: { readonly [Kind in Exclude<OfferKind, MenuOfferKind>]: O
   split: isDone,
   moreTraffic: ({ amount }, { state, before }) =>
     workloadIn(state)?.workload?.rate === (amount || 2 * (workloadIn(before.state)?.workload?.rate ?? 0)),
+  lessTraffic({ amount }, { state, before }) {
+    const [now, then] = [state, before.state].map((each) => workloadIn(each)?.workload);
+    return !!now && !!then && now.rate === amount && amount < Math.min(then.rate, now.databaseRate);
+  },
+  followMaster: ({ whom }, { state, simulation }) =>
+    workloadIn(state)?.isFixed === false &&
+    simulation.survey().ring.some(({ owner, blocker }) => owner === whom && (blocker?.node ?? whom) === whom),
+  loseReplies: ({ who }, { simulation }) =>
+    simulation
+      .survey()
+      .cuts.some(({ from, to, oneWay }) => oneWay && from.includes(who) && to.includes('w1')),
   overload: ({ who }, { state, process }) =>
     queuedFor(workloadIn(state), process(who).addresses.client).length > 20,
   fillMemory: ({ who }, { server }) =>

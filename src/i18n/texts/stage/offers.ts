@@ -13,6 +13,7 @@ export type MenuOfferKind =
   | 'killShard'
   | 'unplugAll'
   | 'chaos'
+  | 'job'
   | 'hotKey'
   | 'readFrom'
   | 'valueSize'
@@ -93,6 +94,10 @@ export type OfferKind =
   | 'moreData'
   | 'overload'
   | 'fillMemory'
+  // The application and its client.
+  | 'lessTraffic'
+  | 'followMaster'
+  | 'loseReplies'
   // The whole.
   | 'healAll'
   | 'add'
@@ -106,7 +111,7 @@ export type OfferGroup = (typeof offerGroups)[number];
 export interface OfferValues {
   /** A node or a zone; empty for an offer about the whole world. */
   readonly who: string;
-  /** The second process of the offer, or the name of a version; empty if there is none. */
+  /** The second process of the offer, or the name of a version or a job; empty if there is none. */
   readonly whom: string;
   /** µs, bytes, servers or requests a second, depending on the kind. */
   readonly amount: number;

@@ -54,7 +54,10 @@ export interface GuideStep {
     | 'faster'
     | 'larger'
     | 'scaleOut'
-    | 'readReplicas';
+    | 'readReplicas'
+    | 'lessTraffic'
+    | 'followMaster'
+    | 'loseReplies';
   readonly who: string;
 }
 

@@ -3,7 +3,7 @@
 import { isNodeName, isClientName, isTerminalName, isTrafficName, shownName } from '../../../engine/names';
 import type { Catalogue } from '../../../i18n';
 import { keyText } from '../../../story/commands/text';
-import { menuOffers } from '../../../offers/menus/entries';
+import { menuOffers, setsTraffic } from '../../../offers/menus/entries';
 import type { MenuContext } from '../../../offers/menus/entries';
 import { slotMoveRefusal } from '../../../offers/gestures/gestures';
 import { growthStateOf } from '../../../offers/available/growth';
@@ -216,10 +216,6 @@ function hintOf({ kind }: MenuTarget, offers: readonly Offer[], context: MenuCon
   return !context.config?.lab && lacks('newMaster') && lacks('scaleOut') ? words.menus.cannotJoin : undefined;
 }
 
-/** Whether a menu sets the traffic. That of the clients' box does, or that of any client until there is traffic. */
-const hasTrafficSlider = (target: MenuTarget, { processes }: MenuContext): boolean =>
-  target.kind === 'client' && (processes.some(isTrafficName) ? isTrafficName : isClientName)(target.name);
-
 function OpenTargetMenu(menu: OpenMenu) {
   const { target } = menu;
   const words = useWords();
@@ -245,7 +241,9 @@ function OpenTargetMenu(menu: OpenMenu) {
       <p>
         <strong>{title}</strong>
       </p>
-      {hasTrafficSlider(target, context) && <TrafficSlider leastCommandTime={3000} />}
+      {target.kind === 'client' && setsTraffic(target.name, context) && (
+        <TrafficSlider leastCommandTime={3000} />
+      )}
       {target.kind === 'key' && <KeyValue name={target.name} hasSlots={context.deployment === 'cluster'} />}
       {more.isOpen ? (
         <MoreList

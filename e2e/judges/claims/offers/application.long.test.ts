@@ -1,0 +1,56 @@
+// The offers about the application: each is made when it helps, and does what it says.
+import { expect, test } from 'vitest';
+import { catalogue as words } from '../../../../src/i18n/en';
+import { menuOffers } from '../../../../src/offers/menus/entries';
+import { rankOffers } from '../../../../src/offers/suggestions/ranking';
+import { offerText } from '../../../../src/offers/warnings/offerText';
+import { screenAfter } from '../labels/screenAfter';
+import { contextOf, followNextActs, press } from './press';
+
+const cache = 'standalone app=cache rate=200 preload=1000 client-retry=no save=""; run for=2s';
+const watched = 'sentinel replicas=1 down-after-milliseconds=3000 app=orders';
+const fixed = `${watched} rate=20 client-discovery=fixed; run for=2s; kill n1`;
+const FOLLOW = 'Let the client follow the new master';
+
+function pageAfter(lines: string, client = 'w1') {
+  const screen = screenAfter(lines);
+  const { simulation } = screen.run;
+  const context = { ...contextOf(simulation), preset: null, processes: simulation.processes, past: [] };
+  const menu = menuOffers({ kind: 'client', name: client }, context);
+  const next = rankOffers(context, null);
+  const textsOf = (offers: typeof menu) => offers.map((offer) => offerText(offer, context, words.offers));
+  return { screen, menu, next, entries: textsOf(menu), suggested: textsOf(next) };
+}
+
+test.each([
+  [`${cache}; kill n1; run for=5s; restart n1; run for=5s`, 'Lower the traffic to 80 a second'],
+  [`${fixed}; run for=8s`, FOLLOW],
+  [`${fixed}; run for=8s; restart n1; run for=20s`, FOLLOW],
+  ['cluster rate=20 client-discovery=fixed client-retry=no; run for=2s; kill n1; run for=25s', FOLLOW],
+])('after %s, the first suggestion helps', (lines, text) => {
+  const { screen, next, suggested, entries } = pageAfter(lines);
+  expect([suggested[0], entries[0]]).toEqual([text, text]);
+  expect(next[0] && press(screen, next[0])).toBeNull();
+  expect(followNextActs(screen).blocker).toBeNull();
+});
+
+test.each([cache, `${fixed}; run for=1s`, `${watched} rate=20; run for=2s; kill n1; run for=8s`])(
+  'after %s, no remedy of the application is offered',
+  (lines) => expect(pageAfter(lines).entries.join()).not.toMatch(/Lower|follow/),
+);
+
+test('a client with a fixed address can still be pointed at a promoted replica', () => {
+  const { screen } = pageAfter('replication rate=20 client-discovery=fixed; run for=2s; kill n1; run for=2s');
+  const { pressed, blocker } = followNextActs(screen);
+  expect([pressed.includes(FOLLOW), blocker]).toEqual([false, null]);
+});
+
+test.each([
+  [`${watched} rate=1; run for=2s`, 'w1', ['job', 'job', 'loseReplies', 'cutClient']],
+  [cache, 'w1', ['job', 'job', 'hotKey', 'valueSize', 'cutClient']],
+  ['cluster rate=0; client c1 PING; run for=1s', 'c1', ['job', 'job', 'cutClient']],
+])('each entry of the clients’ menu does what it says: %s', (lines, client, kinds) => {
+  const { screen, menu } = pageAfter(lines, client);
+  expect(menu.map(({ kind }) => kind)).toEqual(kinds);
+  expect(menu.flatMap((offer) => press(screen, offer) ?? [])).toEqual([]);
+});
