@@ -9,6 +9,7 @@ import type { GrowthTexts } from './texts/story/growth';
 import type { SlotlessTexts } from './texts/stage/slotless';
 import type { MenuTexts } from './texts/stage/menus';
 import type { GestureTexts } from './texts/stage/gestures';
+import type { AppTexts } from './texts/story/app';
 import type { FactTexts } from './texts/story/facts';
 import type { LabTexts } from './texts/story/lab';
 import type { Labels } from './texts/panels/labels';
@@ -105,6 +106,7 @@ export interface Catalogue {
   readonly slotless: SlotlessTexts;
   readonly lab: LabTexts;
   readonly facts: FactTexts;
+  readonly app: AppTexts;
   /** Puts the zone in front of a headline about a server that has stopped with its whole zone. */
   readonly inLostZone: (zone: string, headline: string) => string;
   readonly situations: SituationTexts;

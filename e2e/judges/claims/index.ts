@@ -1,6 +1,7 @@
 // All judges of the page's words, in the order in which a screen is read.
 import { actionJudge } from './actions';
 import { aheadJudge } from './ahead';
+import { appJudge } from './app';
 import { arrows } from './arrows';
 import { centre } from './centre';
 import { chapterJudge } from './chapters';
@@ -36,6 +37,7 @@ export const claimJudges: readonly ClaimJudge[] = [
   actionJudge,
   subjectJudge,
   lossJudge,
+  appJudge,
   labels,
   countdowns,
   dataJudge,

@@ -1,6 +1,6 @@
 // The judge of losses in the sentence above the picture: in every mode, a loss is the lead or a detail, and
 // its numbers are the engine's. A figure may end at any screen, and then names the losses of the whole run.
-// Boundary: reads the English words.
+// Boundary: reads the English words. With a job, app/index.ts judges how losses are told.
 import { totals } from '../../../src/engine/survey/observers';
 import type { Catalogue } from '../../../src/i18n';
 import { catalogue as en } from '../../../src/i18n/en';
@@ -25,7 +25,7 @@ const optionsByKind: Readonly<Record<string, SentenceOptions>> = {
 function statements({ look, run: { simulation } }: Screen): Statement[] {
   const { writesAtRisk, lostInIncident, writesLost, writesRecovered, keysLost } = totals(simulation.state);
   const stillLost = writesLost - writesRecovered;
-  if (stillLost + writesAtRisk + keysLost === 0) return [];
+  if (stillLost + writesAtRisk + keysLost === 0 || simulation.config.app !== 'none') return [];
   return Object.entries(optionsByKind).map(([kind, options]) => {
     function text(words: Catalogue): string {
       const { headline, line } = sentenceOf(look, words, options);

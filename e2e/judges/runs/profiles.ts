@@ -11,6 +11,8 @@ export interface Profile {
   readonly cache?: true;
   /** Slow servers, a pool and often a small maxmemory. People change the traffic, and try the remedies. */
   readonly load?: true;
+  /** The workload has a job, and the client has other settings than the usual ones. */
+  readonly app?: true;
   /** A person sets the servers up in the lab. */
   readonly lab?: true;
   /** Redis 8.8 or Valkey 9.1, alone or beside 7.0, often with repl-diskless-load. */
@@ -26,12 +28,13 @@ const ofRedis7 = {
   lab: { lab: true },
 } as const satisfies Record<string, Profile>;
 
-export type ProfileName = keyof typeof ofRedis7 | 'versions' | 'load';
-export const profileNames = [...Object.keys(ofRedis7), 'versions', 'load'] as readonly ProfileName[];
+export type ProfileName = keyof typeof ofRedis7 | 'versions' | 'load' | 'app';
+export const profileNames = [...Object.keys(ofRedis7), 'versions', 'load', 'app'] as readonly ProfileName[];
 
 /** `versions` goes through the other profiles, eight seeds each, since eight seeds have every deployment. */
 export function profileOf(name: ProfileName, seed: number): Profile {
   if (name === 'load') return { load: true };
+  if (name === 'app') return { app: true };
   if (name !== 'versions') return ofRedis7[name];
   const others = Object.values(ofRedis7);
   return { ...others[Math.floor(seed / 8) % others.length], versions: true };

@@ -14,6 +14,7 @@ import { keyLoss } from './keyLoss';
 import { drawLines } from './randomActions';
 import { profileOf } from './profiles';
 import type { Profile, ProfileName } from './profiles';
+import { drawApp, drawAppLines } from './randomApp';
 import { drawCacheLines } from './randomCache';
 import { drawSetUp } from './randomLab';
 import { drawLoadedWorld, drawLoadLines } from './randomLoad';
@@ -98,6 +99,7 @@ function worldOf(
     ...(profile.lab
       ? { lab: true, keys: 100 }
       : (profile.load ? drawLoadedWorld : drawWorld)(seed, chance, profile)),
+    ...(profile.app && drawApp(chance)),
     ...given,
   };
   if (!profile.versions) return { config, withUpgrade: (action) => action };
@@ -131,6 +133,7 @@ export function randomRun(seed: number, options: RunOptions = {}): RandomRun {
   const assignsSlots = (profile.uneven ?? profile.lab) && deploymentOf(seed) === 'cluster' && seed % 3 !== 2;
   function move(): void {
     if (profile.cache) act(drawCacheLines({ chance, survey: simulation.survey() }));
+    if (profile.app) act(drawAppLines(chance));
     const next = planned.shift();
     if (next) {
       act([next.line]);

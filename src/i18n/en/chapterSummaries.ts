@@ -8,6 +8,7 @@ import type { ChapterActor, ChapterTexts, ProcessEvent, SummaryOf } from '../tex
 import type { Side } from '../texts/story/cut';
 import { isScriptError } from '../../runs/rediscli/scriptError';
 import { printable } from '../formatting/wire';
+import { appChapter } from './app';
 import { loadChapters } from './load';
 import { cleared } from './clearedChapter';
 import {
@@ -164,6 +165,7 @@ export const summaries = (roleNoun: RoleNoun): ChapterTexts['summaries'] => ({
   },
   ...failoverChapters(roleNoun),
   ...loadChapters(roleNoun),
+  app: appChapter,
   growth: {
     title: (of) => growth(roleNoun).steps(of).headline,
     line: (of) => growth(roleNoun).steps(of).line,

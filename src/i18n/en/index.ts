@@ -3,6 +3,7 @@ import type { Catalogue } from '../catalogue';
 import { count, length, list, number } from './format';
 import { actionOutcomes } from './actionOutcomes';
 import { growth } from './growth';
+import { app } from './app';
 import { storyFacts } from './storyFacts';
 import { lab } from './lab';
 import { labels } from './labels';
@@ -54,6 +55,7 @@ const buildCatalogue = (roleNoun: RoleNoun): Catalogue => ({
   slotless: slotless(roleNoun),
   lab: lab(roleNoun),
   facts: storyFacts(roleNoun),
+  app: app(roleNoun),
   inLostZone,
   situations: situations(roleNoun),
   trouble: trouble(roleNoun),

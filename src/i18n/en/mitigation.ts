@@ -9,6 +9,10 @@ const amounts: Readonly<Record<MetricChange['metric'], (amount: number) => strin
   unserved: (us) => `${length(us)} without service`,
   unwritable: (us) => `${length(us)} without writes`,
   errors: (n) => count(n, 'error', 'errors'),
+  pagesFailed: (n) => `${count(n, 'page', 'pages')} failed`,
+  ordersFailed: (n) => `${count(n, 'order', 'orders')} failed`,
+  ordersLost: (n) => `${count(n, 'order', 'orders')} lost`,
+  ordersDoubled: (n) => `${count(n, 'order', 'orders')} placed twice`,
 };
 
 const changeText = ({ metric, before, after }: MetricChange): string =>
@@ -21,6 +25,10 @@ const hiddenCosts: Readonly<Record<MitigationKind, string>> = {
   appendOnly: 'A real server also spends time on writing the file, which is not simulated.',
   fsyncAlways: 'On a real server, every write also waits for the disk. That delay is not simulated.',
   shorterTimeout: 'The risk: a brief pause or a slow network can now cause a needless failover.',
+  followMaster: '',
+  noRetry: 'An order that fails may still have been placed.',
+  longerTimeout: 'Users wait longer, and an order that is sent again may be placed twice.',
+  lessTraffic: 'The requests that are turned away do not count as failed.',
 };
 
 const LAG_EXPLANATION =

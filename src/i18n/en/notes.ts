@@ -1,5 +1,6 @@
 // Every note in plain English: what is said of the process in which it happened.
 
+import { app } from './app';
 import { delays } from './delays';
 import { withoutConnection, isForSentinels } from '../../engine/names';
 import type { NoteOf, NoteTexts } from '../catalogue';
@@ -105,7 +106,8 @@ export const notes = (roleNoun: RoleNoun): NoteTexts => ({
     rate === 0
       ? say`stopped chaos`
       : say`started chaos: ${count(rate, 'fault', 'faults')} a minute (${list(may)})`,
-  workloadChanged: ({ rate, keys, reads, distribution, readFrom, connections, valueSize }) => {
+  workloadChanged: (note) => {
+    const { rate, keys, reads, distribution, readFrom, connections, valueSize } = note;
     const changed = [
       rate === undefined ? '' : `${count(rate, 'request', 'requests')}/s`,
       keys === undefined ? '' : count(keys, 'key', 'keys'),
@@ -124,8 +126,9 @@ export const notes = (roleNoun: RoleNoun): NoteTexts => ({
       readFrom
         ? `reads from ${{ master: roleNoun.masters, replica: 'replicas', any: 'all servers' }[readFrom]}`
         : '',
-    ];
-    return say`set the workload to ${changed.filter((part) => part !== '').join(', ')}`;
+    ].filter((part) => part !== '');
+    const traffic = changed.length > 0 ? [`set the workload to ${changed.join(', ')}`] : [];
+    return say`${list([...app(roleNoun).changes(note), ...traffic])}`;
   },
   command: ({ argv, process }) => {
     if (process === '*')

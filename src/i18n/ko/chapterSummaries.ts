@@ -8,6 +8,7 @@ import type { ChapterTexts, ProcessEvent, SummaryOf } from '../texts/story/chapt
 import type { Side } from '../texts/story/cut';
 import { josa } from '../formatting/josa';
 import { isScriptError } from '../../runs/rediscli/scriptError';
+import { appChapter } from './app';
 import { loadChapters } from './load';
 import { printable } from '../formatting/wire';
 import { at, length, list, number } from './format';
@@ -147,6 +148,7 @@ export const summaries = (roleNoun: RoleNoun): ChapterTexts['summaries'] => ({
   },
   ...failoverChapters(roleNoun),
   ...loadChapters(roleNoun),
+  app: appChapter,
   growth: {
     title: (of) => growth(roleNoun).steps(of).headline,
     line: (of) => growth(roleNoun).steps(of).line,

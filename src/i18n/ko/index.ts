@@ -5,6 +5,7 @@ import { length, list, number } from './format';
 import { actionOutcomes } from './actionOutcomes';
 import { growth } from './growth';
 import { slotless } from './slotless';
+import { app } from './app';
 import { storyFacts } from './storyFacts';
 import { lab } from './lab';
 import { labels } from './labels';
@@ -51,6 +52,7 @@ const buildCatalogue = (roleNoun: RoleNoun): Catalogue => ({
   slotless: slotless(roleNoun),
   lab: lab(roleNoun),
   facts: storyFacts(roleNoun),
+  app: app(roleNoun),
   inLostZone,
   situations: situations(roleNoun),
   trouble: trouble(roleNoun),

@@ -10,6 +10,10 @@ const names: Readonly<Record<MetricChange['metric'], string>> = {
   unserved: '서비스 중단',
   unwritable: '쓰기 중단',
   errors: '오류',
+  pagesFailed: '실패한 페이지 요청',
+  ordersFailed: '실패한 주문',
+  ordersLost: '유실된 주문',
+  ordersDoubled: '중복된 주문',
 };
 
 function changeText({ metric, before, after }: MetricChange): string {
@@ -25,6 +29,10 @@ const hiddenCosts: Readonly<Record<MitigationKind, string>> = {
   appendOnly: '실제 서버에서는 파일 기록에도 시간이 들지만, 이 시간은 시뮬레이션하지 않습니다.',
   fsyncAlways: '실제 서버에서는 쓰기마다 디스크 동기화를 기다리지만, 이 지연은 시뮬레이션하지 않습니다.',
   shorterTimeout: '다만 짧은 정지나 네트워크 지연에도 불필요한 페일오버가 일어날 수 있습니다.',
+  followMaster: '',
+  noRetry: '실패한 주문도 실제로는 접수됐을 수 있습니다.',
+  longerTimeout: '사용자가 더 오래 기다리고, 다시 보낸 주문은 중복될 수 있습니다.',
+  lessTraffic: '받지 않은 요청은 실패로 세지 않았습니다.',
 };
 
 const LAG_EXPLANATION =

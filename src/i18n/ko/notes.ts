@@ -1,4 +1,5 @@
 // Every note in plain Korean: what is said of the process in which it happened.
+import { app } from './app';
 import { delays } from './delays';
 import { withoutConnection, isForSentinels } from '../../engine/names';
 import type { NoteOf, NoteTexts } from '../catalogue';
@@ -109,7 +110,8 @@ export const notes = (roleNoun: RoleNoun): NoteTexts => ({
     rate === 0
       ? say`카오스를 중지했습니다`
       : say`카오스를 시작했습니다(분당 장애 ${number(rate)}건: ${list(may)})`,
-  workloadChanged: ({ rate, keys, reads, distribution, readFrom, connections, valueSize }) => {
+  workloadChanged: (note) => {
+    const { rate, keys, reads, distribution, readFrom, connections, valueSize } = note;
     const changed = [
       rate === undefined ? '' : rate === 0 ? '요청 없음' : `초당 요청 ${number(rate)}개`,
       keys === undefined ? '' : `키 ${number(keys)}개`,
@@ -124,8 +126,9 @@ export const notes = (roleNoun: RoleNoun): NoteTexts => ({
       readFrom
         ? `${{ master: roleNoun.master, replica: '레플리카', any: '모든 서버' }[readFrom]}에서 읽기`
         : '',
-    ];
-    return say`부하를 바꿨습니다(${changed.filter((part) => part !== '').join(', ')})`;
+    ].filter((part) => part !== '');
+    const settings = app(roleNoun).changes(note);
+    return say`${settings.length > 0 ? '설정을' : '부하를'} 바꿨습니다(${list([...settings, ...changed])})`;
   },
   command: ({ argv, process }) => {
     if (process === '*')

@@ -3,12 +3,14 @@
 import { isProcessEnd, isProcessOrLinkLoss } from '../../engine/actions/notes';
 import type { Action, Note } from '../../engine/record';
 import type { SettingValues } from '../../i18n/texts/stage/menus';
+import type { AppJob } from '../../i18n/texts/story/app';
 import type { MitigationKind } from '../../i18n/texts/story/mitigation';
 import { historyOf, resultsOf } from '../../story/history/history';
 import { isPromotion, latestNoteOfType } from '../../story/state/facts';
 import type { Totals } from '../../story/state/run';
 import type { OfferContext } from '../actions/offer';
 import { parameterValue } from '../actions/parameterChanges';
+import { chooseForApp } from './appMitigation';
 
 /**
  * A setting that might have limited a loss or an outage, and the span of time to replay with that setting.
@@ -21,6 +23,8 @@ export interface Mitigation {
   readonly current: SettingValues;
   /** Whether the setting is meant to prevent data loss. Otherwise it is meant to shorten an outage. */
   readonly isForLoss: boolean;
+  /** The workload's job, by whose results the replay is judged. */
+  readonly job?: AppJob;
   /** The instant (µs) of the incident's last fault, which identifies the incident. */
   readonly faultAt: number;
   /** The instants (µs) at which the replay begins and ends. */
@@ -61,6 +65,9 @@ const MAX_LEAD_US = 8_000_000;
  * own result too.
  */
 const SETTLE_US = 2_000_000;
+
+/** The same for an application, whose database may need some seconds to recover. */
+const APP_SETTLE_US = 8_000_000;
 
 const isRecovery = (note: Note): boolean =>
   isPromotion(note) || ['restarted', 'healed', 'thawed'].includes(note.type);
@@ -147,11 +154,37 @@ function recentKeyLossAt({ servers }: OfferContext, notes: readonly Note[]): num
   return at >= (notes.findLast(isProcessOrLinkLoss)?.at ?? Infinity) ? at : undefined;
 }
 
+const replayStartOf = ({ faults, lastFault }: Incident): number =>
+  Math.max(0, (faults[0] ?? lastFault).at - LEAD_US, lastFault.at - MAX_LEAD_US);
+
 /**
- * Returns the setting that fits the cause of the latest loss or outage. Returns null while the incident goes
- * on, if no setting fits, or if the run already has the setting.
+ * Returns the setting that fits what the latest incident has cost, or null. With a job, only harm to its users
+ * counts, and a setting of the application comes before one of the servers.
  */
 export function chooseMitigation(
+  context: OfferContext,
+  notes: readonly Note[],
+  facts: IncidentFacts,
+): Mitigation | null {
+  const { app: job = 'none', config } = context;
+  if (job === 'none') return chooseForServers(context, notes, facts);
+  const incident = incidentAt(notes, Infinity);
+  const since = notes.filter(({ n }) => n > (incident?.faults[0]?.n ?? Infinity));
+  const harm = latestNoteOfType(since, 'appFailing', 'ordersLost', 'ordersDoubled');
+  if (!incident || !harm || config?.lab) return null;
+  const until = Math.max(harm.at, since.find(isRecovery)?.at ?? 0) + APP_SETTLE_US;
+  const choice = chooseForApp(context, since);
+  const mitigation = choice
+    ? { ...choice, isForLoss: false, faultAt: incident.lastFault.at, from: replayStartOf(incident), until }
+    : chooseForServers(context, notes, facts);
+  return mitigation && { ...mitigation, job, until: Math.max(until, mitigation.until) };
+}
+
+/**
+ * Returns the servers' setting that fits the cause of the latest loss or outage. Returns null while the
+ * incident goes on, if no setting fits, or if the run already has the setting.
+ */
+function chooseForServers(
   context: OfferContext,
   notes: readonly Note[],
   facts: IncidentFacts,
@@ -178,7 +211,7 @@ export function chooseMitigation(
     current: Object.fromEntries(Object.keys(choice.values).map((name) => [name, valueOf(name)])),
     isForLoss,
     faultAt,
-    from: Math.max(0, (incident.faults[0]?.at ?? faultAt) - LEAD_US, faultAt - MAX_LEAD_US),
+    from: replayStartOf(incident),
     until: resultAt + SETTLE_US,
   };
 }
@@ -192,6 +225,7 @@ export function isLossUnpreventable(
   const { config, blockers } = context;
   const loss = facts.lostInIncident > 0 ? latestNoteOfType(notes, 'writeLost') : undefined;
   if (!config || config.lab || blockers.length > 0 || facts.writesAtRisk > 0) return false;
+  if (context.app === 'cache') return false;
   if (loss?.why !== 'unreplicated' && loss?.why !== 'minority') return false;
   const hasFailedOver = incidentAt(notes, loss.at)?.aftermath.some(isPromotion) === true;
   return hasFailedOver && chooseMitigation(context, notes, facts) === null;

@@ -15,6 +15,31 @@ interface RunInputs {
 const otherParameters = <Value>(pairs: readonly (readonly [string, Value])[], values: SettingValues) =>
   pairs.filter(([name]) => !Object.hasOwn(values, canonicalParameter(name)));
 
+/** Returns what a mitigation of the application sets in the configuration, and its name in the action `workload`. */
+function workloadChangeOf({ kind, values }: Mitigation): readonly [Partial<Config>, string] | null {
+  const amount = Number.parseFloat(Object.values(values)[0] ?? '');
+  switch (kind) {
+    case 'followMaster':
+      return [{ 'client-discovery': 'auto' }, 'clientDiscovery'];
+    case 'noRetry':
+      return [{ 'client-retry': false }, 'clientRetry'];
+    case 'longerTimeout':
+      return [{ 'client-timeout': (amount * 1_000_000) as Config['client-timeout'] }, 'clientTimeout'];
+    case 'lessTraffic':
+      return [{ rate: amount }, 'rate'];
+    default:
+      return null;
+  }
+}
+
+/** Returns the timeline without the changes of one setting of the workload. */
+const withoutSetting = (timeline: RunInputs['timeline'], name: string): RunInputs['timeline'] =>
+  timeline.flatMap((timed) => {
+    if (timed.action.type !== 'workload') return timed;
+    const kept = Object.entries(timed.action).filter(([key, value]) => key !== name && value !== undefined);
+    return kept.length > 1 ? { ...timed, action: { ...Object.fromEntries(kept), type: 'workload' } } : [];
+  });
+
 /** Returns the action without its changes of these parameters, or null if it does nothing else. */
 function withoutOverrides(action: Action, values: SettingValues): Action | null {
   // Deleting files is a part of "On disk: nothing", and would take a dead server's append-only file.
@@ -46,6 +71,8 @@ function configWith(config: Config, { kind, values }: Mitigation): Config {
  */
 export function mitigatedRun({ config, timeline }: RunInputs, mitigation: Mitigation): RunInputs {
   const { kind, values, from } = mitigation;
+  const change = workloadChangeOf(mitigation);
+  if (change) return { config: { ...config, ...change[0] }, timeline: withoutSetting(timeline, change[1]) };
   const repeated = timeline.flatMap((timed) => {
     const action = withoutOverrides(timed.action, values);
     return action ? { ...timed, action } : [];

@@ -13,7 +13,22 @@ export interface RunResult {
 /** Outages are compared as they are shown, in tenths of a second. */
 const TENTH_US = 100_000;
 
-const metricsOf = ({ totals }: RunResult): Readonly<Record<CostMetric, number>> => ({
+type Metrics = Readonly<Partial<Record<CostMetric, number>>>;
+
+function appMetricsOf({ totals: { app } }: RunResult, job: Mitigation['job']): Metrics {
+  const { failed = 0, ordersLost = 0, ordersDoubled = 0 } = app ?? {};
+  return job === 'cache' ? { pagesFailed: failed } : { ordersFailed: failed, ordersLost, ordersDoubled };
+}
+
+/** Returns the metrics that the mitigation is meant to lower. */
+function targetsOf({ kind, isForLoss, job }: Mitigation): readonly CostMetric[] {
+  if (job === 'cache') return ['pagesFailed'];
+  if (job) return [kind === 'noRetry' ? 'ordersDoubled' : isForLoss ? 'ordersLost' : 'ordersFailed'];
+  // Writes at risk count as lost, since the other run may only be later in losing them.
+  return isForLoss ? ['lost', 'keysLost', 'atRisk'] : ['unserved'];
+}
+
+const metricsOf = ({ totals }: RunResult): Metrics => ({
   lost: writesStillLost(totals),
   keysLost: totals.keysLost,
   atRisk: totals.writesAtRisk,
@@ -26,21 +41,21 @@ const metricsOf = ({ totals }: RunResult): Readonly<Record<CostMetric, number>> 
  * helped.
  */
 export function mitigationVerdict(
-  { kind, isForLoss }: Mitigation,
+  mitigation: Mitigation,
   original: RunResult,
   mitigated: RunResult,
 ): MitigationVerdict {
-  const before = metricsOf(original);
-  const after = metricsOf(mitigated);
+  const { kind, job } = mitigation;
+  const before = job ? appMetricsOf(original, job) : metricsOf(original);
+  const after = job ? appMetricsOf(mitigated, job) : metricsOf(mitigated);
   const isWritesOnly = doOutagesDiffer(original.totals) || doOutagesDiffer(mitigated.totals);
   const changes = (Object.keys(before) as CostMetric[]).map((metric): MetricChange => ({
     metric: metric === 'unserved' && isWritesOnly ? 'unwritable' : metric,
-    before: before[metric],
-    after: after[metric],
+    before: before[metric] ?? 0,
+    after: after[metric] ?? 0,
   }));
-  // Writes at risk count as lost, since the other run may only be later in losing them.
-  const harmIn = (run: typeof before): number =>
-    isForLoss ? run.lost + run.keysLost + run.atRisk : run.unserved;
+  const harmIn = (run: Metrics): number =>
+    targetsOf(mitigation).reduce((sum, metric) => sum + (run[metric] ?? 0), 0);
   const hasHelped = harmIn(after) < harmIn(before);
   const refusal = mitigated.ring.find(({ blocker }) => blocker?.cause === 'noReplicas');
   return {

@@ -20,7 +20,10 @@ export interface Chapter {
 }
 
 /** The types of chapter that are built from notes. */
-export type NoteChapterType = Exclude<SummaryType, 'condition' | 'keysLost' | 'growth' | LoadSummary['type']>;
+export type NoteChapterType = Exclude<
+  SummaryType,
+  'condition' | 'keysLost' | 'growth' | 'app' | LoadSummary['type']
+>;
 
 /** A chapter whose notes are still being gathered, before it is summarized. */
 export interface DraftChapter {

@@ -68,6 +68,9 @@ export function willClientsFollow(now: ForecastInput, oldMaster: string | null):
   );
   return (
     !isTurnedAway &&
+    now.run.config['client-discovery'] === 'auto' &&
+    // A client that waits for its timeout asks no other node.
+    now.run.config['client-timeout'] <= 1_000_000 &&
     rate > 0 &&
     keys >= MIN_KEYS_PER_MASTER * now.run.config.masters &&
     namesCutFromClients(now).every((name) => name === oldMaster)

@@ -1,9 +1,10 @@
 // Builds the story's chapters in reading order, from the notes of a run and from the servers' conditions.
 // Pure.
 import { SCALE_IN } from '../../runs/timeline/growth';
+import { appChapters } from './app';
 import { growthEvents } from './growth';
 import { terminalChapters } from './terminal';
-import { hasConnectionPool } from '../state/run';
+import { hasConnectionPool, hasJob } from '../state/run';
 import type { NodeView, Note, RunInfo } from '../state/run';
 import type { Chapter } from './chapter';
 import { withCommandDetails } from './commandDetails';
@@ -37,7 +38,14 @@ export function chaptersOf(notes: readonly Note[], run: StoryInput['run']): read
   });
   const typed = run.config?.lab ? [] : terminalChapters(notes, scripted); // in the lab, the screen is the record
   const growth = growthChapters(notes);
-  const merged = [...typed, ...withCommandDetails(withVersionChanges(chapters), notes), ...growth]
+  const merged = [
+    ...typed,
+    ...withCommandDetails(withVersionChanges(chapters), notes),
+    ...growth,
+    ...appChapters(notes),
+  ]
+    // A job's lost writes are orders, which have their own chapter, or entries of a cache.
+    .filter(({ summary }) => summary.type !== 'lost' || !hasJob(run.config))
     .filter((chapter) => !isCoveredByGrowth(growth, chapter) && !isStepOfScaleIn(chapter, notes))
     .filter((chapter) => !isSettingUpkeep(chapter, notes) && !isPartOfSetting(chapter, notes))
     .map((chapter) => withUnsavedAof(chapter, notes))

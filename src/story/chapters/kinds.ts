@@ -31,6 +31,7 @@ export const chapterTraits: Readonly<Record<SummaryType, ChapterTraits>> = {
   repointed: { tone: 'agreed', weight: 'action' },
   condition: { tone: 'suspected' },
   traffic: { tone: 'quiet', weight: 'action' },
+  app: { tone: 'failed' },
   strain: { tone: 'failed' },
   growth: { tone: 'ink' },
   remedy: { tone: 'asking', weight: 'action' },
@@ -101,6 +102,7 @@ const REPAIR_ACTIONS = new Set(['thawed', 'restarted', 'emptied']);
  */
 export function toneOfSummary(summary: ChapterSummary): Tone {
   if ('isError' in summary && summary.isError) return 'failed';
+  if (summary.type === 'app' && 'failed' in summary.event) return 'agreed';
   if (summary.type === 'loaded' && summary.deleted) return 'suspected';
   if (summary.type === 'lost' && summary.recovered && summary.writes === 0) return 'quiet';
   if (summary.type === 'growth' && summary.step === 'stopped') return 'failed';

@@ -22,10 +22,24 @@ interface LoadChapterInput {
  */
 const MERGE_WINDOW_US = 2_000_000;
 
+const NAMED_SETTINGS = [
+  'rate',
+  'keys',
+  'reads',
+  'distribution',
+  'readFrom',
+  'app',
+  'clientTimeout',
+  'clientRetry',
+  'clientDiscovery',
+  'cacheTtl',
+  'databaseRate',
+  'databaseTimeout',
+] as const;
+
 /** Whether a change of the workload has more than one setting, so that no sentence of its own fits it. */
 export const changesSeveralSettings = (note: NoteOf<'workloadChanged'>): boolean =>
-  [note.rate, note.keys, note.reads, note.distribution, note.readFrom].filter((each) => each !== undefined)
-    .length > 1;
+  NAMED_SETTINGS.filter((name) => note[name] !== undefined).length > 1;
 
 /** Compares a rate of requests with the one that held before the note. */
 export function rateChangeSince(

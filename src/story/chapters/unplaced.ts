@@ -19,10 +19,10 @@ export const notesWithoutChapter = {
   clientRefused: null,
   clientDisconnected: null,
   writeAcknowledged: null,
-  appFailing: null,
+  databaseRecovered: null,
+  appFailing: null, // app.ts tells these six
   appRecovered: null,
   databaseOverloaded: null,
-  databaseRecovered: null,
   ordersLost: null,
   ordersDoubled: null,
   ordersStopped: null,

@@ -1,6 +1,7 @@
 // The facts from which the sentence above the picture is composed, and what their finders get.
 import type { Loss } from '../../i18n/texts/story/situation';
 import type { LossReason } from '../../engine/survey/view';
+import type { AppNews, OrderNews } from '../../i18n/texts/story/app';
 import type { Faults, MissingData, StuckConnections } from '../../i18n/texts/story/facts';
 import type { KeyPlaces } from '../../i18n/texts/story/growth';
 import type { KeyNews, LostKeys } from '../../i18n/texts/story/key';
@@ -32,6 +33,10 @@ export interface SentenceOptions {
 export interface FactData {
   /** What the servers are doing. */
   readonly situation: CurrentSituation;
+  /** What the users of the workload's job see. */
+  readonly app: AppNews;
+  /** The orders that have gone wrong, the worst first. */
+  readonly orders: readonly [OrderNews, ...OrderNews[]];
   readonly command: CommandOutcome;
   /** What has come of an action that is neither a fault nor a plain command. */
   readonly action: Outcome;

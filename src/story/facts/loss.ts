@@ -10,6 +10,7 @@ import type { RunFacts } from '../state/facts';
 import { isAllWritable } from '../state/run';
 import type { Note } from '../state/run';
 import { findCurrentOutcome } from './actions/outcome';
+import { jobOf } from './app';
 import type { FactData, FactFinder } from './fact';
 
 /** Whether data was lost since the latest fault, and only repairs and commands on keys have followed. */
@@ -36,8 +37,11 @@ function reasonOf({ notes, run, lost, keysLost, earlierLoss }: RunFacts): FactDa
 /**
  * Finds what the latest incident has lost or put at risk. An older loss leads only in a comparison. Initial
  * keys of earlier incidents count beside lost writes, and where the situation would suggest that all is well.
+ * With a job, lost orders have a fact of their own, and lost entries of a cache are only misses.
  */
 export const findLoss: FactFinder<'loss'> = (facts, { isEnd, mode, keyView = null }) => {
+  const job = jobOf(facts);
+  if (job === 'cache') return null;
   const { reportsCost, reassures } = situationOf(facts);
   const cost = incidentCostOf(facts);
   const countsKeys =
@@ -45,6 +49,7 @@ export const findLoss: FactFinder<'loss'> = (facts, { isEnd, mode, keyView = nul
   const loss = {
     ...cost,
     ...(isEnd && cost.lost === 0 && { lost: facts.stillLost, earlierLoss: false }),
+    ...(job && { lost: 0 }),
     keysLost: countsKeys ? cost.keysLost : 0,
   };
   if (!hasLoss(loss)) return null;
@@ -62,6 +67,6 @@ export const findNoLoss: FactFinder<'noLoss'> = (facts) => {
   const { reportsCost, data } = situationOf(facts);
   // Data that a restarted master lacks does not count as lost while a replica or a disk has it.
   const mayLackData = 'lacksWrites' in data && (data.lacksWrites || data.keys === 0);
-  const isSafe = reportsCost && !mayLackData && isAllWritable(facts) && !hasLoss(cost);
+  const isSafe = reportsCost && !mayLackData && isAllWritable(facts) && !hasLoss(cost) && !jobOf(facts);
   return isSafe ? { data: cost, role: 'extra' } : null;
 };

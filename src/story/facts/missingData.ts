@@ -7,6 +7,7 @@ import { isPromotion } from '../state/facts';
 import type { RunFacts } from '../state/facts';
 import { isAllWritable, isUp } from '../state/run';
 import type { Note } from '../state/run';
+import { jobOf } from './app';
 import type { FactFinder } from './fact';
 
 /**
@@ -57,7 +58,7 @@ function findDeletionAtStart({ notes, nodes }: RunFacts): MissingData | null {
 /** Finds missing keys that the situation would otherwise deny. They lead if its headline would. */
 export const findMissingData: FactFinder<'missingData'> = (facts) => {
   const { reassures, reportsCost, data: situation } = situationOf(facts);
-  if (!reassures && !reportsCost) return null;
+  if ((!reassures && !reportsCost) || jobOf(facts) === 'cache') return null;
   const isExplained = facts.lost + facts.keysLost + facts.atRisk > 0 || situation.type === 'back';
   const cause =
     findStrandedKeys(facts) ??

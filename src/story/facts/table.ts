@@ -10,6 +10,7 @@ import { dataLossSinceLastFault } from '../situations/anyDeployment/nodes';
 import type { RunFacts } from '../state/facts';
 import { findBackgroundJob } from './actions/jobOutcome';
 import { findCurrentOutcome } from './actions/outcome';
+import { findAppResult, findAppTrouble, findHealthyApp, findOrders } from './app';
 import type { Fact, FactFinder, FactKind, Role, SentenceOptions } from './fact';
 import { findFollowedKey, findLostKeys } from './keys';
 import { findLoss, findNoLoss } from './loss';
@@ -83,6 +84,7 @@ const findKeyPlaces: FactFinder<'keyPlaces'> = (facts, { keyView, isScripted }) 
 type Row = { [K in FactKind]: readonly [kind: K, find: FactFinder<K>] }[FactKind];
 
 const rows: readonly Row[] = [
+  ['app', findAppTrouble],
   [
     'situation',
     situationIf((facts) => isUrgent(facts) && !(isRoutine(facts) && dataLossSinceLastFault(facts))),
@@ -91,10 +93,13 @@ const rows: readonly Row[] = [
   ['action', findAction],
   ['lostKeys', findLostKeys],
   ['followedKey', findFollowedKey],
+  ['orders', findOrders],
+  ['app', findAppResult],
   ['missingData', findMissingData],
   ['situation', situationIf((facts) => !isRoutine(facts))],
   ['loss', findLoss],
   ['step', findStep],
+  ['app', findHealthyApp],
   ['situation', situationIf(() => true)],
   ['stuckConnections', findStuckConnections],
   ['faults', findOtherFaults],

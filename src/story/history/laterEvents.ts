@@ -35,6 +35,8 @@ const EVENT_NOTE_TYPES: ReadonlySet<Note['type']> = new Set([
   'loaded',
   // Losses.
   'writeLost',
+  'ordersLost',
+  'ordersDoubled',
 ] as const);
 
 /**
@@ -65,10 +67,10 @@ export function hasEventAfter(
   facts: RunFacts,
   keyView: KeyView | null = null,
 ): boolean {
-  const { notes, nodes, lastOutageFrom = -1 } = facts;
+  const { notes, nodes, lastOutageFrom = -1, failedAt = -1 } = facts;
   return (
     (notes.findLast((note) => isProcessOrLinkLoss(note) || EVENT_NOTE_TYPES.has(note.type))?.n ?? -1) > n ||
-    lastOutageFrom > at ||
+    Math.max(lastOutageFrom, failedAt) > at ||
     (keyView !== null && keyRemovedAt(keyView) > at) ||
     nodes.some((node) => eventTimesOf(node, hasConnectionPool(facts.run.config)).some((time) => time > at))
   );

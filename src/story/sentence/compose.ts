@@ -1,6 +1,6 @@
 // Composes the sentence above the picture as data: one fact leads, and up to two follow as details. A loss is
 // always the lead or a detail. Pure.
-import type { Fact, Mode } from '../facts/fact';
+import type { Fact, FactData, Mode } from '../facts/fact';
 import type { RankedFact } from '../facts/table';
 
 export interface Composition {
@@ -14,13 +14,18 @@ const MAX_DETAILS = 2;
 export const isAboutLoss = (fact: Fact): boolean =>
   fact.kind === 'followedKey'
     ? 'lacked' in fact.data.news || ['lost', 'missed', 'undone'].includes(fact.data.news.type)
-    : ['loss', 'lostKeys', 'missingData'].includes(fact.kind);
+    : ['loss', 'lostKeys', 'missingData', 'orders'].includes(fact.kind);
 
 /** Returns how many lost or missing writes a fact about the user's keys names. */
 function writesNamedBy({ kind, data }: Fact): number {
   if (kind === 'lostKeys') return data.gone.length + data.older.length;
   return kind === 'followedKey' && ['lost', 'missed'].includes(data.news.type) ? 1 : 0;
 }
+
+/** Whether a situation of this type only repeats what the news of the application says about a server. */
+const repeatsAppNews = (news: FactData['app'], situation: string): boolean =>
+  news.type === 'leftBehind' ||
+  (news.type === 'spared' && news.dead !== null && ['unnoticed', 'silent', 'outage'].includes(situation));
 
 /** Whether a detail adds something to the other facts of the sentence. */
 function addsTo(others: readonly Fact[], { kind, data, role }: RankedFact): boolean {
@@ -31,8 +36,10 @@ function addsTo(others: readonly Fact[], { kind, data, role }: RankedFact): bool
   if (kind === 'noLoss') return others.length === 1 && lead?.kind === 'situation';
   if (kind === 'loss')
     return !others.some((fact) => writesNamedBy(fact) === data.lost + data.atRisk + data.keysLost);
-  // The result of an incident is what a loss came of.
-  if (kind === 'situation' && lead && isAboutLoss(lead) && data.phase === 'outcome')
+  if (kind === 'situation' && lead?.kind === 'app' && repeatsAppNews(lead.data, data.data.type)) return false;
+  // The result of an incident is what a loss, or the application's recovery, came of.
+  const isResult = lead && (isAboutLoss(lead) || (lead.kind === 'app' && lead.data.type === 'recovered'));
+  if (kind === 'situation' && isResult && data.phase === 'outcome')
     return data.reassures !== 'headline' && !('overlaps' in data.data);
   return role !== 'lead';
 }
@@ -51,7 +58,7 @@ export function compose(facts: readonly RankedFact[], mode: Mode): Composition {
   const details = told.slice(1);
   while (details.length > MAX_DETAILS)
     details.splice(
-      details.findLastIndex(({ kind }) => kind !== 'loss'),
+      details.findLastIndex(({ kind }) => kind !== 'loss' && kind !== 'orders'),
       1,
     );
   return { lead, details };

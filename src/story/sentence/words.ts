@@ -1,5 +1,6 @@
 // Puts each kind of fact into words, and gives it its subject and tone. Pure.
 import type { Catalogue, HeadlineText } from '../../i18n';
+import { sentences } from '../../i18n/formatting/sentences';
 import type { KeyHeadlineText } from '../../i18n/texts/story/key';
 import { describeCommandOutcome } from '../answer/commandSentence';
 import { valueFormatterFor } from '../commands/text';
@@ -31,8 +32,24 @@ const trouble = (text: HeadlineText, nodes: readonly string[]): FactWords => ({
   tone: 'failed',
 });
 
+const appTones: Partial<Record<FactData['app']['type'], Headline['tone']>> = {
+  failing: 'failed',
+  leftBehind: 'failed',
+  waiting: 'suspected',
+  recovered: 'agreed',
+};
+
 const describers: { readonly [K in FactKind]: Describer<K> } = {
   situation: (situation, _, words) => describeSituation(situation, words),
+  app(news, _, words) {
+    const node = news.type === 'leftBehind' ? news.node : news.type === 'spared' ? news.dead : null;
+    return { ...words.app.news(news), subject: nodesSubject(node), tone: appTones[news.type] ?? 'ink' };
+  },
+  orders([first, ...others], _, words) {
+    const { headline, line } = words.app.orders(first);
+    const more = others.map((news) => `${words.app.orders(news).headline}.`).join(' ');
+    return { ...trouble({ headline, line: more || line }, []), aside: sentences(`${headline}.`, more) };
+  },
   command: describeCommandOutcome,
   action: describeOutcome,
   lostKeys: (keys, _, words) => trouble(words.key.lostKeys(keys), keys.masters),

@@ -43,15 +43,15 @@ function demandOn(
 
 /**
  * Returns each master's estimated requests a second and its capacity, the master closest to overload first.
- * Empty without traffic, and where the keys are too few or too unevenly used for an estimate.
+ * Empty without traffic, with a job, and where the keys are too few or too unevenly used for an estimate.
  */
 export function demandOnMasters(servers: readonly ServerView[], workload: WorkloadSettings): MasterDemand[] {
-  const { rate = 0, keys = 0, distribution } = workload;
+  const { rate = 0, keys = 0, distribution, app = 'none' } = workload;
   const masters = servers.filter(({ slots }) => slots.length > 0);
   const isEven =
     (distribution === 'uniform' || distribution === 'hot') && keys >= MIN_KEYS_PER_MASTER * masters.length;
   const isKnown = masters.every((node) => isUp(node) && node.commandTime > 0 && node.commandTime <= SECOND);
-  if (rate < 1 || !isKnown || (masters.length > 1 && !isEven)) return [];
+  if (rate < 1 || app !== 'none' || !isKnown || (masters.length > 1 && !isEven)) return [];
   return masters
     .map((master) => demandOn(master, servers, workload))
     .toSorted((a, b) => b.share / b.capacity - a.share / a.capacity);

@@ -7,6 +7,8 @@ import type { AbsenceReason, Cost, CutLine } from '../../i18n';
 import type { FailoverCost } from '../../i18n/texts/story/situation';
 import { failoverProgressOf, redirectOnScreen } from '../../runs/timeline/failoverRedirect';
 import type { RedirectNote } from '../../runs/timeline/failoverRedirect';
+import { appMetricsOf } from './app';
+import type { AppMetrics } from './app';
 import { createCutTest } from './cuts';
 import { isAllServed, isAllWritable } from './run';
 import type { NodeView, Note, SentinelView, ServerView, RunInfo, RunView, Totals } from './run';
@@ -45,6 +47,7 @@ export function workloadSettingsOf(clients: readonly ClientView[]): WorkloadSett
 }
 
 type RunMetrics = WorkloadSettings &
+  AppMetrics &
   Omit<Cost, 'ongoing'> &
   Pick<Totals, 'outageFrom' | 'lastOutageFrom' | 'unexplained'> & {
     /**
@@ -75,6 +78,7 @@ export const haveOnlyWritesFailed = ({ unserved, unreadable }: Totals): boolean 
 /** Extracts what sentences need from the run's counters and clients, which change all the time. */
 export const runMetricsOf = (totals: Totals, clients: readonly ClientView[]): RunMetrics => ({
   ...workloadSettingsOf(clients),
+  ...appMetricsOf(clients),
   writesTo: commonMaster(clients),
   unserved: toWholeMs(totals.unservedInIncident),
   isWritesOnly: haveOnlyWritesFailed(totals),

@@ -77,6 +77,10 @@ export const isAllServed = ({ ring }: Pick<RunView, 'ring'>): boolean =>
 export const hasConnectionPool = (config: RunInfo['config'] | null | undefined): boolean =>
   (config?.connections ?? 0) > 0;
 
+/** Whether the workload has a job, so that results are told in the application's words. */
+export const hasJob = (config: RunInfo['config'] | null | undefined): boolean =>
+  (config?.app ?? 'none') !== 'none';
+
 /** Whether the world is set up to show memory use: values are padded, and a server has a memory limit. */
 export const isAboutMemory = (config: RunInfo['config'], servers: readonly ServerView[]): boolean =>
   config['value-size'] > 0 && servers.some(({ maxmemory }) => maxmemory > 0);

@@ -362,11 +362,11 @@ export function resetDirector(director: Director, now: number): void {
 }
 
 /**
- * Turns real-time playback on while the workload has a connection pool, so that its queues can be watched. A
- * pool can be added or removed during a run.
+ * Turns real-time playback on while the workload has a connection pool or a job, so that its queues can be
+ * watched. Both can be added or removed during a run.
  */
-export function setRealTimeForPool(director: Director, hasPool: boolean): void {
-  if (director.isRealTime === hasPool) return;
-  director.isRealTime = hasPool;
-  director.idlePace = hasPool ? LAB_PACE : CALM_PACE;
+export function setRealTime(director: Director, isRealTime: boolean): void {
+  if (director.isRealTime === isRealTime) return;
+  director.isRealTime = isRealTime;
+  director.idlePace = isRealTime ? LAB_PACE : CALM_PACE;
 }

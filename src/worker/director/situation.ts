@@ -56,8 +56,20 @@ const urgency: Readonly<Record<Situation['waiting'], number>> = {
 
 type SituationSurvey = Pick<Survey, 'outlook' | 'nodes' | 'isSettling'> & {
   readonly sentinels?: Survey['sentinels'];
+  readonly clients?: Survey['clients'];
   readonly operating?: boolean;
 };
+
+/**
+ * Whether the application is on its way into trouble or out of it: requests wait, the database's queue grows
+ * towards its timeout or drains, or failures have just ceased. A lasting overload is no wait.
+ */
+function isAppSettling({ app, workload }: Survey['clients'][number]): boolean {
+  if (!app || !workload?.rate) return false;
+  const isFailing = app.failing?.isOver === false;
+  if (app.waiting > 0 || (isFailing && app.recent.failed === 0)) return true;
+  return app.job === 'cache' && (isFailing ? workload.rate < workload.databaseRate : app.database.load > 1);
+}
 
 /** The pace (virtual seconds per wall second) while thousands of slots move key by key on slowed servers. */
 export const KEY_BY_KEY_PACE = 40;
@@ -84,7 +96,8 @@ export function situationOf(
   const pace = conversionPace(survey);
   if (pace !== null) return { waiting: 'operation', pace };
   const wait = deployment === 'cluster' ? clusterWait(survey) : nonClusterWait(survey);
-  return wait.waiting === 'nothing' && survey.isSettling ? { waiting: 'load' } : wait;
+  const isSettling = survey.isSettling === true || survey.clients?.some(isAppSettling);
+  return wait.waiting === 'nothing' && isSettling ? { waiting: 'load' } : wait;
 }
 
 function clusterWait(survey: SituationSurvey): Situation {

@@ -140,13 +140,13 @@ export const noteWeights: Readonly<
   slotTableUpdated: { hold: 0, maxShown: MAX_SHOWN_REPEATS },
   foundMaster: { hold: 600, from: 0.05, maxShown: FIRST_ONLY },
   staleRead: { hold: 2400, from: 0.02, maxShown: FIRST_ONLY },
-  appFailing: { hold: 0 },
-  appRecovered: { hold: 0 },
-  databaseOverloaded: { hold: 0 },
+  appFailing: { hold: 900, from: 0.2, isTurningPoint: true },
+  appRecovered: { hold: 900, from: 0.2, isTurningPoint: true },
+  databaseOverloaded: { hold: 700, from: 0.2, isTurningPoint: true },
   databaseRecovered: { hold: 0 },
-  ordersLost: { hold: 0 },
-  ordersDoubled: { hold: 0 },
-  ordersStopped: { hold: 0 },
+  ordersLost: { hold: 1600, from: 0.1, isTurningPoint: true },
+  ordersDoubled: { hold: 1600, from: 0.1, isTurningPoint: true },
+  ordersStopped: { hold: 900, from: 0.2, isTurningPoint: true },
   writeAcknowledged: { hold: 0, maxShown: NEVER }, // the counter shows it
   replicasCounted: { hold: 0, maxShown: NEVER }, // the reply says it
   operatorSaid: { hold: 0, maxShown: NEVER }, // it is shown in the terminal

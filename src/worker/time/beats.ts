@@ -80,6 +80,14 @@ function delayAfter(note: Note, isStep: boolean, { awaitsReply, isScripted }: Cl
       return isScripted ? 2 * NEWS_US : null;
     case '+switch-master':
       return 2 * FAULT_US;
+    // The share of requests that fail is that of the last second.
+    case 'appFailing':
+      return 1.5 * FAULT_US;
+    case 'appRecovered':
+    case 'ordersLost':
+    case 'ordersDoubled':
+    case 'ordersStopped':
+      return NEWS_US / 10;
     case 'conversionStep':
       return note.step === 'joining' ? FAULT_US : null;
     default:

@@ -14,7 +14,7 @@ import {
 } from './pendingReplies';
 import type { PendingReplies } from './pendingReplies';
 import {
-  setRealTimeForPool,
+  setRealTime,
   onDirectorNote,
   isTimeStopped,
   updateSituation,
@@ -54,8 +54,11 @@ interface ClockOptions {
   readonly wall: WallTimeBudget;
 }
 
+/** Whether requests may queue up in a connection pool or in the application, which is watched in real time. */
+const hasQueues = ({ connections, app }: OpenMessage['config']): boolean => connections > 0 || app !== 'none';
+
 export function createClock(opening: OpenMessage, { create, wall }: ClockOptions): PlaybackClock {
-  const isRealTime = opening.config.connections > 0;
+  const isRealTime = hasQueues(opening.config);
   const director = createDirector(
     detectionTimeoutMsOf(opening.config),
     isRealTime || opening.config.lab ? LAB_PACE : undefined,
@@ -247,7 +250,7 @@ function playSlice(clock: PlaybackClock, elapsedMs: number): boolean {
   const now = nowOf(clock);
   const last = now > playback.pauseAt ? Infinity : playback.pauseAt;
   const config = sides[0]?.player.simulation.config;
-  setRealTimeForPool(director, (config?.connections ?? 0) > 0);
+  setRealTime(director, config !== undefined && hasQueues(config));
   if (config?.atStart?.deployment) director.nodeTimeoutMs = detectionTimeoutMsOf(config);
   followCountdowns(clock);
   if (playback.directed)

@@ -17,6 +17,7 @@ import { growthClauses } from '../growth';
 import { firstFalse, processOf, serverOf } from '../headlines/truth';
 import type { Clauses } from '../headlines/truth';
 import { hasData } from '../initialKeys/truth';
+import { appChapterClaim } from '../app';
 import { loadChapterClaims } from '../load/chapters';
 import { actionClaims } from './actions';
 import { clusterClaims, isCandidate, isRedisCliAtWork } from './cluster';
@@ -84,6 +85,7 @@ const claims: Claims = {
   ...clusterClaims,
   ...sentinelClaims,
   ...loadChapterClaims,
+  app: appChapterClaim,
   condition,
   growth: growthClauses,
   keysLost,

@@ -32,6 +32,14 @@ function waitsForMaster(name: string, truth: Truth): boolean {
   return link !== undefined && link.waitingSince > 0;
 }
 
+/** Whether a replica receives a full copy and, if the wording has a percentage, has read that share of it. */
+function hasCopied({ name, figure }: WordingValues, truth: Truth): boolean {
+  const transfer = truth.server(name).master?.transfer;
+  return (
+    !!transfer && (Number.isNaN(figure) || Math.abs((100 * transfer.read) / transfer.bytes - figure) <= 1)
+  );
+}
+
 const claims: readonly (readonly [wording: RegExp, holds: (said: WordingValues, truth: Truth) => boolean])[] =
   [
     [
@@ -69,6 +77,7 @@ const claims: readonly (readonly [wording: RegExp, holds: (said: WordingValues, 
         truth.process(name).kind === 'sentinel' ? !truth.group(name) : truth.masterOf(name) === null,
     ],
     [/ · suspected$/, ({ name }, truth) => truth.nodeNames.some((by) => heldDown(by, truth).includes(name))],
+    [/^full copy(?:: \d+\s%)?$/, hasCopied],
     [/^loading$|^로딩 중$/, ({ name }, truth) => truth.server(name).persistence.loading !== null],
     [/^unaware$|^페일오버 미감지$/, ({ name }, truth) => truth.slots(name).length > 0],
     [

@@ -6,6 +6,7 @@ import type { Course } from './course';
 import type { NoteContext } from '../../../engine/record';
 import type { ReplicaChoice, UnfitReplica } from '../../../engine/record';
 import type { ExitActivity, LossReason, PastCondition } from '../../../engine/survey/view';
+import type { AppSummary } from './app';
 import type { GrowthSummary } from './growth';
 import type { LoadSummary } from './load';
 import type { MigrationSummary } from './migration';
@@ -95,6 +96,7 @@ export type ChapterSummary =
     }
   | GrowthSummary
   | LoadSummary
+  | AppSummary
   // Failover by vote
   | {
       readonly type: 'suspected';

@@ -1,9 +1,27 @@
 // The shape of a language's texts for the verdict on a mitigation. They load with the comparison.
 
-export type MitigationKind = 'minReplicas' | 'maxLag' | 'appendOnly' | 'fsyncAlways' | 'shorterTimeout';
+export type MitigationKind =
+  | 'minReplicas'
+  | 'maxLag'
+  | 'appendOnly'
+  | 'fsyncAlways'
+  | 'shorterTimeout'
+  | 'followMaster'
+  | 'noRetry'
+  | 'longerTimeout'
+  | 'lessTraffic';
 
 /** What a run has cost its clients. `unserved` is in µs, and the others are counts. */
-export type CostMetric = 'lost' | 'keysLost' | 'atRisk' | 'unserved' | 'errors';
+export type CostMetric =
+  | 'lost'
+  | 'keysLost'
+  | 'atRisk'
+  | 'unserved'
+  | 'errors'
+  | 'pagesFailed'
+  | 'ordersFailed'
+  | 'ordersLost'
+  | 'ordersDoubled';
 
 /** A metric in the user's run (`before`), and in its replay with the mitigation (`after`). */
 export interface MetricChange {
@@ -18,7 +36,7 @@ export interface MetricChange {
 
 export interface MitigationVerdict {
   readonly kind: MitigationKind;
-  /** Whether the replay lost less data or, for a shorter timeout, had less time without service. */
+  /** Whether the replay lost less data or, for a shorter timeout, had less time without service. With a job: whether its users were better off. */
   readonly hasHelped: boolean;
   /** The metrics that got better. Empty unless it has helped. */
   readonly saved: readonly MetricChange[];

@@ -4,6 +4,7 @@ import { useCallback, useMemo } from 'react';
 import type { ReactNode } from 'react';
 import type { Catalogue } from '../../../i18n';
 import { terminalErrorCount } from '../../../story/chapters/errorReplies';
+import { appViewOf } from '../../../story/state/app';
 import {
   doOutagesDiffer,
   haveOnlyWritesFailed,
@@ -16,6 +17,7 @@ import { LiveText } from '../../ui/LiveText';
 import { useRunLive, useRunState, useRunStores } from '../../ui/runStores';
 import { useHasRealClients } from '../../ui/runStatus';
 import { useWords } from '../../ui/words';
+import { AppCounters } from './AppCounters';
 
 export type Metric =
   | 'requests'
@@ -130,8 +132,9 @@ function WritesCounter({ fate }: { readonly fate: 'atRisk' | 'lost' }) {
 }
 
 /** Whether a counter has reached a minute or six digits, and so needs a smaller font. */
-const hasLongValue = ({ unserved, unreadable, errors, writesLost, writesAtRisk }: Totals): boolean =>
-  Math.max(unserved, unreadable) >= 59_900_000 || Math.max(errors, writesLost, writesAtRisk) >= 100_000;
+const hasLongValue = ({ unserved, unreadable, errors, writesLost, writesAtRisk, app }: Totals): boolean =>
+  Math.max(unserved, unreadable) >= 59_900_000 ||
+  Math.max(errors, writesLost, writesAtRisk, app?.failed ?? 0) >= 100_000;
 
 /**
  * Whether to show the error counter: once there is a workload or an error. Without a workload no client sees
@@ -172,8 +175,16 @@ function useIsHiddenZero(count: (totals: Totals) => number): boolean {
 export function useHasCounted(): boolean {
   const terminalErrors = useTerminalErrors(useRunStores());
   return useRunLive(
-    ({ totals: { unserved, errors, writesLost, writesAtRisk, keysLost, keysEvicted } }) =>
-      toWholeMs(unserved) + errors + terminalErrors + writesLost + writesAtRisk + keysLost + keysEvicted > 0,
+    ({ totals: { unserved, errors, writesLost, writesAtRisk, keysLost, keysEvicted, app } }) =>
+      toWholeMs(unserved) +
+        errors +
+        terminalErrors +
+        writesLost +
+        writesAtRisk +
+        keysLost +
+        keysEvicted +
+        (app ? app.failed + app.ordersDoubled : 0) >
+      0,
   );
 }
 
@@ -200,15 +211,17 @@ export function Counters({ max = Infinity }: { readonly max?: number }) {
     atRisk: hasBothFates,
     unreadable: readsDiffer,
   };
-  const shown = new Set(byImportance.filter((of) => wanted[of]).slice(0, max));
+  const job = useRunLive(({ clients }) => appViewOf(clients)?.job);
+  const shown = new Set(job ? [] : byImportance.filter((of) => wanted[of]).slice(0, max));
   return (
     <dl
       className="counters"
-      data-four={readsDiffer || hasLostKeys || hasBothFates || shown.size > 3}
+      data-four={!job && (readsDiffer || hasLostKeys || hasBothFates || shown.size > 3)}
       data-long={hasLong}
       data-counted={useHasCounted()}
       aria-label={counters.name}
     >
+      {job && <AppCounters job={job} max={max} />}
       {shown.has('unserved') && (
         <Counter of="unserved">
           {readsDiffer || isWritesOnly ? counters.unwritable : counters.unserved}

@@ -13,7 +13,7 @@ import type { IncidentFacts } from '../../../offers/mitigation/mitigation';
 import { nextActions } from '../../../offers/suggestions/nextActions';
 import type { NextActionState, StoryButton } from '../../../offers/suggestions/nextActions';
 import { offerText } from '../../../offers/warnings/offerText';
-import { isAllWritable } from '../../../story/state/run';
+import { hasJob, isAllWritable } from '../../../story/state/run';
 import type { Catalogue } from '../../../i18n';
 import { controls, useStore } from '../../store';
 import { auditHistoryEntries } from '../../store/saving/auditHistory';
@@ -118,6 +118,8 @@ function suggestionOf(button: StoryButton, { context }: NextActionState, words: 
   }
 }
 
+const NO_COST = { lostInIncident: 0, unservedInIncident: 0, outageFrom: undefined, writesAtRisk: 0 };
+
 /** Returns the incident's cost for the choice of a mitigation, or undefined in a lesson's or an audit's run. */
 function useIncidentFacts(): IncidentFacts | undefined {
   const stores = useRunStores();
@@ -134,7 +136,12 @@ function useIncidentFacts(): IncidentFacts | undefined {
         : undefined,
     ),
   );
-  return cost && { ...cost, past: controls.pastActions(stores) };
+  // The outage of a client with a fixed address has no end to wait for.
+  const isFixed = useRunState(
+    ({ run }) => hasJob(run?.config) && run?.config['client-discovery'] === 'fixed',
+  );
+  const known = cost ?? (isOwnRun && isFixed && !isServed ? NO_COST : undefined);
+  return known && { ...known, past: controls.pastActions(stores) };
 }
 
 function useStoryButtons(state: NextActionState): readonly StoryButton[] {

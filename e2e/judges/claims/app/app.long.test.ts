@@ -1,0 +1,120 @@
+// The runs that the topics about the application tell. Their judges check every screen; the last one is read here.
+import { expect, test } from 'vitest';
+import { catalogue as en } from '../../../../src/i18n/en';
+import { catalogue as ko } from '../../../../src/i18n/ko';
+import { mitigation as verdicts } from '../../../../src/i18n/en/mitigation';
+import { offerContextOf } from '../../../../src/offers/actions/context';
+import { chooseMitigation } from '../../../../src/offers/mitigation/mitigation';
+import { mitigatedRun } from '../../../../src/offers/mitigation/mitigationReplay';
+import { mitigationVerdict } from '../../../../src/offers/mitigation/mitigationVerdict';
+import { configAtStart } from '../../../../src/engine/config';
+import type { Instant } from '../../../../src/engine';
+import { chapterText } from '../../../../src/story/chapters/text';
+import { sentenceOf } from '../../../../src/story/sentence';
+import { runForClaims } from '../../runs/randomRun';
+import { replay } from '../../runs/replay';
+import type { Screen } from '../../runs/screens';
+import { checkClaims } from '../checkClaims';
+import { chapterJudge, chaptersOn } from '../chapters';
+import type { ClaimJudge } from '../claim';
+import { runOf } from '../judged';
+import { appJudge } from '.';
+
+const cache = 'app=cache rate=200 preload=1000 client-retry=no save="" seed=7\nrun until=2s';
+const killed = [`standalone ${cache}`, 'kill n1', 'run for=5s'];
+const back = [...killed, 'restart n1', 'run for=6s'];
+const shop = (more: string) =>
+  `sentinel replicas=1 down-after-milliseconds=3000 app=orders ${more} seed=7\nrun until=12.5s`;
+const unanswered = ['cut n1 -> w1', 'run for=1s', 'kill n1', 'run for=12s'];
+const fixed = [shop('rate=20 client-discovery=fixed'), 'kill n1', 'run for=8s', 'restart n1', 'run for=20s'];
+const failedOver = [shop('rate=20'), 'kill n1', 'run for=10s'];
+const doubled = [shop('rate=1 client-timeout=10s'), ...unanswered];
+const cluster = `cluster masters=3 replicas=1 cluster-node-timeout=3000 ${cache}`;
+
+function lastScreenOf(lines: readonly string[], judges: readonly ClaimJudge[]): Screen {
+  let last: Screen | undefined;
+  const reader: ClaimJudge = { ...appJudge, statements: (screen) => ((last = screen), []) };
+  expect(checkClaims(runOf(lines.join('\n')), [...judges, reader])).toEqual([]);
+  return last as Screen;
+}
+
+test.each<[string, string[]]>([
+  ['Your site works / ', [`standalone ${cache}`]],
+  ['Your site is down / Reads that fail at Redis overload the database. n1 is dead', killed],
+  [
+    'Redis is back, but your site is still down / The database answers too late, so nothing refills the empty cache.',
+    back,
+  ],
+  ['/ The database can keep up now', [...back, 'workload rate=80', 'run for=2s']],
+  ['Pages load again / ', [...back, 'workload rate=80', 'run for=12s']],
+  ['Pages fail / Too many reads miss', [`standalone ${cache}`, 'workload rate=400 keys=2000', 'run for=5s']],
+  [
+    '/ Redis refuses to refill the cache',
+    [`standalone cache-ttl=5s ${cache}`, 'node n1 CONFIG SET min-replicas-to-write 1', 'run for=8s'],
+  ],
+  [
+    'n1 is dead, but pages still load / A third of the reads go to the database.',
+    [cluster, 'kill n1', 'run for=2s'],
+  ],
+  ['You turned retries on / ', [`standalone ${cache}`, 'workload client-retry=yes', 'run for=1s']],
+  ['Your app takes orders / ', [`standalone ${cache}`, 'workload app=orders', 'run for=1s']],
+  ['Orders fail / ', [shop('rate=20'), 'kill n1', 'run for=3s']],
+  ['Orders wait for Redis / ', [shop('rate=20 client-timeout=10s'), 'kill n1', 'run for=2s']],
+  ['Orders go through again / ', failedOver],
+  [
+    'The failover worked, but your app did not follow / It keeps n1’s address, and n1 is a replica now.',
+    fixed,
+  ],
+  ['Order 14 was placed twice / Its OK never arrived, so your app sent it again.', doubled],
+  ['Order 14 failed, but was placed / ', [shop('rate=1 client-timeout=10s client-retry=no'), ...unanswered]],
+  [
+    'orders are lost / Redis confirmed them',
+    [shop('rate=20 save=""'), 'cut n1 | n2', 'run for=1s', 'kill n1', 'run for=10s'],
+  ],
+])('%s', (expected, lines) => {
+  const screen = lastScreenOf(lines, [appJudge, chapterJudge]);
+  const story = chaptersOn(screen)
+    .map((chapter) => chapterText(chapter, en).title)
+    .join('\n');
+  const { headline, line } = sentenceOf(screen.look, en, { mode: 'playground' });
+  expect(`${headline} / ${line}`).toContain(expected);
+  expect(story).not.toMatch(/writes? (?:is|are|was|were) lost/);
+  expect(JSON.stringify(sentenceOf(screen.look, ko, { mode: 'playground' }).line)).not.toMatch(
+    /undefined|NaN/,
+  );
+});
+
+test.each<[string, string[], RegExp]>([
+  ['lessTraffic', back, /^It helped: 0 pages failed instead of/],
+  ['followMaster', fixed, /^It helped: \d+ orders failed instead of/],
+  ['longerTimeout', failedOver, /^It helped: 0 orders failed instead of/],
+  ['noRetry', doubled, /^It helped: 0 orders placed twice instead of 1\./],
+])('the remedy %s is judged in the application’s words', (kind, lines, answer) => {
+  const { look, run } = lastScreenOf(lines, []);
+  const context = offerContextOf({ ...look, nodes: [...look.nodes, ...look.sentinels] });
+  const mitigation = chooseMitigation(context, look.notes, { ...run.simulation.survey().totals, past: [] });
+  expect(mitigation?.kind).toBe(kind);
+  if (!mitigation) return;
+  const own = { config: configAtStart(run.simulation.config), timeline: run.timeline };
+  function resultOf({ config, timeline }: typeof own, end: number) {
+    const played = replay({
+      config,
+      seed: 7,
+      timeline: timeline.filter(({ at }) => at <= end),
+      end: end as Instant,
+    });
+    while (played.step(Infinity));
+    return played.simulation.survey();
+  }
+  const { until } = mitigation;
+  const verdict = mitigationVerdict(
+    mitigation,
+    resultOf(own, until),
+    resultOf(mitigatedRun(own, mitigation), until),
+  );
+  expect(verdicts.answer(verdict)).toMatch(answer);
+});
+
+test.each([1, 2, 3, 4, 5, 6, 7, 8])('random run %i with a job', (seed) => {
+  expect(checkClaims(runForClaims(seed, 'app'), [appJudge])).toEqual([]);
+});

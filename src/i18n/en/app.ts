@@ -1,0 +1,128 @@
+// The application in English: what its users see, what became of its orders, and its settings.
+import type { AppNews, AppSummary, AppTexts, OrderNews, OverloadCause } from '../texts/story/app';
+import type { HeadlineText } from '../texts/story/situation';
+import { count, length, number } from './format';
+import type { RoleNoun } from './roleNoun';
+
+const causes: Readonly<Record<OverloadCause, string>> = {
+  noReads: 'Reads that fail at Redis overload the database.',
+  noWrites: 'Redis refuses to refill the cache, so the database is overloaded.',
+  empty: 'The database answers too late, so nothing refills the empty cache.',
+  misses: 'Too many reads miss, and the database answers too late to refill the cache.',
+  backlog: 'The database can keep up now, but first has to work off its queue.',
+};
+
+const shares = { all: 'All', half: 'Half of the', third: 'A third of the', some: 'Some' } as const;
+
+function news(of: AppNews): HeadlineText {
+  const isCache = of.job === 'cache';
+  const noun = isCache ? 'page' : 'order';
+  switch (of.type) {
+    case 'healthy':
+      return isCache
+        ? { headline: 'Your site works', line: 'Your app asks Redis first, and the database after a miss.' }
+        : {
+            headline: 'Your app takes orders',
+            line: 'It adds each to a list in Redis, and waits for the OK.',
+          };
+    case 'waiting':
+      return { headline: `${isCache ? 'Pages' : 'Orders'} wait for Redis`, line: '' };
+    case 'unharmed':
+      return { headline: `No ${noun} failed`, line: '' };
+    case 'atLimit':
+      return { headline: 'Your app takes no more orders', line: 'The simulation has reached its limit.' };
+    case 'spared':
+      return {
+        headline: of.dead ? `${of.dead} is dead, but pages still load` : 'Pages still load',
+        line: `${shares[of.share]} reads go to the database${of.isTooMuch ? ', which falls behind' : ''}.`,
+      };
+    case 'failing': {
+      if (!isCache) return { headline: of.isDown ? 'Orders fail' : 'Some orders fail', line: '' };
+      const still = of.isDown ? 'your site is still down' : 'pages still fail';
+      return {
+        headline: of.isBack ? `Redis is back, but ${still}` : of.isDown ? 'Your site is down' : 'Pages fail',
+        line: of.cause ? causes[of.cause] : 'The database is overloaded.',
+      };
+    }
+    case 'leftBehind':
+      return {
+        headline: 'The failover worked, but your app did not follow',
+        line: `It keeps ${of.node}’s address${of.state ? `, and ${of.node} is ${of.state === 'dead' ? 'dead' : 'a replica now'}` : ''}.`,
+      };
+    case 'recovered':
+      return {
+        headline: isCache ? 'Pages load again' : 'Orders go through again',
+        line: `${count(of.failed, noun, `${noun}s`)} failed${of.lasted > 0 ? ` in ${length(of.lasted)}` : ''}.`,
+      };
+  }
+}
+
+function orders({ fate, count: n, latest }: OrderNews): HeadlineText {
+  const [who, is, was, it, its] =
+    n === 1
+      ? [`Order ${latest}`, 'is', 'was', 'it', 'Its OK']
+      : [`${number(n)} orders`, 'are', 'were', 'them', 'Their OKs'];
+  return {
+    lost: { headline: `${who} ${is} lost`, line: `Redis confirmed ${it}, but no server has ${it} now.` },
+    doubled: {
+      headline: `${who} ${was} placed twice`,
+      line: `${its} never arrived, so your app sent ${it} again.`,
+    },
+    placedAnyway: {
+      headline: `${who} failed, but ${was} placed`,
+      line: `${its} never arrived, but Redis has ${it}.`,
+    },
+  }[fate];
+}
+
+function chapter(event: AppSummary['event']): HeadlineText {
+  if ('fate' in event) return orders(event);
+  if (event.type === 'recovered' || event.type === 'atLimit') return news(event);
+  if (event.type === 'overloaded')
+    return {
+      headline: 'The database is overloaded',
+      line: 'It gets more queries than it can answer in time.',
+    };
+  return event.job === 'cache'
+    ? {
+        headline: 'Pages begin to fail',
+        line: 'Your app gives up on the database, and so has nothing to cache.',
+      }
+    : { headline: 'Orders begin to fail', line: '' };
+}
+
+const counter = (noun: string, what: string) => (n: number) => `${noun}${n === 1 ? '' : 's'} ${what}`;
+
+export const appChapter = {
+  title: ({ event }: AppSummary) => chapter(event).headline,
+  line: ({ event }: AppSummary) => chapter(event).line,
+};
+
+export const app = (roleNoun: RoleNoun): AppTexts => ({
+  news,
+  orders,
+  changes: (note) =>
+    [
+      note.app &&
+        {
+          none: 'stopped the app',
+          cache: 'made the app use Redis as a cache',
+          orders: 'made the app take orders',
+        }[note.app],
+      note.clientTimeout && `set the client’s timeout to ${length(note.clientTimeout)}`,
+      note.clientRetry !== undefined && `turned retries ${note.clientRetry ? 'on' : 'off'}`,
+      note.clientDiscovery &&
+        `made the client ${note.clientDiscovery === 'fixed' ? 'keep its address' : `follow a new ${roleNoun.master}`}`,
+      note.cacheTtl && `set the cache’s TTL to ${length(note.cacheTtl)}`,
+      note.databaseRate && `set the database to ${count(note.databaseRate, 'query', 'queries')} a second`,
+      note.databaseTimeout && `set the database’s timeout to ${length(note.databaseTimeout)}`,
+    ].filter((phrase) => typeof phrase === 'string'),
+  counters: {
+    pagesFailed: counter('page', 'failed'),
+    ordersFailed: counter('order', 'failed'),
+    ordersLost: counter('order', 'lost'),
+    ordersDoubled: counter('order', 'doubled'),
+    databaseLoad: 'database load',
+    unserved: 'Redis outage',
+  },
+});

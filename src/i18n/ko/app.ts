@@ -1,0 +1,131 @@
+// The application in Korean: what its users see, what became of its orders, and its settings.
+import { josa } from '../formatting/josa';
+import type { AppNews, AppSummary, AppTexts, OrderNews, OverloadCause } from '../texts/story/app';
+import type { HeadlineText } from '../texts/story/situation';
+import { length, number } from './format';
+import type { RoleNoun } from './roleNoun';
+
+const causes: Readonly<Record<OverloadCause, string>> = {
+  noReads: 'Redis에서 실패한 읽기가 몰려 데이터베이스가 과부하 상태입니다.',
+  noWrites: 'Redis가 쓰기를 받지 않아 캐시를 못 채우고, 데이터베이스는 과부하 상태입니다.',
+  empty: '데이터베이스 응답이 너무 늦어 빈 캐시를 다시 채우지 못합니다.',
+  misses: '캐시 미스가 너무 많고, 데이터베이스 응답이 늦어 캐시를 채우지 못합니다.',
+  backlog: '이제 데이터베이스가 감당할 수 있지만, 밀린 쿼리부터 처리해야 합니다.',
+};
+
+const shares = {
+  all: '모든 읽기가',
+  half: '읽기의 절반이',
+  third: '읽기의 3분의 1이',
+  some: '일부 읽기가',
+} as const;
+
+function news(of: AppNews): HeadlineText {
+  const isCache = of.job === 'cache';
+  const noun = isCache ? '페이지 요청' : '주문';
+  switch (of.type) {
+    case 'healthy':
+      return isCache
+        ? {
+            headline: '사이트가 정상입니다',
+            line: '앱은 Redis를 먼저 읽고, 값이 없으면 데이터베이스를 조회합니다.',
+          }
+        : {
+            headline: '앱이 주문을 받고 있습니다',
+            line: '주문마다 Redis 리스트에 추가하고 OK 응답을 기다립니다.',
+          };
+    case 'waiting':
+      return { headline: `${noun}이 Redis의 응답을 기다립니다`, line: '' };
+    case 'unharmed':
+      return { headline: `실패한 ${noun}은 없습니다`, line: '' };
+    case 'atLimit':
+      return { headline: '앱이 주문을 더 받지 않습니다', line: '시뮬레이션의 한도에 이르렀습니다.' };
+    case 'spared':
+      return {
+        headline: `${of.dead ? `${josa(of.dead, '이/가')} 죽었지만 ` : ''}페이지는 아직 열립니다`,
+        line: `${shares[of.share]} 데이터베이스로 ${of.isTooMuch ? '몰려 쿼리가 밀립니다' : '갑니다'}.`,
+      };
+    case 'failing': {
+      if (!isCache) return { headline: `${of.isDown ? '' : '일부 '}주문이 실패합니다`, line: '' };
+      const still = of.isDown ? '사이트는 여전히 멈춰 있습니다' : '페이지 요청은 여전히 실패합니다';
+      const now = of.isDown ? '사이트가 멈췄습니다' : '페이지 요청이 실패합니다';
+      return {
+        headline: of.isBack ? `Redis는 복구됐지만 ${still}` : now,
+        line: of.cause ? causes[of.cause] : '데이터베이스가 과부하 상태입니다.',
+      };
+    }
+    case 'leftBehind':
+      return {
+        headline: '페일오버는 됐지만 앱이 따라가지 않았습니다',
+        line: `앱은 ${of.node}의 주소를 계속 ${of.state ? `쓰는데, ${josa(of.node, '은/는')} ${of.state === 'dead' ? '죽어 있습니다' : '이제 레플리카입니다'}` : '씁니다'}.`,
+      };
+    case 'recovered':
+      return {
+        headline: isCache ? '페이지가 다시 열립니다' : '주문이 다시 처리됩니다',
+        line: `${of.lasted > 0 ? `${length(of.lasted)} 동안 ` : ''}${noun} ${number(of.failed)}건이 실패했습니다.`,
+      };
+  }
+}
+
+function orders({ fate, count, latest }: OrderNews): HeadlineText {
+  const who = count === 1 ? `${latest}번 주문` : `주문 ${number(count)}건`;
+  return {
+    lost: {
+      headline: `${who}이 유실됐습니다`,
+      line: 'Redis가 OK로 응답했지만 지금은 어느 서버에도 없습니다.',
+    },
+    doubled: {
+      headline: `${who}이 중복 접수됐습니다`,
+      line: 'OK 응답이 도착하지 않아 앱이 다시 보냈습니다.',
+    },
+    placedAnyway: {
+      headline: `${who}은 실패했지만 접수됐습니다`,
+      line: 'OK 응답은 도착하지 않았지만 Redis에는 저장됐습니다.',
+    },
+  }[fate];
+}
+
+function chapter(event: AppSummary['event']): HeadlineText {
+  if ('fate' in event) return orders(event);
+  if (event.type === 'recovered' || event.type === 'atLimit') return news(event);
+  if (event.type === 'overloaded')
+    return {
+      headline: '데이터베이스에 과부하가 걸렸습니다',
+      line: '제때 처리할 수 있는 것보다 많은 쿼리가 들어옵니다.',
+    };
+  return event.job === 'cache'
+    ? {
+        headline: '페이지 요청이 실패하기 시작합니다',
+        line: '앱이 데이터베이스 응답을 받지 못해 캐시에 넣을 값도 없습니다.',
+      }
+    : { headline: '주문이 실패하기 시작합니다', line: '' };
+}
+
+export const appChapter = {
+  title: ({ event }: AppSummary) => chapter(event).headline,
+  line: ({ event }: AppSummary) => chapter(event).line,
+};
+
+export const app = (roleNoun: RoleNoun): AppTexts => ({
+  news,
+  orders,
+  changes: (note) =>
+    [
+      note.app && { none: '앱 없음', cache: '캐시 앱', orders: '주문 앱' }[note.app],
+      note.clientTimeout && `클라이언트 타임아웃 ${length(note.clientTimeout)}`,
+      note.clientRetry !== undefined && `재시도 ${note.clientRetry ? '켬' : '끔'}`,
+      note.clientDiscovery &&
+        (note.clientDiscovery === 'fixed' ? '주소 고정' : `새 ${roleNoun.master} 따라가기`),
+      note.cacheTtl && `캐시 TTL ${length(note.cacheTtl)}`,
+      note.databaseRate && `데이터베이스 초당 쿼리 ${number(note.databaseRate)}개`,
+      note.databaseTimeout && `데이터베이스 타임아웃 ${length(note.databaseTimeout)}`,
+    ].filter((phrase) => typeof phrase === 'string'),
+  counters: {
+    pagesFailed: () => '페이지 요청 실패',
+    ordersFailed: () => '주문 실패',
+    ordersLost: () => '주문 유실',
+    ordersDoubled: () => '주문 중복',
+    databaseLoad: '데이터베이스 부하',
+    unserved: 'Redis 중단',
+  },
+});

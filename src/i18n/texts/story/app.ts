@@ -1,0 +1,67 @@
+// What is said about the application, in any language. Boundary: types only; story/facts/app.ts finds out what holds.
+import type { NoteOf } from '../../catalogue';
+import type { HeadlineText } from './situation';
+
+export type AppJob = 'cache' | 'orders';
+
+/** Why the database gets more queries than it answers in time. */
+export type OverloadCause =
+  /** The application's reads, or its writes, fail at Redis. */
+  | 'noReads'
+  | 'noWrites'
+  /** No read finds its key, or too few do. */
+  | 'empty'
+  | 'misses'
+  /** There are fewer requests than the database can answer, but its queue is still too long. */
+  | 'backlog';
+
+/** What the users of the application see. */
+export type AppNews = { readonly job: AppJob } & (
+  | { readonly type: 'healthy' | 'waiting' | 'unharmed' }
+  | { readonly type: 'atLimit' }
+  /** Reads fail at Redis, and the database answers them. `dead` is the server, if that is why they fail. */
+  | {
+      readonly type: 'spared';
+      readonly dead: string | null;
+      readonly share: 'all' | 'half' | 'third' | 'some';
+      readonly isTooMuch: boolean;
+    }
+  /** `isDown`: at least nine requests in ten fail. `isBack`: they have failed since an outage that is over. */
+  | {
+      readonly type: 'failing';
+      readonly isDown: boolean;
+      readonly isBack: boolean;
+      readonly cause: OverloadCause | null;
+    }
+  /** The application still sends its writes to `node`, which a failover has replaced. */
+  | { readonly type: 'leftBehind'; readonly node: string; readonly state: 'replica' | 'dead' | null }
+  /** `lasted` is the time from the first failure to the last, µs. */
+  | { readonly type: 'recovered'; readonly failed: number; readonly lasted: number }
+);
+
+export const orderFates = ['lost', 'doubled', 'placedAnyway'] as const;
+
+/** The orders to which the same has happened. `latest` is the highest number among them. */
+export interface OrderNews {
+  readonly fate: (typeof orderFates)[number];
+  readonly count: number;
+  readonly latest: number;
+}
+
+export interface AppSummary {
+  readonly type: 'app';
+  readonly event:
+    | OrderNews
+    | { readonly type: 'failing' | 'overloaded'; readonly job: AppJob }
+    | Extract<AppNews, { readonly type: 'recovered' | 'atLimit' }>;
+}
+
+export interface AppTexts {
+  news(news: AppNews): HeadlineText;
+  orders(news: OrderNews): HeadlineText;
+  /** Says what an action has changed of the client and its job, one phrase for each setting. */
+  changes(note: NoteOf<'workloadChanged'>): readonly string[];
+  readonly counters: Readonly<
+    Record<'pagesFailed' | 'ordersFailed' | 'ordersLost' | 'ordersDoubled', (count: number) => string>
+  > & { readonly databaseLoad: string; readonly unserved: string };
+}

@@ -1,0 +1,41 @@
+// Chooses the setting of the client, or the traffic, that might have spared the application's users. Pure.
+import type { Note } from '../../engine/record';
+import { isPromotion } from '../../story/state/facts';
+import type { OfferContext } from '../actions/offer';
+import type { Mitigation } from './mitigation';
+
+const SECOND_US = 1_000_000;
+/** A timeout that outlasts a failover with Redis's usual settings. */
+const LONG_TIMEOUT_S = 60;
+/** The share of the database's rate at which its queue stays short without any cache. */
+const SAFE_LOAD = 0.8;
+
+type AppChoice = Pick<Mitigation, 'kind' | 'values' | 'current'>;
+
+const choice = (kind: Mitigation['kind'], name: string, from: string, to: string): AppChoice => ({
+  kind,
+  current: { [name]: from },
+  values: { [name]: to },
+});
+
+/** `since` has the notes from the incident's first fault on. */
+export function chooseForApp(context: OfferContext, since: readonly Note[]): AppChoice | null {
+  const { app, blockers, rate = 0, databaseRate = 0, clientTimeout = 0, clientRetry } = context;
+  const has = (type: Note['type']): boolean => since.some((note) => note.type === type);
+  if (blockers.length > 0)
+    return context.clientDiscovery === 'fixed' &&
+      context.deployment !== 'replication' &&
+      has('appFailing') &&
+      since.some(isPromotion)
+      ? choice('followMaster', 'client-discovery', 'fixed', 'auto')
+      : null;
+  if (has('ordersDoubled') && clientRetry) return choice('noRetry', 'client-retry', 'yes', 'no');
+  if (!has('appFailing') || has('ordersLost')) return null;
+  if (app === 'cache')
+    return rate > databaseRate && !has('appRecovered')
+      ? choice('lessTraffic', 'rate', `${rate}`, `${Math.ceil(SAFE_LOAD * databaseRate)}`)
+      : null;
+  return clientRetry && clientTimeout < LONG_TIMEOUT_S * SECOND_US
+    ? choice('longerTimeout', 'client-timeout', `${clientTimeout / SECOND_US}s`, `${LONG_TIMEOUT_S}s`)
+    : null;
+}

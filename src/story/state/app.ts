@@ -1,0 +1,62 @@
+// Reduces the application's figures, which change in every frame, to the few values that sentences need. They
+// are flat, so that the page can compare them cheaply. Pure.
+import type { ClientView } from '../../engine';
+import type { ApplicationView } from '../../engine/survey/view';
+import type { OrderNews } from '../../i18n/texts/story/app';
+
+/** Empty without a job. Times are in µs. */
+export type AppMetrics = {
+  /** What the recent requests have met. With `down`, at least nine in ten have failed. */
+  readonly users?: 'served' | 'idle' | 'waiting' | 'failing' | 'down';
+  /** The first failure of the latest time in which requests failed. */
+  readonly failingFrom?: number | undefined;
+  /** Once they no longer fail: the last failure, and how many there were. */
+  readonly failedAt?: number;
+  readonly failedRequests?: number;
+  /** Whether the database gets more queries than it can answer. */
+  readonly isDatabaseBehind?: boolean;
+  /** Whether Redis has answered reads lately, and none has found its key. */
+  readonly isCacheEmpty?: boolean;
+  readonly isAtOrderLimit?: boolean;
+} & { readonly [F in OrderNews['fate'] as `${F}Orders` | `${F}Latest`]?: number | undefined };
+
+/** So many reads must have missed before the cache is called empty. */
+const MIN_MISSES = 10;
+
+export const appViewOf = (clients: readonly ClientView[]): ApplicationView | undefined =>
+  clients.find(({ app }) => app)?.app;
+
+function usersOf({ recent: { succeeded, failed }, failing, waiting }: ApplicationView) {
+  if (failed > 0 && !failing?.isOver) return failed >= 9 * succeeded ? 'down' : 'failing';
+  return waiting > 0 ? 'waiting' : succeeded > 0 ? 'served' : 'idle';
+}
+
+export function appMetricsOf(clients: readonly ClientView[]): AppMetrics {
+  const app = appViewOf(clients);
+  if (!app) return {};
+  const { failing } = app;
+  const users = usersOf(app);
+  const isOver = failing && users !== 'down' && users !== 'failing';
+  const common = {
+    users,
+    failingFrom: failing?.from,
+    ...(isOver && { failedAt: failing.lastAt, failedRequests: failing.count }),
+  } as const;
+  if (app.job === 'cache') {
+    const lookups = Object.values(app.lookups);
+    const isCacheEmpty =
+      lookups.some(({ reads }) => reads >= MIN_MISSES) && lookups.every(({ hits }) => !hits);
+    return { ...common, isDatabaseBehind: app.database.load > 1, isCacheEmpty };
+  }
+  const { lost, doubled, placedAnyway, isAtLimit } = app.orders;
+  return {
+    ...common,
+    isAtOrderLimit: isAtLimit,
+    lostOrders: lost.count,
+    lostLatest: lost.latest.at(-1),
+    doubledOrders: doubled.count,
+    doubledLatest: doubled.latest.at(-1),
+    placedAnywayOrders: placedAnyway.count,
+    placedAnywayLatest: placedAnyway.latest.at(-1),
+  };
+}
