@@ -20,6 +20,17 @@ test('the surface is what the manual lists, and nothing else', () => {
   expect(Object.keys(engine)).toEqual(['create']);
 });
 
+test('a job has totals, and a wrong setting of it is named', () => {
+  const run = create({ deployment: 'standalone', app: 'orders', rate: 10, 'client-retry': 'no' });
+  run.runUntil(SECOND);
+  run.act({ type: 'workload', app: 'cache', databaseRate: 50 });
+  run.runUntil(2 * SECOND);
+  const { ordersConfirmed = 0, databaseQueries = 0 } = run.survey().totals.app ?? {};
+  expect(Math.min(ordersConfirmed, databaseQueries)).toBeGreaterThan(7);
+  expect(() => create({ app: 'shop' })).toThrow(/app.*cache/);
+  expect(() => run.act({ type: 'workload', databaseRate: 0 })).toThrow(/database-?rate/i);
+});
+
 test('the same world, seed and actions make the same run, step by step or at once', () => {
   const stepped = create(world, 7);
   const atOnce = create(world, 7);

@@ -24,7 +24,17 @@ export interface ExportedSentinel {
 
 /** Something in the simulated run that the real servers of compose.yaml will not have. */
 export type Omission =
-  | { readonly type: 'keys' | 'workload' | 'network' | 'speed' | 'zones' | 'chaos' | 'operation' }
+  | {
+      readonly type:
+        | 'keys'
+        | 'workload'
+        | 'application'
+        | 'network'
+        | 'speed'
+        | 'zones'
+        | 'chaos'
+        | 'operation';
+    }
   /** Stopped processes, removed servers or omitted settings, by name. */
   | { readonly type: 'stopped' | 'removed' | 'settings'; readonly names: readonly string[] }
   /**

@@ -131,6 +131,7 @@ test('a dead node that all others have forgotten is left out', () => {
 test.each([
   ['cluster', 'run for=1s', []],
   ['cluster rate=10 reads=100%', 'run for=1s', [{ type: 'workload' }]],
+  ['cluster', 'workload app=cache', [{ type: 'application' }]],
   ['cluster', 'cut n1 | n2', [{ type: 'network' }]],
   ['cluster', 'link n1 n2 latency=5ms', [{ type: 'network' }]],
   ['cluster', 'cpu n1 command-time=5ms', [{ type: 'speed' }]],

@@ -144,6 +144,7 @@ function omissionsOf(snapshot: DeploymentSnapshot, servers: readonly ExportedSer
   const conditions = {
     keys: nodes.some(({ keys }) => keys > 0),
     workload: clients.some(({ workload }) => workload && workload.rate > 0),
+    application: config.app !== 'none',
     network:
       cuts.length > 0 ||
       snapshot.hasChangedLinks ||

@@ -6,6 +6,7 @@ export const compose: ComposeTexts = {
   omitted: 'compose.yaml does not carry over:',
   keys: 'The keys. The servers start empty.',
   workload: 'The workload.',
+  application: 'The application, and any database behind it.',
   network: 'Network cuts, latency and packet loss.',
   speed: 'Slow processors and disks.',
   zones: 'The zones.',

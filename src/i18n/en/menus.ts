@@ -15,6 +15,10 @@ export const menus: MenuTexts = {
   },
   dragHint: 'Drag a line across the picture to cut the network.',
   cannotJoin: 'A server can join once the cluster is healthy and no slots are moving.',
+  jobs: {
+    cache: 'Your app reads each page from Redis. After a miss or an error, it asks the database.',
+    orders: 'Your app appends each order to a list in Redis.',
+  },
   key: { read: 'Read it', expire: 'Let it expire in 5 s', delete: 'Delete it' },
   value: {
     label: 'Value',
@@ -43,6 +47,12 @@ export const menus: MenuTexts = {
       fsync: 'Sync the log',
       memory: 'Memory',
       speed: 'Speed of a server',
+      clientTimeout: 'The client gives up after',
+      clientRetry: 'After an error, the client',
+      clientDiscovery: 'After a failover, the client',
+      cacheTtl: 'Cached keys expire after',
+      databaseRate: 'Speed of the database',
+      databaseTimeout: 'A query times out after',
     },
     target: 'Settings of',
     allServers: 'All servers',
@@ -51,6 +61,7 @@ export const menus: MenuTexts = {
     notApplied: (present) => `It is still “${present}”. Apply the change:`,
     fromNow: 'From now on',
     sideBySide: 'Side by side',
+    client: { yes: 'retries', no: 'fails at once', auto: 'follows', fixed: 'keeps its address' },
     coverage: { yes: 'stop all', no: 'serve the rest' },
     disk: {
       nothing: 'nothing',

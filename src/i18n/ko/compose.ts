@@ -6,6 +6,7 @@ export const compose: ComposeTexts = {
   omitted: 'compose.yaml에 포함되지 않는 내용:',
   keys: '키. 서버는 빈 상태로 시작합니다.',
   workload: '워크로드.',
+  application: '앱과 앱이 사용하는 데이터베이스.',
   network: '네트워크 차단, 지연, 패킷 손실.',
   speed: '느린 CPU와 디스크.',
   zones: '존 배치.',

@@ -102,9 +102,15 @@ function lastLine(
   simulation: Simulation | null,
 ): string {
   // In the lab, the name of a program may choose a version, too.
-  const started = simulation?.survey().nodes ?? [];
+  const { nodes: started = [], totals } = simulation?.survey() ?? {};
   const versions = versionsAmong([...versionsOfScript(script).map((version) => ({ version })), ...started]);
-  return endToJson({ seed, end: triple.end, hash, ...(!isDefault(versions) && { versions }) });
+  return endToJson({
+    seed,
+    end: triple.end,
+    hash,
+    ...(!isDefault(versions) && { versions }),
+    app: totals?.app,
+  });
 }
 
 /** Writes the ledger as CSV, and says what it has forgotten. Keys are written byte for byte. */

@@ -14,7 +14,7 @@ const FIRST_RATES = { cache: 50, orders: 2 } as const;
 const RELIEF_SHARE = 0.8;
 
 /** Offers each job but the present one, once there is a server. */
-function jobOffers({ config, servers, rate }: OfferContext): readonly Offer[] {
+export function jobOffers({ config, servers, rate }: OfferContext): readonly Offer[] {
   if (!config || servers.length === 0) return [];
   return jobs
     .filter((app) => app !== config.app)

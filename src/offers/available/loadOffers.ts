@@ -198,7 +198,7 @@ export function loadRemedyOffers(context: OfferContext): readonly Offer[] {
       ) && context.blockers.every(({ cause }) => cause === 'outOfMemory');
   const faster = fasterServerOffers(nodes, context);
   const larger = largerMemoryOffers(nodes, context);
-  const replicas = rate > 0 ? readReplicaOffers(nodes, context, mayAdd) : [];
+  const replicas = rate > 0 && config?.app !== 'orders' ? readReplicaOffers(nodes, context, mayAdd) : [];
   const shards = newShardOffers(nodes, context, mayAdd);
   const isHot = busy.some((node) => (currentStrainOf(node, 'overload') ?? node).hotKey !== null);
   const [helpful, futile] = busy.length > 0 ? [[faster, replicas], [larger]] : [[larger], [replicas, faster]];
@@ -214,7 +214,8 @@ export function loadRemedyOffers(context: OfferContext): readonly Offer[] {
 /** Offers more data or more traffic while no server is overloaded or full. */
 export function moreLoadOffers({ servers, config, rate = 0, keys = 0 }: OfferContext): readonly Offer[] {
   if (!config || rate === 0 || servers.some((node) => isOverloaded(node) || isFull(node))) return [];
-  if (isAboutMemory(config, servers) && 2 * keys * config['value-size'] <= MAX_OFFERED_DATA_BYTES)
+  const hasKeys = config.app !== 'orders';
+  if (hasKeys && isAboutMemory(config, servers) && 2 * keys * config['value-size'] <= MAX_OFFERED_DATA_BYTES)
     return [createOffer('moreData', {}, { type: 'workload', keys: 2 * keys })];
   // A cluster gets as much more as one master can answer, so that one more master is enough.
   const step = config.deployment === 'cluster' ? Math.round(1_000_000 / config['command-time']) : rate;

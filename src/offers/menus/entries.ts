@@ -1,6 +1,6 @@
 // Lists the offers in the context menu of each thing on the stage, in a stable order. Pure.
 // Boundary: offers/safety.ts decides which of them may lose data.
-import { applicationOffers } from '../available/applicationOffers';
+import { applicationOffers, jobOffers } from '../available/applicationOffers';
 import { deploymentOffers, growthStateOf, newReplicaOffer, scaleInOffers } from '../available/growth';
 import { nodeMenuOffers } from './nodeMenu';
 import { AOF_ONLY, settingActions } from './settings';
@@ -268,6 +268,10 @@ function addOffers(context: MenuContext): Offer[] {
       ? [createOffer('newClient', { who: id }, { type: 'command', id, argv })]
       : []),
     createOffer('add', {}, { type: 'add' }),
+    // Until there is a client, the clients' box has no menu.
+    ...(context.processes.some((name) => isClientName(name) || isTrafficName(name))
+      ? []
+      : jobOffers(context)),
   ];
 }
 

@@ -1,10 +1,10 @@
-// The settings of all servers or of one: which ones a deployment has, their choices, and the actions that apply
-// a choice. Pure.
+// The settings of all servers, of one, and of the client: which ones a deployment has, their choices, and the
+// actions that apply a choice. Pure.
 import { configFields } from '../../engine/config';
 import type { Config } from '../../engine/config';
 import { ALL_SERVERS } from '../../engine/names';
 import type { Action } from '../../engine/record';
-import type { SettingName, SettingValues } from '../../i18n/texts/stage/menus';
+import type { ClientSettingName, SettingName, SettingValues } from '../../i18n/texts/stage/menus';
 import type { OfferTexts } from '../../i18n/texts/stage/offers';
 import { wouldLackReplicas } from '../risks/outages';
 import { formatMemorySize } from '../../story/state/memorySize';
@@ -15,6 +15,7 @@ import { DEFAULT_SAVE_POINTS } from '../../story/state/settingText';
 import { isUp } from '../../story/state/run';
 
 const MB = 1 << 20;
+const SECOND_US = 1_000_000;
 const REAL_COMMAND_TIME = '10';
 const POOL_CONNECTIONS = 4;
 
@@ -36,6 +37,42 @@ export function settingsIn({ deployment }: OfferContext, target = ALL_SERVERS): 
     ? names
     : ['priority', ...names.filter((name) => !isOfSentinels(name))];
 }
+
+/** The config field of each setting of the client. */
+const clientFields = {
+  clientTimeout: 'client-timeout',
+  clientRetry: 'client-retry',
+  clientDiscovery: 'client-discovery',
+  cacheTtl: 'cache-ttl',
+  databaseRate: 'database-rate',
+  databaseTimeout: 'database-timeout',
+} as const satisfies Record<ClientSettingName, keyof Config>;
+
+const isClientSetting = (name: SettingName): name is ClientSettingName => name in clientFields;
+
+/**
+ * Returns the names of the client's settings, with those of the cache if that is its job. A client can find a new
+ * master only through sentinels or a cluster.
+ */
+export const clientSettingsIn = ({ config, deployment }: OfferContext): readonly ClientSettingName[] => [
+  'clientTimeout',
+  'clientRetry',
+  ...(deployment === 'sentinel' || deployment === 'cluster' ? (['clientDiscovery'] as const) : []),
+  ...(config?.app === 'cache' ? (['cacheTtl', 'databaseRate', 'databaseTimeout'] as const) : []),
+];
+
+/** Returns the present values of the client's settings. */
+export const clientSettingValues = (config: Config): SettingValues =>
+  Object.fromEntries(
+    Object.values(clientFields).map((field) => {
+      const value = config[field];
+      return [field, value === true ? 'yes' : value === false ? 'no' : `${value}`];
+    }),
+  );
+
+/** Converts a setting's text to the value of a config field. */
+const fieldValueOf = (text: string): number | boolean | string =>
+  /^\d+$/.test(text) ? Number(text) : text === 'yes' || text === 'no' ? text === 'yes' : text;
 
 const choicesForParameter = (parameter: string, ...values: readonly (string | number)[]): SettingValues[] =>
   values.map((value) => ({ [parameter]: `${value}` }));
@@ -73,6 +110,13 @@ const choices: Readonly<Record<SettingName, (context: OfferContext) => SettingVa
   fsync: () => choicesForParameter('appendfsync', 'always', 'everysec', 'no'),
   memory: memoryChoices,
   speed: () => choicesForParameter('command-time', REAL_COMMAND_TIME, 5000, 10_000),
+  clientTimeout: () =>
+    choicesForParameter('client-timeout', SECOND_US / 5, SECOND_US, 10 * SECOND_US, 60 * SECOND_US),
+  clientRetry: () => choicesForParameter('client-retry', 'yes', 'no'),
+  clientDiscovery: () => choicesForParameter('client-discovery', 'auto', 'fixed'),
+  cacheTtl: () => choicesForParameter('cache-ttl', 10 * SECOND_US, 60 * SECOND_US, 600 * SECOND_US),
+  databaseRate: () => choicesForParameter('database-rate', 50, 100, 300),
+  databaseTimeout: () => choicesForParameter('database-timeout', SECOND_US / 5, SECOND_US, 5 * SECOND_US),
 };
 
 /** Returns the values among which the user can choose for a setting. */
@@ -99,6 +143,8 @@ export function settingActions(
   context: OfferContext,
   target = ALL_SERVERS,
 ): Action[] {
+  if (isClientSetting(name))
+    return [{ type: 'workload', [name]: fieldValueOf(values[clientFields[name]] ?? '') }];
   const pairs = Object.entries(values).flat();
   const command = (...argv: readonly string[]): Action => ({ type: 'command', id: target, argv });
   if (isOfSentinels(name)) return [command('SENTINEL', 'SET', sentinelMasterName(context), ...pairs)];
@@ -137,6 +183,7 @@ export function withSettingWarnings(
   context: OfferContext,
   texts: OfferTexts,
 ): string {
+  if (Object.values(clientFields).some((field) => field in values)) return label; // it changes no server
   const mayLoseData = maySettingLoseData(context, values);
   const mayStopWrites = context.servers
     .filter(({ name }) => target === ALL_SERVERS || name === target)
@@ -150,7 +197,7 @@ export function withSetting(config: Config, name: SettingName, values: SettingVa
   const entries = Object.entries(values);
   const fields = entries
     .filter(([parameter]) => parameter in configFields)
-    .map(([field, value]) => [field, /^\d+$/.test(value) ? Number(value) : value === 'yes'] as const);
+    .map(([field, value]) => [field, fieldValueOf(value)] as const);
   const parameters = Object.fromEntries(entries.filter(([parameter]) => !(parameter in configFields)));
   return {
     ...config,

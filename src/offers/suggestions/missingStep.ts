@@ -55,7 +55,8 @@ function fillOffer({
   hotShare = 0,
 }: OfferContext): Offer | null {
   const master = fullestMaster(servers);
-  if (!master || !config || config['value-size'] >= FILLING_VALUE_BYTES) return null;
+  // A job writes too few of its keys, or only short values.
+  if (!master || config?.app !== 'none' || config['value-size'] >= FILLING_VALUE_BYTES) return null;
   const bytesPerKey = slotShareOf(master) * FILLING_VALUE_BYTES;
   const free = master.maxmemory - master.memory;
   // Some writes go to a key that is large already, so only half of them are counted.

@@ -107,12 +107,15 @@ function costOf(simulation: Simulation): Omit<Outcome, 'agreement' | 'elected'> 
   const { missing, since, missingReads, readsFail } = simulation.service();
   const outage = since === null ? missing : null;
   const readOutage = readsFail ? null : missingReads;
+  const { app: job, atStart } = simulation.config;
+  const app = (job !== 'none' || atStart?.app) && simulation.survey().totals.app;
   return {
     seed: simulation.seed,
     outage,
     ...(readOutage !== outage && { readOutage }),
     writesLost: simulation.ledger().acknowledged === 0 ? 0 : lostIn(simulation),
     ...(simulation.config.preload > 0 && { keysLost: simulation.survey().totals.keysLost }),
+    ...(app && { app }),
   };
 }
 

@@ -1,7 +1,8 @@
 // The summary of many runs: median, 10th and 90th percentile, and the seed of the worst run. Source: docs/study.md.
 // Boundary: numbers only. The order of the runs changes nothing.
 import { countEach } from '../share/lists';
-import type { Outcome } from './outcome';
+import { appMeasures } from './outcome';
+import type { AppMeasure, Outcome } from './outcome';
 
 /**
  * The distribution of one measured value over all runs. Null means a time that never came, which is worse
@@ -26,6 +27,8 @@ export interface Summary {
   readonly lost: Metric;
   /** The distribution of the number of initial keys that a run lost. Absent if the world has none. */
   readonly keysLost?: Metric;
+  /** The application's totals. Absent without a job. Those of a job that never ran are left out. */
+  readonly app?: Readonly<Partial<Record<AppMeasure, Metric>>>;
   readonly agreement: Metric;
   /** In how many runs each server took over; in the order of their names. */
   readonly elected: Readonly<Record<string, number>>;
@@ -71,11 +74,27 @@ export function summarise(outcomes: readonly Outcome[]): Summary | null {
     }),
     lost: metricOf(outcomes, ({ writesLost }) => writesLost),
     ...(withKeys.length > 0 && { keysLost: metricOf(withKeys, ({ keysLost = 0 }) => keysLost) }),
+    ...(outcomes.some(({ app }) => app) && { app: appMetricsOf(outcomes) }),
     agreement: metricOf(outcomes, ({ agreement }) => agreement),
     elected: electedIn(outcomes),
     nobody: outcomes.filter(({ elected }) => elected.length === 0).length,
     typical: firstSeed(outcomes.filter(({ outage }) => outage === outages.median)),
   };
+}
+
+function appMetricsOf(outcomes: readonly Outcome[]): NonNullable<Summary['app']> {
+  const hasOrders = outcomes.some(({ app }) => app?.ordersConfirmed);
+  const applies = {
+    failed: true,
+    databaseQueries: outcomes.some(({ app }) => app?.databaseQueries),
+    ordersLost: hasOrders,
+    ordersDoubled: hasOrders,
+  };
+  return Object.fromEntries(
+    appMeasures
+      .filter((name) => applies[name])
+      .map((name) => [name, metricOf(outcomes, ({ app }) => app?.[name] ?? 0)]),
+  );
 }
 
 function electedIn(outcomes: readonly Outcome[]): Summary['elected'] {

@@ -34,7 +34,7 @@ export function startTrial(
   };
   const simulation = create(config, seed, { listener: { note: hear } });
   const isGossipOnly = actions.every((action) => isImmediate(action, config)) && isReliable(config);
-  const endsEarly = isGossipOnly && !mayRefuseLater(config, actions);
+  const endsEarly = isGossipOnly && !mayRefuseLater(config, actions) && !hasJob(config, actions);
   observer = observe(simulation, isGossipOnly);
   const quiet = quietOf(config);
   const isOver = (acted: number, since: number): boolean =>
@@ -81,6 +81,10 @@ function quietOf(config: Config): number {
     ? 0
     : 1_000_000 * Math.max(...lags) + 2 * 1000 * timeoutOf(config) + REPLICA_COUNT_SETTLES;
 }
+
+/** Whether the workload ever has a job. Its requests may fail long after the servers have recovered. */
+const hasJob = ({ app }: Config, actions: readonly Action[]): boolean =>
+  app !== 'none' || actions.some((action) => action.type === 'workload' && action.app !== undefined);
 
 /** Whether servers that agree may still run out of memory or CPU time. */
 function mayRefuseLater(config: Config, actions: readonly Action[]): boolean {

@@ -127,6 +127,16 @@ export const hintsOnWorld = ([world, ...settings]: readonly Word[]): readonly Hi
     )
     .map(({ text, column }) => ({ column, why: 'ignored', what: text }));
 
+/** Returns hints on settings of the first line that none of the run's `jobs` reads. */
+export const hintsOnJobs = (settings: readonly Word[], jobs: readonly Config['app'][]): readonly Hint[] =>
+  settings
+    .filter(
+      ({ text }) =>
+        (!jobs.includes('cache') && /^(?:cache-ttl|database-rate|database-timeout)=/.test(text)) ||
+        (!jobs.includes('none') && text.startsWith('reads=')),
+    )
+    .map(({ text, column }) => ({ column, why: 'ignored', what: text }));
+
 export const hintsOnConfig = (config: Config): readonly Hint[] =>
   lacksMasterauth(config) ? [{ column: 1, why: 'masterauth', what: 'masterauth' }] : [];
 

@@ -322,4 +322,6 @@ export const endToJson = (end: {
   end: number;
   hash: string;
   versions?: readonly string[];
-}): string => JSON.stringify({ seed: end.seed, end: end.end, hash: end.hash, versions: end.versions });
+  app?: object | undefined;
+}): string =>
+  JSON.stringify({ seed: end.seed, end: end.end, hash: end.hash, versions: end.versions, app: end.app });

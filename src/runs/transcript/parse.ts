@@ -2,7 +2,7 @@
 // Source: the transcript format. Boundary: says what a line means, not whether it makes sense at its instant.
 import type { Duration, Instant } from '../../engine/record';
 import { parseAction } from './actions';
-import { hintsOn, hintsOnConfig, hintsOnShell, hintsOnWorld } from './hints';
+import { hintsOn, hintsOnConfig, hintsOnJobs, hintsOnShell, hintsOnWorld } from './hints';
 import { parseMark } from './marks';
 import { isNoteType } from './notes';
 import { outputLimitsIn, outputLimitsOfAction } from './outputLimits';
@@ -75,7 +75,7 @@ export function parseTranscript(text: string): Script | Mistake {
       message: 'expected a world: cluster masters=3 replicas=1 seed=7',
     };
   }
-  return { world, lines, hints: onceEach(hints) };
+  return { world, lines, hints: onceEach([...idleJobSettings(lines), ...hints]) };
 }
 
 export const isStatement = (text: string): boolean => text.trim() !== '' && !text.trimStart().startsWith('#');
@@ -151,6 +151,20 @@ function hintsAbout({ number, text, statement }: Line): readonly LineHint[] {
     ...hint,
     line: number,
   }));
+}
+
+/** Returns the hints on the first line's settings for a job that the run never has. */
+function idleJobSettings(lines: readonly Line[]): readonly LineHint[] {
+  const jobs = lines.flatMap(({ statement }) => {
+    if (statement?.type === 'world') return statement.world.config.app;
+    const action = statement && 'action' in statement ? statement.action : null;
+    return action?.type === 'workload' ? (action.app ?? []) : [];
+  });
+  return lines
+    .filter(({ statement }) => statement?.type === 'world')
+    .flatMap(({ number, text }) =>
+      hintsOnJobs(settingsOf(text), jobs).map((hint) => ({ ...hint, line: number })),
+    );
 }
 
 /** Returns the hints for a `server` line. Only its parameters of redis.conf can be without effect. */

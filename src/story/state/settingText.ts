@@ -19,6 +19,15 @@ export function settingText(name: SettingName, values: SettingValues, words: Cat
     case 'nodeTimeout':
     case 'downAfter':
       return words.length(Number(value) * 1000).replace('.0', '');
+    case 'clientTimeout':
+    case 'cacheTtl':
+    case 'databaseTimeout':
+      return words.length(Number(value)).replace('.0', '');
+    case 'clientRetry':
+    case 'clientDiscovery':
+      return texts.client[value] ?? value;
+    case 'databaseRate':
+      return words.traffic.rate(Number(value));
     case 'coverage':
       return texts.coverage[value === 'yes' ? 'yes' : 'no'];
     case 'quorum':

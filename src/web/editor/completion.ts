@@ -78,7 +78,9 @@ const operatorSuggestions = toSuggestions(
 type Rule = Parameters<typeof allowed>[0];
 
 const isNamedField = (field: Field): field is Field & Rule =>
-  !field.bare && ['integer', 'number', 'fraction', 'word', 'words'].includes(field.kind);
+  !field.bare &&
+  (field.kind !== 'flag' || field.optional === true) &&
+  ['integer', 'number', 'fraction', 'flag', 'word', 'words'].includes(field.kind);
 
 const suggestValues = (rule: Rule | undefined): Suggestion[] =>
   rule && 'words' in rule

@@ -7,7 +7,7 @@ import { isBrowserSupported } from './browserSupport';
 import { UnsupportedPlayer } from './unsupported';
 
 export type { HashslotPlayer } from './element';
-export type { CommandReply, Happening, ReplyValue, Totals } from './types';
+export type { AppTotals, CommandReply, Happening, ReplyValue, Totals } from './types';
 
 const script = document.currentScript;
 if (!customElements.get('hashslot-player')) {

@@ -53,6 +53,23 @@ export interface Totals {
   readonly requestsWaiting: number;
   /** The sum of `evicted_keys` in INFO. */
   readonly keysEvicted: number;
+  /** The results of the application. Absent until the workload has had a job. */
+  readonly app?: AppTotals;
+}
+
+/** The results of the application so far. */
+export interface AppTotals {
+  /** The pages that users have asked for, and the orders that they have placed. */
+  readonly requests: number;
+  /** The requests that have failed for their user. */
+  readonly failed: number;
+  /** The queries that were sent to the database, including those that it has refused. */
+  readonly databaseQueries: number;
+  readonly ordersConfirmed: number;
+  /** The confirmed orders that no server has. */
+  readonly ordersLost: number;
+  /** The orders that are in their list more than once. Each counts once. */
+  readonly ordersDoubled: number;
 }
 
 /**

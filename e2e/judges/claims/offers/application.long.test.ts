@@ -1,9 +1,19 @@
 // The offers about the application: each is made when it helps, and does what it says.
 import { expect, test } from 'vitest';
+import { create } from '../../../../src/engine';
 import { catalogue as words } from '../../../../src/i18n/en';
 import { menuOffers } from '../../../../src/offers/menus/entries';
+import {
+  clientSettingsIn,
+  clientSettingValues,
+  settingActions,
+  settingChoices,
+  withSetting,
+} from '../../../../src/offers/menus/settings';
 import { rankOffers } from '../../../../src/offers/suggestions/ranking';
 import { offerText } from '../../../../src/offers/warnings/offerText';
+import { settingText } from '../../../../src/story/state/settingText';
+import { fork } from '../../runs/screens';
 import { screenAfter } from '../labels/screenAfter';
 import { contextOf, followNextActs, press } from './press';
 
@@ -19,7 +29,7 @@ function pageAfter(lines: string, client = 'w1') {
   const menu = menuOffers({ kind: 'client', name: client }, context);
   const next = rankOffers(context, null);
   const textsOf = (offers: typeof menu) => offers.map((offer) => offerText(offer, context, words.offers));
-  return { screen, menu, next, entries: textsOf(menu), suggested: textsOf(next) };
+  return { screen, context, menu, next, entries: textsOf(menu), suggested: textsOf(next) };
 }
 
 test.each([
@@ -53,4 +63,34 @@ test.each([
   const { screen, menu } = pageAfter(lines, client);
   expect(menu.map(({ kind }) => kind)).toEqual(kinds);
   expect(menu.flatMap((offer) => press(screen, offer) ?? [])).toEqual([]);
+});
+
+test.each(['cluster rate=0', 'lab; $ redis-server --port 7000 --daemonize yes; run for=1s'])(
+  'without a client, "+" starts a job: %s',
+  (lines) => {
+    const { screen, context } = pageAfter(lines);
+    const jobs = menuOffers({ kind: 'add' }, context).filter(({ kind }) => kind === 'job');
+    expect(jobs.map((offer) => press(screen, offer))).toEqual([null, null]);
+  },
+);
+
+test('each setting of the client holds from now on, and from the start of a second world', () => {
+  const { screen, context } = pageAfter('sentinel app=cache rate=5; run for=1s');
+  const { config } = screen.run.simulation;
+  expect(clientSettingsIn(context)).toHaveLength(6);
+  for (const name of clientSettingsIn(context)) {
+    const choices = settingChoices(name, context);
+    expect(new Set(choices.map((values) => settingText(name, values, words))).size).toBe(choices.length);
+    const results = choices.map((values) => {
+      const { simulation } = fork(screen);
+      for (const action of settingActions(name, values, context)) expect(simulation.act(action)).toBeNull();
+      const second = create(withSetting(config, name, values), 7);
+      const [now, fromStart] = [simulation, second].map((run) => run.survey().clients[0]?.workload);
+      expect(now).toEqual(fromStart);
+      expect(clientSettingValues(simulation.config)).toMatchObject(values);
+      return now?.[name];
+    });
+    expect(new Set(results).size).toBe(choices.length);
+    expect(results).toContain(screen.run.simulation.survey().clients[0]?.workload?.[name]);
+  }
 });

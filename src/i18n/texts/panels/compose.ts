@@ -5,6 +5,7 @@ export interface ComposeTexts {
   readonly omitted: string;
   readonly keys: string;
   readonly workload: string;
+  readonly application: string;
   readonly network: string;
   readonly speed: string;
   readonly zones: string;

@@ -1,6 +1,16 @@
 // The words of the menus on the stage, of Settings and of the guide. Boundary: types only; offers.ts has the names of actions.
 
+/** The settings of the client and of its job, under the names of the action `workload`. */
+export type ClientSettingName =
+  | 'clientTimeout'
+  | 'clientRetry'
+  | 'clientDiscovery'
+  | 'cacheTtl'
+  | 'databaseRate'
+  | 'databaseTimeout';
+
 export type SettingName =
+  | ClientSettingName
   | 'nodeTimeout'
   | 'coverage'
   | 'downAfter'
@@ -22,6 +32,8 @@ export interface MenuTexts {
   >;
   readonly dragHint: string;
   readonly cannotJoin: string;
+  /** The line in the clients' menu that says what the application does. */
+  readonly jobs: Readonly<Record<'cache' | 'orders', string>>;
   readonly key: Readonly<Record<'read' | 'expire' | 'delete', string>>;
   /** The value in a key's menu. */
   readonly value: {
@@ -51,6 +63,8 @@ export interface MenuTexts {
     notApplied(present: string): string;
     readonly fromNow: string;
     readonly sideBySide: string;
+    /** The values of client-retry and client-discovery. */
+    readonly client: Readonly<Record<string, string>>;
     readonly coverage: Readonly<Record<'yes' | 'no', string>>;
     readonly disk: Readonly<Record<'nothing' | 'snapshots' | 'often' | 'log', string>>;
     readonly fsync: Readonly<Record<string, string>>;

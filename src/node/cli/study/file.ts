@@ -19,8 +19,8 @@ export const headLine = (study: Study, shard: Shard): string => `${JSON.stringif
 
 export const runLine = ({ blocks }: Study, done: FinishedStudyRun): string => {
   const setting = blocks[done.block]?.setting ?? '';
-  const { block, seed, outage, readOutage, writesLost: lost, keysLost, agreement, elected } = done;
-  return `${JSON.stringify({ ...(setting !== '' && { setting }), block, seed, outage, readOutage, lost, keysLost, agreement, elected })}\n`;
+  const { block, seed, outage, readOutage, writesLost: lost, keysLost, app, agreement, elected } = done;
+  return `${JSON.stringify({ ...(setting !== '' && { setting }), block, seed, outage, readOutage, lost, keysLost, app, agreement, elected })}\n`;
 };
 
 const HEAD = '{"study"';
@@ -75,12 +75,23 @@ function doneOf({
   readOutage,
   lost,
   keysLost,
+  app,
   agreement,
   elected,
 }: Run): FinishedStudyRun {
   const reads = readOutage !== undefined && { readOutage };
   const keys = keysLost !== undefined && { keysLost };
-  return { block, seed, outage, ...reads, writesLost: lost, ...keys, agreement, elected };
+  return {
+    block,
+    seed,
+    outage,
+    ...reads,
+    writesLost: lost,
+    ...keys,
+    ...(app && { app }),
+    agreement,
+    elected,
+  };
 }
 
 /** Renames a file, and returns its new name. `*.jsonl` does not match it any more. */

@@ -1,5 +1,7 @@
 // What the lines of a study file must contain. Boundary: names the first wrong field; file.ts knows the line.
 import { MAX_SEED } from '../../../engine/config';
+import type { AppTotals } from '../../../engine/survey/view';
+import { appMeasures } from '../../../runs/study/outcome';
 import { MAX_STUDY_RUNS, MAX_STUDY_SHARDS } from './plan';
 import type { Shard, Study } from './plan';
 
@@ -15,6 +17,7 @@ export interface Run {
   readonly readOutage?: number | null;
   readonly lost: number;
   readonly keysLost?: number;
+  readonly app?: AppTotals;
   readonly agreement: number | null;
   readonly elected: readonly string[];
 }
@@ -70,6 +73,10 @@ export const wrongInRun = (run: object, { blocks }: Study): string | null =>
       readOutage: time,
       lost: ['a number', isCount],
       keysLost: ['a number', isCount],
+      app: [
+        "the application's totals",
+        (app) => app === undefined || appMeasures.every((name) => isCount(fieldsOf(app)[name])),
+      ],
       agreement: time,
       elected: ['a list of names', areTexts],
     },

@@ -8,7 +8,18 @@ import { UsageError } from '../options';
 import { showFailover } from './plan';
 import type { FinishedStudyRun, Limit, Study } from './plan';
 
-const quantities: readonly string[] = ['lost', 'outage', 'promoted', 'agreement', 'stuck', 'keys-lost'];
+const quantities: readonly string[] = [
+  'lost',
+  'outage',
+  'promoted',
+  'agreement',
+  'stuck',
+  'keys-lost',
+  'app-failed',
+  'database-queries',
+  'orders-lost',
+  'orders-doubled',
+];
 const comparisons: readonly string[] = ['=', '!=', '<', '>', '<=', '>='];
 const isQuantity = (word: string): word is Limit['quantity'] => quantities.includes(word);
 const isComparison = (word: string): word is Limit['comparison'] => comparisons.includes(word);
@@ -51,6 +62,14 @@ function numberOf({ quantity }: Limit, done: FinishedStudyRun): number {
       return done.writesLost;
     case 'keys-lost':
       return done.keysLost ?? 0;
+    case 'app-failed':
+      return done.app?.failed ?? 0;
+    case 'database-queries':
+      return done.app?.databaseQueries ?? 0;
+    case 'orders-lost':
+      return done.app?.ordersLost ?? 0;
+    case 'orders-doubled':
+      return done.app?.ordersDoubled ?? 0;
     case 'outage':
       return done.outage ?? Infinity;
     case 'agreement':

@@ -46,6 +46,27 @@ describe('initial keys', () => {
   });
 });
 
+test('a job adds its totals to every form, and its settings can be varied', async () => {
+  const world = 'sentinel replicas=1 down-after-milliseconds=3000 app=orders rate=1 client-timeout=10s';
+  write('orders.txt', `${world}\nrun for=3s\ncut n1 -> w1\nrun for=1s\nkill n1\nrun for=9s\n`);
+  const { out } = await study(`orders.txt ${FEW} --vary client-retry=yes,no --keep orders.jsonl`);
+  const medians = [...out.matchAll(/(?:requests failed|placed twice|queries) +(\d+)/g)].map(([, n]) =>
+    Number(n),
+  );
+  expect(medians).toEqual([0, 1, expect.toSatisfy((failed: number) => failed > 0), 0]);
+  expect((await study('--merge orders.jsonl')).out).toBe(out);
+  const failed = await study('--merge orders.jsonl --csv --fail orders-doubled>0');
+  expect([failed.code, failed.out]).toEqual([1, expect.stringContaining(',orders placed twice,orders,1,')]);
+  const { out: lines } = await hashslot(['run', 'orders.txt', '--json'], { cwd });
+  expect(JSON.parse(lines.trim().split('\n').at(-1) ?? '')).toMatchObject({ app: { ordersDoubled: 1 } });
+});
+
+test('a trial with a job runs to its end, although the servers agree', async () => {
+  write('cold.txt', 'standalone app=cache rate=200\nrun for=5s\n');
+  const { out } = await study(`cold.txt ${FEW} --vary database-rate=20`);
+  expect(Number(/requests failed +(\d+)/.exec(out)?.[1])).toBeGreaterThan(500);
+});
+
 test.each([
   ['cluster cluster-node-timeout=500', 'kill n1\nrestart n1 disk=no', 'named different owners'],
   ['sentinel sentinels=1 quorum=2', 'kill n1', 'a sentinel followed another'],

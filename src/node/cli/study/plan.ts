@@ -60,7 +60,17 @@ export interface FinishedStudyRun extends Outcome {
 /** What --fail asks of each run. */
 export interface Limit {
   readonly text: string;
-  readonly quantity: 'outage' | 'lost' | 'agreement' | 'promoted' | 'stuck' | 'keys-lost';
+  readonly quantity:
+    | 'outage'
+    | 'lost'
+    | 'agreement'
+    | 'promoted'
+    | 'stuck'
+    | 'keys-lost'
+    | 'app-failed'
+    | 'database-queries'
+    | 'orders-lost'
+    | 'orders-doubled';
   readonly comparison: Comparison;
   readonly number: number;
 }

@@ -1,5 +1,6 @@
 // What a study prints in the end: a table for people, one for a spreadsheet, or a JSON line.
 // Boundary: texts only. runs/study/summary.ts computes the numbers, file.ts the line of each run.
+import { appMeasures } from '../../../runs/study/outcome';
 import type { Metric, Summary } from '../../../runs/study/summary';
 import { summarise } from '../../../runs/study/summary';
 import type { Config } from '../../../engine';
@@ -128,6 +129,20 @@ function linesOf(row: Row): readonly string[] {
   ];
 }
 
+const appLabels = {
+  failed: { name: 'app requests failed', unit: 'requests' },
+  databaseQueries: { name: 'database queries', unit: 'queries' },
+  ordersLost: { name: 'orders lost', unit: 'orders' },
+  ordersDoubled: { name: 'orders placed twice', unit: 'orders' },
+} as const;
+
+/** Returns the name, the unit and the metric of each measure of the application that a summary has. */
+const appRowsOf = ({ app }: Summary) =>
+  appMeasures.flatMap((measure) => {
+    const metric = app?.[measure];
+    return metric ? { ...appLabels[measure], metric } : [];
+  });
+
 /** The column headings of a metric, after its name. */
 export const columns = ['median', '10 %', '90 %', 'worst', 'seed'] as const;
 
@@ -143,6 +158,7 @@ export function cellsOf({ summary, load }: Row): readonly (readonly [string, ...
     ...(readOutage ? [cells('time without reads', readOutage, seconds)] : []),
     ...(load === null ? [] : [cells('acknowledged writes lost', lost, count)]),
     ...(keysLost ? [cells('initial keys lost', keysLost, count)] : []),
+    ...appRowsOf(summary).map(({ name, metric }) => cells(name, metric, count)),
     cells('time to agreement', agreement, seconds),
   ];
 }
@@ -188,6 +204,7 @@ export function printCsv(study: Study, done: readonly FinishedStudyRun[]): strin
       ...(readOutage ? [line('time without reads', 's', readOutage)] : []),
       line('acknowledged writes lost', 'writes', lost),
       ...(keysLost ? [line('initial keys lost', 'keys', keysLost)] : []),
+      ...appRowsOf(summary).map(({ name, unit, metric }) => line(name, unit, metric)),
       line('time to agreement', 's', agreement),
       ...Object.entries(elected).map(([name, times]) => runsWith(`elected ${name}`, times)),
       runsWith('elected nobody', nobody),

@@ -72,7 +72,7 @@ test('the worst run is a transcript with its seed, which prints its results', ()
 
 test.each(['lost', 'lost > many', 'mood > 1', 'outage > 2s now', ''])('--fail %j is refused', (limit) => {
   expect(() => parseLimit(limit)).toThrow(
-    '--fail takes lost, outage, promoted, agreement, stuck, keys-lost with',
+    '--fail takes lost, outage, promoted, agreement, stuck, keys-lost, app-failed, database-queries, orders-lost, orders-doubled with',
   );
 });
 

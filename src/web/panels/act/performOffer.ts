@@ -13,6 +13,8 @@ const multiStepOfferKinds: readonly Offer['kind'][] = [
   'newSentinels',
   'makeCluster',
   'scaleIn',
+  'job',
+  'followMaster',
 ];
 
 /**
@@ -29,12 +31,14 @@ export function performOffer(offer: Offer | Pick<Offer, 'actions'>): void {
   focusStage('who' in offer ? offer.who : undefined);
 }
 
+const startsCache = (action: Action): boolean => action.type === 'workload' && action.app === 'cache';
+
 /**
  * Performs an offer and starts playback, because its effect shows only while time passes. An offer that makes
- * a cluster also opens the Shards view.
+ * a cluster or starts the cache also opens the Shards view.
  */
 export function performOfferAndPlay({ actions }: Offer, focusNext?: () => void): void {
-  if (actions.some(makesCluster)) controls.showView('shards');
+  if (actions.some((action) => makesCluster(action) || startsCache(action))) controls.showView('shards');
   performAndFocus(actions, focusNext);
   controls.play();
 }

@@ -79,7 +79,8 @@ function changedSettings(first: Config, second: Config): readonly string[] {
     .filter(([name, value]) => JSON.stringify(value) !== JSON.stringify(before[name]))
     .map(([name]) => name);
   const isSetting = (name: string): boolean =>
-    name in second.parameters || /^(?:cluster-|down-after|quorum|command-time)/.test(name);
+    name in second.parameters ||
+    /^(?:cluster-|down-after|quorum|command-time|client-|cache-ttl|database-)/.test(name);
   return changed.length <= 2 && changed.every(isSetting) ? changed : [];
 }
 
@@ -91,7 +92,7 @@ const printValue = (value: unknown): string =>
  * written as in redis.conf. Null if they differ in more than two settings, or in anything else.
  */
 function useNameBySettings(stores: RunStores): string | null {
-  const texts = useWords().compare;
+  const words = useWords();
   const mitigation = useReplayedMitigation();
   const runA = useStateOf(front, (state) => state.run);
   const runB = useStateOf(beside, (state) => state.run);
@@ -103,7 +104,9 @@ function useNameBySettings(stores: RunStores): string | null {
   const { config } = stores === front ? runA : runB;
   const describe = (name: string): string => {
     const value = flatSettings(config)[name] ?? parameterValue(name, config, []);
-    return value === undefined ? texts.byDefault(name) : `${name} ${printValue(value)}`;
+    if (/^(?:client-timeout|cache-ttl|database-timeout)$/.test(name))
+      return `${name} ${words.length(Number(value))}`;
+    return value === undefined ? words.compare.byDefault(name) : `${name} ${printValue(value)}`;
   };
   return changedSettings(runA.config, runB.config).map(describe).join(', ') || null;
 }

@@ -1,4 +1,4 @@
-// The Settings tab, with a few settings of all servers or of one. A change is applied to the running world. For
+// The Settings tab, with a few settings of all servers and the client, or of one server. A change is applied to the running world. For
 // all servers, it can also be opened in a second world beside it.
 import { useEffect, useId } from 'react';
 import { configAtStart } from '../../../engine/config';
@@ -7,6 +7,8 @@ import type { ServerSettings } from '../../../engine';
 import type { Action } from '../../../engine/record';
 import type { SettingName, SettingValues } from '../../../i18n/texts/stage/menus';
 import {
+  clientSettingsIn,
+  clientSettingValues,
   isNothingOnDisk,
   settingChoices,
   settingActions,
@@ -66,6 +68,7 @@ function useCurrentSettings(context: OfferContext, target: string): CurrentSetti
     'down-after-milliseconds': `${config['down-after-milliseconds']}`,
     quorum: `${config.quorum}`,
     ...watcher?.values,
+    ...clientSettingValues(config),
   };
   return { values, servers: target === ALL_SERVERS ? [...all, ...watchers] : [shown] };
 }
@@ -82,7 +85,8 @@ function compareWithSetting(name: SettingName, values: SettingValues): void {
   const isSame = (action: Action): boolean =>
     name === 'speed'
       ? (action.type === 'cpu' && action.id === '*') || 'connections' in action
-      : (name === 'disk' && action.type === 'erase') ||
+      : (action.type === 'workload' && name in action) ||
+        (name === 'disk' && action.type === 'erase') ||
         (action.type === 'command' &&
           action.id === '*' &&
           action.argv.some((word) => Object.hasOwn(values, word)));
@@ -131,6 +135,10 @@ interface SettingRowProps {
   readonly context: OfferContext;
 }
 
+/** Whether the clients' menu has larger values to offer. Orders have none. */
+const hasShortValues = ({ config }: OfferContext): boolean =>
+  config?.['value-size'] === 0 && config.app !== 'orders';
+
 function SettingRow({ name, target, isDisabled, settings, context }: SettingRowProps) {
   const words = useWords();
   const texts = words.menus.settings;
@@ -163,9 +171,9 @@ function SettingRow({ name, target, isDisabled, settings, context }: SettingRowP
       {name === 'minReplicas' && (pending ?? current)['min-replicas-to-write'] !== '0' && (
         <p>{texts.lagHint}</p>
       )}
-      {name === 'memory' &&
-        (pending ?? current)['maxmemory'] !== '0' &&
-        context.config?.['value-size'] === 0 && <p>{texts.memoryHint}</p>}
+      {name === 'memory' && (pending ?? current)['maxmemory'] !== '0' && hasShortValues(context) && (
+        <p>{texts.memoryHint}</p>
+      )}
       {pending && isNothingOnDisk(pending) && <p>{texts.deletesFiles}</p>}
       {!pending && (
         <SettingCaveatLines
@@ -207,6 +215,9 @@ export function SettingsTab() {
   const isDisabled = server !== undefined && !acceptsCommands(server);
   const settings = useCurrentSettings(context, target);
   const run = useRunState((state) => state.run?.number);
+  const ofServers = settingsIn(context, target);
+  const ofClient = target === ALL_SERVERS ? clientSettingsIn(context) : [];
+  const names = context.config?.app === 'none' ? [...ofServers, ...ofClient] : [...ofClient, ...ofServers];
   return (
     <ul className="world-settings">
       {servers.length > 1 && (
@@ -222,7 +233,7 @@ export function SettingsTab() {
         </li>
       )}
       {settings &&
-        settingsIn(context, target).map((name) => (
+        names.map((name) => (
           <SettingRow key={`${run} ${target} ${name}`} {...{ name, target, isDisabled, settings, context }} />
         ))}
     </ul>

@@ -1,6 +1,13 @@
 // The context menu of a client, link, key, slot range, disk, zone, cut or the background, and of a lane in
 // Sequence. It opens at the clicked point. The "+" button's menu is here, too.
-import { isNodeName, isClientName, isTerminalName, isTrafficName, shownName } from '../../../engine/names';
+import {
+  isNodeName,
+  isClientName,
+  isTerminalName,
+  isTrafficName,
+  isWorkloadName,
+  shownName,
+} from '../../../engine/names';
 import type { Catalogue } from '../../../i18n';
 import { keyText } from '../../../story/commands/text';
 import { menuOffers, setsTraffic } from '../../../offers/menus/entries';
@@ -41,7 +48,12 @@ import { KeyValue } from './KeyValue';
 const CLIENT_CLEARANCE_PX = 94;
 const MAX_NAMES_IN_TITLE = 6;
 
-function titleOf(target: MenuTarget, { menus: { titles }, stage }: Catalogue): string {
+function titleOf(
+  target: MenuTarget,
+  { config }: MenuContext,
+  { menus: { titles }, stage }: Catalogue,
+): string {
+  const clients = config && config.app !== 'none' ? stage.clients.app : stage.idle;
   switch (target.kind) {
     case 'node':
       return target.name;
@@ -50,12 +62,12 @@ function titleOf(target: MenuTarget, { menus: { titles }, stage }: Catalogue): s
     case 'client': {
       const label = frames.current()?.clientDetails?.find(({ name }) => name === target.name)?.label;
       if (isClientName(target.name)) return label || stage.client(shownName(target.name));
-      return label || (isTrafficName(target.name) ? stage.idle : stage.clients.cli);
+      return label || (isTrafficName(target.name) ? clients : stage.clients.cli);
     }
     case 'slots':
       return titles.slots(`${target.first}–${target.last}`);
     case 'cut': {
-      const names = [...new Set(target.names.map((name) => (isNodeName(name) ? name : stage.idle)))];
+      const names = [...new Set(target.names.map((name) => (isNodeName(name) ? name : clients)))];
       return titles.cut(
         names.slice(0, MAX_NAMES_IN_TITLE).join(', ') + (names.length > MAX_NAMES_IN_TITLE ? ', …' : ''),
       );
@@ -224,8 +236,9 @@ function OpenTargetMenu(menu: OpenMenu) {
   const more = useMoreLevel();
   const offers = menuOffers(target, context);
   const { shown, pointer } = useFrozenOnHover(offers);
-  const title = titleOf(target, words);
+  const title = titleOf(target, context, words);
   const hint = hintOf(target, shown, context, words);
+  const job = target.kind === 'client' && isWorkloadName(target.name) && context.config?.app;
   const node = context.nodes.find(({ name }) => target.kind === 'node' && name === target.name) ?? null;
   return (
     <Popover
@@ -241,6 +254,7 @@ function OpenTargetMenu(menu: OpenMenu) {
       <p>
         <strong>{title}</strong>
       </p>
+      {job && job !== 'none' && <p className="menu-hint">{words.menus.jobs[job]}</p>}
       {target.kind === 'client' && setsTraffic(target.name, context) && (
         <TrafficSlider leastCommandTime={3000} />
       )}

@@ -1,4 +1,5 @@
-// Binds `clientLabel` to the servers of the run and the page's language.
+// Binds `clientLabel` to the servers of the run and the page's language. With a job, the workload is the app.
+import { WORKLOAD } from '../../../engine/names';
 import { namesOf } from '../../../story/state/run';
 import { useRunState } from '../../ui/runStores';
 import { useWords } from '../../ui/words';
@@ -7,5 +8,7 @@ import { clientLabel } from './clientLabel';
 export function useClientLabel(): (client: string) => string {
   const words = useWords();
   const servers = namesOf(useRunState(({ nodes }) => nodes));
-  return (client) => clientLabel(client, servers, words);
+  const hasJob = useRunState(({ run }) => run !== null && run.config.app !== 'none');
+  return (client) =>
+    hasJob && client === WORKLOAD ? words.stage.clients.app : clientLabel(client, servers, words);
 }
