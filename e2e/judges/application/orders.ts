@@ -12,7 +12,7 @@ import type { RandomRun } from '../runs/randomRun';
 import { oneOf } from '../runs/randomWorld';
 
 /** The lists of orders in a server's memory, by key. */
-function listsAt({ state }: Simulation, index: number): Map<string, string[]> {
+export function listsAt({ state }: Simulation, index: number): Map<string, string[]> {
   const { dataset } = (state.processes[index]?.state as ServerProcess).server;
   return new Map(
     entriesIn(databaseAt(dataset, 0)).flatMap(({ key, value }) =>

@@ -2,6 +2,7 @@
 // tiles never return to a finer scale.
 import { expect, test } from 'vitest';
 import { sweep } from '../../../scripts/seeds';
+import type { Duration } from '../../../src/engine';
 import { flow } from '../../../src/scene/flow';
 import type { FlowScene } from '../../../src/scene/flow/shapes';
 import type { FrameGeometry } from './compareFrames';
@@ -84,6 +85,10 @@ const runs: Record<string, RunToPlay> = {
     rate: 0,
     preload: 3,
   }),
+  'orders, of which one is placed twice': withConfig(
+    scenario('sentinel', 24, [4.5, 'cut n1 -> w1'], [5.5, 'kill n1']),
+    { app: 'orders', rate: 1, 'client-timeout': (20 * SECOND) as Duration },
+  ),
   'a large cluster whose master returns': withConfig(
     scenario('partition', 18, [0.5, 'kill n3'], [8, 'heal'], [9, 'restart n3']),
     { masters: 6 },

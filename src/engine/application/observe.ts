@@ -5,7 +5,8 @@ import type { Activity, Trouble } from '../client/application';
 import { workloadIn } from '../client/observe';
 import { listenerAt } from '../kernel/state';
 import type { RunState } from '../kernel/state';
-import { ledgerOf, reportedOrdersOf } from '../survey/observers';
+import type { OrderFates } from '../survey/application';
+import { ledgerOf, reportedOrdersOf, sinceActionOf } from '../survey/observers';
 import type { AppTotals, ApplicationView, DatabaseView, OrdersView, TroubleView } from '../survey/view';
 import { QUEUED_TIMEOUTS } from './cache';
 import { orderFatesIn } from './orderFates';
@@ -37,12 +38,28 @@ function ordersIn(run: RunState, client: AppClient): OrdersView {
   };
 }
 
+/** W19. Returns the highest order that was doubled or placed anyway before the last action. */
+function markedBeforeAction(run: RunState): number {
+  const { latest = 0, beforeAction = 0, actionAt } = reportedOrdersOf(run).marked ?? {};
+  return actionAt === sinceActionOf(run).at ? beforeAction : latest;
+}
+
+export function fatesIn(run: RunState): OrderFates {
+  const before = markedBeforeAction(run);
+  return { has: orderFatesIn(run, clientIn(run)).has, isNews: (order) => order > before };
+}
+
 /** Y7. Notes the orders that have been lost or doubled since the last sample. */
 export function sample(run: RunState, say: NoteEmitter): void {
   const client = clientIn(run);
   if (client.application.orders.placed === 0) return;
   const reported = reportedOrdersOf(run);
   const now = ordersIn(run, client);
+  reported.marked = {
+    latest: Math.max(0, ...now.doubled.latest, ...now.placedAnyway.latest),
+    beforeAction: markedBeforeAction(run),
+    actionAt: sinceActionOf(run).at,
+  };
   for (const fate of ['lost', 'doubled'] as const) {
     const orders = now[fate].count - reported[fate].count;
     reported[fate] = now[fate];

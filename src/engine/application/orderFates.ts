@@ -7,6 +7,7 @@ import type { RunState } from '../kernel/state';
 import { databaseAt, findEntry } from '../server/keyspace/dataset';
 import type { Sequence } from '../server/keyspace/sequence';
 import { keySlot } from '../server/keyspace/slot';
+import type { OrderFate } from '../survey/application';
 import { monitorOf, rolesOf } from '../survey/observers';
 import { actingMaster } from '../survey/slotless/roles';
 import type { OrderSet } from '../survey/view';
@@ -18,7 +19,6 @@ import { createTally } from './tally';
 /** How many numbers an `OrderSet` names. */
 const NAMED_ORDERS = 3;
 
-export type OrderFate = 'lost' | 'doubled' | 'placedAnyway';
 const fates: readonly OrderFate[] = ['lost', 'doubled', 'placedAnyway'];
 
 const createCache = () => ({

@@ -11,6 +11,7 @@ import { foldEarlier } from './earlier';
 import { includes, reaches } from './histories';
 import { NOTHING, hasFollowed, isInMemory, settle } from './ledger';
 import type { Ledger } from './ledger';
+import { confirmOrder } from './orders';
 import { followRenamings, movesValue } from './renamed';
 import { addRow } from './rows';
 import { senderOf } from './sender';
@@ -49,7 +50,9 @@ export function acknowledge(
   const { changes } = acknowledged.write;
   const { asked } = acknowledged;
   // With the spread first, V8 gives each row a hidden class of its own, which slows every later look at it.
-  const whole = writes.length > 1 ? { further: writes.slice(1).map(dbKeyOf), ...row } : row;
+  const keyed = writes.length > 1 ? { further: writes.slice(1).map(dbKeyOf), ...row } : row;
+  const order = confirmOrder(ledger, row);
+  const whole = order === undefined ? keyed : { order, ...keyed };
   addRow(ledger, world, asked ? { sender: senderOf(asked, writes), ...whole } : whole);
   if (changes?.some(movesValue))
     followRenamings(ledger, { row, changes, had: hadBefore(ledger, world, row) });

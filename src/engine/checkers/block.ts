@@ -34,6 +34,7 @@ export interface Block {
   readonly unheard: Column;
   readonly expiresAt: Column;
   readonly version: Column;
+  readonly order: Column;
 }
 
 export function packBlock(writes: readonly Write[]): Block {
@@ -67,6 +68,7 @@ export function packBlock(writes: readonly Write[]): Block {
     unheard: column(({ unheard }) => unheard),
     expiresAt: column(({ expiresAt }) => expiresAt),
     version: column(({ version }) => version),
+    order: column(({ order }) => order ?? null),
   };
 }
 
@@ -79,6 +81,7 @@ export function unpackWrite(block: Block, i: number): Write {
   const waited = valueIn(block.waited, i);
   const sender = block.senders?.[i];
   const further = block.furtherKeys?.[i];
+  const order = valueIn(block.order, i);
   const write: Write = {
     immutable: true,
     number: block.first + i,
@@ -96,6 +99,7 @@ export function unpackWrite(block: Block, i: number): Write {
     unheard: number(block.unheard),
     ...(sender && { sender }),
     ...(further && { further }),
+    ...(order !== null && { order }),
   };
   if (leaves) return { ...write, leaves };
   return adds ? { ...write, adds } : write;

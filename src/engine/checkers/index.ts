@@ -18,6 +18,7 @@ import type { Memories } from './deleted';
 import { isAnyAdrift, judgeAdrift, judgeLateReply } from './losses';
 import { watchSides } from './causes';
 import type { PromiseChecks, Promises, Violation } from './promises';
+import { notePush } from './orders';
 import { recoverKeys } from './preloaded';
 import { recoverWrites, servedDataIn } from './recovery';
 import { isServer, serverAt, serverNamed, writerOf } from './world';
@@ -213,8 +214,10 @@ export function afterInput(state: CheckerState, watch: Watch, index: number, inp
   if (process && isServer(process.kind)) {
     const { server } = process.state as ServerProcess;
     if (server.evictions) learnEvictions(ledger, process.name, server, world.now);
-    if (state.promises && input.type === 'message' && input.message.kind === 'request')
-      checks?.noteRequest(state.promises.survival, server, input.message as Request);
+    const request =
+      input.type === 'message' && input.message.kind === 'request' && (input.message as Request);
+    if (request && state.promises) checks?.noteRequest(state.promises.survival, server, request);
+    if (request && request.argv[0] === 'RPUSH') notePush(ledger, world, index, request.argv);
     lookAfter(ledger, watch, index, server, input);
   } else if (process && isClient(process.kind)) {
     const { failed } = process.state as ClientState;

@@ -49,6 +49,8 @@ export interface Ledger {
   readonly failures: Failures;
   readonly histories: Histories;
   readonly sightings: Sightings;
+  /** W19. The orders that a server has carried out, and whose reply has not arrived, by their position. */
+  readonly unconfirmed: Map<string, Write>;
   readonly past: CauseHistory;
   /** Writes that some replica may not have yet, in the order of acknowledgement. */
   pending: Write[];
@@ -110,6 +112,7 @@ export const createLedger = (): Ledger => ({
   failures: createFailures(),
   histories: createHistories(),
   sightings: [],
+  unconfirmed: new Map(),
   past: { departures: [], upheavals: new Map(), apart: new Map() },
   pending: [],
   deletions: new Map(),

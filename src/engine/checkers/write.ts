@@ -30,6 +30,8 @@ export interface Write extends Mark {
   readonly expiresAt: number | null;
   /** The number of a workload's write, read from its value. */
   readonly version: number | null;
+  /** W19. The number of the order that it places. Set only on the copy kept for the rows. */
+  readonly order?: number;
   /**
    * What the write left of its key. It is absent in the usual case, where the key has a value.
    * `nothing`: the write deleted the key.

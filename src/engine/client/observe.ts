@@ -4,7 +4,11 @@ import type { RunState } from '../kernel/state';
 import { connectionsOf, queueAt } from './pool';
 import type { ClientState, QueuedRequest } from './state';
 
-export const workloadIn = ({ processes }: RunState): ClientState | undefined =>
+interface WithProcesses {
+  readonly processes: readonly { readonly kind: string; readonly state: unknown }[];
+}
+
+export const workloadIn = ({ processes }: WithProcesses): ClientState | undefined =>
   processes.findLast(({ kind }) => kind === 'workload')?.state as ClientState | undefined;
 
 const nodeWith = ({ nodes }: ClientState, { ip, port }: Address): number =>

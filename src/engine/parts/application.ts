@@ -1,11 +1,11 @@
 // The optional part that gives the workload a job: a cache in front of a database, or orders.
 import { onQueryEnd } from '../application/cache';
 import { createApplication, onCommandEnd, onRequest } from '../application/jobs';
-import { sample, totalsIn, viewIn } from '../application/observe';
+import { fatesIn, sample, totalsIn, viewIn } from '../application/observe';
 import { optionalJobs } from '../client/application';
 import { optionalApplicationObserver } from '../survey/application';
 
 export function installApplication(): void {
   optionalJobs.install({ create: createApplication, onRequest, onCommandEnd, onQueryEnd });
-  optionalApplicationObserver.install({ sample, totalsIn, viewIn });
+  optionalApplicationObserver.install({ fatesIn, sample, totalsIn, viewIn });
 }

@@ -6,7 +6,17 @@ import { optional } from '../kernel/optional';
 import type { RunState } from '../kernel/state';
 import type { AppTotals, ApplicationView, OrderSet } from './view';
 
+export type OrderFate = 'lost' | 'doubled' | 'placedAnyway';
+
+/** Y7. What has become of the orders. */
+export interface OrderFates {
+  has(fate: OrderFate, order: number): boolean;
+  /** W19. Whether an order that is doubled or placed anyway has become so since the last action. */
+  isNews(order: number): boolean;
+}
+
 interface ApplicationObserver {
+  fatesIn(run: RunState): OrderFates;
   sample(run: RunState, say: NoteEmitter): void;
   totalsIn(run: RunState): AppTotals;
   viewIn(run: RunState): ApplicationView;
@@ -19,7 +29,10 @@ export const applicationObserverOf = (run: RunState): ApplicationObserver | null
   workloadIn(run)?.application ? optionalApplicationObserver.get() : null;
 
 /** Y7. The lost and the doubled orders at the last sample. */
-export type ReportedOrders = Record<'lost' | 'doubled', OrderSet>;
+export interface ReportedOrders extends Record<'lost' | 'doubled', OrderSet> {
+  /** W19. The highest order that was doubled or placed anyway: at that sample, and before the action at `actionAt`. */
+  marked?: { readonly latest: number; readonly beforeAction: number; readonly actionAt: number };
+}
 
 const NO_ORDERS: OrderSet = { immutable: true, count: 0, latest: [] };
 

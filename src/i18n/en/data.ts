@@ -2,20 +2,21 @@
 import type { DataTexts } from '../texts/stage/data';
 import { count, number } from './format';
 
-export const data: DataTexts = {
+/** `write` is the word for what is counted. */
+export const data = (write = 'write', plural = `${write}s`): DataTexts => ({
   keys: (keys) => count(keys, 'key', 'keys'),
   unreplicated: (writes, plus) => [
-    [`${number(writes)}${plus} ${writes === 1 && !plus ? 'write' : 'writes'} only here`],
-    [`${number(writes)}${plus} ${writes === 1 && !plus ? 'write' : 'writes'}`, 'only here'],
+    [`${number(writes)}${plus} ${writes === 1 && !plus ? write : plural} only here`],
+    [`${number(writes)}${plus} ${writes === 1 && !plus ? write : plural}`, 'only here'],
   ],
   atRisk: (writes, isOnDisk) => [
-    [`${count(writes, 'write', 'writes')} at risk${isOnDisk ? ' on its disk' : ''}`],
-    [count(writes, 'write', 'writes'), 'at risk'],
+    [`${count(writes, write, plural)} at risk${isOnDisk ? ' on its disk' : ''}`],
+    [count(writes, write, plural), 'at risk'],
     [`${number(writes)} at risk`],
     [number(writes), 'at risk'],
   ],
   lost(writes, keys) {
-    const some = count(writes, 'write', 'writes');
+    const some = count(writes, write, plural);
     const initial = count(keys, 'initial key', 'initial keys');
     if (keys === 0) return [[`${some} lost`], [some, 'lost'], [`${number(writes)} lost`]];
     if (writes === 0) return [[`${initial} lost`], [initial, 'lost'], [count(keys, 'key', 'keys'), 'lost']];
@@ -34,4 +35,4 @@ export const data: DataTexts = {
   file: { rdb: 'snapshot', aof: 'append-only file' },
   unsaved: (changes) => `${count(changes, 'change', 'changes')} not saved`,
   unsynced: (changes) => `${count(changes, 'change', 'changes')} not fsynced`,
-};
+});

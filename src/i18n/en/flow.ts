@@ -3,16 +3,20 @@ import type { FlowTexts } from '../texts/stage/flow';
 import { count, length, number } from './format';
 import type { RoleNoun } from './roleNoun';
 
-export const flow = (roleNoun: RoleNoun): FlowTexts => ({
+const someOrders = (orders: number, latest: number): string =>
+  orders === 1 ? `order ${latest}` : `${number(orders)} orders`;
+
+/** `write` is the word for what a tile stands for. */
+export const flow = (roleNoun: RoleNoun, write = 'write', plural = `${write}s`): FlowTexts => ({
   clients: 'clients',
   cut: (oneWay) => (oneWay ? 'network cut one way' : 'network cut'),
-  scale: (writes) => (writes === 1 ? '1 tile = 1 write' : `1 tile = up to ${number(writes)} writes`),
+  scale: (writes) => (writes === 1 ? `1 tile = 1 ${write}` : `1 tile = up to ${number(writes)} ${plural}`),
   delay: (us) => [`link delay ${length(us)}`, `delay ${length(us)}`],
   packetLoss: (percent) => [`link drops ${percent}% of packets`, `${percent}% packet loss`, 'lossy link'],
-  initial: ['older writes', 'earlier', '…'],
+  initial: [`older ${plural}`, 'earlier', '…'],
   backlog: 'backlog',
   catchUp: {
-    behind: (writes) => [`${count(writes, 'write', 'writes')} behind`, `${number(writes)} behind`],
+    behind: (writes) => [`${count(writes, write, plural)} behind`, `${number(writes)} behind`],
     needsPartial: (writes) => [
       `${number(writes)} missing, still in the backlog`,
       'still in the backlog',
@@ -21,7 +25,7 @@ export const flow = (roleNoun: RoleNoun): FlowTexts => ({
     pastBacklog: () => ['the gap reaches beyond the backlog', 'gap beyond the backlog', 'gap too long'],
     needsFull: () => ['needs a full copy', 'needs all'],
     gotPartial: (writes) => [
-      `caught up: only ${count(writes, 'write was', 'writes were')} sent`,
+      `caught up: only ${count(writes, `${write} was`, `${plural} were`)} sent`,
       `caught up: ${number(writes)} sent`,
       `${number(writes)} sent`,
     ],
@@ -43,21 +47,30 @@ export const flow = (roleNoun: RoleNoun): FlowTexts => ({
       'not fsynced',
     ],
     unsaved: (writes) => [
-      `up to ${count(writes, 'write', 'writes')} not on disk`,
+      `up to ${count(writes, write, plural)} not on disk`,
       `${number(writes)} not on disk`,
     ],
     sinceRestart: (writes) => [
-      `${count(writes, 'new write', 'new writes')} since restart`,
+      `${count(writes, `new ${write}`, `new ${plural}`)} since restart`,
       `${number(writes)} since restart`,
-      count(writes, 'new write', 'new writes'),
+      count(writes, `new ${write}`, `new ${plural}`),
+    ],
+  },
+  orders: {
+    same: 'the same order',
+    lost: (order) => `order ${order} lost`,
+    doubled: (orders, latest) => [`${someOrders(orders, latest)} placed twice`, 'placed twice', 'twice'],
+    placedAnyway: (orders, latest) => [
+      `${someOrders(orders, latest)} failed, but ${orders === 1 ? 'was' : 'were'} placed`,
+      'failed, but placed',
     ],
   },
   promoted: (leader) => `promoted by ${leader}`,
-  strip: (server) => `writes on ${server}`,
+  strip: (server) => `${plural} on ${server}`,
   bundle: (writes, keys, isOpen) =>
     [
       ...(keys > 0 ? [count(keys, 'initial key', 'initial keys')] : []),
-      ...(writes > 0 ? [`${isOpen ? 'at least ' : ''}${count(writes, 'write', 'writes')}`] : []),
+      ...(writes > 0 ? [`${isOpen ? 'at least ' : ''}${count(writes, write, plural)}`] : []),
     ].join(', '),
   states: {
     copied: 'copied',

@@ -265,8 +265,9 @@ export const timers: TimerTexts = {
 export const stage = (roleNoun: RoleNoun): StageTexts => ({
   stage: 'The cluster',
   serverName: serverName(roleNoun),
-  data,
+  data: data(),
   flow: flow(roleNoun),
+  ofOrders: { data: data('order'), flow: flow(roleNoun, 'order') },
   clients,
   shards,
   role: (node, standing) =>

@@ -62,7 +62,7 @@ export const topics = (roleNoun: RoleNoun): TopicTexts => ({
     oldLimit: 'The limit before a server was scaled up',
     drained: 'Where requests were waiting',
     backlog: 'The backlog: writes that can be sent again',
-    bracket: 'The writes that a caption is about',
+    bracket: 'The writes or orders that a caption is about',
     watch: 'A sentinel watches a server',
   },
   signs: {

@@ -2,19 +2,20 @@
 import type { DataTexts } from '../texts/stage/data';
 import { number } from './format';
 
-export const data: DataTexts = {
+/** `write` is the word for what is counted. */
+export const data = (write = '쓰기'): DataTexts => ({
   keys: (keys) => `키 ${number(keys)}개`,
   unreplicated: (writes, plus) => [
-    [`복제 안 된 쓰기 ${number(writes)}개${plus && ' 이상'}`],
-    [`쓰기 ${number(writes)}${plus}개`, '미복제'],
+    [`복제 안 된 ${write} ${number(writes)}개${plus && ' 이상'}`],
+    [`${write} ${number(writes)}${plus}개`, '미복제'],
   ],
   atRisk: (writes, isOnDisk) => [
-    [`${isOnDisk ? '디스크의 ' : ''}쓰기 ${number(writes)}개 유실 위험`],
-    [`쓰기 ${number(writes)}개`, '유실 위험'],
+    [`${isOnDisk ? '디스크의 ' : ''}${write} ${number(writes)}개 유실 위험`],
+    [`${write} ${number(writes)}개`, '유실 위험'],
     [`${number(writes)}개 위험`],
   ],
   lost(writes, keys) {
-    const some = `쓰기 ${number(writes)}개`;
+    const some = `${write} ${number(writes)}개`;
     const initial = `초기 키 ${number(keys)}개`;
     if (keys === 0) return [[`${some} 유실`], [some, '유실'], [`${number(writes)}개 유실`]];
     if (writes === 0) return [[`${initial} 유실`], [initial, '유실']];
@@ -33,4 +34,4 @@ export const data: DataTexts = {
   file: { rdb: '스냅샷', aof: 'AOF' },
   unsaved: (changes) => `저장 안 된 변경 ${number(changes)}개`,
   unsynced: (changes) => `fsync 안 된 변경 ${number(changes)}개`,
-};
+});

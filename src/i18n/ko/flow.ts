@@ -3,20 +3,24 @@ import type { FlowTexts } from '../texts/stage/flow';
 import { length, number } from './format';
 import type { RoleNoun } from './roleNoun';
 
-export const flow = (roleNoun: RoleNoun): FlowTexts => ({
+const someOrders = (orders: number, latest: number): string =>
+  orders === 1 ? `${latest}번 주문` : `주문 ${number(orders)}개`;
+
+/** `write` is the word for what a tile stands for. */
+export const flow = (roleNoun: RoleNoun, write = '쓰기'): FlowTexts => ({
   clients: '클라이언트',
   cut: (oneWay) => (oneWay ? '네트워크 단방향 단절' : '네트워크 단절'),
-  scale: (writes) => `타일 1개 = 쓰기 ${writes === 1 ? '' : '최대 '}${number(writes)}개`,
+  scale: (writes) => `타일 1개 = ${write} ${writes === 1 ? '' : '최대 '}${number(writes)}개`,
   delay: (us) => [`링크 지연 ${length(us)}`, `지연 ${length(us)}`],
   packetLoss: (percent) => [`패킷 손실 ${percent}%`, `손실 ${percent}%`],
-  initial: ['이전 쓰기', '이전', '…'],
+  initial: [`이전 ${write}`, '이전', '…'],
   backlog: '백로그',
   catchUp: {
-    behind: (writes) => [`쓰기 ${number(writes)}개 뒤처짐`, `${number(writes)}개 뒤처짐`],
+    behind: (writes) => [`${write} ${number(writes)}개 뒤처짐`, `${number(writes)}개 뒤처짐`],
     needsPartial: (writes) => [`놓친 ${number(writes)}개가 백로그에 있음`, '백로그에 있음'],
     pastBacklog: () => ['놓친 쓰기가 백로그 범위를 벗어남', '백로그 범위 초과'],
     needsFull: () => ['전체 복사 필요'],
-    gotPartial: (writes) => [`놓친 쓰기 ${number(writes)}개만 받음`, `${number(writes)}개만 받음`],
+    gotPartial: (writes) => [`놓친 ${write} ${number(writes)}개만 받음`, `${number(writes)}개만 받음`],
     gotFull: () => ['전체 복사: 모두 새로 받음', '전체 복사'],
   },
   storage: {
@@ -34,19 +38,28 @@ export const flow = (roleNoun: RoleNoun): FlowTexts => ({
       `fsync 전 ${number(commands)}개`,
       'fsync 전',
     ],
-    unsaved: (writes) => [`디스크에 없는 쓰기 최대 ${number(writes)}개`, `미저장 ${number(writes)}개`],
+    unsaved: (writes) => [`디스크에 없는 ${write} 최대 ${number(writes)}개`, `미저장 ${number(writes)}개`],
     sinceRestart: (writes) => [
-      `재시작 후 새 쓰기 ${number(writes)}개`,
+      `재시작 후 새 ${write} ${number(writes)}개`,
       `재시작 후 ${number(writes)}개`,
-      `새 쓰기 ${number(writes)}개`,
+      `새 ${write} ${number(writes)}개`,
+    ],
+  },
+  orders: {
+    same: '같은 주문',
+    lost: (order) => `${order}번 주문 유실`,
+    doubled: (orders, latest) => [`${someOrders(orders, latest)} 중복`, '중복'],
+    placedAnyway: (orders, latest) => [
+      `${someOrders(orders, latest)}: 실패했지만 접수됨`,
+      '실패했지만 접수됨',
     ],
   },
   promoted: (leader) => `${leader}의 지시로 승격됨`,
-  strip: (server) => `${server}에 있는 쓰기`,
+  strip: (server) => `${server}에 있는 ${write}`,
   bundle: (writes, keys, isOpen) =>
     [
       ...(keys > 0 ? [`초기 키 ${number(keys)}개`] : []),
-      ...(writes > 0 ? [`쓰기 ${number(writes)}개${isOpen ? ' 이상' : ''}`] : []),
+      ...(writes > 0 ? [`${write} ${number(writes)}개${isOpen ? ' 이상' : ''}`] : []),
     ].join(', '),
   states: {
     copied: '다른 곳에도 있음',

@@ -262,8 +262,9 @@ export const timers: TimerTexts = {
 export const stage = (roleNoun: RoleNoun): StageTexts => ({
   stage: '클러스터',
   serverName: serverName(roleNoun),
-  data,
+  data: data(),
   flow: flow(roleNoun),
+  ofOrders: { data: data('주문'), flow: flow(roleNoun, '주문') },
   clients,
   shards,
   role: (node, standing) =>

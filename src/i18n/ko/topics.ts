@@ -57,7 +57,7 @@ export const topics = (roleNoun: RoleNoun): TopicTexts => ({
     oldLimit: '스케일 업 이전의 한도',
     drained: '요청이 대기하던 자리',
     backlog: '백로그(다시 보낼 수 있는 쓰기)',
-    bracket: '설명이 가리키는 쓰기',
+    bracket: '설명이 가리키는 쓰기나 주문',
     watch: '센티널의 서버 감시',
   },
   signs: {

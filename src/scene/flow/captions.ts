@@ -7,6 +7,7 @@ import { isServer } from '../../story/state/servers';
 import type { TextShape, Tone } from '../diagram/shapes';
 import type { WriteState } from '../../story/state/run';
 import type { FlowSceneRequest } from './clients';
+import { fateCaptions, lostOrdersCaption } from './orders';
 import type { StripShape, StrokeShape, TileShape } from './shapes';
 import { countWrites } from './tileGrid';
 
@@ -17,6 +18,8 @@ export interface Caption extends Pick<TextShape, 'tone' | 'pile'> {
   readonly wordings: readonly string[];
   /** The outline that the caption names. It is drawn only together with the caption. */
   readonly outline?: StrokeShape;
+  /** Whether its tiles look like any others, so that only a bracket shows which are meant. */
+  readonly needsBracket?: true;
 }
 
 const catchUpTones = {
@@ -38,12 +41,14 @@ const tilesIn = ({ tiles }: Pick<StripShape, 'tiles'>, wanted: WriteState): Tile
   tiles.filter(({ state }) => state === wanted);
 
 /** Returns the captions that count a server's lost, endangered and unreplicated writes. */
-export const pileCaptions = (
+export function pileCaptions(
   strip: Pick<StripShape, 'server' | 'tiles'>,
-  { input: { data, texts } }: FlowSceneRequest,
-): Caption[] =>
-  (data ? writePilesIn(data, texts) : [])
-    .filter(({ name }) => name === strip.server)
+  request: FlowSceneRequest,
+): Caption[] {
+  const { data, texts } = request.input;
+  const lostOrders = lostOrdersCaption(strip, request);
+  const piles = (data ? writePilesIn(data, texts) : [])
+    .filter(({ name, kind }) => name === strip.server && !(lostOrders && kind === 'lost'))
     .map(({ kind, wordings, writes, keys }) => ({
       pile: kind,
       tone: pileStyles[kind].tone,
@@ -53,6 +58,8 @@ export const pileCaptions = (
         ...(kind === 'lost' && keys > 0 ? shortestLossWording({ writes, keys }, texts) : []),
       ].map((lines) => lines.join(' ')),
     }));
+  return lostOrders ? [lostOrders, ...piles] : piles;
+}
 
 /**
  * Whether to show a server's finished resync. It is shown unless the headline is about something else, and
@@ -118,7 +125,11 @@ function backlogCaption({ backlog }: StripShape, { input }: FlowSceneRequest): C
 
 /** Returns the captions for a server's strip of write tiles, the most important first. */
 export function captionsOf(strip: StripShape, request: FlowSceneRequest): Caption[] {
-  const counts = [...pileCaptions(strip, request), ...tileCaptions(strip, request)];
+  const counts = [
+    ...pileCaptions(strip, request),
+    ...fateCaptions(strip, request),
+    ...tileCaptions(strip, request),
+  ];
   const urgent = counts.filter(({ tone }) => tone !== 'quiet');
   const slowLink = slowLinkCaption(strip, request);
   if (urgent.length > 0) return [...urgent, ...slowLink];

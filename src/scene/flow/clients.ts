@@ -28,6 +28,9 @@ export type FlowSceneRequest = SceneRequest<FlowLayout>;
 
 const MAX_ARROW_SLOPE = 2;
 
+const boxTitle = ({ data, texts }: StageInput): string =>
+  data?.app ? texts.clients.app : texts.flow.clients;
+
 const receivesWrites = ({ relations: { writers } }: ServerView): boolean =>
   writers === 'all' || writers === 'some';
 
@@ -301,7 +304,7 @@ function contentsOn(
   if (ownCard) return [ownCard];
   const name = placed.names.findLast(isTrafficName) ?? exchange?.client ?? placed.names[0] ?? null;
   const label = placed.names.length === 1 && input.clientDetails?.find((each) => each.name === name)?.label;
-  const labels = [...(label ? [[label]] : []), [input.texts.flow.clients], [name ?? '']];
+  const labels = [...(label ? [[label]] : []), [boxTitle(input)], [name ?? '']];
   return [{ ...sharedClientCard(name, ...labels), isSender: true }];
 }
 

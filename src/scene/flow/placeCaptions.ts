@@ -162,7 +162,7 @@ export function placeCaptions(
   const right = first && spansOf(first).at(-1)?.right;
   if (!first || right === undefined) return { texts, strokes };
   const isLast = strip.tiles.every(({ x }) => x < right);
-  if (!isLast && !first.outline && (first.pile === 'lost' || first.tone === 'agreed'))
+  if (first.needsBracket || (!isLast && !first.outline && (first.pile === 'lost' || first.tone === 'agreed')))
     strokes.push(...bracketsOf(first, strip.box.bottom, bracketRoom(false, type)));
   if (isLast && box.left - right > MIN_LEADER_EM * type.facts) {
     const y = roundToTenth((box.top + box.bottom) / 2);

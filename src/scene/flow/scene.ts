@@ -15,6 +15,7 @@ import type { FlowSceneRequest } from './clients';
 import { flowWallShapes, linkSignShare, withoutSharedTrack } from './cuts';
 import { labelledNodes } from './labels';
 import type { PlacedRow } from './layoutTypes';
+import { withOrderWords } from './orders';
 import { placeCaptions } from './placeCaptions';
 import { withPromotion } from './promotion';
 import { routeBetweenServers } from './routes';
@@ -162,7 +163,8 @@ function replicationArrows(nodes: readonly NodeShape[], { input, layout }: FlowS
   );
 }
 
-export function flowScene(request: FlowSceneRequest): FlowScene {
+export function flowScene(given: FlowSceneRequest): FlowScene {
+  const request = { ...given, input: withOrderWords(given.input) };
   const { input, layout } = request;
   const rows = layout.islands.flatMap((island) => island.rows);
   const statusContext = statusContextOf(input, input.deployment);

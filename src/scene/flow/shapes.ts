@@ -35,6 +35,8 @@ export interface TileShape extends Point {
   readonly isSent: boolean;
   /** Whether the tile's writes are in a single server's memory, but not on its disk. */
   readonly isUnsaved?: boolean;
+  /** The tile's orders that were placed twice, or although they failed. */
+  readonly marks?: TileRow['marks'];
   readonly isPicked: boolean;
   /** The lines of the tooltip that a click shows: how many writes, and their keys. */
   readonly told: readonly string[];

@@ -6,6 +6,7 @@ import { pileCaptions } from './captions';
 import type { Caption } from './captions';
 import type { FlowSceneRequest } from './clients';
 import type { PlacedRow } from './layoutTypes';
+import { fateCaptions } from './orders';
 import { placeCaptions } from './placeCaptions';
 import type { StripShape } from './shapes';
 import { fileArrow, memoryBoxOf, usedMemoryBox } from './storage';
@@ -53,7 +54,9 @@ function memoryCaptions(
   request: FlowSceneRequest,
 ): Caption[] {
   const { data, texts } = request.input;
-  const piles = pileCaptions(strip, request).filter(({ pile }) => pile !== 'unreplicated');
+  const piles = [...pileCaptions(strip, request), ...fateCaptions(strip, request)].filter(
+    ({ pile }) => pile !== 'unreplicated',
+  );
   const tiles = strip.tiles.filter(({ isUnsaved }) => isUnsaved);
   if (piles.length > 0 || tiles.length === 0) return piles;
   // The row also has the writes that are folded into the first tile.

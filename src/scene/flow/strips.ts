@@ -10,6 +10,7 @@ import type { Tile, TileRow, TilesView } from '../../story/state/run';
 import { clientArrowEnds } from './clients';
 import type { FlowSceneRequest } from './clients';
 import type { PlacedRow } from './layoutTypes';
+import { withOrderMarks, withSpokenOrders } from './orders';
 import type { StripShape, TileShape } from './shapes';
 import { cellsFor, foldNewest, foldOldest, isLostTile, mergeByState, wasSentByResync } from './tileGrid';
 import type { GridRow, TileRun } from './tileGrid';
@@ -236,7 +237,8 @@ export function stripShape(
   const position = layout.positions.get(server);
   const key = isDisk ? `${server} disk` : server;
   const picked = input.pickedTile?.strip === key ? input.pickedTile.told : [];
-  return {
+  const xOfCell = (cell: number): number => box.left + scale.head + cell * scale.pitch;
+  const strip: StripShape = {
     key,
     server,
     shard: (input.deployment === 'cluster' ? node : (servers[0] ?? node)).shard,
@@ -245,7 +247,7 @@ export function stripShape(
       ', ',
     ),
     box: context.strip,
-    tiles: stripTiles(gridRow, grid, context),
+    tiles: withOrderMarks(stripTiles(gridRow, grid, context), row, grid, xOfCell),
     writesPerTile: scale.writesPerTile,
     backlog: backlogOutline(grid, context),
     catchUp: row.catchUp?.kind ?? null,
@@ -255,6 +257,7 @@ export function stripShape(
         ? clientArrowEnds(clients.box, position)
         : null,
   };
+  return withSpokenOrders(strip, request);
 }
 
 /**

@@ -117,21 +117,38 @@ function pinnedAmounts(grids: readonly TileGrid[], writesPerTile: number) {
  * while a key is followed, since the user's next write must be seen.
  */
 function heldLossOf({ rows, lastLoss }: TileGrid, { input: { data, key } }: FlowSceneRequest) {
-  const isShown = rows.some(({ row }) => data?.lost.some(({ name }) => name === row.name));
+  const shown = data?.tiles?.orders ? data.lostSinceFault : data?.lost.map(({ name }) => name);
+  const isShown = rows.some(({ row }) => shown?.includes(row.name));
   return isShown && data?.tiles?.hasWorkload && !key ? lastLoss : undefined;
+}
+
+/** Returns the cells that a grid holds in place: those of that loss, and of the orders that were marked since the last action. */
+function heldCellsOf(grid: TileGrid, request: FlowSceneRequest): TileGrid['lastLoss'] {
+  const loss = heldLossOf(grid, request);
+  const news = grid.rows.flatMap(({ row }) => row.marks?.filter(({ isNews }) => isNews) ?? []);
+  const [first, last] = [news[0], news.at(-1)];
+  if (!first || !last) return loss;
+  const end = grid.cellAt(last.place + 1);
+  return end > (loss?.end ?? 0) ? { cell: grid.cellAt(first.place + 1) - 1, end } : loss;
 }
 
 /** Returns the cells of a grid that decide the layout: how many there are, and how many should stay visible. */
 function extentOf(grid: TileGrid, request: FlowSceneRequest): Pick<TileGrid, 'length' | 'recent'> {
   const loss = heldLossOf(grid, request);
-  return loss ? { length: loss.end + CELLS_AFTER_LOSS, recent: loss.end + 1 - loss.cell } : grid;
+  const held = heldCellsOf(grid, request);
+  // Marked orders are not squeezed, since they would lose their numbers.
+  return held ? { length: held.end + CELLS_AFTER_LOSS, recent: loss ? loss.end + 1 - loss.cell : 1 } : grid;
 }
 
 function withVisibleCells(grid: TileGrid, capacity: number, request: FlowSceneRequest) {
-  const loss = heldLossOf(grid, request);
-  if (!loss || loss.end - loss.cell >= capacity)
+  const held = heldCellsOf(grid, request);
+  if (!held || (held === grid.lastLoss && held.end - held.cell >= capacity))
     return { ...grid, firstCell: Math.max(0, grid.length - capacity), tailCell: Infinity };
-  const firstCell = Math.max(0, Math.min(loss.cell, loss.end + CELLS_AFTER_LOSS - capacity));
+  const firstCell = Math.max(
+    0,
+    held.end + 1 - Math.max(2, capacity),
+    Math.min(held.cell, held.end + CELLS_AFTER_LOSS - capacity),
+  );
   return { ...grid, firstCell, tailCell: grid.length - firstCell > capacity ? capacity - 1 : Infinity };
 }
 

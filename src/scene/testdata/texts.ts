@@ -8,8 +8,9 @@ import type { StageTexts } from '../diagram/input';
 
 export const plainTexts: StageTexts = {
   stage: 'The cluster',
-  data,
+  data: data(),
   flow: flow(roleNouns.master),
+  ofOrders: { data: data('order'), flow: flow(roleNouns.master, 'order') },
   clients,
   shards,
   serverName: (node) => `${node.name}, ${node.role}, ${node.state}, ${node.address}`,

@@ -1,9 +1,12 @@
 // Divides the places of a shard's histories into columns. Source: SPEC W16. Boundary: numbers only; the scene gives them widths.
+import type { OrderMark } from '../view';
 import type { CatchUps } from './catchUp';
 import type { Span } from './shard';
 
 /** How many writes before each of a span's `breaks` get a column of their own, while writes come slowly. */
 const SINGLES = 24;
+/** How many orders after each break get one, too. They stay in sight beside a loss or a mark. */
+const SINGLES_AFTER = 12;
 /** A backlog of up to so many writes is shown write by write. */
 const SHORT_BACKLOG = 8;
 /** What a partial resync has sent is kept in sight until so many writes have followed. */
@@ -11,12 +14,20 @@ const WRITES_AFTER_RESYNC = 3;
 
 /**
  * Returns the position in the shard's sequence of writes at which each column of tiles begins (`starts`), and
- * the first position that is worth showing now (`news`).
+ * the first position that is worth showing now (`news`). `marks` is null without orders.
  */
-export function columnsOf({ from, end, breaks }: Span, catchUps: CatchUps, areFew: boolean) {
+export function columnsOf(
+  span: Span,
+  catchUps: CatchUps,
+  areFew: boolean,
+  marks: readonly OrderMark[] | null,
+) {
+  const { from, end } = span;
+  const breaks = [...span.breaks, ...(marks ?? []).flatMap(({ place }) => (areFew ? place + 1 : []))];
   const starts = new Set([0, ...breaks]);
   let news = from;
-  for (const at of areFew ? breaks : []) for (let i = 1; i <= SINGLES; i++) starts.add(at - i);
+  for (const at of areFew ? breaks : [])
+    for (let i = -SINGLES; i <= (marks ? SINGLES_AFTER : 0); i++) starts.add(Math.min(end, at + i));
   for (const { backlog, catchUp } of catchUps.values()) {
     if (backlog) starts.add(backlog.from);
     if (backlog && backlog.from > 0 && end - backlog.from <= SHORT_BACKLOG)

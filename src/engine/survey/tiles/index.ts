@@ -1,19 +1,25 @@
 // The ledger as tiles: for each server its writes, the same write in the same column. Source: SPEC W16.
 // Boundary: reads only, on request. It keeps no account of its own.
+import type { Ledger } from '../../checkers/ledger';
 import type { Write } from '../../checkers/write';
+import { workloadIn } from '../../client/observe';
 import type { Config } from '../../config';
 import type { RunState } from '../../kernel/state';
+import { isWorkloadName } from '../../names';
+import { applicationObserverOf } from '../application';
+import type { OrderFates } from '../application';
 import { eachAtRiskOf, ledgerOf } from '../observers';
 import type { ServerView, TileRow, TilesView, TilesWanted } from '../view';
 import { catchUpsIn } from './catchUp';
 import { columnsOf } from './columns';
 import { holdersOf } from './holders';
 import { migratedIn } from './migrated';
+import { orderMarksIn } from './orders';
 import { sequencesOf, writesIn } from './places';
 import type { UnpackedBlockCache } from './places';
 import { shardOf } from './shard';
 import type { Troubles } from './shard';
-import { stripOf } from './strip';
+import { nameOf, stripOf } from './strip';
 
 /** A function that reads the tiles of a run. `views` must come from a survey of the same instant. */
 export type TileReader = (
@@ -28,16 +34,48 @@ const FEW_PER_SECOND = 3;
 /** How many consecutive writes, per master, are used to measure whether the pace is a `surge`. */
 const SAMPLE = 40;
 
-function paceOf({ rate, reads, masters }: Config, writes: readonly Write[]): TilesView['pace'] {
-  if (rate * (1 - reads) > FEW_PER_SECOND * masters) return 'many';
+/** Returns the most writes a second that the world began with. With a job, each request may write. */
+const writeRateOf = ({ rate, reads, app = 'none' }: Config): number =>
+  app === 'none' ? rate * (1 - reads) : rate;
+
+function paceOf(run: RunState, config: Config, writes: readonly Write[]): TilesView['pace'] {
+  const { masters } = config;
+  const workload = workloadIn(run)?.workload;
+  // Orders get their numbers whenever they are slow enough, however the world began.
+  if (workload?.app === 'orders' && workload.rate > 0)
+    return workload.rate > FEW_PER_SECOND * masters ? 'many' : 'few';
+  if (writeRateOf(config) > FEW_PER_SECOND * masters) return 'many';
   const surgeUs = (SAMPLE * 1e6) / (2 * FEW_PER_SECOND);
   const endsSurge = ({ at }: Write, index: number): boolean =>
     index >= SAMPLE * masters - 1 && at - (writes[index + 1 - SAMPLE * masters] as Write).at < surgeUs;
   return writes.some(endsSurge) ? 'surge' : 'few';
 }
 
-const longestKeyOf = (writes: readonly Write[]): string =>
-  writes.reduce((longest, { key }) => (key.length > longest.length ? key : longest), '');
+/** Returns the longest name of a write. With orders, the workload's earlier keys do not count, and 10 is as wide as 9. */
+const longestKeyOf = (writes: readonly Write[], hasOrders: boolean): string =>
+  writes
+    .filter(({ order, client }) => !hasOrders || order !== undefined || !isWorkloadName(client))
+    .map(nameOf)
+    .reduce((longest, name) => (name.length > longest.length ? name : longest), hasOrders ? '00' : '');
+
+/** Returns what has become of the orders, or null if the application places none and has placed none. */
+function fatesOf(run: RunState): OrderFates | null {
+  const { workload, application } = workloadIn(run) ?? {};
+  const hasOrders = workload?.app === 'orders' || Boolean(application?.orders.placed);
+  return (hasOrders && applicationObserverOf(run)?.fatesIn(run)) || null;
+}
+
+function ordersOf({ rows }: Ledger, writes: readonly Write[], fates: OrderFates): TilesView['orders'] {
+  const isLostOrder = ({ order }: Write): boolean => order !== undefined && fates.has('lost', order);
+  const lost = [
+    ...rows.olderLosses.map(({ write }) => write),
+    ...writes.filter(({ number }) => rows.losses.has(number)),
+  ];
+  return {
+    isEveryWrite: writes.every(({ order }) => order !== undefined),
+    isEveryLoss: lost.every(isLostOrder),
+  };
+}
 
 function troublesIn(run: RunState): Troubles {
   const atRisk = new Map<number, string>();
@@ -63,14 +101,24 @@ export function createTileReader(): TileReader {
     const arrived = arrivals.filter(
       ({ number }) => !troubles.atRisk.has(number) && !ledger.rows.losses.has(number),
     );
-    const sequences = sequencesOf(writes.concat(arrived));
-    const pace = paceOf(config, writes);
+    const fates = fatesOf(run);
+    const all = fates
+      ? [...writes, ...ledger.unconfirmed.values()].sort((a, b) => a.number - b.number)
+      : writes;
+    const sequences = sequencesOf(all.concat(arrived));
+    const pace = paceOf(run, config, writes);
     const rows = [...groups].flatMap((group) => {
       const members = views.filter((view) => groupOf(view) === group);
       const holders = holdersOf(run, members, !isCluster && views.length === 1);
       const shard = shardOf({ ledger, now: run.now, troubles }, holders, sequences);
       const catchUps = catchUpsIn(run, shard, pace === 'few');
-      const { starts, news } = columnsOf(shard.span, catchUps, pace === 'few');
+      const marked = fates && orderMarksIn(shard, fates);
+      const { starts, news } = columnsOf(
+        shard.span,
+        catchUps,
+        pace === 'few',
+        fates && (marked?.marks ?? []),
+      );
       return holders
         .filter(({ name }) => servers.includes(name))
         .map((holder): TileRow => ({
@@ -79,14 +127,16 @@ export function createTileReader(): TileReader {
           tiles: stripOf({ ledger, troubles, shard, homes, starts, keys }, holder),
           news,
           ...catchUps.get(holder),
+          ...(marked?.holder === holder && { marks: marked.marks }),
         }));
     });
     return {
       rows,
       pace,
-      longestKey: pace === 'many' ? '' : longestKeyOf(writes),
+      longestKey: pace === 'many' ? '' : longestKeyOf(all, fates !== null),
       hasInitialKeys: ledger.preloaded.shares.length > 0,
-      hasWorkload: config.rate * (1 - config.reads) > 0,
+      hasWorkload: writeRateOf(config) > 0 || applicationObserverOf(run) !== null,
+      ...(fates && { orders: ordersOf(ledger, writes, fates) }),
       isPartial: ledger.rows.foldedRows > 0,
     };
   };

@@ -22,6 +22,9 @@ const states: readonly WriteState[] = [
   'missing',
 ];
 
+/** Returns what a tile calls a write: its key, or the number of its order. */
+export const nameOf = ({ key, order }: Write): string => order?.toString() ?? key;
+
 type MutableTile = { -readonly [Field in keyof Tile]: Tile[Field] } & { readonly keys: string[] };
 type TileAt = (column: number, state: WriteState) => MutableTile;
 
@@ -67,7 +70,7 @@ function countWrites(reading: TileStripContext, holder: Holder, history: HeldHis
     if (state === null) continue;
     if (!tile || tile.place !== starts[column - 1] || tile.state !== state) tile = tileAt(column, state);
     tile.writes += 1;
-    if (tile.keys.length < keys) tile.keys.unshift((writes[i] as Write).key);
+    if (tile.keys.length < keys) tile.keys.unshift(nameOf(writes[i] as Write));
   }
 }
 

@@ -124,7 +124,7 @@ export interface Tile {
   readonly state: WriteState;
   readonly writes: number;
   readonly initialKeys: number;
-  /** The keys of its latest writes, as bytes. */
+  /** The keys of its latest writes, as bytes. An order has its number instead. */
   readonly keys: readonly string[];
 }
 
@@ -143,6 +143,15 @@ export type CatchUp =
   | { readonly kind: 'behind' | 'needsPartial' | 'pastBacklog' | 'needsFull' }
   | (Places & { readonly kind: 'gotPartial' | 'gotFull' });
 
+/** W19. One copy of an order that is in its list twice, or although it has failed. */
+export interface OrderMark {
+  readonly fate: 'doubled' | 'placedAnyway';
+  readonly order: number;
+  readonly place: number;
+  /** Whether that has happened since the last action. */
+  readonly isNews: boolean;
+}
+
 export interface TileRow {
   readonly name: string;
   /** Whether this row shows the disk of a single server, and not its memory. */
@@ -156,6 +165,8 @@ export interface TileRow {
   /** W17. The range of writes in this master's backlog, while a replica catches up, or has just done so. */
   readonly backlog?: Places;
   readonly catchUp?: CatchUp;
+  /** In the order of their places. Only one row of a shard has them. */
+  readonly marks?: readonly OrderMark[];
 }
 
 export interface TilesView {
@@ -168,8 +179,10 @@ export interface TilesView {
   /** The longest key of all remembered writes. Empty if `pace` is `many`. */
   readonly longestKey: string;
   readonly hasInitialKeys: boolean;
-  /** Whether the world began with a workload that writes. */
+  /** Whether the world began with a workload that writes, or the workload has had a job. */
   readonly hasWorkload: boolean;
+  /** Set if the application places orders, or has done so: whether all writes are orders, and all lost writes are lost orders. */
+  readonly orders?: { readonly isEveryWrite: boolean; readonly isEveryLoss: boolean };
   /** Whether there are more writes than the tiles count, because the ledger has dropped their rows. */
   readonly isPartial: boolean;
 }

@@ -34,6 +34,14 @@ export interface FlowTexts {
   /** The caption of a replica whose link from its master loses packets, the longest wording first. */
   packetLoss(percent: number): readonly string[];
   readonly storage: StorageTexts;
+  /** The captions of orders. `latest` is the highest of their numbers. Lists have the longest wording first. */
+  readonly orders: {
+    /** The caption of two neighbouring tiles with one number. */
+    readonly same: string;
+    lost(order: string): string;
+    doubled(orders: number, latest: number): readonly string[];
+    placedAnyway(orders: number, latest: number): readonly string[];
+  };
   /** The label of the tile of the initial keys, the longest wording first. */
   readonly initial: readonly string[];
   /** The label below the outline of a backlog. Without the label, no outline is drawn. */

@@ -187,6 +187,8 @@ export interface StageTexts {
   readonly state: StateText;
   readonly data: DataTexts;
   readonly flow: FlowTexts;
+  /** The same texts for a picture in which all writes are orders. */
+  readonly ofOrders: { readonly flow: FlowTexts; readonly data: DataTexts };
   readonly clients: ClientTexts;
   readonly shards: ShardsTexts;
   /** The texts for sentinels. Absent in deployments without them. */
