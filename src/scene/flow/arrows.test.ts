@@ -36,3 +36,18 @@ test.for([en, ko])('each vote that is drawn has words on it: $language', ({ slot
   });
   expect(votes).not.toEqual([]);
 });
+
+test('no replication arrow runs through the words of a message', () => {
+  const lines = ['cluster masters=3 replicas=1 rate=100 seed=7', 'run until=4s', 'cut n1 | n2 n3 n4 n5 n6'];
+  const input = { ...inputAfter(...lines, 'run until=12s'), texts: en.stage };
+  for (let height = 180; height <= 400; height += 10) {
+    const staging = createStageState({ width: 195, height }, estimateTextWidth, flow);
+    const points = updateStageState(staging, input, 1)
+      .scene.links.flatMap(({ way }) => [...way.matchAll(/([\d.]+),([\d.]+)/g)])
+      .map(([, x, y]) => ({ x: Number(x), y: Number(y), r: 0.1 }));
+    const labels = staging.arrows.flatMap(({ words }) => words ?? []);
+    const crossed = labels.filter(({ box }) => points.some((point) => touchesCircle(padBox(box, -2), point)));
+    expect(crossed, `${height} px`).toEqual([]);
+    expect(points).not.toEqual([]);
+  }
+});

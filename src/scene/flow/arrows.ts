@@ -14,7 +14,7 @@ import type { Path } from '../diagram/paths';
 import { labelLineBoxes, pillBox, textBox } from '../diagram/textBounds';
 import type { ArrowShape } from '../signs/messageArrows';
 import { hasCutLine } from './cuts';
-import { routeMessage } from './routes';
+import { routeBetweenServers, routeMessage } from './routes';
 import type { FlowScene } from './shapes';
 
 type ArrowWords = NonNullable<ArrowShape['words']>;
@@ -42,6 +42,14 @@ export const flowOccupiedBoxes = (scene: FlowScene, letters: Typography): Box[] 
   ),
 ];
 
+/** Returns tiny boxes along the replication arrows. */
+const linkBoxes = ({ links, layout: { positions } }: FlowScene): Box[] =>
+  links.flatMap(({ key, master }) => {
+    const [from, to] = [positions.get(master), positions.get(key)];
+    const dots = from && to ? dotsAlong(routeBetweenServers(from, to)) : [];
+    return dots.map((dot) => boxAround({ ...dot, r: 0 }));
+  });
+
 const obstaclesIn = (scene: FlowScene, letters: Typography): Box[] => [
   ...flowOccupiedBoxes(scene, letters),
   ...scene.nodes.flatMap((node) => [
@@ -51,6 +59,7 @@ const obstaclesIn = (scene: FlowScene, letters: Typography): Box[] => [
   ]),
   ...scene.chips.map(({ box }) => box),
   ...scene.pills.map(pillBox),
+  ...linkBoxes(scene),
   ...cutBounds(scene.walls, letters),
 ];
 

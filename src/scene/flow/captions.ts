@@ -75,7 +75,7 @@ export const isResyncShown = (server: string, { subject, data }: StageInput): bo
  * Returns the captions for a strip's dropped, missing, resynced and moved writes, the most important first.
  * `pileCaptions` covers lost, at-risk and unreplicated writes.
  */
-function tileCaptions(strip: StripShape, { input }: FlowSceneRequest): Caption[] {
+function tileCaptions(strip: StripShape, { input, layout }: FlowSceneRequest): Caption[] {
   const { data, texts } = input;
   const { catchUp, tiles, server } = strip;
   const caption = (tone: Tone, counted: readonly TileShape[], wordings: readonly string[]): Caption[] =>
@@ -83,8 +83,11 @@ function tileCaptions(strip: StripShape, { input }: FlowSceneRequest): Caption[]
   const isDone = catchUp === 'gotPartial' || catchUp === 'gotFull';
   const sent = isResyncShown(server, input) ? tiles.filter(({ isSent }) => isSent) : [];
   const gap = isDone ? sent : tilesIn(strip, 'missing');
+  // "Too" makes sense only below the row that counts the loss.
+  const levelOf = (name: string): number => layout.positions.get(name)?.y ?? 0;
+  const dropped = data?.lost.some(({ name }) => levelOf(name) <= levelOf(server)) ? 'dropped' : 'lost';
   return [
-    ...(data?.lost.length ? caption('failed', tilesIn(strip, 'dropped'), [texts.flow.states.dropped]) : []),
+    ...(data?.lost.length ? caption('failed', tilesIn(strip, 'dropped'), [texts.flow.states[dropped]]) : []),
     ...(catchUp ? caption(catchUpTones[catchUp], gap, texts.flow.catchUp[catchUp](countWrites(gap))) : []),
     ...caption('quiet', tilesIn(strip, 'moved'), [texts.flow.states.moved]),
   ];

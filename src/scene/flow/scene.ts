@@ -30,6 +30,9 @@ import { watchLines } from './watchLines';
 import { absenceNotes, sharedRowLabel } from './annotations';
 import { flowZoneShapes } from './zones';
 
+/** The least distance between a separator and the label below it, in px. */
+const CLEARANCE_PX = 4;
+
 /**
  * Returns the chip with the followed key's value for a row, if it has one. It goes below the label, before the
  * strip, or on a narrow stage after the label.
@@ -42,15 +45,16 @@ function valueChipOf(
   const chip = kind === 'server' && input.key?.chips.find((each) => each.node === node);
   if (!chip || !strip) return [];
   const pad = type.mono * 1.1;
-  const height = type.mono * 1.6;
   const { isWide, chip: column, right } = layout.sizes;
+  const clearance = isWide ? 0 : CLEARANCE_PX / 2; // from the label's second line
+  const height = type.mono * 1.6 - clearance;
   const afterLabel = Math.max(type.mono * 7, (right - label.left) / 2);
   const [from, to, middle] =
     column !== null
       ? [column, strip.left - 8, y]
       : isWide
         ? [label.left, label.right, label.bottom + 3 + height / 2]
-        : [label.right - afterLabel, label.right, label.top + type.line - height / 2];
+        : [label.right - afterLabel, label.right, label.top + type.line - clearance - height / 2];
   const room = to - from - pad;
   const fits = (text: string): boolean => measure(text, 'mono', type.mono) <= room;
   const wording =
@@ -85,7 +89,7 @@ function isToldByTiles(
   return named.length > 0 || boxes.some((box) => box.kind === 'lost' && namesKey(box));
 }
 
-/** Returns the hairlines that separate the shards of a cluster, and the shared row of the other masters. */
+/** Returns the hairlines that separate the shards of a cluster, and the shared row of the other masters, where there is room. */
 function shardSeparators({ input, layout }: FlowSceneRequest): StrokeShape[] {
   if (input.deployment !== 'cluster' || layout.zones.length > 0) return [];
   const { label, right, isWide, rowHeight } = layout.sizes;
@@ -97,6 +101,7 @@ function shardSeparators({ input, layout }: FlowSceneRequest): StrokeShape[] {
       const y = isWide
         ? above.y + rowHeight / 2
         : Math.max(above.caption?.bottom ?? 0, above.strip?.bottom ?? 0) + 2;
+      if (!isWide && row.label.top - y < CLEARANCE_PX) return [];
       return [
         {
           kind: 'rule',

@@ -191,14 +191,15 @@ function stripTiles(gridRow: GridRow, grid: TileScale['grids'][number], context:
   ];
 }
 
-/** Returns the outline of a backlog. One that begins among the folded writes begins inside their tile. */
+/** Returns the outline of a backlog. One that begins among the folded writes begins inside their tile, after its text. */
 function backlogOutline(grid: TileScale['grids'][number], context: StripContext): Box | null {
   const { row, strip, scale, view, layout } = context;
   if (!row.backlog) return null;
   const { gap } = layout.sizes;
   const from = Math.min(grid.tailCell, grid.cellAt(row.backlog.from) - grid.firstCell);
   const to = Math.min(grid.tailCell + 1, grid.cellAt(row.backlog.to) - grid.firstCell);
-  const insideHead = row.backlog.from === 0 && !view.hasInitialKeys ? 0 : scale.head / 2;
+  const insideHead =
+    row.backlog.from === 0 && !view.hasInitialKeys ? 0 : scale.head - gap / 2 - BACKLOG_GAP_PX;
   if (to <= Math.max(0, from)) return null;
   return {
     left: strip.left + (from < 0 ? insideHead : scale.head + from * scale.pitch) - gap / 2,
