@@ -1,6 +1,5 @@
 // What an observer reads from the workload. Source: SPEC V2, V8. Boundary: reads only.
 import type { Address } from '../kernel/process';
-import type { RunState } from '../kernel/state';
 import { connectionsOf, queueAt } from './pool';
 import type { ClientState, QueuedRequest } from './state';
 
