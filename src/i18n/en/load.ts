@@ -35,7 +35,7 @@ function trouble(
   if (kind === 'eviction')
     return {
       headline: `${does(nodes, 'is full and evicts', 'are full and evict', roleNoun.masters)} old keys`,
-      line: 'At maxmemory, each new key pushes out another.',
+      line: 'The maxmemory-policy says so. By default, writes would fail.',
     };
   return hotKey === null
     ? {

@@ -22,7 +22,7 @@ const changeText = ({ metric, before, after }: MetricChange): string =>
 const hiddenCosts: Readonly<Record<MitigationKind, string>> = {
   minReplicas: '',
   maxLag: '',
-  appendOnly: 'A real server also spends time on writing the file, which is not simulated.',
+  appendOnly: 'A power cut can still lose a second of writes. The time for writing is not simulated.',
   fsyncAlways: 'On a real server, every write also waits for the disk. That delay is not simulated.',
   shorterTimeout: 'The risk: a brief pause or a slow network can now cause a needless failover.',
   followMaster: '',

@@ -37,7 +37,7 @@ function trouble(
   if (kind === 'eviction')
     return {
       headline: `${who} 가득 차 기존 키를 축출합니다`,
-      line: 'maxmemory에 도달해 새 키가 들어올 때마다 다른 키가 밀려납니다.',
+      line: 'maxmemory-policy 설정 때문입니다. 기본값에서는 쓰기가 실패합니다.',
     };
   return hotKey === null
     ? {

@@ -26,7 +26,7 @@ function changeText({ metric, before, after }: MetricChange): string {
 const hiddenCosts: Readonly<Record<MitigationKind, string>> = {
   minReplicas: '',
   maxLag: '',
-  appendOnly: '실제 서버에서는 파일 기록에도 시간이 들지만, 이 시간은 시뮬레이션하지 않습니다.',
+  appendOnly: '전원이 나가면 1초 분량의 쓰기는 유실될 수 있습니다. 파일 기록 시간은 시뮬레이션하지 않습니다.',
   fsyncAlways: '실제 서버에서는 쓰기마다 디스크 동기화를 기다리지만, 이 지연은 시뮬레이션하지 않습니다.',
   shorterTimeout: '다만 짧은 정지나 네트워크 지연에도 불필요한 페일오버가 일어날 수 있습니다.',
   followMaster: '',

@@ -78,7 +78,7 @@ export const topics = (roleNoun: RoleNoun): TopicTexts => ({
     moved: '다른 서버로 옮겨 간 키',
     load: '서버의 부하',
     queue: '대기 중인 요청',
-    copied: '다른 서버에도 있는 쓰기',
+    copied: '서버에 있는 쓰기',
     missing: '아직 도착하지 않은 쓰기',
     atRisk: '유실 위험이 있는 쓰기',
     lost: '유실된 쓰기',
