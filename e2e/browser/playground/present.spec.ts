@@ -122,7 +122,7 @@ test('a teacher changes the scenario, sets a key, fails over by hand and adds a 
   await expect(page.locator('.field-answer')).toContainText('nil');
   await clickThrough(page, 'Kill n1');
   await openCatalogue(page);
-  await expect(page.locator('.topic')).toHaveCount(10);
+  await expect(page.locator('.topic')).toHaveCount(12);
   expect(await page.evaluate(smallTexts)).toEqual([]);
   await page.getByRole('button', { name: 'What is a replica for?' }).click();
   await expect(page.locator('.headline')).toHaveText('One master, one replica');

@@ -160,8 +160,9 @@ describe('the page', () => {
   test('does not ask next what the run has just answered', () => {
     const topicAfter = (preset: PresetName, steps: Steps) =>
       nextTopic(preset, playIncident(preset, steps).run.shown).name;
-    expect(topicAfter('three-masters', failover)).toBe('loss');
-    expect(topicAfter('three-masters', cutOffReplica)).toBe('slots');
-    expect(topicAfter('spare-replica', failover)).toBe('loss');
+    expect(topicAfter('three-masters', failover)).toBe('cache');
+    expect(topicAfter('orders', failover)).toBe('loss');
+    expect(topicAfter('orders', [2, cut('n1', 'n2'), 7, kill('n1'), 20])).toBe('slots');
+    expect(topicAfter('spare-replica', failover)).toBe('cache');
   });
 });

@@ -1,5 +1,6 @@
 // Decides what the page offers next: the buttons below the story, the button on the stage, and the press of a clicker. Pure.
 // Boundary: ranking.ts puts the offers in order, and the components only render the result.
+import type { PresetName } from '../../runs/share/presets';
 import type { Topic } from '../../runs/share/topics';
 import type { KeyView } from '../../worker/key/keyView';
 import { guideOf } from '../../story/state/guide';
@@ -17,7 +18,7 @@ import { suggestKeyMove, keyPrompt, shouldSuggestSet, suggestReplicaRead, withKe
 import type { KeyMove, ReplicaRead } from './keyOffers';
 import { chooseMitigation } from '../mitigation/mitigation';
 import type { IncidentFacts, Mitigation } from '../mitigation/mitigation';
-import { nextTopic } from './nextTopic';
+import { nextScenario, nextTopic } from './nextTopic';
 import { missingStepOffer } from './missingStep';
 import { isLoadOffer, isInOfferGroup } from '../actions/offer';
 import type { Offer, OfferContext } from '../actions/offer';
@@ -86,7 +87,7 @@ export interface ClickerPlace {
 
 /**
  * A button below the story: an offer, a suggestion for the followed key, a mitigation or the end of its
- * comparison, the next topic, or a replay.
+ * comparison, the next scenario or topic, or a replay.
  */
 export type StoryButton =
   | { readonly type: 'offer'; readonly offer: Offer; readonly isPrimary: boolean }
@@ -95,6 +96,7 @@ export type StoryButton =
   | { readonly type: 'moveKey'; readonly key: string; readonly move: KeyMove }
   | { readonly type: 'mitigation'; readonly mitigation: Mitigation; readonly isPrimary: boolean }
   | { readonly type: 'stopComparing' }
+  | { readonly type: 'nextScenario'; readonly scenario: PresetName }
   | { readonly type: 'nextTopic'; readonly topic: Topic }
   | { readonly type: 'replay' };
 
@@ -138,15 +140,18 @@ function storyButtons(state: NextActionState, story: StoryPlace): readonly Story
   const replay: StoryButton[] = story.hasPersonActed && !isPlayingOut ? [{ type: 'replay' }] : [];
   if (state.isOver) return replay;
 
-  const buttons: StoryButton[] = [];
+  const hasEnded = !story.isScriptAhead && !isPlayingOut && hasScenarioEnded(context, state);
+  const scenario = hasEnded && countStepsLeft(context, state) <= 0 ? nextScenario(state.preset) : null;
+  const buttons: StoryButton[] = scenario ? [{ type: 'nextScenario', scenario }] : [];
   const mitigation = storyMitigation(state, story);
-  const hasMainMitigation = mitigation?.isForLoss === true;
+  const hasMainMitigation = !scenario && mitigation?.isForLoss === true;
   if (hasMainMitigation) buttons.push({ type: 'mitigation', mitigation, isPrimary: true });
   const read = keyView && suggestReplicaRead(keyView, context);
   if (read) buttons.push({ type: 'readKey', key: keyView.key, read });
   const isKeyMissing = keyView !== null && shouldSuggestSet(keyView, context, notes);
-  if (isKeyMissing) buttons.push({ type: 'setKey', key: keyView.key, isPrimary: !hasMainMitigation });
-  const hasPrimary = isKeyMissing || hasMainMitigation;
+  if (isKeyMissing)
+    buttons.push({ type: 'setKey', key: keyView.key, isPrimary: !scenario && !hasMainMitigation });
+  const hasPrimary = isKeyMissing || hasMainMitigation || scenario !== null;
   for (const [index, offer] of storyOffers(state, story).entries()) {
     const isPrimary = index === 0 && !hasPrimary && !removesSettledServer(offer, context);
     buttons.push({ type: 'offer', offer, isPrimary });
@@ -154,8 +159,7 @@ function storyButtons(state: NextActionState, story: StoryPlace): readonly Story
   const move = keyView && suggestKeyMove(keyView, context);
   if (move) buttons.push({ type: 'moveKey', key: keyView.key, move });
   if (mitigation && !hasMainMitigation) buttons.push({ type: 'mitigation', mitigation, isPrimary: false });
-  if (!story.isScriptAhead && !isPlayingOut && hasScenarioEnded(context, state))
-    buttons.push({ type: 'nextTopic', topic: nextTopic(state.preset, notes) });
+  if (hasEnded) buttons.push({ type: 'nextTopic', topic: nextTopic(state.preset, notes) });
   return [...buttons, ...replay];
 }
 

@@ -1,8 +1,12 @@
-// Chooses the next question of the catalogue, and skips those that the run has already answered. Pure.
+// Chooses what follows a scenario: the one that continues its story, or the next question of the catalogue that
+// the run has not answered. Pure.
 import type { Note } from '../../engine/record';
+import { presetNamed } from '../../runs/share/presets';
+import type { PresetName } from '../../runs/share/presets';
 import { topicAfter } from '../../runs/share/topics';
 import type { Topic, TopicName } from '../../runs/share/topics';
 import { isPromotion } from '../../story/state/facts';
+import { guideOf } from '../../story/state/guide';
 
 type NoteTest = (note: Note) => boolean;
 
@@ -38,3 +42,7 @@ export function nextTopic(preset: string | null, notes: readonly Note[]): Topic 
   while (isAnswered(topic.name, notes)) topic = topicAfter(topic.scenario);
   return topic;
 }
+
+/** Returns the scenario that continues this one's story, or null. */
+export const nextScenario = (preset: string | null): PresetName | null =>
+  presetNamed(guideOf(preset)?.next ?? '')?.name ?? null;

@@ -6,7 +6,7 @@ import { hasConnectionPool, isAllServed, isUp } from '../../story/state/run';
 import type { NodeView, ServerView } from '../../story/state/run';
 import { hasSlots } from '../../story/state/servers';
 import { isBystander } from '../risks/disputes';
-import { lessTrafficOffers } from '../available/applicationOffers';
+import { followMasterOffers, lessTrafficOffers } from '../available/applicationOffers';
 import { deploymentOffers, growthStateOf, nextGrowthOffers, scaleInOffers } from '../available/growth';
 import { guideOf, healsItself, isWatched } from '../../story/state/guide';
 import type { Suggestion } from '../../story/state/guide';
@@ -107,6 +107,20 @@ function killAfterLostReplies(steps: readonly Suggestion[], context: OfferContex
   if (!master || !next || !hasSlots(master) || !context.isApart(master.name, WORKLOAD)) return null;
   const kill = lifecycleOffers(master).filter(matchesStep(next));
   return kill.length > 0 ? [...kill, ...networkRepairOffers(context)] : null;
+}
+
+/**
+ * Returns a guide's restart of the old master, which does not help a client with a fixed address, and then the
+ * offer that does. Returns null at any other time.
+ */
+function restartBeforeFollowing(
+  steps: readonly Suggestion[],
+  context: OfferContext,
+): readonly Offer[] | null {
+  const follow = steps.some(({ kind }) => kind === 'followMaster') ? followMasterOffers(context) : [];
+  if (follow.length === 0) return null;
+  const restarts = context.servers.flatMap(reviveOffers).filter((offer) => steps.some(matchesStep(offer)));
+  return [...restarts, ...follow];
 }
 
 /**
@@ -288,6 +302,7 @@ export function rankOffers(
   const exclusive =
     makeClusterSuggestions(context) ??
     killAfterLostReplies(steps, context) ??
+    restartBeforeFollowing(steps, context) ??
     (guide?.awaitsReplicaMigration ? spareOffers(context, steps) : stuckFailoverOffers(context));
   if (exclusive) return exclusive;
   // After any other action, it would be too late for the rescue.

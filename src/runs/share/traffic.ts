@@ -9,8 +9,9 @@ export const SLOW_US = 1000;
 export const ratesIn = (actions: readonly TimedAction[]): number[] =>
   actions.flatMap(({ action }) => (action.type === 'workload' ? (action.rate ?? []) : []));
 
-/** Whether a world is about load: it has a workload, and a pool or slowed servers. */
+/** Whether a world is about load: it has a workload, and a pool, slowed servers or a database. */
 export function isAboutLoad(config: Partial<Config>, timeline: readonly TimedAction[]): boolean {
   const { rate = 0, connections = 0, 'command-time': commandTime = 0 } = config;
-  return (connections > 0 || commandTime >= SLOW_US) && (rate > 0 || ratesIn(timeline).length > 0);
+  const hasLimit = connections > 0 || commandTime >= SLOW_US || config.app === 'cache';
+  return hasLimit && (rate > 0 || ratesIn(timeline).length > 0);
 }

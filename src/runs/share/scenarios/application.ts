@@ -1,6 +1,6 @@
 // The scenarios about an application: a cache in front of a database, and orders.
 import type { Duration } from '../../../engine/record';
-import { at, killAndRestart, killOnly } from './scenario';
+import { at, killOnly, step } from './scenario';
 import type { Scenario, ScenarioWorld } from './scenario';
 
 /** Returns a site with twice the traffic that its database can answer. After an error, it asks the database at once. */
@@ -26,14 +26,17 @@ export const applicationScenarios = {
     isMain: true,
     view: 'shards',
     figureView: 'shards',
-    guide: killAndRestart('n1'),
+    guide: {
+      steps: [step('kill', 'n1'), step('restart', 'n1'), step('lessTraffic')],
+      next: 'cache-sentinel',
+    },
     world: cachedSite({ deployment: 'standalone', masters: 1, replicas: 0 }),
   },
   'cache-sentinel': {
     topic: 'cache',
     view: 'shards',
     figureView: 'shards',
-    guide: killOnly('n1'),
+    guide: { ...killOnly('n1'), next: 'cache-cluster' },
     world: cachedSite({ ...watchedPair, 'down-after-milliseconds': 5000 }),
   },
   'cache-cluster': {
@@ -49,14 +52,14 @@ export const applicationScenarios = {
     isMain: true,
     view: 'flow',
     figureView: 'flow',
-    guide: killOnly('n1'),
+    guide: { steps: [step('loseReplies', 'n1'), step('kill', 'n1')], next: 'fixed-address' },
     world: shop({ rate: 1, 'client-timeout': 60_000_000 as Duration }),
   },
   'fixed-address': {
     topic: 'app',
     view: 'shards',
     figureView: 'shards',
-    guide: killAndRestart('n1'),
+    guide: { steps: [step('kill', 'n1'), step('restart', 'n1'), step('followMaster')] },
     world: shop({ rate: 20, 'client-discovery': 'fixed' }),
   },
 } satisfies Record<string, Scenario>;

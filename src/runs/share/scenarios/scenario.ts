@@ -82,6 +82,8 @@ export interface Guide {
   readonly ignoresFollowedKey?: true;
   /** Set if the step kills a replica. The page then suggests nothing until another one has migrated to its master. */
   readonly awaitsReplicaMigration?: true;
+  /** The name of the scenario that continues this one's story. It is suggested after the last step. */
+  readonly next?: string;
 }
 
 /** Everything about one scenario except its texts, which are in i18n/en/scenarios.ts and its translations. */

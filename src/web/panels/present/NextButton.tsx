@@ -1,6 +1,6 @@
 // The large Next button of Present mode, and the Page Down and Page Up keys of a presentation clicker.
 import { useLayoutEffect } from 'react';
-import { nextTopic } from '../../../offers/suggestions/nextTopic';
+import { nextScenario, nextTopic } from '../../../offers/suggestions/nextTopic';
 import { isDestructiveOffer } from '../../../offers/actions/offer';
 import { offerText } from '../../../offers/warnings/offerText';
 import { useStore } from '../../store';
@@ -33,17 +33,18 @@ function useClicker(forward: () => void, back: () => void): void {
 
 /**
  * The button that advances a presentation. A press plays to the story's next turning point, after taking the
- * offered action if there is one. The last press opens the next topic. If `mayAct` is false, it only plays.
+ * offered action if there is one. The last press opens the next scenario or topic. If `mayAct` is false, it only plays.
  */
 export function NextButton({ mayAct }: { readonly mayAct: boolean }) {
-  const { labels, offers, topics } = useWords();
+  const { labels, offers, scenarios, topics } = useWords();
   const context = useOfferContext();
   const isServed = useIsServed();
   const next = useClickerPress({ mayAct, mayEnd: mayAct && !isServed });
   const topic = useStore(({ run, notes }) => nextTopic(run?.preset ?? null, notes));
+  const scenario = useStore(({ run }) => nextScenario(run?.preset ?? null));
   const playBeat = usePressHandler(isServed);
   const press = (): void => {
-    if (next === 'end') return openNextTopic(topic.scenario);
+    if (next === 'end') return openNextTopic(scenario ?? topic.scenario);
     rememberStop(next !== 'continue');
     playBeat(next);
   };
@@ -61,7 +62,11 @@ export function NextButton({ mayAct }: { readonly mayAct: boolean }) {
           {labels.page.presentBar.skip} <span aria-hidden="true">›</span>
         </>
       ) : next === 'end' ? (
-        topics.nextQuestion
+        scenario ? (
+          topics.next(scenarios[scenario].title)
+        ) : (
+          topics.nextQuestion
+        )
       ) : (
         offerText(next, context, offers)
       )}

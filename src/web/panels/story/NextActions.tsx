@@ -43,7 +43,7 @@ export interface Suggestion {
 
 type NavigationButton = Extract<
   StoryButton,
-  { type: 'mitigation' | 'stopComparing' | 'nextTopic' | 'replay' }
+  { type: 'mitigation' | 'stopComparing' | 'nextScenario' | 'nextTopic' | 'replay' }
 >;
 
 /** Returns the suggestion for a button that changes what the page shows, and not the run. */
@@ -64,6 +64,16 @@ function navigationOf(button: NavigationButton, words: Catalogue): Suggestion {
       };
     case 'stopComparing':
       return { id, emphasis: 'primary', text: words.compare.stop, press: controls.stopComparing };
+    case 'nextScenario':
+      return {
+        id,
+        emphasis: 'primary',
+        text: words.topics.next(words.scenarios[button.scenario].title),
+        press() {
+          openScenario(button.scenario);
+          focusStage();
+        },
+      };
     case 'nextTopic':
       return {
         id,

@@ -59,7 +59,11 @@ export function TrafficSlider({ onRate = setRateAndPlay, leastCommandTime = 0 }:
   const [rate, choose] = useThrottledRate(onRate);
   if (!config) return null;
   const rates = [config.rate, rate, ...ratesIn(branches.flatMap(({ own }) => own))];
-  const { max, step } = trafficSliderRange(Math.max(leastCommandTime, config['command-time']), rates);
+  const queryTime = config.app === 'cache' ? 1_000_000 / config['database-rate'] : 0;
+  const { max, step } = trafficSliderRange(
+    Math.max(leastCommandTime, config['command-time'], queryTime),
+    rates,
+  );
   return (
     <div className="traffic">
       <label htmlFor={id}>{traffic.name}</label>
