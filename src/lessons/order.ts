@@ -2,7 +2,7 @@
 export const lessonGroups = [
   { group: 'start', names: ['tour'] },
   { group: 'basics', names: ['alone', 'replica', 'sentinels', 'scaling', 'slots', 'moved', 'failover'] },
-  { group: 'faults', names: ['lost', 'catching-up', 'majority', 'partition', 'lock'] },
+  { group: 'faults', names: ['cache', 'orders', 'lost', 'catching-up', 'majority', 'partition', 'lock'] },
   { group: 'operating', names: ['build', 'growing', 'spare', 'gossip', 'upgrade', 'night'] },
   {
     group: 'puzzles',

@@ -122,10 +122,7 @@ test.each([
   ['replica', 'node n2 REPLICAOF NO ONE; terminal t1 redis-cli -p 7001 FLUSHALL; 1; repoint n2; 2'],
   ['replica', 'node n2 REPLICAOF NO ONE; node n2 SWAPDB 0 1; repoint n2; 2'],
   ['replica', 'node n2 REPLICAOF NO ONE; node n2 MULTI; node n2 SWAPDB 0 1; node n2 EXEC; repoint n2; 2'],
-  [
-    'replica',
-    'node n2 REPLICAOF NO ONE; node n2 DEL a b c; repoint n2; 2',
-  ],
+  ['replica', 'node n2 REPLICAOF NO ONE; node n2 DEL a b c; repoint n2; 2'],
   ['failover', 'node n4 FLUSHALL; node n1 CLUSTER FAILOVER; 4'],
   ['spare', `node n2 FLUSHALL; ${MOVE_SPARE}; 8`],
   // A server has its role only in name.
@@ -157,6 +154,12 @@ test.each([
   ['lock', `node n4 EVAL "${RELEASE} redis.call('SET', 'lock:job', 'Ada')" 1 lock:export Ada`],
   ['lock', `node n4 EVAL "return redis.call('GET', KEYS[1])" 1 lock:job; node n4 DEL lock:export; 1`],
   ['lock', 'node n4 DEL lock:job; node n4 SET lock:job Ada; node n4 DEL lock:export; 1'],
+  ['cache', 'kill n1; restart n1; 10'],
+  ['cache', 'workload rate=120; 15; workload rate=200; 3'],
+  ['cache', 'workload rate=0; 3; workload rate=200; 5'],
+  ['orders', 'workload client-retry=yes client-timeout=10s; kill n1; 12'],
+  ['orders', 'workload client-discovery=auto client-timeout=10s; kill n1; 12'],
+  ['orders', 'workload client-discovery=auto client-retry=yes client-timeout=2s; kill n1; 12'],
 ])('%s is never solved by %s', (name, repair) => {
   expect(isEverReached(name, repair)).toBe(false);
 });
@@ -185,6 +188,7 @@ test.each([
     'majority',
     'operator reshard n1 --cluster-from n1 --cluster-to n3 --cluster-slots 1000 --cluster-yes; 3; node n4 CLUSTER FAILOVER; node n5 CLUSTER FAILOVER; 4; kill n1; kill n2; 2',
   ],
+  ['cache', 'workload rate=0; 2; workload rate=90; 12; workload rate=200; 4'],
 ])('%s is solved by %s', (name, repair) => {
   expect(isEverReached(name, repair)).toBe(true);
 });

@@ -18,6 +18,14 @@ export const pageTitles: Readonly<Record<string, Readonly<Record<Language, strin
     en: 'What happens when a Redis Cluster master dies?',
     ko: 'Redis 클러스터의 마스터가 죽으면 어떻게 될까?',
   },
+  cache: {
+    en: 'Why does a site stay down after its Redis cache is back?',
+    ko: 'Redis 캐시가 복구됐는데 왜 사이트는 계속 멈춰 있을까?',
+  },
+  orders: {
+    en: 'Does my app survive a Redis failover? Timeouts and retries',
+    ko: 'Redis 페일오버 때 내 앱은 괜찮을까? 타임아웃과 재시도',
+  },
   lost: { en: 'Can Redis lose a write after it says OK?', ko: 'Redis는 OK로 응답한 쓰기도 유실할까?' },
   'catching-up': {
     en: 'When does a Redis replica need a full resync?',

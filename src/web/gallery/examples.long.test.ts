@@ -32,7 +32,8 @@ function run(transcript: string) {
 
 /** What is so at the end of a transcript. Most lists have one entry for each server. */
 function factsOf(transcript: string) {
-  const { nodes, sentinels, ring, cuts, totals, notes, data } = run(transcript);
+  const { nodes, sentinels, ring, cuts, totals, notes, data, clients } = run(transcript);
+  const app = clients.find((client) => client.app)?.app;
   const up = nodes.filter(({ process }) => process === 'up');
   const ownerOf = (slot: number) => ring.find(({ first, last }) => first <= slot && slot <= last)?.owner;
   return {
@@ -49,6 +50,8 @@ function factsOf(transcript: string) {
     step: nodes[0]?.sentinelOutlook?.step,
     cutOff: cuts.flatMap(({ from }) => from),
     writers: nodes.map(({ relations }) => relations.writers),
+    pages: app?.recent.failed === 0 ? 'load' : app?.recent.succeeded === 0 ? 'fail' : 'some fail',
+    isDatabaseOverloaded: app?.job === 'cache' && app.database.load > 1,
     popular: data.hot?.key,
     redirects: notes.flatMap((note) =>
       note.type === 'redirected' ? `${note.process} ${note.how} ${note.to}` : [],
@@ -109,6 +112,11 @@ const claims: Readonly<Record<ExampleName, Readonly<Record<string, Partial<Facts
     'Many keys spread the load': { loads: ['half', 'half', 'half'] },
     'One key becomes popular': { popular: 'user:1' },
     'One hot key overloads its master': { loads: ['low', 'full', 'low'], hotKeys: [null, 'user:1', null] },
+  },
+  'cold-cache': {
+    'The cache spares the database': { pages: 'load', isDatabaseOverloaded: false },
+    'Redis dies, and the database is overloaded': { roles: ['dead'], isDatabaseOverloaded: true },
+    'Redis is back, and the site stays down': { roles: ['master'], counts: [0], pages: 'fail' },
   },
   failover: {
     'Each master has a replica': { roles: ['master', 'master', 'master', 'm1', 'm2', 'm3'] },

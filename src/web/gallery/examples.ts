@@ -9,6 +9,7 @@ export const exampleNames = [
   'ask',
   'resharding',
   'hot-key',
+  'cold-cache',
   'failover',
   'replication',
   'lost-write',

@@ -23,7 +23,7 @@ export interface PageMetadata {
 /** The gallery figure that is the link preview of each topic. */
 export const previewFigureByTopic: Readonly<Record<TopicName, string>> = {
   failover: 'failover',
-  cache: 'hot-key',
+  cache: 'cold-cache',
   app: 'sentinel',
   loss: 'lost-write',
   slots: 'hash-slots',
