@@ -1,4 +1,5 @@
 // Chooses the setting of the client, or the traffic, that might have spared the application's users. Pure.
+import type { Config } from '../../engine/config';
 import type { Note } from '../../engine/record';
 import { isPromotion } from '../../story/state/facts';
 import type { OfferContext } from '../actions/offer';
@@ -19,12 +20,21 @@ const choice = (kind: Mitigation['kind'], name: string, from: string, to: string
 });
 
 /** `since` has the notes from the incident's first fault on. */
-export function chooseForApp(context: OfferContext, since: readonly Note[]): AppChoice | null {
-  const { app, blockers, rate = 0, databaseRate = 0, clientTimeout = 0, clientRetry } = context;
+export function chooseForApp(
+  { blockers, rate = 0 }: OfferContext,
+  config: Config,
+  since: readonly Note[],
+): AppChoice | null {
+  const {
+    app,
+    'database-rate': databaseRate,
+    'client-timeout': clientTimeout,
+    'client-retry': clientRetry,
+  } = config;
   const has = (type: Note['type']): boolean => since.some((note) => note.type === type);
   if (blockers.length > 0)
-    return context.clientDiscovery === 'fixed' &&
-      context.deployment !== 'replication' &&
+    return config['client-discovery'] === 'fixed' &&
+      config.deployment !== 'replication' &&
       has('appFailing') &&
       since.some(isPromotion)
       ? choice('followMaster', 'client-discovery', 'fixed', 'auto')

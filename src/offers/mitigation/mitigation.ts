@@ -166,18 +166,18 @@ export function chooseMitigation(
   notes: readonly Note[],
   facts: IncidentFacts,
 ): Mitigation | null {
-  const { app: job = 'none', config } = context;
-  if (job === 'none') return chooseForServers(context, notes, facts);
+  const { config } = context;
+  if (!config || config.app === 'none') return chooseForServers(context, notes, facts);
   const incident = incidentAt(notes, Infinity);
   const since = notes.filter(({ n }) => n > (incident?.faults[0]?.n ?? Infinity));
   const harm = latestNoteOfType(since, 'appFailing', 'ordersLost', 'ordersDoubled');
-  if (!incident || !harm || config?.lab) return null;
+  if (!incident || !harm || config.lab) return null;
   const until = Math.max(harm.at, since.find(isRecovery)?.at ?? 0) + APP_SETTLE_US;
-  const choice = chooseForApp(context, since);
+  const choice = chooseForApp(context, config, since);
   const mitigation = choice
     ? { ...choice, isForLoss: false, faultAt: incident.lastFault.at, from: replayStartOf(incident), until }
     : chooseForServers(context, notes, facts);
-  return mitigation && { ...mitigation, job, until: Math.max(until, mitigation.until) };
+  return mitigation && { ...mitigation, job: config.app, until: Math.max(until, mitigation.until) };
 }
 
 /**
@@ -225,7 +225,7 @@ export function isLossUnpreventable(
   const { config, blockers } = context;
   const loss = facts.lostInIncident > 0 ? latestNoteOfType(notes, 'writeLost') : undefined;
   if (!config || config.lab || blockers.length > 0 || facts.writesAtRisk > 0) return false;
-  if (context.app === 'cache') return false;
+  if (config.app === 'cache') return false;
   if (loss?.why !== 'unreplicated' && loss?.why !== 'minority') return false;
   const hasFailedOver = incidentAt(notes, loss.at)?.aftermath.some(isPromotion) === true;
   return hasFailedOver && chooseMitigation(context, notes, facts) === null;
