@@ -67,6 +67,7 @@ export type { OpeningRequest, SlotSync, SyncStep } from './cluster/migration/lin
 export { strainsIn } from './survey/load/shortage';
 export { slotTableOf } from './survey/slotTables';
 export type { SlotTableView } from './survey/slotTables';
+export { jobIn } from './survey/application';
 export { focusIn } from './survey/data';
 export { storageOf } from './survey/storage';
 export { evictionsIn, requestsIn } from './survey/load/traffic';

@@ -1,6 +1,7 @@
 // Shards holds still: from one frame to the next, no card moves and no square changes its scale without a reason.
 import { expect, test } from 'vitest';
 import { sweep } from '../../../scripts/seeds';
+import { centredBox } from '../../../src/scene/diagram/geometry';
 import { shards } from '../../../src/scene/shards';
 import type { ShardsScene } from '../../../src/scene/shards/shapes';
 import type { FrameGeometry } from './compareFrames';
@@ -97,6 +98,44 @@ test.for(Object.entries(runs))('%s holds still, with squares of one scale on eve
     expect(withoutSquares, stage).toEqual([]);
     expect(frames.some(({ isVote }) => isVote)).toBe(name.includes('failover'));
   }
+});
+
+const cache = { app: 'cache', rate: 200, preload: 1000, clientRetry: false } as const;
+
+/** Returns a scenario's run, with a job for its workload. */
+function withJob(job: Partial<RunToPlay['config']>, ...rest: Parameters<typeof scenario>): RunToPlay {
+  const run = scenario(...rest);
+  return { ...run, config: { ...run.config, ...job } };
+}
+
+const runsWithJobs: Record<string, RunToPlay> = {
+  'a cache that comes back empty': withJob(cache, 'grow', 12, [1, 'kill n1'], [4, 'restart n1']),
+  'a cache in a cluster': withJob(cache, 'three-masters', 11, [1, 'kill n1']),
+  'orders in a cluster': withJob({ app: 'orders', rate: 20 }, 'three-masters', 11, [1, 'kill n1']),
+};
+
+/** Adds the boxes of the application's signs, which may not move either. */
+function geometryWithApp(scene: ShardsScene): FrameGeometry {
+  const geometry = geometryOf(scene);
+  const { app, clients } = scene;
+  const signs = [
+    ...clients.map(({ name, box }) => [`${name}`, box] as const),
+    ...(app?.people.map(
+      (person, at) => [`person ${at}`, centredBox(person, person.size, person.size)] as const,
+    ) ?? []),
+    ...(app?.database ? [['database', app.database.box] as const] : []),
+  ];
+  return { ...geometry, boxes: new Map([...geometry.boxes, ...signs]) };
+}
+
+test.for(Object.entries(runsWithJobs))('%s holds still, with its people and its database', ([, run]) => {
+  const recordings = playFrames(run, { view: shards, geometryOf: geometryWithApp });
+  expect(findingsIn(recordings)).toEqual([]);
+  for (const { stage, frames } of recordings)
+    expect(
+      frames.every(({ boxes }) => boxes.has('person 0') && boxes.has('w1')),
+      stage,
+    ).toBe(true);
 });
 
 test('a cluster with too many nodes for the stage is folded anew only by an action or a fault', () => {

@@ -28,6 +28,9 @@ export const optionalApplicationObserver = optional<ApplicationObserver>('applic
 export const applicationObserverOf = (run: RunState): ApplicationObserver | null =>
   workloadIn(run)?.application ? optionalApplicationObserver.get() : null;
 
+/** Returns the workload's present job. */
+export const jobIn = (run: RunState) => workloadIn(run)?.workload?.app ?? 'none';
+
 /** Y7. The lost and the doubled orders at the last sample. */
 export interface ReportedOrders extends Record<'lost' | 'doubled', OrderSet> {
   /** W19. The highest order that was doubled or placed anyway: at that sample, and before the action at `actionAt`. */

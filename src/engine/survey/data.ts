@@ -3,7 +3,6 @@
 import { serversOf } from '../checkers/world';
 import type { SeenServer } from '../checkers/world';
 import { hottestKey } from '../client/distribution';
-import { workloadIn } from '../client/observe';
 import type { ClientState } from '../client/state';
 import { processAtIndex } from '../kernel/state';
 import type { RunState } from '../kernel/state';
@@ -11,7 +10,7 @@ import type { Instant } from '../kernel/time';
 import { keySlot } from '../server/keyspace/slot';
 import { diskAfterKill, diskAt } from '../server/persistence/disk';
 import { countKeys } from '../server/persistence/rdbFile';
-import { optionalApplicationObserver } from './application';
+import { jobIn, optionalApplicationObserver } from './application';
 import { withLabFiles } from './labDisk';
 import { atRiskOf, focusOf, incidentOf, ledgerOf, sinceActionOf } from './observers';
 import { ownerAtLastAction } from './placement/focus';
@@ -31,10 +30,9 @@ export function dataOf(run: RunState, views: readonly ServerView[]): DataView {
   const [first] = servers;
   const isSlotted = Boolean(first?.cluster);
   const { promotion } = sinceActionOf(run);
-  const job = workloadIn(run)?.workload?.app ?? 'none';
   return {
     isHeavy: isHeavy(run),
-    ...(job !== 'none' && { app: optionalApplicationObserver.get().viewIn(run) }),
+    ...(jobIn(run) !== 'none' && { app: optionalApplicationObserver.get().viewIn(run) }),
     hot: isSlotted ? hotKeyIn(run) : null,
     unreplicated: unreplicatedWrites(run, servers, views),
     atRisk: [...atRiskOf(run)].map(([name, writes]) => ({

@@ -57,9 +57,10 @@ export function inputFrom(
  * Describes the picture in words for alt text: a sentence for each node, from its labels, contents and key
  * chips.
  */
-export const seenIn = ({ nodes }: Scene, input: StageInput): string =>
-  nodes
-    .flatMap(({ name, label, contents = [] }) => {
+export const seenIn = ({ nodes, appButtons = [] }: Scene, input: StageInput): string =>
+  [
+    ...appButtons.map(({ spoken, described }) => `${spoken}: ${described}.`),
+    ...nodes.flatMap(({ name, label, contents = [] }) => {
       const chips = input.key?.chips.flatMap(({ node, spoken }) => (node === name ? spoken : [])) ?? [];
       const said = [
         ...(label?.lines.map(({ text }) => text) ?? []),
@@ -68,5 +69,5 @@ export const seenIn = ({ nodes }: Scene, input: StageInput): string =>
         ...chips,
       ];
       return said.length > 0 ? `${name}: ${said.join(', ')}.` : [];
-    })
-    .join(' ');
+    }),
+  ].join(' ');

@@ -3,6 +3,17 @@ import { megabytes, perSecond, roughSize } from '../texts/stage/shards';
 import type { ShardsTexts } from '../texts/stage/shards';
 import { count, length, number } from './format';
 
+const requestNouns = { cache: 'page', orders: 'order' };
+const failedShares = {
+  some: 'some',
+  quarter: 'a quarter of the',
+  third: 'a third of the',
+  half: 'half of the',
+  twoThirds: 'two thirds of the',
+  most: 'most',
+  all: 'all',
+};
+
 export const shards: ShardsTexts = {
   unserved: 'not served',
   slow: 'overloaded',
@@ -62,4 +73,24 @@ export const shards: ShardsTexts = {
   ],
   down: 'down',
   hidden: (nodes) => `+${count(nodes, 'node', 'nodes')}`,
+  users: {
+    name: 'users',
+    idle: 'no requests',
+    served: { cache: ['all pages load'], orders: ['all orders are confirmed', 'all confirmed'] },
+    waiting: (job, n) => count(n, `${requestNouns[job]} waits`, `${requestNouns[job]}s wait`),
+    failing: (job, share, percent) => [
+      `${failedShares[share]} ${requestNouns[job]}s fail`,
+      `${percent} fail`,
+    ],
+    failedOf: (job, failed, n) => [
+      n === 1
+        ? `the last ${requestNouns[job]} failed`
+        : `${failed} of the last ${n} ${requestNouns[job]}s failed`,
+      `${failed} of ${n} failed`,
+    ],
+  },
+  database: 'database',
+  queries: (rate) => [`${number(rate)} a second`, `${number(rate)}/s`],
+  hits: (share) => `${shards.percent(share)} hits`,
+  refusesWrites: 'refuses writes',
 };

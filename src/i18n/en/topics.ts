@@ -52,6 +52,8 @@ export const topics = (roleNoun: RoleNoun): TopicTexts => ({
     mesh: 'Two nodes know each other',
     oldPlace: 'Where a replica was before it moved',
     clients: 'The clients, which send the requests',
+    people: 'Your users: served, waiting, or failed',
+    database: 'The database, which answers what the cache cannot',
     zone: 'A zone or a host; it is dashed when it is down',
     hotKey: 'The slot of a hot key',
     hotKeyPin: 'A key above its slot: yours, or a hot key',

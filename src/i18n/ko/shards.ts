@@ -3,6 +3,17 @@ import { megabytes, perSecond, roughSize } from '../texts/stage/shards';
 import type { ShardsTexts } from '../texts/stage/shards';
 import { length, number } from './format';
 
+const requestNouns = { cache: '페이지 요청', orders: '주문' };
+const failedShares = {
+  some: '일부',
+  quarter: '4분의 1',
+  third: '3분의 1',
+  half: '절반',
+  twoThirds: '3분의 2',
+  most: '대부분',
+  all: '모두',
+};
+
 export const shards: ShardsTexts = {
   unserved: '서비스 중단',
   slow: '과부하',
@@ -56,4 +67,19 @@ export const shards: ShardsTexts = {
   ],
   down: '장애',
   hidden: (nodes) => `노드 ${number(nodes)}대 생략`,
+  users: {
+    name: '사용자',
+    idle: '요청 없음',
+    served: { cache: ['페이지 요청 모두 성공', '모두 성공'], orders: ['주문 모두 접수'] },
+    waiting: (job, n) => `${requestNouns[job]} ${number(n)}건 대기`,
+    failing: (job, share, percent) => [`${requestNouns[job]} ${failedShares[share]} 실패`, `${percent} 실패`],
+    failedOf: (job, failed, n) => [
+      `최근 ${requestNouns[job]} ${n === 1 ? '' : `${n}건 중 `}${failed}건 실패`,
+      `${n}건 중 ${failed}건 실패`,
+    ],
+  },
+  database: '데이터베이스',
+  queries: (rate) => [`초당 ${number(rate)}건`, `${number(rate)}/초`],
+  hits: (share) => `히트율 ${shards.percent(share)}`,
+  refusesWrites: '쓰기 거부',
 };

@@ -47,6 +47,8 @@ export const topics = (roleNoun: RoleNoun): TopicTexts => ({
     mesh: '서로 알고 있는 노드',
     oldPlace: '레플리카가 이동하기 전의 자리',
     clients: '요청을 보내는 클라이언트',
+    people: '사용자: 성공, 대기, 실패',
+    database: '캐시가 응답하지 못한 요청을 처리하는 데이터베이스',
     zone: '존 또는 호스트(다운되면 점선)',
     hotKey: '핫 키가 속한 슬롯',
     hotKeyPin: '슬롯 위에 표시한 키(내 키 또는 핫 키)',

@@ -1,6 +1,6 @@
 // Lays out a client's card for every view: its name, its command, the reply and its slot table. With little
 // room, shorter texts are used and parts are dropped. Pure.
-import { shownName } from '../../engine/names';
+import { isWorkloadName, shownName } from '../../engine/names';
 import { requestDetailOf, masterLookupPattern } from '../diagram/requestRays';
 import type { Point } from '../diagram/geometry';
 import { displayName } from '../diagram/abbreviations';
@@ -199,7 +199,7 @@ export function placeCard(
   middle: Point,
   request: CardRequest,
 ): ClientShape {
-  const { texts, selection, playing } = request.input;
+  const { texts, selection, playing, data } = request.input;
   const { name } = content;
   const em = request.type.mono;
   const lines: ClientLine[] = [];
@@ -232,7 +232,7 @@ export function placeCard(
   return {
     name,
     names: name === null ? [] : [name],
-    spoken: texts.client(shownName(name ?? '')),
+    spoken: data?.app && isWorkloadName(name ?? '') ? texts.clients.app : texts.client(shownName(name ?? '')),
     described: playing ? (spokenTexts[0] ?? '') : spokenTexts.join(', '),
     selected: name !== null && selection === name,
     box: centredBox(middle, width, height),

@@ -290,6 +290,8 @@ export interface Scene<L extends Layout = Layout> {
   /** The points of the line that highlights the selected link. */
   readonly thread: readonly Point[] | null;
   readonly clients: readonly ClientShape[];
+  /** The application's users and its database, as buttons that open the clients' menu. */
+  readonly appButtons?: readonly ClientButton[];
   readonly mesh?: readonly MeshLine[];
   readonly walls: readonly CutShape[];
   readonly rays: readonly RayShape[];
@@ -339,6 +341,8 @@ export interface SlotTableCell {
   readonly state: 'right' | 'stale' | 'corrected' | 'unknown';
   readonly text: string;
 }
+
+export type ClientButton = Pick<ClientShape, 'name' | 'spoken' | 'described' | 'selected' | 'box'>;
 
 export interface ClientShape {
   /** The name of the client that a click on the card selects. */

@@ -2,7 +2,7 @@
 // Boundary: clients/card.ts has decided their text and layout.
 import { centreOf, padBox } from '../diagram/geometry';
 import { hueClass } from '../diagram/hues';
-import type { ClientLine, ClientShape } from '../diagram/shapes';
+import type { ClientButton, ClientLine, ClientShape } from '../diagram/shapes';
 import { redrawChanged, rectAttributes, setAttributes, setTextContent } from './drawHelpers';
 import type { DrawOptions } from './drawHelpers';
 import type { Layers } from './layers';
@@ -25,10 +25,12 @@ function placeCell(
   setTextContent(label, text);
 }
 
+/** Draws the cards, and a button for each. `others` are further shapes that stand for a client. */
 export function drawClients(
   layers: Layers,
   clients: readonly ClientShape[],
   { type: { mono } }: DrawOptions,
+  others: readonly ClientButton[] = [],
 ): void {
   const corner = mono * 0.8;
   const groups = layers.client
@@ -74,12 +76,12 @@ export function drawClients(
         });
     },
   );
-  drawButtons(layers, clients, corner);
+  drawButtons(layers, [...clients, ...others], corner);
 }
 
-function drawButtons(layers: Layers, clients: readonly ClientShape[], corner: number): void {
+function drawButtons(layers: Layers, clients: readonly ClientButton[], corner: number): void {
   layers['client-button']
-    .selectAll<SVGRectElement, ClientShape>('rect')
+    .selectAll<SVGRectElement, ClientButton>('rect')
     .data(clients.filter(({ name }) => name !== null))
     .join((enter) =>
       enter.append('rect').attr('class', 'hs-client-button').attr('role', 'button').attr('tabindex', -1),

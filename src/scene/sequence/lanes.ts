@@ -95,11 +95,12 @@ function groupLane(members: readonly TracedProcess[], { sequence }: Catalogue): 
 }
 
 function clientLabel(
-  { name, kind, label }: TracedProcess,
+  { name, kind, label, isApp }: TracedProcess,
   all: readonly TracedProcess[],
-  { sequence }: Catalogue,
+  { sequence, stage }: Catalogue,
   maxLetters: number,
 ): string {
+  if (isApp) return stage.clients.app;
   if (label) return truncateInMiddle(label, maxLetters);
   if (isNamedClient(name)) return truncateInMiddle(shownName(name), maxLetters);
   if (kind === 'operator') return 'operator';

@@ -190,23 +190,28 @@ function preferredCardX(
   return places.length > 0 ? (Math.min(...places) + Math.max(...places)) / 2 : middleOf(layout.grid);
 }
 
-/** Places the clients' cards in their line. With `reservesPill`, room for a reply follows the sender's card. */
+/**
+ * Places the clients' cards in their line. With `reservesPill`, room for a reply follows the sender's card. The
+ * application's box keeps its place at the line's end, so a reply after it lies beyond the line.
+ */
 function placeClientCards(
   line: Box,
   exchange: Exchange | null,
   reservesPill: boolean,
   request: ShardsSceneRequest,
 ) {
-  const { input, type } = request;
+  const { input, layout, type } = request;
+  const placeOf = (content: ClientContent): number =>
+    layout.app && isTrafficName(content.name ?? '') ? layout.width : preferredCardX(content, request);
   const lineWidth = line.right - line.left;
   const gap = type.facts * 0.7;
   const contents = chooseClients(
     input,
     exchange,
     Math.max(1, Math.min(MAX_CLIENT_CARDS, Math.floor(lineWidth / type.facts / 8))),
-  ).toSorted((a, b) => preferredCardX(a, request) - preferredCardX(b, request));
+  ).toSorted((a, b) => placeOf(a) - placeOf(b));
   const calloutWidths = contents.map((content) =>
-    reservesPill && content.isSender && content.command
+    reservesPill && !layout.app && content.isSender && content.command
       ? refusalWidth(lineWidth / (contents.length + 1), request)
       : 0,
   );
@@ -218,13 +223,17 @@ function placeClientCards(
   return cards.map((card, at) => {
     const left = Math.max(
       free,
-      Math.min(preferredCardX(card.content, request) - card.width / 2, line.right - remainingWidth),
+      Math.min(placeOf(card.content) - card.width / 2, line.right - remainingWidth),
     );
     const shape = placeCard(card, { x: left + card.width / 2, y: line.bottom - card.height / 2 }, request);
     const taken = card.width + gap + (calloutWidths[at] ?? 0);
     free = left + taken;
     remainingWidth -= taken;
-    return { content: card.content, shape, free: at === cards.length - 1 ? line.right : free - gap };
+    return {
+      content: card.content,
+      shape,
+      free: at === cards.length - 1 ? (layout.app?.box ?? line).right : free - gap,
+    };
   });
 }
 
@@ -237,7 +246,7 @@ export function shardsClientShapes(
   const isShownAsDot = layout.isHeavy && isTrafficName(request.exchange?.client ?? '');
   const isInSight = !isShownAsDot && request.exchange?.hops.some(({ to }) => layout.positions.has(to));
   const exchange = isInSight ? request.exchange : null;
-  const line = layout.client;
+  const line = layout.app?.cards ?? layout.client;
   if (!line || input.whatIf || (!exchange && senderNameOf(input.processes, null) === null))
     return { clients: [], rays: [], pills: [] };
   const arrange = (isPillInLine: boolean) =>

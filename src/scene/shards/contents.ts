@@ -1,8 +1,26 @@
 // Decides what the cards of the Shards view need room for: a gauge, squares, a vessel, or names of keys. Pure.
 import { isServer } from '../../story/state/servers';
 import type { StageInput } from '../diagram/input';
-import { hasWorkload } from '../diagram/requests';
+import { hasWorkload, requestsByServer } from '../diagram/requests';
 import { isMigrating } from './grid';
+
+/** Returns the application, if the picture shows a workload with a job. */
+export const appOf = (input: StageInput) => (hasWorkload(input) ? input.data?.app : undefined);
+
+/** Returns the name of the replica that refuses the application's writes, which takes it for the master. */
+export function replicaWrittenTo(input: StageInput): string | undefined {
+  const blocker = appOf(input) && input.ring[0]?.blocker;
+  if (blocker?.cause !== 'readOnly' && blocker?.cause !== 'oldAddress') return undefined;
+  const requests = requestsByServer(input);
+  return input.nodes.find(
+    ({ name, index, role, process, cutOff }) =>
+      name === blocker.node &&
+      !cutOff &&
+      role === 'replica' &&
+      process === 'up' &&
+      requests.get(index)?.some(({ failedAt, isRead }) => failedAt >= 0 && !isRead),
+  )?.name;
+}
 
 export const isHeavy = ({ data, whatIf }: StageInput): boolean => data?.isHeavy === true && !whatIf;
 

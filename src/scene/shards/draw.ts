@@ -23,6 +23,7 @@ import { drawTexts } from '../draw/drawTexts';
 import { drawCuts } from '../draw/drawCuts';
 import type { Layers } from '../draw/layers';
 import { tween } from '../draw/tween';
+import { drawApplication } from './drawApplication';
 import { drawKeys, drawPins } from './drawKeys';
 import { drawGauges } from './drawLoad';
 import { drawSquares } from './drawSquares';
@@ -147,6 +148,7 @@ function moveLabels(layer: Layer, { still }: DrawOptions): void {
 }
 
 export function drawShards(layers: Layers, scene: ShardsScene, brush: DrawOptions): void {
+  drawApplication(layers.zones, scene);
   drawAreas(layers.ground, scene);
   drawBar(layers.segments, scene, brush);
   drawCards(layers.cards, scene, brush);
@@ -166,6 +168,6 @@ export function drawShards(layers: Layers, scene: ShardsScene, brush: DrawOption
   drawLabels(layers.labels, scene, brush);
   moveLabels(layers.labels, brush);
   drawChips(layers.chips, scene, brush);
-  drawClients(layers, scene.clients, brush);
+  drawClients(layers, scene.clients, brush, scene.appButtons);
   drawPills(layers.pills, scene, brush);
 }

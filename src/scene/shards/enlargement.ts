@@ -19,11 +19,12 @@ export function enlargedIfSmall(
   const { input, size, type } = request;
   // A figure keeps the text size of the article around it, and a slide's text is large already.
   if (!input.hasField || input.settings.theme === 'slide' || layout.zones.length > 0) return layout;
-  const { grid, client } = layoutOf(request, true);
+  const { grid, client, app } = layoutOf(request, true);
   if (!client) return layout;
+  const { left, right } = app?.box ?? grid;
   const room = Math.min(
-    (MAX_WIDTH_SHARE * size.width) / (grid.right - grid.left),
-    (MAX_HEIGHT_SHARE * size.height) / (grid.bottom - client.top),
+    (MAX_WIDTH_SHARE * size.width) / (right - left),
+    (MAX_HEIGHT_SHARE * size.height) / (grid.bottom - (app?.box ?? client).top),
   );
   const scale = Math.min(MAX_SCALE, Math.floor(room * 10) / 10);
   if (scale <= 1) return layout;

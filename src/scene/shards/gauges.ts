@@ -9,7 +9,7 @@ import { arrowAlong } from './routes';
 import type { NodeCard, GaugeShape, GaugeSize, ShardsSceneRequest } from './shapes';
 
 /** The distance from the top of a gauge's box to its bar, and the height of the bar, in em. */
-const barPlaces: Readonly<Record<GaugeSize, { readonly top: number; readonly height: number }>> = {
+export const barPlaces: Readonly<Record<GaugeSize, { readonly top: number; readonly height: number }>> = {
   large: { top: 1.3, height: 1.1 },
   full: { top: 1.25, height: 0.55 },
   thin: { top: 0, height: 0.55 },
@@ -54,7 +54,7 @@ interface Reading extends Pick<GaugeShape, 'share' | 'isAtLimit'> {
 }
 
 /** Returns the texts above a gauge: its title, the name of the mark at `oldLimitX`, and its percentage. */
-function gaugeTexts(
+export function gaugeTexts(
   key: string,
   { share, isAtLimit, titles }: Reading,
   { box, oldLimitX }: { box: Box; oldLimitX: number | null },

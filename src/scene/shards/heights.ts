@@ -70,6 +70,8 @@ export interface HeightConstraints {
   readonly isHeavy: boolean;
   readonly isSingleServer: boolean;
   readonly hasWorkload: boolean;
+  /** Whether the workload has a job, so that the clients' line must stay. */
+  readonly hasJob: boolean;
   /** Whether there are so many keys that squares represent them. */
   readonly hasSquares: boolean;
   readonly squareCount: number;
@@ -144,9 +146,10 @@ const heightAboveBar = ({ isSlotted }: HeightConstraints): number => CLIENT_HEIG
 
 /** Returns the largest number of rows of cards that fit, at least 1. */
 export function maxCardRows(constraints: HeightConstraints): number {
-  const candidate = constraints.isHeavy
-    ? { ...minimalHeights, pins: heightAboveBar(constraints) }
-    : minimalHeights;
+  const candidate =
+    constraints.isHeavy || constraints.hasJob
+      ? { ...minimalHeights, pins: heightAboveBar(constraints) }
+      : minimalHeights;
   let rows = 1;
   while (
     headerCandidates(constraints).some(
@@ -277,7 +280,7 @@ function usualHeights(constraints: HeightConstraints, rows: number): ShardsHeigh
     gap,
     client = 0,
     arrows = 0,
-  } = firstFitting([...candidates, minimalHeights], constraints, rows);
+  } = firstFitting(constraints.hasJob ? candidates : [...candidates, minimalHeights], constraints, rows);
   const linesBelowSquares = constraints.hasNames
     ? rows * (constraints.cardWidth < 14 || rows === 1 ? 2 : 1)
     : 0;

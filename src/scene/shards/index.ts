@@ -1,6 +1,7 @@
 // Shards, the view that answers "where is this key?": the slots as a bar, and under it a column of servers for each shard.
 import { zoneTargets } from '../diagram/targets';
 import type { StageView } from '../stage/view';
+import { DATABASE, courseToDatabase, databaseStreams } from './database';
 import { drawShards } from './draw';
 import { drawEvicted } from './drawVessels';
 import { createShardsLayout } from './layout';
@@ -24,7 +25,9 @@ export const shards: StageView<ShardsLayout, ShardsScene> = {
   scene: shardsScene,
   draw: drawShards,
   arrows: shardsMessageArrows,
-  streamTo: shardsStreamTo,
+  streamTo: (name, scene, letters) =>
+    name === DATABASE ? courseToDatabase(scene.layout) : shardsStreamTo(name, scene, letters),
+  ownStreams: databaseStreams,
   targets: ({ texts, cards, pins }, letters) => [
     ...zoneTargets(texts, letters),
     ...pins.flatMap(({ key: name, box }) =>
@@ -34,8 +37,8 @@ export const shards: StageView<ShardsLayout, ShardsScene> = {
       keys.map(({ key: name, box }) => ({ kind: 'key', name, holder, box }) as const),
     ),
   ],
-  occupied: ({ cards, texts, clients, pins, bar, losses = [] }, letters) => [
-    ...[...cards.flatMap(({ keys }) => keys), ...clients, ...pins, ...bar, ...losses].flatMap(
+  occupied: ({ cards, texts, clients, pins, bar, appButtons = [], losses = [] }, letters) => [
+    ...[...cards.flatMap(({ keys }) => keys), ...clients, ...pins, ...bar, ...losses, ...appButtons].flatMap(
       ({ box }) => box ?? [],
     ),
     ...texts.map((text) => textBox(text, letters)),

@@ -15,6 +15,7 @@ import type { LossShape, NodeLabel, NodeShape } from '../diagram/shapes';
 import { isUsualStatus } from '../diagram/status';
 import type { StatusContext } from '../diagram/status';
 import { isNamedHost, nodeGroupsOf } from '../diagram/zones';
+import { appOf, replicaWrittenTo } from './contents';
 import { keyMovesShown } from './traces';
 import { pinnedKeys } from './pins';
 import { cardOf } from './cards';
@@ -64,6 +65,15 @@ function movedKeyStates(name: string, request: ShardsSceneRequest): readonly str
   return request.input.texts.shards[gain > 0 ? 'got' : 'gave'](Math.abs(gain));
 }
 
+/** Returns what a server does for the application: its hit ratio, or that it refuses writes. Else null. */
+function jobStates(name: string, { input }: ShardsSceneRequest): readonly string[] | null {
+  const app = appOf(input);
+  const { shards } = input.texts;
+  if (replicaWrittenTo(input) === name) return [shards.refusesWrites];
+  const lookups = app?.job === 'cache' && !input.hidesConditions ? app.lookups[name] : undefined;
+  return lookups?.reads ? [shards.hits(lookups.hits / lookups.reads)] : null;
+}
+
 /** Returns the title of a replica that serves reads in a cluster, whose streams have no room for that word. */
 function readReplicaTitles(
   { shape, titles }: NodeWithTexts,
@@ -110,6 +120,8 @@ function withShardsWording(worded: NodeWithTexts, request: ShardsSceneRequest): 
   }
   const isCounted =
     count !== undefined && !input.isKeyless && (count > 0 || shape.slots !== '' || states.length === 0);
+  // The sign for a loss takes the second line.
+  const jobAsides = lossesByServer(input).has(shape.name) ? (jobStates(shape.name, request) ?? []) : [];
   return {
     ...worded,
     shape: { ...shape, slots: '' },
@@ -118,6 +130,7 @@ function withShardsWording(worded: NodeWithTexts, request: ShardsSceneRequest): 
       ...migrationTitles(shape.name, request),
       ...newMasterTitles(worded, request),
       ...readReplicaTitles(worded, request),
+      ...jobAsides.flatMap((aside) => titles.map((title) => `${title} · ${aside}`)),
       ...titles,
     ],
     states:
@@ -125,6 +138,7 @@ function withShardsWording(worded: NodeWithTexts, request: ShardsSceneRequest): 
         ? input.texts.refusing
         : null) ??
       movedKeyStates(shape.name, request) ??
+      jobStates(shape.name, request) ??
       loadStates(shape.name, request) ??
       (isCounted ? [input.texts.data.keys(count)] : shape.slots === '' ? states : []),
   };

@@ -7,8 +7,17 @@ import { addButtonOn, hasAddButton, reuseEqualLayout, arrowAndDotSizes } from '.
 import { hasWorkload } from '../diagram/requests';
 import type { StageInput } from '../diagram/input';
 import type { ViewLayoutRequest } from '../stage/view';
+import { appRowSize, placeAppRow } from './appRow';
 import { cardInterior, labelIn, nodePositionIn } from './cardInterior';
-import { hasGauges, hasNames, hasOutgrownFirstLimit, hasSquares, hasVessels, isHeavy } from './contents';
+import {
+  appOf,
+  hasGauges,
+  hasNames,
+  hasOutgrownFirstLimit,
+  hasSquares,
+  hasVessels,
+  isHeavy,
+} from './contents';
 import { enlargedIfSmall } from './enlargement';
 import { shardColumns, chooseGrid, nodesToKeepVisible } from './grid';
 import type { ShardGrid } from './grid';
@@ -103,9 +112,11 @@ function planGrid(request: ViewLayoutRequest, stage: Box, withNames: boolean) {
   // Without a key field, the stage already ends with a margin of one line.
   const laneBelow = isSingleRow && shown > 1 ? LANE_EM.narrow - (input.hasField ? 0 : LABEL_LINE_EM) : 0;
   const captionHeight = !hasCaption ? 0 : isSingleRow || shown < wanted ? LABEL_LINE_EM : 0.3;
+  const appSize = appRowSize(stage, request);
+  const appHeight = appSize ? appSize.above + appSize.below : 0;
   const roomWith = (hasZones: boolean) => {
     const x = horizontalLayout(stage, Math.max(1, columns.length), hasZones, request);
-    const height = (stage.bottom - stage.top) / em - captionHeight - laneBelow;
+    const height = (stage.bottom - stage.top) / em - captionHeight - laneBelow - appHeight;
     const isSlotted = input.deployment === 'cluster';
     const hasArrows = (input.key?.names?.length ?? 0) > 1;
     return {
@@ -120,6 +131,7 @@ function planGrid(request: ViewLayoutRequest, stage: Box, withNames: boolean) {
       isHeavy: isHeavy(input),
       isSingleServer: shown === 1,
       hasWorkload: hasWorkload(input),
+      hasJob: appSize !== null,
       hasSquares: hasSquares(input),
       hasNames: withNames,
       hasGauges: hasGauges(input),
@@ -144,10 +156,14 @@ function planGrid(request: ViewLayoutRequest, stage: Box, withNames: boolean) {
   };
 }
 
-function verticalLayout(stage: Box, heights: ShardsHeights, isGauged: boolean, em: number) {
+function verticalLayout(stage: Box, heights: ShardsHeights, request: ViewLayoutRequest) {
+  const em = request.type.facts;
+  const isGauged = hasGauges(request.input);
+  const { above = 0, below = 0 } = appRowSize(stage, request) ?? {};
   const { unused, pins, bar, funnel, head, gap, keyLines, squares } = heights;
   const fixedHeight = cardHeaderHeight(head) + squares.height + gap;
-  const top = stage.top + unused * em * 0.45;
+  const clientTop = stage.top + unused * em * 0.45 + above * em;
+  const top = clientTop + below * em;
   const barBottom = top + (pins + bar) * em;
   const gaugeIn = (row: number): number => (isGauged ? gaugeHeights[heights.gauges[row === 0 ? 0 : 1]] : 0);
   const rowTop = (row: number): number =>
@@ -160,10 +176,10 @@ function verticalLayout(stage: Box, heights: ShardsHeights, isGauged: boolean, e
   const stem = heights.client > 0 ? Math.min(0.8, (heightForPins - heights.client) * 0.55) : 0.8;
   const pinsTop = top + (heightForPins - stem) * em;
   return {
-    top,
+    top: clientTop - above * em,
     pins: { top: pinsTop, bottom: pinsTop + KEY_HEIGHT_EM * em },
     bar: { top: top + pins * em, bottom: barBottom },
-    client: { top, bottom: top + heights.client * em },
+    client: { top: clientTop, bottom: clientTop + heights.client * em },
     rows: (first: number, last: number) => ({
       top: rowTop(first),
       bottom: rowTop(last + 1) - gap * em,
@@ -209,7 +225,7 @@ function computeShardsLayout(request: ViewLayoutRequest, withNames = hasNames(re
   const stage = stageBox(request);
   const { columns, grid, x, heights, hidden } = planGrid(request, stage, withNames);
   const { head, keyLines } = heights;
-  const y = verticalLayout(stage, heights, hasGauges(input), em);
+  const y = verticalLayout(stage, heights, request);
   const cards = grid.cells.map((cell): NodeCard => {
     const left = x.left + cell.column * (x.card + x.gap);
     const box = { left, right: left + x.card, ...y.rows(cell.row, cell.row) };
@@ -231,6 +247,8 @@ function computeShardsLayout(request: ViewLayoutRequest, withNames = hasNames(re
   const span = { left: x.left, right: x.right };
   const hasZoneNamesAbove = grid.zones.length > 0 && !x.hasNamesBeside;
   const bar = heights.bar > 0 ? { ...span, ...y.bar } : undefined;
+  const client = heights.client > 0 ? { ...stage, ...y.client } : null;
+  const appSize = appRowSize(stage, request);
   return {
     ...size,
     ...arrowAndDotSizes(Math.max(22, head.r * em * 1.2)),
@@ -255,7 +273,8 @@ function computeShardsLayout(request: ViewLayoutRequest, withNames = hasNames(re
     grid: { ...span, ...y.rows(0, grid.rows - 1) },
     gap: { x: x.gap, y: heights.gap * em },
     pins: bar && heights.pins - heights.client > KEY_HEIGHT_EM ? { ...stage, ...y.pins } : null,
-    client: heights.client > 0 ? { ...stage, ...y.client } : null,
+    client,
+    app: client && appSize && placeAppRow(client, span, appSize, request),
     zones: zoneBoxes(grid.zones, x, y, em),
   };
 }
@@ -279,6 +298,8 @@ function layoutDependencies({ input, size, type }: ViewLayoutRequest): readonly 
     hasNames(input),
     isHeavy(input),
     hasWorkload(input),
+    appOf(input)?.job,
+    input.texts.clients.app,
     hasGauges(input),
     hasVessels(input),
     hasOutgrownFirstLimit(input),

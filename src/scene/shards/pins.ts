@@ -239,7 +239,7 @@ export function pinShapes(
       { x: bar.left + 2, y: bar.top - type.facts * 0.85 },
       type,
     );
-    return { pins: [], texts: layout.isHeavy || showsRedirect(request) ? [] : [title] };
+    return { pins: [], texts: layout.isHeavy || layout.app || showsRedirect(request) ? [] : [title] };
   }
   const pins = groups.flatMap(({ slot, names }, at) => {
     let left = spans[at]?.left ?? 0;

@@ -15,9 +15,17 @@ export const QUEUE_DOT_SPACING_EM = 0.58;
 /** The approximate number of dots that a pile has room for. */
 const MAX_QUEUE_DOTS = 96;
 /** A server that keeps up has a few requests waiting now and then. Fewer than this are not drawn as a queue. */
-const MIN_QUEUE_LENGTH = 12;
+export const MIN_QUEUE_LENGTH = 12;
 /** The card width (em) from which the text goes beside the pile instead of above it. */
 const WIDE_CARD_EM = 15;
+
+/** Returns the places of a pile's dots, counted in dots from the middle of its base. Each line is centred. */
+export const pileCells = (count: number, perLine: number): { across: number; up: number }[] =>
+  Array.from({ length: count }, (_, at) => {
+    const line = Math.floor(at / perLine);
+    const inLine = Math.min(perLine, count - line * perLine);
+    return { across: (at % perLine) - (inLine - 1) / 2, up: line + 0.5 };
+  });
 
 /**
  * Returns the area above a card for its queue: up to the bar, or in a lower row the gap beside the arrow from
@@ -30,7 +38,11 @@ function roomAbove(card: NodeCard, { layout, type }: ShardsSceneRequest): Box {
     const x = layout.positions.get(card.name)?.x ?? box.left;
     return { left: x + type.facts, right: box.right, top: box.top - layout.gap.y + 2, bottom };
   }
-  return { ...box, top: (layout.bar?.bottom ?? (layout.client?.bottom ?? 0) + type.facts) + 3, bottom };
+  return {
+    ...box,
+    top: (layout.bar?.bottom ?? ((layout.app?.box ?? layout.client)?.bottom ?? 0) + type.facts) + 3,
+    bottom,
+  };
 }
 
 /**
@@ -83,11 +95,10 @@ export function queueShapes(
   const middle = isWide && card.row > 0 ? room.left + (columns * pitch) / 2 : (room.left + room.right) / 2;
   const center =
     isWide && card.row === 0 ? Math.min(middle, room.right - 9.5 * em - (columns * pitch) / 2) : middle;
-  const dots = Array.from({ length: count }, (_, at) => {
-    const line = Math.floor(at / columns);
-    const inLine = Math.min(columns, count - line * columns);
-    return { x: center + ((at % columns) - (inLine - 1) / 2) * pitch, y: room.bottom - (line + 0.5) * pitch };
-  });
+  const dots = pileCells(count, columns).map(({ across, up }) => ({
+    x: center + across * pitch,
+    y: room.bottom - up * pitch,
+  }));
   const half = (columns * pitch) / 2;
   const topOf = (length: number): number =>
     room.bottom - Math.min(lines, Math.ceil(length / columns)) * pitch;

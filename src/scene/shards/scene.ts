@@ -8,6 +8,7 @@ import { isServer } from '../../story/state/servers';
 import type { LinkShape, NodeShape, PillShape, TextShape } from '../diagram/shapes';
 import type { StageInput } from '../diagram/input';
 import { statusContextOf } from '../diagram/status';
+import { applicationShapes } from './application';
 import { fanAreas, migrationAreas, funnelAreas, barPieces } from './bar';
 import { shardsClientShapes } from './client';
 import { gaugeShapes } from './gauges';
@@ -145,6 +146,7 @@ export function shardsScene(request: ShardsSceneRequest): ShardsScene {
   const links = linkShapes(input, layout);
   const zones = shardsZoneShapes(request);
   const client = shardsClientShapes(request, pinLineOf(pins, pinTexts, request), queues);
+  const application = applicationShapes(request, client);
   const { squares, limits, caption } = dataShapes(request);
   const vessels = limits.map(({ vessel }) => vessel);
   const traces = replicaTraces(request);
@@ -152,6 +154,7 @@ export function shardsScene(request: ShardsSceneRequest): ShardsScene {
   const areas = [...zones, ...traces, ...piles].flatMap(({ area }) => area ?? []);
   return {
     ...client,
+    ...application,
     layout,
     bar,
     pins: withClientLinks(pins, client, request),
@@ -160,8 +163,8 @@ export function shardsScene(request: ShardsSceneRequest): ShardsScene {
     vessels,
     losses: lossShapes(request),
     links: links.filter((link) => !isUnderPill(link, client.pills)),
-    queues,
-    gauges,
+    queues: [...queues, ...application.queues],
+    gauges: [...gauges, ...application.gauges],
     evicted: evictedShapes({ vessels, squares }, request),
     nodes: contents.map((each) => withSpokenContents(each, [...loads, ...limits], input)),
     chips: contents.flatMap(({ chips }) => chips),
@@ -170,12 +173,12 @@ export function shardsScene(request: ShardsSceneRequest): ShardsScene {
     areas: [...areas, ...barAreas(bar, client.clients, request)],
     arrows: [...cardArrows(request), ...traces.map(({ arrow }) => arrow)],
     texts: [
-      ...(layout.isHeavy ? pinTexts.map(outlined) : pinTexts),
+      ...(layout.isHeavy || layout.app ? pinTexts.map(outlined) : pinTexts),
       ...notes,
-      ...[...loads, ...piles].flatMap(({ texts }) => texts),
+      ...[...loads, ...piles, application].flatMap(({ texts }) => texts),
     ],
     taken: [
-      ...(layout.client && client.clients.length > 0 ? [layout.client] : []),
+      ...(layout.client && client.clients.length > 0 ? [layout.app?.box ?? layout.client] : []),
       ...cards.flatMap(({ keys }) => keys.map(({ box }) => box)),
       ...layout.cards.flatMap((card) => card.gauge?.box ?? []),
       ...squares.flatMap(({ server }) => cardOf(server, layout)?.squares ?? []),

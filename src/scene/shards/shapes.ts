@@ -8,6 +8,7 @@ import type { SentinelTie } from '../diagram/sentinelTies';
 import type { SceneRequest } from '../stage/view';
 import type { NodeGroup } from '../diagram/zones';
 import type { PlacedKey } from '../../story/state/run';
+import type { AppRow } from './appRow';
 import type { SquareRoom } from './squareRoom';
 
 export interface GridCell {
@@ -53,6 +54,8 @@ export interface ShardsLayout extends Layout {
   readonly pins: Box | null;
   /** The box for the clients' cards. Null on a low stage. */
   readonly client: Box | null;
+  /** The row around the clients' cards. Null without a job. */
+  readonly app: AppRow | null;
   /** The room for squares, which is the same in every card. */
   readonly squareRoom: SquareRoom;
   /** Whether a server has a memory limit, so that squares stand for bytes, and not for keys. */
@@ -204,6 +207,20 @@ export interface EvictedShape extends Pick<KeyShape, 'server' | 'shard' | 'box'>
   readonly opacity: number;
 }
 
+/** One of the application's users, in a square of this `size`. All are `idle` while there are no requests. */
+export interface PersonShape extends Point {
+  readonly state: 'served' | 'waiting' | 'failed' | 'idle';
+  readonly size: number;
+}
+
+export interface AppShape {
+  readonly people: readonly PersonShape[];
+  /** The line from the people to the application's box. Empty while other clients stand between them. */
+  readonly link: readonly Point[];
+  /** The database's cylinder. Its gauge and its queue are among those of the servers. */
+  readonly database: Pick<GaugeShape, 'box' | 'isAtLimit'> | null;
+}
+
 export interface ShardsScene extends Scene<ShardsLayout> {
   readonly bar: readonly BarPieceShape[];
   readonly areas: readonly AreaShape[];
@@ -217,4 +234,5 @@ export interface ShardsScene extends Scene<ShardsLayout> {
   readonly evicted: readonly EvictedShape[];
   readonly texts: readonly TextShape[];
   readonly clients: readonly ClientShape[];
+  readonly app: AppShape | null;
 }

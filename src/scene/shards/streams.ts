@@ -23,21 +23,26 @@ const MAX_DRAWN_RATE = 150;
 /** The largest number of dots below the slot bar, for each em of its width. */
 const DOTS_PER_BAR_EM = 1.3;
 /** The least heights in which dots are drawn above and below the slot bar, in em. In less, they form a smear. */
-const MIN_HEIGHT_EM = { aboveBar: 5, belowBar: 1.5 } as const;
+const MIN_HEIGHT_EM = { aboveBar: 5, belowApp: 3, belowBar: 1.5 } as const;
 /** The width that the crosses for failures take beside a queue, in em. */
 const CROSSES_WIDTH_EM = 2.8;
 
 type Course = StreamCourse['at'];
 
-/** Whether requests appear only below the bar. Above it, there is room for them only under heavy traffic. */
-const startsAtBar = ({ layout: { client, bar, em, isHeavy } }: ShardsScene): boolean =>
-  !client || !bar || !isHeavy || bar.top - client.bottom < MIN_HEIGHT_EM.aboveBar * em;
+/** Whether requests appear only below the bar. Above it, there is room for them only under heavy traffic or with a job. */
+const startsAtBar = ({ layout: { client, bar, em, isHeavy, app } }: ShardsScene): boolean =>
+  !client ||
+  !bar ||
+  !(isHeavy || app) ||
+  bar.top - client.bottom < MIN_HEIGHT_EM[app ? 'belowApp' : 'aboveBar'] * em;
 
 /** Returns the largest number of requests a second that all streams together show. */
 function maxDrawnRate(scene: ShardsScene): number {
   const { bar, em, isHeavy } = scene.layout;
   if (!bar) return isHeavy ? Infinity : MAX_DRAWN_RATE;
-  return startsAtBar(scene) ? (DOTS_PER_BAR_EM * (bar.right - bar.left)) / em : MAX_DRAWN_RATE;
+  const rateBelowBar = (DOTS_PER_BAR_EM * (bar.right - bar.left)) / em;
+  if (startsAtBar(scene)) return rateBelowBar;
+  return isHeavy ? MAX_DRAWN_RATE : Math.min(MAX_DRAWN_RATE, 1.5 * rateBelowBar);
 }
 
 /** Whether a command for a pinned key has several arrows, among which dots would lie. */

@@ -87,7 +87,7 @@ interface LaneGrid {
 const gridCache = new WeakMap<StreamCourse, LaneGrid>();
 
 /** Returns a lane's rows and its places in each row, which stay the same for many frames. */
-function laneGridOf(course: StreamCourse, em: number): LaneGrid {
+export function laneGridOf(course: StreamCourse, em: number): LaneGrid {
   const cached = gridCache.get(course);
   if (cached?.em === em) return cached;
   const grid = { em, rows: rowsOn(course, em), places: placesInRow(course, em) };

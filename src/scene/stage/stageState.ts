@@ -213,8 +213,10 @@ function placeSigns<L extends Layout, S extends Scene<L>>(
     return courses.get(server) ?? null;
   };
   // The arrows of a redirect would be lost among the dots of the other requests.
-  const streams =
-    !quiet && isRedirectTheSubject(exchange, input) ? [] : streamShapes(input, type.facts, courseTo);
+  const streams = [
+    ...(!quiet && isRedirectTheSubject(exchange, input) ? [] : streamShapes(input, type.facts, courseTo)),
+    ...(view.ownStreams?.(scene, input, courseTo) ?? []),
+  ];
   staging.streams = withStreamLabels(
     continuesLast && input.settings.reducedMotion ? freezeStreams(staging.streams, streams) : streams,
     { input, scene, ...letters, occupied: () => view.occupied(scene, letters) },

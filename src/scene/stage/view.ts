@@ -13,7 +13,7 @@ import type { HitTarget } from '../diagram/targets';
 import type { Typography } from '../diagram/fontSizes';
 import type { ArrowMessage } from '../diagram/arrowMessages';
 import type { ArrowShape } from '../signs/messageArrows';
-import type { StreamCourse } from '../signs/traffic';
+import type { StreamCourse, StreamShape } from '../signs/traffic';
 
 export interface ViewLayoutRequest extends Typography {
   readonly input: StageInput;
@@ -57,6 +57,8 @@ export interface StageView<L extends Layout = Layout, S extends Scene<L> = Scene
   };
   /** Returns the route of the requests to a server, or null if the server gets no stream. */
   streamTo(server: string, scene: S, letters: Typography): StreamCourse | null;
+  /** Returns the view's streams that lead to no server. `courseTo` caches the results of `streamTo`. */
+  ownStreams?(scene: S, input: StageInput, courseTo: (name: string) => StreamCourse | null): StreamShape[];
   /**
    * Returns the arrows of messages, in a view that has lanes for them. In other views, signs/messageArrows.ts
    * chooses their curves.

@@ -1,6 +1,7 @@
 // Builds a trace: the notes and messages that led to some notes of a run, found by following their causes, as
 // plain data.
 // Boundary: reads a recording up to an instant. scene/sequence chooses the notes, and makes the diagram.
+import { jobIn } from '../../engine';
 import type { Note, NoteType, ProcessState, ReadableRun } from '../../engine';
 import type { RecordedNote, Recording } from './recording';
 import { asksForVote, messageMeaningOf } from './messageMeaning';
@@ -235,6 +236,7 @@ export function traceOf(recording: Recording, run: ReadableRun['run'], wanted: T
       name,
       kind,
       label: kind === 'client' || kind === 'terminal' ? labelOf(recording, index, until) : undefined,
+      ...(kind === 'workload' && jobIn(run) !== 'none' && { isApp: true as const }),
       changes: (recording.changes[index] ?? []).filter(({ at }) => at <= until),
     })),
   };

@@ -135,6 +135,8 @@ export interface TracedProcess {
   readonly kind: string;
   /** The name from CLIENT SETNAME. */
   readonly label?: string | undefined;
+  /** Whether it is the workload, and has a job. */
+  readonly isApp?: true;
   readonly changes: readonly ProcessStateChange[];
 }
 

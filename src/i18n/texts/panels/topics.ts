@@ -47,6 +47,8 @@ export type SketchedSign =
   | 'mesh'
   | 'oldPlace'
   | 'clients'
+  | 'people'
+  | 'database'
   | 'zone'
   | 'hotKey'
   | 'hotKeyPin'

@@ -1,5 +1,20 @@
 // The words that only Shards has. In each list, the longest wording comes first.
 
+type Job = 'cache' | 'orders';
+type FailedShare = 'some' | 'quarter' | 'third' | 'half' | 'twoThirds' | 'most' | 'all';
+
+/** The caption of the application's users. */
+interface UsersTexts {
+  /** Names the block of people for a screen reader. */
+  readonly name: string;
+  readonly idle: string;
+  readonly served: Readonly<Record<Job, readonly string[]>>;
+  waiting(job: Job, requests: number): string;
+  failing(job: Job, share: FailedShare, percent: string): readonly string[];
+  /** Counts the failures among the last few requests. */
+  failedOf(job: Job, failed: number, requests: number): readonly string[];
+}
+
 export interface ShardsTexts {
   /** The label on a segment of the slot bar whose slots are not served. */
   readonly unserved: string;
@@ -30,7 +45,7 @@ export interface ShardsTexts {
   /** The title of a server's vessel. `limit` is its maxmemory in bytes. */
   memory(limit: number, isEvicting: boolean): readonly string[];
   /** Formats a share from 0 to 1 as a percentage. */
-  percent(share: number): string;
+  readonly percent: (share: number) => string;
   answersIn(us: number): readonly string[];
   readonly noReads: readonly string[];
   /** The label beside a queue of requests. */
@@ -60,6 +75,13 @@ export interface ShardsTexts {
   /** The label below the name of a zone or host in which nothing runs. */
   readonly down: string;
   hidden(nodes: number): string;
+  readonly users: UsersTexts;
+  readonly database: string;
+  /** The label of the stream to the database. */
+  queries(rate: number): readonly string[];
+  /** The label of a cache. `share` of its reads find a value. */
+  hits(share: number): string;
+  readonly refusesWrites: string;
 }
 
 /** How many commands of so many µs fit into a second. */

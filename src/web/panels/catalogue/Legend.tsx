@@ -1,7 +1,7 @@
 // The Legend dialog, which explains the signs of the current view. A sample is cropped from one of the
 // catalogue's thumbnails, or else sketched.
 import type { Sign, SketchedSign } from '../../../i18n/texts/panels/topics';
-import { useStore } from '../../store';
+import { useLive, useStore } from '../../store';
 import { shownView } from '../../store/stage/views';
 import { ModalDialog } from '../../ui/ModalDialog';
 import { useWords } from '../../ui/words';
@@ -31,9 +31,10 @@ function SketchedSigns() {
   const { topics } = useWords();
   const view = useStore(shownView);
   const deployment = useStore(({ run }) => run?.config.deployment ?? '');
+  const job = useLive(({ clients }) => clients.find(({ app }) => app)?.app?.job ?? '');
   return (Object.keys(sketches) as SketchedSign[]).map((sign) => {
-    const { views, deployments = [deployment], strokes } = sketches[sign];
-    if (!views.includes(view) || !deployments.includes(deployment)) return null;
+    const { views, deployments = [deployment], jobs = [job], strokes } = sketches[sign];
+    if (!views.includes(view) || !deployments.includes(deployment) || !jobs.includes(job)) return null;
     return (
       <li key={sign}>
         <svg viewBox="0 0 56 36" fill="none" strokeWidth={1.8} aria-hidden="true">

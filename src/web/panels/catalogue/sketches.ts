@@ -18,6 +18,8 @@ interface Sketch {
   readonly views: readonly (StageViewName | 'sequence')[];
   /** The kinds of deployment that have the sign, if not all do. */
   readonly deployments?: readonly string[];
+  /** The jobs of the workload that have the sign, if it needs one. */
+  readonly jobs?: readonly string[];
   readonly strokes: readonly Stroke[];
 }
 
@@ -36,6 +38,7 @@ const arrow = (tone: string, dashes?: string): Stroke[] => [
   line('M4,18H45', tone, dashes),
   solid('M45,14l7,4l-7,4z', tone),
 ];
+const person = (x: number): string => `M${x - 4},12a4,4 0 1 0 8,0a4,4 0 1 0 -8,0M${x - 7},27a7,9 0 0 1 14,0z`;
 const icon = (d: string, tone: string): Stroke => ({ ...line(d, tone), transform: 'translate(28,18)' });
 
 const views = ['ring', 'shards', 'flow'] as const;
@@ -51,6 +54,23 @@ export const sketches: Readonly<Record<SketchedSign, Sketch>> = {
     strokes: [line('M4,16L38,19', 'ink'), line('M34,15l8,8m0,-8l-8,8', 'failed')],
   },
   clients: { views, strokes: [line('M13,8h30a10,10 0 0 1 0,20h-30a10,10 0 0 1 0,-20M16,18H40', 'ink')] },
+  people: {
+    views: ['shards'],
+    jobs: ['cache', 'orders'],
+    strokes: [
+      { d: person(9), fill: color('ink'), fillOpacity: 0.78 },
+      line(person(28), 'suspected'),
+      { d: person(47), fill: color('failed'), fillOpacity: 0.25 },
+      line('M41,13l12,12m0,-12l-12,12', 'failed'),
+    ],
+  },
+  database: {
+    views: ['shards'],
+    jobs: ['cache'],
+    strokes: [
+      line('M14,8a14,4 0 0 0 28,0a14,4 0 0 0 -28,0v20a14,4 0 0 0 28,0v-20M14,18a14,4 0 0 0 28,0', 'quiet'),
+    ],
+  },
   zone: {
     views,
     strokes: [

@@ -1,0 +1,147 @@
+// What Shards draws of the application is what the engine has counted, and it fits every stage in each language.
+import { expect, test } from 'vitest';
+import { create, requestsIn } from '../../../src/engine';
+import type { Simulation } from '../../../src/engine';
+import type { Instant } from '../../../src/engine/kernel/time';
+import { catalogue as english } from '../../../src/i18n/en';
+import { catalogue as korean } from '../../../src/i18n/ko';
+import { isMistake, parseTranscript, runTranscript } from '../../../src/runs/transcript';
+import { estimateTextWidth, fontSizesFor } from '../../../src/scene/diagram/fontSizes';
+import { overlaps } from '../../../src/scene/diagram/geometry';
+import type { Box } from '../../../src/scene/diagram/geometry';
+import { textBox } from '../../../src/scene/diagram/textBounds';
+import { ring } from '../../../src/scene/ring';
+import { shards } from '../../../src/scene/shards';
+import { DATABASE } from '../../../src/scene/shards/database';
+import { createStageState, updateStageState } from '../../../src/scene/stage/stageState';
+import { inputOf, trafficAfter } from '../../../src/scene/testdata/afterTranscript';
+import { packRequests } from '../../../src/worker/frames/packedRequests';
+import { actionOf } from '../runs/randomRun';
+
+const QUARTER_US = 250_000;
+/** The recent requests span at most so many quarters of a second, if there are enough of them. */
+const RECENT_QUARTERS = 5;
+
+const stages = [
+  { width: 1060, height: 670, theme: 'light' },
+  { width: 1280, height: 540, theme: 'slide' },
+  { width: 760, height: 440, theme: 'light' },
+  { width: 520, height: 400, theme: 'light' },
+  { width: 390, height: 548, theme: 'light' },
+  { width: 350, height: 380, theme: 'light' },
+] as const;
+
+const CACHE = 'app=cache rate=200 preload=1000 client-retry=no';
+const SENTINEL = 'sentinel replicas=1 down-after-milliseconds=3000';
+
+/** Each world, its actions by the second, and the signs that must appear. */
+const runs: readonly (readonly [string, Readonly<Record<number, string>>, readonly string[]])[] = [
+  [
+    `standalone ${CACHE} save=""`,
+    { 2: 'kill n1', 6: 'restart n1', 12: 'workload rate=60' },
+    ['failed', 'queue'],
+  ],
+  [`cluster masters=3 replicas=1 ${CACHE}`, { 2: 'kill n1' }, ['served']],
+  ['cluster masters=3 replicas=1 app=orders rate=20', { 2: 'kill n1' }, ['failed', 'waiting']],
+  [`${SENTINEL} app=orders rate=20 client-discovery=fixed`, { 2: 'kill n1', 8: 'restart n1' }, ['READONLY']],
+];
+
+function start(world: string): Simulation {
+  const script = parseTranscript(world);
+  if (isMistake(script)) throw new Error(`not a world: ${world}`);
+  const made: Simulation[] = [];
+  runTranscript(script, { create: ({ config, seed }) => (made[0] = create(config, seed)) });
+  return made[0] as Simulation;
+}
+
+function draw(simulation: Simulation, { theme, ...size }: (typeof stages)[number], words = english) {
+  const { now: at, processes, state, config } = simulation;
+  const given = inputOf(simulation);
+  const input = {
+    ...given,
+    at,
+    processes,
+    playing: false,
+    requests: packRequests(requestsIn(state)),
+    texts: config.deployment === 'cluster' ? words.stage : words.slotless.stage,
+    settings: { ...given.settings, theme },
+  };
+  const staging = createStageState(size, estimateTextWidth, shards);
+  return { ...updateStageState(staging, input, 0).scene, streams: staging.streams };
+}
+
+function expectFit(simulation: Simulation, stage: (typeof stages)[number], words: typeof english): void {
+  const { app, layout, texts, clients, cards, queues } = draw(simulation, stage, words);
+  const letters = { type: fontSizesFor(stage.width, stage.theme), measure: estimateTextWidth };
+  const own = texts.filter(({ key }) => ['people', 'READONLY'].includes(key) || key.startsWith(DATABASE));
+  const boxes = Object.entries<Box | undefined>({
+    people: layout.app?.people,
+    database: app?.database?.box,
+    queue: queues.find(({ server, dots }) => server === DATABASE && dots.length > 0)?.box,
+    ...Object.fromEntries([...clients, ...cards].map(({ name, box }) => [name, box])),
+    ...Object.fromEntries(own.map((text) => [`"${text.text}"`, textBox(text, letters)])),
+  }).flatMap(([name, box]) => (box ? { name, box } : []));
+  const faults = boxes.flatMap(({ name, box }, at) => [
+    ...(box.left < 0 || box.top < 0 || box.right > stage.width || box.bottom > stage.height ? [name] : []),
+    ...boxes.slice(0, at).flatMap((other) => (overlaps(box, other.box) ? `${name} on ${other.name}` : [])),
+  ]);
+  expect(app).not.toBeNull();
+  expect(faults, `${stage.width} px at ${simulation.now} µs`).toEqual([]);
+}
+
+test.for(runs)('the signs match the engine: %s', ([world, actions, expectedSigns]) => {
+  const simulation = start(world);
+  const history: { failed: number; refused: number }[] = [];
+  const seen = new Set<string>();
+  for (let quarter = 1; quarter <= 100; quarter++) {
+    simulation.runUntil((quarter * QUARTER_US - 1) as Instant);
+    const { totals, clients } = simulation.survey();
+    const { app, errorsBy } = clients.find((client) => client.app) ?? {};
+    if (!app) throw new Error('the workload has no job');
+    const now = { failed: totals.app?.failed ?? 0, refused: errorsBy?.READONLY ?? 0 };
+    const before = history.at(-RECENT_QUARTERS) ?? { failed: 0, refused: 0 };
+    history.push(now);
+    const scene = draw(simulation, stages[quarter % stages.length] ?? stages[0]);
+    const states = scene.app?.people.map(({ state }) => state) ?? [];
+    const requests = {
+      failed: now.failed - before.failed,
+      waiting: app.waiting,
+      served: app.recent.succeeded,
+    };
+    const total = requests.failed + requests.waiting + requests.served;
+    for (const [state, count] of Object.entries(requests)) {
+      const drawn = states.filter((each) => each === state).length;
+      expect(drawn > 0, `${state} in quarter ${quarter}`).toBe(count > 0);
+      expect(Math.abs(drawn - (states.length * count) / Math.max(1, total))).toBeLessThan(2);
+      if (drawn > 0) seen.add(state);
+    }
+    if (scene.texts.some(({ text }) => text === 'READONLY')) {
+      expect(now.refused).toBeGreaterThan(before.refused);
+      seen.add('READONLY');
+    }
+    if (app.job === 'cache') {
+      const { queued, load, queriesPerSecond } = app.database;
+      const [queue, gauge] = [scene.queues.at(-1)?.dots.length ?? NaN, scene.gauges.at(-1)];
+      expect(queue).toBeLessThanOrEqual(queued);
+      if (queued >= 12) expect(queue).toBeGreaterThanOrEqual(12);
+      if (queue > 0) seen.add('queue');
+      expect(gauge?.share).toBe(Math.min(1, load));
+      expect(scene.streams.at(-1)?.dots.length).toBeLessThanOrEqual(Math.ceil(queriesPerSecond));
+      if (load > 0.5) expect(scene.streams.at(-1)?.dots.length).toBeGreaterThan(0);
+    }
+    if (quarter % 20 === 0)
+      for (const stage of stages) for (const words of [english, korean]) expectFit(simulation, stage, words);
+    const line = actions[quarter / 4];
+    if (line) simulation.act(actionOf(line));
+  }
+  expect([...seen]).toEqual(expect.arrayContaining([...expectedSigns]));
+});
+
+test('the ring names the box of a workload with a job "my app"', () => {
+  const titleWith = (job: string) => {
+    const input = { ...trafficAfter(`cluster masters=3 rate=20 ${job}`, 'run for=1s'), texts: english.stage };
+    const { scene } = updateStageState(createStageState(stages[0], estimateTextWidth, ring), input, 0);
+    return scene.clients.map(({ lines }) => lines[0]?.text);
+  };
+  expect([titleWith('app=orders'), titleWith('')]).toEqual([['my app'], ['clients']]);
+});

@@ -1,0 +1,96 @@
+// Lays out the application's row in the Shards view, from left to right: people, the application's box and, with
+// the cache, the database. Pure.
+import { centreOf } from '../diagram/geometry';
+import type { Box, Point } from '../diagram/geometry';
+import type { ViewLayoutRequest } from '../stage/view';
+import { appOf } from './contents';
+
+export interface AppRow {
+  /** The bounds of everything in the row. */
+  readonly box: Box;
+  /** The block of people, without its caption. */
+  readonly people: Box;
+  readonly columns: number;
+  readonly rows: number;
+  /** The start of the people's caption, and the width that it may take. */
+  readonly caption: Point & { readonly width: number };
+  /** The line for the clients' cards. The application's box is at its right end. */
+  readonly cards: Box;
+  readonly database: DatabasePlace | null;
+}
+
+export interface DatabasePlace {
+  readonly cylinder: Box;
+  /** The room for its gauge and the gauge's texts. */
+  readonly gauge: Box;
+  /** Whether the gauge is beside the cylinder. Otherwise it is above the stream, and its title has the rate. */
+  readonly isGaugeBeside: boolean;
+}
+
+/** Widths in em: the least that has room for texts beside the database, and the preferred one. */
+const WIDTH_EM = { wide: 48, preferred: 54, gauge: 6.5 } as const;
+/** The least height of a stage with three rows of people, in em. */
+const TALL_STAGE_EM = 27;
+
+/** The sizes of the row in em. `above` and `below` are the heights that it adds to the clients' line. */
+const rowSizes = {
+  large: { above: 1.5, below: 2.3, columns: 8, rows: 3, pitch: 1.55, cylinder: 4 },
+  low: { above: 1.9, below: 0.4, columns: 12, rows: 2, pitch: 1.35, cylinder: 2.9 },
+  narrow: { above: 2.7, below: 0.6, columns: 6, rows: 2, pitch: 1.4, cylinder: 2.7 },
+} as const;
+
+type RowSize = (typeof rowSizes)[keyof typeof rowSizes];
+
+/** Returns the size of the row on this stage, or null without a job. */
+export function appRowSize(stage: Box, { input, type: { facts: em } }: ViewLayoutRequest): RowSize | null {
+  if (!appOf(input)) return null;
+  if (stage.right - stage.left < WIDTH_EM.wide * em) return rowSizes.narrow;
+  return stage.bottom - stage.top < TALL_STAGE_EM * em ? rowSizes.low : rowSizes.large;
+}
+
+function databasePlace(row: Box, cards: Box, size: RowSize, em: number): DatabasePlace {
+  const { y } = centreOf(cards);
+  const side = size.cylinder * em;
+  const isGaugeBeside = size !== rowSizes.narrow;
+  const gauge = isGaugeBeside
+    ? { left: row.right - WIDTH_EM.gauge * em, right: row.right, top: y - 1.7 * em, bottom: y + 1.7 * em }
+    : { left: cards.right + em / 2, right: row.right, top: row.top, bottom: row.top + 2 * em };
+  const right = isGaugeBeside ? gauge.left - 0.8 * em : row.right;
+  const cylinder = { left: right - side, right, top: y - side / 2, bottom: y + side / 2 };
+  return { cylinder, gauge, isGaugeBeside };
+}
+
+/** Places the row around the clients' `line`. It is as wide as the `grid` of cards, or wider if it needs to be. */
+export function placeAppRow(
+  line: Box,
+  grid: Pick<Box, 'left' | 'right'>,
+  size: RowSize,
+  { input, type, measure }: ViewLayoutRequest,
+): AppRow {
+  const em = type.facts;
+  const { columns, rows, pitch, above, below } = size;
+  const x = (grid.left + grid.right) / 2;
+  const { y } = centreOf(line);
+  const half = Math.max(x - grid.left, (WIDTH_EM.preferred * em) / 2);
+  const box = {
+    left: Math.max(line.left, x - half),
+    right: Math.min(line.right, x + half),
+    top: line.top - above * em,
+    bottom: line.bottom + below * em,
+  };
+  const halfCard = measure(input.texts.clients.app, 'strong', type.mono) / 2 + 0.8 * type.mono;
+  const step = Math.min(pitch * em, (x - halfCard - em - box.left) / columns);
+  const halfBlock = (rows * step) / 2;
+  const people = { ...box, right: box.left + columns * step, top: y - halfBlock, bottom: y + halfBlock };
+  const cards = { ...line, left: people.right + em / 2, right: x + halfCard };
+  const captionY = size === rowSizes.large ? people.bottom + 0.85 * em : people.top - 0.8 * em;
+  return {
+    box,
+    people,
+    columns,
+    rows,
+    caption: { x: box.left + 0.1 * em, y: captionY, width: x - box.left },
+    cards,
+    database: appOf(input)?.job === 'cache' ? databasePlace(box, cards, size, em) : null,
+  };
+}

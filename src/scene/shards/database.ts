@@ -1,0 +1,160 @@
+// Computes the application's database in the Shards view, with a server's gauge, queue and stream. Pure.
+import type { DatabaseView } from '../../engine/survey/view';
+import { centreOf } from '../diagram/geometry';
+import type { StageInput } from '../diagram/input';
+import type { TextShape } from '../diagram/shapes';
+import { REQUEST_DOT_EM, REQUEST_DOT_TRAVEL_US, laneGridOf } from '../signs/traffic';
+import type { StreamCourse, StreamShape } from '../signs/traffic';
+import type { AppRow, DatabasePlace } from './appRow';
+import { barPlaces, gaugeTexts } from './gauges';
+import { quietText } from './notes';
+import { MIN_QUEUE_LENGTH, QUEUE_DOT_SPACING_EM, pileCells } from './queues';
+import type { GaugeShape, QueueShape, ShardsLayout, ShardsScene, ShardsSceneRequest } from './shapes';
+
+/** The name of the database among the servers' gauges, queues and streams. No process can have it. */
+export const DATABASE = ':database';
+
+const LANE_WIDTH_EM = 1.3;
+/** The share of the way to the database that its queue may take, and the most lines of dots in it. */
+const QUEUE_ROOM = { share: 0.45, lines: 9 } as const;
+/** The load at which every place in the stream has a dot. */
+const FULL_STREAM_LOAD = 1.6;
+/** The multiples of this number are spread evenly between two integers. */
+const GOLDEN_RATIO = 0.618034;
+
+const isOverloaded = ({ load, overload }: DatabaseView): boolean => load > 1 || overload?.isOver === false;
+
+/** Returns the pile of waiting queries, which grows from the cylinder towards the application. */
+function queueOf(
+  database: DatabaseView,
+  { cards }: AppRow,
+  { cylinder }: DatabasePlace,
+  em: number,
+): QueueShape {
+  const pitch = QUEUE_DOT_SPACING_EM * em;
+  const right = cylinder.left - pitch / 3;
+  const perLine = Math.floor((cylinder.bottom - cylinder.top) / pitch);
+  const lines = Math.min(QUEUE_ROOM.lines, Math.floor((QUEUE_ROOM.share * (right - cards.right)) / pitch));
+  const isShown = isOverloaded(database) || database.queued >= MIN_QUEUE_LENGTH;
+  const count = isShown ? Math.min(database.queued, perLine * lines) : 0;
+  const { y } = centreOf(cylinder);
+  return {
+    server: DATABASE,
+    shard: -1,
+    dots: pileCells(count, perLine).map(({ across, up }) => ({
+      x: right - up * pitch,
+      y: y + across * pitch,
+    })),
+    box: { ...cylinder, left: right - Math.ceil(count / perLine) * pitch, right },
+  };
+}
+
+function textsOf(
+  database: DatabaseView,
+  { cards }: AppRow,
+  { cylinder, gauge: box, isGaugeBeside }: DatabasePlace,
+  request: ShardsSceneRequest,
+): TextShape[] {
+  const { input, type } = request;
+  const { shards } = input.texts;
+  const em = type.facts;
+  const isAtLimit = isOverloaded(database);
+  const rates = shards.queries(Math.round(database.queriesPerSecond));
+  if (!isGaugeBeside) {
+    const titles = [...rates.map((rate) => `${shards.database} · ${rate}`), shards.database];
+    return gaugeTexts(
+      DATABASE,
+      { share: database.load, isAtLimit, titles },
+      { box, oldLimitX: null },
+      request,
+    );
+  }
+  const load = `${shards.load(0).at(-1)} ${shards.percent(database.load)}`;
+  // The rate stays in the part of the stream that the queue never takes.
+  const x = cards.right + ((1 - QUEUE_ROOM.share) * (cylinder.left - cards.right)) / 2;
+  const y = centreOf(cards).y - (LANE_WIDTH_EM / 2 + 0.85) * em;
+  return [
+    {
+      ...quietText(DATABASE, shards.database, { x: box.left, y: box.top + em / 2 }, type),
+      tone: 'ink',
+      isStrong: true,
+    },
+    {
+      ...quietText(`${DATABASE} value`, load, { x: box.left, y: box.bottom - em / 2 }, type),
+      ...(isAtLimit && { tone: 'failed', isStrong: true }),
+    },
+    { ...quietText(`${DATABASE} rate`, rates[0] ?? '', { x, y }, type), anchor: 'middle' },
+  ];
+}
+
+export function databaseShapes(
+  database: DatabaseView,
+  row: AppRow,
+  place: DatabasePlace,
+  request: ShardsSceneRequest,
+): { gauge: GaugeShape; queue: QueueShape; texts: TextShape[]; spoken: string } {
+  const { shards } = request.input.texts;
+  const em = request.type.facts;
+  const { gauge: room, isGaugeBeside } = place;
+  const height = barPlaces.full.height * em;
+  const top = isGaugeBeside ? centreOf(room).y - height / 2 : room.top + barPlaces.full.top * em;
+  const isAtLimit = isOverloaded(database);
+  const queue = queueOf(database, row, place, em);
+  const readings = [
+    `${shards.load(0).at(-1)} ${shards.percent(database.load)}`,
+    shards.queries(Math.round(database.queriesPerSecond))[0],
+    ...(queue.dots.length > 0 ? shards.waiting(database.queued) : []),
+  ];
+  return {
+    gauge: {
+      server: DATABASE,
+      shard: -1,
+      share: Math.min(1, database.load),
+      isAtLimit,
+      oldLimitX: null,
+      growthArrow: null,
+      box: { ...room, top, bottom: top + height },
+    },
+    queue,
+    texts: textsOf(database, row, place, request),
+    // The readings change all the time, so they are spoken only while paused.
+    spoken: [...(isAtLimit ? [shards.slow] : []), ...(request.input.playing ? [] : readings)].join(', '),
+  };
+}
+
+export function courseToDatabase({ app, em }: ShardsLayout): StreamCourse | null {
+  if (!app?.database) return null;
+  const left = app.cards.right + em / 4;
+  const length = app.database.cylinder.left - em / 4 - left;
+  const { y } = centreOf(app.cards);
+  return {
+    at: (share, lane) => ({ x: left + share * length, y: y + lane * LANE_WIDTH_EM * em }),
+    stop: 1,
+    isUnlabelled: true,
+    mostRate: Infinity,
+  };
+}
+
+/**
+ * Returns the stream of queries. The engine reports only their rate, so the dots are spread evenly: as dense as
+ * the load, and never more than the queries. They end at the queue.
+ */
+export function databaseStreams(
+  { layout: { em }, queues, clients }: ShardsScene,
+  { data, at: now }: StageInput,
+  courseTo: (name: string) => StreamCourse | null,
+): StreamShape[] {
+  const course = clients.length > 0 && courseTo(DATABASE);
+  if (!course || data?.app?.job !== 'cache') return [];
+  const { load, queriesPerSecond } = data.app.database;
+  const { rows, places } = laneGridOf(course, em);
+  const count = rows.length * places;
+  const density = Math.min(load / FULL_STREAM_LOAD, queriesPerSecond / count);
+  const present = (now * count) / REQUEST_DOT_TRAVEL_US;
+  const end = (queues.find(({ server }) => server === DATABASE)?.box.left ?? 0) - REQUEST_DOT_EM * em;
+  const dots = Array.from({ length: count }, (_, age) => Math.floor(present) - age)
+    .filter((turn) => turn >= 0 && (turn * GOLDEN_RATIO) % 1 < density)
+    .map((turn) => course.at((present - turn) / count, rows[turn % rows.length] ?? 0))
+    .filter(({ x }) => x < end);
+  return [{ server: DATABASE, shard: -1, course, dots, crosses: [], isStopped: false }];
+}
