@@ -7,7 +7,6 @@ import type { Box } from '../diagram/geometry';
 import type { ClientButton, TextShape } from '../diagram/shapes';
 import { textBox } from '../diagram/textBounds';
 import { cardOf } from './cards';
-import { pathToCard } from './client';
 import { appOf, replicaWrittenTo } from './contents';
 import { databaseShapes } from './database';
 import { quietText } from './notes';
@@ -15,8 +14,8 @@ import { peopleShapes } from './people';
 import type { ShardsScene, ShardsSceneRequest } from './shapes';
 
 const READONLY = 'READONLY';
-/** The distance from the end of a stream to the error beside its crosses, in em. */
-const ERROR_DISTANCE_EM = 2.9;
+/** The distance from the middle of a stream's crosses to the error beside them, in em. */
+const ERROR_DISTANCE_EM = 2.2;
 
 /** Returns the error beside the stream to a replica, unless a reply's pill already says it. */
 function readOnlyTexts(
@@ -26,8 +25,7 @@ function readOnlyTexts(
   const server = replicaWrittenTo(input);
   const card = server === undefined ? undefined : cardOf(server, layout);
   if (!card || pills.some(({ lines }) => lines.includes(READONLY))) return [];
-  const [entry] = pathToCard(card.name, layout);
-  const x = card.row === 0 && entry ? entry.x : centreOf(card.box).x - type.facts;
+  const x = centreOf(card.box).x;
   const place = { x: x + ERROR_DISTANCE_EM * type.facts, y: card.box.top - 0.7 * type.facts };
   const text = quietText(READONLY, READONLY, place, type);
   return [{ ...text, tone: 'failed', isStrong: true, isMono: true, isOutlined: true }];

@@ -17,6 +17,8 @@ export interface ShardColumn {
 export interface ShardGrid {
   readonly cells: readonly GridCell[];
   readonly rows: number;
+  /** Whether the second row has only sentinels, below a pair of servers. */
+  readonly hasSentinelsBelow?: true;
   readonly zones: readonly (NodeGroup & { readonly first: number; readonly last: number })[];
 }
 
@@ -72,10 +74,18 @@ function takePreferred<T>(all: readonly T[], maxCount: number, preferred: readon
 
 const rowOf = (node: NodeView): number => (isServer(node) ? (node.row ?? 0) : 0);
 
+/**
+ * Whether the picture has an application with one master and one replica. They stand side by side and keep their
+ * places, so that its stream shows which of them it uses.
+ */
+const isAppWithPair = ({ data, deployment, nodes, only }: StageInput): boolean =>
+  data?.app !== undefined && deployment !== 'cluster' && !only && nodes.filter(isServer).length === 2;
+
 export function shardColumns(input: StageInput, maxColumns: number): ShardColumn[] {
   const { nodes, deployment, only } = input;
   const isSlotted = deployment === 'cluster';
   const outsiders = nonMemberNames(nodes, deployment);
+  const isPair = isAppWithPair(input) && maxColumns >= 3;
   const groups = new Map(
     nodes
       .filter(({ name }) => only?.includes(name) ?? true)
@@ -87,7 +97,9 @@ export function shardColumns(input: StageInput, maxColumns: number): ShardColumn
             ? OUTSIDER_GROUP
             : isSlotted
               ? node.shard
-              : 0,
+              : isPair
+                ? node.index
+                : 0,
       ]),
   );
   const all = [...new Set(groups.values())].toSorted((a, b) => a - b);
@@ -166,6 +178,19 @@ function withOwnersOnTop(cells: readonly GridCell[], columns: readonly ShardColu
   });
 }
 
+/** Returns a grid with a pair of servers in the upper corners and three sentinels below, or null for other columns. */
+function gridWithSentinelsBelow(columns: readonly ShardColumn[]): ShardGrid | null {
+  const [left, right, sentinels = []] = columns.map(({ members }) => members);
+  const servers = [...(left ?? []), ...(right ?? [])];
+  if (columns.length !== 3 || servers.length !== 2 || sentinels.length !== 3 || sentinels.some(isServer))
+    return null;
+  const cells = [
+    ...servers.map(({ name }, at) => ({ name, column: 2 * at, row: 0 })),
+    ...sentinels.map(({ name }, column) => ({ name, column, row: 1 })),
+  ];
+  return { cells, zones: [], rows: 2, hasSentinelsBelow: true };
+}
+
 /**
  * Returns the grid that fits: grouped by zone, or with fixed rows, or packed with some nodes left out.
  * `maxRows` has the limits with zones and without.
@@ -177,6 +202,8 @@ export function chooseGrid(
 ): ShardGrid {
   const zoned = gridByZone(columns, input);
   if (zoned && zoned.rows <= maxRows.zoned) return zoned;
+  const pair = isAppWithPair(input) && maxRows.plain >= 2 && gridWithSentinelsBelow(columns);
+  if (pair) return pair;
   const fixed = input.deployment === 'cluster' && !input.only && gridWithFixedRows(columns, maxRows.plain);
   if (fixed && fixed.rows <= maxRows.plain) return { ...fixed, cells: withOwnersOnTop(fixed.cells, columns) };
   const names = nodesToKeepVisible(input);

@@ -229,11 +229,12 @@ function computeShardsLayout(request: ViewLayoutRequest, withNames = hasNames(re
   const cards = grid.cells.map((cell): NodeCard => {
     const left = x.left + cell.column * (x.card + x.gap);
     const box = { left, right: left + x.card, ...y.rows(cell.row, cell.row) };
+    const isLow = grid.hasSentinelsBelow && cell.row > 0;
     const gaugeSize = hasGauges(input) ? heights.gauges[cell.row === 0 ? 0 : 1] : null;
     return {
       ...cell,
       ...cardInterior(box, heights, { gaugeSize, hasVessel: hasVessels(input) }, em),
-      box,
+      box: isLow ? { ...box, bottom: box.top + cardHeaderHeight(head) * em } : box,
       lines: keyLines[cell.row] ?? 0,
       isStacked: head.isStacked,
       isApart: columns[cell.column]?.isApart ?? false,
@@ -274,6 +275,7 @@ function computeShardsLayout(request: ViewLayoutRequest, withNames = hasNames(re
     gap: { x: x.gap, y: heights.gap * em },
     pins: bar && heights.pins - heights.client > KEY_HEIGHT_EM ? { ...stage, ...y.pins } : null,
     client,
+    hasSentinelsBelow: grid.hasSentinelsBelow === true,
     app: client && appSize && placeAppRow(client, span, appSize, request),
     zones: zoneBoxes(grid.zones, x, y, em),
   };

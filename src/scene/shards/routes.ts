@@ -63,7 +63,7 @@ function routeWithinColumn(from: CardEndpoint, to: CardEndpoint, layout: ShardsL
 }
 
 /**
- * Routes a line between a sentinel and a server in adjacent columns. The lines of all sentinels merge in the
+ * Routes a line between a sentinel and a server in adjacent columns, or between a pair of servers. The lines of all sentinels merge in the
  * gap between them.
  */
 function routeSideways(from: CardEndpoint, to: CardEndpoint): Point[] {
@@ -88,8 +88,11 @@ export function routeBetweenCards(from: NodePosition, to: NodePosition, layout: 
   const b = cardOf(to.name, layout);
   if (!a || !b) return measurePath([from, to]);
   const isWatched = Math.min(from.shard, to.shard) < 0 && Math.abs(a.column - b.column) === 1;
-  if (a.column !== b.column && !isWatched) return routeInLane(from, to, layout);
-  const routeOf = isWatched ? routeSideways : routeWithinColumn;
+  const isPair =
+    layout.app !== null && !layout.bar && a.row + b.row === 0 && Math.min(from.shard, to.shard) >= 0;
+  const isSideways = isPair || (isWatched && !layout.hasSentinelsBelow);
+  if (a.column !== b.column && !isSideways) return routeInLane(from, to, layout);
+  const routeOf = a.column !== b.column ? routeSideways : routeWithinColumn;
   return measurePath(withRoundCorners(routeOf({ ...from, ...a }, { ...to, ...b }, layout)));
 }
 

@@ -56,6 +56,7 @@ export interface ShardsLayout extends Layout {
   readonly client: Box | null;
   /** The row around the clients' cards. Null without a job. */
   readonly app: AppRow | null;
+  readonly hasSentinelsBelow: boolean;
   /** The room for squares, which is the same in every card. */
   readonly squareRoom: SquareRoom;
   /** Whether a server has a memory limit, so that squares stand for bytes, and not for keys. */

@@ -1,7 +1,7 @@
 // Computes the course of the animated stream of requests in the Shards view: from the clients, through the slot
 // bar and its funnels, to each server. Pure.
 import { isTrafficName } from '../../engine/names';
-import { pointBetween } from '../diagram/geometry';
+import { distance, pointBetween } from '../diagram/geometry';
 import type { Box, Point } from '../diagram/geometry';
 import { bandAlong, measurePath } from '../diagram/paths';
 import type { Typography } from '../diagram/fontSizes';
@@ -26,6 +26,8 @@ const DOTS_PER_BAR_EM = 1.3;
 const MIN_HEIGHT_EM = { aboveBar: 5, belowApp: 3, belowBar: 1.5 } as const;
 /** The width that the crosses for failures take beside a queue, in em. */
 const CROSSES_WIDTH_EM = 2.8;
+/** The width of a stream from the application to a server without slots, in em. */
+const APP_LANE_EM = 1.6;
 
 type Course = StreamCourse['at'];
 
@@ -54,14 +56,23 @@ function sourceOf({ clients, layout }: ShardsScene): Point {
   return { x: (left + right) / 2, y: layout.client?.bottom ?? 0 };
 }
 
+/** Returns a band of even width, whose dots keep apart however it slants. Its lower corner is level with `end`. */
+function slantedBand(start: Point, end: Point, width: number): Course {
+  const length = distance(start, end);
+  const across = { x: (width * (end.y - start.y)) / length, y: (width * (start.x - end.x)) / length };
+  const tip = { ...end, y: end.y - Math.abs(across.y) / 2 };
+  return (share, lane) => {
+    const { x, y } = pointBetween(start, tip, share);
+    return { x: x + lane * across.x, y: y + lane * across.y };
+  };
+}
+
 function straightCourse(end: Point, width: number, scene: ShardsScene): Course {
   const start = sourceOf(scene);
+  const { app, em } = scene.layout;
+  if (app) return slantedBand(start, end, Math.min(width, APP_LANE_EM * em));
   return (share, lane) =>
-    pointBetween(
-      { ...start, x: start.x + lane * 3 * scene.layout.em },
-      { ...end, x: end.x + lane * width },
-      share,
-    );
+    pointBetween({ ...start, x: start.x + lane * 3 * em }, { ...end, x: end.x + lane * width }, share);
 }
 
 /**
