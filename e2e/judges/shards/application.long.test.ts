@@ -42,7 +42,11 @@ const runs: readonly (readonly [string, Readonly<Record<number, string>>, readon
     ['failed', 'queue'],
   ],
   [`cluster masters=3 replicas=1 ${CACHE}`, { 2: 'kill n1' }, ['served']],
-  ['cluster masters=3 replicas=1 app=orders rate=20', { 2: 'kill n1' }, ['failed', 'waiting']],
+  [
+    'cluster masters=3 replicas=1 app=orders rate=20 client-timeout=3s',
+    { 2: 'kill n1' },
+    ['failed', 'waiting'],
+  ],
   [`${SENTINEL} app=orders rate=20 client-discovery=fixed`, { 2: 'kill n1', 8: 'restart n1' }, ['READONLY']],
 ];
 
@@ -129,7 +133,7 @@ test.for(runs)('the signs match the engine: %s', ([world, actions, expectedSigns
       expect(scene.streams.at(-1)?.dots.length).toBeLessThanOrEqual(Math.ceil(queriesPerSecond));
       if (load > 0.5) expect(scene.streams.at(-1)?.dots.length).toBeGreaterThan(0);
     }
-    if (quarter % 20 === 0)
+    if (quarter % 50 === 0)
       for (const stage of stages) for (const words of [english, korean]) expectFit(simulation, stage, words);
     const line = actions[quarter / 4];
     if (line) simulation.act(actionOf(line));

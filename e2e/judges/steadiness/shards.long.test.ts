@@ -100,18 +100,12 @@ test.for(Object.entries(runs))('%s holds still, with squares of one scale on eve
   }
 });
 
-const cache = { app: 'cache', rate: 200, preload: 1000, clientRetry: false } as const;
-
-/** Returns a scenario's run, with a job for its workload. */
-function withJob(job: Partial<RunToPlay['config']>, ...rest: Parameters<typeof scenario>): RunToPlay {
-  const run = scenario(...rest);
-  return { ...run, config: { ...run.config, ...job } };
-}
+const cache = { app: 'cache', rate: 200, 'client-retry': false } as const;
 
 const runsWithJobs: Record<string, RunToPlay> = {
-  'a cache that comes back empty': withJob(cache, 'grow', 12, [1, 'kill n1'], [4, 'restart n1']),
-  'a cache in a cluster': withJob(cache, 'three-masters', 11, [1, 'kill n1']),
-  'orders in a cluster': withJob({ app: 'orders', rate: 20 }, 'three-masters', 11, [1, 'kill n1']),
+  'a cache that comes back empty': scenario('cache', 9, [1, 'kill n1'], [4, 'restart n1']),
+  'a cache in a cluster': { ...failover, config: { ...failover.config, ...cache } },
+  'an app with a fixed address': scenario('fixed-address', 20, [1, 'kill n1'], [7, 'restart n1']),
 };
 
 /** Adds the boxes of the application's signs, which may not move either. */

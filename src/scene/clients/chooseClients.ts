@@ -105,7 +105,9 @@ function visibleSlotTable(
   input: StageInput,
 ): SlotTableCell[] {
   if (!client.table || input.hidesConditions) return [];
-  const isWanted = input.selection === client.name || (isOnlyClient && exchange?.hops.some(isRedirectHop));
+  // The application's box keeps its size, since people stand beside it.
+  const isRedirected = isOnlyClient && !input.data?.app && exchange?.hops.some(isRedirectHop);
+  const isWanted = input.selection === client.name || isRedirected;
   if (!isWanted && !(isOnlyClient && client.label && input.subject?.isAboutSlots)) return [];
   const cells = slotTableCells(client.table, exchange, input);
   return isWanted || cells.some(({ state }) => state !== 'right') ? cells : [];

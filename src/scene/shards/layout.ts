@@ -271,7 +271,11 @@ function computeShardsLayout(request: ViewLayoutRequest, withNames = hasNames(re
     squareRoom: heights.squares,
     hasVessels: hasVessels(input),
     isHeavy: isHeavy(input),
-    grid: { ...span, ...y.rows(0, grid.rows - 1) },
+    grid: {
+      ...span,
+      ...y.rows(0, grid.rows - 1),
+      ...(grid.hasSentinelsBelow && { bottom: cards.at(-1)?.box.bottom ?? 0 }),
+    },
     gap: { x: x.gap, y: heights.gap * em },
     pins: bar && heights.pins - heights.client > KEY_HEIGHT_EM ? { ...stage, ...y.pins } : null,
     client,
