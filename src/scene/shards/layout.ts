@@ -219,14 +219,13 @@ function zoneBoxes(
   }));
 }
 
-function computeShardsLayout(request: ViewLayoutRequest, withNames = hasNames(request.input)): ShardsLayout {
-  const { input, size, type } = request;
-  const em = type.facts;
-  const stage = stageBox(request);
-  const { columns, grid, x, heights, hidden } = planGrid(request, stage, withNames);
+function cardsOf(
+  { columns, grid, x, heights }: ReturnType<typeof planGrid>,
+  y: ReturnType<typeof verticalLayout>,
+  { input, type: { facts: em } }: ViewLayoutRequest,
+): NodeCard[] {
   const { head, keyLines } = heights;
-  const y = verticalLayout(stage, heights, request);
-  const cards = grid.cells.map((cell): NodeCard => {
+  return grid.cells.map((cell): NodeCard => {
     const left = x.left + cell.column * (x.card + x.gap);
     const box = { left, right: left + x.card, ...y.rows(cell.row, cell.row) };
     const isLow = grid.hasSentinelsBelow && cell.row > 0;
@@ -240,6 +239,17 @@ function computeShardsLayout(request: ViewLayoutRequest, withNames = hasNames(re
       isApart: columns[cell.column]?.isApart ?? false,
     };
   });
+}
+
+function computeShardsLayout(request: ViewLayoutRequest, withNames = hasNames(request.input)): ShardsLayout {
+  const { input, size, type } = request;
+  const em = type.facts;
+  const stage = stageBox(request);
+  const plan = planGrid(request, stage, withNames);
+  const { grid, x, heights, hidden } = plan;
+  const { head } = heights;
+  const y = verticalLayout(stage, heights, request);
+  const cards = cardsOf(plan, y, request);
   const positioned = input.nodes.flatMap((node) =>
     cards.flatMap((card) =>
       card.name === node.name ? { card, position: nodePositionIn(card, node, head, em) } : [],
