@@ -16,7 +16,7 @@ const captionsIn = ({ texts }: FlowScene): string[] => texts.map(({ text }) => t
 test.for([undefined, phone])('[W19] a doubled order stays in sight until the next action: %o', (size) => {
   const lines = [world(), ...replyLost, 'run for=90s'];
   const scene = flowOf(after(...lines), size);
-  expect(rowOf(scene, 'n2')).toMatch(/ (\d+) \1 .*(\+\d+|…)$/);
+  expect(rowOf(scene, 'n2')).toMatch(/ (\d+) \1 .*…$/);
   expect(captionsIn(scene)).toContain('the same order');
   expect(scene.strokes.filter(({ kind }) => kind === 'bracket')).toHaveLength(1);
   expect(scene.strips.at(-1)?.spoken).toMatch(/^orders on n2, .*(\d+), \1, .*the same order$/);
@@ -50,5 +50,5 @@ test('many orders share a tile, and captions count orders', () => {
 test('a world that began with a fast workload numbers slow orders, and counts writes', () => {
   const run = after('replication rate=100', 'run for=3s', 'workload app=orders rate=1', 'run for=4.5s');
   expect(rowOf(flowOf(run), 'n1')).toMatch(/ 1 2 3 4/);
-  expect(captionsIn(flowOf(run))).toContain('1 tile = 1 write');
+  expect(flowOf(run).strips[0]?.spoken).toMatch(/^writes on n1/);
 });

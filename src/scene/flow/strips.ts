@@ -112,7 +112,9 @@ function foldedShapes(
     byState.map((tile) => (held.includes(tile) ? { ...tile, state: heldState } : tile)),
   );
   return sideBySide(parts, { ...box, right: box.right - gap + HEAD_GAP_PX }).map(([tile, part]) => {
-    const counts = end === 'head' || scale.writesPerTile === 1 ? [`+${tile.writes}`, '…'] : ['…'];
+    // Beside numbered orders, a count would pass for one of them.
+    const isCounted = scale.writesPerTile === 1 ? !view.orders : end === 'head';
+    const counts = isCounted ? [`+${tile.writes}`, '…'] : ['…'];
     const wordings = end === 'head' && view.hasInitialKeys ? initialWordings(tile, context) : counts;
     const cell = { ...part, right: part.right + gap - HEAD_GAP_PX };
     const shape = tileShape({ ...tile, place: -1 }, cell, wordings, context);
