@@ -121,6 +121,13 @@ const candidates = (filling: ProbeValues): readonly unknown[] => [
   // The report of a command has a list of keys, where other texts have their number.
   anything(filling, true, { keys: ['a', 'b'], reply: 'OK', shortReply: 'OK' }),
   { masters: [{ master: filling.name, keys: ['a', 'b'] }] },
+  // The news of the application, and of its orders.
+  anything(filling, true, {
+    type: 'leftBehind',
+    state: 'replica',
+    fate: 'doubled',
+    event: { fate: 'lost', count: filling.figure, latest: filling.figure },
+  }),
 ];
 
 function* combinations(values: readonly unknown[], length: number): Generator<readonly unknown[]> {

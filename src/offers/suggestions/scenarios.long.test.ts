@@ -80,11 +80,14 @@ const outcomes: Readonly<Record<PresetName, Outcome>> = {
     chapter: 'loaded',
     headlines: [/keeps a copy/, /sentinels now watch/, /cannot keep up/, /on three masters/],
   },
-  cache: { chapter: 'lost', headlines: [] },
+  cache: {
+    chapter: 'app',
+    headlines: [/site is down/, /Redis is back, but your site is still down/, /Pages load again/],
+  },
   'cache-sentinel': { chapter: 'told', headlines: [] },
-  'cache-cluster': { chapter: 'promoted', headlines: [] },
-  orders: { chapter: 'told', headlines: [] },
-  'fixed-address': { chapter: 'follows', headlines: [] },
+  'cache-cluster': { chapter: 'promoted', headlines: [/n1 is dead, but pages still load/] },
+  orders: { chapter: 'told', headlines: [/placed twice/] },
+  'fixed-address': { chapter: 'follows', headlines: [/your app did not follow/] },
   lab: { chapter: 'added', headlines: [] },
 };
 

@@ -11,6 +11,7 @@ import { configAtStart } from '../../../../src/engine/config';
 import type { Instant } from '../../../../src/engine';
 import { chapterText } from '../../../../src/story/chapters/text';
 import { sentenceOf } from '../../../../src/story/sentence';
+import { situationOf } from '../../../../src/worker/director/situation';
 import { runForClaims } from '../../runs/randomRun';
 import { replay } from '../../runs/replay';
 import type { Screen } from '../../runs/screens';
@@ -113,6 +114,13 @@ test.each<[string, string[], RegExp]>([
     resultOf(mitigatedRun(own, mitigation), until),
   );
   expect(verdicts.answer(verdict)).toMatch(answer);
+});
+
+test('playback waits while the database’s queue drains, but not in a lasting overload', () => {
+  const waitAfter = (...lines: string[]) =>
+    situationOf(lastScreenOf(lines, []).run.simulation.survey(), 'standalone').waiting;
+  expect(waitAfter(...back)).toBe('nothing');
+  expect(waitAfter(...back, 'workload rate=80', 'run for=4s')).toBe('load');
 });
 
 test.each([1, 2, 3, 4, 5, 6, 7, 8])('random run %i with a job', (seed) => {

@@ -1,5 +1,6 @@
 // The judge of lost initial keys: they are counted, nothing on the screen denies them, and each place has the same figure.
 // Boundary: reads the English words. offers/safety.ts judges the warnings of repairs.
+import { configAtStart } from '../../../../src/engine/config';
 import { totals } from '../../../../src/engine/survey/observers';
 import type { Catalogue } from '../../../../src/i18n';
 import { catalogue as en } from '../../../../src/i18n/en';
@@ -50,8 +51,11 @@ function statements(screen: Screen): readonly Statement[] {
   const { simulation } = screen.run;
   if (simulation.config.preload === 0) return [];
   const { keysLost } = totals(simulation.state);
-  const { nil, nowhere, changed } = initialKeysOn(screen);
-  const vanished = vanishedOn(screen);
+  const { changed, ...gone } = initialKeysOn(screen);
+  // Y2. The initial keys of a cache expire, so a key that is gone need not be lost.
+  const doExpire = configAtStart(simulation.config).app === 'cache';
+  const { nil, nowhere } = doExpire ? { nil: 0, nowhere: 0 } : gone;
+  const vanished = doExpire ? 0 : vanishedOn(screen);
   function sentence(words: Catalogue): string {
     const { headline, line } = sentenceOf(screen.look, words, { mode: 'playground' });
     return `${headline} / ${line}`;
