@@ -24,7 +24,8 @@ export const allEarlier = ({ writes }: EarlierWrites): Write[] => [...writes.val
 export function addEarlier(earlier: EarlierWrites, write: Write): void {
   const dbKey = dbKeyOf(write);
   const writes = earlier.writes.get(dbKey) ?? [];
-  writes.splice(positionOf(writes, write.number), 0, write);
+  if ((writes.at(-1)?.number ?? 0) < write.number) writes.push(write);
+  else writes.splice(positionOf(writes, write.number), 0, write);
   earlier.writes.set(dbKey, writes);
   earlier.added += 1;
 }

@@ -1,6 +1,7 @@
 // What a client remembers: the nodes that it knows, its slot table, and the requests that wait for a reply. Plain data.
 // Source: the design that ioredis and node-redis share (a pool of nodes, a slot table, commands in flight).
 import { NO_JOB } from './application';
+import { bisect } from '../kernel/bisect';
 import { addressText } from '../kernel/state';
 import type { Distribution, KeyNaming } from './distribution';
 import { createGroup } from './groupState';
@@ -294,6 +295,18 @@ export const createLink = ({ ip, port, name }: KnownNode): Link => ({
   failed: 0,
 });
 
+const createWorkload = (settings: ClientOptions['workload']): Workload => ({
+  distribution: 'uniform',
+  naming: 'app',
+  valueSize: 0,
+  ...NO_JOB,
+  ...(settings ?? { rate: 0, keys: 1, reads: 0 }),
+  octaves: [],
+  since: ZERO,
+  due: 0,
+  writes: 0,
+});
+
 export function createClient({
   kind,
   seeds,
@@ -307,7 +320,6 @@ export function createClient({
   pool,
   workload,
 }: ClientOptions): ClientState {
-  const settings = workload ?? { rate: 0, keys: 1, reads: 0 };
   return {
     kind: kind === 'cluster' ? 'client' : kind,
     timeout,
@@ -330,20 +342,7 @@ export function createClient({
     trace: [],
     lastMaster: -1,
     oldTable: null,
-    workload:
-      kind === 'workload'
-        ? {
-            distribution: 'uniform',
-            naming: 'app',
-            valueSize: 0,
-            ...NO_JOB,
-            ...settings,
-            octaves: [],
-            since: ZERO,
-            due: 0,
-            writes: 0,
-          }
-        : null,
+    workload: kind === 'workload' ? createWorkload(workload) : null,
     why: NO_NOTE,
     requests: 0,
     redirects: 0,
@@ -365,11 +364,17 @@ export function createClient({
 export const ownLink = (client: ClientState, link: Link): Link =>
   link.node === undefined ? link : (client.nodes[link.node] as Link);
 
+/** Returns the index of an exchange, or -1. They are in the order of their numbers, unless a timeout has restarted. */
+function indexOf(exchanges: readonly Exchange[], number: number): number {
+  const at = bisect(exchanges.length, (i) => (exchanges[i] as Exchange).number < number);
+  return exchanges[at]?.number === number ? at : exchanges.findIndex((each) => each.number === number);
+}
+
 export const exchangeOf = ({ exchanges }: ClientState, number: number): Exchange | undefined =>
-  exchanges.find((exchange) => exchange.number === number);
+  exchanges[indexOf(exchanges, number)];
 
 export function forgetExchange({ exchanges }: ClientState, number: number): void {
-  const at = exchanges.findIndex((exchange) => exchange.number === number);
+  const at = indexOf(exchanges, number);
   if (at === exchanges.length - 1) exchanges.pop();
   else if (at >= 0) exchanges.splice(at, 1);
 }
