@@ -7,6 +7,7 @@ import { measureBridge, measureBrowser } from './external';
 import type { Measurement } from './external';
 import { measureMemory } from './memory';
 import { HOUR_US, growth, slowestSeek } from './rewind';
+import { busyCache } from './runs';
 import { JOB, measureSpeed, rateOf } from './speed';
 import { storySeconds } from './tempo';
 import { visit } from './waits';
@@ -48,6 +49,7 @@ export const benchmarks: Readonly<Record<string, (report: Report, against?: stri
   speed: measureSpeed,
   memory: measureMemory,
   rewind: measureRewind,
+  cache: (report) => report('growth-one-hour-cache', growth(busyCache.config), 'ratio'),
   director: measureDirector,
   waits: measureWaits,
   audit: measureAudit,

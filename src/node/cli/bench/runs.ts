@@ -59,6 +59,21 @@ function formedByHand(name: string, masterOf: (slot: number) => number): FixedRu
 
 export const scatteredSlots = formedByHand('6-nodes-scattered-slots', (slot) => 1 + (keySlot(`${slot}`) % 3));
 
+/** The cache of Bronson et al.: about nine reads in ten are hits, and the database is near its limit. */
+export const busyCache: FixedRun = {
+  name: '6-nodes-cache',
+  config: {
+    masters: 3,
+    replicas: 1,
+    app: 'cache',
+    rate: 3000,
+    keys: 15_000,
+    preload: 15_000,
+    'database-rate': 300,
+  },
+  seconds: 300,
+};
+
 export const fixedRuns: readonly FixedRun[] = [
   { name: '6-nodes', config: { masters: 3, replicas: 1, rate: 100 }, seconds: 3600 },
   {
@@ -66,6 +81,7 @@ export const fixedRuns: readonly FixedRun[] = [
     config: { masters: 3, replicas: 1, rate: 1000, keys: 100_000, preload: 100_000 },
     seconds: 120,
   },
+  busyCache,
   formedByHand('6-nodes-slot-ranges', (slot) => 1 + Math.floor((3 * slot) / SLOTS)),
   scatteredSlots,
   { name: '100-nodes', config: { masters: 50, replicas: 1 }, seconds: 300 },

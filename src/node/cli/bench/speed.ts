@@ -46,15 +46,16 @@ function inNewProcess(job: Job): number {
 
 /**
  * Reports the speed of each fixed run. The version `against` takes turns with this one, so that a change in
- * the computer's speed hits both.
+ * the computer's speed hits both. Runs with a job are not compared, since version 1.1 has no application.
  */
 export function measureSpeed(report: Report, against?: string): void {
-  for (const { name } of fixedRuns) {
+  for (const { name, config } of fixedRuns) {
+    const engine = config.app ? undefined : against;
     const rounds = Array.from({ length: PROCESSES }, () => ({
       own: inNewProcess({ name }),
-      other: against ? inNewProcess({ name, engine: against }) : NaN,
+      other: engine ? inNewProcess({ name, engine }) : NaN,
     }));
     report(`rate-${name}`, median(rounds.map(({ own }) => own)), 'simulated-s/s');
-    if (against) report(`ratio-${name}`, median(rounds.map(({ own, other }) => own / other)), 'ratio');
+    if (engine) report(`ratio-${name}`, median(rounds.map(({ own, other }) => own / other)), 'ratio');
   }
 }
