@@ -1,0 +1,131 @@
+// [Y2] [Y3] [Y7] [C100] [C101] The application's jobs end alike in the simulation, and with ioredis on real servers.
+// Boundary: needs redis-server 7.0. It compares outcomes, not times or counts, since the machine may be busy.
+import { describe, expect, test } from 'vitest';
+import { formatReply } from '../../src/runs/rediscli';
+import { ORDERS_KEY } from './jobs/programs';
+import { runReal } from './jobs/real';
+import { runSimulated } from './jobs/simulated';
+import { CACHE } from './jobs/trial';
+import type { Setup, Trial, TrialRunner } from './jobs/trial';
+import { withRedis } from './needs';
+
+const world = 'sentinel replicas=1 down-after-milliseconds=3000 failover-timeout=5000 save=no';
+const site: Setup = { world, app: 'cache', rate: 5 * CACHE.databaseRate, retries: false, discovery: 'auto' };
+const shop: Setup = { world, app: 'orders', rate: 5, retries: true, discovery: 'auto' };
+
+const WINDOW_SECONDS = 3;
+const MAX_WINDOWS = 8;
+
+/** Whether the requests of some window, soon after now, all succeed. */
+async function works(trial: Trial, rate: number): Promise<boolean> {
+  for (let window = 0; window < MAX_WINDOWS; window++) {
+    const before = trial.requests();
+    await trial.until('more requests have ended', async () => {
+      const { succeeded, failed } = trial.requests();
+      return succeeded + failed - before.succeeded - before.failed >= WINDOW_SECONDS * rate;
+    });
+    if (trial.requests().failed === before.failed) return true;
+  }
+  return false;
+}
+
+const untilRole = (trial: Trial, server: string, role: 'master' | 'slave'): Promise<void> =>
+  trial.until(`${server} is a ${role}`, async () =>
+    formatReply(await trial.ask(server, 'ROLE')).includes(`"${role}"`),
+  );
+
+async function failOver(trial: Trial): Promise<void> {
+  await trial.kill('n1');
+  await untilRole(trial, 'n2', 'master');
+}
+
+async function restartEmpty(trial: Trial) {
+  const lowRate = CACHE.databaseRate / 4;
+  await trial.kill('n1');
+  const { failed } = trial.requests();
+  await trial.until('pages fail', async () => trial.requests().failed > failed + site.rate);
+  await trial.restart('n1');
+  const worksAbove = await works(trial, site.rate);
+  trial.setRate(lowRate);
+  const worksBelow = await works(trial, lowRate);
+  // Pages also load while the client has no Redis at all.
+  const keys = await trial.ask('n1', 'DBSIZE');
+  return { worksAbove, worksBelow, refills: keys.type === 'integer' && keys.value > 0 };
+}
+
+async function failOverCache(trial: Trial) {
+  const { failed } = trial.requests();
+  await failOver(trial);
+  return { pagesFailed: trial.requests().failed > failed, works: await works(trial, site.rate) };
+}
+
+async function bringOldMasterBack(trial: Trial) {
+  await failOver(trial);
+  await trial.restart('n1');
+  await untilRole(trial, 'n1', 'slave');
+  return { works: await works(trial, shop.rate) };
+}
+
+async function killMaster(trial: Trial) {
+  await failOver(trial);
+  const isWorking = await works(trial, shop.rate);
+  const { doubled, placedAnyway } = await trial.orders();
+  return { works: isWorking, doubles: doubled > 0, placesFailedOrders: placedAnyway > 0 };
+}
+
+async function loseRepliesAndKill(trial: Trial) {
+  trial.loseReplies();
+  await trial.until('the replica has unconfirmed orders', async () => {
+    const length = await trial.ask('n2', 'LLEN', ORDERS_KEY);
+    return length.type === 'integer' && length.value >= trial.requests().succeeded + 3;
+  });
+  return killMaster(trial);
+}
+
+type Case = [name: string, Setup, steps: (trial: Trial) => Promise<object>, outcome: object];
+
+const cases: readonly Case[] = [
+  [
+    'a cache that comes back empty stays down above the rate of the database, and recovers below it',
+    { ...site, world: 'standalone save=no', discovery: 'fixed' },
+    restartEmpty,
+    { worksAbove: false, worksBelow: true, refills: true },
+  ],
+  ['a cache recovers after a quick failover', site, failOverCache, { pagesFailed: true, works: true }],
+  ['a client that asks the sentinels recovers', shop, bringOldMasterBack, { works: true }],
+  ['a fixed address does not recover', { ...shop, discovery: 'fixed' }, bringOldMasterBack, { works: false }],
+  [
+    'a kill between two orders doubles none',
+    shop,
+    killMaster,
+    { works: true, doubles: false, placesFailedOrders: false },
+  ],
+  [
+    'an order whose reply is lost is placed twice by a client that resends',
+    shop,
+    loseRepliesAndKill,
+    { works: true, doubles: true, placesFailedOrders: false },
+  ],
+  [
+    'without resending, that order fails, and is placed anyway',
+    { ...shop, retries: false },
+    loseRepliesAndKill,
+    { works: true, doubles: false, placesFailedOrders: true },
+  ],
+];
+
+async function check(run: TrialRunner, [, setup, steps, outcome]: Case): Promise<void> {
+  await run(setup, async (trial) => {
+    expect(await works(trial, setup.rate), 'it works before the fault').toBe(true);
+    expect(await steps(trial)).toEqual(outcome);
+  });
+}
+
+// A simulation holds the event loop, so none may run beside a real program.
+describe('in the simulation', () => {
+  test.for(cases)('%s', (each) => check(runSimulated, each));
+});
+
+withRedis.describe('on real servers', () => {
+  test.concurrent.for(cases)('%s', { timeout: 600_000 }, (each) => check(runReal, each));
+});

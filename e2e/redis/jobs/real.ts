@@ -1,0 +1,92 @@
+// A trial with ioredis and real servers. The application reaches n1 through a proxy.
+import { Redis } from 'ioredis';
+import type { Reply } from '../../../src/runs/rediscli';
+import { openConnection } from '../connection';
+import { withDeployment } from '../deployment';
+import type { Deployment } from '../deployment';
+import { until } from '../formation';
+import { kill, start } from '../server';
+import type { Server } from '../server';
+import { ORDERS_KEY, servePages, takeOrders } from './programs';
+import type { Program } from './programs';
+import { startProxy } from './proxy';
+import { CLIENT_TIMEOUT_MS, PATIENCE_MS } from './trial';
+import type { Setup, TrialRunner } from './trial';
+
+const TICK_MS = 10;
+
+function createClient(
+  { retries, discovery }: Setup,
+  real: Deployment,
+  proxy: { host: string; port: number },
+) {
+  const { ip, port } = real.named('n1');
+  const sentinels = [...real.processes.values()]
+    .filter(({ sentinel }) => sentinel)
+    .map((sentinel) => ({ host: sentinel.ip, port: sentinel.port }));
+  return new Redis({
+    ...(discovery === 'auto' ? { sentinels, name: 'mymaster', natMap: { [`${ip}:${port}`]: proxy } } : proxy),
+    lazyConnect: true,
+    commandTimeout: CLIENT_TIMEOUT_MS,
+    maxRetriesPerRequest: retries ? null : 0,
+    enableOfflineQueue: retries,
+    autoResendUnfulfilledCommands: retries,
+  }).on('error', () => {}); // a command that fails rejects, too
+}
+
+/** Starts `rate` requests a second, whatever happens to earlier ones. A late timer catches up. */
+function startTraffic(program: Program, rate: number) {
+  const traffic = { rate, succeeded: 0, failed: new Set<number>(), stop: () => clearInterval(timer) };
+  let dueAt = performance.now();
+  let started = 0;
+  async function request(number: number): Promise<void> {
+    if (await program(number)) traffic.succeeded += 1;
+    else traffic.failed.add(number);
+  }
+  const timer: NodeJS.Timeout = setInterval(() => {
+    for (; dueAt <= performance.now(); dueAt += 1000 / traffic.rate) void request((started += 1));
+  }, TICK_MS);
+  return traffic;
+}
+
+async function ask(server: Server, argv: readonly string[]): Promise<Reply> {
+  const connection = openConnection(server, () => {});
+  const reply = await connection.ask(argv, PATIENCE_MS);
+  connection.close();
+  if (typeof reply === 'string') throw new Error(`${argv.join(' ')}: ${reply}`);
+  return reply;
+}
+
+async function countOrders(real: Deployment, failed: ReadonlySet<number>) {
+  const reply = await ask(real.named('n2'), ['LRANGE', ORDERS_KEY, '0', '-1']);
+  if (reply.type !== 'array') throw new Error('n2 has no list');
+  const list = (reply.items ?? []).map((item) => Number(item.type === 'bulk' && item.value));
+  return {
+    doubled: new Set(list.filter((order, at) => list.indexOf(order) < at)).size,
+    placedAnyway: [...failed].filter((order) => list.includes(order)).length,
+  };
+}
+
+export const runReal: TrialRunner = (setup, use) =>
+  withDeployment(setup, async (real) => {
+    const proxy = await startProxy(real.named('n1'));
+    const redis = createClient(setup, real, proxy.address);
+    try {
+      await redis.connect();
+      const program = setup.app === 'cache' ? await servePages(redis) : takeOrders(redis);
+      const traffic = startTraffic(program, setup.rate);
+      return await use({
+        until: (what, holds) => until(what, holds, PATIENCE_MS),
+        ask: (server, ...argv) => ask(real.named(server), argv),
+        kill: (server) => kill(real.named(server)),
+        restart: (server) => start(real.named(server)),
+        loseReplies: proxy.dropReplies,
+        setRate: (rate) => void (traffic.rate = rate),
+        requests: () => ({ succeeded: traffic.succeeded, failed: traffic.failed.size }),
+        orders: () => countOrders(real, traffic.failed),
+      }).finally(traffic.stop);
+    } finally {
+      redis.disconnect();
+      proxy.close();
+    }
+  });
