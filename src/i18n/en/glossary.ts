@@ -222,6 +222,21 @@ export const glossary = (roleNoun: RoleNoun): Glossary => ({
     word: 'hot key',
     meaning: `A key that gets a large share of all requests. A key lives on one ${roleNoun.master}, so more ${roleNoun.masters} cannot share its load.`,
   },
+  cacheAside: {
+    word: 'cache-aside',
+    meaning:
+      'The usual way to use Redis as a cache. The app asks Redis first. After a miss, it asks its database, and stores the answer in Redis with a time to live.',
+  },
+  metastable: {
+    word: 'metastable failure',
+    meaning:
+      'An outage that goes on after its cause is gone. For example, an empty cache overloads the database, whose answers then come too late to refill the cache. Less traffic ends it.',
+  },
+  idempotent: {
+    word: 'idempotent',
+    meaning:
+      'Safe to repeat: running the command twice leaves the same data as running it once. SET is idempotent, but RPUSH and INCR are not. A client that retries after a lost reply may run a command twice.',
+  },
   zone: {
     word: 'zone',
     meaning: `A named group of machines that fail together: a rack, a data centre. A ${roleNoun.master} and its replica are placed in different zones, and a zone can be killed or cut off as a whole.`,

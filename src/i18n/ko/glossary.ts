@@ -218,6 +218,21 @@ export const glossary = (roleNoun: RoleNoun): Glossary => ({
     word: '핫 키(hot key)',
     meaning: `요청이 유난히 많이 몰리는 키입니다. 키 하나는 ${roleNoun.master} 1대가 맡으므로 ${roleNoun.master}를 늘려도 그 부하는 나뉘지 않습니다.`,
   },
+  cacheAside: {
+    word: '캐시 어사이드(cache-aside)',
+    meaning:
+      'Redis를 캐시로 쓰는 일반적인 방식입니다. 앱은 먼저 Redis를 조회하고, 값이 없으면 데이터베이스에서 읽은 뒤 TTL과 함께 Redis에 저장합니다.',
+  },
+  metastable: {
+    word: '준안정 장애(metastable failure)',
+    meaning:
+      '원인이 사라진 뒤에도 계속되는 장애입니다. 예를 들어 캐시가 비면 데이터베이스에 과부하가 걸리고, 응답이 너무 늦어 캐시를 다시 채우지 못합니다. 트래픽을 줄이면 풀립니다.',
+  },
+  idempotent: {
+    word: '멱등성(idempotence)',
+    meaning:
+      '명령을 두 번 실행해도 한 번 실행했을 때와 데이터가 같은 성질입니다. SET은 멱등하지만 RPUSH와 INCR은 그렇지 않습니다. 응답을 받지 못한 클라이언트가 재시도하면 명령이 두 번 실행될 수 있습니다.',
+  },
   zone: {
     word: '존(zone)',
     meaning: `랙이나 데이터 센터처럼 함께 장애가 나는 장비의 묶음입니다. ${roleNoun.master}와 레플리카를 서로 다른 존에 배치하며, 존 전체를 강제 종료하거나 차단할 수 있습니다.`,

@@ -113,6 +113,8 @@ describe('the search', () => {
     ['en', 'dark mode', '#row:theme'],
     ['en', 'one shard uses way more cpu than the others', 'scenario=hot-key'],
     ['en', 'remove a node without downtime', 'load.html#remedies'],
+    ['en', 'cache stampede', '#metastable'],
+    ['ko', '멱등성', '#idempotent'],
     ['ko', '메모리가 부족해요', 'scenario=too-big'],
     ['ko', '슬레이브 승격', '#promotion'],
     ['ko', '센티널 클러스터 차이', 'lesson=tour'],
@@ -127,6 +129,20 @@ describe('the search', () => {
         .map((hit) => hit.href)
         .join(' '),
     ).toContain(href);
+  });
+
+  const libraryTable = /^\| library [^]*?\n\n/m.exec(repository().read('docs/application.md'))?.[0] ?? '';
+  const options = new Set(libraryTable.match(/(?<=`)[\w.]*(?:[a-z][A-Z]|_)[\w.]*(?=`)/g));
+  const libraries = ['Lettuce', 'Jedis', 'ioredis', 'node-redis', 'redis-py', 'go-redis'];
+
+  test.for(languageCodes)('finds each client library and each of its options in %s', (language) => {
+    const isFound = (query: string): boolean =>
+      search[language](query)
+        .slice(0, 3)
+        .some(({ href }) => href.startsWith('docs/application.html#'));
+    expect(options.size).toBeGreaterThan(25);
+    const queries = [...libraries, ...options, 'lettuce timeout', 'jedis retry', 'socketTimeout'];
+    expect(queries.filter((query) => !isFound(query))).toEqual([]);
   });
 
   test('has its phrases only for tasks that the manual has', () => {
@@ -145,7 +161,7 @@ describe('the search', () => {
     expect(secrets.filter((text) => all.includes(plainText(text).slice(0, 80)))).toEqual([]);
   });
 
-  test.for(['jedis', 'kubernetes hamster', 'pizza'])('has nothing far-fetched for %s', (query) => {
+  test.for(['hazelcast', 'kubernetes hamster', 'pizza'])('has nothing far-fetched for %s', (query) => {
     expect(search.en(query)).toEqual([]);
   });
 
