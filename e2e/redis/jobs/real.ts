@@ -49,10 +49,12 @@ function startTraffic(program: Program, rate: number) {
   return traffic;
 }
 
-async function ask(server: Server, argv: readonly string[]): Promise<Reply> {
+/** Tries again after a closed connection, since a sentinel disconnects the clients of a server whose role it changes. */
+async function ask(server: Server, argv: readonly string[], retries = 3): Promise<Reply> {
   const connection = openConnection(server, () => {});
   const reply = await connection.ask(argv, PATIENCE_MS);
   connection.close();
+  if (reply === 'unreachable' && retries > 0) return ask(server, argv, retries - 1);
   if (typeof reply === 'string') throw new Error(`${argv.join(' ')}: ${reply}`);
   return reply;
 }

@@ -182,7 +182,7 @@ export const tasks: Readonly<Record<string, string>> = {
   'ko/class.html#프로젝터로-발표하기': '강의실 빔프로젝터, 전체 화면, 크게 띄우기',
   'load.html#remedies': 'scale-in, remove a node without downtime, shrink a cluster, 노드 제거, 스케일 인',
   'application.html#in-your-client-library':
-    'Lettuce, Jedis, ioredis, node-redis, redis-py, go-redis, client timeout and retry options, 클라이언트 라이브러리 설정',
+    'Lettuce, Jedis, ioredis, node-redis, redis-py, go-redis, master_for, client timeout and retry options, 클라이언트 라이브러리 설정',
   'install.html#install': 'npm package, command line setup, run locally, 설치',
   'publishing.html#publish-the-site': 'self-host, deploy my own copy, 배포, 호스팅',
   'publishing.html#offline-use': 'without internet, 오프라인',

@@ -131,7 +131,8 @@ describe('the search', () => {
     ).toContain(href);
   });
 
-  const libraryTable = /^\| library [^]*?\n\n/m.exec(repository().read('docs/application.md'))?.[0] ?? '';
+  const page = repository().read('docs/application.md') ?? '';
+  const libraryTable = /^\| library [^]*?\n\n/m.exec(page)?.[0] ?? '';
   const options = new Set(libraryTable.match(/(?<=`)[\w.]*(?:[a-z][A-Z]|_)[\w.]*(?=`)/g));
   const libraries = ['Lettuce', 'Jedis', 'ioredis', 'node-redis', 'redis-py', 'go-redis'];
 
