@@ -82,6 +82,26 @@ test('a setting changes the running world, one Undo takes it back, and it can be
   await expect(page.locator('.other-pane .world-name')).toContainText('min-replicas-to-write 2');
 });
 
+test('the clients become an app with a cache, whose settings can be compared', async ({ page }) => {
+  await openPage(page, '?view=ring&autoplay=no&t=1s');
+  await page.locator('.hs-client-button').press('Enter');
+  await entry(page, 'Use Redis as a cache for a database').click();
+  await expect(page).toHaveURL(/view=shards/);
+  await expect(page.locator('.hs-client').first()).toContainText('my app');
+  await page.locator('.hs-client-button').press('Enter');
+  await expect(page.locator('.target-menu')).toContainText(/^my app.*it asks the database/);
+  await page.keyboard.press('Escape');
+  await page.getByRole('tab', { name: 'Settings' }).click();
+  await page.getByLabel('After an error, the client').getByLabel('fails at once').check();
+  await page.getByRole('button', { name: 'From now on' }).click();
+  await expect(page.locator('[data-setting="clientRetry"]').getByLabel('fails at once')).toBeChecked();
+  await page.getByLabel('Speed of the database').getByLabel(/^50/).check();
+  expect(await seriousViolations(page)).toEqual([]);
+  await page.getByRole('button', { name: 'Side by side' }).click();
+  await expect(page.locator('.other-pane .world-name')).toContainText(/database-rate.50/);
+  await expect(page.locator('.both')).toContainText('pages failed');
+});
+
 test('with nothing on disk, a later file is named, and a server comes back empty', async ({ page }) => {
   await openPage(page, '?scenario=grow');
   await page.getByRole('tab', { name: 'Settings' }).click();

@@ -2,14 +2,16 @@
 // two branches diverge.
 import { useCallback } from 'react';
 import type { CompareTexts } from '../../../i18n';
+import { appViewOf } from '../../../story/state/app';
 import { doOutagesDiffer, toWholeMs } from '../../../story/state/facts';
 import { beside, controls, front, useLiveOf, useStateOf } from '../../store';
 import type { LiveValues, RunStores } from '../../store';
 import { LiveText } from '../../ui/LiveText';
 import { RunStoresContext } from '../../ui/runStores';
 import { useWords } from '../../ui/words';
+import { appMetricValue } from '../story/AppCounters';
 import { metricText, useTerminalErrors } from '../story/Counters';
-import type { Metric as MetricName } from '../story/Counters';
+import type { Metric } from '../story/Counters';
 import { firstDifferenceText } from '../time/actionText';
 import { useBranchPair } from '../time/branchComparison';
 import { pauseAt } from '../time/seeking';
@@ -24,7 +26,12 @@ const bothStores = [front, beside] as const;
  * The metrics that show what a fault has cost. They come first, because a phone's closed drawer has room for
  * only two rows.
  */
-const costMetrics = ['unserved', 'errors', 'lost', 'atRisk'] as const;
+const costMetricsByJob = {
+  none: ['unserved', 'errors', 'lost', 'atRisk'],
+  cache: ['pagesFailed', 'unserved', 'lost', 'atRisk'],
+  orders: ['ordersFailed', 'ordersLost', 'ordersDoubled', 'unserved'],
+} as const;
+type MetricName = Metric | (typeof costMetricsByJob)['cache' | 'orders'][number];
 const otherMetrics = ['unreadable', 'requests', 'redirects', 'acknowledged'] as const;
 
 /**
@@ -39,10 +46,13 @@ export function ComparedMetricCell({ of, stores }: { readonly of: MetricName; re
   const words = useWords();
   const terminalErrors = useTerminalErrors(stores);
   const read = useCallback(
-    ({ totals }: LiveValues) =>
-      of === 'unserved' || of === 'unreadable'
-        ? words.compare.seconds(toWholeMs(totals[of]))
-        : metricText(words, { ...totals, errors: totals.errors + terminalErrors }, of),
+    (live: LiveValues) => {
+      const { totals } = live;
+      if (of === 'unserved' || of === 'unreadable') return words.compare.seconds(toWholeMs(totals[of]));
+      if (of === 'pagesFailed' || of === 'ordersFailed' || of === 'ordersLost' || of === 'ordersDoubled')
+        return words.number(appMetricValue(live, of));
+      return metricText(words, { ...totals, errors: totals.errors + terminalErrors }, of);
+    },
     [words, of, terminalErrors],
   );
   if (!useAreInStep()) return pendingCell;
@@ -60,6 +70,7 @@ export function ComparedMetricCell({ of, stores }: { readonly of: MetricName; re
  * of its initial keys.
  */
 export function useCostMetrics(): readonly MetricName[] {
+  const costMetrics = costMetricsByJob[useLiveOf(front, jobOf)];
   const lost = [useLiveOf(front, hasLostKeys), useLiveOf(beside, hasLostKeys)];
   return lost.includes(true) ? [...costMetrics, 'keysLost'] : costMetrics;
 }
@@ -69,11 +80,19 @@ export function useCostMetrics(): readonly MetricName[] {
  * writes had outages of different lengths.
  */
 export function useMetricLabels(): Readonly<Record<MetricName, string>> {
-  const { counters } = useWords().labels;
+  const { labels, app } = useWords();
+  const counters = {
+    ...labels.counters,
+    pagesFailed: app.counters.pagesFailed(0),
+    ordersFailed: app.counters.ordersFailed(0),
+    ordersLost: app.counters.ordersLost(0),
+    ordersDoubled: app.counters.ordersDoubled(0),
+  };
   const differ = [useLiveOf(front, hasOwnReadOutage), useLiveOf(beside, hasOwnReadOutage)];
   return differ.includes(true) ? { ...counters, unserved: counters.unwritable } : counters;
 }
 
+const jobOf = ({ clients }: LiveValues) => appViewOf(clients)?.job ?? 'none';
 const hasOwnReadOutage = ({ totals }: LiveValues): boolean => doOutagesDiffer(totals);
 const hasLostKeys = ({ totals }: LiveValues): boolean => totals.keysLost > 0;
 

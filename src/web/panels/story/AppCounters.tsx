@@ -17,7 +17,7 @@ const metricsByJob: Readonly<Record<AppJob, readonly AppMetric[]>> = {
   orders: ['ordersFailed', 'ordersLost', 'ordersDoubled'],
 };
 
-function valueOf({ totals, clients }: LiveValues, of: AppMetric): number {
+export function appMetricValue({ totals, clients }: LiveValues, of: AppMetric): number {
   const app = appViewOf(clients);
   if (of === 'unserved') return toWholeMs(totals.unserved);
   if (of === 'databaseLoad') return app?.job === 'cache' ? app.database.load : 0;
@@ -29,17 +29,17 @@ function AppCounter({ of }: { readonly of: AppMetric }) {
   const words = useWords();
   const read = useCallback(
     (live: LiveValues) => {
-      const value = valueOf(live, of);
+      const value = appMetricValue(live, of);
       if (of === 'databaseLoad') return words.stage.shards.percent(value);
       return of === 'unserved' ? words.length(value) : words.number(value);
     },
     [of, words],
   );
   const label = words.app.counters[of];
-  const text = useRunLive((live) => (typeof label === 'string' ? label : label(valueOf(live, of))));
-  const isZero = useRunLive((live) => valueOf(live, of) === 0);
+  const text = useRunLive((live) => (typeof label === 'string' ? label : label(appMetricValue(live, of))));
+  const isZero = useRunLive((live) => appMetricValue(live, of) === 0);
   const isBad = useRunLive(
-    (live) => of !== 'unserved' && valueOf(live, of) > (of === 'databaseLoad' ? 1 : 0),
+    (live) => of !== 'unserved' && appMetricValue(live, of) > (of === 'databaseLoad' ? 1 : 0),
   );
   return (
     <div className="counter" data-figure={of} data-bad={isBad} data-zero={isZero}>
