@@ -95,7 +95,7 @@ test('the clients become an app with a cache, whose settings can be compared', a
   await page.getByLabel('After an error, the client').getByLabel('fails at once').check();
   await page.getByRole('button', { name: 'From now on' }).click();
   await expect(page.locator('[data-setting="clientRetry"]').getByLabel('fails at once')).toBeChecked();
-  await page.getByLabel('Speed of the database').getByLabel(/^50/).check();
+  await page.getByLabel('Database queries a second').getByLabel(/^50/).check();
   expect(await seriousViolations(page)).toEqual([]);
   await page.getByRole('button', { name: 'Side by side' }).click();
   await expect(page.locator('.other-pane .world-name')).toContainText(/database-rate.50/);

@@ -28,7 +28,7 @@ export interface LedgerRow {
   readonly client: string;
   /**
    * The beginning of a real program's command, in redis-cli's quoting. For a script or EXEC, the keys that it
-   * has changed.
+   * has changed. An order has its command, too.
    */
   readonly command?: string;
   readonly db: number | null;

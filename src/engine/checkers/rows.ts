@@ -331,7 +331,7 @@ export function isRowLost(rows: Rows, { offset, unheard }: Mark, at: number): bo
 }
 
 function rowOf(write: Write, loss: Loss | null, { markOf, servers, has, keeps }: Lookup): LedgerRow {
-  const { at, by, client, db, key, number, offset, sentAt, sender } = write;
+  const { at, by, client, db, key, number, offset, sentAt, sender, order } = write;
   const mark = markOf(write);
   const names = (seen: readonly SeenServer[]): string[] => seen.map(({ name }) => name);
   return {
@@ -340,6 +340,7 @@ function rowOf(write: Write, loss: Loss | null, { markOf, servers, has, keeps }:
     sentAt,
     client: sender?.program || client,
     ...(sender && { command: sender.command }),
+    ...(order !== undefined && { command: `RPUSH ${key} ${order}` }),
     db,
     key,
     by,

@@ -51,7 +51,7 @@ export const menus: MenuTexts = {
       clientRetry: '오류가 나면 클라이언트는',
       clientDiscovery: '페일오버 후 클라이언트는',
       cacheTtl: '캐시 만료 시간',
-      databaseRate: '데이터베이스 처리 속도',
+      databaseRate: '데이터베이스 초당 쿼리 수',
       databaseTimeout: '데이터베이스 타임아웃',
     },
     target: '설정 대상',

@@ -50,7 +50,9 @@ test('the list of writes has a row for each lost order', () => {
   const page = player.simulation.read((seen) => answer(question, { ...seen, notes: [] }));
   const { ordersLost = 0 } = player.simulation.survey().totals.app ?? {};
   expect(ordersLost).toBeGreaterThan(7);
-  expect(page).toMatchObject({ rows: Array.from({ length: ordersLost }, () => ({ key: 'orders:1' })) });
+  expect(page).toMatchObject({
+    rows: Array.from({ length: ordersLost }, (_, at) => ({ command: `RPUSH orders:1 ${at + 1}` })),
+  });
 });
 
 test('a compared world has the same job and the same client', () => {

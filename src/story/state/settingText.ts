@@ -22,12 +22,12 @@ export function settingText(name: SettingName, values: SettingValues, words: Cat
     case 'clientTimeout':
     case 'cacheTtl':
     case 'databaseTimeout':
-      return words.length(Number(value)).replace('.0', '');
+      return words.length(Number(value)).replace(/\.0|\s0\D+$/, '');
     case 'clientRetry':
     case 'clientDiscovery':
       return texts.client[value] ?? value;
     case 'databaseRate':
-      return words.traffic.rate(Number(value));
+      return words.number(Number(value));
     case 'coverage':
       return texts.coverage[value === 'yes' ? 'yes' : 'no'];
     case 'quorum':

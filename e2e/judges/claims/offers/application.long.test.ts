@@ -78,6 +78,8 @@ test('each setting of the client holds from now on, and from the start of a seco
   const { screen, context } = pageAfter('sentinel app=cache rate=5; run for=1s');
   const { config } = screen.run.simulation;
   expect(clientSettingsIn(context)).toHaveLength(6);
+  const ttls = settingChoices('cacheTtl', context).map((values) => settingText('cacheTtl', values, words));
+  expect(ttls.join()).toMatch(/^10\ss,1\smin,10\smin$/);
   for (const name of clientSettingsIn(context)) {
     const choices = settingChoices(name, context);
     expect(new Set(choices.map((values) => settingText(name, values, words))).size).toBe(choices.length);

@@ -6,6 +6,7 @@ import { versionName } from '../../../engine/versions';
 import { upgradeOf, versionOfWorld } from '../../../runs/share/compared';
 import { variantBetween } from '../../../runs/share/variants';
 import { parameterValue } from '../../../offers/actions/parameterChanges';
+import { settingText } from '../../../story/state/settingText';
 import { beside, front, useStateOf } from '../../store';
 import type { RunStores } from '../../store';
 import { useReplayedMitigation } from '../../store/runs/mitigationReplay';
@@ -105,7 +106,7 @@ function useNameBySettings(stores: RunStores): string | null {
   const describe = (name: string): string => {
     const value = flatSettings(config)[name] ?? parameterValue(name, config, []);
     if (/^(?:client-timeout|cache-ttl|database-timeout)$/.test(name))
-      return `${name} ${words.length(Number(value))}`;
+      return `${name} ${settingText('clientTimeout', { [name]: String(value) }, words)}`;
     return value === undefined ? words.compare.byDefault(name) : `${name} ${printValue(value)}`;
   };
   return changedSettings(runA.config, runB.config).map(describe).join(', ') || null;
