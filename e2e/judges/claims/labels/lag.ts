@@ -80,6 +80,10 @@ export function lagClauses(said: LabelFacts, truth: Truth): Clauses {
   const isAstray = isHeadMaster && head !== owner;
   const from = Math.max(1, totals(truth.state).writesAcknowledged - LATEST + 1);
   const last = ledgerRows(truth.state, { from, count: LATEST }).findLast(({ by }) => by === head);
+  // Behind a slow link, a replica with a small lag says nothing, and must not say that it keeps up.
+  const isDelayed = screen.look.nodes.some(
+    (one) => one.name === node.master && one.relations.slowTo.includes(name),
+  );
   const age = hasFigure ? lackedFor(said, truth) : 0;
   return {
     'its name and its details agree': [/\d/, /lacks/, /empty/, /old master/].every(
@@ -87,7 +91,7 @@ export function lagClauses(said: LabelFacts, truth: Truth): Clauses {
     ),
     'its lag is measured against the living master of its group': !hasFigure || !(isHeadless || isAstray),
     'the chart leaves out what is not measured': Boolean(node.unmeasured) || !(isHeadless || isAstray),
-    'its label agrees with its figures': !hasFigure || kind !== 'up',
+    'its label agrees with its figures': !hasFigure || kind !== (isDelayed ? 'keepsUp' : 'up'),
     'it lacks no write that is older than its lag': behind === null || age <= behind,
     'it is 0 bytes behind': lag !== 0 || age < UNDER_WAY,
     'it says that it lacks the last write of its dead master':
