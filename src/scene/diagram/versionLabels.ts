@@ -12,7 +12,7 @@ const MIN_HEIGHT_FOR_ROLE_PX = 300;
 
 /**
  * Returns the alternative texts that name a node's version, the longest first: with its role, alone, and as a
- * bare number.
+ * bare number. A dead node's role is the word "dead", which matters more than its version.
  */
 export const rolesWithVersion = (
   roles: readonly string[],
@@ -22,6 +22,5 @@ export const rolesWithVersion = (
   ...(stageHeight < MIN_HEIGHT_FOR_ROLE_PX
     ? []
     : roles.map((role) => `${role} · ${versionName(node.version)}`)),
-  versionName(node.version),
-  versionNumberOf(node),
+  ...(node.process === 'dead' ? [] : [versionName(node.version), versionNumberOf(node)]),
 ];

@@ -1,7 +1,7 @@
 // A failover has the same streams and the same arrows in every view.
 import { describe, expect, test } from 'vitest';
 import { catalogue } from '../../i18n/en';
-import { distance } from '../diagram/geometry';
+import { distance, touchesCircle } from '../diagram/geometry';
 import { meshLines } from '../diagram/mesh';
 import type { StageInput } from '../diagram/input';
 import { createStageState, updateStageState } from '../stage/stageState';
@@ -191,4 +191,18 @@ test('"no answer" does not stay at a failed master that has no replica', () => {
 test('two masters that report a failure to each other share one arrow in the ring', () => {
   const { arrows } = drawn(`${calm}; kill n5; kill n2; run for=8s`);
   expect(arrows.filter((arrow) => arrow.includes('report'))).toHaveLength(1);
+});
+
+test('no dot lies under the label of its stream', () => {
+  const shared = 'replication replicas=1 rate=260 reads=90% read-from=any; run for=1s';
+  const labelled = drawn(shared, shards, { width: 390, height: 400 }).streams.filter(({ label }) => label);
+  expect(labelled.length).toBeGreaterThan(0);
+  for (const { label, dots } of labelled)
+    expect(dots.filter((dot) => label && touchesCircle(label.box, { ...dot, r: 1 }))).toEqual([]);
+});
+
+test('a dead node among mixed versions says "dead", also without room for its version', () => {
+  const mixed = `${calm}; kill n4; restart n4 version=valkey-9.1; run for=4s; node n4 CLUSTER FAILOVER; run for=2s`;
+  const { labelOf } = drawn(`${mixed}; kill n1; kill n4; run for=6s`, ring, { width: 390, height: 400 });
+  expect(labelOf('n4')).toContain('dead');
 });

@@ -1,12 +1,13 @@
 // Labels the streams of requests with "reads" and "writes", while replicas serve reads. Pure.
 import { labelLineBoxes, pillBox } from '../diagram/textBounds';
-import { boxAround, overlaps, centredBox } from '../diagram/geometry';
+import { boxAround, overlaps, centredBox, touchesCircle } from '../diagram/geometry';
 import type { Box } from '../diagram/geometry';
 import { requestsByServer } from '../diagram/requests';
 import type { Scene } from '../diagram/shapes';
 import type { StageInput } from '../diagram/input';
 import type { Typography } from '../diagram/fontSizes';
 import { arrowMessagesIn } from '../diagram/arrowMessages';
+import { REQUEST_DOT_EM } from './traffic';
 import type { StreamShape } from './traffic';
 
 interface StreamLabelRequest extends Typography {
@@ -62,7 +63,9 @@ export function withStreamLabels(original: StreamShape[], request: StreamLabelRe
       if (box.left < 0 || box.right > scene.layout.width || taken.some((other) => overlaps(box, other)))
         continue;
       taken.push(box);
-      return { ...stream, label: { text, x, y, box } };
+      const r = (REQUEST_DOT_EM * type.facts) / 2;
+      const dots = stream.dots.filter((dot) => !touchesCircle(box, { ...dot, r }));
+      return { ...stream, dots, label: { text, x, y, box } };
     }
     return stream;
   });
