@@ -153,3 +153,8 @@ test('on a slide with eighteen nodes, the labels of a failover stand outside the
     expect(touchesCircle(room, { ...geometry, r: geometry.road })).toBe(false);
   }
 });
+
+test('on a phone with eighteen nodes, no label of a healthy master lies on the ring', () => {
+  const input = inputAfter('cluster masters=6 replicas=2 seed=7', 'run until=1s');
+  expect(collisions(sceneOn({ ...input, texts: en.stage }, { width: 390, height: 480 }))).toEqual([]);
+});

@@ -74,8 +74,10 @@ const MAX_NOTABLE_NODES = 12;
  * Returns the names of the nodes that most need a label: the headline's subject, election candidates, the
  * selected node, and then those that have failed or have data to show. In a small world, masters count too.
  */
-function notableNodes({ nodes, selection, whatIf, subject, data, key }: StageInput): string[] {
-  const isCrowd = nodes.length >= MIN_NODES_FOR_FEW_LABELS;
+function notableNodes(
+  { nodes, selection, whatIf, subject, data, key }: StageInput,
+  withOwners: boolean,
+): string[] {
   const subjects = (subject?.nodes ?? []).slice(0, ALWAYS_LABELLED_COUNT).toReversed();
   const withData = new Set([
     ...[...(data?.lost ?? []), ...(data?.atRisk ?? [])].map(({ name }) => name),
@@ -87,7 +89,7 @@ function notableNodes({ nodes, selection, whatIf, subject, data, key }: StageInp
     (selection === node.name ? 8 : 0) +
     (whatIf?.names.includes(node.name) && whatIf.names.length <= MAX_NOTABLE_NODES ? 2 : 0) +
     (node.process !== 'up' || node.state === 'failed' || withData.has(node.name) ? 2 : 0) +
-    (conditionOf(node) || node.name === key?.master || (!isCrowd && hasSlots(node)) ? 1 : 0);
+    (conditionOf(node) || node.name === key?.master || (withOwners && hasSlots(node)) ? 1 : 0);
   return nodes
     .filter((node) => weightOf(node) > 0)
     .toSorted((a, b) => weightOf(b) - weightOf(a))
@@ -100,9 +102,12 @@ function notableNodes({ nodes, selection, whatIf, subject, data, key }: StageInp
  * the headline is about or that have lost writes.
  */
 function labelPriorities(input: StageInput): Pick<RingLayoutRequest, 'notable' | 'alwaysLabelled'> {
-  const notable = notableNodes(input);
+  const notable = notableNodes(input, input.nodes.length < MIN_NODES_FOR_FEW_LABELS);
+  // Owning slots is no reason for a label to cover the ring.
+  const withNews = notableNodes(input, false);
   const alwaysLabelled = notable
     .slice(0, ALWAYS_LABELLED_COUNT)
+    .filter((name) => withNews.includes(name))
     .filter((name) => !isBystander(name, input) || input.data?.lost.some((loss) => loss.name === name));
   return { notable, alwaysLabelled };
 }
