@@ -8,19 +8,8 @@ import type { TextShape, Tone } from '../diagram/shapes';
 import type { WriteState } from '../../story/state/run';
 import type { FlowSceneRequest } from './clients';
 import { fateCaptions, lostOrdersCaption } from './orders';
-import type { StripShape, StrokeShape, TileShape } from './shapes';
+import type { Caption, StripShape, TileShape } from './shapes';
 import { countWrites } from './tileGrid';
-
-export interface Caption extends Pick<TextShape, 'tone' | 'pile'> {
-  /** The tiles that the caption counts. */
-  readonly tiles: readonly Pick<TileShape, 'x' | 'width'>[];
-  /** The possible texts, longest first. */
-  readonly wordings: readonly string[];
-  /** The outline that the caption names. It is drawn only together with the caption. */
-  readonly outline?: StrokeShape;
-  /** Whether its tiles look like any others, so that only a bracket shows which are meant. */
-  readonly needsBracket?: true;
-}
 
 const catchUpTones = {
   behind: 'quiet',

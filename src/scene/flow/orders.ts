@@ -2,9 +2,8 @@
 // Boundary: an order's tile is a write's tile, with its number as the name.
 import type { TileRow } from '../../story/state/run';
 import type { StageInput } from '../diagram/input';
-import type { Caption } from './captions';
 import type { FlowSceneRequest } from './clients';
-import type { StripShape, TileShape } from './shapes';
+import type { Caption, StripShape, TileShape } from './shapes';
 import { countWrites } from './tileGrid';
 import type { TileScale } from './tileScale';
 

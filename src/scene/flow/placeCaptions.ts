@@ -5,10 +5,9 @@ import { roundToTenth } from '../diagram/geometry';
 import type { Box } from '../diagram/geometry';
 import type { TextShape } from '../diagram/shapes';
 import type { FlowAnnotations } from './annotations';
-import type { Caption } from './captions';
 import type { FlowSceneRequest } from './clients';
 import type { PlacedRow } from './layoutTypes';
-import type { StripShape, StrokeShape } from './shapes';
+import type { Caption, StripShape, StrokeShape } from './shapes';
 import { bracketRoom } from './sizes';
 
 type Span = Pick<Box, 'left' | 'right'>;

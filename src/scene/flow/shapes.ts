@@ -76,6 +76,17 @@ export interface StrokeShape {
   readonly tone: Tone;
 }
 
+export interface Caption extends Pick<TextShape, 'tone' | 'pile'> {
+  /** The tiles that the caption counts. */
+  readonly tiles: readonly Pick<TileShape, 'x' | 'width'>[];
+  /** The possible texts, longest first. */
+  readonly wordings: readonly string[];
+  /** The outline that the caption names. It is drawn only together with the caption. */
+  readonly outline?: StrokeShape;
+  /** Whether its tiles look like any others, so that only a bracket shows which are meant. */
+  readonly needsBracket?: true;
+}
+
 /** The line from a sentinel to a server that it watches. */
 export interface WatchLine extends SentinelTie {
   readonly tone: Tone;

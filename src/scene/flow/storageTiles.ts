@@ -3,12 +3,11 @@
 import type { StorageView } from '../../engine/survey/view';
 import type { Box } from '../diagram/geometry';
 import { pileCaptions } from './captions';
-import type { Caption } from './captions';
 import type { FlowSceneRequest } from './clients';
 import type { PlacedRow } from './layoutTypes';
 import { fateCaptions } from './orders';
 import { placeCaptions } from './placeCaptions';
-import type { StripShape } from './shapes';
+import type { Caption, StripShape } from './shapes';
 import { fileArrow, memoryBoxOf, usedMemoryBox } from './storage';
 import type { StorageShapes } from './storage';
 import { fittedLine } from './storageTextsAndChips';
