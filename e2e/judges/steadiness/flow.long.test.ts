@@ -54,7 +54,7 @@ function changesBetween(before: RecordedFrame, now: RecordedFrame): string[] {
 
 function findingsIn(run: RunToPlay): string[] {
   return playFrames(run, { view: flow, geometryOf }).flatMap(({ stage, frames }) => {
-    const hasData = run.config.rate > 0 || run.config.preload > 0;
+    const hasData = frames.some(({ hasKeys }) => hasKeys);
     if (hasData) expect(frames.at(-1)?.peakAmount, `tiles or keys on the ${stage}`).toBeGreaterThan(0);
     return frames
       .flatMap((frame, at) =>
@@ -99,6 +99,7 @@ test.for(Object.entries(runs))('%s holds still', ([, run]) => {
   expect(findingsIn(run)).toEqual([]);
 });
 
-test.for(sweep(40, 3))('a random run holds still: seed %i', (seed) => {
+// In the last seed, every write is refused.
+test.for([...sweep(40, 3), 270_105_008])('a random run holds still: seed %i', (seed) => {
   expect(findingsIn(randomRunToPlay(seed))).toEqual([]);
 });

@@ -48,6 +48,7 @@ export interface StageRecording {
 export interface RecordedFrame extends JudgedFrame {
   readonly at: number;
   readonly isVote: boolean;
+  readonly hasKeys: boolean;
   /** The actions and faults so far, the servers' shards and the followed keys, as a text to compare. */
   readonly actionsAndFaults: string;
   readonly masters: readonly string[];
@@ -184,6 +185,7 @@ export function playFrames<L extends Layout, S extends Scene<L>>(
         ...geometry,
         at: input.at,
         isVote: input.nodes.some((node) => isServer(node) && node.election?.phase === 'waitingVotes'),
+        hasKeys: input.nodes.some((node) => isServer(node) && node.keys > 0),
         hasMemoryLimit,
         peakAmount: Math.max(before?.peakAmount ?? 0, ...geometry.amounts.values()),
         layoutReasons: layoutReasonsOf(input, geometry, triple),
