@@ -1,7 +1,7 @@
 // The pictures of the catalogue, and where the legend finds each sign in them. A topic's card shows the
-// picture on which the topic ends.
+// picture on which the topic ends, or the one before its remedy.
 import type { Sign } from '../../i18n/texts/panels/topics';
-import { scenarioNames } from '../../runs/share/scenarios';
+import { scenarioNames, scenarios } from '../../runs/share/scenarios';
 import type { PresetName } from '../../runs/share/scenarios';
 import { topics } from '../../runs/share/topics';
 import { hasConnectionPool } from '../../story/state/run';
@@ -29,7 +29,8 @@ function* drawPicturesOf(scenario: PresetName): Work<[string, Thumbnail][]> {
   const { ending, pauses } = played;
   const isAboutLoad = hasConnectionPool(ending.facts.run.config);
   const pictures: [string, Thumbnail][] = [];
-  if (topic) pictures.push([topic.name, yield* drawThumbnail(played, ending, isAboutLoad)]);
+  const onCard = (scenarios[scenario].showsProblemOnCard && pauses.at(-2)) || ending;
+  if (topic) pictures.push([topic.name, yield* drawThumbnail(played, onCard, isAboutLoad)]);
   for (const [name, [, pause]] of forLegend)
     pictures.push([name, yield* drawThumbnail(played, pauses.at(pause) ?? ending, true)]);
   return pictures;

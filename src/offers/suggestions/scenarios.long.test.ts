@@ -82,12 +82,18 @@ const outcomes: Readonly<Record<PresetName, Outcome>> = {
   },
   cache: {
     chapter: 'app',
-    headlines: [/site is down/, /Redis is back, but your site is still down/, /Pages load again/],
+    headlines: [/Your site is down/, /Redis is back, but your site is still down/, /Pages load again/],
   },
-  'cache-sentinel': { chapter: 'told', headlines: [] },
-  'cache-cluster': { chapter: 'promoted', headlines: [/n1 is dead, but pages still load/] },
-  orders: { chapter: 'told', headlines: [/placed twice/] },
-  'fixed-address': { chapter: 'follows', headlines: [/your app did not follow/] },
+  'cache-sentinel': {
+    chapter: 'told',
+    headlines: [/Your site is down/, /Pages load again.*n2 is the new master/],
+  },
+  'cache-cluster': { chapter: 'promoted', headlines: [/pages still load.*A third/, /n4 is the new master/] },
+  orders: { chapter: 'told', headlines: [/no answer from n1/, /Orders wait/, /Order 5 was placed twice/] },
+  'fixed-address': {
+    chapter: 'follows',
+    headlines: [/did not follow.*n1 is dead/, /did not follow.*n1 is a replica/, /go through again/],
+  },
   lab: { chapter: 'added', headlines: [] },
 };
 

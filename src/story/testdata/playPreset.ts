@@ -1,6 +1,7 @@
 // Test helpers that run a preset in the engine, and return its state as the page would receive it.
 import { create } from '../../engine';
 import type { Action, Instant, Note } from '../../engine/record';
+import { runMetricsOf } from '../state/facts';
 import type { Cut, Outlook, NodeView, RunInfo, Segment } from '../state/run';
 import { presetFor, withKeyNames } from '../../runs/share/presets';
 import type { PresetName } from '../../runs/share/presets';
@@ -42,10 +43,11 @@ export function startPreset(name: PresetName): PresetDriver {
     },
     act: (action) => void simulation.act(action),
     look() {
-      const { nodes, sentinels, outlook, cuts, ring } = simulation.survey();
+      const { nodes, sentinels, outlook, cuts, ring, clients, totals } = simulation.survey();
       const { config } = simulation;
       const run = { config, preset: name };
-      return { run, ring, notes: [...notes], nodes: [...nodes, ...sentinels], outlook, cuts };
+      const job = config.app !== 'none' && runMetricsOf(totals, clients);
+      return { ...job, run, ring, notes: [...notes], nodes: [...nodes, ...sentinels], outlook, cuts };
     },
   };
 }

@@ -50,6 +50,8 @@ const FAULT_US = 1_000_000;
  * show it.
  */
 const AVERAGED_US = 2_000_000;
+/** How long a beat plays on after the restart of a cache: long enough to show whether it fills again. */
+const REFILL_US = 8_000_000;
 /** The longest that a beat waits after an action. Some waits never end, such as a sync that keeps failing. */
 const PATIENCE_US = 30_000_000;
 
@@ -88,6 +90,9 @@ function delayAfter(note: Note, isStep: boolean, { awaitsReply, isScripted }: Cl
     case 'ordersDoubled':
     case 'ordersStopped':
       return NEWS_US / 10;
+    // The application counts as recovered two seconds after its last failure.
+    case 'workloadChanged':
+      return note.clientDiscovery ? 3 * FAULT_US : null;
     case 'conversionStep':
       return note.step === 'joining' ? FAULT_US : null;
     default:
@@ -140,7 +145,13 @@ export function onBeatNote(beat: ClickerBeat, note: Note, side: OpenRun): boolea
   if (note.type === 'command' && firstKey(note.argv) !== null) beat.awaitsReply = true;
   if (note === side.framing.traffic.failover.progress.redirect) return onFailoverRedirect(beat, note, side);
   const isFault = faultNoteTypes.has(note.type);
-  const delay = isFault ? FAULT_US : delayAfter(note, isFailoverStep(note, side), beat);
+  const isRefilling =
+    note.type === 'restarted' && side.framing.survey?.clients.some(({ app }) => app?.job === 'cache');
+  const delay = isFault
+    ? FAULT_US
+    : isRefilling
+      ? REFILL_US
+      : delayAfter(note, isFailoverStep(note, side), beat);
   if (delay === null) return false;
   const { pauseAt, pausesOn } = beat;
   // On Valkey, a whole election can pass while the FAIL message is still spreading.

@@ -24,6 +24,7 @@ export const applicationScenarios = {
   cache: {
     topic: 'cache',
     isMain: true,
+    showsProblemOnCard: true,
     view: 'shards',
     figureView: 'shards',
     guide: {

@@ -95,6 +95,8 @@ export interface Scenario {
    * topic's question.
    */
   readonly isMain?: true;
+  /** Makes the card show the picture before the guide's last step, whose remedy would hide the answer. */
+  readonly showsProblemOnCard?: true;
   /** The view of the playground and of the thumbnail. With null, the deployment decides. */
   readonly view: StageViewName | null;
   /** The view of a figure that names none. The default is the ring. It must not change after a release. */
