@@ -36,7 +36,7 @@ import type { Observers } from './survey/observers';
 import { service } from './survey/service';
 import type { Service } from './survey/service';
 import type { Action, Flight, Listener, Note } from './record';
-import { dataOf } from './survey/data';
+import { dataOf, volumeOf } from './survey/data';
 import { withContext } from './survey/context/noteContext';
 import { flightsIn } from './survey/pending';
 import { survey } from './survey/survey';
@@ -54,6 +54,8 @@ export const optionalConversion = optional<{
 export interface Checkpoint {
   readonly at: Instant;
   readonly state: unknown;
+  /** The acknowledged writes so far, and the keys on all servers. They bound what two checkpoints do not share. */
+  readonly volume?: { readonly writes: number; readonly keys: number };
 }
 
 /**
@@ -172,7 +174,7 @@ export function begin(first: Config, seed: number, kinds: Behaviours, options: C
       while (held.run.chaos !== null && step(until));
       loop.runUntil(until);
     },
-    checkpoint: () => ({ at: held.run.now as Instant, state: copy(held.run) }),
+    checkpoint: () => ({ at: held.run.now as Instant, state: copy(held.run), volume: volumeOf(held.run) }),
     restore(checkpoint) {
       held.run = copy(checkpoint.state as RunState);
       observers.onRestored();

@@ -47,6 +47,11 @@ export function dataOf(run: RunState, views: readonly ServerView[]): DataView {
   };
 }
 
+export const volumeOf = (run: RunState) => ({
+  writes: ledgerOf(run).acknowledged,
+  keys: serversOf(run).reduce((sum, { server }) => sum + countKeys(server.dataset), 0),
+});
+
 /** V6. Returns the servers that the latest actions, the followed keys and the hot key are about. */
 export function focusIn(run: RunState, followed: readonly string[]): FocusView {
   const focus = focusOf(run);

@@ -38,6 +38,18 @@ describe('checkpoints', () => {
     expect(Math.max(...gaps)).toBeLessThanOrEqual(10);
   });
 
+  test('are fewer if many keys are written again between them', () => {
+    function keptWith(keys: number): number {
+      const all = noCheckpoints();
+      for (let i = 0; i < 100; i++) {
+        const next = place(i * DENSE_EVERY_US);
+        addPlace(all, { ...next, state: { ...next.state, volume: { writes: i * 50_000, keys } } }, []);
+      }
+      return all.places.length;
+    }
+    expect([keptWith(2000), keptWith(40_000)]).toEqual([100, 11]);
+  });
+
   test('give the nearest one before an instant that the branch passes through', () => {
     const all = noCheckpoints();
     const first = kill(15);

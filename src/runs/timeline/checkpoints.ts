@@ -35,6 +35,11 @@ export const DENSE_EVERY_US = 5_000_000;
 const DENSE_FOR_US = 60_000_000;
 const MINUTE_US = 60_000_000;
 const BUDGET_BYTES = 64 * 1024 * 1024;
+/**
+ * The most replaced values that only checkpoints keep alive. `sizeOf` does not see them, since they were shared
+ * when the checkpoint was made. Each takes about 500 bytes, with its part of the keyspace and of the ledger.
+ */
+const MAX_REPLACED_VALUES = 400_000;
 
 export const noCheckpoints = (): Checkpoints => ({ places: [], bytes: 0 });
 
@@ -64,13 +69,24 @@ export function addPlace(
     all,
     all.places.filter((each) => !thin.has(each)),
   );
-  while (all.bytes > budget && all.places.length > 2) {
+  while (
+    (all.bytes > budget || replacedValuesIn(all.places) > MAX_REPLACED_VALUES) &&
+    all.places.length > 2
+  ) {
     const missed = leastMissed(all.places, actions);
     keep(
       all,
       all.places.filter((each) => each !== missed),
     );
   }
+}
+
+/** Estimates the values that checkpoints keep and their successors have replaced, on a master and a replica. */
+function replacedValuesIn(places: readonly TimelinePlace[]): number {
+  return places.reduce((sum, { state: { volume } }, i) => {
+    const writes = (places[i + 1]?.state.volume?.writes ?? 0) - (volume?.writes ?? 0);
+    return sum + Math.max(0, Math.min(2 * writes, volume?.keys ?? 0));
+  }, 0);
 }
 
 /**
