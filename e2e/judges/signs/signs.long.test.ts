@@ -106,8 +106,10 @@ const MIXED_LOSS_SEED = 270_103_008;
 const NARROW_LABEL_SEED = 270_104_057;
 /** In this run, a server loses writes while a phone has no room for all columns of Shards. */
 const FOLDED_LOSS_SEED = 270_104_031;
+/** In this run, a master that is cut off still lists the old id of a node that has lost its disk. */
+const OLD_ID_SEED = 270_105_003;
 
-test.for([...new Set([...sweep(60, 8), MIXED_LOSS_SEED, NARROW_LABEL_SEED, FOLDED_LOSS_SEED])])(
+test.for([...new Set([...sweep(60, 8), MIXED_LOSS_SEED, NARROW_LABEL_SEED, FOLDED_LOSS_SEED, OLD_ID_SEED])])(
   'both signs are true in a random run: seed %i',
   (seed) => {
     const run = randomRun(seed, { profile: seed % 3 === 0 ? 'data' : 'plain' });

@@ -2,6 +2,7 @@
 // Boundary: reads only. outlook.ts decides whether a failover is possible.
 import { nodesOf } from '../../checkers/world';
 import { countVoters } from '../../cluster/state';
+import { FAILING, hasFlag, isVoter } from '../../cluster/table';
 import { isCut } from '../../kernel/paths';
 import type { RunState } from '../../kernel/state';
 import type { ServerView, Survey, VoteShortage } from '../view';
@@ -42,17 +43,22 @@ export function withVoteShortages(run: RunState, survey: Survey): Survey {
       view.slots.length > 0 &&
       !replicas.some((replica) => areConnected(run, view, replica)),
   );
-  for (const { index, cluster } of masters.length > 0 ? nodesOf(run) : []) {
+  const nodes = masters.length > 0 ? nodesOf(run) : [];
+  for (const { index, cluster } of nodes) {
     const master = masters.find((view) => view.index === index);
     if (!master) continue;
     const { voters, reachable } = countVoters(cluster);
     const need = Math.floor(voters / 2) + 1;
-    if (reachable < need) shortages.set(master, { have: reachable, need });
+    // The old id of a node that was reset is never suspected, but cannot be reached either.
+    const have = nodes.filter(
+      ({ cluster: { id } }) => isVoter(cluster.table, id) && !hasFlag(cluster.table, id, FAILING),
+    ).length;
+    if (reachable < need) shortages.set(master, { have, need });
   }
   if (shortages.size === 0) return survey;
-  const nodes = survey.nodes.map((view) => {
+  const views = survey.nodes.map((view) => {
     const voteShortage = shortages.get(view);
     return voteShortage ? { ...view, voteShortage } : view;
   });
-  return { ...survey, nodes };
+  return { ...survey, nodes: views };
 }
