@@ -78,7 +78,7 @@ export interface ServerView extends ProcessView {
   readonly offset: number;
   /** Bytes behind the master that it follows, by their true offsets; null for masters, and unless both run and share a stream. */
   readonly lag: number | null;
-  /** W9. Age of the oldest acknowledged write that it lacks, µs; null for masters, dead servers, and during a full copy. */
+  /** W9. Age of the oldest acknowledged write that it lacks, µs; null if `behindOf` cannot measure it. */
   readonly behind: number | null;
   /**
    * W9. Why a replica's `lag` and `behind` are no ordinary lag, or null. `followsOld`: its master was
@@ -93,6 +93,8 @@ export interface ServerView extends ProcessView {
   readonly minReplicas?: number;
   /** Set if it has a maxmemory, and a policy that may find no key to evict. */
   readonly refusesWhenFull?: true;
+  /** Its repl-backlog-size in bytes, only with `refusesWhenFull`. */
+  readonly backlogSize?: number;
   /** Whether it is over maxmemory. Unlike `condition`, this also holds for a node without slots. */
   readonly outOfMemory?: boolean;
   /** Its maxmemory-policy, only while it is out of memory. */

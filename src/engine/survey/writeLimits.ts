@@ -4,11 +4,12 @@ import type { ServerView } from './view';
 
 export function writeLimitsOf({
   parameters,
-}: ServerState): Pick<ServerView, 'minReplicas' | 'refusesWhenFull'> {
+}: ServerState): Pick<ServerView, 'minReplicas' | 'refusesWhenFull' | 'backlogSize'> {
   const minReplicas = parameters['min-replicas-max-lag'] > 0 ? parameters['min-replicas-to-write'] : 0;
   const evictsAnyKey = parameters['maxmemory-policy'].startsWith('allkeys');
   return {
     ...(minReplicas > 0 && { minReplicas }),
-    ...(parameters.maxmemory > 0 && !evictsAnyKey && { refusesWhenFull: true }),
+    ...(parameters.maxmemory > 0 &&
+      !evictsAnyKey && { refusesWhenFull: true, backlogSize: parameters['repl-backlog-size'] }),
   };
 }

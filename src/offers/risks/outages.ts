@@ -52,9 +52,12 @@ export const memberMastersIn = ({ servers }: OfferContext): readonly ServerView[
   servers.filter((node) => isUp(node) && isMaster(node) && !knowsNoOtherNode(node));
 
 /** Whether the keys of `count` slots of `from` may take `to` to a memory limit at which it refuses writes. */
-const mayOverfill = (from: ServerView, to: ServerView, count: number): boolean =>
-  to.refusesWhenFull === true &&
-  to.memory + (from.memory * count) / Math.max(1, countSlots(from.slots)) > to.maxmemory;
+function mayOverfill(from: ServerView, to: ServerView, count: number): boolean {
+  const moved = (from.memory * count) / Math.max(1, countSlots(from.slots));
+  // The keys also fill the replication backlog, which counts towards maxmemory.
+  const added = moved + Math.min(moved, to.backlogSize ?? 0);
+  return to.refusesWhenFull === true && to.memory + added > to.maxmemory;
+}
 
 /** Whether a move of slots may fill its target so that it refuses writes. */
 export function overfillsTarget(move: Omit<SlotMove, 'ranges'>, context: OfferContext): boolean {
@@ -96,7 +99,8 @@ const CHECKS: Readonly<Partial<Record<OfferKind, OutageCheck>>> = {
 
 /** Whether the offer may stop writes that succeed now, for seconds or until the user steps in. */
 export function mayStopWrites(offer: Offer, context: OfferContext): boolean {
-  if (offer.kind === 'rebalance' || offer.kind === 'fill')
+  const continuesConversion = offer.kind === 'makeCluster' && offer.amount > 0;
+  if (offer.kind === 'rebalance' || offer.kind === 'fill' || continuesConversion)
     return memberMastersIn(context).some((node) => node.refusesWrites && !hasSlots(node));
   const node = serverNamed(context, offer.who);
   return node !== undefined && (CHECKS[offer.kind]?.(node, context, offer) ?? false);

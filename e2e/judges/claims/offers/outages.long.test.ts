@@ -109,6 +109,10 @@ test.each(['*', 'n1', 'n4'])('min-replicas-to-write for %s warns exactly if it s
   }
 });
 
-test.each(sweep(40, 10))('no button stops writes without a warning, seed %i', (seed) => {
-  expect(findSilentOutages(seed)).toEqual([]);
-});
+// In 270105009, moved keys fill the target's backlog. In 270105018, a conversion has stopped halfway.
+test.each([...sweep(40, 10), 270105009, 270105018])(
+  'no button stops writes without a warning, seed %i',
+  (seed) => {
+    expect(findSilentOutages(seed)).toEqual([]);
+  },
+);
