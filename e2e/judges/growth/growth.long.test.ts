@@ -136,8 +136,8 @@ test.each([1, 2])('[O18] the cluster then grows by a master, and shrinks by any:
   expect([nodes[0]?.process, totals.writesLost, totals.writesAtRisk]).toEqual(['dead', 0, 0]);
 });
 
-/** An earlier loss of keys is no longer shown; masters without slots declare a failure. */
-const rareSentences = [270_104_030, 270_104_032];
+/** An earlier loss of keys is no longer shown; masters without slots declare a failure; a master loads keys that have migrated. */
+const rareSentences = [270_104_030, 270_104_032, 270_105_028];
 
 test.each([...new Set([...sweep(40, 4), ...rareSentences])])(
   'each sentence holds while a world grows, and in a failover after it: seed %i',

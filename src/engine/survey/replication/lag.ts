@@ -19,7 +19,8 @@ export function lagOf({ status, server }: SeenServer, master: SeenServer | null)
 
 /**
  * Returns the age of the oldest acknowledged write that a replica lacks, µs. Null for a master, a dead
- * server, and during a full copy. A replica that has all bytes of the acting master has all writes.
+ * server, during a full copy, and while a cluster's master loads its file. A replica that has all bytes of
+ * the acting master has all writes.
  */
 export function behindOf(
   run: RunState,
@@ -29,6 +30,8 @@ export function behindOf(
 ): number | null {
   const { status, server } = seen;
   if (status === 'dead' || !isReplica(server) || copyProgress(server) !== null) return null;
+  // The file that a cluster's master loads may have keys of slots that have left the shard.
+  if (leaders.head?.cluster && leaders.head.server.persistence.loading) return null;
   return lag === 0 ? 0 : staleness(run, seen, leaders);
 }
 

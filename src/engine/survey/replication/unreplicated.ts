@@ -46,6 +46,8 @@ export function unreplicatedWrites(
   const ledger = ledgerOf(run);
   const { rows, histories } = ledger;
   const mayShare = (a: SeenServer, b: SeenServer): boolean => {
+    // An atomic migration takes writes into an unrelated history.
+    if (histories.handovers.length > 0) return true;
     const one = memoryOf(a.server);
     const other = memoryOf(b.server);
     return one === null || other === null || areRelated(histories, one, other);
