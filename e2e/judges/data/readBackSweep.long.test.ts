@@ -8,8 +8,9 @@ import { linesOf, pushesOf, queuesOf, worldOf } from './readBackRun';
 import { wrongValues } from './readBackValues';
 
 const runs = [
-  // In seeds 88 and 106, a server ends while its reply is in flight. In the last, two servers replicate each other.
-  ...[...sweep(64, 8), 88, 106, 270510038].map((seed) => ['plain', seed] as const),
+  // In seeds 88 and 106, a server ends while its reply is in flight. In 270510038, two servers replicate each other.
+  // In 270105061, a cut postpones the failover of a dead master.
+  ...[...sweep(64, 8), 88, 106, 270510038, 270105061].map((seed) => ['plain', seed] as const),
   // In the last seed, a write without a reply sets a key whose acknowledged value is lost.
   ...[...sweep(8, 4), 261230006].map((seed) => ['data', seed] as const),
 ];
@@ -43,7 +44,8 @@ test.each([...sweep(300, 40), 270505134])(
 
 // In seed 270417034, a person brings a lost element back from the old file of the key's former owner.
 // In 270505050, a server hands over another list than the one that it has dropped under the same key.
-test.each([...sweep(100, 24), 270417034, 270505050])(
+// In 270105007, a list is created again on another server, and migrates to the one that has dropped it.
+test.each([...sweep(100, 24), 270417034, 270505050, 270105007])(
   '[W5] each missing element is counted, seed %i',
   (seed) => {
     const { wrong, transcript } = wrongValues(worldOf(seed), seed, (run) => pushesOf(seed, run));

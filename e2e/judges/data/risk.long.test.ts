@@ -5,7 +5,10 @@ import type { Instant } from '../../../src/engine';
 import { randomRun, transcriptOf } from '../runs/randomRun';
 import { deploymentOf } from '../runs/randomWorld';
 
-const seeds = sweep(400, 120).filter((seed) => ['replication', 'sentinel'].includes(deploymentOf(seed)));
+// In the last seed, the replica that a sentinel promotes is busy.
+const seeds = [...sweep(400, 120), 270105078].filter((seed) =>
+  ['replication', 'sentinel'].includes(deploymentOf(seed)),
+);
 
 test.each(seeds)('[W11] no write is lost that was not at risk, seed %i', (seed) => {
   const run = randomRun(seed, { allows: ({ type }) => type !== 'chaos' });

@@ -82,6 +82,14 @@ function amongNodes(world: ObservedWorld): Succession {
   const failed = failedIn(nodes.filter(({ status }) => status === 'up').map(({ cluster }) => cluster));
   const hasMajority = (seen: SeenServer, cluster: ClusterState): boolean =>
     voters.filter((voter) => canTalk(world, seen, voter)).length >= quorum(cluster);
+  const follows = ({ status, cluster }: SeenServer, master: SeenServer): boolean =>
+    status === 'up' && cluster !== null && myMaster(cluster) === master.cluster?.id;
+  const runningVoters = voters.filter(({ status }) => status === 'up').length;
+  /** Whether the master is dead, and only cuts keep all its replicas from being elected. They just postpone that. */
+  const isPostponed = (master: SeenServer, cluster: ClusterState): boolean =>
+    master.status === 'dead' &&
+    runningVoters >= quorum(cluster) &&
+    !nodes.some((node) => follows(node, master) && hasMajority(node, node.cluster));
   return {
     isInTrouble: (master) =>
       master.status !== 'up' ||
@@ -89,10 +97,9 @@ function amongNodes(world: ObservedWorld): Succession {
       failed.has(master.cluster.id) ||
       !hasMajority(master, master.cluster),
     couldReplace: (replica, master) =>
-      replica.status === 'up' &&
       replica.cluster !== null &&
-      myMaster(replica.cluster) === master.cluster?.id &&
-      hasMajority(replica, replica.cluster),
+      follows(replica, master) &&
+      (hasMajority(replica, replica.cluster) || isPostponed(master, replica.cluster)),
     isReplaced: ({ index, cluster }) =>
       cluster !== null && hasLostAll(cluster, (slot) => owners.of(slot)?.index === index),
   };

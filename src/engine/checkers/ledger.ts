@@ -187,6 +187,15 @@ export const settledOf = (ledger: Ledger, dbKey: string): readonly Write[] =>
   [ledger.earlier.writes.get(dbKey) ?? [], settledAt(ledger, dbKey) ?? []].flat();
 
 /**
+ * W6. Whether `later` created its key on another server, and MIGRATE has brought it without `write`. Then its
+ * position in the target's history does not show that it has followed `write`.
+ */
+const arrivedWithout = (later: Write, write: Write): boolean =>
+  later.creates === true &&
+  later.formerPlaces !== undefined &&
+  (later.replid !== write.replid || later.offset !== write.offset);
+
+/**
  * W11. Returns a test of whether a known write supersedes a write, or would have left the same value with or
  * without it. An unsettled write is considered only if `count` accepts it.
  */
@@ -196,7 +205,8 @@ export function isOutdatedIn(ledger: Ledger): (write: Write, count?: (later: Wri
     waiting ??= groupByDbKey(ledger.pending.filter(({ adds }) => !adds));
     const dbKey = dbKeyOf(write);
     const isLater = (other?: Write): boolean =>
-      other !== undefined && (supersedes(ledger, other, write) || overwrites(other, write));
+      other !== undefined &&
+      ((supersedes(ledger, other, write) && !arrivedWithout(other, write)) || overwrites(other, write));
     return (
       isLater(settledAt(ledger, dbKey)) ||
       waiting.get(dbKey)?.findLast((other) => isLater(other) && count(other)) !== undefined

@@ -14,6 +14,7 @@ import { isAmong, isOutdatedIn } from './ledger';
 import type { Ledger } from './ledger';
 import { stopsIn } from './readers';
 import { twinsIn } from './renamed';
+import { watchersIn } from './sentinelReach';
 import { survivors } from './survivors';
 import type { Choices } from './survivors';
 import { hasKey, hasRemoved, undoneIn } from './undone';
@@ -34,7 +35,8 @@ function riskNow(
 ): ((write: Write) => boolean) | null {
   if (ledger.acknowledged === 0) return null;
   const servers = serversOf(world);
-  if (isCalm(world, servers)) return ledger.isShaken ? riskInCalm(ledger, world) : null;
+  const isPromoting = watchersIn(world).some(({ group }) => group.failover === 'wait_promotion');
+  if (!isPromoting && isCalm(world, servers)) return ledger.isShaken ? riskInCalm(ledger, world) : null;
   const keeping = servers[0]?.cluster
     ? lasting(world, ledger.histories)
     : survivors(world, choices, acting());

@@ -84,9 +84,10 @@ function bySentinels(run: RunState, servers: readonly SeenServer[]): readonly Se
   return equals
     .filter((seen) => seen.server.master !== null || reportedOffset(run, choosing, seen) >= furthest)
     .map((seen) => {
-      // Until its promotion, a replica still gets what its master has.
+      // Until its promotion, a replica still gets what its master has. A busy one may read its promotion first.
       const source = masterOf(seen);
-      const isFed = source?.status === 'up' && seen.server.master?.state === 'connected';
+      const isLate = seen.name === replica && (run.processes[seen.index]?.busyUntil ?? 0) > run.now;
+      const isFed = !isLate && source?.status === 'up' && seen.server.master?.state === 'connected';
       return isFed && !isCut(run.paths, source.index, seen.index) ? source : seen;
     });
 }
