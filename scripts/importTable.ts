@@ -136,9 +136,15 @@ const folders: Readonly<Record<string, readonly string[]>> = {
   'engine/lua': [],
   'engine/ipAddress': [],
   'engine/rangeCheck': ['engine/ipAddress', 'type:engine/actions/ranges'],
+  'engine/configTypes': [
+    'type:engine/kernel',
+    'type:engine/versions',
+    'type:engine/servers',
+    'type:engine/actions/ranges',
+  ],
   'engine/config': [
+    'type:engine/configTypes',
     'engine/rangeCheck',
-    'engine/kernel',
     'engine/versions',
     'engine/names',
     'engine/servers',
@@ -167,6 +173,7 @@ const folders: Readonly<Record<string, readonly string[]>> = {
   'engine/survey/views/serviceView': [],
   'engine/survey/views/storageView': [],
   'engine/survey/views/dataView': [
+    'type:engine/survey/views/applicationView',
     'type:engine/survey/views/storageView',
     'type:engine/survey/views/placementView',
     'type:engine/survey/views/loadView',

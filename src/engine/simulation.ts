@@ -23,15 +23,8 @@ import { createLogWriter } from './logging/writer';
 import type { Host } from './operator/host';
 import type { OperatorState } from './operator/state';
 import { masterToGrow } from './survey/growth';
-import {
-  createObservers,
-  ledgerRows,
-  ledgerTotals,
-  monitorOf,
-  violations,
-  wholeLedger,
-  pastOf,
-} from './survey/observers';
+import { ledgerRows, ledgerTotals, wholeLedger } from './survey/ledger';
+import { createObservers, monitorOf, violations, pastOf } from './survey/observers';
 import type { Observers } from './survey/observers';
 import { service } from './survey/service';
 import type { Service } from './survey/service';

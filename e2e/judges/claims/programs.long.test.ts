@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { readLosses } from '../../../src/engine/insight/losses';
 import { causeOf } from '../../../src/engine/insight/why';
 import type { Cause } from '../../../src/engine/insight/why';
-import { ledgerRows } from '../../../src/engine/survey/observers';
+import { ledgerRows } from '../../../src/engine/survey/ledger';
 import { catalogue as en } from '../../../src/i18n/en';
 import { catalogue as ko } from '../../../src/i18n/ko';
 import { ledgerCsv } from '../../../src/runs/share/ledgerCsv';

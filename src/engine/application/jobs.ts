@@ -1,5 +1,5 @@
 // The workload's side of the application: passes each of its events to the job. Source: SPEC Y1.
-import type { ApplicationState } from '../client/application';
+import type { ApplicationState } from '../client/applicationState';
 import type { Exchange } from '../client/state';
 import type { Outbox } from '../kernel/process';
 import { EMPTY } from '../server/keyspace/sequence';

@@ -1,7 +1,7 @@
 // What an observer sees of the application: its totals, its recent requests, and notes about its orders.
 // Source: SPEC Y7, Y8. Boundary: changes only the observer's own memory.
 import type { NoteEmitter } from '../checkers/world';
-import type { Activity, Trouble } from '../client/application';
+import type { Activity, Trouble } from '../client/applicationState';
 import { workloadIn } from '../client/observe';
 import { listenerAt } from '../kernel/state';
 import type { RunState } from '../kernel/state';

@@ -21,7 +21,17 @@ const NAMED_ORDERS = 3;
 
 const fates: readonly OrderFate[] = ['lost', 'doubled', 'placedAnyway'];
 
-const createCache = () => ({
+/** Keeps a cache beside each run's state. No run can tell, and a restored state begins with an empty one. */
+function perRun<T>(create: () => T): (run: RunState) => T {
+  const known = new WeakMap<RunState, T>();
+  return (run) => {
+    const cache = known.get(run) ?? create();
+    known.set(run, cache);
+    return cache;
+  };
+}
+
+const cacheOf = perRun(() => ({
   anywhere: createTally(MAX_ORDERS),
   served: createTally(MAX_ORDERS),
   failed: createTally(MAX_ORDERS),
@@ -29,8 +39,7 @@ const createCache = () => ({
   open: new Set<number>(),
   orders: { lost: new Set<number>(), doubled: new Set<number>(), placedAnyway: new Set<number>() },
   summaries: new Map<OrderFate, OrderSet>(),
-});
-const caches = new WeakMap<RunState, ReturnType<typeof createCache>>();
+}));
 
 /** Returns a server's list of orders: in its memory or, if it is dead, in the file of its next start. */
 export function listAt({ server }: SeenServer, key: string): Sequence<string> | null {
@@ -60,8 +69,7 @@ function listsIn(run: RunState, keys: ReadonlySet<string>) {
 }
 
 function updatedCache(run: RunState, { application: { orders }, exchanges }: AppClient) {
-  const cache = caches.get(run) ?? createCache();
-  caches.set(run, cache);
+  const cache = cacheOf(run);
   const changed = cache.open;
   for (; cache.placed < orders.placed; cache.placed++) changed.add(cache.placed + 1);
   cache.open = new Set(exchanges.filter(isOrder).map((exchange) => Number(orderOf(exchange))));

@@ -1,6 +1,6 @@
 // The job `orders`: each request appends a new order number to a list. Source: SPEC Y4, Y5.
 // Boundary: knows only its replies. orderFates.ts finds out what has become of an order.
-import type { Orders } from '../client/application';
+import type { Orders } from '../client/applicationState';
 import { tell } from '../client/said';
 import type { Exchange } from '../client/state';
 import type { Outbox } from '../kernel/process';

@@ -1,6 +1,6 @@
 // What both jobs share: sending a command, and counting what a user sees. Source: SPEC Y1, Y6, Y8.
 import type { Job } from '../actions/ranges';
-import type { Activity, ApplicationState, Trouble } from '../client/application';
+import type { Activity, ApplicationState, Trouble } from '../client/applicationState';
 import { askByTable, beginExchange } from '../client/exchange';
 import { tell } from '../client/said';
 import type { ClientState, Workload } from '../client/state';

@@ -3,7 +3,7 @@ import type { Discovery, ReadFrom } from '../actions/ranges';
 import type { Outbox } from '../kernel/process';
 import { after } from '../kernel/time';
 import type { Duration, Instant } from '../kernel/time';
-import type { JobSettings } from './application';
+import type { JobSettings } from './applicationState';
 import { askByTable, dequeued } from './exchange';
 import { refreshTopology } from './replicaReads';
 import { findMaster, keepMaster } from './sentinels';

@@ -1,12 +1,12 @@
 // What a client remembers: the nodes that it knows, its slot table, and the requests that wait for a reply. Plain data.
 // Source: the design that ioredis and node-redis share (a pool of nodes, a slot table, commands in flight).
-import { NO_JOB } from './application';
+import { NO_JOB } from './applicationState';
 import { bisect } from '../kernel/bisect';
 import { addressText } from '../kernel/state';
 import type { Distribution, KeyNaming } from './distribution';
 import { createGroup } from './groupState';
 import type { ClientGroup, GroupOptions } from './groupState';
-import type { ApplicationState, JobSettings } from './application';
+import type { ApplicationState, JobSettings } from './applicationState';
 import type { ReadFrom } from '../actions/ranges';
 import { NO_NOTE } from '../kernel/process';
 import type { Address, ConnectionId, NoteNumber } from '../kernel/process';

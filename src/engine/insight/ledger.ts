@@ -2,15 +2,8 @@
 import { inOrder } from '../checkers/failures';
 import { olderLostRows } from '../checkers/rows';
 import type { KeyFateSinceWrite } from '../checkers/since';
-import {
-  ledgerFailures,
-  ledgerOf,
-  ledgerRows,
-  ledgerTotals,
-  outdatedWrites,
-  supersededWrites,
-  totals as runTotals,
-} from '../survey/observers';
+import { ledgerFailures, ledgerRows, ledgerTotals, outdatedWrites, supersededWrites } from '../survey/ledger';
+import { ledgerOf, totals as runTotals } from '../survey/observers';
 import type { LedgerRow, LedgerTotals } from '../survey/view';
 import type { QueriedRun } from './queriedRun';
 

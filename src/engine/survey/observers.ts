@@ -68,22 +68,17 @@ import type { Strains } from './load/strains';
 import { followResyncs } from './tiles/resyncs';
 import type { Resyncs } from './tiles/resyncs';
 import { cutsIn } from './cuts';
-import type { Cut, LedgerTotals, PastCondition, Promotion, Totals } from './view';
-import { failureRows, inOrder } from '../checkers/failures';
+import type { Cut, PastCondition, Promotion, Totals } from './view';
 import { keysIn } from '../checkers/preloaded';
 import { stillLost } from '../checkers/recovery';
 import { eachAtRiskOn, writesAtRisk } from '../checkers/risk';
 import type { RiskVisitor } from '../checkers/risk';
-import { placesOf, rowsFrom, supersededIn } from '../checkers/rows';
-import { outdatedIn } from '../checkers/since';
-import type { KeyFateSinceWrite } from '../checkers/since';
-import type { LedgerRow, RowsWanted } from '../checkers/row';
 import { followElection } from './failover/elections';
 import type { Elections } from './failover/elections';
 import { promotionIn } from './failover/promotion';
 import { applicationObserverOf, createReportedOrders } from './application';
 import type { ReportedOrders } from './application';
-import { clientsOf, terminalsOf } from './senders';
+import { clientsOf } from './senders';
 
 interface ObserverState {
   readonly monitor: Monitor;
@@ -313,37 +308,11 @@ export function historyOf(run: RunState, index: number): PastCondition[] {
 export const monitorOf = (run: RunState): Monitor => stateOf(run).monitor;
 export const cutsOf = (run: RunState): readonly Cut[] => stateOf(run).network.cuts;
 
-const masterWithoutSlots = (run: RunState): SeenServer | undefined =>
+/** Returns the acting master, or undefined in a cluster. */
+export const masterWithoutSlots = (run: RunState): SeenServer | undefined =>
   run.processes.some(({ kind }) => kind === 'node')
     ? undefined
     : actingMaster(run, rolesOf(run), monitorOf(run));
-
-/** W7. What has become of all writes. It looks at every remembered write, so it is too slow for every frame. */
-export function ledgerTotals(run: RunState): LedgerTotals {
-  const { ledger } = stateOf(run).checkers;
-  const { acknowledged, lostBy, rows } = ledger;
-  return {
-    sent: [...clientsOf(run), ...terminalsOf(run)].reduce((sum, { writesSent }) => sum + writesSent, 0),
-    acknowledged,
-    failed: ledger.failures.count,
-    lost: stillLost(ledger),
-    lostBy: { ...lostBy },
-    ...placesOf(ledger, run, masterWithoutSlots(run)),
-    firstRow: rows.foldedRows + 1,
-  };
-}
-
-/** W7. Rows in the order of acknowledgement, with their present state. */
-export const ledgerRows = (run: RunState, wanted: RowsWanted): readonly LedgerRow[] =>
-  rowsFrom(stateOf(run).checkers.ledger, run, wanted);
-
-/** W7. Returns the writes whose key has been overwritten or has gone since, by their number. */
-export const outdatedWrites = (run: RunState): ReadonlyMap<number, KeyFateSinceWrite> =>
-  outdatedIn(ledgerOf(run), run, masterWithoutSlots(run));
-
-/** W7. Returns the numbers of the writes that the master lacks, but that were replaced or have expired. */
-export const supersededWrites = (run: RunState): ReadonlySet<number> =>
-  supersededIn(ledgerOf(run), run, masterWithoutSlots(run));
 
 /** W13. Visits each write that is at risk, with the server at which it is shown. */
 export const eachAtRiskOf = (run: RunState, visit: RiskVisitor): void =>
@@ -354,15 +323,6 @@ export function atRiskOf(run: RunState): ReadonlyMap<string, number> {
   const counts = new Map<string, number>();
   eachAtRiskOf(run, (_, name, count) => counts.set(name, (counts.get(name) ?? 0) + count));
   return counts;
-}
-
-/** W10. The remembered writes that were sent and never acknowledged. */
-export const ledgerFailures = (run: RunState): readonly LedgerRow[] =>
-  failureRows(stateOf(run).checkers.ledger.failures);
-
-export function wholeLedger(run: RunState): readonly LedgerRow[] {
-  const { acknowledged, rows } = stateOf(run).checkers.ledger;
-  return inOrder(ledgerRows(run, { from: rows.foldedRows + 1, count: acknowledged }), ledgerFailures(run));
 }
 
 /** W9. The age of the oldest acknowledged write that a replica lacks, µs. */

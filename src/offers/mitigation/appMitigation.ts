@@ -1,9 +1,10 @@
 // Chooses the setting of the client, or the traffic, that might have spared the application's users. Pure.
 import type { Config } from '../../engine/config';
 import type { Note } from '../../engine/record';
+import type { SettingValues } from '../../i18n/texts/stage/menus';
+import type { MitigationKind } from '../../i18n/texts/story/mitigation';
 import { isPromotion } from '../../story/state/facts';
 import type { OfferContext } from '../actions/offer';
-import type { Mitigation } from './mitigation';
 
 const SECOND_US = 1_000_000;
 /** A timeout that outlasts a failover with Redis's usual settings. */
@@ -11,9 +12,13 @@ const LONG_TIMEOUT_S = 60;
 /** The share of the database's rate at which its queue stays short without any cache. */
 const SAFE_LOAD = 0.8;
 
-type AppChoice = Pick<Mitigation, 'kind' | 'values' | 'current'>;
+interface AppChoice {
+  readonly kind: MitigationKind;
+  readonly current: SettingValues;
+  readonly values: SettingValues;
+}
 
-const choice = (kind: Mitigation['kind'], name: string, from: string, to: string): AppChoice => ({
+const choice = (kind: MitigationKind, name: string, from: string, to: string): AppChoice => ({
   kind,
   current: { [name]: from },
   values: { [name]: to },

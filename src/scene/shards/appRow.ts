@@ -1,31 +1,10 @@
 // Lays out the application's row in the Shards view, from left to right: people, the application's box and, with
 // the cache, the database. Pure.
 import { centreOf } from '../diagram/geometry';
-import type { Box, Point } from '../diagram/geometry';
+import type { Box } from '../diagram/geometry';
 import type { ViewLayoutRequest } from '../stage/view';
 import { appOf } from './contents';
-
-export interface AppRow {
-  /** The bounds of everything in the row. */
-  readonly box: Box;
-  /** The block of people, without its caption. */
-  readonly people: Box;
-  readonly columns: number;
-  readonly rows: number;
-  /** The start of the people's caption, and the width that it may take. */
-  readonly caption: Point & { readonly width: number };
-  /** The line for the clients' cards. The application's box is at its right end. */
-  readonly cards: Box;
-  readonly database: DatabasePlace | null;
-}
-
-export interface DatabasePlace {
-  readonly cylinder: Box;
-  /** The room for its gauge and the gauge's texts. */
-  readonly gauge: Box;
-  /** Whether the gauge is beside the cylinder. Otherwise it is above the stream, and its title has the rate. */
-  readonly isGaugeBeside: boolean;
-}
+import type { AppRow, DatabasePlace } from './shapes';
 
 /** Widths in em: the least that has room for texts beside the database, and the preferred one. */
 const WIDTH_EM = { wide: 48, preferred: 54, gauge: 6.5 } as const;

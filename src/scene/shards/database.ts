@@ -5,11 +5,18 @@ import type { StageInput } from '../diagram/input';
 import type { TextShape } from '../diagram/shapes';
 import { REQUEST_DOT_EM, REQUEST_DOT_TRAVEL_US, laneGridOf } from '../signs/traffic';
 import type { StreamCourse, StreamShape } from '../signs/traffic';
-import type { AppRow, DatabasePlace } from './appRow';
 import { barPlaces, gaugeTexts } from './gauges';
 import { quietText } from './notes';
 import { MIN_QUEUE_LENGTH, QUEUE_DOT_SPACING_EM, pileCells } from './queues';
-import type { GaugeShape, QueueShape, ShardsLayout, ShardsScene, ShardsSceneRequest } from './shapes';
+import type {
+  AppRow,
+  DatabasePlace,
+  GaugeShape,
+  QueueShape,
+  ShardsLayout,
+  ShardsScene,
+  ShardsSceneRequest,
+} from './shapes';
 
 /** The name of the database among the servers' gauges, queues and streams. No process can have it. */
 export const DATABASE = ':database';

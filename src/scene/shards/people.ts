@@ -3,9 +3,8 @@
 import type { ApplicationView } from '../../engine/survey/view';
 import type { TextShape, Tone } from '../diagram/shapes';
 import type { StageTexts } from '../diagram/input';
-import type { AppRow } from './appRow';
 import { quietText } from './notes';
-import type { PersonShape, ShardsSceneRequest } from './shapes';
+import type { AppRow, PersonShape, ShardsSceneRequest } from './shapes';
 
 /** With fewer recent requests than this, the caption counts them, since a share would say too much. */
 const MIN_REQUESTS_FOR_SHARE = 10;

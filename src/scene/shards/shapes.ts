@@ -8,7 +8,6 @@ import type { SentinelTie } from '../diagram/sentinelTies';
 import type { SceneRequest } from '../stage/view';
 import type { NodeGroup } from '../diagram/zones';
 import type { PlacedKey } from '../../story/state/run';
-import type { AppRow } from './appRow';
 import type { SquareRoom } from './squareRoom';
 
 export interface GridCell {
@@ -34,6 +33,29 @@ export interface NodeCard extends GridCell {
   readonly isStacked: boolean;
   /** Whether the server is not a member of the deployment. */
   readonly isApart: boolean;
+}
+
+/** The application's row: people, the application's box and, with the cache, the database. */
+export interface AppRow {
+  /** The bounds of everything in the row. */
+  readonly box: Box;
+  /** The block of people, without its caption. */
+  readonly people: Box;
+  readonly columns: number;
+  readonly rows: number;
+  /** The start of the people's caption, and the width that it may take. */
+  readonly caption: Point & { readonly width: number };
+  /** The line for the clients' cards. The application's box is at its right end. */
+  readonly cards: Box;
+  readonly database: DatabasePlace | null;
+}
+
+export interface DatabasePlace {
+  readonly cylinder: Box;
+  /** The room for its gauge and the gauge's texts. */
+  readonly gauge: Box;
+  /** Whether the gauge is beside the cylinder. Otherwise it is above the stream, and its title has the rate. */
+  readonly isGaugeBeside: boolean;
 }
 
 export interface ShardsLayout extends Layout {

@@ -1,5 +1,6 @@
 // The claim of "keeps up" and of every stated lag: they measure a replica against its group, not against the server before it.
-import { ledgerRows, totals } from '../../../../src/engine/survey/observers';
+import { ledgerRows } from '../../../../src/engine/survey/ledger';
+import { totals } from '../../../../src/engine/survey/observers';
 import { catalogue as en } from '../../../../src/i18n/en';
 import { roleNouns } from '../../../../src/i18n/en/roleNoun';
 import { lagOf } from '../../../../src/i18n/en/stage';

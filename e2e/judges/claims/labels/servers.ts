@@ -6,7 +6,7 @@ import { EVERYBODY } from '../../../../src/engine/kernel/inputOrder';
 import { memoryUse } from '../../../../src/engine/server';
 import { holdsKey } from '../../../../src/engine/server/keyspace/lookup';
 import { keyCount } from '../../../../src/engine/server/keyspace/slots';
-import { wholeLedger } from '../../../../src/engine/survey/observers';
+import { wholeLedger } from '../../../../src/engine/survey/ledger';
 import type { StateKind } from '../../../../src/i18n/texts/stage/stage';
 import { firstCopyClauses, isQueued } from '../headlines/firstCopy';
 import { UNDER_WAY, headAbove, isFedByMaster, lackedFor } from './lag';

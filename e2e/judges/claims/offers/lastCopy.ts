@@ -3,7 +3,7 @@
 // Boundary: only presses offers in forks of the run, and counts the writes that the ledger reports as lost.
 import type { Instant, Simulation } from '../../../../src/engine';
 import { serversOf } from '../../../../src/engine/checkers/world';
-import { wholeLedger } from '../../../../src/engine/survey/observers';
+import { wholeLedger } from '../../../../src/engine/survey/ledger';
 import { isOfferSafe } from '../../../../src/offers/warnings/safety';
 import { isInOfferGroup } from '../../../../src/offers/actions/offer';
 import type { Offer, OfferContext } from '../../../../src/offers/actions/offer';

@@ -1,7 +1,8 @@
 // A suggestion without a warning must not cost more acknowledged writes and initial keys than waiting, or than any other act.
 // Boundary: only presses offers in forks of the run, and reads the writes that are lost or at risk.
 import type { Instant, Simulation } from '../../../../src/engine';
-import { ledgerRows, totals } from '../../../../src/engine/survey/observers';
+import { ledgerRows } from '../../../../src/engine/survey/ledger';
+import { totals } from '../../../../src/engine/survey/observers';
 import { rankOffers } from '../../../../src/offers/suggestions/ranking';
 import { isInOfferGroup } from '../../../../src/offers/actions/offer';
 import type { Offer } from '../../../../src/offers/actions/offer';

@@ -1,7 +1,7 @@
 // The claims of headlines about servers without a cluster.
 import type { Action } from '../../../../src/engine';
 import { replicationOffset } from '../../../../src/engine/server';
-import { wholeLedger } from '../../../../src/engine/survey/observers';
+import { wholeLedger } from '../../../../src/engine/survey/ledger';
 import type { ServerSituation } from '../../../../src/i18n/texts/story/slotlessSituation';
 import type { Screen } from '../../runs/screens';
 import { repeatedCopyClauses, unreadableCopyClauses } from '../headlines/copyLoop';

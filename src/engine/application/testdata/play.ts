@@ -7,7 +7,7 @@ export const kill = (id: string): Action => ({ type: 'kill', id });
 export const restart = (id: string): Action => ({ type: 'restart', id });
 export const workload = (change: object): Action => ({ type: 'workload', ...change });
 
-export const sentinel = { deployment: 'sentinel', replicas: 1, 'down-after-milliseconds': 3000 };
+export const sentinel = { deployment: 'sentinel', replicas: 1, 'down-after-milliseconds': 3000 } as const;
 
 export function world(config: Readonly<Record<string, unknown>>) {
   const notes: Note[] = [];

@@ -1,5 +1,5 @@
 // What is said about the application, in any language. Boundary: types only; story/facts/app.ts finds out what holds.
-import type { NoteOf } from '../../catalogue';
+import type { Note } from '../../../engine/record';
 import type { HeadlineText } from './situation';
 
 export type AppJob = 'cache' | 'orders';
@@ -60,7 +60,7 @@ export interface AppTexts {
   news(news: AppNews): HeadlineText;
   orders(news: OrderNews): HeadlineText;
   /** Says what an action has changed of the client and its job, one phrase for each setting. */
-  changes(note: NoteOf<'workloadChanged'>): readonly string[];
+  changes(note: Extract<Note, { readonly type: 'workloadChanged' }>): readonly string[];
   readonly counters: Readonly<
     Record<'pagesFailed' | 'ordersFailed' | 'ordersLost' | 'ordersDoubled', (count: number) => string>
   > & { readonly databaseLoad: string; readonly unserved: string };
