@@ -1,5 +1,5 @@
 // The shape of a language: the texts that the page starts with. A language in which one is missing does not compile.
-// Boundary: the texts of lazy panels load with them, from the folder `lazy`.
+// Boundary: the texts of Shards and of lazy panels load with them, from the folder `lazy`.
 import type { ActionRefusal } from '../engine/actions/refusals';
 import type { ConfigError } from '../engine/config';
 import type { Note, NoteType } from '../engine/record';
@@ -20,7 +20,7 @@ import type { Text } from './formatting/text';
 import type { Language } from '../runs/share/languages';
 import type { ChapterTexts } from './texts/story/chapters';
 import type { CommandTexts } from './texts/story/commands';
-import type { CompareTexts } from './texts/panels/compare';
+import type { CompareButtonTexts } from './texts/panels/compare';
 import type { ChartTexts } from './texts/panels/charts';
 import type { TopicTexts } from './texts/panels/topics';
 import type { TrafficTexts } from './texts/panels/traffic';
@@ -121,7 +121,7 @@ export interface Catalogue {
   readonly gestures: GestureTexts;
   readonly stage: StageTexts;
   readonly chapters: ChapterTexts;
-  readonly compare: CompareTexts;
+  readonly compare: CompareButtonTexts;
   readonly charts: ChartTexts;
   readonly traffic: TrafficTexts;
   readonly sequence: SequenceTexts;
@@ -154,6 +154,8 @@ export interface Catalogue {
   /** Formats a duration of virtual time, given in µs: 716 ms, 2.0 s, 1 min 5 s. */
   readonly length: (us: number) => string;
   readonly number: (n: number) => string;
+  /** Formats a share from 0 to 1 as a percentage. */
+  readonly percent: (share: number) => string;
   readonly masters: (n: number) => string;
   readonly replicas: (n: number) => string;
   readonly role: Readonly<Record<NodeView['role'], string>>;

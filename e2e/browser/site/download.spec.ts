@@ -60,7 +60,7 @@ const onPage = [
 const inFigure = ['engine/actions/refusals', 'runs/share/{codec,crc32,leadIn,totals}', 'web/{embed,player}'];
 /** Matches the texts that load with their panels. */
 const lazyTexts =
-  /^i18n\/\w+\/(?:class|details|facts|figure|glossary|learn|network|reading|terminal|why|writes)\.ts$/;
+  /^i18n\/\w+\/(?:class|compare|details|facts|figure|glossary|learn|legend|network|reading|settingsTab|shards|targetMenu|terminal|why|writes)\.ts$/;
 
 const modulesOf = (url: string): string[] => JSON.parse(readFileSync(modulesFile(url), 'utf8')) as string[];
 

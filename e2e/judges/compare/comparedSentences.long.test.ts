@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import type { Version } from '../../../src/engine/versions';
 import { catalogue as en } from '../../../src/i18n/en';
 import { catalogue as ko } from '../../../src/i18n/ko';
+import { compareTextsOf } from '../../../src/i18n/lazy/compare';
 import { rankOffers } from '../../../src/offers/suggestions/ranking';
 import { MOVE_SLOTS } from '../../../src/offers/actions/shellLines';
 import { forecastSentinels } from '../../../src/story/chapters/slotlessForecast';
@@ -51,7 +52,7 @@ test('lost data comes before the time of an earlier failover', () => {
   expect(said(worlds[0], true).headline).toBe(`${keysLost} keys and ${writesLost} writes are lost`);
   const found = between(worlds);
   expect(found).toMatchObject({ rule: 'strangerFails', node: 'n2', isEmptied: true });
-  expect(found && en.compare.why(found)).toMatch(/data was lost/);
+  expect(found && compareTextsOf(en).why(found)).toMatch(/data was lost/);
 });
 
 test('the time of a failover is not the sentence when a larger difference has no rule', () => {
@@ -110,7 +111,7 @@ test.each([2, 2.05, 2.3])(
 test('a sentence on the time of a failover has no figure that the table could contradict', () => {
   const found = between(both('three-masters', [[2, kill('n1')], [20]])) ?? expect.fail();
   expect(found.rule).toBe('electionDelay');
-  expect(en.compare.why(found) + ko.compare.why(found)).not.toMatch(/\d( s\b|초)/);
+  expect(compareTextsOf(en).why(found) + compareTextsOf(ko).why(found)).not.toMatch(/\d( s\b|초)/);
 });
 
 test('when the replicas are too far behind, the story says so, and each suggestion ends the outage', () => {

@@ -6,6 +6,7 @@ import type { Traits, Version } from '../../../src/engine/versions';
 import type { Difference } from '../../../src/i18n/texts/panels/compare';
 import { catalogue as en } from '../../../src/i18n/en';
 import { catalogue as ko } from '../../../src/i18n/ko';
+import { compareTextsOf } from '../../../src/i18n/lazy/compare';
 import { explainVersionDifference, isSameFailover } from '../../../src/story/compare/versionDifference';
 import { shouldShowNote } from '../../../src/worker/frames/noteFilter';
 import { screenAfter } from '../claims/labels/screenAfter';
@@ -67,12 +68,14 @@ function ruleOf(script: Script, other: Version = 'valkey-9.1', own: Version = 'r
   const difference = explainVersionDifference(a, b);
   expect(explainVersionDifference(b, a)).toEqual(difference);
   if (!difference) return null;
-  expect(isDecisive(script, difference), en.compare.why(difference)).toBe(true);
-  expect(en.compare.why(difference) + ko.compare.why(difference)).not.toMatch(/undefined|NaN/);
+  expect(isDecisive(script, difference), compareTextsOf(en).why(difference)).toBe(true);
+  expect(compareTextsOf(en).why(difference) + compareTextsOf(ko).why(difference)).not.toMatch(
+    /undefined|NaN/,
+  );
   if ('part' in difference) {
     const faster = versionName(timeOf(a.all, 'promoted') < timeOf(b.all, 'promoted') ? own : other);
-    expect(en.compare.why(difference)).toContain(`faster on ${faster},`);
-    expect(ko.compare.why(difference)).toContain(`${faster}에서 더 빨랐`);
+    expect(compareTextsOf(en).why(difference)).toContain(`faster on ${faster},`);
+    expect(compareTextsOf(ko).why(difference)).toContain(`${faster}에서 더 빨랐`);
     expect(isSameFailover(a, b)).toBe(false);
   }
   return difference.rule;

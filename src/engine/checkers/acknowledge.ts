@@ -11,7 +11,7 @@ import { foldEarlier } from './earlier';
 import { includes, reaches } from './histories';
 import { NOTHING, hasFollowed, isInMemory, settle } from './ledger';
 import type { Ledger } from './ledger';
-import { confirmOrder } from './orders';
+import { optionalOrders } from './orders';
 import { followRenamings, movesValue } from './renamed';
 import { addRow } from './rows';
 import { senderOf } from './sender';
@@ -51,7 +51,7 @@ export function acknowledge(
   const { asked } = acknowledged;
   // With the spread first, V8 gives each row a hidden class of its own, which slows every later look at it.
   const keyed = writes.length > 1 ? { further: writes.slice(1).map(dbKeyOf), ...row } : row;
-  const order = confirmOrder(ledger, row);
+  const order = ledger.unconfirmed.size > 0 ? optionalOrders.get().confirmOrder(ledger, row) : undefined;
   const whole = order === undefined ? keyed : { order, ...keyed };
   addRow(ledger, world, asked ? { sender: senderOf(asked, writes), ...whole } : whole);
   if (changes?.some(movesValue))

@@ -2,6 +2,7 @@
 // The run calls three hooks: `onNote` for every note when it is made, `afterInput` when a handler has returned, `afterAction`
 // when an action has been carried out. Promises are checked only if the caller hands them in. Their data are in the run's state.
 import type { SocketCommand, SocketsState } from '../client/sockets';
+import { workloadIn } from '../client/observe';
 import type { ClientState } from '../client/state';
 import { traitsOf } from '../versions';
 import { learnEvictions } from './evicted';
@@ -18,7 +19,7 @@ import type { Memories } from './deleted';
 import { isAnyAdrift, judgeAdrift, judgeLateReply } from './losses';
 import { watchSides } from './causes';
 import type { PromiseChecks, Promises, Violation } from './promises';
-import { notePush } from './orders';
+import { optionalOrders } from './orders';
 import { recoverKeys } from './preloaded';
 import { recoverWrites, servedDataIn } from './recovery';
 import { isServer, serverAt, serverNamed, writerOf } from './world';
@@ -217,7 +218,8 @@ export function afterInput(state: CheckerState, watch: Watch, index: number, inp
     const request =
       input.type === 'message' && input.message.kind === 'request' && (input.message as Request);
     if (request && state.promises) checks?.noteRequest(state.promises.survival, server, request);
-    if (request && request.argv[0] === 'RPUSH') notePush(ledger, world, index, request.argv);
+    if (request && request.argv[0] === 'RPUSH' && workloadIn(world)?.application)
+      optionalOrders.get().notePush(ledger, world, index, request.argv);
     lookAfter(ledger, watch, index, server, input);
   } else if (process && isClient(process.kind)) {
     const { failed } = process.state as ClientState;

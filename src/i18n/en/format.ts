@@ -33,3 +33,5 @@ export function length(us: number): string {
 /** An instant, as the story gives it. */
 export const at = (us: number): string =>
   us < 60_000_000 ? `${secondsAndTenths(us)} s` : clock(us).replace(/^0|\.\d+$/g, '');
+
+export const percent = (share: number): string => `${Math.round(share * 100)} %`;

@@ -1,6 +1,6 @@
 // English.
 import type { Catalogue } from '../catalogue';
-import { count, length, list, number } from './format';
+import { count, length, list, number, percent } from './format';
 import { actionOutcomes } from './actionOutcomes';
 import { growth } from './growth';
 import { app } from './app';
@@ -19,7 +19,7 @@ import { topics } from './topics';
 import { trouble } from './trouble';
 import { chapters } from './chapters';
 import { commands } from './commands';
-import { compare } from './compare';
+import { compareButtons } from './compareButtons';
 import { charts } from './charts';
 import { traffic } from './traffic';
 import { key } from './key';
@@ -68,7 +68,7 @@ const buildCatalogue = (roleNoun: RoleNoun): Catalogue => ({
   menus,
   stage: stage(roleNoun),
   chapters: chapters(roleNoun),
-  compare: compare(roleNoun),
+  compare: compareButtons(roleNoun),
   charts,
   traffic,
   key: key(roleNoun),
@@ -94,6 +94,7 @@ const buildCatalogue = (roleNoun: RoleNoun): Catalogue => ({
       : `${list(others)} too`,
   length,
   number,
+  percent,
   masters: (n) => count(n, roleNoun.master, roleNoun.masters),
   replicas: (n) => count(n, 'replica', 'replicas'),
   role: role(roleNoun),

@@ -1,7 +1,6 @@
 // Menus, Settings and the guide, in English.
 import type { MenuTexts } from '../texts/stage/menus';
 import { zoneName } from '../texts/stage/stage';
-import { does, names } from './said';
 
 export const menus: MenuTexts = {
   titles: {
@@ -13,25 +12,7 @@ export const menus: MenuTexts = {
     world: () => 'Everything',
     add: () => 'Add',
   },
-  dragHint: 'Drag a line across the picture to cut the network.',
-  cannotJoin: 'A server can join once the cluster is healthy and no slots are moving.',
-  jobs: {
-    cache: 'Your app reads each page from Redis. After a miss or an error, it asks the database.',
-    orders: 'Your app appends each order to a list in Redis.',
-  },
-  key: { read: 'Read it', expire: 'Let it expire in 5 s', delete: 'Delete it' },
-  value: {
-    label: 'Value',
-    place: (type, slot, server) => `${type}${slot === null ? '' : ` in slot ${slot}`} on ${server}`,
-    missing: 'No running server has this key.',
-    shortened: 'This is only the beginning. Read it in the terminal.',
-  },
-  cannotMove: {
-    busy: 'Slots can move once the current move has ended.',
-    unhealthy: 'Slots can move once all nodes are well and agree.',
-  },
   toWorld: 'Act on everything',
-  typeAs: 'Type its commands',
   cancel: 'Cancel',
   guide: 'Guide',
   settings: {
@@ -54,13 +35,7 @@ export const menus: MenuTexts = {
       databaseRate: 'Database queries a second',
       databaseTimeout: 'A query times out after',
     },
-    target: 'Settings of',
-    allServers: 'All servers',
-    unreachable: (server) => `${server} takes no commands now, so its settings cannot be changed.`,
     priority: { 0: 'never promoted', 1: 'promoted first', 100: 'the default' },
-    notApplied: (present) => `It is still “${present}”. Apply the change:`,
-    fromNow: 'From now on',
-    sideBySide: 'Side by side',
     client: { yes: 'retries', no: 'fails at once', auto: 'follows', fixed: 'keeps its address' },
     coverage: { yes: 'stop all', no: 'serve the rest' },
     disk: {
@@ -74,15 +49,6 @@ export const menus: MenuTexts = {
     evicts: (limit) => `${limit}, evict keys`,
     refuses: (limit) => `${limit}, refuse writes`,
     realSpeed: 'real',
-    lagHint: 'A replica counts until it has been silent for min-replicas-max-lag (10 s by default).',
-    memoryHint: 'To fill it, click the clients and let them write large values.',
-    differing: (servers) => `${does(servers, 'has', 'have', 'servers')} another value.`,
-    applyToAll: 'Apply to all servers',
-    unsaved: (servers) => `A restart of ${names(servers, 'servers')} undoes this: it is not in redis.conf.`,
-    withOldFile: (servers) =>
-      `${does(servers, 'has', 'have', 'servers')} an old file, which a restart loads. SAVE and a replica’s full copy still write one.`,
-    deleteFiles: 'Delete old files',
-    deletesFiles: 'Applying this also deletes the old data files.',
     reminder: (setting) => `Your change to “${setting}” is not applied yet.`,
     showPending: 'Show it',
   },

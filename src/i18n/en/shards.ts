@@ -1,7 +1,7 @@
 // Shards, in English.
 import { megabytes, perSecond, roughSize } from '../texts/stage/shards';
 import type { ShardsTexts } from '../texts/stage/shards';
-import { count, length, number } from './format';
+import { count, length, number, percent } from './format';
 
 const requestNouns = { cache: 'page', orders: 'order' };
 const failedShares = {
@@ -19,10 +19,6 @@ export const shards: ShardsTexts = {
   slow: 'overloaded',
   noOwner: 'no owner',
   unassigned: 'not all slots are assigned',
-  pin(hashed, slot, owner) {
-    const found = `slot ${slot}${owner === null ? '' : ` → ${owner}`}`;
-    return [`CRC16(${hashed}) mod 16384 = ${found}`, `CRC16 → ${found}`, found, `slot ${slot}`, `${slot}`];
-  },
   bar: '16,384 hash slots',
   takes: (slot) => [`takes slot ${slot}`, 'takes the slot', 'takes it'],
   gives: (slot) => [`still owns slot ${slot}`, 'still owns it', 'owns it'],
@@ -40,7 +36,7 @@ export const shards: ShardsTexts = {
     `memory · ${number(megabytes(limit))} MB`,
     `${number(megabytes(limit))} MB`,
   ],
-  percent: (share) => `${Math.round(share * 100)} %`,
+  percent,
   answersIn: (us) => [`answers in ${length(us)}`, length(us)],
   noReads: ['gets no reads', 'no reads'],
   waiting: (requests) => [`${number(requests)} waiting`],
@@ -50,7 +46,6 @@ export const shards: ShardsTexts = {
   wereWaiting: (requests) => [`${number(requests)} were waiting`, `was ${number(requests)}`],
   gave: (keys) => [`gave ${count(keys, 'key', 'keys')}`, `gave ${number(keys)}`, `−${number(keys)}`],
   got: (keys) => [`got ${count(keys, 'key', 'keys')}`, `got ${number(keys)}`, `+${number(keys)}`],
-  older: (key) => `${key} (older)`,
   scale(keys, firstKeys) {
     const wordings = [`1 square = ${count(keys, 'key', 'keys')}`, `■ = ${count(keys, 'key', 'keys')}`];
     return keys === firstKeys ? wordings : [`${wordings[0]} (at first ${number(firstKeys)})`, ...wordings];
@@ -67,8 +62,8 @@ export const shards: ShardsTexts = {
     `□ mod ${divisor} would move ${number(keys)}`,
   ],
   evicted: (keys, missRatio) => [
-    `${count(keys, 'key', 'keys')} evicted${missRatio > 0 ? ` · ${shards.percent(missRatio)} of reads find nothing` : ''}`,
-    `${number(keys)} evicted${missRatio > 0 ? ` · ${shards.percent(missRatio)} misses` : ''}`,
+    `${count(keys, 'key', 'keys')} evicted${missRatio > 0 ? ` · ${percent(missRatio)} of reads find nothing` : ''}`,
+    `${number(keys)} evicted${missRatio > 0 ? ` · ${percent(missRatio)} misses` : ''}`,
     `${number(keys)} evicted`,
   ],
   down: 'down',
@@ -78,9 +73,9 @@ export const shards: ShardsTexts = {
     idle: 'no requests',
     served: { cache: ['all pages load'], orders: ['all orders are confirmed', 'all confirmed'] },
     waiting: (job, n) => count(n, `${requestNouns[job]} waits`, `${requestNouns[job]}s wait`),
-    failing: (job, share, percent) => [
+    failing: (job, share, percentage) => [
       `${failedShares[share]} ${requestNouns[job]}s fail`,
-      `${percent} fail`,
+      `${percentage} fail`,
     ],
     failedOf: (job, failed, n) => [
       n === 1
@@ -91,6 +86,6 @@ export const shards: ShardsTexts = {
   },
   database: 'database',
   queries: (rate) => [`${number(rate)} a second`, `${number(rate)}/s`],
-  hits: (share) => `${shards.percent(share)} hits`,
+  hits: (share) => `${percent(share)} hits`,
   refusesWrites: 'refuses writes',
 };

@@ -29,7 +29,6 @@ import { data } from './data';
 import { clients } from './clients';
 import { flow } from './flow';
 import { count, list, namedSlots, number } from './format';
-import { shards } from './shards';
 import type { RoleNoun } from './roleNoun';
 
 export const role = (roleNoun: RoleNoun): Readonly<Record<NodeView['role'], string>> => ({
@@ -263,13 +262,18 @@ export const timers: TimerTexts = {
 };
 
 export const stage = (roleNoun: RoleNoun): StageTexts => ({
+  language: 'en',
   stage: 'The cluster',
   serverName: serverName(roleNoun),
   data: data(),
   flow: flow(roleNoun),
   ofOrders: { data: data('order'), flow: flow(roleNoun, 'order') },
   clients,
-  shards,
+  pin(hashed, slot, owner) {
+    const found = `slot ${slot}${owner === null ? '' : ` → ${owner}`}`;
+    return [`CRC16(${hashed}) mod 16384 = ${found}`, `CRC16 → ${found}`, found, `slot ${slot}`, `${slot}`];
+  },
+  olderKey: (key) => `${key} (older)`,
   role: (node, standing) =>
     inZone(
       node,

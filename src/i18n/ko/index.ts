@@ -1,7 +1,7 @@
 // Korean.
 import type { Catalogue } from '../catalogue';
 import { josa } from '../formatting/josa';
-import { length, list, number } from './format';
+import { length, list, number, percent } from './format';
 import { actionOutcomes } from './actionOutcomes';
 import { growth } from './growth';
 import { slotless } from './slotless';
@@ -20,7 +20,7 @@ import { topics } from './topics';
 import { trouble } from './trouble';
 import { chapters } from './chapters';
 import { commands } from './commands';
-import { compare } from './compare';
+import { compareButtons } from './compareButtons';
 import { charts } from './charts';
 import { traffic } from './traffic';
 import { key } from './key';
@@ -65,7 +65,7 @@ const buildCatalogue = (roleNoun: RoleNoun): Catalogue => ({
   menus,
   stage: stage(roleNoun),
   chapters: chapters(roleNoun),
-  compare: compare(roleNoun),
+  compare: compareButtons(roleNoun),
   charts,
   traffic,
   key: key(roleNoun),
@@ -89,6 +89,7 @@ const buildCatalogue = (roleNoun: RoleNoun): Catalogue => ({
     others.length > 4 ? `${list(others.slice(0, 3))} 외 ${others.length - 3}대도` : `${list(others)}도`,
   length,
   number,
+  percent,
   masters: (n) => `${roleNoun.master} ${number(n)}대`,
   replicas: (n) => `레플리카 ${number(n)}대`,
   role: role(roleNoun),

@@ -1,7 +1,7 @@
 // Shards, in Korean.
 import { megabytes, perSecond, roughSize } from '../texts/stage/shards';
 import type { ShardsTexts } from '../texts/stage/shards';
-import { length, number } from './format';
+import { length, number, percent } from './format';
 
 const requestNouns = { cache: '페이지 요청', orders: '주문' };
 const failedShares = {
@@ -19,10 +19,6 @@ export const shards: ShardsTexts = {
   slow: '과부하',
   noOwner: '미할당',
   unassigned: '할당되지 않은 슬롯이 있음',
-  pin(hashed, slot, owner) {
-    const found = `슬롯 ${slot}${owner === null ? '' : ` → ${owner}`}`;
-    return [`CRC16(${hashed}) mod 16384 = ${found}`, `CRC16 → ${found}`, found, `슬롯 ${slot}`, `${slot}`];
-  },
   bar: '해시 슬롯 16,384개',
   takes: (slot) => [`슬롯 ${slot} 받는 중`, '슬롯 받는 중', '받는 중'],
   gives: (slot) => [`아직 슬롯 ${slot} 담당`, '아직 담당'],
@@ -35,7 +31,7 @@ export const shards: ShardsTexts = {
     `메모리 · ${number(megabytes(limit))} MB`,
     `${number(megabytes(limit))} MB`,
   ],
-  percent: (share) => `${Math.round(share * 100)}%`,
+  percent,
   answersIn: (us) => [`응답 시간 ${length(us)}`, `응답 ${length(us)}`, length(us)],
   noReads: ['읽기 요청 없음', '읽기 없음'],
   waiting: (requests) => [`${number(requests)}개 대기`],
@@ -45,7 +41,6 @@ export const shards: ShardsTexts = {
   wereWaiting: (requests) => [`대기하던 요청 ${number(requests)}개 해소`, `이전 대기 ${number(requests)}개`],
   gave: (keys) => [`키 ${number(keys)}개 넘김`, `키 −${number(keys)}`, `−${number(keys)}`],
   got: (keys) => [`키 ${number(keys)}개 받음`, `키 +${number(keys)}`, `+${number(keys)}`],
-  older: (key) => `${key}(이전 값)`,
   scale(keys, firstKeys) {
     const wordings = [`한 칸 = 키 ${number(keys)}개`];
     return keys === firstKeys ? wordings : [`${wordings[0]}(처음에는 ${number(firstKeys)}개)`, ...wordings];
@@ -61,8 +56,8 @@ export const shards: ShardsTexts = {
     `□ mod ${divisor} 사용 시 ${number(keys)}개 이동`,
   ],
   evicted: (keys, missRatio) => [
-    `축출된 키 ${number(keys)}개${missRatio > 0 ? ` · 캐시 미스 ${shards.percent(missRatio)}` : ''}`,
-    `축출 ${number(keys)}개${missRatio > 0 ? ` · 미스 ${shards.percent(missRatio)}` : ''}`,
+    `축출된 키 ${number(keys)}개${missRatio > 0 ? ` · 캐시 미스 ${percent(missRatio)}` : ''}`,
+    `축출 ${number(keys)}개${missRatio > 0 ? ` · 미스 ${percent(missRatio)}` : ''}`,
     `축출 ${number(keys)}개`,
   ],
   down: '장애',
@@ -72,7 +67,10 @@ export const shards: ShardsTexts = {
     idle: '요청 없음',
     served: { cache: ['페이지 요청 모두 성공', '모두 성공'], orders: ['주문 모두 접수'] },
     waiting: (job, n) => `${requestNouns[job]} ${number(n)}건 대기`,
-    failing: (job, share, percent) => [`${requestNouns[job]} ${failedShares[share]} 실패`, `${percent} 실패`],
+    failing: (job, share, percentage) => [
+      `${requestNouns[job]} ${failedShares[share]} 실패`,
+      `${percentage} 실패`,
+    ],
     failedOf: (job, failed, n) => [
       `최근 ${requestNouns[job]} ${n === 1 ? '' : `${n}건 중 `}${failed}건 실패`,
       `${n}건 중 ${failed}건 실패`,
@@ -80,6 +78,6 @@ export const shards: ShardsTexts = {
   },
   database: '데이터베이스',
   queries: (rate) => [`초당 ${number(rate)}건`, `${number(rate)}/초`],
-  hits: (share) => `히트율 ${shards.percent(share)}`,
+  hits: (share) => `히트율 ${percent(share)}`,
   refusesWrites: '쓰기 거부',
 };

@@ -30,7 +30,6 @@ import { data } from './data';
 import { clients } from './clients';
 import { flow } from './flow';
 import { list, number } from './format';
-import { shards } from './shards';
 import type { RoleNoun } from './roleNoun';
 
 export const role = (roleNoun: RoleNoun): Readonly<Record<NodeView['role'], string>> => ({
@@ -260,13 +259,18 @@ export const timers: TimerTexts = {
 };
 
 export const stage = (roleNoun: RoleNoun): StageTexts => ({
+  language: 'ko',
   stage: '클러스터',
   serverName: serverName(roleNoun),
   data: data(),
   flow: flow(roleNoun),
   ofOrders: { data: data('주문'), flow: flow(roleNoun, '주문') },
   clients,
-  shards,
+  pin(hashed, slot, owner) {
+    const found = `슬롯 ${slot}${owner === null ? '' : ` → ${owner}`}`;
+    return [`CRC16(${hashed}) mod 16384 = ${found}`, `CRC16 → ${found}`, found, `슬롯 ${slot}`, `${slot}`];
+  },
+  olderKey: (key) => `${key}(이전 값)`,
   role: (node, standing) =>
     inZone(
       node,

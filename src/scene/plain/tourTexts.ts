@@ -23,7 +23,7 @@ export const tourStageTexts = (
   flow: { ...texts.flow, clients: app, backlog: '' },
   migrationEnds: [],
   slot: () => '',
-  shards: { ...texts.shards, pin: (...args) => texts.shards.pin(...args).slice(2) }, // without the formula
+  pin: (...args) => texts.pin(...args).slice(2), // without the formula
   role: (node, standing) =>
     isOnlyServer && standing === 'master' ? server : texts.role({ ...node, master: null }, standing),
   // The shortest wording has no details.

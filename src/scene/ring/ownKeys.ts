@@ -21,7 +21,7 @@ export function ownKeyLines(
       const loss = lost.find((entry) => entry.key === key);
       const text = keyTextWithin(key, MAX_KEY_CHARS);
       if (!loss) return { key, text, isLost: false };
-      return { key, isLost: !loss.isOlder, text: loss.isOlder ? texts.shards.older(text) : `×${text}` };
+      return { key, isLost: !loss.isOlder, text: loss.isOlder ? texts.olderKey(text) : `×${text}` };
     });
   if (keyNames.every(({ key }) => key === name)) return [];
   const hasChip = master === server && keyNames.every(({ key }) => key !== name);

@@ -2,6 +2,7 @@
 // to which it still writes. Pure.
 // Boundary: the application's box is a client's card, which client.ts places.
 import { isWorkloadName } from '../../engine/names';
+import { shardsTextsOf } from '../../i18n/lazy/shards';
 import { centreOf, unionBox } from '../diagram/geometry';
 import type { Box } from '../diagram/geometry';
 import type { ClientButton, TextShape } from '../diagram/shapes';
@@ -40,7 +41,7 @@ export function applicationShapes(
   const row = layout.app;
   const [first] = clients;
   if (!app || !row || !first) return { app: null, gauges: [], queues: [], texts: [] };
-  const { shards } = input.texts;
+  const shards = shardsTextsOf(input.texts);
   const name = input.processes.findLast(isWorkloadName) ?? null;
   const button = (spoken: string, described: string, ...boxes: Box[]): ClientButton => ({
     name,

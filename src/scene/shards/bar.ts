@@ -1,6 +1,7 @@
 // Computes the slot bar of the Shards view: its pieces (one for each slot range), the funnels from the pieces
 // to their shards, and the ranges that migrate atomically. Pure.
 import { isTrafficName } from '../../engine/names';
+import { shardsTextsOf } from '../../i18n/lazy/shards';
 import { SLOTS, TURN, pathThrough } from '../diagram/geometry';
 import type { Box } from '../diagram/geometry';
 import { migrationShapes, segmentShapes } from '../diagram/segments';
@@ -31,12 +32,12 @@ function pieceTitle(
   const range = `${first}–${last}`;
   const trouble =
     shard < 0
-      ? texts.shards.noOwner
+      ? shardsTextsOf(texts).noOwner
       : service === 'served'
         ? null
         : service === 'readOnly' || service === 'writeOnly'
           ? texts.partly[service]
-          : texts.shards[service === 'slow' ? 'slow' : 'unserved'];
+          : shardsTextsOf(texts)[service === 'slow' ? 'slow' : 'unserved'];
   const owner = displayName(segmentAt(ring, first)?.owner ?? '');
   // Once a shard has several pieces, some have no funnel, so the title names the owner too.
   const isScattered = new Set(ring.map((segment) => segment.owner)).size < ring.length;
@@ -55,7 +56,7 @@ function pieceTitle(
  */
 function unassignedBar(box: Box, { input, type, measure }: ShardsSceneRequest): BarPieceShape {
   const name = slotsName(0, SLOTS - 1);
-  const text = input.texts.shards.unassigned;
+  const text = shardsTextsOf(input.texts).unassigned;
   const left = box.left + type.facts * 0.45;
   const right = left + measure(text, 'strong', type.facts);
   return {

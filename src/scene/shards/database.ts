@@ -1,5 +1,6 @@
 // Computes the application's database in the Shards view, with a server's gauge, queue and stream. Pure.
 import type { DatabaseView } from '../../engine/survey/view';
+import { shardsTextsOf } from '../../i18n/lazy/shards';
 import { centreOf } from '../diagram/geometry';
 import type { StageInput } from '../diagram/input';
 import type { TextShape } from '../diagram/shapes';
@@ -63,7 +64,7 @@ function textsOf(
   request: ShardsSceneRequest,
 ): TextShape[] {
   const { input, type } = request;
-  const { shards } = input.texts;
+  const shards = shardsTextsOf(input.texts);
   const em = type.facts;
   const isAtLimit = isOverloaded(database);
   const rates = shards.queries(Math.round(database.queriesPerSecond));
@@ -100,7 +101,7 @@ export function databaseShapes(
   place: DatabasePlace,
   request: ShardsSceneRequest,
 ): { gauge: GaugeShape; queue: QueueShape; texts: TextShape[]; spoken: string } {
-  const { shards } = request.input.texts;
+  const shards = shardsTextsOf(request.input.texts);
   const em = request.type.facts;
   const { gauge: room, isGaugeBeside } = place;
   const height = barPlaces.full.height * em;

@@ -1,4 +1,5 @@
 // Computes the load gauge in a server's card. Its length grows with the server's speed. Pure.
+import { shardsTextsOf } from '../../i18n/lazy/shards';
 import { isServer } from '../../story/state/servers';
 import { loadOf } from '../diagram/metrics';
 import type { TextShape } from '../diagram/shapes';
@@ -62,20 +63,20 @@ export function gaugeTexts(
 ): TextShape[] {
   const em = type.facts;
   const y = box.top + em * 0.55;
-  const valueLeft = box.right - measure(texts.shards.percent(1), 'strong', em) - em * 0.2;
+  const valueLeft = box.right - measure(shardsTextsOf(texts).percent(1), 'strong', em) - em * 0.2;
   const titleUpTo = (x: number) => titles.find((text) => measure(text, 'plain', em) <= x - box.left);
   const titleShape = (text = '') => quietText(key, text, { x: box.left, y }, type);
   const value: TextShape = {
-    ...quietText(`${key} value`, texts.shards.percent(share), { x: box.right, y }, type),
+    ...quietText(`${key} value`, shardsTextsOf(texts).percent(share), { x: box.right, y }, type),
     anchor: 'end',
     isStrong: true,
     tone: isAtLimit ? 'failed' : 'ink',
   };
-  const halfMark = measure(texts.shards.oldLimit, 'plain', em) / 2 + em * 0.3;
+  const halfMark = measure(shardsTextsOf(texts).oldLimit, 'plain', em) / 2 + em * 0.3;
   const titleBeforeMark =
     oldLimitX !== null && oldLimitX + halfMark < valueLeft && titleUpTo(oldLimitX - halfMark);
   if (titleBeforeMark) {
-    const mark = quietText(`${key} old limit`, texts.shards.oldLimit, { x: oldLimitX, y }, type);
+    const mark = quietText(`${key} old limit`, shardsTextsOf(texts).oldLimit, { x: oldLimitX, y }, type);
     return [titleShape(titleBeforeMark), { ...mark, anchor: 'middle', tone: 'ink' }, value];
   }
   return [titleShape(titleUpTo(valueLeft)), value];
@@ -85,7 +86,7 @@ export function gaugeTexts(
 function growthLine(key: string, bar: Box, oldLimitX: number, { input, type, measure }: ShardsSceneRequest) {
   const em = type.facts;
   const y = bar.bottom + GROWTH_LINE_EM * em;
-  const { oldLimit } = input.texts.shards;
+  const { oldLimit } = shardsTextsOf(input.texts);
   const right = oldLimitX - em * 0.4;
   const name: TextShape = {
     ...quietText(`${key} old limit`, oldLimit, { x: right, y }, type),
@@ -110,7 +111,7 @@ export function gaugeShapes(
   const { name: server, shard } = node;
   const { share } = loadOf(node, metrics);
   const isAtLimit = isOverloaded(node);
-  const titles = texts.shards.load(node.role === 'master' ? node.commandTime : 0);
+  const titles = shardsTextsOf(texts).load(node.role === 'master' ? node.commandTime : 0);
   const { length, oldLimit } = gaugeLength(node, request);
   const xAt = (part: number): number => room.left + part * (room.right - room.left);
   const right = xAt(length);
@@ -128,6 +129,6 @@ export function gaugeShapes(
       size === 'thin'
         ? []
         : [...gaugeTexts(key, { share, isAtLimit, titles }, place, request), ...(growth?.texts ?? [])],
-    spoken: `${titles[0]} ${texts.shards.percent(share)}`,
+    spoken: `${titles[0]} ${shardsTextsOf(texts).percent(share)}`,
   };
 }

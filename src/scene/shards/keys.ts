@@ -2,6 +2,7 @@
 // the others. Pure.
 import { sharedWordingIndex } from '../diagram/chipWordings';
 import type { ServerKeys } from '../../engine/survey/view';
+import { shardsTextsOf } from '../../i18n/lazy/shards';
 import type { Box } from '../diagram/geometry';
 import type { ChipShape, NodeShape, TextShape } from '../diagram/shapes';
 import type { StageInput } from '../diagram/input';
@@ -90,7 +91,7 @@ function itemsOf(
   const widest = room.right - room.left;
   const items = keys.map((key): CardItem => {
     const plain = keyTextWithin(key.key, MAX_CARD_KEY_CHARS);
-    const fullText = lossOf(key.key, name, input)?.isOlder ? input.texts.shards.older(plain) : plain;
+    const fullText = lossOf(key.key, name, input)?.isOlder ? input.texts.olderKey(plain) : plain;
     const text = truncateToWidth(fullText, widest - 2, 'mono', type.facts, measure);
     return {
       key,
@@ -132,7 +133,7 @@ function tailsAfter(
   if (named === 0) return [isCountInLabel || count === 0 ? '' : texts.data.keys(count)];
   const isComplete = named === keys.filter(({ state }) => state !== 'gone').length;
   const isToldElsewhere = isCountInLabel || data?.placement?.hasManyKeys;
-  return named === count || (isComplete && isToldElsewhere) ? [''] : texts.shards.more(count - named);
+  return named === count || (isComplete && isToldElsewhere) ? [''] : shardsTextsOf(texts).more(count - named);
 }
 
 /**

@@ -1,6 +1,7 @@
 // Builds the node shapes of the Shards view with their labels. The bar already shows the slots, so a healthy
 // server's label shows its number of keys. Pure.
 import { keySlot } from '../../engine/server/keyspace/slot';
+import { shardsTextsOf } from '../../i18n/lazy/shards';
 import { labelLineBoxes } from '../diagram/textBounds';
 import type { LabelPosition } from '../diagram/labels';
 import { labelTexts, labelWordings } from '../diagram/labelWordings';
@@ -29,11 +30,11 @@ function migrationTitles(name: string, request: ShardsSceneRequest): readonly st
   const { data, nodes, texts, hidesConditions } = request.input;
   const serverOf = (wanted: string) => nodes.filter(isServer).find((node) => node.name === wanted);
   if (hidesConditions || isLongName(name)) return [];
-  if (serverOf(name)?.migrations?.some(({ end }) => end === 'target')) return texts.shards.copies;
+  if (serverOf(name)?.migrations?.some(({ end }) => end === 'target')) return shardsTextsOf(texts).copies;
   const open = data?.placement?.open.find(({ from, to }) => from === name || to === name);
   const isPinned = pinnedKeys(request).some((key) => keySlot(key) === open?.slot);
   if (!open || (serverOf(open.from)?.isResharded && !isPinned)) return [];
-  return open.to === name ? texts.shards.takes(open.slot) : texts.shards.gives(open.slot);
+  return open.to === name ? shardsTextsOf(texts).takes(open.slot) : shardsTextsOf(texts).gives(open.slot);
 }
 
 /**
@@ -45,7 +46,7 @@ function loadStates(name: string, { input, layout }: ShardsSceneRequest): readon
   const gauge = cardOf(name, layout)?.gauge;
   if (!node || !gauge) return null;
   const { share, responseTime } = loadOf(node, input.metrics);
-  const { shards } = input.texts;
+  const shards = shardsTextsOf(input.texts);
   if (responseTime === null) return node.role === 'replica' && node.linkUp ? shards.noReads : null;
   return gauge.size === 'thin'
     ? [`${shards.load(0).at(-1)} ${shards.percent(share)}`, shards.percent(share)]
@@ -62,13 +63,13 @@ function movedKeyStates(name: string, request: ShardsSceneRequest): readonly str
     0,
   );
   if (gain === 0 || (cardOf(name, request.layout)?.gauge?.size ?? 'thin') === 'thin') return null;
-  return request.input.texts.shards[gain > 0 ? 'got' : 'gave'](Math.abs(gain));
+  return shardsTextsOf(request.input.texts)[gain > 0 ? 'got' : 'gave'](Math.abs(gain));
 }
 
 /** Returns what a server does for the application: its hit ratio, or that it refuses writes. Else null. */
 function jobStates(name: string, { input }: ShardsSceneRequest): readonly string[] | null {
   const app = appOf(input);
-  const { shards } = input.texts;
+  const shards = shardsTextsOf(input.texts);
   if (replicaWrittenTo(input) === name) return [shards.refusesWrites];
   const lookups = app?.job === 'cache' && !input.hidesConditions ? app.lookups[name] : undefined;
   return lookups?.reads ? [shards.hits(lookups.hits / lookups.reads)] : null;
@@ -93,7 +94,10 @@ function newMasterTitles({ shape, titles }: NodeWithTexts, request: ShardsSceneR
   const node = request.input.nodes.filter(isServer).find(({ name }) => name === shape.name);
   const isNew = keyMovesShown(request).some(({ to, isToNewMaster }) => isToNewMaster && to === shape.name);
   if (!node || !isNew || shape.slots === '' || isLongName(node.name) || titles.includes(node.name)) return [];
-  return [request.input.texts.role({ ...node, zone: null }, 'promoted'), request.input.texts.shards.new];
+  return [
+    request.input.texts.role({ ...node, zone: null }, 'promoted'),
+    shardsTextsOf(request.input.texts).new,
+  ];
 }
 
 /** Adds the server's host to its role, if hosts tell servers apart but have no room for their own rows. */

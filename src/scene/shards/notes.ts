@@ -1,5 +1,6 @@
 // Computes the texts of the Shards view that belong to no node: the names of zones and hosts, and the
 // caption. Pure.
+import { shardsTextsOf } from '../../i18n/lazy/shards';
 import type { Point } from '../diagram/geometry';
 import { addButtonOn, hasAddButton } from '../diagram/layout';
 import type { TextShape } from '../diagram/shapes';
@@ -44,7 +45,7 @@ export function shardsZoneShapes({
     const lines = isBeside
       ? [
           ...wrapText(title, room, (text) => measure(text, 'strong', em)),
-          ...(isLost ? [texts.shards.down] : []),
+          ...(isLost ? [shardsTextsOf(texts).down] : []),
         ].slice(-3)
       : [truncateToWidth(isLost ? texts.flow.lostPlace(title) : title, box.right - x, 'strong', em, measure)];
     const top = isBeside ? (box.top + box.bottom - (lines.length - 1) * type.line) / 2 : box.top + em * 0.75;
@@ -74,7 +75,7 @@ export function shardsCaption(
 ): TextShape[] {
   const { input, layout, type, measure } = request;
   const { hidden, grid, width, height } = layout;
-  const { shards } = input.texts;
+  const shards = shardsTextsOf(input.texts);
   const { keysEvicted = 0, missRatio = 0, servers = [] } = input.data?.placement ?? {};
   const moved = servers
     .filter(({ name }) => layout.modulo > 0 && layout.positions.get(name)?.front)

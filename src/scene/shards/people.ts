@@ -1,6 +1,7 @@
 // Computes the application's users in the Shards view: a block of people with a caption. Each person stands for an
 // equal share of the requests that have just ended or still wait. Pure.
 import type { ApplicationView } from '../../engine/survey/view';
+import { shardsTextsOf } from '../../i18n/lazy/shards';
 import type { TextShape, Tone } from '../diagram/shapes';
 import type { StageTexts } from '../diagram/input';
 import { quietText } from './notes';
@@ -34,8 +35,9 @@ function statesOf({ recent, waiting }: ApplicationView, count: number): PersonSh
 
 function captionOf(
   { job, recent: { failed, succeeded }, waiting }: ApplicationView,
-  { shards: { users, percent } }: StageTexts,
+  texts: StageTexts,
 ): { wordings: readonly string[]; tone: Tone } {
+  const { users, percent } = shardsTextsOf(texts);
   const ended = failed + succeeded;
   if (failed === 0 && waiting > 0) return { wordings: [users.waiting(job, waiting)], tone: 'suspected' };
   if (failed === 0) return { wordings: ended > 0 ? users.served[job] : [users.idle], tone: 'quiet' };

@@ -2,6 +2,7 @@
 // hashed, its slot and the slot's owner. Pure.
 import { isTrafficName } from '../../engine/names';
 import { hashedRange, keySlot } from '../../engine/server/keyspace/slot';
+import { shardsTextsOf } from '../../i18n/lazy/shards';
 import { quotable } from '../../runs/rediscli/printable';
 import type { Box } from '../diagram/geometry';
 import { isRequestMuted } from '../diagram/requestRays';
@@ -88,9 +89,7 @@ function groupBySlot(
       const owner = segmentAt(ring, slot)?.owner ?? null;
       const hashed = names[0]?.[1];
       const wordings =
-        hashed === undefined
-          ? [texts.slot(slot)]
-          : texts.shards.pin(hashed, slot, owner && displayName(owner));
+        hashed === undefined ? [texts.slot(slot)] : texts.pin(hashed, slot, owner && displayName(owner));
       return {
         slot,
         names: names.slice(0, MAX_NAMES_PER_SLOT),
@@ -235,7 +234,7 @@ export function pinShapes(
   if (groups.length === 0) {
     const title = quietText(
       'bar',
-      input.texts.shards.bar,
+      shardsTextsOf(input.texts).bar,
       { x: bar.left + 2, y: bar.top - type.facts * 0.85 },
       type,
     );

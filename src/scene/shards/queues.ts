@@ -1,5 +1,6 @@
 // Computes a server's queue of waiting requests: a pile of dots on top of its card, with the counts of
 // waiting and failing requests. A queue that has drained since the last action leaves an outline. Pure.
+import { shardsTextsOf } from '../../i18n/lazy/shards';
 import type { Box } from '../diagram/geometry';
 import { loadOf } from '../diagram/metrics';
 import type { TextShape } from '../diagram/shapes';
@@ -61,7 +62,7 @@ function drainedQueue(
   const pile = pileOf(waiting);
   const box = { ...pile, left: pile.left - em / 2, right: pile.right + em / 2 };
   const place = { x: box.right + em * 0.4, y: box.bottom - em * 0.8 };
-  const text = input.texts.shards
+  const text = shardsTextsOf(input.texts)
     .wereWaiting(waiting)
     .find((each) => place.x + measure(each, 'plain', em) <= room.right);
   if (!text) return { texts: [] };
@@ -109,7 +110,7 @@ export function queueShapes(
   if (!isOverloaded(node) || height < 1.1 * em || !(isWide || textHeightAbove)) return { queue, texts: [] };
   const left = isWide ? room.right - box.right - em * 0.4 : width;
   const lineTexts = [
-    input.texts.shards.waiting(waiting),
+    shardsTextsOf(input.texts).waiting(waiting),
     ...(isWide && failed >= 1 && height >= 2.4 * em ? [input.texts.failing(Math.round(failed))] : []),
   ].flatMap((wordings) => wordings.find((text) => measure(text, 'strong', em) <= left) ?? []);
   const texts = lineTexts.map((text, at): TextShape => {

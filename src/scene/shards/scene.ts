@@ -1,5 +1,6 @@
 // Builds the scene of the Shards view: all shapes of one instant, as plain data. Pure.
 import { keySlot } from '../../engine/server/keyspace/slot';
+import { shardsTextsOf } from '../../i18n/lazy/shards';
 import { pillBox, textBox } from '../diagram/textBounds';
 import { touchesCircle } from '../diagram/geometry';
 import { linkShapes, selectedLinkPoints } from '../diagram/links';
@@ -40,8 +41,8 @@ function withSpokenContents(
   const lost = keys.flatMap(({ isLost, text }) => (isLost ? text : []));
   const contents = [
     ...readings.flatMap(({ server, spoken }) => (server === node.name && !playing ? spoken : [])),
-    ...(names.length > 0 ? [texts.shards.holds(names)] : []),
-    ...(lost.length > 0 ? [texts.shards.lost(lost)] : []),
+    ...(names.length > 0 ? [shardsTextsOf(texts).holds(names)] : []),
+    ...(lost.length > 0 ? [shardsTextsOf(texts).lost(lost)] : []),
   ];
   const spoken = [
     ...(count === null || node.described?.includes(texts.data.keys(count)) ? [] : [texts.data.keys(count)]),

@@ -2,6 +2,7 @@
 // keys, or for bytes if a server has a memory limit. The scale depends only on the layout and on the most that a
 // server has had, so it stays while servers fail or keys move. Pure.
 import type { PlacementView, ServerKeys } from '../../engine/survey/view';
+import { shardsTextsOf } from '../../i18n/lazy/shards';
 import type { Box } from '../diagram/geometry';
 import { isServer } from '../../story/state/servers';
 import { cardOf } from './cards';
@@ -81,11 +82,11 @@ export function squareScale(request: ShardsSceneRequest): SquareScale | null {
     if (!placement.memoryRange) return null;
     const pitch = layout.squareRoom.pitch * type.facts;
     const unit = bytesPerSquare(area, pitch, placement.memoryRange);
-    return { unit, pitch, wordings: input.texts.shards.byteScale(unit) };
+    return { unit, pitch, wordings: shardsTextsOf(input.texts).byteScale(unit) };
   }
   const scale = keyScaleFor(area, placement, request);
   const first = keyScaleFor(area, { ...placement, peakKeys: 0 }, request);
-  return { ...scale, wordings: input.texts.shards.scale(scale.unit, first.unit) };
+  return { ...scale, wordings: shardsTextsOf(input.texts).scale(scale.unit, first.unit) };
 }
 
 /**

@@ -22,7 +22,7 @@ function itemWidths({ name, count, keys }: ServerKeys, request: ViewLayoutReques
   const lost = followed?.lost?.filter(({ master }) => master === name) ?? [];
   const chips = [
     ...named.map(({ key }) => key),
-    ...lost.map(({ key }) => texts.shards.older(key)),
+    ...lost.map(({ key }) => texts.olderKey(key)),
     ...(value?.wordings.slice(0, 1) ?? []),
   ];
   const widths = chips.map((text) => keyChipWidth(text, request) + widthsInEm.gap * em);

@@ -1,6 +1,7 @@
 // Computes the traces that moves leave in the Shards view until the next action: which keys have moved, and the
 // outline in a moved replica's old place, with an arrow to its new one. Pure.
 import type { KeyMove, ReplicaMove } from '../../engine/survey/view';
+import { shardsTextsOf } from '../../i18n/lazy/shards';
 import { shardOf } from '../../story/state/servers';
 import { displayName } from '../diagram/abbreviations';
 import { centreOf } from '../diagram/geometry';
@@ -70,7 +71,7 @@ export function replicaTraces(
     const old = card && vacatedCard(move, card, request);
     if (!card || !old) return [];
     const { box, way } = outlineAndWay(old, card, layout);
-    const text = input.texts.shards
+    const text = shardsTextsOf(input.texts)
       .wasHere(displayName(move.name))
       .find((each) => measure(each, 'plain', type.facts) < box.right - box.left - 4);
     return {

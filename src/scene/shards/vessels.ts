@@ -1,5 +1,6 @@
 // Computes the vessel around the squares of a server with a memory limit: its rim, its old limit and its
 // title. Pure.
+import { shardsTextsOf } from '../../i18n/lazy/shards';
 import { isServer } from '../../story/state/servers';
 import type { TextShape } from '../diagram/shapes';
 import { cardOf } from './cards';
@@ -25,7 +26,7 @@ export function vesselShapes(
   const card = cardOf(server, layout)?.box;
   if (!layout.hasVessels || !node || !card || !memory?.limit) return null;
   const { used, limit, firstLimit } = memory;
-  const { shards } = input.texts;
+  const shards = shardsTextsOf(input.texts);
   const em = type.facts;
   const gap = WALL_GAP_EM * em;
   // The tolerance absorbs rounding errors in a whole number of rows.

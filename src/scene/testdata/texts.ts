@@ -3,16 +3,20 @@ import { clients } from '../../i18n/en/clients';
 import { data } from '../../i18n/en/data';
 import { flow } from '../../i18n/en/flow';
 import { roleNouns } from '../../i18n/en/roleNoun';
-import { shards } from '../../i18n/en/shards';
+import { stage } from '../../i18n/en/stage';
 import type { StageTexts } from '../diagram/input';
 
+const { pin, olderKey } = stage(roleNouns.master);
+
 export const plainTexts: StageTexts = {
+  language: 'en',
   stage: 'The cluster',
   data: data(),
   flow: flow(roleNouns.master),
   ofOrders: { data: data('order'), flow: flow(roleNouns.master, 'order') },
   clients,
-  shards,
+  pin,
+  olderKey,
   serverName: (node) => `${node.name}, ${node.role}, ${node.state}, ${node.address}`,
   role: ({ master }, standing) => (standing === 'replica' ? `replica of ${master ?? '?'}` : standing),
   state({ slots, election }, { kind, doubt }) {

@@ -34,19 +34,12 @@ export interface CompareTexts {
   readonly setting: string;
   readonly settingHelp: string;
   readonly variants: Readonly<Record<Variant, string>>;
-  /** The question on the button that replays the run with a mitigation. */
-  readonly wouldHelp: Readonly<Record<MitigationKind, string>>;
-  /** Stands in that button's place after a loss that no setting prevents. */
-  readonly noSettingHelps: string;
-  /** Follows `noSettingHelps`, unless the user's own WAIT has told that. */
-  readonly waitWouldTell: string;
   /** Names a parameter that one world leaves at its default, and the other sets. */
   readonly byDefault: (name: string) => string;
   readonly others: string;
   readonly world: string;
   readonly start: string;
   readonly running: string;
-  readonly stop: string;
   /** The accessible name of the table that compares the metrics of both worlds. */
   readonly metrics: string;
   /** The name of that table's first column: "Metric". */
@@ -60,4 +53,15 @@ export interface CompareTexts {
   readonly equal: string;
   readonly sameFailover: string;
   readonly why: (difference: Difference) => string;
+}
+
+/** The texts of the story's buttons that begin and end a comparison. */
+export interface CompareButtonTexts {
+  /** The question on the button that replays the run with a mitigation. */
+  readonly wouldHelp: Readonly<Record<MitigationKind, string>>;
+  /** Stands in that button's place after a loss that no setting prevents. */
+  readonly noSettingHelps: string;
+  /** Follows `noSettingHelps`, unless the user's own WAIT has told that. */
+  readonly waitWouldTell: string;
+  readonly stop: string;
 }

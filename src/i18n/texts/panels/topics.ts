@@ -72,6 +72,10 @@ export interface TopicTexts {
   readonly counts: Readonly<Record<'lessons' | 'puzzles' | 'variants', (count: number) => string>>;
   readonly puzzle: string;
   readonly article: string;
+}
+
+/** The texts of the legend. */
+export interface LegendTexts {
   readonly sketches: Readonly<Record<SketchedSign, string>>;
   readonly signs: Readonly<Record<Sign, string>>;
 }

@@ -30,6 +30,31 @@ export interface MenuTexts {
   readonly titles: Readonly<
     Record<'key' | 'disk' | 'zone' | 'slots' | 'cut' | 'world' | 'add', (name: string) => string>
   >;
+  /** The entry that leads from a phone's "+" to the world's menu. */
+  readonly toWorld: string;
+  readonly cancel: string;
+  readonly guide: string;
+  readonly settings: {
+    readonly names: Readonly<Record<SettingName, string>>;
+    /** What a value of replica-priority means. */
+    readonly priority: Readonly<Record<string, string>>;
+    /** The values of client-retry and client-discovery. */
+    readonly client: Readonly<Record<string, string>>;
+    readonly coverage: Readonly<Record<'yes' | 'no', string>>;
+    readonly disk: Readonly<Record<'nothing' | 'snapshots' | 'often' | 'log', string>>;
+    readonly fsync: Readonly<Record<string, string>>;
+    readonly noLimit: string;
+    readonly evicts: (limit: string) => string;
+    readonly refuses: (limit: string) => string;
+    readonly realSpeed: string;
+    /** The reminder outside the Settings tab that a choice has not been applied, and its button. */
+    reminder(setting: string): string;
+    readonly showPending: string;
+  };
+}
+
+/** The texts of the menu of a target on the stage. */
+export interface TargetMenuTexts {
   readonly dragHint: string;
   readonly cannotJoin: string;
   /** The line in the clients' menu that says what the application does. */
@@ -46,46 +71,29 @@ export interface MenuTexts {
   };
   /** Why a key's or a range's menu has no entry that moves slots. */
   readonly cannotMove: Readonly<Record<'busy' | 'unhealthy', string>>;
-  /** The entry that leads from a phone's "+" to the world's menu. */
-  readonly toWorld: string;
   readonly typeAs: string;
-  readonly cancel: string;
-  readonly guide: string;
-  readonly settings: {
-    readonly names: Readonly<Record<SettingName, string>>;
-    /** The label of the choice between all servers and one. */
-    readonly target: string;
-    readonly allServers: string;
-    /** Says why the settings of the chosen server cannot be changed. */
-    unreachable(server: string): string;
-    /** What a value of replica-priority means. */
-    readonly priority: Readonly<Record<string, string>>;
-    notApplied(present: string): string;
-    readonly fromNow: string;
-    readonly sideBySide: string;
-    /** The values of client-retry and client-discovery. */
-    readonly client: Readonly<Record<string, string>>;
-    readonly coverage: Readonly<Record<'yes' | 'no', string>>;
-    readonly disk: Readonly<Record<'nothing' | 'snapshots' | 'often' | 'log', string>>;
-    readonly fsync: Readonly<Record<string, string>>;
-    readonly noLimit: string;
-    readonly evicts: (limit: string) => string;
-    readonly refuses: (limit: string) => string;
-    readonly realSpeed: string;
-    readonly lagHint: string;
-    readonly memoryHint: string;
-    /** Names the servers whose value of a setting differs from the one that is shown. */
-    differing(servers: readonly string[]): string;
-    readonly applyToAll: string;
-    /** Warns that the servers keep the shown value only until they restart. */
-    unsaved(servers: readonly string[]): string;
-    /** Warns that the servers would load an old file, although the setting keeps nothing on disk. */
-    withOldFile(servers: readonly string[]): string;
-    readonly deleteFiles: string;
-    /** Warns that keeping nothing on disk also deletes the files that exist. */
-    readonly deletesFiles: string;
-    /** The reminder outside the Settings tab that a choice has not been applied, and its button. */
-    reminder(setting: string): string;
-    readonly showPending: string;
-  };
+}
+
+/** The texts of the Settings tab. */
+export interface SettingsTabTexts {
+  /** The label of the choice between all servers and one. */
+  readonly target: string;
+  readonly allServers: string;
+  /** Says why the settings of the chosen server cannot be changed. */
+  unreachable(server: string): string;
+  notApplied(present: string): string;
+  readonly fromNow: string;
+  readonly sideBySide: string;
+  readonly lagHint: string;
+  readonly memoryHint: string;
+  /** Names the servers whose value of a setting differs from the one that is shown. */
+  differing(servers: readonly string[]): string;
+  readonly applyToAll: string;
+  /** Warns that the servers keep the shown value only until they restart. */
+  unsaved(servers: readonly string[]): string;
+  /** Warns that the servers would load an old file, although the setting keeps nothing on disk. */
+  withOldFile(servers: readonly string[]): string;
+  readonly deleteFiles: string;
+  /** Warns that keeping nothing on disk also deletes the files that exist. */
+  readonly deletesFiles: string;
 }

@@ -23,11 +23,6 @@ export interface ShardsTexts {
   /** The label on the whole bar while many scattered slots have no owner. */
   readonly unassigned: string;
   readonly slow: string;
-  /**
-   * The label beside the pin of a key. `hashed` is the piece of its name that is hashed. The first two
-   * wordings name the hash function.
-   */
-  pin(hashed: string, slot: number, owner: string | null): readonly string[];
   /** The title above the slot bar while it has no pin. */
   readonly bar: string;
   /** The label of the server that is importing a slot: "takes slot 7". */
@@ -60,8 +55,6 @@ export interface ShardsTexts {
   /** The keys that have moved from a server, or to it. */
   readonly gave: (keys: number) => readonly string[];
   readonly got: (keys: number) => readonly string[];
-  /** Names a key that is back at an older value. */
-  older(key: string): string;
   /** Says in the caption how many keys a square means, and how many it meant at first if that differs. */
   scale(keysEach: number, firstKeysEach: number): readonly string[];
   /** Says in the caption how much memory a square means. */

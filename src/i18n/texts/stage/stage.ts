@@ -12,10 +12,10 @@ import type {
   ServerView,
   VoteShortage,
 } from '../../../engine/survey/view';
+import type { Language } from '../../../runs/share/languages';
 import type { DataTexts } from './data';
 import type { ClientTexts } from './clients';
 import type { FlowTexts } from './flow';
-import type { ShardsTexts } from './shards';
 
 /**
  * The role in a server's first line. `former` was replaced; `dead` is a master whose slots are not served. Without a cluster,
@@ -174,6 +174,8 @@ export interface SentinelTexts {
 
 /** All texts on the stage. The functions are pure, and the object stays the same while the language does. */
 export interface StageTexts {
+  /** The language in which a view picks the texts that load with it. */
+  readonly language: Language;
   /** The accessible name of the whole picture. */
   readonly stage: string;
   /** The accessible name of a server: its role and state, without numbers that change. */
@@ -190,7 +192,13 @@ export interface StageTexts {
   /** The same texts for a picture in which all writes are orders. */
   readonly ofOrders: { readonly flow: FlowTexts; readonly data: DataTexts };
   readonly clients: ClientTexts;
-  readonly shards: ShardsTexts;
+  /**
+   * The label beside the pin of a key. `hashed` is the piece of its name that is hashed. The first two
+   * wordings name the hash function.
+   */
+  readonly pin: (hashed: string, slot: number, owner: string | null) => readonly string[];
+  /** Names a key that is back at an older value. */
+  readonly olderKey: (key: string) => string;
   /** The texts for sentinels. Absent in deployments without them. */
   readonly sentinel?: SentinelTexts;
   /** The accessible name of a segment of the slot ring. */

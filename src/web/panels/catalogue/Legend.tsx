@@ -1,6 +1,7 @@
 // The Legend dialog, which explains the signs of the current view. A sample is cropped from one of the
 // catalogue's thumbnails, or else sketched.
 import type { Sign, SketchedSign } from '../../../i18n/texts/panels/topics';
+import { legendTextsOf } from '../../../i18n/lazy/legend';
 import { useLive, useStore } from '../../store';
 import { shownView } from '../../store/stage/views';
 import { ModalDialog } from '../../ui/ModalDialog';
@@ -28,7 +29,7 @@ const signsByView: Readonly<Record<ReturnType<typeof shownView>, readonly Sign[]
 };
 
 function SketchedSigns() {
-  const { topics } = useWords();
+  const { sketches: captions } = legendTextsOf(useWords());
   const view = useStore(shownView);
   const deployment = useStore(({ run }) => run?.config.deployment ?? '');
   const job = useLive(({ clients }) => clients.find(({ app }) => app)?.app?.job ?? '');
@@ -42,14 +43,15 @@ function SketchedSigns() {
             <path key={stroke.d} {...stroke} />
           ))}
         </svg>
-        {topics.sketches[sign]}
+        {captions[sign]}
       </li>
     );
   });
 }
 
 export function LegendDialog() {
-  const { labels, topics } = useWords();
+  const words = useWords();
+  const { labels } = words;
   const view = useStore(shownView);
   const pictureOf = useThumbnailUrl();
   const deployment = useStore(({ run }) => run?.config.deployment);
@@ -68,7 +70,7 @@ export function LegendDialog() {
                   <image href={pictureOf(picture)} {...size} />
                 </svg>
               </svg>
-              {topics.signs[sign]}
+              {legendTextsOf(words).signs[sign]}
             </li>
           );
         })}

@@ -6,6 +6,7 @@ import { configAtStart, versionedIn } from '../../../engine/config';
 import { versionName, versions } from '../../../engine/versions';
 import type { Version } from '../../../engine/versions';
 import type { CompareTexts } from '../../../i18n';
+import { compareTextsOf } from '../../../i18n/lazy/compare';
 import { onVersion, otherWorld, pairs, versionsOfPreset } from '../../../runs/share/compared';
 import type { PairName } from '../../../runs/share/compared';
 import { presetNamed, presetNames, runsOn, versioned, withKeyNames } from '../../../runs/share/presets';
@@ -179,7 +180,7 @@ function ComparisonChoices({ texts, run }: Props) {
 const scrollPanelToTop = (tool: HTMLElement | null): void => tool?.closest('.panel')?.scrollTo(0, 0);
 
 export function CompareTool() {
-  const texts = useWords().compare;
+  const texts = compareTextsOf(useWords());
   const run = useStore((state) => state.run);
   const comparing = useStore((state) => state.comparing);
   if (!run) return null;

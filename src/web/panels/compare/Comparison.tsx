@@ -13,6 +13,7 @@ import { MitigationResult } from './MitigationResult';
 import { WorldLetter, useComparedWorldName } from './worldNames';
 import { WhyDifferent } from './WhyDifferent';
 import { terminalTextsOf } from '../../../i18n/lazy/terminal';
+import { compareTextsOf } from '../../../i18n/lazy/compare';
 import { TableHead } from '../../ui/TableHead';
 
 const bothStores = [front, beside] as const;
@@ -46,7 +47,8 @@ export function ComparedScene() {
 /** A short table of the main metrics of both worlds. It replaces the counters of a single world. */
 export function ComparisonSummary() {
   const labels = useMetricLabels();
-  const texts = useWords().compare;
+  const words = useWords();
+  const texts = compareTextsOf(words);
   const shown = useCostMetrics();
   const isStopInGuide = useReplayedMitigation() !== null;
   return (
@@ -76,7 +78,7 @@ export function ComparisonSummary() {
       <WhyDifferent />
       {!isStopInGuide && (
         <button type="button" className="link" onClick={controls.stopComparing}>
-          {texts.stop}
+          {words.compare.stop}
         </button>
       )}
     </div>
@@ -84,7 +86,7 @@ export function ComparisonSummary() {
 }
 
 function WorldCounters({ stores }: { readonly stores: RunStores }) {
-  const { compare: texts } = useWords();
+  const texts = compareTextsOf(useWords());
   const counters = useHasCounted() ? <Counters max={2} /> : texts.nothingCounted;
   return (
     <div className="world-counters">
@@ -112,7 +114,7 @@ export function ComparedCounters() {
  */
 export function ComparedRunSwitch({ isTerminal = false }: { readonly isTerminal?: boolean }) {
   const stores = useChosenRun();
-  const { compare: texts } = useWords();
+  const texts = compareTextsOf(useWords());
   const terminal = terminalTextsOf(useWords());
   const names = [useComparedWorldName(front), useComparedWorldName(beside)];
   return (

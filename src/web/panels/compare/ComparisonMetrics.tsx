@@ -2,6 +2,7 @@
 // two branches diverge.
 import { useCallback } from 'react';
 import type { CompareTexts } from '../../../i18n';
+import { compareTextsOf } from '../../../i18n/lazy/compare';
 import { appViewOf } from '../../../story/state/app';
 import { doOutagesDiffer, toWholeMs } from '../../../story/state/facts';
 import { beside, controls, front, useLiveOf, useStateOf } from '../../store';
@@ -48,7 +49,8 @@ export function ComparedMetricCell({ of, stores }: { readonly of: MetricName; re
   const read = useCallback(
     (live: LiveValues) => {
       const { totals } = live;
-      if (of === 'unserved' || of === 'unreadable') return words.compare.seconds(toWholeMs(totals[of]));
+      if (of === 'unserved' || of === 'unreadable')
+        return compareTextsOf(words).seconds(toWholeMs(totals[of]));
       if (of === 'pagesFailed' || of === 'ordersFailed' || of === 'ordersLost' || of === 'ordersDoubled')
         return words.number(appMetricValue(live, of));
       return metricText(words, { ...totals, errors: totals.errors + terminalErrors }, of);
@@ -106,7 +108,7 @@ function FailoverTimeCell({ stores, from }: { readonly stores: RunStores; readon
   const time = useStateOf(stores, ({ notes }) => comparedFailoverTime(notes, from));
   if (!useAreInStep()) return pendingCell;
   if (time === 'unknown') return <td className="figure">–</td>;
-  return <td className="figure">{time === null ? texts.noFailover : words.compare.seconds(time)}</td>;
+  return <td className="figure">{time === null ? texts.noFailover : compareTextsOf(words).seconds(time)}</td>;
 }
 
 /** A button that describes the first difference between two branches, and jumps to it. */
@@ -123,7 +125,7 @@ function FirstDifference() {
 
 export function ComparisonMetrics({ texts }: { readonly texts: CompareTexts }) {
   const labels = useMetricLabels();
-  const time = useWords().time;
+  const { time, compare } = useWords();
   const pair = useBranchPair();
   const divergesAt = pair?.parting ?? 0;
   const metrics = [...useCostMetrics(), ...otherMetrics];
@@ -169,7 +171,7 @@ export function ComparisonMetrics({ texts }: { readonly texts: CompareTexts }) {
       </table>
       <FirstDifference />
       <button type="button" className="primary" onClick={controls.stopComparing}>
-        {texts.stop}
+        {compare.stop}
       </button>
     </>
   );

@@ -1,6 +1,7 @@
 // One sentence that explains which rule made two Redis versions end differently, or why two worlds do not
 // differ.
 import { useMemo } from 'react';
+import { compareTextsOf } from '../../../i18n/lazy/compare';
 import { explainVersionDifference, isSameFailover } from '../../../story/compare/versionDifference';
 import { beside, front, useLiveOf, useStateOf } from '../../store';
 import type { LiveValues, RunInfo, RunStores } from '../../store';
@@ -43,7 +44,7 @@ function useInputsKey(stores: RunStores): string | null {
 }
 
 export function WhyDifferent() {
-  const texts = useWords().compare;
+  const texts = compareTextsOf(useWords());
   const areEqual = useHaveSameInputs();
   const first = useStateOf(front, ({ run }) => run);
   const second = useStateOf(beside, ({ run }) => run);

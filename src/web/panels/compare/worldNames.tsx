@@ -3,6 +3,7 @@
 import type { Config } from '../../../engine/config';
 import { configAtStart } from '../../../engine/config';
 import { versionName } from '../../../engine/versions';
+import { compareTextsOf } from '../../../i18n/lazy/compare';
 import { upgradeOf, versionOfWorld } from '../../../runs/share/compared';
 import { variantBetween } from '../../../runs/share/variants';
 import { parameterValue } from '../../../offers/actions/parameterChanges';
@@ -107,14 +108,14 @@ function useNameBySettings(stores: RunStores): string | null {
     const value = flatSettings(config)[name] ?? parameterValue(name, config, []);
     if (/^(?:client-timeout|cache-ttl|database-timeout)$/.test(name))
       return `${name} ${settingText('clientTimeout', { [name]: String(value) }, words)}`;
-    return value === undefined ? words.compare.byDefault(name) : `${name} ${printValue(value)}`;
+    return value === undefined ? compareTextsOf(words).byDefault(name) : `${name} ${printValue(value)}`;
   };
   return changedSettings(runA.config, runB.config).map(describe).join(', ') || null;
 }
 
 function useNameWithoutVersion(stores: RunStores): string {
   const words = useWords();
-  const texts = words.compare;
+  const texts = compareTextsOf(words);
   const runA = useStateOf(front, (state) => state.run);
   const runB = useStateOf(beside, (state) => state.run);
   const branch = useBranchName(stores === front ? 'own' : 'other');

@@ -1,11 +1,12 @@
 // The whole value of a key, at the top of its menu: a string, or one row for each element.
 import { keySlot } from '../../../engine/server/keyspace/slot';
+import { targetMenuTextsOf } from '../../../i18n/lazy/targetMenu';
 import { printable } from '../../../runs/rediscli/printable';
 import { useQuery } from '../../ui/useQuery';
 import { useWords } from '../../ui/words';
 
 export function KeyValue({ name, hasSlots }: { readonly name: string; readonly hasSlots: boolean }) {
-  const texts = useWords().menus.value;
+  const texts = targetMenuTextsOf(useWords()).value;
   const answer = useQuery({ kind: 'value', key: name });
   if (!answer) return <div className="key-value" aria-busy="true" />;
   const { found } = answer;

@@ -1,6 +1,7 @@
 // The lines below a setting that name the servers for which it is not the whole truth, and the buttons that
 // apply it to all servers and delete old files.
 import type { ServerSettings } from '../../../engine';
+import { settingsTabTextsOf } from '../../../i18n/lazy/settingsTab';
 import { eraseFiles, withSettingWarnings } from '../../../offers/menus/settings';
 import type { OfferContext } from '../../../offers/actions/offer';
 import { controls } from '../../store';
@@ -21,8 +22,9 @@ interface SettingCaveatLinesProps {
 
 export function SettingCaveatLines(props: SettingCaveatLinesProps) {
   const { id, target, shown, servers, context, onApplyToAll } = props;
-  const { menus, offers } = useWords();
-  const texts = menus.settings;
+  const words = useWords();
+  const { offers } = words;
+  const texts = settingsTabTextsOf(words);
   const dead = context.servers.filter(({ process }) => process === 'dead').map(({ name }) => name);
   const isRunning = (name: string): boolean =>
     context.nodes.some((node) => node.name === name && node.process !== 'dead');

@@ -6,6 +6,7 @@ import { ALL_SERVERS } from '../../../engine/names';
 import type { ServerSettings } from '../../../engine';
 import type { Action } from '../../../engine/record';
 import type { SettingName, SettingValues } from '../../../i18n/texts/stage/menus';
+import { settingsTabTextsOf } from '../../../i18n/lazy/settingsTab';
 import {
   clientSettingsIn,
   clientSettingValues,
@@ -141,7 +142,7 @@ const hasShortValues = ({ config }: OfferContext): boolean =>
 
 function SettingRow({ name, target, isDisabled, settings, context }: SettingRowProps) {
   const words = useWords();
-  const texts = words.menus.settings;
+  const texts = settingsTabTextsOf(words);
   const id = useId();
   const chosen = usePendingSettings().find((each) => each.target === target && each.name === name)?.values;
   const choose = (values: SettingValues | null): void => setPendingSetting(target, name, values);
@@ -165,7 +166,7 @@ function SettingRow({ name, target, isDisabled, settings, context }: SettingRowP
   }
   return (
     <li className="setting" data-setting={name}>
-      <span id={`${id}-name`}>{texts.names[name]}</span>
+      <span id={`${id}-name`}>{words.menus.settings.names[name]}</span>
       {name !== 'speed' && <code>{parameters.join(', ')}</code>}
       <SettingOptions {...{ id, options, isDisabled }} shown={textOf(pending ?? current)} onChoose={choose} />
       {name === 'minReplicas' && (pending ?? current)['min-replicas-to-write'] !== '0' && (
@@ -205,7 +206,7 @@ function bringIntoView(element: HTMLElement | null): void {
 }
 
 export function SettingsTab() {
-  const texts = useWords().menus.settings;
+  const texts = settingsTabTextsOf(useWords());
   const id = useId();
   const context = useOfferContext();
   const chosen = useSettingsTarget();

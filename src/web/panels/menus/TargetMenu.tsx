@@ -9,6 +9,7 @@ import {
   shownName,
 } from '../../../engine/names';
 import type { Catalogue } from '../../../i18n';
+import { targetMenuTextsOf } from '../../../i18n/lazy/targetMenu';
 import { keyText } from '../../../story/commands/text';
 import { menuOffers, setsTraffic } from '../../../offers/menus/entries';
 import type { MenuContext } from '../../../offers/menus/entries';
@@ -133,10 +134,14 @@ interface KeyItemsProps {
 
 /** The entry that reads a key. It asks the server whose copy was pressed, unless clients would ask that anyway. */
 function ReadItem({ name, holder, context }: KeyItemsProps) {
-  const { menus, key } = useWords();
+  const words = useWords();
+  const { key } = words;
   const type = useQuery({ kind: 'value', key: name })?.found?.type;
   const server = context.servers.find((each) => each.name === holder && !hasSlots(each));
-  if (!server) return <StageMenuItem text={menus.key.read} onPress={() => void controls.readKey(name)} />;
+  if (!server)
+    return (
+      <StageMenuItem text={targetMenuTextsOf(words).key.read} onPress={() => void controls.readKey(name)} />
+    );
   const { node, isLocal, commands } = replicaReadOf(server.name, commandToReadKey(name, type), context);
   function read(): void {
     controls.followKey(name);
@@ -146,7 +151,7 @@ function ReadItem({ name, holder, context }: KeyItemsProps) {
 }
 
 function KeyItems({ name, holder, context }: KeyItemsProps) {
-  const texts = useWords().menus.key;
+  const texts = targetMenuTextsOf(useWords()).key;
   function send(...argv: string[]): void {
     controls.followKey(name);
     void controls.sendKeyFieldCommands([argv]);
@@ -184,13 +189,15 @@ function WorldItem() {
 
 /** The menu entries that lead to the terminal, Details or the world's menu. Present omits them. */
 function PanelItems({ target }: { readonly target: MenuTarget }) {
-  const { labels, menus } = useWords();
+  const words = useWords();
+  const { labels } = words;
+  const { typeAs } = targetMenuTextsOf(words);
   if (target.kind === 'client' && isTerminalName(target.name))
-    return <StageMenuItem text={menus.typeAs} onPress={() => showInTerminal({ session: target.name })} />;
+    return <StageMenuItem text={typeAs} onPress={() => showInTerminal({ session: target.name })} />;
   return (
     <>
       {target.kind === 'client' && isClientName(target.name) && (
-        <StageMenuItem text={menus.typeAs} onPress={() => showInTerminal({ client: target.name })} />
+        <StageMenuItem text={typeAs} onPress={() => showInTerminal({ client: target.name })} />
       )}
       {target.kind === 'add' && <WorldItem />}
       {['client', 'link', 'slots', 'disk'].includes(target.kind) && (
@@ -220,12 +227,16 @@ function hintOf({ kind }: MenuTarget, offers: readonly Offer[], context: MenuCon
     context.deployment === 'cluster' && offers.every((offer) => offer.kind !== wanted);
   if ((kind === 'key' || kind === 'slots') && lacks('moveSlots')) {
     const why = slotMoveRefusal([], context)?.why;
-    return why && words.menus.cannotMove[why === 'busy' || why === 'migrating' ? 'busy' : 'unhealthy'];
+    return (
+      why && targetMenuTextsOf(words).cannotMove[why === 'busy' || why === 'migrating' ? 'busy' : 'unhealthy']
+    );
   }
   if (kind !== 'add') return undefined;
   const refusal = growthStateOf(context)?.noCluster;
   if (refusal && refusal.why !== 'busy') return words.growth.refused(words.trouble.actionRefused(refusal));
-  return !context.config?.lab && lacks('newMaster') && lacks('scaleOut') ? words.menus.cannotJoin : undefined;
+  return !context.config?.lab && lacks('newMaster') && lacks('scaleOut')
+    ? targetMenuTextsOf(words).cannotJoin
+    : undefined;
 }
 
 function OpenTargetMenu(menu: OpenMenu) {
@@ -254,7 +265,7 @@ function OpenTargetMenu(menu: OpenMenu) {
       <p>
         <strong>{title}</strong>
       </p>
-      {job && job !== 'none' && <p className="menu-hint">{words.menus.jobs[job]}</p>}
+      {job && job !== 'none' && <p className="menu-hint">{targetMenuTextsOf(words).jobs[job]}</p>}
       {target.kind === 'client' && setsTraffic(target.name, context) && (
         <TrafficSlider leastCommandTime={3000} />
       )}
@@ -279,7 +290,7 @@ function OpenTargetMenu(menu: OpenMenu) {
         </Menu>
       )}
       {target.kind === 'world' && !more.isOpen && (
-        <p className="menu-hint for-mouse">{words.menus.dragHint}</p>
+        <p className="menu-hint for-mouse">{targetMenuTextsOf(words).dragHint}</p>
       )}
       {hint && <p className="menu-hint">{hint}</p>}
     </Popover>

@@ -30,7 +30,7 @@ function AppCounter({ of }: { readonly of: AppMetric }) {
   const read = useCallback(
     (live: LiveValues) => {
       const value = appMetricValue(live, of);
-      if (of === 'databaseLoad') return words.stage.shards.percent(value);
+      if (of === 'databaseLoad') return words.percent(value);
       return of === 'unserved' ? words.length(value) : words.number(value);
     },
     [of, words],

@@ -56,7 +56,7 @@ const writesMetric = ({ writesLost, writesAtRisk }: Totals) =>
   writesLost === 0 && writesAtRisk > 0 ? 'atRisk' : 'lost';
 
 export function metricText(words: Catalogue, totals: Totals, of: Metric): string {
-  if (of === 'missed') return words.stage.shards.percent(totals.missRatio);
+  if (of === 'missed') return words.percent(totals.missRatio);
   return of === 'unserved' || of === 'unreadable'
     ? words.length(toWholeMs(totals[of]))
     : words.number(totals[totalKeyByMetric[of]]);

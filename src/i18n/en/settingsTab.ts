@@ -1,0 +1,21 @@
+// The Settings tab, in English.
+import type { SettingsTabTexts } from '../texts/stage/menus';
+import { does, names } from './said';
+
+export const settingsTab: SettingsTabTexts = {
+  target: 'Settings of',
+  allServers: 'All servers',
+  unreachable: (server) => `${server} takes no commands now, so its settings cannot be changed.`,
+  notApplied: (present) => `It is still “${present}”. Apply the change:`,
+  fromNow: 'From now on',
+  sideBySide: 'Side by side',
+  lagHint: 'A replica counts until it has been silent for min-replicas-max-lag (10 s by default).',
+  memoryHint: 'To fill it, click the clients and let them write large values.',
+  differing: (servers) => `${does(servers, 'has', 'have', 'servers')} another value.`,
+  applyToAll: 'Apply to all servers',
+  unsaved: (servers) => `A restart of ${names(servers, 'servers')} undoes this: it is not in redis.conf.`,
+  withOldFile: (servers) =>
+    `${does(servers, 'has', 'have', 'servers')} an old file, which a restart loads. SAVE and a replica’s full copy still write one.`,
+  deleteFiles: 'Delete old files',
+  deletesFiles: 'Applying this also deletes the old data files.',
+};
