@@ -17,7 +17,7 @@ import { ErrorBoundary, lazyComponent } from '../ui/lazyComponent';
 import { RunStoresContext } from '../ui/runStores';
 import { PanelSplitter } from './PanelSplitter';
 import { KeptRunBanner } from '../panels/time/KeptRunBanner';
-import { PendingSettingNotice } from '../panels/menus/PendingSettingNotice';
+import { PendingSettingNotice } from './PendingSettingNotice';
 import { CurrentTool, PlaygroundTask } from './CurrentTool';
 import type { ToolPanelName } from './CurrentTool';
 import { Guide } from '../panels/story/Guide';

@@ -1,8 +1,8 @@
 // Reminds the user, outside the Settings tab, of a setting that was chosen but not applied.
-import { controls } from '../../store';
-import { chooseSettingsTarget, setPendingSetting, usePendingSettings } from '../../store/page/settingsTab';
-import { Notice } from '../../ui/Notice';
-import { useWords } from '../../ui/words';
+import { controls } from '../store';
+import { chooseSettingsTarget, setPendingSetting, usePendingSettings } from '../store/page/settingsTab';
+import { Notice } from '../ui/Notice';
+import { useWords } from '../ui/words';
 
 export function PendingSettingNotice() {
   const texts = useWords().menus.settings;
