@@ -128,6 +128,9 @@ const candidates = (filling: ProbeValues): readonly unknown[] => [
     fate: 'doubled',
     event: { fate: 'lost', count: filling.figure, latest: filling.figure },
   }),
+  // A job, and the share of its requests that fail.
+  'cache',
+  'half',
 ];
 
 function* combinations(values: readonly unknown[], length: number): Generator<readonly unknown[]> {
