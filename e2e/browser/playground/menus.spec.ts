@@ -88,7 +88,7 @@ test('the clients become an app with a cache, whose settings can be compared', a
   await entry(page, 'Use Redis as a cache for a database').click();
   await expect(page).toHaveURL(/view=shards/);
   await expect(page.locator('.hs-client').first()).toContainText('my app');
-  await page.locator('.hs-client-button').press('Enter');
+  await page.getByRole('button', { name: 'my app', exact: true }).press('Enter');
   await expect(page.locator('.target-menu')).toContainText(/^my app.*it asks the database/);
   await page.keyboard.press('Escape');
   await page.getByRole('tab', { name: 'Settings' }).click();
