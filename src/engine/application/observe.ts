@@ -146,6 +146,7 @@ export function viewIn(run: RunState): ApplicationView {
   return {
     job: 'cache',
     ...common,
+    pagesFailed: client.application.failed - client.application.orders.failed.length,
     database: databaseIn(client, past, run.now),
     lookups: lookupsIn(run, client, past),
   };

@@ -9,6 +9,7 @@ export const charts: ChartTexts = {
   uncounted: 'Commands of redis-cli are not counted.',
   requests: 'Requests a second',
   errors: 'Errors a second',
+  redisErrors: 'Redis errors a second',
   responseTime: 'Average response time',
   load: 'Highest load',
   behind: 'Replication lag',

@@ -9,6 +9,7 @@ export const charts: ChartTexts = {
   uncounted: 'redis-cli로 보낸 명령은 집계하지 않습니다.',
   requests: '초당 요청 수',
   errors: '초당 오류 수',
+  redisErrors: '초당 Redis 오류 수',
   responseTime: '평균 응답 시간',
   load: '가장 바쁜 서버의 부하',
   behind: '복제 지연',

@@ -82,7 +82,7 @@ export const findAppResult: FactFinder<'app'> = (facts) => {
   if (failedAt >= (historyOf(notes).actions.at(-1)?.at ?? 0))
     return { data: { type: 'recovered', job, failed, lasted: failedAt - failingFrom }, role: 'either' };
   const isUnharmed = situationOf(facts).reportsCost && failedAt < 0 && orderNewsOf(facts).length === 0;
-  return isUnharmed ? { data: { type: 'unharmed', job }, role: 'detail' } : null;
+  return isUnharmed && !facts.isDatabaseBusy ? { data: { type: 'unharmed', job }, role: 'detail' } : null;
 };
 
 /** Finds what the application does while the servers have nothing to report. */

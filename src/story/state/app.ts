@@ -15,6 +15,8 @@ export type AppMetrics = {
   readonly failedRequests?: number;
   /** Whether the database gets more queries than it can answer. */
   readonly isDatabaseBehind?: boolean;
+  /** Whether queries pile up at the database, so that pages may still fail. */
+  readonly isDatabaseBusy?: boolean;
   /** Whether Redis has answered reads lately, and none has found its key. */
   readonly isCacheEmpty?: boolean;
   readonly isAtOrderLimit?: boolean;
@@ -22,6 +24,7 @@ export type AppMetrics = {
 
 /** So many reads must have missed before the cache is called empty. */
 const MIN_MISSES = 10;
+const MAX_CALM_WAIT_US = 250_000;
 
 export const appViewOf = (clients: readonly ClientView[]): ApplicationView | undefined =>
   clients.find(({ app }) => app)?.app;
@@ -46,7 +49,13 @@ export function appMetricsOf(clients: readonly ClientView[]): AppMetrics {
     const lookups = Object.values(app.lookups);
     const isCacheEmpty =
       lookups.some(({ reads }) => reads >= MIN_MISSES) && lookups.every(({ hits }) => !hits);
-    return { ...common, isDatabaseBehind: app.database.load > 1, isCacheEmpty };
+    const { load, wait } = app.database;
+    return {
+      ...common,
+      isDatabaseBehind: load > 1,
+      isDatabaseBusy: load > 1 || wait > MAX_CALM_WAIT_US,
+      isCacheEmpty,
+    };
   }
   const { lost, doubled, placedAnyway, isAtLimit } = app.orders;
   return {

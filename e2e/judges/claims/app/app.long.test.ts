@@ -126,3 +126,24 @@ test('playback waits while the database’s queue drains, but not in a lasting o
 test.each([1, 2, 3, 4, 5, 6, 7, 8])('random run %i with a job', (seed) => {
   expect(checkClaims(runForClaims(seed, 'app'), [appJudge])).toEqual([]);
 });
+
+test('“No page failed” is not said while queries that will fail still wait', () => {
+  const world = 'cluster masters=3 replicas=1 app=cache rate=200 preload=1000 client-retry=no save="" seed=7';
+  const said: string[] = [];
+  const reader: ClaimJudge = {
+    ...appJudge,
+    statements: (screen) => (said.push(sentenceOf(screen.look, en, { mode: 'playground' }).line), []),
+  };
+  checkClaims(runOf(`${world}\nrun until=3s\nkill n1\nrun for=30s`), [reader]);
+  expect(said.join()).toMatch(/\d+ pages failed/);
+  expect(said.join()).not.toContain('No page failed');
+});
+
+test('failed orders are no failed pages after a change of job', () => {
+  const { clients, totals } = lastScreenOf(
+    [...failedOver, 'workload app=cache', 'run for=1s'],
+    [],
+  ).run.simulation.survey();
+  expect(totals.app?.failed).toBeGreaterThan(0);
+  expect(clients.find(({ app }) => app)?.app).toMatchObject({ pagesFailed: 0 });
+});

@@ -71,6 +71,8 @@ export type ApplicationView = UsersView &
   (
     | {
         readonly job: 'cache';
+        /** The pages that have failed in the run, without the orders of an earlier job. */
+        readonly pagesFailed: number;
         readonly database: DatabaseView;
         /** By server name: the GETs that it has answered in the last two seconds, and those that found a value. */
         readonly lookups: Readonly<Record<string, { readonly reads: number; readonly hits: number }>>;

@@ -8,6 +8,8 @@ export interface ChartTexts {
   readonly uncounted: string;
   readonly requests: string;
   readonly errors: string;
+  /** Replaces `errors` with a job, whose users need not notice them. */
+  readonly redisErrors: string;
   readonly responseTime: string;
   readonly load: string;
   readonly behind: string;

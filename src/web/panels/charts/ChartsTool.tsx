@@ -100,7 +100,9 @@ function Chart({ texts, kind, samples }: ChartProps) {
 }
 
 export function ChartsTool() {
-  const texts = useWords().charts;
+  const { charts } = useWords();
+  const hasJob = useLive(({ totals }) => totals.app !== undefined);
+  const texts = hasJob ? { ...charts, errors: charts.redisErrors } : charts;
   const samples = useSamples();
   const hasTerminal = useStore(({ strip }) => strip.actions.some(({ action }) => action.type === 'type'));
   const shown = chartKinds.filter((kind) => samples?.some((sample) => isWorthDrawing(sample, kind)));

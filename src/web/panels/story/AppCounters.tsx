@@ -22,7 +22,8 @@ export function appMetricValue({ totals, clients }: LiveValues, of: AppMetric): 
   if (of === 'unserved') return toWholeMs(totals.unserved);
   if (of === 'databaseLoad') return app?.job === 'cache' ? app.database.load : 0;
   if (of === 'ordersFailed') return app?.job === 'orders' ? app.orders.failed : 0;
-  return totals.app?.[of === 'pagesFailed' ? 'failed' : of] ?? 0;
+  if (of === 'pagesFailed') return app?.job === 'cache' ? app.pagesFailed : 0;
+  return totals.app?.[of] ?? 0;
 }
 
 function AppCounter({ of }: { readonly of: AppMetric }) {
