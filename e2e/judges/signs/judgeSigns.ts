@@ -6,6 +6,8 @@ import { watchersIn } from '../../../src/engine/checkers/sentinelReach';
 import { myMaster } from '../../../src/engine/cluster/cluster';
 import { FAILING, hasFlag, isVoter } from '../../../src/engine/cluster/table';
 import { isCut } from '../../../src/engine/kernel/paths';
+import { jobIn } from '../../../src/engine/survey/application';
+import { ledgerOf } from '../../../src/engine/survey/observers';
 import { estimateTextWidth } from '../../../src/scene/diagram/fontSizes';
 import type { StageInput } from '../../../src/scene/diagram/input';
 import type { NodeShape, Scene } from '../../../src/scene/diagram/shapes';
@@ -52,8 +54,19 @@ export function sceneOf(
   return updateStageState(state, { ...input, data }, 0).scene;
 }
 
-/** Whether a loss at this instant must have a sign: it is less than a minute old, and no fault has followed. */
+const isCache = ({ simulation }: Pick<JudgedRun, 'simulation'>): boolean =>
+  jobIn(simulation.state) === 'cache';
+
+/** Returns the losses of initial keys that belong at a server: their last copy came from it. */
+export const keyLossesAt = ({ simulation }: JudgedRun, index: number) =>
+  ledgerOf(simulation.state).preloaded.losses.filter(({ master, keys }) => master === index && keys > 0);
+
+/**
+ * Whether a loss at this instant must have a sign: it is not a cache's, it is less than a minute old, and no
+ * fault has followed.
+ */
 export const needsSign = ({ simulation, notes }: JudgedRun, lossAt: number): boolean =>
+  !isCache({ simulation }) &&
   simulation.now - lossAt < MINUTE_US &&
   lossAt >= (notes.findLast(({ type }) => faultNotes.has(type))?.at ?? 0);
 
@@ -61,7 +74,8 @@ export const needsSign = ({ simulation, notes }: JudgedRun, lossAt: number): boo
 export function lossFindings(run: JudgedRun, shown: ReadonlyMap<string, number>): string[] {
   const { simulation } = run;
   const rows = simulation.wholeLedger().filter(({ lost }) => lost !== null);
-  return simulation.survey().nodes.flatMap(({ name, keyLosses = [] }) => {
+  return simulation.survey().nodes.flatMap(({ name, index }) => {
+    const keyLosses = keyLossesAt(run, index);
     const own = rows.filter(({ by }) => by === name);
     const lost = own.length + keyLosses.reduce((sum, { keys }) => sum + keys, 0);
     const lastLossAt = Math.max(...own.map(({ lostAt }) => lostAt ?? 0), ...keyLosses.map(({ at }) => at));
@@ -69,6 +83,7 @@ export function lossFindings(run: JudgedRun, shown: ReadonlyMap<string, number>)
     const count = shown.get(name);
     if (count === undefined)
       return needsSign(run, lastLossAt) ? `${name} has lost ${lost}, and has no sign` : [];
+    if (isCache(run)) return `${name} is a cache, but has a sign`;
     if (count !== lost) return `${name} has lost ${lost}, but its sign says ${count}`;
     return isRecent ? [] : `the sign of ${name} is outdated`;
   });

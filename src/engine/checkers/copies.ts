@@ -153,6 +153,7 @@ export function sight(
   const inSameLife = before?.runId === runId;
   if (runId !== '' && before?.replid !== replid) learnHistory(histories, inSameLife ? before : null, server);
   histories.replids.add(replid);
+  if (server.master === null && !histories.masters.has(replid)) histories.masters.set(replid, index);
   while (sightings.length <= index) sightings.push(null);
   sightings[index] = {
     replid,

@@ -22,9 +22,16 @@ export interface Histories {
   readonly handovers: Handover[];
   /** Every replid that a server has had. A file with another one comes from an earlier deployment of the lab. */
   readonly replids: Set<string>;
+  /** By replication ID: the process index of the master that began the history. */
+  readonly masters: Map<string, number>;
 }
 
-export const createHistories = (): Histories => ({ parents: new Map(), handovers: [], replids: new Set() });
+export const createHistories = (): Histories => ({
+  parents: new Map(),
+  handovers: [],
+  replids: new Set(),
+  masters: new Map(),
+});
 
 /** W2. Notes the parent of a server's new history. `before` is its last mark in the same life, or null after a start. */
 export function learnHistory(histories: Histories, before: Mark | null, server: ServerState): void {

@@ -28,6 +28,8 @@ interface Share {
 export interface KeyLoss {
   readonly immutable: true;
   readonly index: number;
+  /** W13. The process index of the master from which that copy came. Pictures show the loss there. */
+  readonly master: number;
   /** When they were lost, µs. */
   readonly at: number;
   readonly keys: number;
@@ -201,7 +203,9 @@ function countMissing(watching: InitialKeysLedger, world: ObservedWorld, missing
   }
   if (adrift.length > 0) preloaded.adrift.push({ ...missing, keys: adrift });
   if (lost.length === 0) return;
-  record(preloaded, { immutable: true, index: missing.index, at: world.now, keys: lost.length });
+  const { index, had } = missing;
+  const master = histories.masters.get(had.replid) ?? index;
+  record(preloaded, { immutable: true, index, master, at: world.now, keys: lost.length });
   for (const key of lost) {
     preloaded.places.set(key, null);
     preloaded.lostKeys.set(key, preloaded.losses.length - 1);

@@ -72,14 +72,14 @@ function recentLosses(run: RunState): Pick<DataView, 'lost' | 'hasLostAgain' | '
   const piles = new Map(
     [...lostOn].map(([name, writes]) => [name, { writes, keys: 0, last: lossTimes.get(name)?.last ?? 0 }]),
   );
-  for (const { index, keys, at } of preloaded.losses.filter((loss) => loss.keys > 0)) {
-    const { name } = processAtIndex(run, index);
+  for (const { master, keys, at } of preloaded.losses.filter((loss) => loss.keys > 0)) {
+    const { name } = processAtIndex(run, master);
     const pile = piles.get(name) ?? { writes: 0, keys: 0, last: at };
     piles.set(name, { ...pile, keys: pile.keys + keys, last: Math.max(pile.last, at) });
   }
   const sinceFault = [...piles].filter(([, { last }]) => last >= incidentOf(run).faultAt);
   const lost = sinceFault
-    .filter(([, { last }]) => run.now - last < LOSS_SHOWN_US)
+    .filter(([, { last }]) => run.now - last < LOSS_SHOWN_US && jobIn(run) !== 'cache')
     .map(([name, { writes, keys }]) => ({ name, writes, keys }));
   const hasLostAgain = lost.some(({ name, writes }) => {
     const times = lossTimes.get(name);

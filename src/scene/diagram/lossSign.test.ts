@@ -21,6 +21,17 @@ test('a loss is shown at the master that acknowledged the write, although a repl
   expect(lossesAfter(`${pair}; ${written}; kill n1; restart n1; run for=5s`)).toEqual(['n1: 1 write lost']);
 });
 
+test('initial keys are counted with the writes, at the master from which the last copy came', () => {
+  const wiped = `${written}; kill n1; restart n1; run for=5s`;
+  expect(lossesAfter(`${pair.replace('rate=0', 'rate=0 preload=5 save=no')}; ${wiped}`)).toEqual([
+    'n1: 5 initial keys and 1 write lost',
+  ]);
+});
+
+test('a cache has no sign, since the database has its data', () => {
+  expect(lossesAfter('standalone app=cache rate=20 preload=50 save=no; run for=1s; kill n1')).toEqual([]);
+});
+
 test('a restart from a snapshot shows the writes that came after it', () => {
   const lines = `standalone rate=0; ${written}; node n1 SAVE; client c1 SET b 1; client c1 SET c 1; run for=100ms`;
   expect(lossesAfter(`${lines}; kill n1; restart n1; run for=1s`)).toEqual(['n1: 2 writes lost']);

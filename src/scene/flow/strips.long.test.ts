@@ -38,13 +38,13 @@ test('a tile grows to fit its key, and a full strip folds its oldest writes', ()
   expect(first(...sets, ...sets)).toMatch(/^\+\d copied, .*cart:42 copied, session copied$/);
 });
 
-test('[W16] every wiped copy shows the loss, and one of them counts it', () => {
+test('[W16] every wiped copy shows the loss, and the master counts it', () => {
   const world = 'replication replicas=2 save=no repl-diskless-sync-delay=0 preload=30';
   const run = after(world, 'client c1 SET a 1', 'run for=1s', 'kill n1', 'restart n1', 'run for=4s');
-  expect(told(flowOf(run)).toSorted()).toEqual([
+  expect(told(flowOf(run))).toEqual([
+    '30 keys lost, a lost',
     '30 keys dropped, a dropped',
-    '30 keys dropped, a lost',
-    '30 keys lost, a dropped',
+    '30 keys dropped, a dropped',
   ]);
 });
 

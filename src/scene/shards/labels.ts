@@ -66,13 +66,17 @@ function movedKeyStates(name: string, request: ShardsSceneRequest): readonly str
   return shardsTextsOf(request.input.texts)[gain > 0 ? 'got' : 'gave'](Math.abs(gain));
 }
 
-/** Returns what a server does for the application: its hit ratio, or that it refuses writes. Else null. */
+/** Returns what a server does for the application: its hit ratio, that it is empty, or that it refuses writes. Else null. */
 function jobStates(name: string, { input }: ShardsSceneRequest): readonly string[] | null {
   const app = appOf(input);
   const shards = shardsTextsOf(input.texts);
+  const { data } = input.texts;
   if (replicaWrittenTo(input) === name) return [shards.refusesWrites];
   const lookups = app?.job === 'cache' && !input.hidesConditions ? app.lookups[name] : undefined;
-  return lookups?.reads ? [shards.hits(lookups.hits / lookups.reads)] : null;
+  if (!lookups?.reads) return null;
+  const hits = shards.hits(lookups.hits / lookups.reads);
+  const isEmpty = input.data?.placement?.servers.some((server) => server.name === name && server.count === 0);
+  return isEmpty ? [`${data.empty} · ${hits}`, data.empty] : [hits];
 }
 
 /** Returns the title of a replica that serves reads in a cluster, whose streams have no room for that word. */

@@ -8,7 +8,7 @@ import { pileText, writePilesIn } from '../../../../src/scene/diagram/dataTexts'
 import { chapterText } from '../../../../src/story/chapters/text';
 import { sentenceOf } from '../../../../src/story/sentence';
 import type { Screen } from '../../runs/screens';
-import { needsSign } from '../../signs/judgeSigns';
+import { keyLossesAt, needsSign } from '../../signs/judgeSigns';
 import { chaptersOn } from '../chapters';
 import type { ClaimJudge, Statement } from '../claim';
 import { firstFalse } from '../headlines/truth';
@@ -33,10 +33,10 @@ const said = (kind: string, text: Statement['text'], clauses: (text: string) => 
 
 /** Compares the piles, one a line after its server's name, with the keys that each server has lost. */
 function pileClauses({ run }: Screen, piles: string, keysLost: number): Clauses {
-  const servers = run.simulation.survey().nodes.map(({ name, keyLosses = [] }) => ({
+  const servers = run.simulation.survey().nodes.map(({ name, index }) => ({
     pile: piles.split('\n').find((line) => line.startsWith(`${name}: `)),
-    lost: keyLosses.reduce((sum, { keys }) => sum + keys, 0),
-    needsPile: keyLosses.some(({ at }) => needsSign(run, at)),
+    lost: keyLossesAt(run, index).reduce((sum, { keys }) => sum + keys, 0),
+    needsPile: keyLossesAt(run, index).some(({ at }) => needsSign(run, at)),
   }));
   return {
     'the losses of the servers add up to them': servers.reduce((sum, { lost }) => sum + lost, 0) === keysLost,

@@ -77,7 +77,7 @@ function countWrites(reading: TileStripContext, holder: Holder, history: HeldHis
 /** W12. Adds the initial keys to the tiles of a holder's first column. */
 function countInitialKeys({ ledger, shard }: TileStripContext, holder: Holder, tileAt: TileAt): void {
   const { shares, losses } = ledger.preloaded;
-  const lost = holder.isDisk ? 0 : keysIn(losses.filter(({ index }) => index === holder.index));
+  const lost = holder.isDisk ? 0 : keysIn(losses.filter(({ master }) => master === holder.index));
   for (const { mark, dataset } of shares) {
     const isIn = (extent: Extent | null): boolean => extent !== null && holds(ledger.histories, extent, mark);
     const copies = shard.holders.filter(({ has }) => isIn(has)).length;

@@ -28,8 +28,8 @@ export interface DataView {
    */
   readonly atRisk: readonly WritesAtRisk[];
   /**
-   * The recent losses (W13): writes by the server that acknowledged them, and initial keys by the server that
-   * had their last copy.
+   * The recent losses (W13): writes by the server that acknowledged them, and initial keys by the master from
+   * which their last copy came. A cache has none.
    */
   readonly lost: readonly (Writes & { readonly keys: number })[];
   /** The disk of a single server; null in other worlds. */
