@@ -28,6 +28,8 @@ export type FlowSceneRequest = SceneRequest<FlowLayout>;
 
 const MAX_ARROW_SLOPE = 2;
 
+const steadyRayKey = (server: string): string => `to ${server}`;
+
 const boxTitle = ({ data, texts }: StageInput): string =>
   data?.app ? texts.clients.app : texts.flow.clients;
 
@@ -176,7 +178,7 @@ function arrowToServer(
  */
 export function flowStreamTo(
   server: string,
-  { layout }: { readonly layout: FlowLayout },
+  { layout, rays }: { readonly layout: FlowLayout; readonly rays: readonly RayShape[] },
   { type }: Typography,
 ): StreamCourse | null {
   const placed = layout.clients.find(
@@ -188,9 +190,12 @@ export function flowStreamTo(
   const length = distance(...line);
   const at = bandAlong(straightPath(...line), type.facts * 1.3);
   const stop = Math.max(0.4, 1 - (2 * type.facts) / length);
+  const hasArrow = rays.some(({ key, kind }) => key === steadyRayKey(server) && kind === 'again');
   return {
     at,
     stop,
+    // A steady arrow takes the place of the lane, and the dots run on it.
+    ...(hasArrow && { at: (share: number) => at(share, 0), laneFrom: 1 }),
     failures: (share, lane) => at(stop + (share + 0.1) * (1 - stop), lane * 1.3),
     mostRate:
       (Math.max(1, placed.masters.length) * (layout.sizes.node - placed.box.right)) / (type.facts * 0.55),
@@ -221,7 +226,7 @@ function steadyRays(
     const isSparse = kind === 'again' && input.data?.tiles?.pace === 'few';
     if (requests.has(node.index) && placed.names.some(isTrafficName) && !isSparse) return [];
     return {
-      key: `to ${server}`,
+      key: steadyRayKey(server),
       kind,
       server,
       from: line[0],

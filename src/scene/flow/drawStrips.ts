@@ -35,6 +35,7 @@ function renderTile(group: Selection<SVGGElement, TileShape, null, undefined>, t
     .attr('data-write-state', state)
     .attr('data-lost', isLostTile(tile) ? 'true' : null)
     .attr('data-unsaved', tile.isUnsaved ? 'true' : null)
+    .attr('data-overwritten', tile.isOverwritten ? 'true' : null)
     .attr('data-writes', writes)
     .attr('data-chip', tile.valueOn ?? null)
     .attr('data-named', isNamed ? 'true' : null)
@@ -42,15 +43,17 @@ function renderTile(group: Selection<SVGGElement, TileShape, null, undefined>, t
   const inset = roundToTenth(Math.min(w, h) * 0.16);
   group.select('rect').attr('width', w).attr('height', h).attr('rx', inset);
   const strike = `M${inset},${h - inset}L${w - inset},${inset}`;
-  group.select('path').attr('d', isLostTile(tile) ? strike : null);
   const lines = text.split('\n');
+  const lineY = (at: number): number => roundToTenth(h / 2 + (at - (lines.length - 1) / 2) * fontSize * 1.1);
+  const throughValue = `M${inset},${lineY(lines.length - 1)}H${w - inset}v1.2H${inset}z`;
+  group.select('path').attr('d', isLostTile(tile) ? strike : tile.isOverwritten ? throughValue : null);
   group
     .selectAll<SVGTextElement, string>('text')
     .data(lines)
     .join('text')
     .attr('class', isNamed || text === '…' ? 'hs-mono' : null)
     .attr('x', w / 2)
-    .attr('y', (_, at) => roundToTenth(h / 2 + (at - (lines.length - 1) / 2) * fontSize * 1.1))
+    .attr('y', (_, at) => lineY(at))
     .attr('font-size', fontSize)
     .text((line) => line);
 }

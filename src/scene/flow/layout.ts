@@ -287,8 +287,7 @@ export function computeFlowLayout(request: ViewLayoutRequest): FlowLayout {
     zones,
     more: sentinelColumns.flatMap(({ more }) => more),
     detail: 'labels',
-    // Only sentinels have lines for heartbeats to follow.
-    hidesHeartbeats: request.input.deployment === 'cluster',
+    hidesHeartbeats: true,
     route: routeInFlow,
     taken: [...occupiedBoxes(rows, sizes), ...clients.map(({ box }) => box), ...(disk ? [disk] : [])],
     disk,

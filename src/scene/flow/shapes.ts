@@ -29,6 +29,8 @@ export interface TileShape extends Point {
   readonly fontSize: number;
   /** The name of the server, if the tile's text is the followed key's value there. */
   readonly valueOn?: string;
+  /** Whether a later write has replaced the tile's value on this server. */
+  readonly isOverwritten?: true;
   /** Whether the tile is a single write, which is animated on its own. */
   readonly isSingle: boolean;
   /** Whether a resync has just sent the tile's writes to this server. */

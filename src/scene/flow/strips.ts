@@ -113,7 +113,7 @@ function foldedShapes(
   );
   return sideBySide(parts, { ...box, right: box.right - gap + HEAD_GAP_PX }).map(([tile, part]) => {
     // Beside numbered orders, a count would pass for one of them.
-    const isCounted = scale.writesPerTile === 1 ? !view.orders : end === 'head';
+    const isCounted = (scale.writesPerTile > 1 && end === 'head') || (view.pace === 'few' && !view.orders);
     const counts = isCounted ? [`+${tile.writes}`, '…'] : ['…'];
     const wordings = end === 'head' && view.hasInitialKeys ? initialWordings(tile, context) : counts;
     const cell = { ...part, right: part.right + gap - HEAD_GAP_PX };
@@ -142,20 +142,20 @@ function runShapes({ tile, cell }: TileRun, context: StripContext): TileShape[] 
   const hasNames =
     writesPerTile === 1 && tileWidthFor(keyText(view.longestKey), context) <= pitch - layout.sizes.gap;
   const values = hasNames && count === 1 ? valueTiles(context) : null;
+  const value = values?.textAt(row.name, tile);
+  const isOverwritten =
+    value !== undefined && isOnServer(tile) && place < (values?.places.get(row.name) ?? 0);
   const signs = state === 'at-risk' ? ['!'] : state === 'moved' ? ['→'] : [];
   return Array.from({ length: count }, (_, at) => {
     const left = strip.left + head + (cell + at) * pitch;
     const key = hasNames ? keys.at(at - count) : undefined;
-    const wordings = [
-      values?.textAt(row.name, tile) ?? [],
-      key === undefined ? [] : keyText(key),
-      signs,
-    ].flat();
+    const wordings = [value ?? [], key === undefined ? [] : keyText(key), signs].flat();
     const shape = tileShape(tile, { ...strip, left, right: left + pitch }, wordings, context);
     return {
       ...shape,
       key: `${shape.bundle} ${at}`,
       writes: Math.min(writesPerTile, writes - at * writesPerTile),
+      ...(isOverwritten && { isOverwritten }),
       ...(values?.places.get(row.name) === place &&
         !isLostTile(tile) &&
         state !== 'missing' && { valueOn: row.name }),
@@ -189,7 +189,7 @@ function stripTiles(gridRow: GridRow, grid: TileScale['grids'][number], context:
   return [
     ...foldedShapes('head', inHead, { ...strip, right: strip.left + scale.head }, context),
     ...visible,
-    ...foldedShapes('tail', newest.folded, { ...strip, left: tail, right: tail + scale.pitch }, context),
+    ...foldedShapes('tail', newest.folded, { ...strip, left: tail, right: tail + scale.tail }, context),
   ];
 }
 
@@ -203,9 +203,10 @@ function backlogOutline(grid: TileScale['grids'][number], context: StripContext)
   const insideHead =
     row.backlog.from === 0 && !view.hasInitialKeys ? 0 : scale.head - gap / 2 - BACKLOG_GAP_PX;
   if (to <= Math.max(0, from)) return null;
+  const length = (to - 1) * scale.pitch + (to > grid.tailCell ? scale.tail : scale.pitch);
   return {
     left: strip.left + (from < 0 ? insideHead : scale.head + from * scale.pitch) - gap / 2,
-    right: strip.left + scale.head + to * scale.pitch - gap + BACKLOG_GAP_PX,
+    right: strip.left + scale.head + length - gap + BACKLOG_GAP_PX,
     top: strip.top - BACKLOG_GAP_PX,
     bottom: strip.bottom + BACKLOG_GAP_PX,
   };

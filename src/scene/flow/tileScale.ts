@@ -1,14 +1,14 @@
 // Chooses the scale that all of Flow's strips share: how many writes a tile stands for, and how long it is.
-// A full strip folds its oldest writes into its first tile, or while it shows a loss its newest into its last.
-// The scale grows only when the lost writes no
-// longer fit. Their number does not fall, so neither does the scale. Pure.
+// A full strip folds its oldest writes into its first tile, or while it shows a loss or a death its newest into
+// its last. The scale grows only when the lost writes no longer fit.
+// Their number does not fall, so neither does the scale. Pure.
 import { isTrafficName } from '../../engine/names';
 import { keyText } from '../../story/commands/text';
 import { isServer } from '../../story/state/servers';
 import type { TileRow, TilesView } from '../../story/state/run';
 import type { Typography } from '../diagram/fontSizes';
 import type { FlowSceneRequest } from './clients';
-import { countCells, countWrites, tileGridOf } from './tileGrid';
+import { countCells, countWrites, isLostTile, tileGridOf } from './tileGrid';
 import type { TileGrid } from './tileGrid';
 import { tileTextWidth, valueTiles } from './valueTiles';
 
@@ -18,6 +18,8 @@ export interface TileScale {
   readonly pitch: number;
   /** The length of the first tile, which holds the initial keys and the folded writes. 0 if there are none. */
   readonly head: number;
+  /** The length of the last tile, if it holds folded writes. */
+  readonly tail: number;
   /** The font size of the names on tiles, in px. */
   readonly fontSize: number;
   /**
@@ -61,7 +63,10 @@ export function fontSizeOn(text: string, width: number, max: number, letters: Ty
 function rowsByShard({ rows }: TilesView, { input, layout }: FlowSceneRequest): TileRow[][] {
   const shards = new Map(input.nodes.filter(isServer).map(({ name, shard }) => [name, shard]));
   const shardOf = ({ name }: TileRow) => (input.deployment === 'cluster' ? shards.get(name) : 0);
-  const shown = rows.filter(({ name, isDisk }) => layout.labels.has(name) && (!isDisk || layout.disk));
+  const isCache = input.data?.app?.job === 'cache'; // what it loses is still in the database
+  const shown = rows
+    .filter(({ name, isDisk }) => layout.labels.has(name) && (!isDisk || layout.disk))
+    .map((row) => (isCache ? { ...row, tiles: row.tiles.filter((tile) => !isLostTile(tile)) } : row));
   return [...new Set(shown.map(shardOf))].map((shard) => shown.filter((row) => shardOf(row) === shard));
 }
 
@@ -82,7 +87,9 @@ function tileLengths(view: TilesView, request: FlowSceneRequest) {
     request.input.texts.flow.initial
       .map(lengthOf)
       .find((each) => each >= bundled && each <= stripLength * MAX_INITIAL_SHARE[view.pace]) ?? bundled;
-  const fold = view.pace === 'few' ? Math.min(stripLength / 3, Math.max(bundled, lengthOf('+99'))) : bundled;
+  const mostWrites = Math.max(99, ...view.rows.map(({ tiles }) => countWrites(tiles)));
+  const counted = Math.min(stripLength / 3, Math.max(bundled, lengthOf(`+${mostWrites}`)));
+  const fold = view.pace === 'few' ? counted : bundled;
   // Without a workload, a wide layout has reserved room for square tiles.
   const isReserved = sizes.isWide && !request.input.processes.some(isTrafficName);
   const named = Math.max(
@@ -122,9 +129,29 @@ function heldLossOf({ rows, lastLoss }: TileGrid, { input: { data, key } }: Flow
   return isShown && data?.tiles?.hasWorkload && !key ? lastLoss : undefined;
 }
 
-/** Returns the cells that a grid holds in place: those of that loss, and of the orders that were marked since the last action. */
+/**
+ * Returns the last cell of a server that the last action has killed, whose row would otherwise shrink to a
+ * bare count. A loss, and a running replica that lacks writes, matter more.
+ */
+function heldDeathOf({ rows }: TileGrid, { input: { data, key, nodes } }: FlowSceneRequest) {
+  const { pace, hasWorkload, orders } = data?.tiles ?? {};
+  const hasTrouble = rows.some(
+    ({ row, runs }) => runs.some(({ isPinned }) => isPinned) || row.catchUp?.kind.startsWith('got') === false,
+  );
+  if (pace !== 'few' || !hasWorkload || orders || key || data?.disk || hasTrouble) return undefined;
+  const killed = nodes.filter(
+    ({ name, process }) => process === 'dead' && data?.actionTargets?.includes(name),
+  );
+  const last = rows.find(({ row }) => killed.some(({ name }) => name === row.name))?.runs.at(-1);
+  return last && { cell: last.cell + last.tile.writes - 1, end: last.cell + last.tile.writes };
+}
+
+/**
+ * Returns the cells that a grid holds in place: those of that loss or death, and of the orders that were marked
+ * since the last action.
+ */
 function heldCellsOf(grid: TileGrid, request: FlowSceneRequest): TileGrid['lastLoss'] {
-  const loss = heldLossOf(grid, request);
+  const loss = heldLossOf(grid, request) ?? heldDeathOf(grid, request);
   const news = grid.rows.flatMap(({ row }) => row.marks?.filter(({ isNews }) => isNews) ?? []);
   const [first, last] = [news[0], news.at(-1)];
   if (!first || !last) return loss;
@@ -166,11 +193,20 @@ export function tileScaleOf(view: TilesView, request: FlowSceneRequest): TileSca
     const usualPitch = isSingle ? lengths.named : lengths.bundled;
     // Single writes get narrower, so that those in which the copies differ stay in sight.
     const squeezed = isSingle ? Math.max(1, pinned.cells, ...extents.map(({ recent }) => recent)) : 1;
-    const pitchIn = (room: number): number => Math.max(MIN_PITCH_PX, Math.min(usualPitch, room / squeezed));
-    const isWhole = length * pitchIn(layout.stripLength) <= layout.stripLength + 0.01;
+    // The count of the writes after held cells is not squeezed with them. Orders show no count.
+    const hasCount = view.pace === 'few' && !view.orders && grids.some((grid) => heldCellsOf(grid, request));
+    const minTail = hasCount ? lengths.fold : 0;
+    const pitchIn = (room: number): number =>
+      Math.max(
+        MIN_PITCH_PX,
+        Math.min(usualPitch, room / squeezed, (room - minTail) / Math.max(1, squeezed - 1)),
+      );
+    const wholePitch = pitchIn(layout.stripLength);
+    const isWhole = (length - 1) * wholePitch + Math.max(wholePitch, minTail) <= layout.stripLength + 0.01;
     const head = view.hasInitialKeys ? lengths.initial : isWhole ? 0 : lengths.fold;
     const pitch = pitchIn(roomBeside(head));
-    const capacity = Math.floor(roomBeside(head) / pitch + 0.001);
+    const tail = Math.max(pitch, minTail);
+    const capacity = Math.max(1, Math.floor((roomBeside(head) - tail) / pitch + 1.001));
     const roomWhenFull = roomBeside(view.hasInitialKeys ? lengths.initial : lengths.fold);
     const maxPinnedCells = Math.floor(
       (roomWhenFull / (isSingle ? MIN_PITCH_PX : usualPitch)) * MAX_PINNED_SHARE,
@@ -182,7 +218,7 @@ export function tileScaleOf(view: TilesView, request: FlowSceneRequest): TileSca
     const maxFontSize = Math.min(width, layout.sizes.tile) * MAX_FONT_SHARE;
     const fontSize = fontSizeOn(isSingle ? longestText(view, request) : '!', width, maxFontSize, request);
     const visible = grids.map((grid) => withVisibleCells(grid, capacity, request));
-    return { fits, scale: { writesPerTile, pitch, head, fontSize, grids: visible } };
+    return { fits, scale: { writesPerTile, pitch, head, tail, fontSize, grids: visible } };
   }
   for (let step = SCALE_STEPS.indexOf(view.pace === 'few' ? 1 : USUAL_WRITES_PER_TILE); ; step++) {
     const { fits, scale } = scaleWith(SCALE_STEPS[step] ?? Number.MAX_SAFE_INTEGER);

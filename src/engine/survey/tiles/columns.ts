@@ -5,7 +5,7 @@ import type { Span } from './shard';
 
 /** How many writes before each of a span's `breaks` get a column of their own, while writes come slowly. */
 const SINGLES = 24;
-/** How many orders after each break get one, too. They stay in sight beside a loss or a mark. */
+/** How many writes after each break get one, too. They stay in sight beside a loss, a death or a mark. */
 const SINGLES_AFTER = 12;
 /** A backlog of up to so many writes is shown write by write. */
 const SHORT_BACKLOG = 8;
@@ -27,7 +27,7 @@ export function columnsOf(
   const starts = new Set([0, ...breaks]);
   let news = from;
   for (const at of areFew ? breaks : [])
-    for (let i = -SINGLES; i <= (marks ? SINGLES_AFTER : 0); i++) starts.add(Math.min(end, at + i));
+    for (let i = -SINGLES; i <= SINGLES_AFTER; i++) starts.add(Math.min(end, at + i));
   for (const { backlog, catchUp } of catchUps.values()) {
     if (backlog) starts.add(backlog.from);
     if (backlog && backlog.from > 0 && end - backlog.from <= SHORT_BACKLOG)

@@ -58,6 +58,9 @@ export type SketchedSign =
   | 'keysMove'
   | 'oldLimit'
   | 'drained'
+  | 'folded'
+  | 'pale'
+  | 'overwritten'
   | 'backlog'
   | 'bracket'
   | 'watch';

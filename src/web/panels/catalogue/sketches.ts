@@ -41,6 +41,9 @@ const arrow = (tone: string, dashes?: string): Stroke[] => [
 const person = (x: number): string => `M${x - 4},12a4,4 0 1 0 8,0a4,4 0 1 0 -8,0M${x - 7},27a7,9 0 0 1 14,0z`;
 const icon = (d: string, tone: string): Stroke => ({ ...line(d, tone), transform: 'translate(28,18)' });
 
+const tile = 'M15,5h26v26h-26z';
+const paleTile: Stroke = { d: tile, fill: color('shard-0'), fillOpacity: 0.2 };
+
 const views = ['ring', 'shards', 'flow'] as const;
 const cluster = ['cluster'];
 const withElections = ['cluster', 'sentinel'];
@@ -212,6 +215,12 @@ export const sketches: Readonly<Record<SketchedSign, Sketch>> = {
     deployments: ['standalone', 'replication', 'sentinel'],
     strokes: [line('M14,6h28v21h-28z', 'shard-0', '4 3'), line('M3,31H53', 'road-edge')],
   },
+  folded: {
+    views: ['flow'],
+    strokes: [solid(tile, 'shard-0'), line('M19,18h8m-4,-4v8M35,24V12l-5,8h8', 'on-shard')],
+  },
+  pale: { views: ['flow'], strokes: [paleTile] },
+  overwritten: { views: ['flow'], strokes: [paleTile, line(`${circle(28, 5)}M18,18H38`, 'ink')] },
   backlog: { views: ['flow'], strokes: [{ ...solid('M4,7h48v22h-48z', 'agreed'), fillOpacity: 0.25 }] },
   bracket: {
     views: ['flow'],
