@@ -14,6 +14,7 @@ import {
   serverNamed,
 } from '../../../../src/offers/actions/offer';
 import type { Offer, OfferContext } from '../../../../src/offers/actions/offer';
+import { applicationOffers } from '../../../../src/offers/available/applicationOffers';
 import { topOffersForNode } from '../../../../src/offers/available/offers';
 import { urgentRescueOffers } from '../../../../src/offers/available/rescues';
 import { actionOf } from '../../runs/randomRun';
@@ -239,27 +240,37 @@ const underLoad = [
   `standalone ${slowed} rate=30; run for=1s; node n1 CONFIG SET maxmemory 2mb; run for=1s`,
 ];
 
+const withJob = [
+  'standalone app=cache rate=200; run for=4s',
+  'sentinel replicas=1 down-after-milliseconds=1000 app=orders rate=5 client-discovery=fixed; run for=2s; kill n1; run for=5s',
+];
+
 test('every offer is accepted, and does what it says', () => {
   const carried = new Set<string>();
   const settings = new Set<string>();
-  const wrong = [...moments, ...outages.map(([, lines]) => lines), ...underLoad].flatMap((lines) => {
-    const screen = screenAfter(lines);
-    const context = contextOf(screen.run.simulation);
-    const offers = moments.includes(lines)
-      ? [...distinct(context), ...urgentRescueOffers(context)]
-      : [...rankOffers(context, null), ...distinct(context).filter(({ kind }) => !carried.has(kind))];
-    const missingStep = missingStepOffer(context, screen.run.notes, null) ?? [];
-    return offers.concat(missingStep).flatMap((offer) => {
-      // The effect of a setting does not depend on the state of the world.
-      const setting = `${context.deployment} ${offer.kind} ${offer.amount}`;
-      if ((isInOfferGroup('promises', offer) || isInOfferGroup('machine', offer)) && settings.has(setting))
-        return [];
-      settings.add(setting);
-      carried.add(offer.kind);
-      const why = press(screen, offer, isQuick(offer, context));
-      return why === null ? [] : `${lines}: ${textOf(offer)}: ${why}`;
-    });
-  });
+  const wrong = [...moments, ...outages.map(([, lines]) => lines), ...underLoad, ...withJob].flatMap(
+    (lines) => {
+      const screen = screenAfter(lines);
+      const context = contextOf(screen.run.simulation);
+      const offers = moments.includes(lines)
+        ? [...distinct(context), ...urgentRescueOffers(context)]
+        : [...rankOffers(context, null), ...distinct(context).filter(({ kind }) => !carried.has(kind))];
+      const missingStep = missingStepOffer(context, screen.run.notes, null) ?? [];
+      const forApp = withJob.includes(lines)
+        ? applicationOffers(context).filter(({ kind }) => kind !== 'job')
+        : [];
+      return offers.concat(missingStep, forApp).flatMap((offer) => {
+        // The effect of a setting does not depend on the state of the world.
+        const setting = `${context.deployment} ${offer.kind} ${offer.amount}`;
+        if ((isInOfferGroup('promises', offer) || isInOfferGroup('machine', offer)) && settings.has(setting))
+          return [];
+        settings.add(setting);
+        carried.add(offer.kind);
+        const why = press(screen, offer, isQuick(offer, context));
+        return why === null ? [] : `${lines}: ${textOf(offer)}: ${why}`;
+      });
+    },
+  );
   expect(wrong).toEqual([]);
   expect([...carried].toSorted()).toEqual(Object.keys(outcomes).toSorted());
 });
