@@ -64,6 +64,7 @@ export { memoryOfServers } from './survey/serverMemory';
 export type { ServerMemory } from './survey/serverMemory';
 export { waitTotalsOf } from './survey/commandWaits';
 export type { OpeningRequest, SlotSync, SyncStep } from './cluster/migration/link';
+export { workloadIn } from './client/observe';
 export { strainsIn } from './survey/load/shortage';
 export { slotTableOf } from './survey/slotTables';
 export type { SlotTableView } from './survey/slotTables';

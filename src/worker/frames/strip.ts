@@ -1,6 +1,6 @@
 // Collects the data of the timeline strip: marks for turning points, and outages. The strip grows as the run
 // reaches new time, and replaying known time adds nothing. Pure.
-import { historyOf, strainsIn } from '../../engine';
+import { historyOf, strainsIn, workloadIn } from '../../engine';
 import type { ReadableRun, Service } from '../../engine';
 import type { Action, Note, TimedAction } from '../../engine/record';
 import { continuesDrag } from '../../runs/timeline';
@@ -18,6 +18,10 @@ export interface StripLog {
   unserved: TimelineStrip['unserved'];
   /** Whether the last outage was still going on at `until`. */
   open: boolean;
+  /** The periods in which requests failed for the application's users, from the first failure to the last. */
+  failing: TimelineStrip['unserved'];
+  /** Whether they still failed at `until`. */
+  isFailing: boolean;
   /** The instant up to which outages are recorded. */
   until: number;
   /**
@@ -35,6 +39,8 @@ export const createStrip = (): StripLog => ({
   conditions: new Map(),
   unserved: [],
   open: false,
+  failing: [],
+  isFailing: false,
   until: -1,
   lastNote: 0,
   changed: true,
@@ -45,6 +51,7 @@ export const createStrip = (): StripLog => ({
 export function markNote(strip: StripLog, note: Note): boolean {
   if (note.n <= strip.lastNote) return false;
   strip.lastNote = note.n;
+  noteFailures(strip, note);
   const says = markLabelOf(note);
   if (says === null) return false;
   const kind = markShapes[says];
@@ -55,6 +62,47 @@ export function markNote(strip: StripLog, note: Note): boolean {
   strip.marks.push({ at: note.at, kind, n: note.n, who, says });
   strip.changed = true;
   return true;
+}
+
+function noteFailures(strip: StripLog, note: Note): void {
+  const [from] = strip.failing.at(-1) ?? [];
+  if (note.type === 'appFailing') strip.failing = [...strip.failing, [note.at, note.at]];
+  else if (note.type === 'appRecovered' && from !== undefined)
+    strip.failing = strip.failing.with(-1, [from, from + note.lasted]);
+  else return;
+  strip.changed = true;
+}
+
+/** Requests still count as failing for so long after a failure. */
+const STILL_FAILING_US = 1_000_000;
+
+/** Extends the latest period of failing requests. It has no closing note if the traffic stops. */
+function followFailures(strip: StripLog, run: ReadableRun['run']): void {
+  const trouble = workloadIn(run)?.application?.failing;
+  const last = strip.failing.at(-1);
+  if (!last || run.now < strip.until) return;
+  const isFailing = trouble?.isOver === false && run.now - trouble.lastAt <= STILL_FAILING_US;
+  strip.changed ||= isFailing !== strip.isFailing;
+  strip.isFailing = isFailing;
+  if (trouble?.from !== last[0] || trouble.lastAt === last[1]) return;
+  strip.failing = strip.failing.with(-1, [trouble.from, trouble.lastAt]);
+  strip.grown = true;
+}
+
+/** Returns the periods in which Redis, or the application, was without service. Those that overlap are joined. */
+function periodsWithoutService({ unserved, failing, isFailing, until }: StripLog): TimelineStrip['unserved'] {
+  if (failing.length === 0) return unserved;
+  const ofUsers = failing.map(([from, to], at): [number, number] => [
+    from,
+    isFailing && at === failing.length - 1 ? Math.max(to, until) : to,
+  ]);
+  const joined: [number, number][] = [];
+  for (const [from, to] of [...unserved, ...ofUsers].sort(([a], [b]) => a - b)) {
+    const last = joined.at(-1);
+    if (last && from <= last[1]) last[1] = Math.max(last[1], to);
+    else joined.push([from, to]);
+  }
+  return joined;
 }
 
 /** Losses of writes or slots within this time of a marked loss share its mark. */
@@ -116,7 +164,10 @@ export function recordOutages(
   Object.assign(strip, { unserved, open, until: now });
 }
 
-/** Adds a mark for the start of each server condition so far, such as busy, loading or overloaded. */
+/**
+ * Adds a mark for the start of each server condition so far, such as busy, loading or overloaded.
+ * Also follows the application's failing requests.
+ */
 export function markConditions(strip: StripLog, { run }: ReadableRun): void {
   function mark(at: number, who: string, says: MarkLabel): void {
     const key = `${at} ${who} ${says}`;
@@ -124,6 +175,7 @@ export function markConditions(strip: StripLog, { run }: ReadableRun): void {
     strip.conditions.set(key, { mark: { at, kind: markShapes[says], n: 0, who, says }, seenAt: run.now });
     strip.changed = true;
   }
+  followFailures(strip, run);
   const { hasPool, servers } = strainsIn(run);
   for (const [index, { name }] of run.processes.entries())
     for (const { condition, from } of historyOf(run, index))
@@ -137,9 +189,10 @@ export function markConditions(strip: StripLog, { run }: ReadableRun): void {
  * there.
  */
 export function stripUpTo(strip: StripLog, at: number, lastNote: number): StripLog {
-  const unserved = strip.unserved
-    .filter(([from]) => from <= at)
-    .map(([from, to]): [number, number] => [from, Math.min(to, at)]);
+  const cutShort = (periods: TimelineStrip['unserved']) =>
+    periods.filter(([from]) => from <= at).map(([from, to]): [number, number] => [from, Math.min(to, at)]);
+  const unserved = cutShort(strip.unserved);
+  const failing = cutShort(strip.failing);
   const isCut = at < strip.until;
   return {
     marks: strip.marks.filter(({ n }) => n <= lastNote),
@@ -148,6 +201,8 @@ export function stripUpTo(strip: StripLog, at: number, lastNote: number): StripL
     conditions: new Map([...strip.conditions].filter(([, { seenAt }]) => seenAt <= at)),
     unserved,
     open: isCut ? unserved.at(-1)?.[1] === at : strip.open,
+    failing,
+    isFailing: isCut ? failing.at(-1)?.[1] === at : strip.isFailing,
     until: Math.min(at, strip.until),
     lastNote: Math.min(lastNote, strip.lastNote),
     changed: true,
@@ -191,8 +246,8 @@ export function stripForFrame(strip: StripLog, actions: readonly TimedAction[]):
   strip.grown = false;
   return {
     marks: allMarksOf(strip, actions),
-    unserved: strip.unserved,
-    open: strip.open,
+    unserved: periodsWithoutService(strip),
+    open: strip.open || strip.isFailing,
     actions,
   };
 }

@@ -79,7 +79,7 @@ export function useCostMetrics(): readonly MetricName[] {
 
 /**
  * Returns the labels of the metrics. `unserved` is labelled "without writes" if, in either world, reads and
- * writes had outages of different lengths.
+ * writes had outages of different lengths. With a job, it is Redis's outage, since the site may have another.
  */
 export function useMetricLabels(): Readonly<Record<MetricName, string>> {
   const { labels, app } = useWords();
@@ -91,6 +91,7 @@ export function useMetricLabels(): Readonly<Record<MetricName, string>> {
     ordersDoubled: app.counters.ordersDoubled(0),
   };
   const differ = [useLiveOf(front, hasOwnReadOutage), useLiveOf(beside, hasOwnReadOutage)];
+  if (useLiveOf(front, jobOf) !== 'none') return { ...counters, unserved: app.counters.unserved };
   return differ.includes(true) ? { ...counters, unserved: counters.unwritable } : counters;
 }
 
