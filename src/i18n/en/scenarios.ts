@@ -259,7 +259,7 @@ export const scenarios = (roleNoun: RoleNoun): ScenarioTexts => ({
     summary: 'The site is down until the sentinels fail over',
     opening: {
       title: 'The same site, with a replica',
-      line: 'n2 has a copy of the cache. Kill n1: the sentinels wait five seconds, and then promote n2.',
+      line: 'Kill n1: these sentinels promote n2 after 5 s. With the default of 30 s, the site stays down.',
     },
   },
   'cache-cluster': {

@@ -253,7 +253,7 @@ export const scenarios = (roleNoun: RoleNoun): ScenarioTexts => ({
     summary: '센티널이 페일오버할 때까지 사이트가 멈춥니다',
     opening: {
       title: '같은 사이트에 레플리카 추가',
-      line: 'n2에 캐시가 복제돼 있습니다. n1을 강제 종료하면 센티널이 5초 기다린 뒤 n2를 승격합니다.',
+      line: 'n1을 강제 종료하면 5초 뒤 n2가 승격됩니다. 기본값인 30초라면 사이트는 복구되지 않습니다.',
     },
   },
   'cache-cluster': {

@@ -48,6 +48,15 @@ test.for(waits)('each deployment of the cache does better than the one before, a
   expect(inCluster).toBeLessThan(withSentinels / 5);
 });
 
+test('with the sentinels’ default of 30 s, the site of cache-sentinel stays down', () => {
+  const { config, seed, from } = presetFor('cache-sentinel');
+  const simulation = create({ ...config, 'down-after-milliseconds': 30_000 }, seed);
+  simulation.runUntil(from);
+  simulation.act(kill);
+  simulation.runUntil((from + 90e6) as Instant);
+  expect(simulation.survey().clients[0]).toMatchObject({ master: 'n2', app: { recent: { succeeded: 0 } } });
+});
+
 test.for(waits)('orders doubles an order only if its reply is lost, after %s s', (wait) => {
   expect(open('orders', wait)(15, kill)).toMatchObject({ failed: 0, ordersDoubled: 0, ordersLost: 0 });
   for (const pause of [1, 6, 30]) {
