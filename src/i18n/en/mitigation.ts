@@ -26,7 +26,8 @@ const hiddenCosts: Readonly<Record<MitigationKind, string>> = {
   fsyncAlways: 'On a real server, every write also waits for the disk. That delay is not simulated.',
   shorterTimeout: 'The risk: a brief pause or a slow network can now cause a needless failover.',
   followMaster: '',
-  noRetry: 'An order that fails may still have been placed.',
+  noRetry:
+    'An order that fails may still have been placed. Better: make the write safe to repeat, with an order ID.',
   longerTimeout: 'Users wait longer, and an order that is sent again may be placed twice.',
   lessTraffic: 'The requests that are turned away do not count as failed.',
 };
@@ -36,12 +37,16 @@ const LAG_EXPLANATION =
 
 export const mitigation: MitigationTexts = {
   replaying: 'B repeats your actions with that setting.',
-  answer: ({ hasHelped, saved }) =>
-    hasHelped ? `It helped: ${list(saved.map(changeText))}.` : 'It did not help in this run.',
+  answer: ({ hasHelped, saved, isOnlyOriginalFailing }) =>
+    hasHelped
+      ? `It helped: ${list(saved.map(changeText))}.${isOnlyOriginalFailing ? ' Requests still fail in A, but not in B.' : ''}`
+      : 'It did not help in this run.',
   details: ({ kind, hasHelped, costs, refusingMaster }) =>
     [
       !hasHelped && (kind === 'minReplicas' || kind === 'maxLag') && LAG_EXPLANATION,
-      costs.length > 0 ? `The cost: ${list(costs.map(changeText))}.` : hasHelped && 'It cost nothing here.',
+      costs.length > 0
+        ? `The cost: ${list(costs.map(changeText))}.`
+        : hasHelped && !hiddenCosts[kind] && 'It cost nothing here.',
       refusingMaster && `In B, ${refusingMaster} refuses writes until it has enough replicas.`,
       hiddenCosts[kind],
     ]

@@ -30,7 +30,8 @@ const hiddenCosts: Readonly<Record<MitigationKind, string>> = {
   fsyncAlways: '실제 서버에서는 쓰기마다 디스크 동기화를 기다리지만, 이 지연은 시뮬레이션하지 않습니다.',
   shorterTimeout: '다만 짧은 정지나 네트워크 지연에도 불필요한 페일오버가 일어날 수 있습니다.',
   followMaster: '',
-  noRetry: '실패한 주문도 실제로는 접수됐을 수 있습니다.',
+  noRetry:
+    '실패한 주문도 실제로는 접수됐을 수 있습니다. 주문 ID를 써서 다시 보내도 안전한 쓰기로 만드는 편이 낫습니다.',
   longerTimeout: '사용자가 더 오래 기다리고, 다시 보낸 주문은 중복될 수 있습니다.',
   lessTraffic: '받지 않은 요청은 실패로 세지 않았습니다.',
 };
@@ -40,14 +41,16 @@ const LAG_EXPLANATION =
 
 export const mitigation: MitigationTexts = {
   replaying: 'B에서 이 설정으로 같은 조작을 다시 실행합니다.',
-  answer: ({ hasHelped, saved }) =>
-    hasHelped ? `효과가 있었습니다. ${list(saved.map(changeText))}` : '이번 실행에서는 효과가 없었습니다.',
+  answer: ({ hasHelped, saved, isOnlyOriginalFailing }) =>
+    hasHelped
+      ? `효과가 있었습니다. ${list(saved.map(changeText))}${isOnlyOriginalFailing ? '. A에서는 아직 요청이 실패하지만 B는 정상입니다.' : ''}`
+      : '이번 실행에서는 효과가 없었습니다.',
   details: ({ kind, hasHelped, costs, refusingMaster }) =>
     [
       !hasHelped && (kind === 'minReplicas' || kind === 'maxLag') && LAG_EXPLANATION,
       costs.length > 0
         ? `대가: ${list(costs.map(changeText))}.`
-        : hasHelped && '이번 실행에서 나빠진 지표는 없습니다.',
+        : hasHelped && !hiddenCosts[kind] && '이번 실행에서 나빠진 지표는 없습니다.',
       refusingMaster && `B의 ${josa(refusingMaster, '은/는')} 레플리카가 충분해질 때까지 쓰기를 거부합니다.`,
       hiddenCosts[kind],
     ]

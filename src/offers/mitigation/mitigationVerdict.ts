@@ -1,5 +1,7 @@
 // Compares a run with its replay under a mitigation, and says what the setting saved and what it cost. Pure.
+import type { ClientView } from '../../engine';
 import type { CostMetric, MetricChange, MitigationVerdict } from '../../i18n/texts/story/mitigation';
+import { appMetricsOf as usersMetricsOf } from '../../story/state/app';
 import { doOutagesDiffer, writesStillLost } from '../../story/state/facts';
 import type { Segment, Totals } from '../../story/state/run';
 import type { Mitigation } from './mitigation';
@@ -8,6 +10,8 @@ import type { Mitigation } from './mitigation';
 export interface RunResult {
   readonly totals: Totals;
   readonly ring: readonly Segment[];
+  /** Only a run with a job needs them. */
+  readonly clients?: readonly ClientView[];
 }
 
 /** Outages are compared as they are shown, in tenths of a second. */
@@ -58,9 +62,13 @@ export function mitigationVerdict(
     targetsOf(mitigation).reduce((sum, metric) => sum + (run[metric] ?? 0), 0);
   const hasHelped = harmIn(after) < harmIn(before);
   const refusal = mitigated.ring.find(({ blocker }) => blocker?.cause === 'noReplicas');
+  const [usersBefore, usersAfter] = [original, mitigated].map(
+    ({ clients = [] }) => usersMetricsOf(clients).users,
+  );
   return {
     kind,
     hasHelped,
+    isOnlyOriginalFailing: (usersBefore === 'down' || usersBefore === 'failing') && usersAfter === 'served',
     saved: hasHelped ? changes.filter((change) => change.after < change.before) : [],
     costs: changes.filter((change) => change.after > change.before),
     refusingMaster: refusal?.blocker?.node ?? null,

@@ -38,6 +38,8 @@ export interface MitigationVerdict {
   readonly kind: MitigationKind;
   /** Whether the replay lost less data or, for a shorter timeout, had less time without service. With a job: whether its users were better off. */
   readonly hasHelped: boolean;
+  /** Whether requests of a job still fail in the user's run, while they succeed in the replay. */
+  readonly isOnlyOriginalFailing: boolean;
   /** The metrics that got better. Empty unless it has helped. */
   readonly saved: readonly MetricChange[];
   /** The metrics that got worse. */

@@ -13,9 +13,10 @@ import { useTerminalErrors } from '../story/Counters';
 function useRunResult(stores: RunStores, until: number): RunResult | null {
   const totals = useLiveOf(stores, (live) => (live.at >= until ? live.totals : null));
   const ring = useStateOf(stores, (state) => state.ring);
+  const clients = useLiveOf(stores, (live) => live.clients);
   const terminalErrors = useTerminalErrors(stores);
   if (!totals || ring.length === 0) return null;
-  return { totals: { ...totals, errors: totals.errors + terminalErrors }, ring };
+  return { totals: { ...totals, errors: totals.errors + terminalErrors }, ring, clients };
 }
 
 export function MitigationResult({ mitigation }: { readonly mitigation: Mitigation }) {
