@@ -85,7 +85,7 @@ test('a setting changes the running world, one Undo takes it back, and it can be
 test('the clients become an app with a cache, whose settings can be compared', async ({ page }) => {
   await openPage(page, '?view=ring&autoplay=no&t=1s');
   await page.locator('.hs-client-button').press('Enter');
-  await entry(page, 'Use Redis as a cache for a database').click();
+  await entry(page, 'Switch to a cache for a database').click();
   await expect(page).toHaveURL(/view=shards/);
   await expect(page.locator('.hs-client').first()).toContainText('my app');
   await page.getByRole('button', { name: 'my app', exact: true }).press('Enter');

@@ -2,6 +2,7 @@
 import type { AppNews, AppSummary, AppTexts, OrderNews, OverloadCause } from '../texts/story/app';
 import type { HeadlineText } from '../texts/story/situation';
 import { count, length, number } from './format';
+import { whyLost } from './lostWrites';
 import type { RoleNoun } from './roleNoun';
 
 const causes: Readonly<Record<OverloadCause, string>> = {
@@ -12,9 +13,11 @@ const causes: Readonly<Record<OverloadCause, string>> = {
   backlog: 'The database can keep up now, but first has to work off its queue.',
 };
 
+const ALL_TOO_LATE = 'Every query waits so long in the database’s queue that your app gives up.';
+
 const shares = { all: 'All', half: 'Half of the', third: 'A third of the', some: 'Some' } as const;
 
-function news(of: AppNews): HeadlineText {
+function news(of: AppNews, roleNoun: RoleNoun): HeadlineText {
   const isCache = of.job === 'cache';
   const noun = isCache ? 'page' : 'order';
   switch (of.type) {
@@ -23,7 +26,9 @@ function news(of: AppNews): HeadlineText {
         ? { headline: 'Your site works', line: 'Your app asks Redis first, and the database after a miss.' }
         : {
             headline: 'Your app takes orders',
-            line: 'It adds each to a list in Redis, and waits for the OK.',
+            line: of.isCluster
+              ? `It keeps one list on each ${roleNoun.master}, adds each order to one, and waits for the OK.`
+              : 'It adds each to a list in Redis, and waits for the OK.',
           };
     case 'waiting':
       return { headline: `${isCache ? 'Pages' : 'Orders'} wait for Redis`, line: '' };
@@ -41,13 +46,23 @@ function news(of: AppNews): HeadlineText {
       const still = of.isDown ? 'your site is still down' : 'pages still fail';
       return {
         headline: of.isBack ? `Redis is back, but ${still}` : of.isDown ? 'Your site is down' : 'Pages fail',
-        line: of.cause ? causes[of.cause] : 'The database is overloaded.',
+        line:
+          of.isDown && of.cause === 'noReads'
+            ? ALL_TOO_LATE
+            : of.cause
+              ? causes[of.cause]
+              : 'The database is overloaded.',
       };
     }
     case 'leftBehind':
       return {
         headline: 'The failover worked, but your app did not follow',
         line: `It keeps ${of.node}’s address${of.state ? `, and ${of.node} is ${of.state === 'dead' ? 'dead' : 'a replica now'}` : ''}.`,
+      };
+    case 'oldMaster':
+      return {
+        headline: `Orders go to the old ${roleNoun.master}`,
+        line: `${of.heir} has replaced ${of.node}, and does not get them.`,
       };
     case 'recovered':
       return {
@@ -57,27 +72,32 @@ function news(of: AppNews): HeadlineText {
   }
 }
 
-function orders({ fate, count: n, latest }: OrderNews): HeadlineText {
+function orders({ fate, count: n, latest, reason }: OrderNews, roleNoun: RoleNoun): HeadlineText {
   const [who, is, was, it, its] =
     n === 1
       ? [`Order ${latest}`, 'is', 'was', 'it', 'Its OK']
       : [`${number(n)} orders`, 'are', 'were', 'them', 'Their OKs'];
   return {
-    lost: { headline: `${who} ${is} lost`, line: `Redis confirmed ${it}, but no server has ${it} now.` },
+    lost: {
+      headline: `${who} ${is} lost`,
+      line: reason ? whyLost(roleNoun, [reason], n) : `Redis confirmed ${it}, but no server has ${it} now.`,
+    },
     doubled: {
       headline: `${who} ${was} placed twice`,
       line: `${its} never arrived, so your app sent ${it} again.`,
     },
     placedAnyway: {
-      headline: `${who} failed, but ${was} placed`,
+      headline: n === 1 ? `${who} failed, but was placed` : `${number(n)} failed orders were placed anyway`,
       line: `${its} never arrived, but Redis has ${it}.`,
     },
   }[fate];
 }
 
-function chapter(event: AppSummary['event']): HeadlineText {
-  if ('fate' in event) return orders(event);
-  if (event.type === 'recovered' || event.type === 'atLimit') return news(event);
+function chapter(event: AppSummary['event'], roleNoun: RoleNoun): HeadlineText {
+  if ('fate' in event) return orders(event, roleNoun);
+  if (event.type === 'atLimit') return news(event, roleNoun);
+  // The chapter is dated some seconds after the last failure, so a duration would not match the dates.
+  if (event.type === 'recovered') return news({ ...event, lasted: 0 }, roleNoun);
   if (event.type === 'overloaded')
     return {
       headline: 'The database is overloaded',
@@ -93,14 +113,14 @@ function chapter(event: AppSummary['event']): HeadlineText {
 
 const counter = (noun: string, what: string) => (n: number) => `${noun}${n === 1 ? '' : 's'} ${what}`;
 
-export const appChapter = {
-  title: ({ event }: AppSummary) => chapter(event).headline,
-  line: ({ event }: AppSummary) => chapter(event).line,
-};
+export const appChapter = (roleNoun: RoleNoun) => ({
+  title: ({ event }: AppSummary) => chapter(event, roleNoun).headline,
+  line: ({ event }: AppSummary) => chapter(event, roleNoun).line,
+});
 
 export const app = (roleNoun: RoleNoun): AppTexts => ({
-  news,
-  orders,
+  news: (of) => news(of, roleNoun),
+  orders: (of) => orders(of, roleNoun),
   changes: (note) =>
     [
       note.app &&

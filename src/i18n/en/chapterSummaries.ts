@@ -165,7 +165,7 @@ export const summaries = (roleNoun: RoleNoun): ChapterTexts['summaries'] => ({
   },
   ...failoverChapters(roleNoun),
   ...loadChapters(roleNoun),
-  app: appChapter,
+  app: appChapter(roleNoun),
   growth: {
     title: (of) => growth(roleNoun).steps(of).headline,
     line: (of) => growth(roleNoun).steps(of).line,

@@ -82,8 +82,8 @@ export const offers = (roleNoun: RoleNoun): OfferTexts => ({
     unplugAll: () => 'Cut the power to all servers',
     chaos: ({ amount }) => (amount > 0 ? 'Start random faults' : 'Stop random faults'),
     job: ({ whom }) =>
-      ({ cache: 'Use Redis as a cache for a database', orders: 'Store orders in Redis' })[whom] ??
-      'Send plain reads and writes',
+      ({ cache: 'Switch to a cache for a database', orders: 'Switch to storing orders' })[whom] ??
+      'Switch to plain reads and writes',
     lessTraffic: ({ amount }) => `Lower the traffic to ${number(amount)} a second`,
     followMaster: () => `Let the client follow the new ${roleNoun.master}`,
     loseReplies: ({ who }) => `Lose the replies of ${who}`,

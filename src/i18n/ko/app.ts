@@ -3,6 +3,7 @@ import { josa } from '../formatting/josa';
 import type { AppNews, AppSummary, AppTexts, OrderNews, OverloadCause } from '../texts/story/app';
 import type { HeadlineText } from '../texts/story/situation';
 import { length, number } from './format';
+import { whyLost } from './lostWrites';
 import type { RoleNoun } from './roleNoun';
 
 const causes: Readonly<Record<OverloadCause, string>> = {
@@ -13,6 +14,8 @@ const causes: Readonly<Record<OverloadCause, string>> = {
   backlog: '이제 데이터베이스가 감당할 수 있지만, 밀린 쿼리부터 처리해야 합니다.',
 };
 
+const ALL_TOO_LATE = '모든 쿼리가 데이터베이스 대기열에서 너무 오래 기다려 앱이 포기합니다.';
+
 const shares = {
   all: '모든 읽기가',
   half: '읽기의 절반이',
@@ -20,7 +23,7 @@ const shares = {
   some: '일부 읽기가',
 } as const;
 
-function news(of: AppNews): HeadlineText {
+function news(of: AppNews, roleNoun: RoleNoun): HeadlineText {
   const isCache = of.job === 'cache';
   const noun = isCache ? '페이지 요청' : '주문';
   switch (of.type) {
@@ -32,7 +35,9 @@ function news(of: AppNews): HeadlineText {
           }
         : {
             headline: '앱이 주문을 받고 있습니다',
-            line: '주문마다 Redis 리스트에 추가하고 OK 응답을 기다립니다.',
+            line: of.isCluster
+              ? `${roleNoun.master}마다 리스트를 하나씩 두고, 주문을 그중 하나에 추가한 뒤 OK 응답을 기다립니다.`
+              : '주문마다 Redis 리스트에 추가하고 OK 응답을 기다립니다.',
           };
     case 'waiting':
       return { headline: `${noun}이 Redis의 응답을 기다립니다`, line: '' };
@@ -51,13 +56,23 @@ function news(of: AppNews): HeadlineText {
       const now = of.isDown ? '사이트가 멈췄습니다' : '페이지 요청이 실패합니다';
       return {
         headline: of.isBack ? `Redis는 복구됐지만 ${still}` : now,
-        line: of.cause ? causes[of.cause] : '데이터베이스가 과부하 상태입니다.',
+        line:
+          of.isDown && of.cause === 'noReads'
+            ? ALL_TOO_LATE
+            : of.cause
+              ? causes[of.cause]
+              : '데이터베이스가 과부하 상태입니다.',
       };
     }
     case 'leftBehind':
       return {
         headline: '페일오버는 됐지만 앱이 따라가지 않았습니다',
         line: `앱은 ${of.node}의 주소를 계속 ${of.state ? `쓰는데, ${josa(of.node, '은/는')} ${of.state === 'dead' ? '죽어 있습니다' : '이제 레플리카입니다'}` : '씁니다'}.`,
+      };
+    case 'oldMaster':
+      return {
+        headline: `주문이 이전 ${roleNoun.master}로 갑니다`,
+        line: `${josa(of.node, '을/를')} 대신하는 ${of.heir}에는 전달되지 않습니다.`,
       };
     case 'recovered':
       return {
@@ -67,27 +82,30 @@ function news(of: AppNews): HeadlineText {
   }
 }
 
-function orders({ fate, count, latest }: OrderNews): HeadlineText {
+function orders({ fate, count, latest, reason }: OrderNews, roleNoun: RoleNoun): HeadlineText {
   const who = count === 1 ? `${latest}번 주문` : `주문 ${number(count)}건`;
   return {
     lost: {
       headline: `${who}이 유실됐습니다`,
-      line: 'Redis가 OK로 응답했지만 지금은 어느 서버에도 없습니다.',
+      line: reason ? whyLost(roleNoun, [reason]) : 'Redis가 OK로 응답했지만 지금은 어느 서버에도 없습니다.',
     },
     doubled: {
       headline: `${who}이 중복 접수됐습니다`,
       line: 'OK 응답이 도착하지 않아 앱이 다시 보냈습니다.',
     },
     placedAnyway: {
-      headline: `${who}은 실패했지만 접수됐습니다`,
+      headline:
+        count === 1 ? `${who}은 실패했지만 접수됐습니다` : `실패한 주문 중 ${number(count)}건은 접수됐습니다`,
       line: 'OK 응답은 도착하지 않았지만 Redis에는 저장됐습니다.',
     },
   }[fate];
 }
 
-function chapter(event: AppSummary['event']): HeadlineText {
-  if ('fate' in event) return orders(event);
-  if (event.type === 'recovered' || event.type === 'atLimit') return news(event);
+function chapter(event: AppSummary['event'], roleNoun: RoleNoun): HeadlineText {
+  if ('fate' in event) return orders(event, roleNoun);
+  if (event.type === 'atLimit') return news(event, roleNoun);
+  // The chapter is dated some seconds after the last failure, so a duration would not match the dates.
+  if (event.type === 'recovered') return news({ ...event, lasted: 0 }, roleNoun);
   if (event.type === 'overloaded')
     return {
       headline: '데이터베이스에 과부하가 걸렸습니다',
@@ -101,14 +119,14 @@ function chapter(event: AppSummary['event']): HeadlineText {
     : { headline: '주문이 실패하기 시작합니다', line: '' };
 }
 
-export const appChapter = {
-  title: ({ event }: AppSummary) => chapter(event).headline,
-  line: ({ event }: AppSummary) => chapter(event).line,
-};
+export const appChapter = (roleNoun: RoleNoun) => ({
+  title: ({ event }: AppSummary) => chapter(event, roleNoun).headline,
+  line: ({ event }: AppSummary) => chapter(event, roleNoun).line,
+});
 
 export const app = (roleNoun: RoleNoun): AppTexts => ({
-  news,
-  orders,
+  news: (of) => news(of, roleNoun),
+  orders: (of) => orders(of, roleNoun),
   changes: (note) =>
     [
       note.app && { none: '앱 없음', cache: '캐시 앱', orders: '주문 앱' }[note.app],

@@ -79,8 +79,8 @@ export const offers = (roleNoun: RoleNoun): OfferTexts => ({
     unplugAll: () => '모든 서버 전원 차단',
     chaos: ({ amount }) => (amount > 0 ? '무작위 장애 시작' : '무작위 장애 중지'),
     job: ({ whom }) =>
-      ({ cache: 'Redis를 데이터베이스의 캐시로 사용', orders: 'Redis에 주문 저장' })[whom] ??
-      '단순 읽기와 쓰기만 보내기',
+      ({ cache: '데이터베이스의 캐시로 전환', orders: '주문 저장으로 전환' })[whom] ??
+      '단순 읽기와 쓰기로 전환',
     lessTraffic: ({ amount }) => `트래픽을 초당 ${number(amount)}개로 줄이기`,
     followMaster: () => `클라이언트가 새 ${roleNoun.master}를 따라가게 하기`,
     loseReplies: ({ who }) => `${who}의 응답 유실시키기`,

@@ -15,7 +15,7 @@ const failedShares = {
 };
 
 export const shards: ShardsTexts = {
-  unserved: '서비스 중단',
+  unserved: '슬롯 사용 불가',
   slow: '과부하',
   noOwner: '미할당',
   unassigned: '할당되지 않은 슬롯이 있음',

@@ -1,11 +1,19 @@
 // Builds the chapters about the application: an overloaded database, requests that fail and work again, and
 // orders that are lost or doubled. Pure.
-import type { AppSummary } from '../../i18n/texts/story/app';
+import type { AppSummary, OrderNews } from '../../i18n/texts/story/app';
 import type { Note } from '../state/run';
 import type { Chapter } from './chapter';
 
 /** Orders that meet the same fate within this time of the first share its chapter. */
 const MERGE_WINDOW_US = 4_000_000;
+
+/** Returns why the orders in these notes were lost, if all have the same reason. */
+export function orderLossReasonIn(notes: readonly Note[]): OrderNews['reason'] {
+  const [reason, other] = new Set(
+    notes.flatMap((note) => (note.type === 'writeLost' && note.key.startsWith('orders:') ? note.why : [])),
+  );
+  return other ? undefined : reason;
+}
 
 function eventOf(note: Note): AppSummary['event'] | null {
   switch (note.type) {
@@ -31,14 +39,23 @@ function eventOf(note: Note): AppSummary['event'] | null {
 
 export function appChapters(notes: readonly Note[]): readonly Chapter[] {
   const chapters: (Chapter & { readonly summary: AppSummary })[] = [];
-  for (const note of notes) {
-    const event = eventOf(note);
+  let lossFrom = 0;
+  for (const [index, note] of notes.entries()) {
+    let event = eventOf(note);
     if (!event) continue;
+    if (note.type === 'ordersLost' && 'fate' in event) {
+      event = { ...event, reason: orderLossReasonIn(notes.slice(lossFrom, index)) };
+      lossFrom = index;
+    }
     const last = chapters.at(-1);
     const earlier =
       last?.notes[0]?.type === note.type && note.at - last.at <= MERGE_WINDOW_US && last.summary.event;
     if (earlier && 'fate' in earlier && 'fate' in event) {
-      const summary = { type: 'app', event: { ...event, count: earlier.count + event.count } } as const;
+      const reason = earlier.reason === event.reason ? event.reason : undefined;
+      const summary = {
+        type: 'app',
+        event: { ...event, count: earlier.count + event.count, reason },
+      } as const;
       chapters.splice(-1, 1, { ...last, notes: [...last.notes, note], summary });
     } else
       chapters.push({ key: `app ${note.n}`, at: note.at, notes: [note], summary: { type: 'app', event } });

@@ -3,6 +3,7 @@ import { isWorkloadName } from '../../engine/names';
 import { SLOTS } from '../../engine/server/keyspace/slot';
 import { orderFates } from '../../i18n/texts/story/app';
 import type { AppJob, AppNews, OrderNews, OverloadCause } from '../../i18n/texts/story/app';
+import { orderLossReasonIn } from '../chapters/app';
 import { historyOf } from '../history/history';
 import { situationOf } from '../situations';
 import { isPromotion, latestNoteOfType } from '../state/facts';
@@ -30,6 +31,20 @@ function findLeftBehind(facts: RunFacts, job: AppJob): AppNews | null {
   if (!old) return null;
   const state = old.process === 'dead' ? 'dead' : old.role === 'replica' ? 'replica' : null;
   return { type: 'leftBehind', job, node: old.name, state };
+}
+
+/** Finds that a master that has been replaced still takes the orders of a client with a fixed address. */
+function findOldMaster(facts: RunFacts): AppNews | null {
+  const { nodes, notes, ring, clientDiscovery, appMaster } = facts;
+  const heir = notes.findLast(isPromotion)?.process;
+  if (clientDiscovery !== 'fixed' || !heir || !appMaster || appMaster === heir || ring[0]?.owner !== heir)
+    return null;
+  const areMasters = [heir, appMaster].every((name) =>
+    nodes.some((node) => node.name === name && isUp(node) && node.role === 'master'),
+  );
+  return areMasters && isAllServed(facts)
+    ? { type: 'oldMaster', job: 'orders', node: appMaster, heir }
+    : null;
 }
 
 function overloadCauseOf(facts: RunFacts): OverloadCause | null {
@@ -69,7 +84,8 @@ function troubleOf(facts: RunFacts, job: AppJob): AppNews | null {
 /** Finds what a fault or an overload does to the application now. */
 export const findAppTrouble: FactFinder<'app'> = (facts) => {
   const job = jobOf(facts);
-  const data = job && facts.rate !== 0 && (findLeftBehind(facts, job) ?? troubleOf(facts, job));
+  const data =
+    job && facts.rate !== 0 && (findLeftBehind(facts, job) ?? findOldMaster(facts) ?? troubleOf(facts, job));
   return data ? { data, role: 'either' } : null;
 };
 
@@ -89,7 +105,8 @@ export const findAppResult: FactFinder<'app'> = (facts) => {
 export const findHealthyApp: FactFinder<'app'> = (facts) => {
   const job = jobOf(facts);
   const isCalm = job && facts.rate !== 0 && situationOf(facts).onlyDescribesWorld && isAllServed(facts);
-  return isCalm ? { data: { type: 'healthy', job }, role: 'lead' } : null;
+  const isCluster = facts.run.config.deployment === 'cluster';
+  return isCalm ? { data: { type: 'healthy', job, isCluster }, role: 'lead' } : null;
 };
 
 const orderNewsOf = (facts: RunFacts): OrderNews[] =>
@@ -105,5 +122,9 @@ export const findOrders: FactFinder<'orders'> = (facts) => {
     first.fate === 'placedAnyway'
       ? facts.failedAt
       : latestNoteOfType(facts.notes, 'ordersLost', 'ordersDoubled')?.at;
-  return { data: [first, ...others], role: (at ?? -1) >= incidentFrom(facts) ? 'either' : 'detail' };
+  const reason = first.fate === 'lost' ? orderLossReasonIn(facts.notes) : undefined;
+  return {
+    data: [{ ...first, reason }, ...others],
+    role: (at ?? -1) >= incidentFrom(facts) ? 'either' : 'detail',
+  };
 };

@@ -25,7 +25,11 @@ function writesNamedBy({ kind, data }: Fact): number {
 /** Whether a situation of this type only repeats what the news of the application says about a server. */
 const repeatsAppNews = (news: FactData['app'], situation: string): boolean =>
   news.type === 'leftBehind' ||
+  news.type === 'oldMaster' ||
   (news.type === 'spared' && news.dead !== null && ['unnoticed', 'silent', 'outage'].includes(situation));
+
+const isLastOfOutage = (news: FactData['app']): boolean =>
+  news.type === 'failing' && news.job === 'orders' && news.isBack;
 
 /** Whether a detail adds something to the other facts of the sentence. */
 function addsTo(others: readonly Fact[], { kind, data, role }: RankedFact): boolean {
@@ -37,6 +41,9 @@ function addsTo(others: readonly Fact[], { kind, data, role }: RankedFact): bool
   if (kind === 'loss')
     return !others.some((fact) => writesNamedBy(fact) === data.lost + data.atRisk + data.keysLost);
   if (kind === 'situation' && lead?.kind === 'app' && repeatsAppNews(lead.data, data.data.type)) return false;
+  // Orders that fail while every server is well have no line of their own.
+  if (kind === 'situation' && lead?.kind === 'app' && isLastOfOutage(lead.data) && !data.onlyDescribesWorld)
+    return data.reassures !== 'headline' && !('overlaps' in data.data);
   // The result of an incident is what a loss, or the application's recovery, came of.
   const isResult = lead && (isAboutLoss(lead) || (lead.kind === 'app' && lead.data.type === 'recovered'));
   if (kind === 'situation' && isResult && data.phase === 'outcome')

@@ -35,6 +35,7 @@ const trouble = (text: HeadlineText, nodes: readonly string[]): FactWords => ({
 const appTones: Partial<Record<FactData['app']['type'], Headline['tone']>> = {
   failing: 'failed',
   leftBehind: 'failed',
+  oldMaster: 'suspected',
   waiting: 'suspected',
   recovered: 'agreed',
 };
@@ -42,7 +43,7 @@ const appTones: Partial<Record<FactData['app']['type'], Headline['tone']>> = {
 const describers: { readonly [K in FactKind]: Describer<K> } = {
   situation: (situation, _, words) => describeSituation(situation, words),
   app(news, _, words) {
-    const node = news.type === 'leftBehind' ? news.node : news.type === 'spared' ? news.dead : null;
+    const node = 'node' in news ? news.node : news.type === 'spared' ? news.dead : null;
     return { ...words.app.news(news), subject: nodesSubject(node), tone: appTones[news.type] ?? 'ink' };
   },
   orders([first, ...others], _, words) {

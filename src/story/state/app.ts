@@ -8,6 +8,8 @@ import type { OrderNews } from '../../i18n/texts/story/app';
 export type AppMetrics = {
   /** What the recent requests have met. With `down`, at least nine in ten have failed. */
   readonly users?: 'served' | 'idle' | 'waiting' | 'failing' | 'down';
+  /** The server that the application takes for the master, outside a cluster. */
+  readonly appMaster?: string | null | undefined;
   /** The first failure of the latest time in which requests failed. */
   readonly failingFrom?: number | undefined;
   /** Once they no longer fail: the last failure, and how many there were. */
@@ -60,6 +62,7 @@ export function appMetricsOf(clients: readonly ClientView[]): AppMetrics {
   const { lost, doubled, placedAnyway, isAtLimit } = app.orders;
   return {
     ...common,
+    appMaster: clients.find((client) => client.app)?.master,
     isAtOrderLimit: isAtLimit,
     lostOrders: lost.count,
     lostLatest: lost.latest.at(-1),

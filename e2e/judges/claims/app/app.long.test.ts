@@ -41,7 +41,10 @@ function lastScreenOf(lines: readonly string[], judges: readonly ClaimJudge[]): 
 
 test.each<[string, string[]]>([
   ['Your site works / ', [`standalone ${cache}`]],
-  ['Your site is down / Reads that fail at Redis overload the database. n1 is dead', killed],
+  [
+    'Your site is down / Every query waits so long in the database’s queue that your app gives up. n1 is dead',
+    killed,
+  ],
   [
     'Redis is back, but your site is still down / The database answers too late, so nothing refills the empty cache.',
     back,
@@ -59,6 +62,18 @@ test.each<[string, string[]]>([
   ],
   ['You turned retries on / ', [`standalone ${cache}`, 'workload client-retry=yes', 'run for=1s']],
   ['Your app takes orders / ', [`standalone ${cache}`, 'workload app=orders', 'run for=1s']],
+  ['/ It keeps one list on each master', [cluster, 'workload app=orders rate=20', 'run for=7s']],
+  [
+    'rders fail / n4 is the new master',
+    [
+      'cluster masters=3 replicas=1 cluster-node-timeout=3000 app=orders rate=20 seed=7',
+      'run until=4s',
+      'kill n1',
+      'run until=9.6s',
+    ],
+  ],
+  ['Orders go to the old master / n2 has replaced n1, and does not get them. ', fixed.with(-1, 'run for=3s')],
+  ['failed orders were placed anyway', [shop('rate=5 client-timeout=10s client-retry=no'), ...unanswered]],
   ['Orders fail / ', [shop('rate=20'), 'kill n1', 'run for=3s']],
   ['Orders wait for Redis / ', [shop('rate=20 client-timeout=10s'), 'kill n1', 'run for=2s']],
   ['Orders go through again / ', failedOver],
@@ -68,10 +83,7 @@ test.each<[string, string[]]>([
   ],
   ['Order 14 was placed twice / Its OK never arrived, so your app sent it again.', doubled],
   ['Order 14 failed, but was placed / ', [shop('rate=1 client-timeout=10s client-retry=no'), ...unanswered]],
-  [
-    'orders are lost / Redis confirmed them',
-    [shop('rate=20 save=""'), 'cut n1 | n2', 'run for=1s', 'kill n1', 'run for=10s'],
-  ],
+  ['orders are lost / The', [shop('rate=20 save=""'), 'cut n1 | n2', 'run for=1s', 'kill n1', 'run for=10s']],
 ])('%s', (expected, lines) => {
   const screen = lastScreenOf(lines, [appJudge, chapterJudge]);
   const story = chaptersOn(screen)
@@ -86,7 +98,11 @@ test.each<[string, string[]]>([
 });
 
 test.each<[string, string[], RegExp]>([
-  ['lessTraffic', back, /^It helped: 0 pages failed instead of/],
+  [
+    'lessTraffic',
+    back,
+    /^It helped: 0 pages failed instead of [\d,]+\. Requests still fail in A, but not in B\.$/,
+  ],
   ['followMaster', fixed, /^It helped: \d+ orders failed instead of/],
   ['longerTimeout', failedOver, /^It helped: 0 orders failed instead of/],
   ['noRetry', doubled, /^It helped: 0 orders placed twice instead of 1\./],
@@ -114,6 +130,27 @@ test.each<[string, string[], RegExp]>([
     resultOf(mitigatedRun(own, mitigation), until),
   );
   expect(verdicts.answer(verdict)).toMatch(answer);
+  if (kind !== 'followMaster') expect(verdicts.details(verdict)).not.toContain('cost nothing');
+});
+
+test('the story gives lost orders their cause, and a recovery no duration', () => {
+  const story = chaptersOn(lastScreenOf(fixed, [])).map((chapter) => chapterText(chapter, en));
+  expect(story.find(({ title }) => title.endsWith('orders are lost'))?.line).toMatch(
+    /^The last server with them/,
+  );
+  expect(story.find(({ title }) => title.endsWith('again'))?.line).toMatch(/^\d+ orders failed\.$/);
+});
+
+test('the timeline is red for as long as pages fail', () => {
+  const down = lastScreenOf(back, []).look;
+  expect(down.strip).toMatchObject({ unserved: [[2_000_000, down.at]], open: true });
+  for (const rate of [80, 0]) {
+    const { strip, at } = lastScreenOf([...back, `workload rate=${rate}`, 'run for=12s'], []).look;
+    const end = strip.unserved.at(-1)?.[1];
+    expect(strip.open).toBe(false);
+    expect(end).toBeGreaterThan(down.at);
+    expect(end).toBeLessThan(at - 1_000_000);
+  }
 });
 
 test('playback waits while the database’s queue drains, but not in a lasting overload', () => {

@@ -43,7 +43,8 @@ const hasNoFailure = (screen: Screen): boolean =>
 
 const claims: { readonly [K in AppNews['type']]: (said: AppNews & { type: K }, screen: Screen) => Clauses } =
   {
-    healthy: (_, screen) => ({
+    healthy: ({ isCluster }, screen) => ({
+      'it is a cluster': isCluster === (screen.run.simulation.config.deployment === 'cluster'),
       'no request fails': hasNoFailure(screen),
       'Redis serves': isAllServed(screen),
     }),
@@ -79,6 +80,13 @@ const claims: { readonly [K in AppNews['type']]: (said: AppNews & { type: K }, s
       'its writes fail there': serviceOf(screen).some(({ blocker }) => blocker?.node === node),
       'it is dead': state !== 'dead' || processOf(screen, node).status === 'dead',
       'it is a replica': state !== 'replica' || serverOf(screen, node).master !== null,
+    }),
+    oldMaster: ({ node, heir }, screen) => ({
+      'the other was promoted': notesOf(screen, 'becameMaster').some(({ process }) => process === heir),
+      'both are masters': [node, heir].every((name) => serverOf(screen, name).master === null),
+      'the app writes to the old one': screen.run.simulation
+        .survey()
+        .clients.some(({ app, master }) => app && master === node),
     }),
     recovered({ failed, lasted }, screen) {
       const { failing } = appOf(screen).application;

@@ -6,6 +6,7 @@ import { databaseAt, findEntry } from '../../../../src/engine/server/keyspace/da
 import { itemsOf } from '../../../../src/engine/server/keyspace/sequence';
 import type { OrderNews } from '../../../../src/i18n/texts/story/app';
 import type { Screen } from '../../runs/screens';
+import { notesOf } from '../chapters/evidence';
 import type { Clauses } from '../headlines/truth';
 
 const QUARTER_US = 250_000;
@@ -43,7 +44,7 @@ function listsOn(screen: Screen): string[][] {
   );
 }
 
-export function orderClauses({ fate, count, latest }: OrderNews, screen: Screen): Clauses {
+export function orderClauses({ fate, count, latest, reason }: OrderNews, screen: Screen): Clauses {
   const { orders } = appOf(screen).application;
   const lists = listsOn(screen);
   const failed = new Set(itemsOf(orders.failed));
@@ -65,6 +66,8 @@ export function orderClauses({ fate, count, latest }: OrderNews, screen: Screen)
   );
   return {
     [`order ${latest} is ${fate}`]: fitting.includes(`${latest}`),
+    'writes were lost for that reason':
+      !reason || notesOf(screen, 'writeLost').some(({ why }) => why === reason),
     [`${count} orders are ${fate}`]: count <= fitting.length,
   };
 }

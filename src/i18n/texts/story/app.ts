@@ -1,5 +1,6 @@
 // What is said about the application, in any language. Boundary: types only; story/facts/app.ts finds out what holds.
 import type { Note } from '../../../engine/record';
+import type { LossReason } from '../../../engine/survey/view';
 import type { HeadlineText } from './situation';
 
 export type AppJob = 'cache' | 'orders';
@@ -17,7 +18,8 @@ export type OverloadCause =
 
 /** What the users of the application see. */
 export type AppNews = { readonly job: AppJob } & (
-  | { readonly type: 'healthy' | 'waiting' | 'unharmed' }
+  | { readonly type: 'healthy'; readonly isCluster: boolean }
+  | { readonly type: 'waiting' | 'unharmed' }
   | { readonly type: 'atLimit' }
   /** Reads fail at Redis, and the database answers them. `dead` is the server, if that is why they fail. */
   | {
@@ -35,6 +37,8 @@ export type AppNews = { readonly job: AppJob } & (
     }
   /** The application still sends its writes to `node`, which a failover has replaced. */
   | { readonly type: 'leftBehind'; readonly node: string; readonly state: 'replica' | 'dead' | null }
+  /** `node` still takes the application's orders, although `heir` has replaced it. */
+  | { readonly type: 'oldMaster'; readonly node: string; readonly heir: string }
   /** `lasted` is the time from the first failure to the last, µs. */
   | { readonly type: 'recovered'; readonly failed: number; readonly lasted: number }
 );
@@ -46,6 +50,8 @@ export interface OrderNews {
   readonly fate: (typeof orderFates)[number];
   readonly count: number;
   readonly latest: number;
+  /** Why they are lost, if all have the same reason. */
+  readonly reason?: LossReason | undefined;
 }
 
 export interface AppSummary {
