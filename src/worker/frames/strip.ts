@@ -68,7 +68,7 @@ function noteFailures(strip: StripLog, note: Note): void {
   const [from] = strip.failing.at(-1) ?? [];
   if (note.type === 'appFailing') strip.failing = [...strip.failing, [note.at, note.at]];
   else if (note.type === 'appRecovered' && from !== undefined)
-    strip.failing = strip.failing.with(-1, [from, from + note.lasted]);
+    strip.failing = [...strip.failing.slice(0, -1), [from, from + note.lasted]];
   else return;
   strip.changed = true;
 }
@@ -85,7 +85,7 @@ function followFailures(strip: StripLog, run: ReadableRun['run']): void {
   strip.changed ||= isFailing !== strip.isFailing;
   strip.isFailing = isFailing;
   if (trouble?.from !== last[0] || trouble.lastAt === last[1]) return;
-  strip.failing = strip.failing.with(-1, [trouble.from, trouble.lastAt]);
+  strip.failing = [...strip.failing.slice(0, -1), [trouble.from, trouble.lastAt]];
   strip.grown = true;
 }
 

@@ -72,7 +72,10 @@ test.each<[string, string[]]>([
       'run until=9.6s',
     ],
   ],
-  ['Orders go to the old master / n2 has replaced n1, and does not get them. ', fixed.with(-1, 'run for=3s')],
+  [
+    'Orders go to the old master / n2 has replaced n1, and does not get them. ',
+    [...fixed.slice(0, -1), 'run for=3s'],
+  ],
   ['failed orders were placed anyway', [shop('rate=5 client-timeout=10s client-retry=no'), ...unanswered]],
   ['Orders fail / ', [shop('rate=20'), 'kill n1', 'run for=3s']],
   ['Orders wait for Redis / ', [shop('rate=20 client-timeout=10s'), 'kill n1', 'run for=2s']],

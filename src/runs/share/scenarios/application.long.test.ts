@@ -51,7 +51,7 @@ test.for(waits)('each deployment of the cache does better than the one before, a
 test('with the sentinels’ default of 30 s, the site of cache-sentinel stays down', () => {
   const { config, seed, from } = presetFor('cache-sentinel');
   const simulation = create({ ...config, 'down-after-milliseconds': 30_000 }, seed);
-  simulation.runUntil(from);
+  simulation.runUntil(from as Instant);
   simulation.act(kill);
   simulation.runUntil((from + 90e6) as Instant);
   expect(simulation.survey().clients[0]).toMatchObject({ master: 'n2', app: { recent: { succeeded: 0 } } });
