@@ -90,8 +90,8 @@ test('the clients become an app with a cache, whose settings can be compared', a
   await expect(page.locator('.hs-client').first()).toContainText('my app');
   await page.getByRole('button', { name: 'my app', exact: true }).press('Enter');
   await expect(page.locator('.target-menu')).toContainText(/^my app.*it asks the database/);
-  await page.keyboard.press('Escape');
-  await page.getByRole('tab', { name: 'Settings' }).click();
+  await entry(page, 'Set timeouts and retries').click();
+  await expect(page.getByRole('heading', { name: /^Client library and app/ })).toBeInViewport();
   await page.getByLabel('After an error, the client').getByLabel('fails at once').check();
   await page.getByRole('button', { name: 'From now on' }).click();
   await expect(page.locator('[data-setting="clientRetry"]').getByLabel('fails at once')).toBeChecked();

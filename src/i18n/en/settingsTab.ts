@@ -5,6 +5,7 @@ import { does, names } from './said';
 export const settingsTab: SettingsTabTexts = {
   target: 'Settings of',
   allServers: 'All servers',
+  headings: { client: 'Client library and app, not redis.conf', servers: 'Redis' },
   unreachable: (server) => `${server} takes no commands now, so its settings cannot be changed.`,
   notApplied: (present) => `It is still “${present}”. Apply the change:`,
   fromNow: 'From now on',

@@ -19,5 +19,6 @@ export const targetMenu: TargetMenuTexts = {
     busy: 'Slots can move once the current move has ended.',
     unhealthy: 'Slots can move once all nodes are well and agree.',
   },
+  clientSettings: 'Set timeouts and retries',
   typeAs: 'Type its commands',
 };

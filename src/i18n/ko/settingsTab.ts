@@ -5,6 +5,7 @@ import { names } from './said';
 export const settingsTab: SettingsTabTexts = {
   target: '설정 대상',
   allServers: '모든 서버',
+  headings: { client: '클라이언트 라이브러리와 앱(redis.conf 아님)', servers: 'Redis' },
   unreachable: (server) => `지금은 ${server}에 명령을 보낼 수 없어 설정을 바꿀 수 없습니다.`,
   notApplied: (present) => `아직 적용하지 않았습니다. 현재 값: ${present}`,
   fromNow: '지금부터 적용',

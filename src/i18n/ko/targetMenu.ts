@@ -19,5 +19,6 @@ export const targetMenu: TargetMenuTexts = {
     busy: '진행 중인 이동이 끝나면 슬롯을 옮길 수 있습니다.',
     unhealthy: '모든 노드가 정상이고 구성이 일치하면 슬롯을 옮길 수 있습니다.',
   },
+  clientSettings: '타임아웃과 재시도 설정',
   typeAs: '이 클라이언트로 명령 입력',
 };

@@ -72,6 +72,8 @@ export interface TargetMenuTexts {
   /** Why a key's or a range's menu has no entry that moves slots. */
   readonly cannotMove: Readonly<Record<'busy' | 'unhealthy', string>>;
   readonly typeAs: string;
+  /** The entry that opens Settings at the client's rows. */
+  readonly clientSettings: string;
 }
 
 /** The texts of the Settings tab. */
@@ -79,6 +81,8 @@ export interface SettingsTabTexts {
   /** The label of the choice between all servers and one. */
   readonly target: string;
   readonly allServers: string;
+  /** The headings of the client's rows, and of the servers' rows where those follow. */
+  readonly headings: Readonly<Record<'client' | 'servers', string>>;
   /** Says why the settings of the chosen server cannot be changed. */
   unreachable(server: string): string;
   notApplied(present: string): string;

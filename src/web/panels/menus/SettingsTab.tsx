@@ -1,6 +1,6 @@
 // The Settings tab, with a few settings of all servers and the client, or of one server. A change is applied to the running world. For
 // all servers, it can also be opened in a second world beside it.
-import { useEffect, useId } from 'react';
+import { useEffect, useId, useRef } from 'react';
 import { configAtStart } from '../../../engine/config';
 import { ALL_SERVERS } from '../../../engine/names';
 import type { ServerSettings } from '../../../engine';
@@ -26,6 +26,7 @@ import { setDrawerOpen } from '../../store/page/drawer';
 import {
   chooseSettingsTarget,
   setPendingSetting,
+  useIsForClient,
   usePendingSettings,
   useSettingsTarget,
 } from '../../store/page/settingsTab';
@@ -205,6 +206,25 @@ function bringIntoView(element: HTMLElement | null): void {
   element?.scrollIntoView({ block: 'nearest' });
 }
 
+/** The heading of the client's rows. It scrolls into view if the clients' menu has opened the tab. */
+function ClientHeading() {
+  const { headings } = settingsTabTextsOf(useWords());
+  const ref = useRef<HTMLLIElement>(null);
+  const isWanted = useIsForClient();
+  useEffect(() => {
+    if (!isWanted) return;
+    // The list's end first, so that as many rows as fit follow the heading.
+    ref.current?.parentElement?.lastElementChild?.scrollIntoView({ block: 'nearest' });
+    bringIntoView(ref.current);
+    chooseSettingsTarget(ALL_SERVERS);
+  }, [isWanted]);
+  return (
+    <li ref={ref} className="settings-heading">
+      <h3>{headings.client}</h3>
+    </li>
+  );
+}
+
 export function SettingsTab() {
   const texts = settingsTabTextsOf(useWords());
   const id = useId();
@@ -218,7 +238,12 @@ export function SettingsTab() {
   const run = useRunState((state) => state.run?.number);
   const ofServers = settingsIn(context, target);
   const ofClient = target === ALL_SERVERS ? clientSettingsIn(context) : [];
-  const names = context.config?.app === 'none' ? [...ofServers, ...ofClient] : [...ofClient, ...ofServers];
+  const isClientFirst = context.config?.app !== 'none' && ofClient.length > 0;
+  const rowsOf = (names: readonly SettingName[]) =>
+    settings &&
+    names.map((name) => (
+      <SettingRow key={`${run} ${target} ${name}`} {...{ name, target, isDisabled, settings, context }} />
+    ));
   return (
     <ul className="world-settings">
       {servers.length > 1 && (
@@ -233,10 +258,15 @@ export function SettingsTab() {
           {isDisabled && <p role="status">{texts.unreachable(target)}</p>}
         </li>
       )}
-      {settings &&
-        names.map((name) => (
-          <SettingRow key={`${run} ${target} ${name}`} {...{ name, target, isDisabled, settings, context }} />
-        ))}
+      {!isClientFirst && rowsOf(ofServers)}
+      {settings && ofClient.length > 0 && <ClientHeading />}
+      {rowsOf(ofClient)}
+      {settings && isClientFirst && (
+        <li className="settings-heading">
+          <h3>{texts.headings.servers}</h3>
+        </li>
+      )}
+      {isClientFirst && rowsOf(ofServers)}
     </ul>
   );
 }

@@ -1,6 +1,7 @@
 // The context menu of a client, link, key, slot range, disk, zone, cut or the background, and of a lane in
 // Sequence. It opens at the clicked point. The "+" button's menu is here, too.
 import {
+  ALL_SERVERS,
   isNodeName,
   isClientName,
   isTerminalName,
@@ -24,6 +25,7 @@ import type { MenuTarget } from '../../../story/state/targets';
 import { controls, frames, openPanelOf, useStore } from '../../store';
 import { closeMenu, useMenu } from '../../store/page/menu';
 import type { OpenMenu } from '../../store/page/menu';
+import { chooseSettingsTarget, useHasSettings } from '../../store/page/settingsTab';
 import { showInTerminal } from '../../store/actions/terminalRequest';
 import { focusStage } from '../../ui/focus';
 import { Menu, MenuItem } from '../../ui/menu/Menu';
@@ -171,6 +173,11 @@ function showDetailsOf(target: MenuTarget): void {
   showTab('details');
 }
 
+function showClientSettings(): void {
+  chooseSettingsTarget(ALL_SERVERS, true);
+  showTab('settings');
+}
+
 /** The entry of "+" that continues with the world's menu. A phone has no room for that menu's own button. */
 function WorldItem() {
   const { menus } = useWords();
@@ -187,17 +194,21 @@ function WorldItem() {
   );
 }
 
-/** The menu entries that lead to the terminal, Details or the world's menu. Present omits them. */
+/** The menu entries that lead to the terminal, Settings, Details or the world's menu. Present omits them. */
 function PanelItems({ target }: { readonly target: MenuTarget }) {
   const words = useWords();
   const { labels } = words;
-  const { typeAs } = targetMenuTextsOf(words);
+  const { typeAs, clientSettings } = targetMenuTextsOf(words);
+  const hasSettings = useHasSettings();
   if (target.kind === 'client' && isTerminalName(target.name))
     return <StageMenuItem text={typeAs} onPress={() => showInTerminal({ session: target.name })} />;
   return (
     <>
       {target.kind === 'client' && isClientName(target.name) && (
         <StageMenuItem text={typeAs} onPress={() => showInTerminal({ client: target.name })} />
+      )}
+      {target.kind === 'client' && isWorkloadName(target.name) && hasSettings && (
+        <StageMenuItem text={clientSettings} onPress={showClientSettings} />
       )}
       {target.kind === 'add' && <WorldItem />}
       {['client', 'link', 'slots', 'disk'].includes(target.kind) && (

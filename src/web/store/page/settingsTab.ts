@@ -21,11 +21,18 @@ export function useHasSettings(): boolean {
   return useHasGuide() && !isLab;
 }
 
-const useChoice = create(() => ({ target: ALL_SERVERS, run: undefined as number | undefined }));
+const useChoice = create(() => ({
+  target: ALL_SERVERS,
+  run: undefined as number | undefined,
+  isForClient: false,
+}));
 
 /** Makes the Settings tab show one server, or `ALL_SERVERS`, until another run opens. */
-export const chooseSettingsTarget = (target: string): void =>
-  useChoice.setState({ target, run: useStore.getState().run?.number });
+export const chooseSettingsTarget = (target: string, isForClient = false): void =>
+  useChoice.setState({ target, run: useStore.getState().run?.number, isForClient });
+
+/** Whether the tab has yet to scroll to the client's rows. */
+export const useIsForClient = (): boolean => useChoice(({ isForClient }) => isForClient);
 
 export function useSettingsTarget(): string {
   const { target, run } = useChoice();
