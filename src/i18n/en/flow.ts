@@ -61,7 +61,9 @@ export const flow = (roleNoun: RoleNoun, write = 'write', plural = `${write}s`):
     lost: (order) => `order ${order} lost`,
     doubled: (orders, latest) => [`${someOrders(orders, latest)} placed twice`, 'placed twice', 'twice'],
     placedAnyway: (orders, latest) => [
-      `${someOrders(orders, latest)} failed, but ${orders === 1 ? 'was' : 'were'} placed`,
+      orders === 1
+        ? `order ${latest} failed, but was placed`
+        : `${number(orders)} failed orders placed anyway`,
       'failed, but placed',
     ],
   },
