@@ -236,6 +236,9 @@ const turningPoints: ReadonlySet<Note['type']> = new Set<Note['type']>([
   'fullResync',
   'writeLost',
   'staleRead',
+  'appFailing',
+  'databaseOverloaded',
+  'ordersLost',
 ]);
 
 describe.each(presetNames)('%s, its master killed and brought back', (name) => {
@@ -254,7 +257,9 @@ describe.each(presetNames)('%s, its master killed and brought back', (name) => {
     expect(story.every(({ notes }) => notes.length > 0)).toBe(true);
     const told = new Set(story.flatMap(({ notes }) => notes.map(({ n }) => n)));
     const missing = played.notes.filter(({ type, n }) => turningPoints.has(type) && !told.has(n));
-    expect(missing.filter((note) => !isIdleHeal(note))).toEqual([]);
+    // A job's lost writes are entries of a cache, or are told as lost orders.
+    const hasJob = played.notes.some(({ type }) => type === 'appFailing');
+    expect(missing.filter((note) => !isIdleHeal(note) && !(hasJob && note.type === 'writeLost'))).toEqual([]);
   });
 
   test.each([

@@ -115,12 +115,14 @@ test.each<[words: string, world: string, steps: Steps]>([
   expect(lastWords(runOf(worldOf(world), steps))).toContain(words);
 });
 
-// ../load/journeys.long.test.ts presses the steps of the scenarios about load.
+// ../load/journeys.long.test.ts presses the steps of the scenarios about load, and
+// src/offers/suggestions/nextScenario.long.test.ts those of the scenarios with a job.
 test.each(
   presets.filter(
     (preset) =>
       deploymentOf(preset) !== 'cluster' &&
       !preset.config.connections &&
+      !preset.config.app &&
       scenarios[preset.name].guide.steps.length > 0,
   ),
 )('the steps that $name suggests end with service', ({ name, config, seed, timeline }) => {
