@@ -39,7 +39,7 @@ interface FileParts {
 const interactiveOnlyClasses = /\bhs-(?:hit|selected|focus|near|client-button)\b/;
 const geometryAttributes = /^(?:d|d?[xy]|[xy][12]|c[xy]|rx?|width|height|points|transform)$/;
 const inheritedProperties =
-  /^(?:(?:fill|stroke)(?:-\w+)?|paint-order|font-(?:family|size|weight)|text-anchor)$/;
+  /^(?:(?:fill|stroke)(?:-\w+)?|paint-order|font-(?:family|size|weight)|text-(?:anchor|decoration))$/;
 const INITIAL_STYLE: CssDeclarations = { fill: '#000', stroke: 'none' };
 /** The attribute that centres text vertically. It replaces dominant-baseline, which librsvg ignores. */
 const CENTRAL_BASELINE = ' dy=".35em"';
