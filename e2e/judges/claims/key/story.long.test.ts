@@ -151,7 +151,7 @@ test('a master whose cut link leads to a dead server has its usual label', () =>
   page.act({ type: 'kill', id: 'n1' });
   page.press({ type: 'seek', at: 12_000_000 });
   const label = page.picture().scene.nodes.find(({ name }) => name === 'n4')?.label;
-  expect(label?.lines[1]?.text).toBe('0–5460');
+  expect(label?.lines[1]?.text).toBe('replaces n1');
 });
 
 test('[N20] a first command does not get through a cut that keeps the clients out', () => {
