@@ -89,6 +89,7 @@ export const learn: LearnTexts = {
   type: 'Type:',
   typeAndWait: 'Type this, and wait until the $ is back:',
   awaitFailover: 'Wait until a replica has become master.',
+  waitSeconds: (seconds) => `Wait ${number(seconds)} seconds.`,
   press: (button) => `Press “${button}”.`,
   slide: (rate) => `Drag Traffic to ${number(rate)} requests a second.`,
   cutLink: (one, other) => `Cut the link between ${one} and ${other}`,

@@ -86,6 +86,7 @@ export const learn: LearnTexts = {
   type: '입력:',
   typeAndWait: '입력한 뒤 $ 표시가 다시 나올 때까지 기다리세요.',
   awaitFailover: '레플리카가 마스터로 승격될 때까지 기다리세요.',
+  waitSeconds: (seconds) => `${number(seconds)}초 동안 기다리세요.`,
   press: (button) => `“${button}” 버튼을 누르세요.`,
   slide: (rate) => `트래픽 슬라이더를 초당 ${number(rate)}개로 옮기세요.`,
   cutLink: (one, other) => `${one}–${other} 연결 차단`,

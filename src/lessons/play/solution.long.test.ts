@@ -39,6 +39,7 @@ function shownSolution(lesson: Lesson, seed: number): readonly Move[] {
 /** A student needs a second for each line, and waits until `sleep` is over. */
 function asStudent(move: Move): readonly string[] {
   if (move.type === 'await') return ['run until=promoted within=60s'];
+  if (move.type === 'wait') return [`run for=${move.seconds}s`];
   if (move.type === 'slide') return [`workload rate=${move.rate}`, 'run for=1s'];
   if (move.type === 'press')
     return [

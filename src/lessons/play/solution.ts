@@ -18,6 +18,8 @@ export interface TaskButton {
 export type Move =
   /** Wait until a replica has become master. */
   | { readonly type: 'await' }
+  /** Wait, in a task without a terminal for `sleep`. */
+  | { readonly type: 'wait'; readonly seconds: number }
   | { readonly type: 'type'; readonly lines: readonly string[] }
   | ({ readonly type: 'press' } & TaskButton)
   /** Move the Traffic slider. */
@@ -177,6 +179,7 @@ export function movesOf(
     if (!input) continue;
     if (isFailover) moves.push({ type: 'await' });
     else if (seconds > 0 && hasTerminal(part, task)) type([`sleep ${Math.ceil(seconds)}`]);
+    else if (seconds > MARGIN_S) moves.push({ type: 'wait', seconds: Math.ceil(seconds) });
     [seconds, isFailover] = [0, false];
     const lines = input.type === 'type' ? linesOf(input.action, servers) : [];
     if (lines.length > 0) type(lines);

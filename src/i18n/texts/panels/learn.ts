@@ -104,6 +104,7 @@ export interface LearnTexts {
   readonly type: string;
   readonly typeAndWait: string;
   readonly awaitFailover: string;
+  readonly waitSeconds: (seconds: number) => string;
   readonly press: (button: string) => string;
   readonly slide: (rate: number) => string;
   readonly cutLink: (one: string, other: string) => string;

@@ -35,6 +35,7 @@ export const puzzleLabels = (words: Catalogue, part: Part, { moves }: Puzzle): r
 export function solutionMoveText(words: Catalogue, move: Move, nodes: readonly { name: string }[]): string {
   const learn = learnTextsOf(words);
   if (move.type === 'await') return learn.awaitFailover;
+  if (move.type === 'wait') return learn.waitSeconds(move.seconds);
   if (move.type === 'press') return learn.press(taskButtonLabel(words, move, nodes));
   if (move.type === 'slide') return learn.slide(move.rate);
   return move.lines.at(-1)?.startsWith('sleep ') ? learn.typeAndWait : learn.type;
