@@ -31,7 +31,14 @@ function ordersByServer(simulation: Simulation): Map<string, string[]> {
 const timesIn = (list: readonly string[], order: string): number =>
   list.filter((each) => each === order).length;
 
-function wrongNumbers({ server, tiles }: StripShape, lists: ReadonlyMap<string, string[]>): string[] {
+function wrongNumbers(strip: StripShape, lists: ReadonlyMap<string, string[]>): string[] {
+  const { server, tiles } = strip;
+  const fold = tiles.findIndex(({ bundle }) => bundle.endsWith(' middle'));
+  // Each side of a fold is a part of the list, and keeps the fold as the sign that it is not the whole.
+  if (fold > 0 && fold < tiles.length - 1)
+    return [tiles.slice(0, fold + 1), tiles.slice(fold)].flatMap((side) =>
+      wrongNumbers({ ...strip, tiles: side }, lists),
+    );
   const list = lists.get(server) ?? [];
   const numbered = (...states: string[]) =>
     tiles.flatMap(({ text, state }) => (/^\d+$/.test(text) && states.includes(state) ? text : []));

@@ -38,10 +38,10 @@ function ordersIn(run: RunState, client: AppClient): OrdersView {
   };
 }
 
-/** W19. Returns the highest order that was doubled or placed anyway before the last action. */
+/** W19. Returns the highest order that was doubled or placed anyway before the last action that was no command. */
 function markedBeforeAction(run: RunState): number {
   const { latest = 0, beforeAction = 0, actionAt } = reportedOrdersOf(run).marked ?? {};
-  return actionAt === sinceActionOf(run).at ? beforeAction : latest;
+  return actionAt === sinceActionOf(run).changedAt ? beforeAction : latest;
 }
 
 export function fatesIn(run: RunState): OrderFates {
@@ -55,10 +55,14 @@ export function sample(run: RunState, say: NoteEmitter): void {
   if (client.application.orders.placed === 0) return;
   const reported = reportedOrdersOf(run);
   const now = ordersIn(run, client);
+  // W19. An action while orders still fail belongs to the same trouble, so the marks stay news.
+  const isFailing = client.application.failing?.isOver === false;
   reported.marked = {
-    latest: Math.max(0, ...now.doubled.latest, ...now.placedAnyway.latest),
+    latest: isFailing
+      ? (reported.marked?.latest ?? 0)
+      : Math.max(0, ...now.doubled.latest, ...now.placedAnyway.latest),
     beforeAction: markedBeforeAction(run),
-    actionAt: sinceActionOf(run).at,
+    actionAt: sinceActionOf(run).changedAt,
   };
   for (const fate of ['lost', 'doubled'] as const) {
     const orders = now[fate].count - reported[fate].count;

@@ -101,8 +101,11 @@ interface ObserverState {
   readonly strains: Strains;
   readonly elections: Elections;
   readonly orders: ReportedOrders;
-  /** The instant of the last action, µs, and the promotion since the last one that was no command. */
-  readonly sinceAction: { at: number; promotion: Promotion | null };
+  /**
+   * The instant of the last action, µs, and the promotion since the last one that was no command. `changedAt`
+   * leaves out commands and lines in a terminal.
+   */
+  readonly sinceAction: { at: number; changedAt: number; promotion: Promotion | null };
 }
 
 export interface Observers {
@@ -140,7 +143,7 @@ function createObserved(run: RunState, config: Config, checks: PromiseChecks | n
     strains: createStrains(),
     elections: new Map(),
     orders: createReportedOrders(),
-    sinceAction: { at: 0, promotion: null },
+    sinceAction: { at: 0, changedAt: 0, promotion: null },
   };
 }
 
@@ -206,6 +209,7 @@ function followAction(run: RunState, config: Config, action: Action): void {
   followFocus(focusOf(run), run, action);
   sinceActionOf(run).at = run.now;
   if (action.type !== 'command') sinceActionOf(run).promotion = null;
+  if (action.type !== 'command' && action.type !== 'type') sinceActionOf(run).changedAt = run.now;
   for (const trail of trailsOf(run).migrations) trail.isSinceAction = false;
   // An action in the middle of a reshard would leave a trace of only a part of it.
   if (reshardedSlots(run).length === 0) stateOf(run).traces = createTraces(queuesIn(run, meterOf(run)));

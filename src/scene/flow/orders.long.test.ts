@@ -23,6 +23,23 @@ test.for([undefined, phone])('[W19] a doubled order stays in sight until the nex
   expect(rowOf(flowOf(after(...lines, 'heal', 'run for=1s'), size), 'n2')).toMatch(/ 10\d$/);
 });
 
+const sixRepliesLost = ['run for=13.5s', 'cut n1 -> w1', 'run for=6s', 'kill n1', 'run for=30s'];
+
+test.for([undefined, phone])('captions count all marked orders, and one is in sight twice: %o', (size) => {
+  const lines = [world('rate=1 client-timeout=60s'), ...sixRepliesLost];
+  for (const run of [after(...lines), after(...lines, 'client c1 LRANGE orders 0 -1', 'run for=1s')]) {
+    const scene = flowOf(run, size);
+    const count = size ? '' : `${run.survey().totals.app?.ordersDoubled} orders `; // a phone has no room for it
+    expect(captionsIn(scene)).toContain(`${count}placed twice`);
+    expect(rowOf(scene, 'n2')).toMatch(/ (\d+) … \1 .*…$/);
+  }
+});
+
+test('[W19] an order that was placed anyway stays in sight after an action while orders fail', () => {
+  const run = after(world('rate=1 client-timeout=1s'), ...sixRepliesLost);
+  expect(captionsIn(flowOf(run)).join()).toMatch(/failed.* placed/);
+});
+
 test('a dead server shows the order that it never confirmed', () => {
   const scene = flowOf(after(world(), ...replyLost, 'run for=1s'));
   expect(rowOf(scene, 'n1')).toBe(rowOf(scene, 'n2'));

@@ -37,8 +37,21 @@ export function withOrderMarks(
   });
 }
 
-/** Returns the captions of the visible orders that were placed twice, or although they failed. */
-export function fateCaptions(strip: StripShape, { input: { texts } }: FlowSceneRequest): Caption[] {
+/**
+ * Returns how many orders have met a fate, as the headline counts them. Returns 0 if several servers show some
+ * of them, since that number would then be true of none.
+ */
+function countOrders(data: StageInput['data'], fate: 'lost' | keyof typeof fateTones): number {
+  const rows = data?.tiles?.rows.filter(({ isDisk, tiles, marks }) =>
+    fate === 'lost'
+      ? !isDisk && tiles.some(({ state }) => state === 'lost')
+      : marks?.some((each) => each.fate === fate),
+  );
+  return data?.app?.job === 'orders' && rows?.length === 1 ? data.app.orders[fate].count : 0;
+}
+
+/** Returns the captions of the orders that were placed twice, or although they failed, if some are in sight. */
+export function fateCaptions(strip: StripShape, { input: { data, texts } }: FlowSceneRequest): Caption[] {
   return (['doubled', 'placedAnyway'] as const).flatMap((fate) => {
     const ordersOn = ({ marks = [] }: TileShape) =>
       marks.flatMap((each) => (each.fate === fate ? each.order : []));
@@ -46,16 +59,19 @@ export function fateCaptions(strip: StripShape, { input: { texts } }: FlowSceneR
     const orders = new Set(tiles.flatMap(ordersOn));
     const [first] = tiles;
     if (!first) return [];
+    const count = countOrders(data, fate);
     const isPair =
       fate === 'doubled' &&
+      count <= 1 &&
       orders.size === 1 &&
       first.isSingle &&
       strip.tiles[strip.tiles.indexOf(first) + 1] === tiles[1];
-    const wordings = texts.flow.orders[fate](orders.size, Math.max(...orders));
+    const [counted = '', ...plain] = texts.flow.orders[fate](count, Math.max(...orders));
+    const longest = isPair && tiles.length > 1 ? [texts.flow.orders.same] : count > 0 ? [counted] : [];
     return {
       tone: fateTones[fate],
       tiles,
-      wordings: isPair && tiles.length > 1 ? [texts.flow.orders.same, ...wordings.slice(1)] : wordings,
+      wordings: [...longest, ...plain],
       needsBracket: true,
     };
   });
@@ -74,7 +90,7 @@ export function lostOrdersCaption(
     ?.tiles.filter(({ state }) => state === 'lost');
   const isCurrent = data?.tiles?.orders?.isEveryLoss && data.lostSinceFault?.includes(server);
   if (!isCurrent || !lost?.length || lost.some(({ initialKeys }) => initialKeys > 0)) return undefined;
-  const count = countWrites(lost);
+  const count = countOrders(data, 'lost') || countWrites(lost);
   const wordings = texts.ofOrders.data.lost(count, 0);
   const order = count === 1 ? lost[0]?.keys[0] : undefined;
   return {

@@ -94,11 +94,11 @@ function initialWordings(tile: Tile, { input, row, isDead }: StripContext): read
 }
 
 /**
- * Returns the tile in the cell `box` that holds folded writes: the oldest with the initial keys, or the newest.
- * It has a separate part only for writes that the server lacks, has lost or may lose.
+ * Returns the tile in the cell `box` that holds folded writes: the oldest with the initial keys, the newest, or
+ * some between. It has a separate part only for writes that the server lacks, has lost or may lose.
  */
 function foldedShapes(
-  end: 'head' | 'tail',
+  end: 'head' | 'middle' | 'tail',
   folded: readonly Tile[],
   box: Box,
   context: StripContext,
@@ -124,7 +124,7 @@ function foldedShapes(
       key: bundle,
       bundle,
       isPicked: input.pickedTile?.key === bundle,
-      ...(end === 'tail' && { isSent: isOnServer(tile) && wasSentByResync(row, tile.place) }),
+      ...(end !== 'head' && { isSent: isOnServer(tile) && wasSentByResync(row, tile.place) }),
       ...(held.length > 1 &&
         tile.state === heldState && {
           told: held.flatMap((each) => tooltipLines(each, view.isPartial, context).slice(0, 1)),
@@ -186,6 +186,14 @@ function stripTiles(gridRow: GridRow, grid: TileScale['grids'][number], context:
     } else inHead.push(tile);
   }
   const tail = strip.left + scale.head + grid.tailCell * scale.pitch;
+  const { cell = 0, folded: between = [] } = gridRow.middle ?? {};
+  const middle = strip.left + scale.head + (cell - grid.firstCell) * scale.pitch;
+  const after = visible.findIndex(({ x }) => x > middle);
+  visible.splice(
+    after < 0 ? visible.length : after,
+    0,
+    ...foldedShapes('middle', between, { ...strip, left: middle, right: middle + scale.pitch }, context),
+  );
   return [
     ...foldedShapes('head', inHead, { ...strip, right: strip.left + scale.head }, context),
     ...visible,

@@ -17,6 +17,8 @@ export interface TileRun {
 export interface GridRow {
   readonly row: TileRow;
   readonly runs: readonly TileRun[];
+  /** The writes that share one cell in the middle of the row. */
+  readonly middle?: { readonly cell: number; readonly folded: readonly Tile[] };
 }
 
 /** The strips of one shard on a common grid. */
@@ -228,6 +230,18 @@ export function foldOldest({ runs }: GridRow, firstCell: number, writesPerTile: 
     end = run.cell + cellsFor(run.tile, writesPerTile);
   }
   return { folded, runs: visible };
+}
+
+/** Returns a grid whose cells from `from` up to but not including `to` are one. Columns must begin at both. */
+export function foldMiddle(grid: TileGrid, from: number, to: number): TileGrid {
+  const moved = (cell: number): number => (cell <= from ? cell : from + 1 + Math.max(0, cell - to));
+  const isInside = ({ cell }: TileRun): boolean => cell >= from && cell < to;
+  const rows = grid.rows.map(({ row, runs }) => ({
+    row,
+    runs: runs.filter((run) => !isInside(run)).map((run) => ({ ...run, cell: moved(run.cell) })),
+    middle: { cell: from, folded: runs.filter(isInside).map(({ tile }) => tile) },
+  }));
+  return { ...grid, rows, length: moved(grid.length), cellAt: (place) => moved(grid.cellAt(place)) };
 }
 
 /** Splits runs at a cell. Returns the `runs` before it, and the writes from there on as `folded` tiles. */

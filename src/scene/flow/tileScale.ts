@@ -8,7 +8,7 @@ import { isServer } from '../../story/state/servers';
 import type { TileRow, TilesView } from '../../story/state/run';
 import type { Typography } from '../diagram/fontSizes';
 import type { FlowSceneRequest } from './clients';
-import { countCells, countWrites, isLostTile, tileGridOf } from './tileGrid';
+import { countCells, countWrites, foldMiddle, isLostTile, tileGridOf } from './tileGrid';
 import type { TileGrid } from './tileGrid';
 import { tileTextWidth, valueTiles } from './valueTiles';
 
@@ -48,6 +48,8 @@ const TILE_PADDING_PX = 6;
 const MAX_FONT_SHARE = 0.46;
 /** The number of cells that a strip keeps for the writes after a loss. */
 const CELLS_AFTER_LOSS = 2;
+/** The cells of an order's two copies, of the writes between them, and of those after them. */
+const CELLS_OF_FOLDED_PAIR = 4;
 
 /** Returns the width of a tile that has room for a text of one or two lines, in px. */
 export const tileWidthFor = (text: string, letters: Typography): number =>
@@ -146,13 +148,19 @@ function heldDeathOf({ rows }: TileGrid, { input: { data, key, nodes } }: FlowSc
   return last && { cell: last.cell + last.tile.writes - 1, end: last.cell + last.tile.writes };
 }
 
+/** Returns the marks that are news. On a server that has been replaced, the writes at risk matter more. */
+const newMarksIn = ({ rows }: TileGrid) =>
+  rows
+    .filter(({ runs }) => !runs.some(({ isPinned, tile }) => isPinned && tile.state === 'at-risk'))
+    .flatMap(({ row }) => row.marks?.filter(({ isNews }) => isNews) ?? []);
+
 /**
  * Returns the cells that a grid holds in place: those of that loss or death, and of the orders that were marked
  * since the last action.
  */
 function heldCellsOf(grid: TileGrid, request: FlowSceneRequest): TileGrid['lastLoss'] {
   const loss = heldLossOf(grid, request) ?? heldDeathOf(grid, request);
-  const news = grid.rows.flatMap(({ row }) => row.marks?.filter(({ isNews }) => isNews) ?? []);
+  const news = newMarksIn(grid);
   const [first, last] = [news[0], news.at(-1)];
   if (!first || !last) return loss;
   const end = grid.cellAt(last.place + 1);
@@ -165,6 +173,17 @@ function extentOf(grid: TileGrid, request: FlowSceneRequest): Pick<TileGrid, 'le
   const held = heldCellsOf(grid, request);
   // Marked orders are not squeezed, since they would lose their numbers.
   return held ? { length: held.end + CELLS_AFTER_LOSS, recent: loss ? loss.end + 1 - loss.cell : 1 } : grid;
+}
+
+/** Folds the writes between the two copies of the latest doubled order, if both would not be in sight otherwise. */
+function withBothCopies(grid: TileGrid, capacity: number): TileGrid {
+  const news = newMarksIn(grid);
+  const [first, second] = news.filter(({ order }) => order === news.at(-1)?.order).slice(-2);
+  // Lost writes are never folded.
+  const hasPinned = grid.rows.some(({ runs }) => runs.some(({ isPinned }) => isPinned));
+  if (!first || !second || hasPinned || capacity < CELLS_OF_FOLDED_PAIR) return grid;
+  const [from, to] = [grid.cellAt(first.place + 1), grid.cellAt(second.place + 1) - 1];
+  return to - from - 1 + CELLS_OF_FOLDED_PAIR > capacity ? foldMiddle(grid, from, to) : grid;
 }
 
 function withVisibleCells(grid: TileGrid, capacity: number, request: FlowSceneRequest) {
@@ -217,7 +236,9 @@ export function tileScaleOf(view: TilesView, request: FlowSceneRequest): TileSca
     const width = pitch - layout.sizes.gap;
     const maxFontSize = Math.min(width, layout.sizes.tile) * MAX_FONT_SHARE;
     const fontSize = fontSizeOn(isSingle ? longestText(view, request) : '!', width, maxFontSize, request);
-    const visible = grids.map((grid) => withVisibleCells(grid, capacity, request));
+    const visible = grids.map((grid) =>
+      withVisibleCells(isSingle ? withBothCopies(grid, capacity) : grid, capacity, request),
+    );
     return { fits, scale: { writesPerTile, pitch, head, tail, fontSize, grids: visible } };
   }
   for (let step = SCALE_STEPS.indexOf(view.pace === 'few' ? 1 : USUAL_WRITES_PER_TILE); ; step++) {
