@@ -1,8 +1,10 @@
 // How far a person has come in a scenario's guide, and whether the run is still going on by itself. Pure.
 // Boundary: nextActions.ts decides what the page offers from this.
 import type { Note, TimedAction } from '../../engine';
+import { actionTable } from '../../engine/actions/fields';
 import { isAction } from '../../engine/actions/notes';
 import { isClientName } from '../../engine/names';
+import { presetNamed } from '../../runs/share/presets';
 import { isLabScenario } from '../../runs/share/scenarios';
 import { guideOf, isWatched, scriptOf } from '../../story/state/guide';
 import { hasConnectionPool } from '../../story/state/run';
@@ -22,15 +24,36 @@ export interface GuideProgress {
   readonly notes: readonly Note[];
 }
 
+/** The settings of the application and of its client. */
+const appSettings = [
+  'clientTimeout',
+  'clientRetry',
+  'clientDiscovery',
+  'cacheTtl',
+  'databaseRate',
+  'databaseTimeout',
+];
+
+/** Whether the note only changes such settings, in a scenario with orders whose guide does not ask for that. */
+function isAppSetup(note: Note, preset: string | null): boolean {
+  if (note.type !== 'workloadChanged' || presetNamed(preset ?? '')?.config.app !== 'orders') return false;
+  if (note.clientDiscovery === 'auto' && guideOf(preset)?.steps.some(({ kind }) => kind === 'followMaster'))
+    return false;
+  return Object.keys(note).every(
+    (name) => appSettings.includes(name) || !(name in actionTable.workload.takes),
+  );
+}
+
 /**
  * Counts the steps that a person has taken so far. Actions at the same instant count as one press of a
- * button. The scenario's script, terminal input and clients' commands do not count.
+ * button. The scenario's script, terminal input, clients' commands and the application's settings do not count.
  */
 export function countPresses({ preset, notes }: GuideProgress): number {
   const script = scriptOf(preset);
   const isPress = (note: Note): boolean =>
     isAction(note) &&
     !script.has(note.at) &&
+    !isAppSetup(note, preset) &&
     note.type !== 'typed' &&
     (note.type !== 'command' || !isClientName(note.process));
   return new Set(notes.filter(isPress).map(({ at }) => at)).size;
@@ -84,7 +107,8 @@ const endsOpening = (note: Note): boolean =>
 export function openingKill(context: OfferContext, { notes, preset }: GuideProgress): Offer | null {
   if (isWatched(preset) || hasConnectionPool(context.config) || context.blockers.length > 0) return null;
   const script = scriptOf(preset);
-  if (notes.some((note) => endsOpening(note) && !script.has(note.at))) return null;
+  if (notes.some((note) => endsOpening(note) && !script.has(note.at) && !isAppSetup(note, preset)))
+    return null;
   const step = guideOf(preset)?.steps[0] ?? { kind: 'kill', who: chooseMasterToKill(context) ?? '' };
   const node = context.nodes.find(({ name, zone }) => name === step.who || zone === step.who);
   // Repairs are suggested only when something is broken.

@@ -10,7 +10,7 @@ import { storyOf } from '../../story/chapters';
 import { forecastSteps, hasStoryBegun, isAtRest } from '../../story/chapters/forecast';
 import { startPreset } from '../../story/testdata/playPreset';
 import { offerContextOf } from '../actions/context';
-import { isScriptAhead } from './guideProgress';
+import { countPresses, isScriptAhead, openingKill } from './guideProgress';
 import { nextActions } from './nextActions';
 
 interface Outcome {
@@ -143,6 +143,20 @@ describe.each(presets)('$name', (preset) => {
     expect(hasEnded).toBe(true);
     expect(backwards.toReversed()).toEqual(forwards.slice(0, -1));
   });
+});
+
+test('a client’s setting is no step of a guide with orders, unless the guide asks for it', () => {
+  const [orders, fixed] = (['orders', 'fixed-address'] as const).map((preset) => {
+    const played = startPreset(preset);
+    played.run(5);
+    played.act({ type: 'workload', clientRetry: false, clientDiscovery: 'auto' });
+    played.run(6);
+    const now = played.look();
+    const progress = { preset, notes: now.notes };
+    return [countPresses(progress), openingKill(offerContextOf(now), progress)?.kind];
+  });
+  expect(orders).toEqual([0, 'loseReplies']);
+  expect(fixed).toEqual([1, undefined]);
 });
 
 test.each(['three-masters', 'partition'] as const)(
