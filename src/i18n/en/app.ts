@@ -15,6 +15,8 @@ const causes: Readonly<Record<OverloadCause, string>> = {
 
 const ALL_TOO_LATE = 'Every query waits so long in the database’s queue that your app gives up.';
 
+const SAFE_TO_REPEAT = 'Make such a write safe to repeat, with an order ID.';
+
 const shares = { all: 'All', half: 'Half of the', third: 'A third of the', some: 'Some' } as const;
 
 function news(of: AppNews, roleNoun: RoleNoun): HeadlineText {
@@ -28,7 +30,7 @@ function news(of: AppNews, roleNoun: RoleNoun): HeadlineText {
             headline: 'Your app takes orders',
             line: of.isCluster
               ? `It keeps one list on each ${roleNoun.master}, adds each order to one, and waits for the OK.`
-              : 'It adds each to a list in Redis, and waits for the OK.',
+              : 'It adds each to the list orders:1, and waits for the OK.',
           };
     case 'waiting':
       return { headline: `${isCache ? 'Pages' : 'Orders'} wait for Redis`, line: '' };
@@ -94,7 +96,10 @@ function orders({ fate, count: n, latest, reason }: OrderNews, roleNoun: RoleNou
 }
 
 function chapter(event: AppSummary['event'], roleNoun: RoleNoun): HeadlineText {
-  if ('fate' in event) return orders(event, roleNoun);
+  if ('fate' in event) {
+    const { headline, line } = orders(event, roleNoun);
+    return { headline, line: event.fate === 'doubled' ? `${line} ${SAFE_TO_REPEAT}` : line };
+  }
   if (event.type === 'atLimit') return news(event, roleNoun);
   // The chapter is dated some seconds after the last failure, so a duration would not match the dates.
   if (event.type === 'recovered') return news({ ...event, lasted: 0 }, roleNoun);

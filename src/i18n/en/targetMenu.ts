@@ -6,7 +6,8 @@ export const targetMenu: TargetMenuTexts = {
   cannotJoin: 'A server can join once the cluster is healthy and no slots are moving.',
   jobs: {
     cache: 'Your app reads each page from Redis. After a miss or an error, it asks the database.',
-    orders: 'Your app appends each order to a list in Redis.',
+    orders: 'Your app appends each order to the list orders:1.',
+    clusterOrders: 'Your app appends each order to a list in Redis.',
   },
   key: { read: 'Read it', expire: 'Let it expire in 5 s', delete: 'Delete it' },
   value: {

@@ -16,6 +16,8 @@ const causes: Readonly<Record<OverloadCause, string>> = {
 
 const ALL_TOO_LATE = '모든 쿼리가 데이터베이스 대기열에서 너무 오래 기다려 앱이 포기합니다.';
 
+const SAFE_TO_REPEAT = '이런 쓰기는 주문 ID를 써서 다시 보내도 안전하게 만드세요.';
+
 const shares = {
   all: '모든 읽기가',
   half: '읽기의 절반이',
@@ -37,7 +39,7 @@ function news(of: AppNews, roleNoun: RoleNoun): HeadlineText {
             headline: '앱이 주문을 받고 있습니다',
             line: of.isCluster
               ? `${roleNoun.master}마다 리스트를 하나씩 두고, 주문을 그중 하나에 추가한 뒤 OK 응답을 기다립니다.`
-              : '주문마다 Redis 리스트에 추가하고 OK 응답을 기다립니다.',
+              : '주문마다 orders:1 리스트에 추가하고 OK 응답을 기다립니다.',
           };
     case 'waiting':
       return { headline: `${noun}이 Redis의 응답을 기다립니다`, line: '' };
@@ -102,7 +104,10 @@ function orders({ fate, count, latest, reason }: OrderNews, roleNoun: RoleNoun):
 }
 
 function chapter(event: AppSummary['event'], roleNoun: RoleNoun): HeadlineText {
-  if ('fate' in event) return orders(event, roleNoun);
+  if ('fate' in event) {
+    const { headline, line } = orders(event, roleNoun);
+    return { headline, line: event.fate === 'doubled' ? `${line} ${SAFE_TO_REPEAT}` : line };
+  }
   if (event.type === 'atLimit') return news(event, roleNoun);
   // The chapter is dated some seconds after the last failure, so a duration would not match the dates.
   if (event.type === 'recovered') return news({ ...event, lasted: 0 }, roleNoun);

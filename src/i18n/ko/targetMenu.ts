@@ -6,7 +6,8 @@ export const targetMenu: TargetMenuTexts = {
   cannotJoin: '클러스터가 정상이고 이동 중인 슬롯이 없을 때 서버를 합류시킬 수 있습니다.',
   jobs: {
     cache: '앱은 페이지를 Redis에서 읽습니다. 캐시 미스나 오류가 나면 데이터베이스를 조회합니다.',
-    orders: '앱은 주문을 하나씩 Redis 리스트에 추가합니다.',
+    orders: '앱은 주문을 하나씩 orders:1 리스트에 추가합니다.',
+    clusterOrders: '앱은 주문을 하나씩 Redis 리스트에 추가합니다.',
   },
   key: { read: '읽기', expire: '5초 후 만료', delete: '삭제' },
   value: {

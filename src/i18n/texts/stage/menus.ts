@@ -58,7 +58,7 @@ export interface TargetMenuTexts {
   readonly dragHint: string;
   readonly cannotJoin: string;
   /** The line in the clients' menu that says what the application does. */
-  readonly jobs: Readonly<Record<'cache' | 'orders', string>>;
+  readonly jobs: Readonly<Record<'cache' | 'orders' | 'clusterOrders', string>>;
   readonly key: Readonly<Record<'read' | 'expire' | 'delete', string>>;
   /** The value in a key's menu. */
   readonly value: {

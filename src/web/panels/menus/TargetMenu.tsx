@@ -232,6 +232,13 @@ function chooseOffer(offer: Offer): void {
     controls.play();
 }
 
+/** Returns the key of the line that says what the application does. Only a cluster has several lists of orders. */
+function jobOf(target: MenuTarget, { config, deployment }: MenuContext) {
+  const job = target.kind === 'client' && isWorkloadName(target.name) && config?.app;
+  if (!job || job === 'none') return null;
+  return job === 'orders' && deployment === 'cluster' ? 'clusterOrders' : job;
+}
+
 /** Returns the note below a menu, which says why an entry that the user may expect is missing. */
 function hintOf({ kind }: MenuTarget, offers: readonly Offer[], context: MenuContext, words: Catalogue) {
   const lacks = (wanted: Offer['kind']): boolean =>
@@ -260,7 +267,7 @@ function OpenTargetMenu(menu: OpenMenu) {
   const { shown, pointer } = useFrozenOnHover(offers);
   const title = titleOf(target, context, words);
   const hint = hintOf(target, shown, context, words);
-  const job = target.kind === 'client' && isWorkloadName(target.name) && context.config?.app;
+  const job = jobOf(target, context);
   const node = context.nodes.find(({ name }) => target.kind === 'node' && name === target.name) ?? null;
   return (
     <Popover
@@ -276,7 +283,7 @@ function OpenTargetMenu(menu: OpenMenu) {
       <p>
         <strong>{title}</strong>
       </p>
-      {job && job !== 'none' && <p className="menu-hint">{targetMenuTextsOf(words).jobs[job]}</p>}
+      {job && <p className="menu-hint">{targetMenuTextsOf(words).jobs[job]}</p>}
       {target.kind === 'client' && setsTraffic(target.name, context) && (
         <TrafficSlider leastCommandTime={3000} />
       )}
