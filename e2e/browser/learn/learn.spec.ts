@@ -234,7 +234,7 @@ test('with only Page Down, a teacher goes through a whole lesson in Present @qui
   await click('Give me a hint', 'Show one way', 'Do it for me');
   await expect(node(page, 'n4')).toHaveAttribute('data-role', 'replica');
   await click('Next lesson');
-  await expect(page).toHaveURL(/lesson=lost.*present/);
+  await expect(page).toHaveURL(/lesson=cache.*present/);
   await expect(mainButton(page)).not.toHaveText('Next lesson');
   await page.keyboard.press('PageUp'); // that was one press too many
   await expect(page).toHaveURL(/lesson=failover/);
