@@ -229,7 +229,7 @@ export const states = (roleNoun: RoleNoun): Readonly<Record<StateKind, StateText
   chosen: () => ['chosen to take over', 'chosen'],
   cannotCopy: ({ keys }) => [
     ...(keys === 0
-      ? ['0 keys · cannot read the full copy', '0 keys · cannot read copy', '0 keys · copy fails']
+      ? ['0 keys · cannot read the full copy', '0 keys · cannot read copy', '0 keys · cannot read']
       : ['cannot read the full copy']),
     'cannot read copy',
   ],
