@@ -78,13 +78,14 @@ function isSharingDescribed(facts: RunFacts, keyView: KeyView | null): boolean {
 
 /**
  * Finds what came of a change of load. Null if the situation tells more: an overload that goes on or, for reads
- * from replicas, who shares the load or a stale read. A new job is told by the application's own news.
+ * from replicas, who shares the load or a stale read. In a calm world, the application tells its new job itself.
  */
 export const findLoadOutcome: OutcomeFinder<LoadOutcome | GeneralOutcome> = ({ note }, facts, keyView) => {
   const readsReplicas = note.type === 'workloadChanged' && (note.readFrom ?? 'master') !== 'master';
   const isStale = (latestNoteOfType(facts.notes, 'staleRead')?.n ?? 0) >= Math.max(note.n, facts.justFrom);
   if (isStrained(facts) || (readsReplicas && (isStale || isSharingDescribed(facts, keyView)))) return null;
-  if (note.type === 'workloadChanged' && (note.app ?? 'none') !== 'none') return null;
+  const isNewJob = note.type === 'workloadChanged' && (note.app ?? 'none') !== 'none';
+  if (isNewJob && situationOf(facts).onlyDescribesWorld) return null;
   const change = loadChangeOf(note, facts);
   if (!change) return { kind: 'general', note };
   const demands = demandOnMasters(facts.nodes, facts);
