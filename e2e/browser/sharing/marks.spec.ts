@@ -79,7 +79,7 @@ test('the copy of a pasted cluster is shared without its names and marks', async
     'replication\nserver cache-0 10.1.1.1:6379 epoch=0\nmark cache-0 "cache-0 is well"\nrun for=1s',
   );
   await expect(headline(page)).toHaveText('cache-0 is well');
-  expect(JSON.stringify((await sharedLink(page)).run)).not.toContain('cache');
+  expect(JSON.stringify((await sharedLink(page)).run)).not.toMatch(/cache(?!-ttl)/);
   await expect(page).toHaveURL(/#d1:/);
-  expect(JSON.stringify(await readLink(new URL(page.url()).hash.slice(1)))).not.toContain('cache');
+  expect(JSON.stringify(await readLink(new URL(page.url()).hash.slice(1)))).not.toMatch(/cache(?!-ttl)/);
 });

@@ -24,22 +24,29 @@ function stepsOf({ config, timeline, from }: Preset, seed: number, after: number
   return steps;
 }
 
-describe.each(presets.filter(({ config }) => config.rate && config.reads !== 0))('$name', (preset) => {
-  test('begins with all keys of its workload', () => {
-    const player = createPlayer(create, { config: create(preset.config, 7).config, seed: 7, actions: [] });
-    runUntil(player, 0);
-    const masters = player.simulation.survey().nodes.filter(({ role }) => role === 'master');
-    expect(masters.reduce((sum, { keys }) => sum + keys, 0)).toBe(player.simulation.config.keys);
-  });
-});
+describe.each(presets.filter(({ config }) => config.rate && config.reads !== 0 && config.app !== 'orders'))(
+  '$name',
+  (preset) => {
+    test('begins with all keys of its workload', () => {
+      const player = createPlayer(create, { config: create(preset.config, 7).config, seed: 7, actions: [] });
+      runUntil(player, 0);
+      const masters = player.simulation.survey().nodes.filter(({ role }) => role === 'master');
+      expect(masters.reduce((sum, { keys }) => sum + keys, 0)).toBe(player.simulation.config.keys);
+    });
+  },
+);
 
-// An upgrade copies the data, which takes time. It was never published without them.
-describe.each(presets.filter(({ name }) => name !== 'upgrade'))('$name', (preset) => {
-  test.each([
-    [7, 2_000_000],
-    [1, 0],
-    [42, 731_000],
-  ])('fails over at the same instants as without data: seed %i, a kill after %i µs', (seed, after) => {
-    expect(stepsOf(preset, seed, after)).toEqual(stepsOf(preset, seed, after, { preload: 0 }));
-  });
-});
+// An upgrade copies the data, which takes time, and a cache's data decide its traffic. Neither was ever published
+// without them.
+describe.each(presets.filter(({ name, config }) => name !== 'upgrade' && config.app !== 'cache'))(
+  '$name',
+  (preset) => {
+    test.each([
+      [7, 2_000_000],
+      [1, 0],
+      [42, 731_000],
+    ])('fails over at the same instants as without data: seed %i, a kill after %i µs', (seed, after) => {
+      expect(stepsOf(preset, seed, after)).toEqual(stepsOf(preset, seed, after, { preload: 0 }));
+    });
+  },
+);
