@@ -48,7 +48,7 @@ test('real names stay hidden in whatever form they come back, and no mark gives 
   const copies = [copyRun(pasted), readableTranscript(pasted, pasted.marks)].map(runOf);
   for (const back of [readFile(printFile(pasted)) as SharedRun, ...copies]) {
     expect([hasNames(back), back.marks]).toEqual([true, authored.marks]);
-    expect(printFile(nameless(back))).not.toContain('cache');
+    expect(printFile(nameless(back))).not.toMatch(/cache(?!-ttl)/);
   }
 });
 

@@ -31,7 +31,11 @@ test.each(['three-masters', 'grow', 'sentinel'] as const)(
   },
 );
 
-test.each(presets)('$name takes the same course under both namings', (preset) => {
-  const course = (one: Preset) => notesOf(one).map(({ process, type }) => `${process} ${type}`);
-  expect(course(withKeyNames(preset))).toEqual(course(preset));
-});
+// A server expires keys in the order of their names' hashes, so a cache's small events depend on the names.
+test.each(presets.filter(({ config }) => config.app !== 'cache'))(
+  '$name takes the same course under both namings',
+  (preset) => {
+    const course = (one: Preset) => notesOf(one).map(({ process, type }) => `${process} ${type}`);
+    expect(course(withKeyNames(preset))).toEqual(course(preset));
+  },
+);

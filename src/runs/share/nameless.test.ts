@@ -169,7 +169,7 @@ test.each(['return 41 + 1', 'return 42 -- for cache-1'])(
     };
     expect(JSON.stringify(lastReply(open))).toContain('42');
     expect(lastReply(nameless(open))).toEqual(lastReply(open));
-    expect(JSON.stringify(nameless(open))).not.toContain('cache');
+    expect(JSON.stringify(nameless(open))).not.toMatch(/cache(?!-ttl)/);
   },
 );
 

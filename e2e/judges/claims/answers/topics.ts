@@ -40,7 +40,9 @@ function namesAction(headline: string, action: Action): boolean {
     case 'link':
       return /cut|link|network|reach|behind|late|packet|connect/i.test(headline);
     case 'workload':
-      return /request|read|hot|popular|evenly|value|traffic|load|client|connection|memory/i.test(headline);
+      return /request|read|hot|popular|evenly|value|traffic|load|client|connection|memory|\bapp\b/i.test(
+        headline,
+      );
     case 'cpu':
       return /slow|fast|speed|processor|load|command|request/i.test(headline);
     case 'add':
