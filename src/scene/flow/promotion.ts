@@ -1,4 +1,5 @@
 // The arrow that stays after a failover, from the leading sentinel to the server that it has promoted. Pure.
+import { isSentinelName } from '../../engine/names';
 import type { Box, Point } from '../diagram/geometry';
 import { arrowMessagesIn } from '../diagram/arrowMessages';
 import { flowArrows } from './arrows';
@@ -12,7 +13,8 @@ const isAcrossLine = ({ left, right, top, bottom }: Box, points: readonly Point[
 
 /**
  * Adds the arrow to a scene, in place of the lines of the sentinels that watch the same server. It gives way
- * to the messages of the next failover, and to a server that is no running master any more.
+ * to the messages of the next failover, to a client's question to a sentinel, and to a server that is no
+ * running master any more.
  */
 export function withPromotion(scene: FlowScene, request: FlowSceneRequest): FlowScene {
   const { input } = request;
@@ -22,6 +24,7 @@ export function withPromotion(scene: FlowScene, request: FlowSceneRequest): Flow
     ({ name, role, process }) => name === to && role === 'master' && process === 'up',
   );
   if (!isMaster || hasCutLine(message, scene.walls) || arrowMessagesIn(input, []).length > 0) return scene;
+  if (scene.rays.some(({ server }) => isSentinelName(server))) return scene;
   const promotion = flowArrows([message], scene, input, request).filter(
     ({ isLeftOut, words, path }) => !isLeftOut && words && isAcrossLine(words.box, path.points),
   );
