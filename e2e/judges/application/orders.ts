@@ -2,6 +2,7 @@
 // Boundary: reads none of the application's own counters.
 import type { Duration, Instant, Simulation } from '../../../src/engine';
 import type { Message } from '../../../src/engine/kernel/process';
+import { processAtIndex } from '../../../src/engine/kernel/state';
 import type { ServerProcess } from '../../../src/engine/server';
 import { databaseAt, entriesIn } from '../../../src/engine/server/keyspace/dataset';
 import { itemsOf } from '../../../src/engine/server/keyspace/sequence';
@@ -13,7 +14,7 @@ import { oneOf } from '../runs/randomWorld';
 
 /** The lists of orders in a server's memory, by key. */
 export function listsAt({ state }: Simulation, index: number): Map<string, string[]> {
-  const { dataset } = (state.processes[index]?.state as ServerProcess).server;
+  const { dataset } = (processAtIndex(state, index).state as ServerProcess).server;
   return new Map(
     entriesIn(databaseAt(dataset, 0)).flatMap(({ key, value }) =>
       key.startsWith('orders:') && typeof value === 'object' && value.type === 'list'

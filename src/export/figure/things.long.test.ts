@@ -161,7 +161,9 @@ test.for([desktop, phone])('[W17] the leader keeps its arrow until the next acti
   const master = nodes.find(({ crowned }) => crowned);
   expect(promotion).toMatchObject([{ from: leader?.name, to: master?.name, words: { text: 'promoted' } }]);
   expect(master?.described).toContain(`promoted by ${leader?.name}`);
-  expect(sceneAfter([...lines, 'client c1 SET x 1', 'run for=1s'], size).promotion).toHaveLength(1);
+  const write = ['client c1 SET x 1', 'run for=1s'];
+  expect(sceneAfter([...lines, ...write], size).promotion, 'c1 asks a sentinel').toEqual([]);
+  expect(sceneAfter([...lines, ...write, ...write], size).promotion).toHaveLength(1);
   expect(sceneAfter([...lines, 'restart n1'], size).promotion).toEqual([]);
 });
 

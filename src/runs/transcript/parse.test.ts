@@ -197,7 +197,10 @@ describe('lines', () => {
       'chaos rate=1 may=explode',
       'may: expected kill, restart, cut, heal, freeze, thaw, link, failover, not explode',
     ],
-    ['workload distribution=odd', 'distribution: expected uniform, zipf, hot, tagged, alphabet, gapless, not odd'],
+    [
+      'workload distribution=odd',
+      'distribution: expected uniform, zipf, hot, tagged, alphabet, gapless, not odd',
+    ],
     ['workload toString=1', 'expected name=value with one of rate, keys, reads'],
     ['workload rate=-1', 'rate: expected a number, not -1'],
     ['client n1 GET a', 'expected a client such as c1 or web, not n1; that name is taken'],

@@ -35,8 +35,7 @@ const FEW_PER_SECOND = 3;
 const SAMPLE = 40;
 
 /** Returns the most writes a second that the world began with. With a job, each request may write. */
-const writeRateOf = ({ rate, reads, app = 'none' }: Config): number =>
-  app === 'none' ? rate * (1 - reads) : rate;
+const writeRateOf = ({ rate, reads, app }: Config): number => (app === 'none' ? rate * (1 - reads) : rate);
 
 function paceOf(run: RunState, config: Config, writes: readonly Write[]): TilesView['pace'] {
   const { masters } = config;

@@ -106,7 +106,7 @@ function useNameBySettings(stores: RunStores): string | null {
   const { config } = stores === front ? runA : runB;
   const describe = (name: string): string => {
     const value = flatSettings(config)[name] ?? parameterValue(name, config, []);
-    if (/^(?:client-timeout|cache-ttl|database-timeout)$/.test(name))
+    if (typeof value === 'number' && /^(?:client-timeout|cache-ttl|database-timeout)$/.test(name))
       return `${name} ${settingText('clientTimeout', { [name]: String(value) }, words)}`;
     return value === undefined ? compareTextsOf(words).byDefault(name) : `${name} ${printValue(value)}`;
   };
