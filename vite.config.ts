@@ -20,7 +20,7 @@ import { contentSecurityPolicy, singlePolicy, sitePolicy } from './scripts/vite/
 import { thumbnails } from './scripts/vite/thumbnails.ts';
 import './src/node/fromSources.ts'; // plugins run the engine
 import { ASSET_MARK, SERVICE_WORKER } from './src/runs/share/siteFiles.ts';
-import { minimumVersions } from './src/web/player/browserSupport.ts';
+import { minimumVersions } from './src/figures/page/player/browserSupport.ts';
 
 const target = Object.entries(minimumVersions).map(([browser, version]) => `${browser}${version}`);
 
@@ -48,8 +48,8 @@ const initialGroup = (name: string, ...users: readonly (readonly string[])[]) =>
 });
 
 const PAGE = '/src/web/app/main.tsx';
-const LESSON = '/src/web/panels/learn/index.ts';
-const FIGURE = '/src/web/embed/main.tsx';
+const LESSON = '/src/lessons/page/index.ts';
+const FIGURE = '/src/figures/page/embed/main.tsx';
 
 /**
  * What the playground, a lesson and a figure all begin with is one file, where by default it would be forty.
@@ -125,7 +125,7 @@ const player = (): UserConfig => ({
     target: 'es2015', // an older browser has to read it, to say that it is too old
     emptyOutDir: false,
     lib: {
-      entry: 'src/web/player/main.ts',
+      entry: 'src/figures/page/player/main.ts',
       formats: ['iife'],
       name: 'hashslot',
       fileName: () => 'hashslot.js',
@@ -155,14 +155,14 @@ const serviceWorker = (): UserConfig => ({
 });
 
 /** The script and the styles of written pages. write.mjs names the folder. */
-const written = (name: 'site' | 'manual') => (): UserConfig => ({
+const written = (name: 'site' | 'manual', entry: string) => (): UserConfig => ({
   publicDir: false,
   build: {
     target,
     emptyOutDir: false,
     license: { fileName: 'NOTICE' },
     lib: {
-      entry: `src/web/${name}/browser/main.ts`,
+      entry,
       formats: ['iife'],
       name: `hashslot_${name}`,
       fileName: () => `${name}.js`,
@@ -191,8 +191,8 @@ const single = (): UserConfig => ({
 const modes: Readonly<Record<string, () => UserConfig>> = {
   player,
   single,
-  site: written('site'),
-  manual: written('manual'),
+  site: written('site', 'src/site/browser/main.ts'),
+  manual: written('manual', 'src/site/manual/browser/main.ts'),
   offline: serviceWorker,
 };
 

@@ -87,7 +87,7 @@ export function startPageWriter(folder) {
   };
 }
 
-/** @returns {import('../src/web/manual/write.ts').Repository} */
+/** @returns {import('../src/site/manual/write.ts').Repository} */
 export const repository = () => ({
   pages: readdirSync(join(root, 'docs'), { recursive: true, encoding: 'utf8' })
     .filter((name) => name.endsWith('.md'))

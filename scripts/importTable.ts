@@ -245,23 +245,23 @@ const folders: Readonly<Record<string, readonly string[]>> = {
   worker: [...publicFiles, 'runs', 'engine/parts'],
   'web/panels': [...publicFiles, ...portable, ...audit, ...web.slice(0, web.indexOf('web/panels'))],
   ...Object.fromEntries(startTexts.map((file) => [file, ['type:i18n']])),
-  'web/player': ['type:i18n', ...startTexts], // it runs in other people's pages
+  'figures/page/player': ['type:i18n', ...startTexts], // it runs in other people's pages
 };
 
 /** Package -> the folders that may import it. The engine is in none of these lists. */
 const packages: Readonly<Record<string, readonly string[]>> = {
-  react: ['web/ui', 'web/panels', 'web/app', 'web/embed', 'web/editor'],
-  'react-dom': ['web/ui', 'web/panels', 'web/app', 'web/embed', 'web/editor'],
+  react: ['web/ui', 'web/panels', 'web/app', 'figures/page/embed', 'figures/page/editor'],
+  'react-dom': ['web/ui', 'web/panels', 'web/app', 'figures/page/embed', 'figures/page/editor'],
   d3: [...scene, 'export', 'web/firstScreen', 'web/view'],
   'virtual:thumbnails': ['web/panels'],
   zustand: ['web/store', 'web/panels'],
   'mdast-util-from-markdown': ['lessons'],
   mdast: ['lessons'],
-  'markdown-it': ['web/manual'],
-  'github-slugger': ['web/manual'],
-  'highlight.js': ['web/manual'],
+  'markdown-it': ['site/manual'],
+  'github-slugger': ['site/manual'],
+  'highlight.js': ['site/manual'],
   minisearch: ['web/site'],
-  '@codemirror': ['web/editor'],
+  '@codemirror': ['figures/page/editor'],
   fflate: ['export', 'web/panels'],
   gifenc: ['web/panels'],
   luaparse: ['engine/lua'],

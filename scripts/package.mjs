@@ -10,11 +10,11 @@ import { dist, siteEntries, viteBuild } from './site.mjs';
 const folder = join(dist, 'package');
 const libraries = { bridge: 'src/api/bridge.ts', engine: 'src/api/engine.ts' };
 const pluginEntries = { remark: 'src/api/remark.ts', 'markdown-it': 'src/api/markdownIt.ts' };
-const typed = { ...libraries, player: 'src/web/player/main.ts' };
+const typed = { ...libraries, player: 'src/figures/page/player/main.ts' };
 /** A plugin is the default export, or what `require` returns. This is where its function is declared. */
 const plugins = [
-  { name: 'remark', source: 'src/export/codeBlock/remark.ts', plugin: 'remarkHashslot' },
-  { name: 'markdown-it', source: 'src/export/codeBlock/markdownIt.ts', plugin: 'markdownItHashslot' },
+  { name: 'remark', source: 'src/figures/codeBlock/remark.ts', plugin: 'remarkHashslot' },
+  { name: 'markdown-it', source: 'src/figures/codeBlock/markdownIt.ts', plugin: 'markdownItHashslot' },
 ];
 
 export async function buildPackage() {

@@ -10,7 +10,7 @@ const SITE = 'https://your.site/hashslot/';
 const folder = tempFolder();
 const front = (address: string | null) => withMetadata(readFileSync('index.html', 'utf8'), '', address);
 const editor = (address: string | null) =>
-  withMetadata(readFileSync('src/web/editor/index.html', 'utf8'), 'editor/', address);
+  withMetadata(readFileSync('src/figures/page/editor/index.html', 'utf8'), 'editor/', address);
 
 test('the front page links to lessons, articles and manual without a script', () => {
   expect(front(null).match(/(?<=<a href=")[^"]+/g)).toEqual(

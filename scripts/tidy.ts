@@ -264,7 +264,9 @@ export function misplaced(sources: Source[], { folderOf }: Pick<Table, 'folderOf
       /\bpostMessage\s*\(/.test(text) &&
       !isTest(path) &&
       path.startsWith('src/') &&
-      !['worker', 'web/embed', 'web/player', 'web/offline', 'node/cli'].includes(folderOf(path));
+      !['worker', 'figures/page/embed', 'figures/page/player', 'web/offline', 'node/cli'].includes(
+        folderOf(path),
+      );
     return [
       ...(forbiddenFolder.test(path) ? [`${path}: the folder's name says nothing`] : []),
       ...(lines > longestFile ? [`${path}: ${lines} lines`] : []),

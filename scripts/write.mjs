@@ -8,7 +8,7 @@ import { THUMBNAILS_MODULE, repository, sectionOf, siteAddress } from './article
 import { root } from './install.mjs';
 import { viteBuild } from './site.mjs';
 
-/** @typedef {import('../src/web/articles/pathFilter.ts').PathFilter} PathFilter */
+/** @typedef {import('../src/site/template/pathFilter.ts').PathFilter} PathFilter */
 /** @typedef {ReadonlyMap<string, string>} Files */
 
 const [folder = '', name] = process.argv.slice(2);
@@ -17,7 +17,7 @@ const requests = name ? [] : on(process, 'message');
 const [icon = ''] = /<link\s+rel="icon"[^>]*>/.exec(readFileSync(join(root, 'index.html'), 'utf8')) ?? [];
 const published = { address: siteAddress(process.env.SITE), icon };
 
-const writers = await import('../src/web/manual/writers.ts');
+const writers = await import('../src/site/manual/writers.ts');
 
 /** @param {string} path */
 const isMissing = (path) => !existsSync(join(folder, path));

@@ -4,14 +4,14 @@ import { basename } from 'node:path';
 import { expect, test } from 'vitest';
 import { builtInLessons } from './lessons/builtIn.ts';
 import { languageCodes } from './runs/share/languages.ts';
-import { exampleNames } from './web/gallery/examples.ts';
-import { startTexts } from './web/player/startTexts.ts';
+import { exampleNames } from './figures/gallery/examples.ts';
+import { startTexts } from './figures/page/player/startTexts.ts';
 
 const namesIn = (folder: string) => new Set(globSync(`${folder}/*.md`).map((file) => basename(file, '.md')));
 
 test.each(languageCodes)('every lesson and every example in %s is listed', (language) => {
   expect(new Set(builtInLessons(language).keys())).toEqual(namesIn(`src/lessons/${language}`));
-  expect(new Set([...exampleNames, 'README'])).toEqual(namesIn(`src/web/gallery/${language}`));
+  expect(new Set([...exampleNames, 'README'])).toEqual(namesIn(`src/figures/gallery/${language}`));
 });
 
 test('every language has the texts with which a page starts', () => {

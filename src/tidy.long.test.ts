@@ -23,7 +23,7 @@ const pure = sources.filter(({ path }) => pureFolders.test(path) && !tidy.isTest
 const journeys = filesIn('e2e', /\.ts$/).map(read);
 const stylesAndScripts = [...filesIn('src', /\.css$/), ...filesIn('scripts', /\.(mjs|ts)$/)].map(read);
 const projectPaths = ['src', 'e2e', 'scripts', 'docs', 'public'].flatMap((folder) => filesIn(folder, /./));
-const pages = ['index.html', 'embed.html', 'src/web/editor/index.html'].flatMap((page) =>
+const pages = ['index.html', 'embed.html', 'src/figures/page/editor/index.html'].flatMap((page) =>
   [...read(page).text.matchAll(/<script\b[^>]*\bsrc="\/([^"]+)"/g)].map(([, path = '']) => path),
 );
 
@@ -101,11 +101,11 @@ describe('the house', () => {
   });
   test('every file is reached from a page, a program or a test', () => {
     const programs = [
-      'src/web/firstScreen/write.ts',
-      'src/web/manual/browser/main.ts',
-      'src/web/manual/writers.ts',
-      'src/web/site/browser/main.ts',
-      'src/web/player/main.ts',
+      'src/site/firstScreen/write.ts',
+      'src/site/manual/browser/main.ts',
+      'src/site/manual/writers.ts',
+      'src/site/browser/main.ts',
+      'src/figures/page/player/main.ts',
       'src/web/offline/serviceWorker.ts',
       'src/node/cli/main.ts',
       'src/node/cli/bench/main.ts',

@@ -8,7 +8,7 @@ import { expect, test } from '../browser/fixtures.ts';
 import { quantile, report } from './measuring.ts';
 
 const EDITS = 5;
-const exampleNames = readdirSync(join(root, 'src/web/gallery/en')).flatMap(
+const exampleNames = readdirSync(join(root, 'src/figures/gallery/en')).flatMap(
   (file) => /^[a-z-]+(?=\.md$)/.exec(file) ?? [],
 );
 

@@ -11,8 +11,8 @@ const SITE = 'http://localhost:3000/';
 
 const entries: Readonly<Record<string, () => Promise<unknown>>> = {
   '/': () => import('../../src/web/app/main.tsx'),
-  '/embed.html': () => import('../../src/web/embed/main.tsx'),
-  '/editor/': () => import('../../src/web/editor/main.ts'),
+  '/embed.html': () => import('../../src/figures/page/embed/main.tsx'),
+  '/editor/': () => import('../../src/figures/page/editor/main.ts'),
 };
 
 let openedPage: AbortController | null = null;

@@ -2,7 +2,7 @@
 // Boundary: goes by names, so it misses a new method that is named like an old one. The bundler takes care of script syntax.
 import { createRequire } from 'node:module';
 import type { BrowserName, CompatData, Identifier } from '@mdn/browser-compat-data';
-import { minimumVersions } from '../../src/web/player/browserSupport.ts';
+import { minimumVersions } from '../../src/figures/page/player/browserSupport.ts';
 
 const { api, css, javascript } = createRequire(import.meta.url)('@mdn/browser-compat-data') as CompatData;
 

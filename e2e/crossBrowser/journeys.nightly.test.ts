@@ -4,7 +4,7 @@ import { pathToFileURL } from 'node:url';
 import { beforeAll, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { create } from '../../src/engine/index.ts';
 import { readLink } from '../../src/runs/share/readLink.ts';
-import type { HashslotPlayer } from '../../src/web/player/element.ts';
+import type { HashslotPlayer } from '../../src/figures/page/player/element.ts';
 import { blogPost } from '../browser/figures/blogPost.ts';
 import * as inPage from './inPage.ts';
 import { browsers, launch, whyMissing } from './launch.ts';

@@ -1,6 +1,6 @@
 // The tables of docs/reference/audit.md. The compiler asks for each new field of the report, and audit.long.test.ts for those inside.
-import type { Report } from '../../src/node/cli/audit/report.ts';
-import { clusterParameters, serverParameters } from '../../src/node/cli/live/parameters.ts';
+import type { Report } from '../../src/audit/cli/report.ts';
+import { clusterParameters, serverParameters } from '../../src/audit/cli/live/parameters.ts';
 import { codes, described, table } from './markdown.ts';
 import type { Regions } from './markdown.ts';
 

@@ -1,7 +1,7 @@
 // The parameters in docs/reference/element.md. Source: runs/share/query.ts. The compiler asks for each new one.
 import { MAX_PRELOAD, MAX_SEED, keyNamings } from '../../src/engine/config.ts';
 import { versions } from '../../src/engine/versions/index.ts';
-import { optionNames } from '../../src/export/codeBlock/info.ts';
+import { optionNames } from '../../src/figures/codeBlock/info.ts';
 import { MAX_FOLLOWED_KEYS } from '../../src/runs/share/followedKeys.ts';
 import { languageCodes } from '../../src/runs/share/languages.ts';
 import { firstPresets } from '../../src/runs/share/presets.ts';

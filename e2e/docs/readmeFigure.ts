@@ -1,7 +1,7 @@
 // The moving failover at the top of the README, made by `hashslot figure`.
 import { argumentsOf } from '../../src/node/cli/command.ts';
 import { commands } from '../../src/node/cli/commands.ts';
-import { figure } from '../../src/node/cli/figure.ts';
+import { figure } from '../../src/figures/cli/figure.ts';
 
 export const FIGURE = 'docs/pictures/failover.svg';
 

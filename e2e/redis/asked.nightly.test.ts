@@ -5,7 +5,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Redis } from 'ioredis';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import type { Report } from '../../src/node/cli/audit/report.ts';
+import type { Report } from '../../src/audit/cli/report.ts';
 import { hashslot, tempFolder } from '../../src/node/cli/testdata/program.ts';
 import { needing, withRedis } from './needs.ts';
 import { claimPlace } from './place.ts';

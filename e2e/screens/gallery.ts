@@ -1,9 +1,9 @@
 // The walks of the gallery: its page, the editor, and the still of each figure at each mark and at its end.
-import { NARROW, figureOf, viewNames } from '../../src/export/figure/index.ts';
+import { NARROW, figureOf, viewNames } from '../../src/figures/picture/index.ts';
 import { loadCatalogue } from '../../src/i18n/index.ts';
-import { exampleNames, readExample } from '../../src/web/gallery/examples.ts';
-import type { ExampleName } from '../../src/web/gallery/examples.ts';
-import { embedExample } from '../../src/web/gallery/write.ts';
+import { exampleNames, readExample } from '../../src/figures/gallery/examples.ts';
+import type { ExampleName } from '../../src/figures/gallery/examples.ts';
+import { embedExample } from '../../src/figures/gallery/write.ts';
 import * as page from './page.ts';
 import type { Tab } from './tab.ts';
 import type { JudgeScreen, Walk } from './walk.ts';

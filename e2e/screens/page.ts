@@ -1,7 +1,7 @@
 // The page object: every selector and address of the page, and how a person works it. No other file here knows the layout.
 // Boundary: a function only presses or reads. walks.ts lets time pass, and says when to measure.
 import type { Puzzle } from '../../src/lessons/lesson.ts';
-import { editorPath, galleryFolder } from '../../src/web/gallery/paths.ts';
+import { editorPath, galleryFolder } from '../../src/figures/gallery/paths.ts';
 import type { Landmarks } from './geometry.ts';
 import type { Tab } from './tab.ts';
 import { storedStep } from '../../src/lessons/places.ts';

@@ -1,7 +1,7 @@
 // Which screens there are, and the way to each. The lists come from the product. Boundary: page.ts knows what to press.
 import { builtInLessons } from '../../src/lessons/builtIn.ts';
 import type { Challenge, Puzzle, Question, Step } from '../../src/lessons/lesson.ts';
-import { lessonGroups } from '../../src/lessons/order.ts';
+import { lessonGroups } from '../../src/runs/share/lessonOrder.ts';
 import { answerOrder } from '../../src/lessons/play/shuffle.ts';
 import { presetNamed } from '../../src/runs/share/presets.ts';
 import { scenarioNames } from '../../src/runs/share/scenarios/index.ts';

@@ -71,7 +71,7 @@ const builtStyles = (): string[] => [
 
 test('pages, pictures and reports use no CSS that a supported browser lacks', () => {
   const ofPictures = built('.svg').map((svg) => /<style>(.*)<\/style>/s.exec(svg)?.[1] ?? '');
-  const ofReports = readFileSync(join(root, 'src/export/report.css'), 'utf8');
+  const ofReports = readFileSync(join(root, 'src/export/report/report.css'), 'utf8');
   expect(unexplained([...builtStyles(), ...ofPictures, ofReports].flatMap(tooNewInStyles))).toEqual([]);
 });
 

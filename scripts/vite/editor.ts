@@ -1,4 +1,4 @@
-// Builds src/web/editor/index.html as editor/index.html, and gives the files that only the editor needs that folder, too.
+// Builds src/figures/page/editor/index.html as editor/index.html, and gives the files that only the editor needs that folder, too.
 // So a copy of the site can leave it out.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -7,11 +7,11 @@ import type { Plugin } from 'vite';
 import { EDITOR_META, WHOLE_SITE } from '../../src/runs/share/siteFiles.ts';
 import { root } from '../install.mjs';
 
-const SOURCE = 'src/web/editor/index.html';
+const SOURCE = 'src/figures/page/editor/index.html';
 export const EDITOR_PAGE = normalizePath(join(root, 'editor/index.html'));
 
 const isOwn = (path: string): boolean =>
-  /(?:^|\/)(?:editor\/index\.html|src\/web\/editor\/)/.test(normalizePath(path));
+  /(?:^|\/)(?:editor\/index\.html|src\/figures\/page\/editor\/)/.test(normalizePath(path));
 
 /** The folder of a built file, given its sources. */
 export const folderOf = (sources: readonly string[]): string =>

@@ -4,7 +4,7 @@ import { basename, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { minifySync, normalizePath } from 'vite';
 import type { Plugin, Rolldown } from 'vite';
-import type * as Writer from '../../src/web/firstScreen/write.ts';
+import type * as Writer from '../../src/site/firstScreen/write.ts';
 import { root } from '../install.mjs';
 import { EDITOR_PAGE } from './editor.ts';
 
@@ -13,7 +13,7 @@ export const PLAYGROUND = '/src/web/app/Playground.tsx';
 /** The lazy module of each page that boot.ts may request early, with its name there. */
 const earlyModules = {
   index: ['playground', PLAYGROUND],
-  embed: ['readers', '/src/web/embed/openTranscript.ts'],
+  embed: ['readers', '/src/figures/page/embed/openTranscript.ts'],
 } as const;
 
 /** Returns the scripts that a lazy module needs, except those that `entry` starts with. */
@@ -39,7 +39,7 @@ export function firstScreen(): Plugin {
     buildStart() {
       // As an entry, its modules count among those that a page begins with, and join their chunks.
       this.emitFile({ type: 'chunk', id: join(root, PLAYGROUND), preserveSignature: 'allow-extension' });
-      writer = import(pathToFileURL(join(root, 'src/web/firstScreen/write.ts')).href); // by Node, not as part of the config
+      writer = import(pathToFileURL(join(root, 'src/site/firstScreen/write.ts')).href); // by Node, not as part of the config
     },
     load: {
       filter: { id: /[\\/]src[\\/]lessons[\\/]preparedTour\.ts$/ },

@@ -5,8 +5,8 @@ import type { Language } from '../../src/runs/share/languages.ts';
 import { MANUAL_LINK, WHOLE_SITE } from '../../src/runs/share/siteFiles.ts';
 import { sectionsIn } from '../../src/runs/share/sitePaths.ts';
 import type { Section } from '../../src/runs/share/sitePaths.ts';
-import { metadataTags } from '../../src/web/site/metadata.ts';
-import { siteTexts } from '../../src/web/site/texts.ts';
+import { metadataTags } from '../../src/site/template/metadata.ts';
+import { siteTexts } from '../../src/site/template/texts.ts';
 import { siteAddress } from '../articles.mjs';
 
 const linksIn = (language: Language): string[] =>

@@ -4,8 +4,8 @@
 import { basename, join } from 'node:path';
 import { runnerImport } from 'vite';
 import type { Plugin } from 'vite';
-import type { startTexts } from '../../src/web/player/startTexts.ts';
-import { pickTextsByLanguage, isBrowserSupported } from '../../src/web/player/browserSupport.ts';
+import type { startTexts } from '../../src/figures/page/player/startTexts.ts';
+import { pickTextsByLanguage, isBrowserSupported } from '../../src/figures/page/player/browserSupport.ts';
 import { root } from '../install.mjs';
 
 type Texts = typeof startTexts;
@@ -55,7 +55,7 @@ export function notStarted(): Plugin {
       order: 'post',
       async handler(html, { filename }) {
         const { module } = await runnerImport<{ startTexts: Texts }>(
-          join(root, 'src/web/player/startTexts.ts'),
+          join(root, 'src/figures/page/player/startTexts.ts'),
         );
         const chosen = "(/[?&]lang=([a-z]+)/i.exec(location.search) || [])[1] || ''";
         const texts = call(pickTextsByLanguage, JSON.stringify(module.startTexts), chosen);

@@ -1,5 +1,5 @@
 // `hashslot/markdown-it`: for VitePress and markdown-it itself.
-import { markdownItHashslot } from '../export/codeBlock/markdownIt.ts';
+import { markdownItHashslot } from '../figures/codeBlock/markdownIt.ts';
 import { pictureCache } from './pictureCache.ts';
 
 const plugin: typeof markdownItHashslot = (md, options) =>

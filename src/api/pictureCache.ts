@@ -2,7 +2,7 @@
 import { createHash } from 'node:crypto';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { PictureCache } from '../export/codeBlock/options.ts';
+import type { PictureCache } from '../figures/codeBlock/options.ts';
 
 /**
  * Creates the cache. `program` is the file that draws, and is part of each key. It names the package's other

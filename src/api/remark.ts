@@ -1,6 +1,6 @@
 // `hashslot/remark`: for Docusaurus, Astro, MDX and remark itself.
 import { readFileSync } from 'node:fs';
-import { remarkHashslot } from '../export/codeBlock/remark.ts';
+import { remarkHashslot } from '../figures/codeBlock/remark.ts';
 import { pictureCache } from './pictureCache.ts';
 
 function readPage(path: string): string | null {

@@ -3,7 +3,7 @@ import type { Language } from '../runs/share/languages.ts';
 import { readLesson as en } from './en/index.ts';
 import { readLesson as ko } from './ko/index.ts';
 import type { Lesson } from './lesson.ts';
-import { lessonNames } from './order.ts';
+import { lessonNames } from '../runs/share/lessonOrder.ts';
 
 export const builtInLesson = (language: Language, name: string): Lesson => ({ en, ko })[language](name);
 

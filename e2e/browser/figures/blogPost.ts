@@ -1,6 +1,6 @@
 // A page of a blog with one figure, as the Markdown plugin writes it. The site is on the same origin.
 import MarkdownIt from 'markdown-it';
-import { markdownItHashslot } from '../../../src/export/codeBlock/markdownIt.ts';
+import { markdownItHashslot } from '../../../src/figures/codeBlock/markdownIt.ts';
 
 /** The first recipe of docs/embedding.md. */
 export const FAILOVER = 'cluster masters=3 replicas=1 rate=100 seed=7\nrun until=2s\nkill n1\nrun until=12s';

@@ -1,5 +1,5 @@
 // The catalogue leads to everything.
-import { lessonNames } from '../../../src/lessons/order.ts';
+import { lessonNames } from '../../../src/runs/share/lessonOrder.ts';
 import { scenarioNames } from '../../../src/runs/share/scenarios/index.ts';
 import { catalogueButton, expect, openCatalogue, openPage, seriousViolations, test } from '../fixtures.ts';
 

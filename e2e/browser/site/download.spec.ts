@@ -54,10 +54,10 @@ const onPage = [
   'scene/*',
   'scene/{diagram,clients,signs,draw,stage,ring}',
   'web/{app,firstScreen,offline,store,ui,view}',
-  'web/player/doubleTap',
+  'figures/page/player/doubleTap',
   'web/panels/{act,gestures,key,present,sequence,stage,story,time}',
   'web/panels/share/{AddressSync,DropOverlay,DropTarget,RefusedLinkPage,ShareNotices,addressHistory,lazyOpenInput}',
-  'web/panels/yourCluster/{lazyAudit,translations}',
+  'audit/page/{lazyAudit,translations}',
 ];
 /** What a figure loads besides. It has no reader of transcripts or links until its URL holds one. */
 const inFigure = [

@@ -7,7 +7,7 @@ import type { Locator, Page } from '@playwright/test';
 import { root } from '../../../scripts/install.mjs';
 import { RULES } from '../../../src/runs/share/rules.ts';
 import type { SharedRun } from '../../../src/runs/share/run.ts';
-import { previewPath, previewFigureByTopic } from '../../../src/web/site/metadata.ts';
+import { previewPath, previewFigureByTopic } from '../../../src/site/template/metadata.ts';
 import { printLink } from '../../../src/runs/share/codec.ts';
 import { isMistake, parseTranscript } from '../../../src/runs/transcript/index.ts';
 import { expect, jumpTo, menuItem, node, openPage, test } from '../fixtures.ts';

@@ -1,5 +1,5 @@
 // The manual in a browser. Its pages come from the Markdown below, so that the real texts may change; its script and styles are built.
-import { writeManual } from '../../../src/web/manual/write.ts';
+import { writeManual } from '../../../src/site/manual/write.ts';
 import { expect, openPage, seriousViolations, test } from '../fixtures.ts';
 
 const filler = 'A paragraph.\n\n'.repeat(30);

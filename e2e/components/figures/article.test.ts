@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { fireEvent, screen, waitFor } from '@testing-library/dom';
 import MarkdownIt from 'markdown-it';
 import { expect, test, vi } from 'vitest';
-import { markdownItHashslot } from '../../../src/export/codeBlock/markdownIt.ts';
+import { markdownItHashslot } from '../../../src/figures/codeBlock/markdownIt.ts';
 import { allowMotion } from '../browser.ts';
 import { FRAME_MS, pass } from '../clock.ts';
 import { all, click, fill, find, get, node, textOf } from '../controls.ts';

@@ -2,9 +2,9 @@
 // test's page, and the author's markup stands beside its body. The two talk through a port, as they do in a browser.
 import { waitFor } from '@testing-library/dom';
 import { expect, onTestFinished, vi } from 'vitest';
-import { scriptLocation } from '../../../src/web/player/element.ts';
-import type { HashslotPlayer } from '../../../src/web/player/element.ts';
-import '../../../src/web/player/main.ts';
+import { scriptLocation } from '../../../src/figures/page/player/element.ts';
+import type { HashslotPlayer } from '../../../src/figures/page/player/element.ts';
+import '../../../src/figures/page/player/main.ts';
 import { FRAME_MS, pass, settle } from '../clock.ts';
 import { get } from '../controls.ts';
 import { visit } from '../page.ts';

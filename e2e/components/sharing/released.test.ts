@@ -1,7 +1,7 @@
 // What earlier releases have left in links and in a browser, and who is told when a run is not as it was written.
 import { screen, waitFor } from '@testing-library/dom';
 import { describe, expect, test, vi } from 'vitest';
-import { TRANSCRIPT_HASH_PREFIX } from '../../../src/web/player/messages.ts';
+import { TRANSCRIPT_HASH_PREFIX } from '../../../src/figures/page/player/messages.ts';
 import { linkIn, read } from '../../browser/sharing/releasedData.ts';
 import { paste } from '../browser.ts';
 import { click, fill, find, openCatalogue, openTool, press, textOf, type } from '../controls.ts';

@@ -5,7 +5,7 @@ import { readFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import type { AddressInfo, Socket } from 'node:net';
 import { createServer as createTlsServer } from 'node:tls';
-import { bulk } from '../../../src/node/cli/live/testdata/server.ts';
+import { bulk } from '../../../src/audit/cli/live/testdata/server.ts';
 
 const read = (path: string): string => readFileSync(`src/${path}`, 'utf8');
 const released = (name: string): string => read(`node/cli/testdata/released/${name}`);

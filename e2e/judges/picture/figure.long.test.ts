@@ -1,11 +1,11 @@
 // A figure says and shows what the page does when it is paused at that instant.
 import { expect, test } from 'vitest';
 import { SEED } from '../../../scripts/seeds.ts';
-import { figureOf, isTooMuch, movingFigureOf } from '../../../src/export/figure/index.ts';
-import type { FigureRun } from '../../../src/export/figure/index.ts';
-import { inputFrom } from '../../../src/export/figure/moment.ts';
-import { watch } from '../../../src/export/figure/watch.ts';
-import { carryOut } from '../../../src/export/figure/work.ts';
+import { figureOf, isTooMuch, movingFigureOf } from '../../../src/figures/picture/index.ts';
+import type { FigureRun } from '../../../src/figures/picture/index.ts';
+import { inputFrom } from '../../../src/figures/picture/moment.ts';
+import { watch } from '../../../src/figures/picture/watch.ts';
+import { carryOut } from '../../../src/figures/picture/work.ts';
 import { stageInputOf } from '../../../src/web/store/stage/stageInput.ts';
 import { clock } from '../../../src/i18n/index.ts';
 import type { Catalogue } from '../../../src/i18n/index.ts';

@@ -1,14 +1,14 @@
 // The picture at the end of each step of each lesson shows what the step's English text, its answer and the headline say.
 // Boundary: reads words, and the nodes as they are drawn. src/lessons/play/check.ts judges the facts that an author has written down.
 import { expect, test } from 'vitest';
-import { saidAt } from '../../../src/export/figure/moment.ts';
+import { saidAt } from '../../../src/figures/picture/moment.ts';
 import { catalogue as en } from '../../../src/i18n/en/index.ts';
 import { builtInLessons } from '../../../src/lessons/builtIn.ts';
 import type { Part, Step } from '../../../src/lessons/lesson.ts';
 import { isServer } from '../../../src/story/state/servers.ts';
 import type { ServerView } from '../../../src/story/state/run.ts';
-import { takeStepSnapshots } from '../../../src/web/articles/stepSnapshots.ts';
-import type { StepSnapshot } from '../../../src/web/articles/stepSnapshots.ts';
+import { takeStepSnapshots } from '../../../src/lessons/articles/stepSnapshots.ts';
+import type { StepSnapshot } from '../../../src/lessons/articles/stepSnapshots.ts';
 
 interface Picture {
   readonly node: (name?: string) => ServerView | undefined;

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { sweep } from '../../../scripts/seeds.ts';
 import { parseConfig } from '../../../src/engine/index.ts';
 import type { Config } from '../../../src/engine/index.ts';
-import { figureOf } from '../../../src/export/figure/index.ts';
+import { figureOf } from '../../../src/figures/picture/index.ts';
 import { catalogue as words } from '../../../src/i18n/en/index.ts';
 import { actionOf } from '../runs/randomRun.ts';
 import { checkInstant, checkSeed, untrueIn } from './checkPicture.ts';

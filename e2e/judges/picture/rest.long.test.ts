@@ -1,9 +1,9 @@
 // After a failover, the promotion, the redirect and the settled result are three pictures, one after the other.
 import { expect, test } from 'vitest';
-import { isTooMuch, movingFigureOf } from '../../../src/export/figure/index.ts';
-import { inputFrom, saidAt } from '../../../src/export/figure/moment.ts';
-import { watch } from '../../../src/export/figure/watch.ts';
-import { carryOut } from '../../../src/export/figure/work.ts';
+import { isTooMuch, movingFigureOf } from '../../../src/figures/picture/index.ts';
+import { inputFrom, saidAt } from '../../../src/figures/picture/moment.ts';
+import { watch } from '../../../src/figures/picture/watch.ts';
+import { carryOut } from '../../../src/figures/picture/work.ts';
 import { estimateTextWidth } from '../../../src/scene/diagram/fontSizes.ts';
 import { ring } from '../../../src/scene/ring/index.ts';
 import { createStageState, updateStageState } from '../../../src/scene/stage/stageState.ts';

@@ -1,6 +1,6 @@
 // The sequence diagram has every message that its outcome depends on, for several seeds and versions.
 import { describe, expect, test } from 'vitest';
-import { mermaidOf } from '../../../src/export/figure/mermaid.ts';
+import { mermaidOf } from '../../../src/figures/picture/mermaid.ts';
 import { english } from '../../../src/i18n/index.ts';
 import { catalogue } from '../../../src/i18n/en/index.ts';
 import { buildSequence, rowSentenceOf, traceRequestFor } from '../../../src/scene/sequence/sequence.ts';

@@ -1,6 +1,6 @@
 // The sequence diagram: the stories that it must tell on one screen.
 import { describe, expect, test } from 'vitest';
-import { mermaidOf } from '../../../src/export/figure/mermaid.ts';
+import { mermaidOf } from '../../../src/figures/picture/mermaid.ts';
 import { english } from '../../../src/i18n/index.ts';
 import { catalogue } from '../../../src/i18n/en/index.ts';
 import { estimateTextWidth } from '../../../src/scene/diagram/fontSizes.ts';

@@ -3,8 +3,8 @@ import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { report as english } from '../texts/en/report.ts';
 import { report as korean } from '../texts/ko/report.ts';
-import { isSafe } from '../../export/html.ts';
-import style from '../../export/report.css?raw';
+import { isSafe } from '../../export/report/html.ts';
+import style from '../../export/report/report.css?raw';
 import { renderReport } from './report.ts';
 import type { ReportData } from './report.ts';
 

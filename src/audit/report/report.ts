@@ -3,9 +3,9 @@
 // Boundary: it only arranges finished texts, which report/reportData.ts collects. document.ts prints both formats.
 import type { ReportTexts } from '../texts/report.ts';
 import type { LossEnd } from '../trials/result.ts';
-import type { Block, Document, Tone } from '../../export/document.ts';
-import { htmlOf } from '../../export/html.ts';
-import { markdownOf } from '../../export/markdown.ts';
+import type { Block, Document, Tone } from '../../export/report/document.ts';
+import { htmlOf } from '../../export/report/html.ts';
+import { markdownOf } from '../../export/report/markdown.ts';
 import type { Urgency } from '../advice/findings.ts';
 
 /** The content of a report, with its sentences already in the reader's language. */

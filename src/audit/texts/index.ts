@@ -1,4 +1,4 @@
-// The audit's texts in all languages. The page loads one at a time instead: web/panels/yourCluster/lazyAudit.ts.
+// The audit's texts in all languages. The page loads one at a time instead: audit/page/lazy.ts.
 import type { Language } from '../../i18n/index.ts';
 import { texts as en } from './en/index.ts';
 import { texts as ko } from './ko/index.ts';

@@ -1,5 +1,5 @@
 // What a card of the catalogue leads to, in one line. Pure.
-import { puzzleNames } from '../../lessons/order.ts';
+import { puzzleNames } from '../../runs/share/lessonOrder.ts';
 import type { Topic } from '../../runs/share/topics.ts';
 import type { TopicTexts } from '../texts/panels/topics.ts';
 

@@ -2,7 +2,7 @@
 // The texts are so long that a reader whose time grows with the square of their length runs into the test's timeout.
 import { expect, test } from 'vitest';
 import { readTopology } from '../../audit/read/index.ts';
-import { detectFormat } from '../../web/panels/share/detectFormat.ts';
+import { detectFormat } from '../../figures/page/detectFormat.ts';
 import { parseTranscript } from '../../runs/transcript/index.ts';
 import { parseLesson } from '../format/parse.ts';
 import { linksIn } from './pasted.ts';

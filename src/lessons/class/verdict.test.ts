@@ -1,4 +1,4 @@
-// Marks for puzzles, whose seed is fixed. src/node/cli/check.long.test.ts marks the work of a whole class.
+// Marks for puzzles, whose seed is fixed. src/lessons/cli/check.long.test.ts marks the work of a whole class.
 import { expect, test } from 'vitest';
 import { createMainThreadEngine } from '../../worker/page/mainThreadEngine.ts';
 import { versionsOf } from '../versions.ts';

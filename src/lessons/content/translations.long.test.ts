@@ -6,7 +6,7 @@ import { languageCodes } from '../../runs/share/languages.ts';
 import { checkLesson } from '../play/check.ts';
 import { builtInLessons } from '../builtIn.ts';
 import type { Lesson } from '../lesson.ts';
-import { lessonNames } from '../order.ts';
+import { lessonNames } from '../../runs/share/lessonOrder.ts';
 import { answerOrder } from '../play/shuffle.ts';
 
 const originals = [...builtInLessons('en')];

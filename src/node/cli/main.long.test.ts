@@ -53,7 +53,7 @@ describe('hashslot run', () => {
     expect(await hashslot(['run', '-'], { input: STORY })).toEqual({ code: 0, out: STORY, err: '' });
   });
 
-  // The page uses the same reader, and share/detectFormat.long.test.ts tests it with every encoding.
+  // The page uses the same reader, and figures/page/detectFormat.long.test.ts tests it with every encoding.
   test.each(['UTF-16, as Windows PowerShell writes it', 'ends of lines of old Macs'] as const)(
     'reads a file as people save it: %s',
     async (spelling) => {

@@ -13,11 +13,11 @@ type Name = keyof typeof commands;
 /** The function of each command. It is loaded lazily, so that the help needs no engine. */
 const handlers: Readonly<Record<Name, (args: Arguments) => Promise<number>>> = {
   run: async (args) => (await import('./run.ts')).run(args),
-  figure: async (args) => (await import('./figure.ts')).figure(args),
-  lesson: async (args) => (await import('./lesson.ts')).lesson(args),
-  check: async (args) => (await import('./check.ts')).check(args),
+  figure: async (args) => (await import('../../figures/cli/figure.ts')).figure(args),
+  lesson: async (args) => (await import('../../lessons/cli/lesson.ts')).lesson(args),
+  check: async (args) => (await import('../../lessons/cli/check.ts')).check(args),
   study: async (args) => (await import('./study/study.ts')).study(args),
-  audit: async (args) => (await import('./audit/audit.ts')).audit(args),
+  audit: async (args) => (await import('../../audit/cli/audit.ts')).audit(args),
   swarm: async (args) => (await import('./swarm/swarm.ts')).swarm(args),
   serve: async (args) => (await import('./serve.ts')).serve(args),
   open: async (args) => (await import('./open.ts')).open(args),

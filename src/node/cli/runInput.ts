@@ -1,7 +1,7 @@
 // What `run`, `study` and `figure` are given: a transcript, a saved run, a link, or any form of a figure.
 // Boundary: mistakes are thrown, warnings go to standard error.
-import { figuresIn, readFigure, transcriptOf } from '../../export/reader/index.ts';
-import type { Form, Options } from '../../export/reader/index.ts';
+import { figuresIn, readFigure, transcriptOf } from '../../figures/reader/index.ts';
+import type { Form, Options } from '../../figures/reader/index.ts';
 import { english } from '../../i18n/index.ts';
 import { linksIn } from '../../lessons/class/pasted.ts';
 import { readLink } from '../../runs/share/readLink.ts';

@@ -19,9 +19,9 @@ import { textIn } from './input.ts';
 import type { Input } from './input.ts';
 import { UsageError } from './options.ts';
 import type { Arguments } from './options.ts';
-import { answersIn } from './reported/answers.ts';
-import { reportedIn } from './reported/read.ts';
-import { remarksOn } from './reported/remarks.ts';
+import { answersIn } from '../../audit/cli/reported/answers.ts';
+import { reportedIn } from '../../audit/cli/reported/read.ts';
+import { remarksOn } from '../../audit/cli/reported/remarks.ts';
 
 export interface ServedWorld {
   readonly options: Readonly<Record<string, string>>;

@@ -3,7 +3,7 @@ import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import MarkdownIt from 'markdown-it';
 import { describe, expect, test } from 'vitest';
-import { markdownItHashslot } from '../../export/codeBlock/markdownIt.ts';
+import { markdownItHashslot } from '../../figures/codeBlock/markdownIt.ts';
 import { hashslot, tempFolder } from './testdata/program.ts';
 
 const cwd = tempFolder();

@@ -1,5 +1,5 @@
 // Renders one paused instant to SVG without a browser, with the same drawing functions as the page.
-// Boundary: the stage alone; export/figure puts the headline and the time around it.
+// Boundary: the stage alone; figures/picture puts the headline and the time around it.
 import { select } from 'd3';
 import { hasManyNodes } from '../diagram/flights.ts';
 import type { Layout } from '../diagram/layout.ts';

@@ -89,7 +89,7 @@ export interface StageView<L extends Layout = Layout, S extends Scene<L> = Scene
   readonly leavesOutNodes?: true;
   /**
    * Returns the stage's height in a small figure between paragraphs (`isBare`), px. It is the same at every
-   * width. web/player/bareFigure.ts has the same numbers.
+   * width. figures/page/player/bareFigure.ts has the same numbers.
    */
   bareHeight(
     world: Pick<StageInput, 'nodes' | 'deployment' | 'data'> & {

@@ -12,7 +12,7 @@ import { lazyComponent } from '../ui/lazyComponent.tsx';
 const importHelpDialogs = () => import('../panels/help/HelpDialogs.tsx');
 const importCatalogue = () => importWithTexts(() => import('../panels/catalogue/Catalogue.tsx'), loadLessons);
 const importTeacherDialog = () =>
-  importWithTexts(() => import('../panels/learn/class/index.ts'), loadLessons);
+  importWithTexts(() => import('../../lessons/page/class/index.ts'), loadLessons);
 const lazyDialog = (name: DialogName, load: () => Promise<ComponentType>) =>
   lazyComponent(load, <DialogLoadError piece={name} />, ErrorFallbackDialog);
 
@@ -28,7 +28,7 @@ const dialogComponents: Readonly<Record<DialogName, ReturnType<typeof lazyCompon
   ),
   class: lazyDialog('class', () => importTeacherDialog().then((module) => module.TeacherDialog)),
   handIn: lazyDialog('handIn', () =>
-    import('../panels/learn/class/index.ts').then((module) => module.HandInDialog),
+    import('../../lessons/page/class/index.ts').then((module) => module.HandInDialog),
   ),
   share: lazyDialog('share', () =>
     import('../panels/share/ShareDialog.tsx').then((share) => share.ShareDialog),
@@ -40,7 +40,7 @@ const dialogComponents: Readonly<Record<DialogName, ReturnType<typeof lazyCompon
  * story instead of the hidden run.
  */
 const logStoryShareDialog = lazyDialog('share', () =>
-  import('../panels/share/LogStoryShareDialog.tsx').then((share) => share.LogStoryShareDialog),
+  import('../../audit/page/LogStoryShareDialog.tsx').then((share) => share.LogStoryShareDialog),
 );
 
 export function CurrentDialog() {

@@ -1,7 +1,7 @@
 // Renders the open tool in the side panel, in place of the story. Each tool is lazy loaded.
 import type { ComponentType } from 'react';
 import type { Panel, LazyModuleName } from '../store/index.ts';
-import { importAuditTool } from '../panels/yourCluster/lazyAudit.ts';
+import { importAuditTool } from '../../audit/page/lazy.ts';
 import { LoadError } from '../ui/LoadError.tsx';
 import { lazyComponent } from '../ui/lazyComponent.tsx';
 
@@ -34,6 +34,6 @@ export function CurrentTool({ tool }: { readonly tool: ToolPanelName }) {
 
 /** The box with a lesson's task, shown while the user solves it in the playground. */
 export const PlaygroundTask = lazyComponent(
-  () => import('../panels/learn/index.ts').then((module) => module.PlaygroundTask),
+  () => import('../../lessons/page/index.ts').then((module) => module.PlaygroundTask),
   null,
 );

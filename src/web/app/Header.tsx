@@ -10,7 +10,7 @@ import { PageMenu, ToolsMenu } from './headerMenus.tsx';
 import { useWords } from '../ui/words.tsx';
 
 const BackToLesson = lazyComponent(
-  () => import('../panels/learn/index.ts').then((module) => module.BackToLesson),
+  () => import('../../lessons/page/index.ts').then((module) => module.BackToLesson),
   null,
 );
 

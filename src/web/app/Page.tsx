@@ -24,7 +24,7 @@ import { LanguageProvider } from '../ui/words.tsx';
 import { LazyPlayground, usePreloadedPlayground } from './lazyPlayground.tsx';
 
 const Course = lazyComponent(
-  () => import('../panels/learn/index.ts').then((module) => module.Course),
+  () => import('../../lessons/page/index.ts').then((module) => module.Course),
   <LessonsLoadError />,
 );
 

@@ -1,5 +1,5 @@
 // Shows the tour's first step as it was prerendered into the HTML, until the live step replaces it. See
-// panels/learn/tour/useReplacePrerenderedStep.ts.
+// lessons/page/tour/useReplacePrerenderedStep.ts.
 import { prerenderedTourStep } from '../firstScreen/handover.ts';
 
 function appendPrerenderedStep(place: HTMLElement | null): void {

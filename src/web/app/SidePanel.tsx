@@ -22,7 +22,7 @@ import { CurrentTool, PlaygroundTask } from './CurrentTool.tsx';
 import type { ToolPanelName } from './CurrentTool.tsx';
 import { Guide } from '../panels/story/Guide.tsx';
 import { Story } from '../panels/story/Story.tsx';
-import { importAuditTool } from '../panels/yourCluster/lazyAudit.ts';
+import { importAuditTool } from '../../audit/page/lazy.ts';
 import { useWords } from '../ui/words.tsx';
 
 const Details = lazyComponent(() => import('../panels/details/index.ts').then((module) => module.Details));

@@ -3,7 +3,7 @@
 import { createRoot } from 'react-dom/client';
 import './styles.css';
 import { parseQuery } from '../../runs/share/query.ts';
-import { ignoreSecondTaps } from '../player/doubleTap.ts';
+import { ignoreSecondTaps } from '../ui/doubleTap.ts';
 import { syncMarkHeadlines } from '../store/playback/marks.ts';
 import { startOffline } from '../store/page/offline.ts';
 import { lessonLoader } from '../ui/lessonLoader.ts';
@@ -13,7 +13,7 @@ import { engine, startFromUrl } from './startup.ts';
 import type { LinkDecoder } from './startup.ts';
 import { Page } from './Page.tsx';
 
-lessonLoader.load = () => import('../panels/learn/index.ts');
+lessonLoader.load = () => import('../../lessons/page/index.ts');
 startOffline(engine.then(preloadEngineParts, () => undefined)); // startup.ts reports a failed start
 syncMarkHeadlines();
 ignoreSecondTaps(window);

@@ -26,7 +26,7 @@ import { bufferedConnection } from '../../worker/page/engineConnection.ts';
 import { startEngine } from '../../worker/page/startEngine.ts';
 import { followHistory, writeAddress } from '../panels/share/addressHistory.ts';
 import type { LinkArrival } from '../panels/share/openInput.ts';
-import { importAuditControls } from '../panels/yourCluster/lazyAudit.ts';
+import { importAuditControls } from '../../audit/page/lazy.ts';
 import { loadFirstLanguage } from '../ui/languageLoading.ts';
 import { applyDisplayParameters, isSharedRunHash, urlProblemsOf, firstRunFromUrl } from '../ui/pageUrl.ts';
 import type { FirstRun } from '../ui/pageUrl.ts';

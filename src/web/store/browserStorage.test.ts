@@ -1,8 +1,8 @@
 import { afterEach, expect, test, vi } from 'vitest';
-import { DraftStorage } from '../editor/draftStorage.ts';
-import { storeHandedInLink } from '../panels/learn/class/handedInLinks.ts';
-import { saveStepsDone } from '../panels/learn/student/progress.ts';
-import { recordSolutionSeen } from '../panels/learn/student/studentWork.ts';
+import { DraftStorage } from '../../figures/page/editor/draftStorage.ts';
+import { storeHandedInLink } from '../../lessons/page/class/handedInLinks.ts';
+import { saveStepsDone } from '../../lessons/page/student/progress.ts';
+import { recordSolutionSeen } from '../../lessons/page/student/studentWork.ts';
 
 afterEach(() => vi.unstubAllGlobals());
 

@@ -1,6 +1,6 @@
 // The lazy loader of lessons, for code that may find one in a URL, a link or a file. An embedded figure has
 // no lessons, and leaves the loader null.
-// Boundary: src/web/panels/learn implements the interface, and main.tsx sets the loader.
+// Boundary: src/lessons/page implements the interface, and main.tsx sets the loader.
 import type { Query } from '../../runs/share/query.ts';
 import type { ShareRefusal } from '../../runs/share/refusal.ts';
 import type { LessonPlace, Opening } from '../store/index.ts';

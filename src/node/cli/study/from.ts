@@ -14,7 +14,7 @@ import { isVersion } from '../../../engine/versions/index.ts';
 import { isMistake, parseTranscript } from '../../../runs/transcript/index.ts';
 import { printScenario } from '../../../audit/trials/printScenario.ts';
 import { UsageError } from '../options.ts';
-import { choiceFrom, lostIn } from '../reported/lost.ts';
+import { choiceFrom, lostIn } from '../../../audit/cli/reported/lost.ts';
 import type { Block } from './plan.ts';
 import { blocksOf } from './vary.ts';
 

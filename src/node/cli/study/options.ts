@@ -2,7 +2,7 @@
 // messages quote only what cannot be one.
 import { availableParallelism } from 'node:os';
 import { MAX_SEED } from '../../../engine/config.ts';
-import { connectionOptions, isAddress } from '../live/place.ts';
+import { connectionOptions, isAddress } from '../../../audit/cli/live/place.ts';
 import { expectFiles, isGiven, parseCount, UsageError } from '../options.ts';
 import type { Arguments } from '../options.ts';
 import { parseLimit } from './limit.ts';

@@ -1,9 +1,9 @@
 // The report of a study: a picture, its metrics, the transcript, and the command that repeats it, as a page or as Markdown.
 // Boundary: export/ writes both forms.
-import type { Block, Document } from '../../../export/document.ts';
-import { histogramOf } from '../../../export/histogram.ts';
-import { htmlOf } from '../../../export/html.ts';
-import { markdownOf } from '../../../export/markdown.ts';
+import type { Block, Document } from '../../../export/report/document.ts';
+import { histogramOf } from '../../../export/report/histogram.ts';
+import { htmlOf } from '../../../export/report/html.ts';
+import { markdownOf } from '../../../export/report/markdown.ts';
 import { describeHidden, namelessFigure } from '../../../runs/share/namelessFigure.ts';
 import { describeMistake, isMistake } from '../../../runs/transcript/index.ts';
 import { UsageError } from '../options.ts';

@@ -2,7 +2,7 @@
 // version, and links for teachers and to the written pages.
 import { useEffect } from 'react';
 import { plainText } from '../../../lessons/format/markdown.ts';
-import { grouped } from '../../../lessons/order.ts';
+import { grouped } from '../../../runs/share/lessonOrder.ts';
 import { parseQuery } from '../../../runs/share/query.ts';
 import { defaultPanelOf, useStore } from '../../store/index.ts';
 import { ModalDialog } from '../../ui/ModalDialog.tsx';
@@ -15,8 +15,8 @@ import {
   LessonItem,
   openLessonEntry,
   useLessonEntries,
-} from '../learn/navigation/lessonLinks.tsx';
-import type { LessonWithProgress } from '../learn/navigation/lessonLinks.tsx';
+} from '../../../lessons/page/navigation/lessonLinks.tsx';
+import type { LessonWithProgress } from '../../../lessons/page/navigation/lessonLinks.tsx';
 import { VersionChoice } from '../worlds/VersionChoice.tsx';
 import { openDesigns } from '../worlds/openDesigns.ts';
 import { ScenarioButton, TopicCards } from './TopicCards.tsx';

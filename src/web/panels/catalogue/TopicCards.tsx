@@ -8,8 +8,8 @@ import type { Topic } from '../../../runs/share/topics.ts';
 import { useStore } from '../../store/index.ts';
 import { useHasArticles } from '../../ui/SiteLinks.tsx';
 import { useWords } from '../../ui/words.tsx';
-import { LessonItem } from '../learn/navigation/lessonLinks.tsx';
-import type { LessonWithProgress } from '../learn/navigation/lessonLinks.tsx';
+import { LessonItem } from '../../../lessons/page/navigation/lessonLinks.tsx';
+import type { LessonWithProgress } from '../../../lessons/page/navigation/lessonLinks.tsx';
 import { openScenario } from '../act/openScenario.ts';
 import { size, useThumbnailUrl } from './useThumbnailUrl.ts';
 

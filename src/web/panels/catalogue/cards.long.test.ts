@@ -2,12 +2,12 @@
 import { describe, expect, test } from 'vitest';
 import { clickThrough } from '../../../../e2e/judges/picture/clicker.ts';
 import { create } from '../../../engine/index.ts';
-import { drawnBounds } from '../../../export/figure/drawnBounds.ts';
-import { saidAt } from '../../../export/figure/moment.ts';
-import type { Moment } from '../../../export/figure/watch.ts';
-import { carryOut } from '../../../export/figure/work.ts';
-import { SIZE, drawThumbnail } from '../../../export/thumbnails/draw.ts';
-import { playScenario } from '../../../export/thumbnails/ending.ts';
+import { drawnBounds } from '../../../figures/picture/drawnBounds.ts';
+import { saidAt } from '../../../figures/picture/moment.ts';
+import type { Moment } from '../../../figures/picture/watch.ts';
+import { carryOut } from '../../../figures/picture/work.ts';
+import { SIZE, drawThumbnail } from '../../../figures/thumbnails/draw.ts';
+import { playScenario } from '../../../figures/thumbnails/ending.ts';
 import { english } from '../../../i18n/index.ts';
 import { presetFor } from '../../../runs/share/presets.ts';
 import { topics } from '../../../runs/share/topics.ts';

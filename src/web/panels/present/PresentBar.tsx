@@ -17,7 +17,7 @@ import { NextButton } from './NextButton.tsx';
 import { Totals } from './Totals.tsx';
 
 const BackToLesson = lazyComponent(
-  () => import('../learn/index.ts').then((module) => module.BackToLesson),
+  () => import('../../../lessons/page/index.ts').then((module) => module.BackToLesson),
   null,
 );
 

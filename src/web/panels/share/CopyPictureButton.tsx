@@ -8,7 +8,7 @@ import type { CopyState } from '../../ui/copyFeedback.tsx';
 import { saveBlob } from '../../ui/saveFile.ts';
 import { useWords } from '../../ui/words.tsx';
 import { useComparedWorldName } from '../worlds/comparedWorlds.tsx';
-import { copyPng } from '../figure/pictures.ts';
+import { copyPng } from '../../../figures/page/maker/pictures.ts';
 import { anonymizeNames } from './sides.ts';
 
 interface Props {
@@ -27,7 +27,7 @@ export function CopyPictureButton({ run, hidden, copying: { attempt, say } }: Pr
 
   async function draw(): Promise<File> {
     const { screenPicture } = await lazyImport(
-      () => import('./screenPicture.ts'),
+      () => import('../../../figures/page/screenPicture.ts'),
       loadFailureReporter('export'),
     );
     return screenPicture(run, hidden ? anonymizeNames(names) : names, words);

@@ -34,7 +34,7 @@ import { sharedRunTranscript } from './runAsText.ts';
 import { queryableRun } from './sides.ts';
 import { useRunToShare } from './useRunToShare.ts';
 import type { Original } from './useRunToShare.ts';
-import { VerdictLink } from './VerdictLink.tsx';
+import { VerdictLink } from '../../../audit/page/VerdictLink.tsx';
 import { Checkbox } from '../../ui/inputs.tsx';
 
 interface SectionProps {

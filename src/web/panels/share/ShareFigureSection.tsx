@@ -16,12 +16,12 @@ import { shownView } from '../../store/stage/views.ts';
 import type { RetryControls } from '../../ui/ErrorFallback.tsx';
 import { lazyComponent } from '../../ui/lazyComponent.tsx';
 import { useWords } from '../../ui/words.tsx';
-import type { Options, FigureInput } from '../figure/options.ts';
+import type { Options, FigureInput } from '../../../figures/page/maker/options.ts';
 import { ShareSection } from './dialogControls.tsx';
 import { comparedView } from './sides.ts';
 
 const FigureInShare = lazyComponent(() =>
-  import('../figure/FigureInShare.tsx').then((module) => module.FigureInShare),
+  import('../../../figures/page/maker/FigureInShare.tsx').then((module) => module.FigureInShare),
 );
 
 /**

@@ -34,7 +34,7 @@ import type { SavedRun } from '../../store/saving/reloadState.ts';
 import { returnToRun } from '../../store/saving/reopenRun.ts';
 import { entryRunId, setEntryRun, tabRuns } from '../../store/saving/tabRuns.ts';
 import { filterUserActions } from '../time/actionText.ts';
-import { importAuditControls } from '../yourCluster/lazyAudit.ts';
+import { importAuditControls } from '../../../audit/page/lazy.ts';
 
 type OpenedRuns = State['opened'];
 

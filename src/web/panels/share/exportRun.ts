@@ -155,7 +155,7 @@ export async function saveCompose(shared: ExportedSide, words: Catalogue, hasNam
   const lines = shared.letter ? [takeAlongTextsOf(words).ofSide('compose.yaml', shared.letter)] : [];
   if (opened && auditHistoryEntries.has(opened.world.timeline)) {
     const auditExports = await lazyImport(
-      () => import('../yourCluster/auditExports.ts'),
+      () => import('../../../audit/page/auditExports.ts'),
       loadFailureReporter('export'),
     );
     auditExports.saveCompose(words, { config: shared.run.config, deployment, hasNames }, lines);

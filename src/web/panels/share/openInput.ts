@@ -30,7 +30,7 @@ import type { Mistake, Script } from '../../../runs/transcript/index.ts';
 import type { Opening, RunRecord, SharedRunInfo, StartOptions } from '../../store/index.ts';
 import { setComparisonTitle } from '../../store/runs/comparisonTitle.ts';
 import { lessonLoader } from '../../ui/lessonLoader.ts';
-import { importAuditControls } from '../yourCluster/lazyAudit.ts';
+import { importAuditControls } from '../../../audit/page/lazy.ts';
 import { withTranscriptDefaults, findMatchingPreset } from './matchPreset.ts';
 import { runTranscriptInBackground } from '../../../worker/page/backgroundJobs.ts';
 import type { TranscriptResult } from '../../../worker/protocol.ts';
@@ -97,7 +97,7 @@ function withQueryOverrides(run: SharedRun, { t, autoplay, speed, present }: Que
 
 const loadFormatDetection = () =>
   lazyImport(
-    () => import('./detectFormat.ts'),
+    () => import('../../../figures/page/detectFormat.ts'),
     () => reportLoadFailure(),
   );
 

@@ -1,5 +1,5 @@
 // Tracks which entries of the browser's history show the audit of a pasted cluster. The cluster itself is in
-// panels/yourCluster, which is lazily loaded.
+// audit/page, which is lazily loaded.
 // Boundary: storage may be full or forbidden, and may hold anything.
 import { readJsonItem, replaceSessionItem } from '../browserStorage.ts';
 
