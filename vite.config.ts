@@ -19,7 +19,7 @@ import { offerSingleFile, offline } from './scripts/vite/offline.ts';
 import { contentSecurityPolicy, singlePolicy, sitePolicy } from './scripts/vite/policy.ts';
 import { thumbnails } from './scripts/vite/thumbnails.ts';
 import './src/node/fromSources.ts'; // plugins run the engine
-import { ASSET_MARK, SERVICE_WORKER } from './src/runs/share/siteFiles.ts';
+import { ASSET_MARK, SERVICE_WORKER } from './src/runs/urls/siteFiles.ts';
 import { minimumVersions } from './src/figures/page/player/browserSupport.ts';
 
 const target = Object.entries(minimumVersions).map(([browser, version]) => `${browser}${version}`);

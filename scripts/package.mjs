@@ -36,7 +36,7 @@ export async function buildPackage() {
  * @param {string} site
  */
 function removeLinksToManual(site) {
-  /** @type {typeof import('../src/runs/share/siteFiles.ts').MANUAL_LINK} */
+  /** @type {typeof import('../src/runs/urls/siteFiles.ts').MANUAL_LINK} */
   const mark = 'data-manual';
   const pages = readdirSync(site, { recursive: true, encoding: 'utf8' }).filter((name) =>
     name.endsWith('.html'),

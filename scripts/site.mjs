@@ -52,7 +52,7 @@ export async function buildManual() {
 
 /** Makes the playground and the editor link to the manual. A copy without this tag has no such link. */
 export function offerManual() {
-  /** @typedef {typeof import('../src/runs/share/siteFiles.ts')} Names */
+  /** @typedef {typeof import('../src/runs/urls/siteFiles.ts')} Names */
   /** @type {Names['MANUAL_META']} */
   const name = 'hashslot-manual';
   /** @type {Names['WHOLE_SITE']} */

@@ -3,7 +3,7 @@ import { globSync } from 'node:fs';
 import { basename } from 'node:path';
 import { expect, test } from 'vitest';
 import { builtInLessons } from './lessons/builtIn.ts';
-import { languageCodes } from './runs/share/languages.ts';
+import { languageCodes } from './runs/languages.ts';
 import { exampleNames } from './figures/gallery/examples.ts';
 import { startTexts } from './figures/page/player/startTexts.ts';
 

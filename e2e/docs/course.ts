@@ -1,8 +1,8 @@
 // The list of lessons in docs/class.md. Source: the built-in lessons, in the order of the course.
 import type { Catalogue } from '../../src/i18n/index.ts';
 import { builtInLessons } from '../../src/lessons/builtIn.ts';
-import { grouped } from '../../src/runs/share/lessonOrder.ts';
-import { playgroundPath } from '../../src/runs/share/sitePaths.ts';
+import { grouped } from '../../src/runs/scenarios/lessonOrder.ts';
+import { playgroundPath } from '../../src/runs/urls/sitePaths.ts';
 import { table } from './markdown.ts';
 import { learnTextsOf } from '../../src/i18n/lazy/learn.ts';
 

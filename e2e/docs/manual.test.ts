@@ -5,7 +5,7 @@ import manifest from '../../package.json' with { type: 'json' };
 import { argumentsOf } from '../../src/node/cli/command.ts';
 import type { Command } from '../../src/node/cli/command.ts';
 import { commands } from '../../src/node/cli/commands.ts';
-import { parseQuery } from '../../src/runs/share/query.ts';
+import { parseQuery } from '../../src/runs/urls/query.ts';
 import { isWrongAction, readAction } from '../../src/runs/transcript/index.ts';
 import {
   commandLinesIn,

@@ -6,7 +6,7 @@ import { create } from '../../src/engine/index.ts';
 import type { Note } from '../../src/engine/index.ts';
 import { actionTable } from '../../src/engine/actions/fields.ts';
 import type { ActionRow } from '../../src/engine/actions/fields.ts';
-import { presets } from '../../src/runs/share/presets.ts';
+import { presets } from '../../src/runs/scenarios/presets.ts';
 import {
   isMistake,
   noteToJson,

@@ -1,10 +1,10 @@
-// The parameters in docs/reference/element.md. Source: runs/share/query.ts. The compiler asks for each new one.
+// The parameters in docs/reference/element.md. Source: runs/urls/query.ts. The compiler asks for each new one.
 import { MAX_PRELOAD, MAX_SEED, keyNamings } from '../../src/engine/config.ts';
 import { versions } from '../../src/engine/versions/index.ts';
 import { optionNames } from '../../src/figures/codeBlock/info.ts';
-import { MAX_FOLLOWED_KEYS } from '../../src/runs/share/followedKeys.ts';
-import { languageCodes } from '../../src/runs/share/languages.ts';
-import { firstPresets } from '../../src/runs/share/presets.ts';
+import { MAX_FOLLOWED_KEYS } from '../../src/runs/urls/followedKeys.ts';
+import { languageCodes } from '../../src/runs/languages.ts';
+import { firstPresets } from '../../src/runs/scenarios/presets.ts';
 import {
   MAX_SPEED,
   MAX_WIDTH,
@@ -14,8 +14,8 @@ import {
   terminologies,
   themes,
   views,
-} from '../../src/runs/share/query.ts';
-import type { Query } from '../../src/runs/share/query.ts';
+} from '../../src/runs/urls/query.ts';
+import type { Query } from '../../src/runs/urls/query.ts';
 import { code, codes, entries, table } from './markdown.ts';
 import type { Regions } from './markdown.ts';
 

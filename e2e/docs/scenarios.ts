@@ -1,8 +1,8 @@
-// The scenarios of docs/reference/scenarios.md. Source: runs/share/scenarios, with the page's English titles.
+// The scenarios of docs/reference/scenarios.md. Source: runs/scenarios, with the page's English titles.
 import { create } from '../../src/engine/index.ts';
 import { catalogue } from '../../src/i18n/en/index.ts';
-import { guard } from '../../src/runs/share/compared.ts';
-import { deploymentOf, firstPresets, presets } from '../../src/runs/share/presets.ts';
+import { guard } from '../../src/runs/scenarios/compared.ts';
+import { deploymentOf, firstPresets, presets } from '../../src/runs/scenarios/presets.ts';
 import { printTime, printTimed } from '../../src/runs/transcript/index.ts';
 import { printDirective } from '../../src/runs/transcript/printSettings.ts';
 import { printWorld } from '../../src/runs/transcript/world.ts';

@@ -1,6 +1,6 @@
 // Which walks the names on the command line select, on which devices and in which languages. Pure.
-import { languageCodes } from '../../src/runs/share/languages.ts';
-import type { Language } from '../../src/runs/share/languages.ts';
+import { languageCodes } from '../../src/runs/languages.ts';
+import type { Language } from '../../src/runs/languages.ts';
 import { devices } from './devices.ts';
 import type { Device } from './devices.ts';
 import type { Walk } from './walk.ts';

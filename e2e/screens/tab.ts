@@ -1,7 +1,7 @@
 // A browser tab under virtual time: what page.ts and the walks can do with it. Between two calls, the page stands still.
 // Boundary: selectors are plain CSS, and match only what is rendered. Playwright's own actions would race with the clock.
 import type { Browser, Page } from '@playwright/test';
-import type { Language } from '../../src/runs/share/languages.ts';
+import type { Language } from '../../src/runs/languages.ts';
 import { spaceOutClicks } from '../browser/patientClicks.ts';
 import type { Device } from './devices.ts';
 import type { Geometry } from './geometry.ts';

@@ -1,11 +1,11 @@
 // Which screens there are, and the way to each. The lists come from the product. Boundary: page.ts knows what to press.
 import { builtInLessons } from '../../src/lessons/builtIn.ts';
 import type { Challenge, Puzzle, Question, Step } from '../../src/lessons/lesson.ts';
-import { lessonGroups } from '../../src/runs/share/lessonOrder.ts';
+import { lessonGroups } from '../../src/runs/scenarios/lessonOrder.ts';
 import { answerOrder } from '../../src/lessons/play/shuffle.ts';
-import { presetNamed } from '../../src/runs/share/presets.ts';
-import { scenarioNames } from '../../src/runs/share/scenarios/index.ts';
-import { isAboutLoad } from '../../src/runs/share/traffic.ts';
+import { presetNamed } from '../../src/runs/scenarios/presets.ts';
+import { scenarioNames } from '../../src/runs/scenarios/index.ts';
+import { isAboutLoad } from '../../src/runs/scenarios/traffic.ts';
 import { galleryWalks } from './gallery.ts';
 import type { Condition } from './inPage/main.ts';
 import * as page from './page.ts';

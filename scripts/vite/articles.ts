@@ -1,7 +1,7 @@
 // Gives the dev server the articles, the gallery and the manual. They are written anew when a source has changed.
 import sirv from 'sirv';
 import type { Plugin } from 'vite';
-import { MANUAL_META } from '../../src/runs/share/siteFiles.ts';
+import { MANUAL_META } from '../../src/runs/urls/siteFiles.ts';
 import { sectionOf, writtenFolder } from '../articles.mjs';
 
 export const articles = (): Plugin => ({

@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { normalizePath } from 'vite';
 import type { Plugin } from 'vite';
-import { EDITOR_META, WHOLE_SITE } from '../../src/runs/share/siteFiles.ts';
+import { EDITOR_META, WHOLE_SITE } from '../../src/runs/urls/siteFiles.ts';
 import { root } from '../install.mjs';
 
 const SOURCE = 'src/figures/page/editor/index.html';

@@ -4,9 +4,9 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { normalizePath } from 'vite';
 import type { Plugin, Rolldown } from 'vite';
-import { isLanguage, languageCodes } from '../../src/runs/share/languages.ts';
-import type { Language } from '../../src/runs/share/languages.ts';
-import type { FileGroup } from '../../src/runs/share/siteFiles.ts';
+import { isLanguage, languageCodes } from '../../src/runs/languages.ts';
+import type { Language } from '../../src/runs/languages.ts';
+import type { FileGroup } from '../../src/runs/urls/siteFiles.ts';
 import { cache } from '../cache.mjs';
 
 export type Chunk = Pick<

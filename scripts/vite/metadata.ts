@@ -1,10 +1,10 @@
 // Gives the playground and the editor the metadata of the written pages, and links that work without scripts.
 import type { Plugin } from 'vite';
-import { languageCodes } from '../../src/runs/share/languages.ts';
-import type { Language } from '../../src/runs/share/languages.ts';
-import { MANUAL_LINK, WHOLE_SITE } from '../../src/runs/share/siteFiles.ts';
-import { sectionsIn } from '../../src/runs/share/sitePaths.ts';
-import type { Section } from '../../src/runs/share/sitePaths.ts';
+import { languageCodes } from '../../src/runs/languages.ts';
+import type { Language } from '../../src/runs/languages.ts';
+import { MANUAL_LINK, WHOLE_SITE } from '../../src/runs/urls/siteFiles.ts';
+import { sectionsIn } from '../../src/runs/urls/sitePaths.ts';
+import type { Section } from '../../src/runs/urls/sitePaths.ts';
 import { metadataTags } from '../../src/site/template/metadata.ts';
 import { siteTexts } from '../../src/site/template/texts.ts';
 import { siteAddress } from '../articles.mjs';

@@ -4,15 +4,15 @@ import { createHash } from 'node:crypto';
 import { readFileSync, readdirSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Plugin } from 'vite';
-import { languageCodes } from '../../src/runs/share/languages.ts';
+import { languageCodes } from '../../src/runs/languages.ts';
 import {
   ASSET_MARK,
   LAZY_MODULES_META,
   SINGLE_FILE_META,
   VERSION_META,
   WHOLE_SITE,
-} from '../../src/runs/share/siteFiles.ts';
-import type { FileGroup } from '../../src/runs/share/siteFiles.ts';
+} from '../../src/runs/urls/siteFiles.ts';
+import type { FileGroup } from '../../src/runs/urls/siteFiles.ts';
 import type { GroupFiles, PrecacheManifest, UnhashedFile } from '../../src/web/offline/precache.ts';
 import { root } from '../install.mjs';
 import { groupTranslations, readChunkGroups } from './fileGroups.ts';

@@ -9,7 +9,7 @@ import { parameterNames } from '../engine/server/config/parameters.ts';
 import { unsimulatedNamesOf } from '../engine/server/config/unsimulated.ts';
 import { versions } from '../engine/versions/index.ts';
 import { serveFiles } from '../node/cli/fileServer.ts';
-import { MANUAL_META } from '../runs/share/siteFiles.ts';
+import { MANUAL_META } from '../runs/urls/siteFiles.ts';
 import { install, run, shell } from './testdata/install.ts';
 import { contents, evaluate, hashslot, look, testMainJobs } from './testdata/installed.ts';
 

@@ -17,7 +17,7 @@ import type { OfferTexts } from './texts/stage/offers.ts';
 import type { HeadlineText, Situation, SituationOf } from './texts/story/situation.ts';
 import type { StageTexts } from './texts/stage/stage.ts';
 import type { Text } from './formatting/text.ts';
-import type { Language } from '../runs/share/languages.ts';
+import type { Language } from '../runs/languages.ts';
 import type { ChapterTexts } from './texts/story/chapters.ts';
 import type { CommandTexts } from './texts/story/commands.ts';
 import type { CompareButtonTexts } from './texts/panels/compare.ts';

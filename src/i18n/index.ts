@@ -1,7 +1,7 @@
 // The texts of the page, a catalogue for each language and terms. English comes with the page; another language is
 // loaded whole.
-import { isLanguage } from '../runs/share/languages.ts';
-import type { Language } from '../runs/share/languages.ts';
+import { isLanguage } from '../runs/languages.ts';
+import type { Language } from '../runs/languages.ts';
 import type { Catalogue } from './catalogue.ts';
 import { catalogue as english, catalogues as englishCatalogues } from './en/index.ts';
 import type { ByTerms, Terminology } from './terminology.ts';
@@ -13,7 +13,7 @@ export type { Deployment, FormField, SlotlessLabels } from './texts/stage/slotle
 export type { ClassTexts } from './texts/panels/class.ts';
 export type { CompareTexts } from './texts/panels/compare.ts';
 export type { DetailsSection, DetailsTexts } from './texts/panels/details.ts';
-export type { PresetName } from '../runs/share/scenarios/index.ts';
+export type { PresetName } from '../runs/scenarios/index.ts';
 export type { OfferKind } from './texts/stage/offers.ts';
 export { deployments } from './texts/stage/slotless.ts';
 export type { ShareTexts } from './texts/panels/share.ts';

@@ -1,6 +1,6 @@
 // Builds texts for each word for a server that takes writes: "master", or "primary" in a figure with `terms=primary`.
 // Boundary: commands, replies, logs, setting names and an author's text never change.
-import type { Terminology } from '../runs/share/query.ts';
+import type { Terminology } from '../runs/urls/query.ts';
 
 export type { Terminology };
 

@@ -1,9 +1,9 @@
 // The built-in lessons by their names, which are those of their files.
-import type { Language } from '../runs/share/languages.ts';
+import type { Language } from '../runs/languages.ts';
 import { readLesson as en } from './en/index.ts';
 import { readLesson as ko } from './ko/index.ts';
 import type { Lesson } from './lesson.ts';
-import { lessonNames } from '../runs/share/lessonOrder.ts';
+import { lessonNames } from '../runs/scenarios/lessonOrder.ts';
 
 export const builtInLesson = (language: Language, name: string): Lesson => ({ en, ko })[language](name);
 

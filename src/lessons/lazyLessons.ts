@@ -1,7 +1,7 @@
 // Loads the built-in lessons for a page, one language at a time. builtIn.ts has all languages, for Node.
-import type { Language } from '../runs/share/languages.ts';
+import type { Language } from '../runs/languages.ts';
 import type { Lesson } from './lesson.ts';
-import { lessonNames } from '../runs/share/lessonOrder.ts';
+import { lessonNames } from '../runs/scenarios/lessonOrder.ts';
 import type { LessonReader } from './reader.ts';
 
 const importers: Readonly<Record<Language, () => Promise<{ readonly readLesson: LessonReader }>>> = {

@@ -1,7 +1,7 @@
 // The tour, parsed and run in advance. With it a beginner waits for no parser and no second worker.
 // Boundary: only the site's build fills this file in (scripts/vite/firstScreen.ts), with `prepareTour` of tour.ts.
 // Anywhere else the page reads and runs the tour like any other lesson.
-import type { Language } from '../runs/share/languages.ts';
+import type { Language } from '../runs/languages.ts';
 import type { FinishedTranscript } from '../runs/transcript/index.ts';
 import type { Lesson } from './lesson.ts';
 

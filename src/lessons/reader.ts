@@ -1,5 +1,5 @@
 // Parses each file of a built-in lesson once, when it is first asked for. A mistake in one is a bug, so it throws.
-import type { Language } from '../runs/share/languages.ts';
+import type { Language } from '../runs/languages.ts';
 import { describeMistake, isMistake } from '../runs/transcript/index.ts';
 import type { Lesson } from './lesson.ts';
 import { parseLesson } from './format/parse.ts';

@@ -1,7 +1,7 @@
 // Which view shows a lesson's step, both live and on the lesson's written page. Pure.
 import type { Config } from '../engine/index.ts';
-import { defaultView } from '../runs/share/defaultView.ts';
-import type { StageViewName } from '../runs/share/query.ts';
+import { defaultView } from '../runs/scenarios/defaultView.ts';
+import type { StageViewName } from '../runs/urls/query.ts';
 import type { Step } from './lesson.ts';
 
 /**

@@ -1,7 +1,7 @@
 // The markers of a tour, and the form of the built-in one. tour.long.test.ts checks what it says.
 import { expect, test } from 'vitest';
-import { languageCodes } from '../runs/share/languages.ts';
-import { parseQuery } from '../runs/share/query.ts';
+import { languageCodes } from '../runs/languages.ts';
+import { parseQuery } from '../runs/urls/query.ts';
 import { builtInLessons } from './builtIn.ts';
 import { versionsOf } from './versions.ts';
 import { plainText } from './format/markdown.ts';

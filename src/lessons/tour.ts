@@ -1,5 +1,5 @@
 // The tour and its runs, for the build of the page.
-import type { Language } from '../runs/share/languages.ts';
+import type { Language } from '../runs/languages.ts';
 import { describeMistake, isMistake, runTranscript } from '../runs/transcript/index.ts';
 import { builtInLesson } from './builtIn.ts';
 import type { Lesson, Part } from './lesson.ts';

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { parseFigureScript } from '../runs/share/figureScript.ts';
+import { parseFigureScript } from '../runs/transcript/figureScript.ts';
 import { isMistake } from '../runs/transcript/index.ts';
 import { checkedFigureFields, figureMistakes } from './figureMistakes.ts';
 

@@ -11,7 +11,7 @@ import {
   withoutConnection,
 } from '../engine/names.ts';
 import type { Action, NoteType } from '../engine/record.ts';
-import { parseQuery } from '../runs/share/query.ts';
+import { parseQuery } from '../runs/urls/query.ts';
 import { countsAfter, countsAtStart } from '../runs/timeline/growth.ts';
 import type { Mark, Mistake } from '../runs/transcript/index.ts';
 import { orMarks } from '../runs/transcript/marks.ts';

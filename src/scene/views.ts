@@ -1,7 +1,7 @@
 // The table of views. CONTRIBUTING.md says how to add one.
 // Sequence is not listed, since it shows a span of time.
 // Boundary: a page loads this file lazily, and imports the ring directly for its first picture.
-import type { StageViewName } from '../runs/share/query.ts';
+import type { StageViewName } from '../runs/urls/query.ts';
 import type { StageView } from './stage/view.ts';
 import { flow } from './flow/index.ts';
 import { ring } from './ring/index.ts';

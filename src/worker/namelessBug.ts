@@ -1,8 +1,8 @@
 // A bug without passwords, and without the names of somebody's own servers. Boundary: bugReport.ts prints it.
 import type { Action, Instant } from '../engine/record.ts';
-import { ALL_IDS, createHider } from '../runs/share/nameless.ts';
-import { createPasswordHider } from '../runs/share/passwords/hider.ts';
-import { hasNames } from '../runs/share/privateNames.ts';
+import { ALL_IDS, createHider } from '../runs/privacy/nameless.ts';
+import { createPasswordHider } from '../runs/privacy/passwords/hider.ts';
+import { hasNames } from '../runs/privacy/privateNames.ts';
 import type { Bug, ReportedBug } from './bugReport.ts';
 
 export function namelessBug(bug: Bug): ReportedBug {

@@ -8,7 +8,7 @@ import type { Refusal } from '../engine/actions/refusals.ts';
 import type { Config } from '../engine/config.ts';
 import type { Action, Note } from '../engine/record.ts';
 import type { ClientTotals } from '../engine/survey/view.ts';
-import { totalsOf } from '../runs/share/totals.ts';
+import { totalsOf } from '../runs/totals.ts';
 import {
   actOn as actOnPlayer,
   createBranching,

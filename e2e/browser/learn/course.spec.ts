@@ -1,7 +1,7 @@
 // Every lesson and case is done to its end, on a phone by touch and on a laptop by keyboard, from what the screen says.
 // Before a merge, the keyboard does one lesson, and `npm run screens` walks others.
 import type { Page } from '@playwright/test';
-import { lessonNames } from '../../../src/runs/share/lessonOrder.ts';
+import { lessonNames } from '../../../src/runs/scenarios/lessonOrder.ts';
 import { expect, fastClock, openPage, seriousViolations, test } from '../fixtures.ts';
 import { byKeyboard, byTouch, takeLesson } from './student.ts';
 

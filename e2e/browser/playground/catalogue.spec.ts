@@ -1,6 +1,6 @@
 // The catalogue leads to everything.
-import { lessonNames } from '../../../src/runs/share/lessonOrder.ts';
-import { scenarioNames } from '../../../src/runs/share/scenarios/index.ts';
+import { lessonNames } from '../../../src/runs/scenarios/lessonOrder.ts';
+import { scenarioNames } from '../../../src/runs/scenarios/index.ts';
 import { catalogueButton, expect, openCatalogue, openPage, seriousViolations, test } from '../fixtures.ts';
 
 test('the cards fill every row, in the catalogue and in learn/, where they have room for their pictures', async ({

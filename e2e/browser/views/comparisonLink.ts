@@ -2,7 +2,7 @@
 import { parseConfig } from '../../../src/engine/index.ts';
 import type { Config } from '../../../src/engine/index.ts';
 import { printLink } from '../../../src/runs/share/codec.ts';
-import type { RunStart } from '../../../src/runs/share/compared.ts';
+import type { RunStart } from '../../../src/runs/scenarios/compared.ts';
 import { RULES } from '../../../src/runs/share/rules.ts';
 import type { SharedRun } from '../../../src/runs/share/run.ts';
 

@@ -1,9 +1,9 @@
 // "Sentinel or Cluster?" on a laptop: its settings can be read aloud, and its results are in sight.
 import type { Page } from '@playwright/test';
 import type { Config } from '../../../src/engine/index.ts';
-import { withDesignChoice } from '../../../src/runs/share/designChoices.ts';
-import type { DesignFault } from '../../../src/runs/share/designChoices.ts';
-import { designWorlds } from '../../../src/runs/share/designs.ts';
+import { withDesignChoice } from '../../../src/runs/scenarios/designChoices.ts';
+import type { DesignFault } from '../../../src/runs/scenarios/designChoices.ts';
+import { designWorlds } from '../../../src/runs/scenarios/designs.ts';
 import { expect, openPage, seriousViolations, test } from '../fixtures.ts';
 import { linkToComparison } from './comparisonLink.ts';
 import { holdOtherSeeds } from './otherSeeds.ts';

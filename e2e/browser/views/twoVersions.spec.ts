@@ -1,8 +1,8 @@
 // Two versions side by side on a phone: what is in sight.
 import type { Page } from '@playwright/test';
 import type { Version } from '../../../src/engine/versions/index.ts';
-import type { RunStart } from '../../../src/runs/share/compared.ts';
-import { at } from '../../../src/runs/share/scenarios/scenario.ts';
+import type { RunStart } from '../../../src/runs/scenarios/compared.ts';
+import { at } from '../../../src/runs/scenarios/scenario.ts';
 import { expect, openDrawer, openPage, openTool, test } from '../fixtures.ts';
 import { linkToComparison } from './comparisonLink.ts';
 

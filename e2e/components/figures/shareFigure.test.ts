@@ -1,7 +1,7 @@
 // A writer makes a figure of her own run from Share: in the editor, or in the dialog where there is none.
 import { screen, waitFor, within } from '@testing-library/dom';
 import { expect, test } from 'vitest';
-import { EDITOR_META } from '../../../src/runs/share/siteFiles.ts';
+import { EDITOR_META } from '../../../src/runs/urls/siteFiles.ts';
 import { saved } from '../browser.ts';
 import { all, click, drop, fill, find, get, press, type } from '../controls.ts';
 import { openPage, visit } from '../page.ts';

@@ -3,8 +3,8 @@
 import { auditOf } from '../../../src/audit/verdict/index.ts';
 import type { Model } from '../../../src/audit/verdict/index.ts';
 import type { Chance } from '../../../src/node/cli/swarm/faults.ts';
-import { decidePaste, parseDeployment } from '../../../src/audit/page/pasting.ts';
-import type { ParsedDeployment, RefusedText } from '../../../src/audit/page/pasting.ts';
+import { decidePaste, parseDeployment } from '../../../src/audit/page/paste/pasting.ts';
+import type { ParsedDeployment, RefusedText } from '../../../src/audit/page/paste/pasting.ts';
 import type { Finding } from '../claims/checkClaims.ts';
 import type { ProfileName } from '../runs/profiles.ts';
 import { laterWorld, trueWorld } from './damage.ts';

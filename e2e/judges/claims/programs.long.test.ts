@@ -6,7 +6,7 @@ import type { Cause } from '../../../src/engine/insight/why.ts';
 import { ledgerRows } from '../../../src/engine/survey/ledger.ts';
 import { catalogue as en } from '../../../src/i18n/en/index.ts';
 import { catalogue as ko } from '../../../src/i18n/ko/index.ts';
-import { ledgerCsv } from '../../../src/runs/share/ledgerCsv.ts';
+import { ledgerCsv } from '../../../src/runs/csv/ledgerCsv.ts';
 import { keyHeadlineOf, keyNewsOf, keyNewsText } from '../../../src/story/situations/keyNews.ts';
 import { keyMasterKillOffer } from '../../../src/offers/suggestions/keyOffers.ts';
 import { valueFormatterFor } from '../../../src/story/commands/text.ts';

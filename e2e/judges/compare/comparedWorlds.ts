@@ -2,8 +2,8 @@
 import { create } from '../../../src/engine/index.ts';
 import type { Action, Instant, Note } from '../../../src/engine/index.ts';
 import type { Version } from '../../../src/engine/versions/index.ts';
-import { onVersion } from '../../../src/runs/share/compared.ts';
-import { presetNamed } from '../../../src/runs/share/presets.ts';
+import { onVersion } from '../../../src/runs/scenarios/compared.ts';
+import { presetNamed } from '../../../src/runs/scenarios/presets.ts';
 import type { ComparedRun } from '../../../src/story/compare/versionDifference.ts';
 import { createStateReader } from '../../../src/story/state/headlessState.ts';
 import { shouldShowNote } from '../../../src/worker/frames/noteFilter.ts';

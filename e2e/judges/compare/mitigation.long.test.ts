@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Action, Duration } from '../../../src/engine/index.ts';
 import type { MitigationKind } from '../../../src/i18n/texts/story/mitigation.ts';
-import type { PresetName } from '../../../src/runs/share/presets.ts';
+import type { PresetName } from '../../../src/runs/scenarios/presets.ts';
 import { hasWaitFallenShort, isLossUnpreventable } from '../../../src/offers/mitigation/mitigation.ts';
 import { eraseFiles } from '../../../src/offers/menus/settings.ts';
 import { mitigatedRun } from '../../../src/offers/mitigation/mitigationReplay.ts';

@@ -1,8 +1,8 @@
 // Plays incidents for the judge of mitigations, and reads each run as the page does.
 import { create } from '../../../src/engine/index.ts';
 import type { Action, Config, Instant, Note, TimedAction } from '../../../src/engine/index.ts';
-import { presetFor } from '../../../src/runs/share/presets.ts';
-import type { PresetName } from '../../../src/runs/share/presets.ts';
+import { presetFor } from '../../../src/runs/scenarios/presets.ts';
+import type { PresetName } from '../../../src/runs/scenarios/presets.ts';
 import { offerContextOf } from '../../../src/offers/actions/context.ts';
 import { chooseMitigation } from '../../../src/offers/mitigation/mitigation.ts';
 import { shouldShowNote } from '../../../src/worker/frames/noteFilter.ts';

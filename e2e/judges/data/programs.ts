@@ -4,7 +4,7 @@ import { create, promises, waitTotalsOf } from '../../../src/engine/index.ts';
 import type { Instant, Note, Simulation } from '../../../src/engine/index.ts';
 import type { Action } from '../../../src/engine/record.ts';
 import type { Reply } from '../../../src/engine/server/reply.ts';
-import { totalsOf } from '../../../src/runs/share/totals.ts';
+import { totalsOf } from '../../../src/runs/totals.ts';
 import { summaryOf } from '../../../src/node/cli/serveReport.ts';
 import { chanceFrom } from '../../../src/node/cli/swarm/faults.ts';
 import type { Chance } from '../../../src/node/cli/swarm/faults.ts';

@@ -13,7 +13,7 @@ import { engineOver } from '../../../src/lessons/play/replay.ts';
 import { scriptOf } from '../../../src/lessons/play/script.ts';
 import { readLink } from '../../../src/runs/share/readLink.ts';
 import { FILE_ENDING, readFile } from '../../../src/runs/share/file.ts';
-import { presets } from '../../../src/runs/share/presets.ts';
+import { presets } from '../../../src/runs/scenarios/presets.ts';
 import { isRefusal } from '../../../src/runs/share/refusal.ts';
 import type { SharedRun } from '../../../src/runs/share/run.ts';
 import { replayed } from '../../../src/runs/share/testdata/replayed.ts';

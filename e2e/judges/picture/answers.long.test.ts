@@ -10,7 +10,7 @@ import {
   settingChoices,
   settingsIn,
 } from '../../../src/offers/menus/settings.ts';
-import { presetFor } from '../../../src/runs/share/presets.ts';
+import { presetFor } from '../../../src/runs/scenarios/presets.ts';
 import { chaptersOf } from '../../../src/story/chapters/index.ts';
 import { storyEntriesOf } from '../../../src/story/chapters/entries.ts';
 import { terminalErrorCount } from '../../../src/story/chapters/errorReplies.ts';

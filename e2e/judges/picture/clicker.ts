@@ -2,7 +2,7 @@
 import { parseConfig } from '../../../src/engine/index.ts';
 import type { Config } from '../../../src/engine/index.ts';
 import { catalogue as en } from '../../../src/i18n/en/index.ts';
-import type { Preset } from '../../../src/runs/share/presets.ts';
+import type { Preset } from '../../../src/runs/scenarios/presets.ts';
 import { isSentinel, isServer } from '../../../src/story/state/servers.ts';
 import { isRunGoingOn } from '../../../src/offers/suggestions/guideProgress.ts';
 import { nextActions } from '../../../src/offers/suggestions/nextActions.ts';

@@ -12,7 +12,7 @@ import type { Catalogue } from '../../../src/i18n/index.ts';
 import { catalogue as en } from '../../../src/i18n/en/index.ts';
 import { catalogue as ko } from '../../../src/i18n/ko/index.ts';
 import { chanceFrom } from '../../../src/node/cli/swarm/faults.ts';
-import { escapeHtml } from '../../../src/runs/share/escapeHtml.ts';
+import { escapeHtml } from '../../../src/runs/escapeHtml.ts';
 import { isMistake, parseTranscript, runTranscript } from '../../../src/runs/transcript/index.ts';
 import { isSentinel, isServer } from '../../../src/story/state/servers.ts';
 import {

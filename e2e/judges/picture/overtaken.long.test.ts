@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { parseConfig } from '../../../src/engine/index.ts';
 import type { Config } from '../../../src/engine/index.ts';
-import { presetNamed } from '../../../src/runs/share/presets.ts';
+import { presetNamed } from '../../../src/runs/scenarios/presets.ts';
 import { actionOf } from '../runs/randomRun.ts';
 import { openPage } from './page.ts';
 import type { Picture } from './page.ts';

@@ -1,8 +1,8 @@
 // The runs that the views' steadiness tests play, and the findings in their recordings.
 import { parseConfig } from '../../../src/engine/index.ts';
 import type { Config } from '../../../src/engine/index.ts';
-import { presetFor } from '../../../src/runs/share/presets.ts';
-import type { PresetName } from '../../../src/runs/share/presets.ts';
+import { presetFor } from '../../../src/runs/scenarios/presets.ts';
+import type { PresetName } from '../../../src/runs/scenarios/presets.ts';
 import { actionOf, randomRun } from '../runs/randomRun.ts';
 import { unexplainedChanges } from './compareFrames.ts';
 import type { RunToPlay, StageRecording } from './playFrames.ts';

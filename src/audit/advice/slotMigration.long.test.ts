@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { planFix } from '../fix/index.ts';
 import { findingsOf } from '../findings/findings.ts';
 import { file, read } from '../testdata/reading.ts';
-import { decidePaste, parseDeployment } from '../page/pasting.ts';
+import { decidePaste, parseDeployment } from '../page/paste/pasting.ts';
 import { findings } from '../texts/en/findings.ts';
 import { findingText } from '../texts/findings.ts';
 import { audited } from '../testdata/audited.ts';

@@ -1,7 +1,7 @@
 // The finding rule about a master whose node id no process has any more, with the commands that return its
 // slots to a server that has their keys.
 // Source: cluster.c 7.0.15. The repair was tried on Redis 7.0 and 8.8 and on Valkey 9.1.
-import { slotsIn } from '../../runs/share/slotRanges.ts';
+import { slotsIn } from '../../runs/slotRanges.ts';
 import {
   versionThatFailsOldIds,
   isIdGone,

@@ -1,6 +1,6 @@
 // Proposes fix plans for a cluster.
 // Boundary: planFix.ts has each plan judged, and chooses one.
-import { groupBy } from '../../runs/share/lists.ts';
+import { groupBy } from '../../runs/lists.ts';
 import type { DeploymentLayout } from '../verdict/layout.ts';
 import type { Model } from '../verdict/model.ts';
 import { clusterSteps } from './clusterSteps.ts';

@@ -1,7 +1,7 @@
 // Lists the servers that a cluster lacks to survive any one loss, and where to put them.
 // Boundary: it moves no replica, so the list holds for the cluster as it is. planFix.ts chooses the commands
 // that come before.
-import { groupBy } from '../../runs/share/lists.ts';
+import { groupBy } from '../../runs/lists.ts';
 import type { DeploymentLayout } from '../verdict/layout.ts';
 import type { Model } from '../verdict/model.ts';
 import { hostsAndZonesIn, placeOf } from './domains.ts';

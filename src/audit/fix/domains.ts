@@ -2,7 +2,7 @@
 // Boundary: judgeLoss.ts judges each loss.
 import { hostOf } from '../../engine/servers.ts';
 import type { PlacedServer } from '../../engine/servers.ts';
-import { groupBy } from '../../runs/share/lists.ts';
+import { groupBy } from '../../runs/lists.ts';
 import { judgeLoss, isFatalRuling } from '../verdict/judgeLoss.ts';
 import { deploymentLayoutOf } from '../verdict/layout.ts';
 import type { DeploymentState, Model } from '../verdict/model.ts';

@@ -2,7 +2,7 @@
 // min-replicas-to-write leaves no spare server, and one or two moves do not help.
 // A shard survives any one loss if it has `maxPerPlace + survivors` servers, with at most `maxPerPlace` in
 // each domain.
-import { groupBy } from '../../runs/share/lists.ts';
+import { groupBy } from '../../runs/lists.ts';
 import type { FailureDomain } from './domains.ts';
 import { moveReplica } from './draft.ts';
 import type { FixDraft, DraftNode, DraftShard } from './draft.ts';

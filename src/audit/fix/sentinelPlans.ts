@@ -3,7 +3,7 @@
 // Source: SPEC Q6, and sentinelSelectSlave of 7.0.15, which takes the lowest priority above 0.
 // Boundary: planFix.ts chooses a plan.
 import type { PlacedServer } from '../../engine/servers.ts';
-import { groupBy } from '../../runs/share/lists.ts';
+import { groupBy } from '../../runs/lists.ts';
 import { canTakeOver, directiveOf, minReplicasOf } from '../verdict/layout.ts';
 import type { DeploymentLayout } from '../verdict/layout.ts';
 import { sentinelName } from '../verdict/members.ts';

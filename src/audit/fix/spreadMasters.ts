@@ -1,6 +1,6 @@
 // Promotes replicas in a draft until a majority of the masters survives the loss of any one domain.
 // Source: SPEC F5, E1. Boundary: it may leave a shard at risk, which spreadReplicas.ts repairs.
-import { groupBy } from '../../runs/share/lists.ts';
+import { groupBy } from '../../runs/lists.ts';
 import type { FailureDomain } from './domains.ts';
 import { riskOfLosing, moveReplica, promoteReplica, withoutNode } from './draft.ts';
 import type { FixDraft, DraftNode, DraftShard } from './draft.ts';

@@ -1,7 +1,7 @@
 // Moves replicas in a draft, greedily, until every shard survives the loss of any one domain or no move
 // helps. A shard takes a spare server, or takes one that another shard needs and replaces it.
 // Boundary: the masters do not change.
-import { groupBy } from '../../runs/share/lists.ts';
+import { groupBy } from '../../runs/lists.ts';
 import { reassignAllReplicas } from './reshape.ts';
 import { riskOfLosing, moveReplica, withoutNode } from './draft.ts';
 import type { FixDraft, DraftNode, DraftShard } from './draft.ts';

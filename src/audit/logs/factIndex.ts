@@ -1,6 +1,6 @@
 // An index of the facts from all logs, with process names in place of ids and addresses, and helpers that
 // compare and merge facts.
-import { groupBy } from '../../runs/share/lists.ts';
+import { groupBy } from '../../runs/lists.ts';
 import type { EventCause, StoryEventKind } from './kinds.ts';
 import type { ElectionResult, KeyCount } from './processRun.ts';
 import type { StoryProcess, QuotedLine, EventSummary, LoggedWarning } from './types.ts';

@@ -2,8 +2,8 @@
 // Boundary: the picture has names, sentences and the first words of warnings, and no other text from a log.
 import { wrapText } from '../../scene/diagram/wrap.ts';
 import type { Language } from '../../i18n/index.ts';
-import { numbering } from '../../runs/share/aliases.ts';
-import { NO_HEADLINE } from '../../runs/share/query.ts';
+import { numbering } from '../../runs/privacy/aliases.ts';
+import { NO_HEADLINE } from '../../runs/urls/query.ts';
 import { estimateTextWidth } from '../../scene/diagram/fontSizes.ts';
 import { createSvgPrinter } from '../../scene/draw/svgPrinter.ts';
 import type { SvgColorScheme } from '../../scene/draw/svgPrinter.ts';

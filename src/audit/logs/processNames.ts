@@ -1,6 +1,6 @@
 // Chooses a display name for each process: a short one that the user will recognise, and that fits no other
 // process.
-import { countEach } from '../../runs/share/lists.ts';
+import { countEach } from '../../runs/lists.ts';
 import { NO_PID } from './parseLine.ts';
 import type { ProcessIdentity } from './identifyProcesses.ts';
 import { hostOfRef, isAddress } from './processRun.ts';

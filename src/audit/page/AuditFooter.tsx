@@ -2,12 +2,12 @@
 // report.
 import type { Audit } from '../verdict/index.ts';
 import { useStore } from '../../web/store/index.ts';
-import { judgeStage } from './followStage.ts';
-import { scenarioOfRow, showVerdict, shownRunOf, watchScenario } from './stage.ts';
+import { judgeStage } from './stage/followStage.ts';
+import { scenarioOfRow, showVerdict, shownRunOf, watchScenario } from './stage/stage.ts';
 import { useYourCluster } from './state.ts';
-import { useRetry } from '../../web/ui/ErrorFallback.tsx';
+import { useRetry } from '../../web/ui/loading/ErrorFallback.tsx';
 import { useAuditWords } from './words.ts';
-import { saveReport } from './auditExports.ts';
+import { saveReport } from './export/auditExports.ts';
 
 export function AuditFooter({ audit, withReport }: { readonly audit: Audit; readonly withReport: boolean }) {
   const words = useAuditWords();

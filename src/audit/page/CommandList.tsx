@@ -3,7 +3,7 @@
 import { useState } from 'react';
 import type { CommandStep } from '../findings/findings.ts';
 import { withoutMadeUpIps } from '../read/simulated.ts';
-import { copyToClipboard } from '../../web/ui/clipboard.ts';
+import { copyToClipboard } from '../../web/ui/browser/clipboard.ts';
 import { isOfStage, useYourCluster } from './state.ts';
 import { useAuditWords } from './words.ts';
 

@@ -6,28 +6,28 @@ import type { ReactNode } from 'react';
 import { flawSentences } from '../logs/forms/inputFlaws.ts';
 import type { Audit } from '../verdict/index.ts';
 import { useStore } from '../../web/store/index.ts';
-import { lazyComponent } from '../../web/ui/lazyComponent.tsx';
+import { lazyComponent } from '../../web/ui/loading/lazyComponent.tsx';
 import { auditHistoryEntries } from '../../web/store/saving/auditHistory.ts';
 import { restoreAudit } from './controls.ts';
-import { followStage, judgeStage } from './followStage.ts';
-import { StageFooter } from './StageFooter.tsx';
-import { StageVerdict } from './StageVerdict.tsx';
+import { followStage, judgeStage } from './stage/followStage.ts';
+import { StageFooter } from './stage/StageFooter.tsx';
+import { StageVerdict } from './stage/StageVerdict.tsx';
 import { auditTabs, isOfStage, useYourCluster } from './state.ts';
 import type { AuditTab } from './state.ts';
 import { useAuditWords } from './words.ts';
-import { FindingsList } from './FindingsList.tsx';
+import { FindingsList } from './findings/FindingsList.tsx';
 import { AuditFooter } from './AuditFooter.tsx';
-import { PasteForm } from './PasteForm.tsx';
-import { ExportTab } from './ExportTab.tsx';
+import { PasteForm } from './paste/PasteForm.tsx';
+import { ExportTab } from './export/ExportTab.tsx';
 import { useAuditDrawer } from './useAuditDrawer.ts';
-import { LossesTab } from './LossesTab.tsx';
-import { addStyles } from '../../web/ui/addStyles.ts';
+import { LossesTab } from './losses/LossesTab.tsx';
+import { addStyles } from '../../web/ui/loading/addStyles.ts';
 import rowStyles from './rows.css?inline';
 import styles from './yours.css?inline';
 
 addStyles(styles + rowStyles);
 
-const LogsTab = lazyComponent(() => import('./LogsTab.tsx').then((module) => module.LogsTab));
+const LogsTab = lazyComponent(() => import('./logs/LogsTab.tsx').then((module) => module.LogsTab));
 
 const tabComponents: Readonly<
   Record<Exclude<AuditTab, 'logs'>, (props: { readonly audit: Audit }) => ReactNode>

@@ -14,11 +14,11 @@ import { startStudy } from '../../worker/page/study.ts';
 import type { Pool } from '../../worker/page/pool.ts';
 import { createTrialScheduler } from '../../worker/page/trialScheduler.ts';
 import { saveDeployment, loadSavedDeployments } from './savedDeployments.ts';
-import { showVerdict } from './stage.ts';
+import { showVerdict } from './stage/stage.ts';
 import { isOfStage, reportRunFailure, useYourCluster } from './state.ts';
 import type { LastPaste } from './state.ts';
-import { decideEdit, decidePaste, parseDeployment } from './pasting.ts';
-import type { PasteDecision, ParsedDeployment } from './pasting.ts';
+import { decideEdit, decidePaste, parseDeployment } from './paste/pasting.ts';
+import type { PasteDecision, ParsedDeployment } from './paste/pasting.ts';
 
 /** The running study, and a cache of the finished runs for the current text, by transcript. */
 const trials: { study: Pool | null; readonly outcomes: Map<string, readonly Outcome[]> } = {
@@ -135,7 +135,7 @@ export function returnToAudit(key: string): boolean {
 }
 
 export { showVerdict };
-export { importLogs } from './logControls.ts';
+export { importLogs } from './logs/logControls.ts';
 
 /** Shows the paste form to replace the text (`new`) or add to it (`more`), or hides it (null). */
 export const setPasteMode = (pasting: 'new' | 'more' | null): void =>

@@ -1,5 +1,5 @@
 // Loads the audit's code together with its texts in the page's language.
-import { importWithTexts } from '../../web/ui/languageLoading.ts';
+import { importWithTexts } from '../../web/ui/loading/languageLoading.ts';
 import { loadTranslation } from './translations.ts';
 
 export const importAuditControls = () => importWithTexts(() => import('./controls.ts'), loadTranslation);

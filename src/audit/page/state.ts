@@ -7,7 +7,7 @@ import type { Fix } from '../fix/index.ts';
 import type { NoStageVerdict, PasteEffect } from '../texts/panel.ts';
 import { defaultLossQuestion } from '../trials/rows.ts';
 import type { LossQuestion, LossRows, SummariesByTranscript } from '../trials/rows.ts';
-import type { ParsedDeployment, RefusedText } from './pasting.ts';
+import type { ParsedDeployment, RefusedText } from './paste/pasting.ts';
 
 export const auditTabs = ['losses', 'findings', 'home', 'logs'] as const;
 export type AuditTab = (typeof auditTabs)[number];

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { modelOf } from '../verdict/index.ts';
 import type { Model } from '../verdict/index.ts';
-import { aliasesOf } from '../../runs/share/aliases.ts';
+import { aliasesOf } from '../../runs/privacy/aliases.ts';
 import { sampleNamed, samples, secretsIn } from '../testdata/private.ts';
 import { read, watchedMaster } from '../testdata/reading.ts';
 import { catalogue } from '../../i18n/en/index.ts';

@@ -1,7 +1,7 @@
 // Finds masters that have no keys while a stopped server may have them, because an empty replica may have
 // taken over (R27).
 // Boundary: the pasted output cannot distinguish that from a shard that never had keys.
-import { countSlots } from '../../runs/share/slotRanges.ts';
+import { countSlots } from '../../runs/slotRanges.ts';
 import type { Server } from '../read/index.ts';
 import type { DeploymentLayout } from './layout.ts';
 import type { Model } from './model.ts';

@@ -14,8 +14,8 @@ import type {
   Topology,
 } from '../read/index.ts';
 import { suggestZonePattern } from '../read/hosts/zones.ts';
-import { aliasesOf, numbering } from '../../runs/share/aliases.ts';
-import type { Aliases } from '../../runs/share/aliases.ts';
+import { aliasesOf, numbering } from '../../runs/privacy/aliases.ts';
+import type { Aliases } from '../../runs/privacy/aliases.ts';
 import { splitNames } from './assumptions.ts';
 import type { Answers } from './assumptions.ts';
 import { sentinelName } from './members.ts';

@@ -2,7 +2,7 @@
 // its replicas still name it.
 // Boundary: divides the seemingly unowned slots among such masters. That is a guess, which members.ts
 // records.
-import { countSlots } from '../../runs/share/slotRanges.ts';
+import { countSlots } from '../../runs/slotRanges.ts';
 import type { Server, SourceName, Topology } from '../read/index.ts';
 import { slotsToRanges } from '../read/cluster/ranges.ts';
 import { SLOT_COUNT } from '../read/cluster/slotOwners.ts';

@@ -3,7 +3,7 @@
 // Source: SPEC F5, E1 (a majority of masters with slots), Q6 (a majority of sentinels), R17.
 // Boundary: runs no simulation.
 import type { PlacedServer } from '../../engine/servers.ts';
-import { countSlots } from '../../runs/share/slotRanges.ts';
+import { countSlots } from '../../runs/slotRanges.ts';
 import type { Names } from '../read/topology.ts';
 import { emptyHeirsAmong, emptyWinnersAmong, promotionCandidates, judgeHeirs } from './heirs.ts';
 import type { RefusalRuling } from './heirs.ts';

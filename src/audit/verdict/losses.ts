@@ -4,7 +4,7 @@
 import { isSentinelName } from '../../engine/names.ts';
 import { hostOf } from '../../engine/servers.ts';
 import type { PlacedServer } from '../../engine/servers.ts';
-import { groupBy } from '../../runs/share/lists.ts';
+import { groupBy } from '../../runs/lists.ts';
 import type { Names } from '../read/topology.ts';
 import type { Health } from './health.ts';
 import { replicaDonorsIn, judgeLoss, isFatalRuling } from './judgeLoss.ts';

@@ -2,7 +2,7 @@
 // those that the output only counts.
 // Boundary: covers names, roles, addresses, slots and epochs. Health, settings and placement have their own
 // files.
-import { countSlots } from '../../runs/share/slotRanges.ts';
+import { countSlots } from '../../runs/slotRanges.ts';
 import { emptyServer } from '../read/index.ts';
 import type { IgnoredFact, OpenSlot, SlotRange, Sentinel, Server, Topology } from '../read/index.ts';
 import { commandStep } from './assumptions.ts';

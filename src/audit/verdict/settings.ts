@@ -3,7 +3,7 @@
 // Source: redis.conf and sentinel.conf 7.0. Boundary: the engine says which values it can simulate.
 import { configFields, isIdleDirective, isParameter, wrongDirective } from '../../engine/index.ts';
 import type { Version } from '../../engine/versions/index.ts';
-import { groupBy, mostCommon } from '../../runs/share/lists.ts';
+import { groupBy, mostCommon } from '../../runs/lists.ts';
 import type { IgnoredFact, Server, Settings, Topology } from '../read/index.ts';
 import { commandStep } from './assumptions.ts';
 import type { AssumptionCollector, AnswerInput, SettingKey } from './assumptions.ts';

@@ -1,7 +1,7 @@
 // Decides how symptoms affect the verdict. A symptom is a sign of trouble that the model does not explain.
 // Depending on its kind, it becomes the verdict or makes the verdict a guess.
 // Boundary: audit/read finds the symptoms.
-import { countSlots } from '../../runs/share/slotRanges.ts';
+import { countSlots } from '../../runs/slotRanges.ts';
 import type { Symptom, Topology } from '../read/index.ts';
 import { commandStep } from './assumptions.ts';
 import type { AssumptionCollector } from './assumptions.ts';

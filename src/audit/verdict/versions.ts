@@ -11,7 +11,7 @@ import {
   versions,
 } from '../../engine/versions/index.ts';
 import type { Version } from '../../engine/versions/index.ts';
-import { mostCommon } from '../../runs/share/lists.ts';
+import { mostCommon } from '../../runs/lists.ts';
 import type { Topology } from '../read/index.ts';
 import { commandStep } from './assumptions.ts';
 import type { Answers, Assumption, AssumptionCollector } from './assumptions.ts';

@@ -1,7 +1,7 @@
 // The time without service as a histogram for each setting, over one axis. Boundary: numbers in, SVG text out; it needs no DOM.
 import { max, rollups, scaleLinear } from 'd3';
 import type { ScaleLinear } from 'd3';
-import { escapeHtml } from '../../runs/share/escapeHtml.ts';
+import { escapeHtml } from '../../runs/escapeHtml.ts';
 
 export interface Series {
   readonly name: string;

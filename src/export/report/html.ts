@@ -1,6 +1,6 @@
 // A report as one page without scripts that prints well on any paper. Its colours follow the reader's system.
 // Boundary: every text from outside goes through `escapeHtml`; a picture is an image, in which nothing runs or is loaded.
-import { escapeHtml } from '../../runs/share/escapeHtml.ts';
+import { escapeHtml } from '../../runs/escapeHtml.ts';
 import type { Block, Document, Mark } from './document.ts';
 import style from './report.css?raw';
 

@@ -18,7 +18,7 @@ import type { Figure, FigureOptions, ExceededLimit, ViewName } from '../picture/
 import { loadCatalogue } from '../../i18n/index.ts';
 import { withProgramsOf } from '../../i18n/programs.ts';
 import { printLink } from '../../runs/share/codec.ts';
-import { languageCodes } from '../../runs/share/languages.ts';
+import { languageCodes } from '../../runs/languages.ts';
 import {
   MAX_START_US,
   MAX_WIDTH,
@@ -29,10 +29,10 @@ import {
   parseWidth,
   stageViewIn,
   terminologies,
-} from '../../runs/share/query.ts';
-import type { Query } from '../../runs/share/query.ts';
+} from '../../runs/urls/query.ts';
+import type { Query } from '../../runs/urls/query.ts';
 import { RULES } from '../../runs/share/rules.ts';
-import { isLocal, markdownCode, pageAddress, playerCode } from '../../runs/share/snippet.ts';
+import { isLocal, markdownCode, pageAddress, playerCode } from '../../runs/urls/snippet.ts';
 import { markNamed, orMarks, parseTime, printTime } from '../../runs/transcript/index.ts';
 import type { Mark } from '../../runs/transcript/index.ts';
 import { headlineAt } from '../../runs/transcript/marks.ts';

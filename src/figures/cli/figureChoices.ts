@@ -2,8 +2,8 @@
 // Boundary: the command line comes first. Choices that only a live figure has, such as its buttons, do not apply.
 import { isOn } from '../codeBlock/info.ts';
 import { figureThemes, viewNames } from '../picture/index.ts';
-import { describeHidden } from '../../runs/share/namelessFigure.ts';
-import { parseQuery } from '../../runs/share/query.ts';
+import { describeHidden } from '../../runs/privacy/namelessFigure.ts';
+import { parseQuery } from '../../runs/urls/query.ts';
 import { markNamed, parseTime, printTime } from '../../runs/transcript/index.ts';
 import { figureMistakes } from '../../scene/figureMistakes.ts';
 import { withoutNames } from './figureInput.ts';

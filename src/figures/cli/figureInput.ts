@@ -1,11 +1,11 @@
 // The run of a figure, from a transcript, a saved run or a link. Boundary: mistakes are thrown, warnings go to standard error.
 import type { Options } from '../reader/index.ts';
 import { authoredOf } from '../../runs/share/readAuthored.ts';
-import { ALL_IDS, nameless } from '../../runs/share/nameless.ts';
-import { figureHiderOf, namelessFigure } from '../../runs/share/namelessFigure.ts';
-import type { FigureHider } from '../../runs/share/namelessFigure.ts';
-import { passwordHiderOf, withoutPasswords } from '../../runs/share/passwords/run.ts';
-import type { View } from '../../runs/share/query.ts';
+import { ALL_IDS, nameless } from '../../runs/privacy/nameless.ts';
+import { figureHiderOf, namelessFigure } from '../../runs/privacy/namelessFigure.ts';
+import type { FigureHider } from '../../runs/privacy/namelessFigure.ts';
+import { passwordHiderOf, withoutPasswords } from '../../runs/privacy/passwords/run.ts';
+import type { View } from '../../runs/urls/query.ts';
 import { RULES } from '../../runs/share/rules.ts';
 import type { SharedRun } from '../../runs/share/run.ts';
 import { readView } from '../../runs/share/sharedView.ts';

@@ -1,15 +1,15 @@
 // A ```hashslot block as the element with its still, for any Markdown parser. Boundary: the plugins find the blocks and write the HTML.
 import { rulesNamedIn } from '../../runs/share/blockRules.ts';
-import { parseFigureScript } from '../../runs/share/figureScript.ts';
-import { leadIn } from '../../runs/share/leadIn.ts';
-import { isLanguage, languageCodes } from '../../runs/share/languages.ts';
-import { describeHidden, namelessFigure } from '../../runs/share/namelessFigure.ts';
-import type { FigureHider } from '../../runs/share/namelessFigure.ts';
+import { parseFigureScript } from '../../runs/transcript/figureScript.ts';
+import { leadIn } from '../../runs/transcript/leadIn.ts';
+import { isLanguage, languageCodes } from '../../runs/languages.ts';
+import { describeHidden, namelessFigure } from '../../runs/privacy/namelessFigure.ts';
+import type { FigureHider } from '../../runs/privacy/namelessFigure.ts';
 import { asWrittenUnder } from '../../runs/share/oldTranscripts.ts';
 import { limits } from '../../runs/share/refusal.ts';
 import { RULES } from '../../runs/share/rules.ts';
-import { OUTCOME, parseQuery, terminologies } from '../../runs/share/query.ts';
-import type { Query } from '../../runs/share/query.ts';
+import { OUTCOME, parseQuery, terminologies } from '../../runs/urls/query.ts';
+import type { Query } from '../../runs/urls/query.ts';
 import { describeHint, isMistake, marksOf } from '../../runs/transcript/index.ts';
 import type { Mark, Mistake, Triple } from '../../runs/transcript/index.ts';
 import { toBytes } from '../../runs/transcript/bytes.ts';

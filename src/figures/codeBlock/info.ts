@@ -1,5 +1,5 @@
 // The options in the info string of a code block: view=sequence loop actions="kill n1;restart n1". Pure.
-import { MAX_WIDTH, MIN_WIDTH, parseQuery, parseWidth } from '../../runs/share/query.ts';
+import { MAX_WIDTH, MIN_WIDTH, parseQuery, parseWidth } from '../../runs/urls/query.ts';
 import type { Mistake } from '../../runs/transcript/index.ts';
 import { checkedFigureFields } from '../../scene/figureMistakes.ts';
 

@@ -1,10 +1,10 @@
 // A link that directs a figure, as <hashslot-link>: [kill it](#failover "act: kill n1"). Each is checked against its figure's run.
 // Boundary: the plugins find the links and write the HTML.
-import { describeHidden } from '../../runs/share/namelessFigure.ts';
+import { describeHidden } from '../../runs/privacy/namelessFigure.ts';
 import { create } from '../../engine/index.ts';
-import { parseFigureScript } from '../../runs/share/figureScript.ts';
-import { parseQuery } from '../../runs/share/query.ts';
-import { printTotals, totalsOf } from '../../runs/share/totals.ts';
+import { parseFigureScript } from '../../runs/transcript/figureScript.ts';
+import { parseQuery } from '../../runs/urls/query.ts';
+import { printTotals, totalsOf } from '../../runs/totals.ts';
 import { isMistake, linesOf } from '../../runs/transcript/index.ts';
 import type { Mistake } from '../../runs/transcript/index.ts';
 import { markNamed } from '../../runs/transcript/marks.ts';

@@ -1,5 +1,5 @@
 // The markdown-it plugin. VitePress compiles its HTML as a Vue template, which takes neither a <script> nor an unknown element as it is.
-import { escapeHtml } from '../../runs/share/escapeHtml.ts';
+import { escapeHtml } from '../../runs/escapeHtml.ts';
 import { isMistake } from '../../runs/transcript/index.ts';
 import type { Mistake } from '../../runs/transcript/index.ts';
 import { LANGUAGE, createEmbedder, describeIn, locate } from './block.ts';

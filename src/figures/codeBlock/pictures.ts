@@ -3,9 +3,9 @@
 import { gzipSync, strToU8 } from 'fflate';
 import { catalogues as en } from '../../i18n/en/index.ts';
 import { catalogues as ko } from '../../i18n/ko/index.ts';
-import { leadIn } from '../../runs/share/leadIn.ts';
-import { NO_HEADLINE, stageViewNames } from '../../runs/share/query.ts';
-import type { Query } from '../../runs/share/query.ts';
+import { leadIn } from '../../runs/transcript/leadIn.ts';
+import { NO_HEADLINE, stageViewNames } from '../../runs/urls/query.ts';
+import type { Query } from '../../runs/urls/query.ts';
 import { headlineAt } from '../../runs/transcript/index.ts';
 import type { Mark } from '../../runs/transcript/index.ts';
 import { toBytes } from '../../runs/transcript/bytes.ts';

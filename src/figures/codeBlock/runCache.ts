@@ -1,7 +1,7 @@
 // Lets the blocks of a site share what was simulated. A translated block has other headlines, but the same run.
 import { isMistake, runTranscript } from '../../runs/transcript/index.ts';
 import type { FinishedTranscript, Mistake, Script } from '../../runs/transcript/index.ts';
-import type { Query } from '../../runs/share/query.ts';
+import type { Query } from '../../runs/urls/query.ts';
 import type { AnswerCache } from '../picture/index.ts';
 
 interface BlockRun extends Pick<FinishedTranscript, 'triple' | 'instants' | 'hints'> {

@@ -4,7 +4,7 @@ import { loadCatalogues } from '../../i18n/index.ts';
 import { measurePair } from '../../runs/comparison/measurePair.ts';
 import { cluster, cutOffMaster, kill, runOf, sentinel } from '../../runs/comparison/testdata/runs.ts';
 import type { Fields } from '../../runs/comparison/testdata/runs.ts';
-import { escapeHtml } from '../../runs/share/escapeHtml.ts';
+import { escapeHtml } from '../../runs/escapeHtml.ts';
 import { estimateTextWidth } from '../../scene/diagram/fontSizes.ts';
 import { describeResult } from '../../story/compare/resultText.ts';
 import { carryOut } from '../picture/work.ts';

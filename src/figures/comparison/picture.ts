@@ -3,8 +3,8 @@
 import { clock } from '../../i18n/index.ts';
 import { takeAlongTextsOf } from '../../i18n/lazy/takeAlong.ts';
 import type { Both } from '../../runs/comparison/result.ts';
-import { NO_HEADLINE } from '../../runs/share/query.ts';
-import type { StageViewName } from '../../runs/share/query.ts';
+import { NO_HEADLINE } from '../../runs/urls/query.ts';
+import type { StageViewName } from '../../runs/urls/query.ts';
 import { VirtualSvgElement } from '../../scene/draw/virtualSvg.ts';
 import { stagePrinter } from '../../scene/stage/still.ts';
 import { views } from '../picture/index.ts';

@@ -1,6 +1,6 @@
 // Lists the gallery's example figures, and parses their Markdown files, which have the same names.
 // Boundary: handles only text. Nothing is run here.
-import type { Language } from '../../runs/share/languages.ts';
+import type { Language } from '../../runs/languages.ts';
 import { exampleFiles as en } from './en/index.ts';
 import { exampleFiles as ko } from './ko/index.ts';
 

@@ -1,6 +1,6 @@
 // The paths of the gallery's pages and pictures, relative to the root of the site. Pure.
-import type { Language } from '../../runs/share/languages.ts';
-import { inLanguage } from '../../runs/share/sitePaths.ts';
+import type { Language } from '../../runs/languages.ts';
+import { inLanguage } from '../../runs/urls/sitePaths.ts';
 
 export const GALLERY_PATH = 'editor/gallery/';
 

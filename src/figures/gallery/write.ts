@@ -3,9 +3,9 @@
 // Boundary: reads and writes no files. scripts/write.mjs does that.
 import { createEmbedder } from '../codeBlock/block.ts';
 import type { EmbeddedFigure } from '../codeBlock/block.ts';
-import { escapeHtml } from '../../runs/share/escapeHtml.ts';
-import { languageCodes } from '../../runs/share/languages.ts';
-import type { Language } from '../../runs/share/languages.ts';
+import { escapeHtml } from '../../runs/escapeHtml.ts';
+import { languageCodes } from '../../runs/languages.ts';
+import type { Language } from '../../runs/languages.ts';
 import { describeMistake, isMistake } from '../../runs/transcript/index.ts';
 import { toText } from '../../runs/transcript/bytes.ts';
 import { headTagsFor, pathTo } from '../../site/template/pageTemplate.ts';

@@ -5,9 +5,9 @@ import { stillSequence } from './sequence.ts';
 import { figuresOf } from './stage.ts';
 import { carryOut, carryOutCached } from './work.ts';
 import type { AnswerCache, Work } from './work.ts';
-import { defaultView } from '../../runs/share/defaultView.ts';
-import { NO_HEADLINE, stageViewIn, stageViewNames } from '../../runs/share/query.ts';
-import type { StageViewName } from '../../runs/share/query.ts';
+import { defaultView } from '../../runs/scenarios/defaultView.ts';
+import { NO_HEADLINE, stageViewIn, stageViewNames } from '../../runs/urls/query.ts';
+import type { StageViewName } from '../../runs/urls/query.ts';
 import { stageViews } from '../../scene/views.ts';
 
 export { figureThemes, isTooMuch, movingLimits } from './figure.ts';

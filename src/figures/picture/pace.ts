@@ -1,7 +1,7 @@
 // Chooses the instants of a moving figure, and how long each is shown. The page's director plays the run; this keeps the frames in
 // which something has happened or a message travels, and a few of each wait. Boundary: instants only; stage.ts draws them.
 import { isWorkloadName } from '../../engine/names.ts';
-import { leadIn } from '../../runs/share/leadIn.ts';
+import { leadIn } from '../../runs/transcript/leadIn.ts';
 import { headlineAt } from '../../runs/transcript/index.ts';
 import type { Mark } from '../../runs/transcript/index.ts';
 import { flightStride, messageGroupOf, flightKindsByNumber } from '../../scene/diagram/flights.ts';

@@ -2,7 +2,7 @@
 // below. Pure.
 import { clock } from '../../i18n/index.ts';
 import type { HeadlineText } from '../../i18n/index.ts';
-import { NO_HEADLINE } from '../../runs/share/query.ts';
+import { NO_HEADLINE } from '../../runs/urls/query.ts';
 import { headlineAt } from '../../runs/transcript/index.ts';
 import { estimateTextWidth } from '../../scene/diagram/fontSizes.ts';
 import type { SvgPrinter } from '../../scene/draw/svgPrinter.ts';

@@ -3,8 +3,8 @@
 import { transcriptOfBlock } from '../../runs/share/blockRules.ts';
 import { isTranscriptLink } from '../../runs/share/codec.ts';
 import { readLink } from '../../runs/share/readLink.ts';
-import { withSettings } from '../../runs/share/figureScript.ts';
-import { parseQuery } from '../../runs/share/query.ts';
+import { withSettings } from '../../runs/transcript/figureScript.ts';
+import { parseQuery } from '../../runs/urls/query.ts';
 import { isRefusal, wrongLine } from '../../runs/share/refusal.ts';
 import type { ShareRefusal } from '../../runs/share/refusal.ts';
 import type { SharedRun } from '../../runs/share/run.ts';

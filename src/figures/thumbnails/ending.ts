@@ -2,10 +2,10 @@
 // Boundary: offers/suggestions chooses each press, and the worker decides where it pauses.
 import { parseConfig } from '../../engine/index.ts';
 import type { Config, Instant, TimedAction } from '../../engine/index.ts';
-import { defaultView } from '../../runs/share/defaultView.ts';
-import { presetFor } from '../../runs/share/presets.ts';
-import type { PresetName } from '../../runs/share/presets.ts';
-import type { StageViewName } from '../../runs/share/query.ts';
+import { defaultView } from '../../runs/scenarios/defaultView.ts';
+import { presetFor } from '../../runs/scenarios/presets.ts';
+import type { PresetName } from '../../runs/scenarios/presets.ts';
+import type { StageViewName } from '../../runs/urls/query.ts';
 import { offerContextOf } from '../../offers/actions/context.ts';
 import { isRunGoingOn } from '../../offers/suggestions/guideProgress.ts';
 import { nextActions } from '../../offers/suggestions/nextActions.ts';

@@ -1,9 +1,9 @@
 // The pictures of the catalogue, and where the legend finds each sign in them. A topic's card shows the
 // picture on which the topic ends, or the one before its remedy.
 import type { Sign } from '../../i18n/texts/panels/topics.ts';
-import { scenarioNames, scenarios } from '../../runs/share/scenarios/index.ts';
-import type { PresetName } from '../../runs/share/scenarios/index.ts';
-import { topics } from '../../runs/share/topics.ts';
+import { scenarioNames, scenarios } from '../../runs/scenarios/index.ts';
+import type { PresetName } from '../../runs/scenarios/index.ts';
+import { topics } from '../../runs/scenarios/topics.ts';
 import { hasConnectionPool } from '../../story/state/run.ts';
 import { carryOut } from '../picture/work.ts';
 import type { Work } from '../picture/work.ts';

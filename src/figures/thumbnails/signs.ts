@@ -1,7 +1,7 @@
 // For each sign of the legend: a picture of the catalogue that has it, and its box there. Pure.
 import type { Sign } from '../../i18n/texts/panels/topics.ts';
-import type { PresetName } from '../../runs/share/scenarios/index.ts';
-import type { TopicName } from '../../runs/share/topics.ts';
+import type { PresetName } from '../../runs/scenarios/index.ts';
+import type { TopicName } from '../../runs/scenarios/topics.ts';
 import type { Box, Point } from '../../scene/diagram/geometry.ts';
 import type { Scene } from '../../scene/diagram/shapes.ts';
 import type { FlowScene, TileShape } from '../../scene/flow/shapes.ts';

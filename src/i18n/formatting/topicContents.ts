@@ -1,6 +1,6 @@
 // What a card of the catalogue leads to, in one line. Pure.
-import { puzzleNames } from '../../runs/share/lessonOrder.ts';
-import type { Topic } from '../../runs/share/topics.ts';
+import { puzzleNames } from '../../runs/scenarios/lessonOrder.ts';
+import type { Topic } from '../../runs/scenarios/topics.ts';
 import type { TopicTexts } from '../texts/panels/topics.ts';
 
 const NO_BREAK_SPACE = '\u00a0';

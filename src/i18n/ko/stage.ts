@@ -1,6 +1,6 @@
 // What stands in the picture, in Korean; and a node in words for those who do not see it.
 import type { NodeView, ServerView, VoteRefusal } from '../../engine/survey/view.ts';
-import { countSlots } from '../../runs/share/slotRanges.ts';
+import { countSlots } from '../../runs/slotRanges.ts';
 import { rangesText } from '../formatting/format.ts';
 import { josa } from '../formatting/josa.ts';
 import type {

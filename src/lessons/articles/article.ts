@@ -13,8 +13,8 @@ import { lessonFolder, renderLessonDocument, pathTo } from '../../site/template/
 import type { SiteConfig } from '../../site/template/pageTemplate.ts';
 import { narrowSize, wideSize } from './stepPicture.ts';
 import type { StepPicture, Still } from './stepPicture.ts';
-import { escapeHtml } from '../../runs/share/escapeHtml.ts';
-import type { StageViewName } from '../../runs/share/query.ts';
+import { escapeHtml } from '../../runs/escapeHtml.ts';
+import type { StageViewName } from '../../runs/urls/query.ts';
 
 /** The picture at the end of a step, with what the live figure needs to play that step. */
 export interface StepFigure extends StepPicture {

@@ -2,17 +2,17 @@
 import { SIZE } from '../../figures/thumbnails/draw.ts';
 import { contentsOf } from '../../i18n/formatting/topicContents.ts';
 import { blocksHtml } from '../format/markupHtml.ts';
-import { articlePath, topics, type Topic } from '../../runs/share/topics.ts';
+import { articlePath, topics, type Topic } from '../../runs/scenarios/topics.ts';
 import { siteTexts } from '../../site/template/texts.ts';
 import type { Article } from './article.ts';
 import { plainText } from '../format/markdown.ts';
-import { grouped, lessonGroups } from '../../runs/share/lessonOrder.ts';
+import { grouped, lessonGroups } from '../../runs/scenarios/lessonOrder.ts';
 import { lessonFolder, renderLessonDocument, pathTo } from '../../site/template/pageTemplate.ts';
 import type { SiteConfig } from '../../site/template/pageTemplate.ts';
-import { playgroundPath } from '../../runs/share/sitePaths.ts';
+import { playgroundPath } from '../../runs/urls/sitePaths.ts';
 import type { Catalogue } from '../../i18n/index.ts';
 import { learnTextsOf } from '../../i18n/lazy/learn.ts';
-import { escapeHtml } from '../../runs/share/escapeHtml.ts';
+import { escapeHtml } from '../../runs/escapeHtml.ts';
 
 type LessonEntry = Pick<Article, 'name' | 'lesson'>;
 

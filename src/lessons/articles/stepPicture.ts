@@ -4,7 +4,7 @@ import { inputFrom, saidAt, seenIn } from '../../figures/picture/moment.ts';
 import type { Moment } from '../../figures/picture/watch.ts';
 import { english } from '../../i18n/index.ts';
 import type { Catalogue } from '../../i18n/index.ts';
-import type { StageViewName } from '../../runs/share/query.ts';
+import type { StageViewName } from '../../runs/urls/query.ts';
 import { withoutDiagnosis } from '../../scene/diagram/withoutDiagnosis.ts';
 import { createStillRenderer, stagePrinter } from '../../scene/stage/still.ts';
 import type { StillSize } from '../../scene/stage/still.ts';

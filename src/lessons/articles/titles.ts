@@ -1,5 +1,5 @@
 // The <title> of each lesson's static page: the question that a person would type into a search engine.
-import type { Language } from '../../runs/share/languages.ts';
+import type { Language } from '../../runs/languages.ts';
 
 export const pageTitles: Readonly<Record<string, Readonly<Record<Language, string>>>> = {
   alone: {

@@ -4,8 +4,8 @@ import { basename, join, posix } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { drawThumbnails } from '../../figures/thumbnails/index.ts';
 import { readLink } from '../../runs/share/readLink.ts';
-import { languageCodes } from '../../runs/share/languages.ts';
-import { SITE_SCRIPT, SITE_STYLES, sectionsIn } from '../../runs/share/sitePaths.ts';
+import { languageCodes } from '../../runs/languages.ts';
+import { SITE_SCRIPT, SITE_STYLES, sectionsIn } from '../../runs/urls/sitePaths.ts';
 import { exampleArticles } from '../../site/manual/example.ts';
 import { writeArticles, writeTopicPictures } from './write.ts';
 

@@ -1,6 +1,6 @@
 // Reads the students of a class from a typed list, or from a table that a school or a learning platform has exported.
 // Source: docs/class.md. Boundary: columns.ts knows the headings, and roster.ts matches students with links.
-import { fromCsv } from '../../runs/share/csv.ts';
+import { fromCsv } from '../../runs/csv/csv.ts';
 import { linesOf } from '../../runs/transcript/index.ts';
 import { firstEntry, nameWordsIn, wordsOf } from './beside.ts';
 import { columnOf } from './columns.ts';

@@ -6,7 +6,7 @@ import { matchOf, missingIn } from './roster.ts';
 import type { Roster, Student } from './roster.ts';
 import type { LessonTally } from './tally.ts';
 import type { JudgedWork, Row } from './verdict.ts';
-import { toCsv } from '../../runs/share/csv.ts';
+import { toCsv } from '../../runs/csv/csv.ts';
 
 const allColumns = ['row', 'beside', 'lesson', 'goal', 'predictions', 'actions', 'seed', 'remarks'] as const;
 export type Column = (typeof allColumns)[number];

@@ -3,7 +3,7 @@
 import type { Fact, Instant } from '../../engine/index.ts';
 import type { Action, TimedAction } from '../../engine/record.ts';
 import { UNSERVED_BY_MASTERS } from '../../engine/survey/facts.ts';
-import { isSameWorld } from '../../runs/share/address.ts';
+import { isSameWorld } from '../../runs/urls/address.ts';
 import { RULES, SERVICE_BY_CLIENTS_SINCE, isSameRun } from '../../runs/share/rules.ts';
 import type { SharedRun } from '../../runs/share/run.ts';
 import { isMistake, parseTranscript } from '../../runs/transcript/index.ts';

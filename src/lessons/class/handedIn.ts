@@ -1,7 +1,7 @@
 // What a student hands in: a link to the run, with the lesson, the part and the predictions in its query:
 // ?handed=lost.task&v=2&said=gone.stays.-&no=12&by=k3x9q1#d1:… Positions stand for missing names, as in lost.4 and 1.1.-.
 // Boundary: addresses only; the run has its hash in it, and verdict.ts judges it.
-import { isLessonLink } from '../../runs/share/query.ts';
+import { isLessonLink } from '../../runs/urls/query.ts';
 import { isName } from '../format/names.ts';
 
 export interface Task {

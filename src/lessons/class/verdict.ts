@@ -1,6 +1,6 @@
 // Judges what a class has handed in: replays each run, and compares it with the lesson and with the runs before it. The page and the
 // command line call the same function. Boundary: verdicts are data; src/i18n has the words.
-import { countEach } from '../../runs/share/lists.ts';
+import { countEach } from '../../runs/lists.ts';
 import { readLink } from '../../runs/share/readLink.ts';
 import type { ShareRefusal } from '../../runs/share/refusal.ts';
 import { isRefusal } from '../../runs/share/refusal.ts';

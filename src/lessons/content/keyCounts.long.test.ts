@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { isMistake, parseTranscript, runTranscript } from '../../runs/transcript/index.ts';
 import { crc16, create } from '../../engine/index.ts';
 import type { Note, Simulation } from '../../engine/index.ts';
-import { languageCodes } from '../../runs/share/languages.ts';
+import { languageCodes } from '../../runs/languages.ts';
 import { builtInLessons } from '../builtIn.ts';
 
 /** The run after so many steps of a lesson's first part. */

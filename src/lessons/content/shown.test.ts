@@ -1,7 +1,7 @@
 // No task asks for a command or a setting that no step before it has shown, and each offers its commands as chips.
 // A hint, a chip and the text of the task itself show nothing.
 import { describe, expect, test } from 'vitest';
-import { languageCodes } from '../../runs/share/languages.ts';
+import { languageCodes } from '../../runs/languages.ts';
 import { builtInLessons } from '../builtIn.ts';
 import type { Part, Step } from '../lesson.ts';
 import { typedIn } from '../play/solution.ts';

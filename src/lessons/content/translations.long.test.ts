@@ -2,11 +2,11 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { languageCodes } from '../../runs/share/languages.ts';
+import { languageCodes } from '../../runs/languages.ts';
 import { checkLesson } from '../play/check.ts';
 import { builtInLessons } from '../builtIn.ts';
 import type { Lesson } from '../lesson.ts';
-import { lessonNames } from '../../runs/share/lessonOrder.ts';
+import { lessonNames } from '../../runs/scenarios/lessonOrder.ts';
 import { answerOrder } from '../play/shuffle.ts';
 
 const originals = [...builtInLessons('en')];

@@ -1,5 +1,5 @@
 // The prose of a lesson as HTML, for pages that the build writes.
-import { escapeHtml } from '../../runs/share/escapeHtml.ts';
+import { escapeHtml } from '../../runs/escapeHtml.ts';
 import { parseBlocks, parseLines } from './markdown.ts';
 import type { Links, Markup } from './markdown.ts';
 

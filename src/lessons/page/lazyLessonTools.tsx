@@ -2,8 +2,8 @@
 // does without it.
 import type { ComponentProps } from 'react';
 import { lazyImport, loadFailureReporter } from '../../web/store/index.ts';
-import { useLazyImport } from '../../web/ui/lazyComponent.tsx';
-import { LoadError } from '../../web/ui/LoadError.tsx';
+import { useLazyImport } from '../../web/ui/loading/lazyComponent.tsx';
+import { LoadError } from '../../web/ui/loading/LoadError.tsx';
 import type * as LessonTools from './lessonTools.ts';
 
 let tools: typeof LessonTools | null = null;

@@ -1,5 +1,5 @@
 // Where the steps of a lesson's part begin in its transcript. Boundary: counts lines; script.ts parses them.
-import { sum } from '../../runs/share/lists.ts';
+import { sum } from '../../runs/lists.ts';
 import type { Part } from '../lesson.ts';
 
 /**

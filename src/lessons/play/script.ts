@@ -2,7 +2,7 @@
 import { isMistake, parseTranscript, printTime } from '../../runs/transcript/index.ts';
 import type { Mistake, Script } from '../../runs/transcript/index.ts';
 import type { Block, Part, Puzzle } from '../lesson.ts';
-import { sum } from '../../runs/share/lists.ts';
+import { sum } from '../../runs/lists.ts';
 
 export interface ScriptExtent {
   /** How many of the part's steps the transcript includes. */

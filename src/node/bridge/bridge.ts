@@ -9,7 +9,7 @@ import { refusalText } from '../../engine/actions/refusals.ts';
 import { CLIENTS } from '../../engine/names.ts';
 import type { Action, Instant, Note, TimedAction } from '../../engine/record.ts';
 import type { ClientTotals, NodeView, Survey, WaitTotals } from '../../engine/survey/view.ts';
-import { totalsOf } from '../../runs/share/totals.ts';
+import { totalsOf } from '../../runs/totals.ts';
 import { changesDeployment } from '../../runs/timeline/growth.ts';
 import { copyRun, printTimed } from '../../runs/transcript/index.ts';
 import { EVERYBODY } from '../../runs/transcript/processes.ts';

@@ -6,7 +6,7 @@ import type { IncomingMessage, RequestListener, ServerResponse } from 'node:http
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import sirv from 'sirv';
-import { NO_SERVICE_WORKER, SERVICE_WORKER } from '../../runs/share/siteFiles.ts';
+import { NO_SERVICE_WORKER, SERVICE_WORKER } from '../../runs/urls/siteFiles.ts';
 
 export interface Options {
   readonly folder: string;

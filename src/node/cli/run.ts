@@ -16,7 +16,7 @@ import {
 } from '../../runs/transcript/index.ts';
 import type { FinishedTranscript, Mistake, Script } from '../../runs/transcript/index.ts';
 import { withSuggestion } from '../../runs/transcript/suggestion.ts';
-import { ledgerCsv } from '../../runs/share/ledgerCsv.ts';
+import { ledgerCsv } from '../../runs/csv/ledgerCsv.ts';
 import { hashNamedIn } from '../../runs/share/storedHash.ts';
 import { parseCount, parseRange, UsageError } from './options.ts';
 import type { Arguments } from './options.ts';

@@ -3,7 +3,7 @@
 import { createHash } from 'node:crypto';
 import { lstatSync, mkdirSync, readFileSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { WHOLE_SITE } from '../../runs/share/siteFiles.ts';
+import { WHOLE_SITE } from '../../runs/urls/siteFiles.ts';
 import { builtSite } from './open.ts';
 import { codeOf, UsageError } from './options.ts';
 import type { Arguments } from './options.ts';

@@ -11,7 +11,7 @@ import type { Version } from '../../engine/versions/index.ts';
 import type { Note, ServerView } from '../../story/state/run.ts';
 import { operatorAction } from './offer.ts';
 import { MOVE_SLOTS } from './shellLines.ts';
-import { hasSlot } from '../../runs/share/slotRanges.ts';
+import { hasSlot } from '../../runs/slotRanges.ts';
 
 /** The state of one of two compared clusters, as far as translating an action between them needs it. */
 export interface ComparedCluster {

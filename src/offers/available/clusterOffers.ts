@@ -1,6 +1,6 @@
 // The offers that change a cluster's members, roles and slots, by commands to nodes and by redis-cli
 // --cluster. Pure.
-import { countSlots } from '../../runs/share/slotRanges.ts';
+import { countSlots } from '../../runs/slotRanges.ts';
 import { isUp } from '../../story/state/run.ts';
 import type { ServerView } from '../../story/state/run.ts';
 import { hasSlots, isResponsive } from '../../story/state/servers.ts';

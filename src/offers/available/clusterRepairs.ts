@@ -17,7 +17,7 @@ import {
 import type { Offer, OfferContext } from '../actions/offer.ts';
 import { unlockOffers } from './serverRepairs.ts';
 import { MOVE_SLOTS } from '../actions/shellLines.ts';
-import { hasSlot } from '../../runs/share/slotRanges.ts';
+import { hasSlot } from '../../runs/slotRanges.ts';
 
 /**
  * Offers one CLUSTER MEET for each node that has forgotten another, was reset or has moved. Gossip does the

@@ -48,7 +48,7 @@ import {
 import { unreadableMoves } from './versionOffers.ts';
 import { followOffers, sentinelFailoverOffers } from './slotlessOffers.ts';
 import { strayServerOffers, isCutFromClientsAndReplicas, replaceMasterOffers } from './replicationRepairs.ts';
-import { hasSlot } from '../../runs/share/slotRanges.ts';
+import { hasSlot } from '../../runs/slotRanges.ts';
 
 const MAX_REPAIR_CANDIDATES = 8;
 

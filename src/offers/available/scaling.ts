@@ -1,7 +1,7 @@
 // The offers by which a deployment scales out and in: join, take slots or become a replica, drain, leave,
 // shut down. Pure.
 // Boundary: most steps are chosen from the offers of clusterOffers.ts and slotlessOffers.ts.
-import { countEach } from '../../runs/share/lists.ts';
+import { countEach } from '../../runs/lists.ts';
 import { hasSlots, isDispensable, isRetired } from '../../story/state/servers.ts';
 import { isUp } from '../../story/state/run.ts';
 import type { ServerView } from '../../story/state/run.ts';

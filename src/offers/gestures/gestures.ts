@@ -3,7 +3,7 @@
 // Boundary: i18n/texts/stage/gestures.ts has the words.
 import type { Action } from '../../engine/record.ts';
 import type { GestureRefusal } from '../../i18n/texts/stage/gestures.ts';
-import { countSlots } from '../../runs/share/slotRanges.ts';
+import { countSlots } from '../../runs/slotRanges.ts';
 import type { SlotMove } from '../actions/boundaries.ts';
 import { hasSlots, isResponsive, isServer } from '../../story/state/servers.ts';
 import { isUp } from '../../story/state/run.ts';

@@ -3,12 +3,12 @@
 import { migrationOrder } from '../../engine/versions/index.ts';
 import type { NoteOf } from '../../i18n/catalogue.ts';
 import { OPERATOR } from '../../i18n/formatting/wire.ts';
-import { parseSlotRanges, countSlots } from '../../runs/share/slotRanges.ts';
+import { parseSlotRanges, countSlots } from '../../runs/slotRanges.ts';
 import type { Note } from '../../story/state/run.ts';
 import { serverNamed } from '../actions/offer.ts';
 import type { OfferContext } from '../actions/offer.ts';
 import { actionShellLine } from '../actions/shellLines.ts';
-import { sum } from '../../runs/share/lists.ts';
+import { sum } from '../../runs/lists.ts';
 
 type MigrationStartNote = NoteOf<'slotMigrationStarted'>;
 type MigrationStepNote = NoteOf<'slotSnapshotBegun' | 'slotsTakenOver' | 'slotMigrationFailed'>;

@@ -12,7 +12,7 @@ import { MOVE_SLOTS, isAtomicMove, actionShellLine } from '../actions/shellLines
 import { moveShellLines } from '../actions/moveShellLines.ts';
 import type { MoveShellLines } from '../actions/moveShellLines.ts';
 import { unreadableMoves } from '../available/versionOffers.ts';
-import { parseSlotRanges } from '../../runs/share/slotRanges.ts';
+import { parseSlotRanges } from '../../runs/slotRanges.ts';
 
 type ReshardStatus = AnswerTo<{ readonly kind: 'reshard' }>;
 

@@ -1,7 +1,7 @@
 // Works out how to resume a slot move that a fault or the user has interrupted. Pure.
 import type { Action, AnswerTo } from '../../engine/index.ts';
 import { SLOTS } from '../../engine/server/keyspace/slot.ts';
-import { hasSlot, parseSlotRanges, countSlots, slotsIn } from '../../runs/share/slotRanges.ts';
+import { hasSlot, parseSlotRanges, countSlots, slotsIn } from '../../runs/slotRanges.ts';
 import { SCALE_IN } from '../../runs/timeline/growth.ts';
 import type { SlotMove } from '../actions/boundaries.ts';
 import { hasSlots } from '../../story/state/servers.ts';

@@ -2,7 +2,7 @@
 // Boundary: a fault needs no warning, and safety.ts is about lost data.
 import type { OfferKind } from '../../i18n/texts/stage/offers.ts';
 import { SLOTS } from '../../engine/server/keyspace/slot.ts';
-import { countSlots } from '../../runs/share/slotRanges.ts';
+import { countSlots } from '../../runs/slotRanges.ts';
 import { isUp } from '../../story/state/run.ts';
 import type { ServerView } from '../../story/state/run.ts';
 import { hasSlots } from '../../story/state/servers.ts';

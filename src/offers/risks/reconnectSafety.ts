@@ -1,6 +1,6 @@
 // Decides whether restarting, thawing or reconnecting processes keeps all acknowledged writes. Pure.
 // Boundary: safety.ts says which kinds of offer need this check.
-import { groupBy } from '../../runs/share/lists.ts';
+import { groupBy } from '../../runs/lists.ts';
 import { hasSlots } from '../../story/state/servers.ts';
 import { isUp } from '../../story/state/run.ts';
 import type { ServerView } from '../../story/state/run.ts';

@@ -2,8 +2,8 @@
 import { describe, expect, test } from 'vitest';
 import { create } from '../../engine/index.ts';
 import type { Action, Instant, Note } from '../../engine/record.ts';
-import { presetFor } from '../../runs/share/presets.ts';
-import type { PresetName } from '../../runs/share/presets.ts';
+import { presetFor } from '../../runs/scenarios/presets.ts';
+import type { PresetName } from '../../runs/scenarios/presets.ts';
 import { keyViewOf } from '../../worker/key/keyView.ts';
 import { kill, restart, say } from '../../story/testdata/playPreset.ts';
 import { offerContextOf } from '../actions/context.ts';

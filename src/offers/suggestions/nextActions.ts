@@ -1,8 +1,8 @@
 // Decides what the page offers next: the buttons below the story, the button on the stage, and the press of a clicker. Pure.
 // Boundary: ranking.ts puts the offers in order, and the components only render the result.
-import type { PresetName } from '../../runs/share/presets.ts';
-import { topicAfter } from '../../runs/share/topics.ts';
-import type { Topic } from '../../runs/share/topics.ts';
+import type { PresetName } from '../../runs/scenarios/presets.ts';
+import { topicAfter } from '../../runs/scenarios/topics.ts';
+import type { Topic } from '../../runs/scenarios/topics.ts';
 import type { KeyView } from '../../worker/key/keyView.ts';
 import { guideOf } from '../../story/state/guide.ts';
 import { hasConnectionPool } from '../../story/state/run.ts';

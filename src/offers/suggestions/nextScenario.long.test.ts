@@ -1,6 +1,6 @@
 // A visitor who only presses the main button takes every step of a guide, and then comes to the next scenario.
 import { expect, test } from 'vitest';
-import { presetFor } from '../../runs/share/presets.ts';
+import { presetFor } from '../../runs/scenarios/presets.ts';
 import { storyOf } from '../../story/chapters/index.ts';
 import { forecastSteps, hasStoryBegun, isAtRest } from '../../story/chapters/forecast.ts';
 import { startPreset } from '../../story/testdata/playPreset.ts';

@@ -4,14 +4,14 @@ import { answer, create } from '../../engine/index.ts';
 import { createPlayer, runUntil } from '../timeline/index.ts';
 import { copyRun, describeHint, isMistake, parseTranscript, runTranscript } from '../transcript/index.ts';
 import { run } from '../transcript/testdata/transcripts.ts';
-import { runOf } from './address.ts';
+import { runOf } from '../urls/address.ts';
 import { printLink } from './codec.ts';
-import { otherWorld } from './compared.ts';
+import { otherWorld } from '../scenarios/compared.ts';
 import { printFile, readFile } from './file.ts';
 import { readLink } from './readLink.ts';
 import { isRefusal } from './refusal.ts';
 import { readView } from './sharedView.ts';
-import { printTotals, totalsOf } from './totals.ts';
+import { printTotals, totalsOf } from '../totals.ts';
 
 const { triple, hash } = run(
   [

@@ -3,7 +3,7 @@
 import type { PrintedBranch, PrintedBranches } from '../timeline/index.ts';
 import { authoredIn } from './authored.ts';
 import type { AuthoredFields } from './authored.ts';
-import { presetNamed } from './presets.ts';
+import { presetNamed } from '../scenarios/presets.ts';
 import { isCount, readBranches } from './readBranches.ts';
 import { isRefusal } from './refusal.ts';
 import { isObject, readRun } from './run.ts';

@@ -3,11 +3,18 @@ import { describe, expect, test } from 'vitest';
 import { isVersion, versions } from '../../engine/versions/index.ts';
 import type { Config } from '../../engine/config.ts';
 import { isConfigError, MAX_SEED, parseConfig } from '../../engine/config.ts';
-import { otherWorld, pairs } from './compared.ts';
-import { comparables, firstPresets, presetNamed, presetNames, presets, runsOn } from './presets.ts';
-import { controlSets, parseQuery, printQuery, themes } from './query.ts';
-import { iframeCode, playerCode } from './snippet.ts';
-import { languageCodes } from './languages.ts';
+import { otherWorld, pairs } from '../scenarios/compared.ts';
+import {
+  comparables,
+  firstPresets,
+  presetNamed,
+  presetNames,
+  presets,
+  runsOn,
+} from '../scenarios/presets.ts';
+import { controlSets, parseQuery, printQuery, themes } from '../urls/query.ts';
+import { iframeCode, playerCode } from '../urls/snippet.ts';
+import { languageCodes } from '../languages.ts';
 
 describe('presets', () => {
   test('each have a configuration that the engine accepts', () => {

@@ -1,6 +1,6 @@
 // How a run was shown when it was shared. A missing or invalid value is as on a first visit.
 // Boundary: language and colours are the reader's own.
-import { MAX_SPEED, MIN_SPEED } from './query.ts';
+import { MAX_SPEED, MIN_SPEED } from '../urls/query.ts';
 
 export interface SharedView {
   readonly playing: boolean;

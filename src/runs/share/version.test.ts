@@ -3,11 +3,11 @@ import { expect, test } from 'vitest';
 import { create } from '../../engine/index.ts';
 import { versions } from '../../engine/versions/index.ts';
 import { isMistake } from '../transcript/index.ts';
-import { isSameWorld, queryOf } from './address.ts';
-import { onVersion, otherWorld } from './compared.ts';
-import { parseFigureScript } from './figureScript.ts';
-import { presetNamed, presets, versioned } from './presets.ts';
-import { parseQuery, printQuery } from './query.ts';
+import { isSameWorld, queryOf } from '../urls/address.ts';
+import { onVersion, otherWorld } from '../scenarios/compared.ts';
+import { parseFigureScript } from '../transcript/figureScript.ts';
+import { presetNamed, presets, versioned } from '../scenarios/presets.ts';
+import { parseQuery, printQuery } from '../urls/query.ts';
 
 test.each([
   ['valkey', 'valkey-9.1'],

@@ -2,7 +2,7 @@
 import { create } from '../../engine/index.ts';
 import type { Instant } from '../../engine/record.ts';
 import type { ServerView } from '../../engine/survey/view.ts';
-import { loadTotalsOf } from '../share/totals.ts';
+import { loadTotalsOf } from '../totals.ts';
 import type { RunSoFar } from '../timeline/timeline.ts';
 
 export interface Sample {

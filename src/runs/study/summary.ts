@@ -1,6 +1,6 @@
 // The summary of many runs: median, 10th and 90th percentile, and the seed of the worst run. Source: docs/study.md.
 // Boundary: numbers only. The order of the runs changes nothing.
-import { countEach } from '../share/lists.ts';
+import { countEach } from '../lists.ts';
 import { appMeasures } from './outcome.ts';
 import type { AppMeasure, Outcome } from './outcome.ts';
 

@@ -1,6 +1,6 @@
 // Marks and `master-of:KEY` name what a transcript could also spell out, so they change no run.
 import { describe, expect, test } from 'vitest';
-import { parseQuery } from '../share/query.ts';
+import { parseQuery } from '../urls/query.ts';
 import {
   describeMistake,
   headlineAt,

@@ -11,7 +11,7 @@ import { valueText } from '../../story/commands/text.ts';
 import type { ClientContent } from './chooseClients.ts';
 import { commandWordings, masterNamedInReply } from './commandWordings.ts';
 import { centredBox } from '../diagram/geometry.ts';
-import { sum } from '../../runs/share/lists.ts';
+import { sum } from '../../runs/lists.ts';
 
 export interface CardRequest extends Typography {
   readonly input: StageInput;

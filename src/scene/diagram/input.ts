@@ -2,7 +2,7 @@
 // the page added by the panel that owns the stage.
 // Source: LatestFrame in src/web/store. Boundary: types only; nothing here knows React, the store or a
 // language.
-import type { Theme } from '../../runs/share/query.ts';
+import type { Theme } from '../../runs/urls/query.ts';
 import type { StageTexts } from '../../i18n/texts/stage/stage.ts';
 import type { Cut, DataView, Exchange, NodeView, Segment, RunInfo } from '../../story/state/run.ts';
 import type { LostKey, OwnKey } from '../../worker/key/ownKeys.ts';

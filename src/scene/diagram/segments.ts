@@ -5,7 +5,7 @@ import { bandHue } from './hues.ts';
 import { slotsName } from '../../story/state/selectionNames.ts';
 import { isPromoted, isServer } from '../../story/state/servers.ts';
 import type { NodeView, Segment, StageInput } from './input.ts';
-import { countSlots } from '../../runs/share/slotRanges.ts';
+import { countSlots } from '../../runs/slotRanges.ts';
 
 type Service = SegmentShape['service'];
 

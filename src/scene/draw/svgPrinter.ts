@@ -1,7 +1,7 @@
 // Serializes virtual SVG elements to SVG text. Styles become presentation attributes, which every program
 // draws alike.
 // Boundary: cascade.ts says which rules apply; this knows nothing of what is drawn.
-import { escapeHtml } from '../../runs/share/escapeHtml.ts';
+import { escapeHtml } from '../../runs/escapeHtml.ts';
 import { declarationsFor, parseCssRules, resolveCssValue } from './cascade.ts';
 import type { ElementInTree, CssDeclarations, CssRule } from './cascade.ts';
 import colors from './colors.css?raw';

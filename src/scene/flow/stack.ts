@@ -8,7 +8,7 @@ import { MAX_SERVER_ROWS, groupIntoIslands, shownServers } from './rows.ts';
 import type { FlowBand, Island, FlowRow } from './rows.ts';
 import { sentinelColumnHeight } from './sentinels.ts';
 import { rowHeightRange, sentinelColumnOn } from './sizes.ts';
-import { sum } from '../../runs/share/lists.ts';
+import { sum } from '../../runs/lists.ts';
 
 const BOTTOM_MARGIN_PX = 4;
 /** The height of a sentinel relative to a server's row: with room to spare, and at least if its label is beside it. */

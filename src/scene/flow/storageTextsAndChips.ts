@@ -2,7 +2,7 @@
 // values. Pure.
 import type { KeySample } from '../../engine/survey/view.ts';
 import { quotable } from '../../runs/rediscli/printable.ts';
-import { sum } from '../../runs/share/lists.ts';
+import { sum } from '../../runs/lists.ts';
 import type { Box } from '../diagram/geometry.ts';
 import type { TextShape, Tone } from '../diagram/shapes.ts';
 import type { TextFace, Typography } from '../diagram/fontSizes.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { answer, create, seededShare } from '../../engine/index.ts';
 import { catalogue as en } from '../../i18n/en/index.ts';
-import { parseQuery, printQuery } from '../../runs/share/query.ts';
+import { parseQuery, printQuery } from '../../runs/urls/query.ts';
 import { toBytes } from '../../runs/transcript/bytes.ts';
 import type { KeyView } from '../../worker/key/keyView.ts';
 import { overlaps, touchesCircle } from '../diagram/geometry.ts';

@@ -6,7 +6,7 @@ import type { Action, Instant, Simulation } from '../../engine/index.ts';
 import type { Catalogue } from '../../i18n/index.ts';
 import { catalogue as en } from '../../i18n/en/index.ts';
 import { catalogue as ko } from '../../i18n/ko/index.ts';
-import { presets } from '../../runs/share/presets.ts';
+import { presets } from '../../runs/scenarios/presets.ts';
 import { keyViewOf } from '../../worker/key/keyView.ts';
 import { writePilesIn } from '../diagram/dataTexts.ts';
 import { labelLineBoxes } from '../diagram/textBounds.ts';

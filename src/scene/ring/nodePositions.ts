@@ -8,7 +8,7 @@ import { MIN_NODES_FOR_FEW_LABELS } from '../diagram/layout.ts';
 import { hasSlots, isSentinel, isServer, ownedShards, shardOf } from '../../story/state/servers.ts';
 import type { NodeView, Segment, ServerView } from '../diagram/input.ts';
 import type { RingNodePosition } from './shapes.ts';
-import { sum } from '../../runs/share/lists.ts';
+import { sum } from '../../runs/lists.ts';
 
 export type NodeAngles = ReadonlyMap<string, number>;
 

@@ -1,6 +1,6 @@
 // The interface that each view of the stage implements, generic in its layout and its scene.
 // Boundary: types only; scene/views.ts lists the views.
-import type { StageViewName } from '../../runs/share/query.ts';
+import type { StageViewName } from '../../runs/urls/query.ts';
 import type { DrawOptions } from '../draw/drawHelpers.ts';
 import type { Layers } from '../draw/layers.ts';
 import type { Palette } from '../draw/palette.ts';

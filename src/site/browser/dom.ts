@@ -1,5 +1,5 @@
 // DOM helpers for the scripts of the static pages, such as lessons and the manual.
-import { isLanguage } from '../../runs/share/languages.ts';
+import { isLanguage } from '../../runs/languages.ts';
 
 const { lang } = document.documentElement;
 export const language = isLanguage(lang) ? lang : 'en';

@@ -1,8 +1,8 @@
 // The search dialog of the static pages: a combobox with a list of results. The search index is lazy loaded
 // when it first opens.
 import { loadSettings } from '../../web/store/page/settings.ts';
-import { MANUAL_LINK } from '../../runs/share/siteFiles.ts';
-import { MANUAL_INDEX, searchIndex } from '../../runs/share/sitePaths.ts';
+import { MANUAL_LINK } from '../../runs/urls/siteFiles.ts';
+import { MANUAL_INDEX, searchIndex } from '../../runs/urls/sitePaths.ts';
 import { createSearch } from '../search/search.ts';
 import type { HighlightedText, Passage, SiteSearchResult } from '../search/search.ts';
 import { siteTexts } from '../template/texts.ts';

@@ -3,7 +3,7 @@
 import { watch } from '../../figures/picture/watch.ts';
 import type { Moment } from '../../figures/picture/watch.ts';
 import { carryOut } from '../../figures/picture/work.ts';
-import { escapeHtml } from '../../runs/share/escapeHtml.ts';
+import { escapeHtml } from '../../runs/escapeHtml.ts';
 import type { StageInput } from '../../scene/diagram/input.ts';
 import { createStageState } from '../../scene/stage/stageState.ts';
 import { estimateTextWidth } from '../../scene/diagram/fontSizes.ts';

@@ -5,7 +5,7 @@ import type { Catalogue } from '../../i18n/index.ts';
 import { plainText } from '../../lessons/format/markdown.ts';
 import { blocksHtml } from '../../lessons/format/markupHtml.ts';
 import { tourIn } from '../../lessons/tour.ts';
-import { escapeHtml } from '../../runs/share/escapeHtml.ts';
+import { escapeHtml } from '../../runs/escapeHtml.ts';
 import { tourStageTexts } from '../../scene/plain/tourTexts.ts';
 import { WHOLE_WORLD_SUBJECT } from '../../story/subjects/subject.ts';
 import { firstScreenSpecs } from './screens.ts';

@@ -2,12 +2,12 @@
 // Pure.
 import { deployments, termIds } from '../../i18n/index.ts';
 import type { Catalogue, PresetName, TermId } from '../../i18n/index.ts';
-import { escapeHtml } from '../../runs/share/escapeHtml.ts';
-import type { Language } from '../../runs/share/languages.ts';
+import { escapeHtml } from '../../runs/escapeHtml.ts';
+import type { Language } from '../../runs/languages.ts';
 import { headTagsFor } from '../template/pageTemplate.ts';
 import type { SiteConfig } from '../template/pageTemplate.ts';
 import type { ExampleName } from '../../figures/gallery/examples.ts';
-import { pathTo, sectionsIn } from '../../runs/share/sitePaths.ts';
+import { pathTo, sectionsIn } from '../../runs/urls/sitePaths.ts';
 import { STATIC_PAGE_CSP, siteHeadTags, siteHeader } from '../template/header.ts';
 import { siteTexts } from '../template/texts.ts';
 import { figureTarget, lessonTarget, scenarioTarget } from '../manual/linkTargets.ts';

@@ -1,6 +1,6 @@
 // The articles at example/ agree with their pages and with each other, and that on lost writes says what its figures do.
 import { describe, expect, test } from 'vitest';
-import { languageCodes } from '../../runs/share/languages.ts';
+import { languageCodes } from '../../runs/languages.ts';
 import { exampleArticles, writeExample } from './example.ts';
 import { FIGURE, all, figuresOf, read, reply, run } from './testdata/figures.ts';
 

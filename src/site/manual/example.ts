@@ -4,8 +4,8 @@
 import { slug } from 'github-slugger';
 import MarkdownIt from 'markdown-it';
 import { markdownItHashslot } from '../../figures/codeBlock/markdownIt.ts';
-import { languageCodes } from '../../runs/share/languages.ts';
-import type { Language } from '../../runs/share/languages.ts';
+import { languageCodes } from '../../runs/languages.ts';
+import type { Language } from '../../runs/languages.ts';
 import { headTagsFor, pathTo } from '../template/pageTemplate.ts';
 import type { SiteConfig } from '../template/pageTemplate.ts';
 import { allPaths } from '../template/pathFilter.ts';

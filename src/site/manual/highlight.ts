@@ -1,7 +1,7 @@
 // Syntax highlighting for code blocks with highlight.js, which writes classes and no inline styles.
 // Transcripts have their own grammar.
 import hljs from 'highlight.js/lib/common';
-import { escapeHtml } from '../../runs/share/escapeHtml.ts';
+import { escapeHtml } from '../../runs/escapeHtml.ts';
 
 hljs.registerLanguage('transcript', () => ({
   contains: [

@@ -8,7 +8,7 @@ import { lessonFolder } from '../template/pageTemplate.ts';
 import { editorPath } from '../../figures/gallery/paths.ts';
 import { readExample } from '../../figures/gallery/examples.ts';
 import type { ExampleName } from '../../figures/gallery/examples.ts';
-import { playgroundPath } from '../../runs/share/sitePaths.ts';
+import { playgroundPath } from '../../runs/urls/sitePaths.ts';
 import type { Passage } from '../search/search.ts';
 
 export interface LinkTarget extends Pick<Passage, 'href' | 'kind'> {

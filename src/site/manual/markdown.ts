@@ -4,7 +4,7 @@ import Slugger from 'github-slugger';
 import MarkdownIt from 'markdown-it';
 import type { Token } from 'markdown-it';
 import { markdownItHashslot } from '../../figures/codeBlock/markdownIt.ts';
-import { escapeHtml } from '../../runs/share/escapeHtml.ts';
+import { escapeHtml } from '../../runs/escapeHtml.ts';
 import { pathTo } from '../template/pageTemplate.ts';
 import { highlight } from './highlight.ts';
 import { languageOfPath, manualPath, resolveLink, sitePath } from './paths.ts';

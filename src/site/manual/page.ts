@@ -2,10 +2,10 @@
 // next page.
 // Boundary: browser/ adds what needs a script. The ids here have a capital letter, so they never clash with a
 // heading's anchor.
-import { escapeHtml } from '../../runs/share/escapeHtml.ts';
-import type { Language } from '../../runs/share/languages.ts';
+import { escapeHtml } from '../../runs/escapeHtml.ts';
+import type { Language } from '../../runs/languages.ts';
 import { headTagsFor } from '../template/pageTemplate.ts';
-import { inLanguage, pathTo } from '../../runs/share/sitePaths.ts';
+import { inLanguage, pathTo } from '../../runs/urls/sitePaths.ts';
 import { STATIC_PAGE_CSP, iconButton, siteHeadTags, siteHeader } from '../template/header.ts';
 import type { SiteConfig } from '../template/pageTemplate.ts';
 import type { RenderedPage } from './markdown.ts';

@@ -1,7 +1,7 @@
 // Maps the files of the repository to their paths on the site. Each path is relative to the root of one of
 // the two. Pure.
-import { isLanguage } from '../../runs/share/languages.ts';
-import type { Language } from '../../runs/share/languages.ts';
+import { isLanguage } from '../../runs/languages.ts';
+import type { Language } from '../../runs/languages.ts';
 import { editorPath, galleryFolder } from '../../figures/gallery/paths.ts';
 
 export const CONTENTS_FILE = 'docs/README.md';

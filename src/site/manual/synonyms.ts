@@ -1,7 +1,7 @@
 // Synonyms of the glossary's terms, and the errors that the terms explain. Only the glossary's page and the
 // search use them.
 import type { TermId } from '../../i18n/glossary/terms.ts';
-import type { Language } from '../../runs/share/languages.ts';
+import type { Language } from '../../runs/languages.ts';
 
 type PhrasesByTerm = Readonly<Partial<Record<TermId, readonly string[]>>>;
 

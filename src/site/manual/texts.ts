@@ -1,6 +1,6 @@
 // The interface texts of the manual's pages. They are not in the catalogues, which each visit to the
 // playground downloads.
-import type { Language } from '../../runs/share/languages.ts';
+import type { Language } from '../../runs/languages.ts';
 
 const en = {
   manual: 'Manual',

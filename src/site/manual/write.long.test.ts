@@ -7,18 +7,18 @@ import { root } from '../../../scripts/install.mjs';
 import { loadCatalogue } from '../../i18n/index.ts';
 import { builtInLessons } from '../../lessons/builtIn.ts';
 import { plainText } from '../../lessons/format/markdown.ts';
-import { lessonNames } from '../../runs/share/lessonOrder.ts';
-import { languageCodes } from '../../runs/share/languages.ts';
-import type { Language } from '../../runs/share/languages.ts';
+import { lessonNames } from '../../runs/scenarios/lessonOrder.ts';
+import { languageCodes } from '../../runs/languages.ts';
+import type { Language } from '../../runs/languages.ts';
 import {
   MANUAL_INDEX,
   SITE_SCRIPT,
   SITE_STYLES,
   searchIndex,
   sectionsIn,
-} from '../../runs/share/sitePaths.ts';
-import { topics } from '../../runs/share/topics.ts';
-import type { TopicName } from '../../runs/share/topics.ts';
+} from '../../runs/urls/sitePaths.ts';
+import { topics } from '../../runs/scenarios/topics.ts';
+import type { TopicName } from '../../runs/scenarios/topics.ts';
 import { hasStaticPage } from '../../lessons/articles/contents.ts';
 import { lessonFolder } from '../template/pageTemplate.ts';
 import { createSearch } from '../search/search.ts';

@@ -3,7 +3,7 @@
 // Boundary: reads and writes no files. scripts/write.mjs does that.
 import type { SiteConfig } from '../template/pageTemplate.ts';
 import { allPaths } from '../template/pathFilter.ts';
-import { MANUAL_INDEX } from '../../runs/share/sitePaths.ts';
+import { MANUAL_INDEX } from '../../runs/urls/sitePaths.ts';
 import { renderMarkdown } from './markdown.ts';
 import type { RenderedPage } from './markdown.ts';
 import { navigationGroupsOf, passagesOf } from './outline.ts';

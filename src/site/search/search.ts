@@ -1,6 +1,6 @@
 // Ranks the passages of the site for a query, and cuts an excerpt for each result. Pure.
-import type { Language } from '../../runs/share/languages.ts';
-import type { TopicName } from '../../runs/share/topics.ts';
+import type { Language } from '../../runs/languages.ts';
+import type { TopicName } from '../../runs/scenarios/topics.ts';
 import { createIndex, matchKeywords } from './matching.ts';
 import type { SiteTexts } from '../template/texts.ts';
 import { keywordsIn, koreanBigrams, singular, wordsIn } from './tokenizer.ts';

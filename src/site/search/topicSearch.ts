@@ -1,7 +1,7 @@
 // Finds the topic of the catalogue that a question is about. A question in a person's own words rarely fits
 // one passage, so all lessons, scenarios and glossary terms of a topic are searched as one text. Pure.
 import type { SearchResult } from 'minisearch';
-import type { TopicName } from '../../runs/share/topics.ts';
+import type { TopicName } from '../../runs/scenarios/topics.ts';
 import { VARIANT_WEIGHT, createIndex, searchWord, splitKoreanCompound } from './matching.ts';
 
 /** What this search reads of a passage. */

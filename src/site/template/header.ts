@@ -2,12 +2,12 @@
 // glossary and manual. Pure.
 // Boundary: browser/ makes the search work. The ids here have a capital letter, so they never clash with a
 // heading's anchor.
-import { escapeHtml } from '../../runs/share/escapeHtml.ts';
-import { languageCodes, languages } from '../../runs/share/languages.ts';
-import type { Language } from '../../runs/share/languages.ts';
-import { MANUAL_LINK } from '../../runs/share/siteFiles.ts';
-import { SITE_SCRIPT, SITE_STYLES, pathTo, playgroundPath, sectionsIn } from '../../runs/share/sitePaths.ts';
-import type { Section } from '../../runs/share/sitePaths.ts';
+import { escapeHtml } from '../../runs/escapeHtml.ts';
+import { languageCodes, languages } from '../../runs/languages.ts';
+import type { Language } from '../../runs/languages.ts';
+import { MANUAL_LINK } from '../../runs/urls/siteFiles.ts';
+import { SITE_SCRIPT, SITE_STYLES, pathTo, playgroundPath, sectionsIn } from '../../runs/urls/sitePaths.ts';
+import type { Section } from '../../runs/urls/sitePaths.ts';
 import { siteTexts } from './texts.ts';
 
 export const STATIC_PAGE_CSP = [

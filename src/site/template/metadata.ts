@@ -1,11 +1,11 @@
 // Renders a page's metadata for search engines and link previews: Open Graph, canonical and hreflang tags.
 // Pure.
 // Boundary: absolute URLs exist only if the build knows the site's URL.
-import { escapeHtml } from '../../runs/share/escapeHtml.ts';
-import { languageCodes, languages } from '../../runs/share/languages.ts';
-import type { Language } from '../../runs/share/languages.ts';
-import { pathTo } from '../../runs/share/sitePaths.ts';
-import type { TopicName } from '../../runs/share/topics.ts';
+import { escapeHtml } from '../../runs/escapeHtml.ts';
+import { languageCodes, languages } from '../../runs/languages.ts';
+import type { Language } from '../../runs/languages.ts';
+import { pathTo } from '../../runs/urls/sitePaths.ts';
+import type { TopicName } from '../../runs/scenarios/topics.ts';
 
 export interface PageMetadata {
   readonly language: Language;

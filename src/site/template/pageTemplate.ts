@@ -2,10 +2,10 @@
 // Boundary: URLs are relative, since the site may be hosted under any path. Search engines and link previews
 // need absolute ones, which exist only if the site's URL is known.
 import type { Language } from '../../i18n/index.ts';
-import { pathTo } from '../../runs/share/sitePaths.ts';
-import { topics } from '../../runs/share/topics.ts';
+import { pathTo } from '../../runs/urls/sitePaths.ts';
+import { topics } from '../../runs/scenarios/topics.ts';
 import { siteHeadTags, siteHeader } from './header.ts';
-import { escapeHtml } from '../../runs/share/escapeHtml.ts';
+import { escapeHtml } from '../../runs/escapeHtml.ts';
 import { metadataTags, type PageMetadata } from './metadata.ts';
 import { siteTexts } from './texts.ts';
 

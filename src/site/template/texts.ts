@@ -1,5 +1,5 @@
 // The texts of the site's header, search and glossary. They are not in the catalogues, which each visit to the playground downloads.
-import type { Language } from '../../runs/share/languages.ts';
+import type { Language } from '../../runs/languages.ts';
 
 const en = {
   product: 'Redis simulator',

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { catalogue as english } from '../../i18n/en/index.ts';
 import { catalogue as korean } from '../../i18n/ko/index.ts';
-import { presetNames } from '../../runs/share/presets.ts';
+import { presetNames } from '../../runs/scenarios/presets.ts';
 import type { Note } from '../state/run.ts';
 import { heal, kill, operate, playPreset, restart, say } from '../testdata/playPreset.ts';
 import type { PresetSnapshot } from '../testdata/playPreset.ts';

@@ -2,8 +2,8 @@
 // same. Pure.
 import type { Catalogue } from '../../i18n/index.ts';
 import type { OpeningText, StartKind } from '../../i18n/texts/story/chapters.ts';
-import { presetNamed } from '../../runs/share/presets.ts';
-import type { PresetName } from '../../runs/share/presets.ts';
+import { presetNamed } from '../../runs/scenarios/presets.ts';
+import type { PresetName } from '../../runs/scenarios/presets.ts';
 import { scriptOf } from '../state/guide.ts';
 import { hasConnectionPool } from '../state/run.ts';
 import type { RunView } from '../state/run.ts';

@@ -2,7 +2,7 @@
 import { isAction } from '../../engine/actions/notes.ts';
 import { ALL_SERVERS } from '../../engine/names.ts';
 import { OPERATOR } from '../../i18n/formatting/wire.ts';
-import { presetNamed } from '../../runs/share/presets.ts';
+import { presetNamed } from '../../runs/scenarios/presets.ts';
 import { actorOf, scriptedInstants } from './scripted.ts';
 import { historyOf } from './history.ts';
 import type { RunFacts } from '../state/facts.ts';

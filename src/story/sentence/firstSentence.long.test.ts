@@ -1,7 +1,7 @@
 // The sentence with which a preset opens stays for three simulated seconds: twelve real ones at the calm pace.
 import { expect, test } from 'vitest';
 import { catalogue } from '../../i18n/en/index.ts';
-import { presets } from '../../runs/share/presets.ts';
+import { presets } from '../../runs/scenarios/presets.ts';
 import { CALM_PACE } from '../../worker/director/directorState.ts';
 import { isSentinel, isServer } from '../state/servers.ts';
 import { firstBriefNoteNumber, firstRecentNoteNumber } from '../state/facts.ts';

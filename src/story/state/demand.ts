@@ -2,7 +2,7 @@
 // Requests are computed from the workload's settings, so a figure is steady, and is right before any request
 // has been sent.
 import type { MasterDemand, MemoryUse } from '../../i18n/texts/story/actionOutcomes.ts';
-import { countSlots, hasSlot } from '../../runs/share/slotRanges.ts';
+import { countSlots, hasSlot } from '../../runs/slotRanges.ts';
 import { memoryPercentOf } from '../../worker/frames/statedFigures.ts';
 import type { WorkloadSettings } from './facts.ts';
 import { isUp } from './run.ts';

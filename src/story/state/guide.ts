@@ -1,9 +1,9 @@
 // Looks up a scenario's guide (the steps that the page suggests) and its script (the actions that happen by
 // themselves). `preset` is always the scenario's name, or null for any other run. Pure.
 import type { OfferKind } from '../../i18n/texts/stage/offers.ts';
-import { presetNamed } from '../../runs/share/presets.ts';
-import { scenarioNamed } from '../../runs/share/scenarios/index.ts';
-import type { Guide } from '../../runs/share/scenarios/scenario.ts';
+import { presetNamed } from '../../runs/scenarios/presets.ts';
+import { scenarioNamed } from '../../runs/scenarios/index.ts';
+import type { Guide } from '../../runs/scenarios/scenario.ts';
 import { REPLY_NOTICE_US } from './facts.ts';
 
 /**

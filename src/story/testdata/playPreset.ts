@@ -3,8 +3,8 @@ import { create } from '../../engine/index.ts';
 import type { Action, Instant, Note } from '../../engine/record.ts';
 import { runMetricsOf } from '../state/facts.ts';
 import type { Cut, Outlook, NodeView, RunInfo, Segment } from '../state/run.ts';
-import { presetFor, withKeyNames } from '../../runs/share/presets.ts';
-import type { PresetName } from '../../runs/share/presets.ts';
+import { presetFor, withKeyNames } from '../../runs/scenarios/presets.ts';
+import type { PresetName } from '../../runs/scenarios/presets.ts';
 import { shouldShowNote } from '../../worker/frames/noteFilter.ts';
 
 export interface PresetSnapshot {

@@ -10,7 +10,7 @@ import { useChapters, useUpcomingSteps } from '../panels/story/useChapters.ts';
 import { useHeadlineInput } from '../panels/story/useHeadlineInput.ts';
 import { useStore } from '../store/index.ts';
 import { useLessonStepDisplay } from '../store/stage/lessonStepDisplay.ts';
-import { useCatchingUp } from '../ui/useCatchingUp.ts';
+import { useCatchingUp } from '../ui/run/useCatchingUp.ts';
 import { useWords } from '../ui/words.tsx';
 
 /** Whether announcements are off, because they would give away the answer to a lesson's question. */

@@ -2,12 +2,12 @@
 import type { ComponentType } from 'react';
 import { loadLessons } from '../../lessons/lazyLessons.ts';
 import { usePanelSize } from '../store/page/drawer.ts';
-import { useDialogs } from '../ui/dialogs.tsx';
-import type { DialogName } from '../ui/dialogs.tsx';
-import { ErrorFallbackDialog } from '../ui/ErrorFallback.tsx';
-import { importWithTexts } from '../ui/languageLoading.ts';
-import { DialogLoadError } from '../ui/LoadError.tsx';
-import { lazyComponent } from '../ui/lazyComponent.tsx';
+import { useDialogs } from '../ui/dialogs/dialogs.tsx';
+import type { DialogName } from '../ui/dialogs/dialogs.tsx';
+import { ErrorFallbackDialog } from '../ui/loading/ErrorFallback.tsx';
+import { importWithTexts } from '../ui/loading/languageLoading.ts';
+import { DialogLoadError } from '../ui/loading/LoadError.tsx';
+import { lazyComponent } from '../ui/loading/lazyComponent.tsx';
 
 const importHelpDialogs = () => import('../panels/help/HelpDialogs.tsx');
 const importCatalogue = () => importWithTexts(() => import('../panels/catalogue/Catalogue.tsx'), loadLessons);
@@ -40,7 +40,7 @@ const dialogComponents: Readonly<Record<DialogName, ReturnType<typeof lazyCompon
  * story instead of the hidden run.
  */
 const logStoryShareDialog = lazyDialog('share', () =>
-  import('../../audit/page/LogStoryShareDialog.tsx').then((share) => share.LogStoryShareDialog),
+  import('../../audit/page/logs/LogStoryShareDialog.tsx').then((share) => share.LogStoryShareDialog),
 );
 
 export function CurrentDialog() {

@@ -2,8 +2,8 @@
 import type { ComponentType } from 'react';
 import type { Panel, LazyModuleName } from '../store/index.ts';
 import { importAuditTool } from '../../audit/page/lazy.ts';
-import { LoadError } from '../ui/LoadError.tsx';
-import { lazyComponent } from '../ui/lazyComponent.tsx';
+import { LoadError } from '../ui/loading/LoadError.tsx';
+import { lazyComponent } from '../ui/loading/lazyComponent.tsx';
 
 /** A panel that opens as a tool, in place of the story. */
 export type ToolPanelName = Exclude<Panel, 'story' | 'settings' | 'details' | 'lesson'>;

@@ -1,11 +1,11 @@
 // The playground's header: the button that opens the catalogue, the Redis version, Present, Tools, Share, and
 // a menu for everything else.
 import { controls, useStore } from '../store/index.ts';
-import { CatalogueButton } from '../ui/CatalogueButton.tsx';
-import { useDialogs } from '../ui/dialogs.tsx';
-import { lazyComponent } from '../ui/lazyComponent.tsx';
+import { CatalogueButton } from '../ui/controls/CatalogueButton.tsx';
+import { useDialogs } from '../ui/dialogs/dialogs.tsx';
+import { lazyComponent } from '../ui/loading/lazyComponent.tsx';
 import { PopoverButton } from '../ui/menu/PopoverButton.tsx';
-import { RunVersion } from '../ui/RunVersion.tsx';
+import { RunVersion } from '../ui/controls/RunVersion.tsx';
 import { PageMenu, ToolsMenu } from './headerMenus.tsx';
 import { useWords } from '../ui/words.tsx';
 

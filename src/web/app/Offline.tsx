@@ -1,15 +1,15 @@
 // The notices below the header (load errors, storage, a new version), and the menu entries for offline use.
 import { useState } from 'react';
-import { SINGLE_FILE_META } from '../../runs/share/siteFiles.ts';
+import { SINGLE_FILE_META } from '../../runs/urls/siteFiles.ts';
 import { metaContent, requestOfflineUse } from '../offline/register.ts';
 import { StorageNotice } from '../panels/time/KeptRunBanner.tsx';
 import { useStore } from '../store/index.ts';
 import { reloadWithRun } from '../store/saving/reloadState.ts';
 import { useOffline } from '../store/page/offline.ts';
-import { useDialogs } from '../ui/dialogs.tsx';
-import { LoadErrorNotice } from '../ui/LoadError.tsx';
-import { Notice } from '../ui/Notice.tsx';
-import { useIsOnline } from '../ui/online.ts';
+import { useDialogs } from '../ui/dialogs/dialogs.tsx';
+import { LoadErrorNotice } from '../ui/loading/LoadError.tsx';
+import { Notice } from '../ui/notices/Notice.tsx';
+import { useIsOnline } from '../ui/browser/online.ts';
 import { Menu, MenuItem, MenuLink } from '../ui/menu/Menu.tsx';
 import { useWords } from '../ui/words.tsx';
 

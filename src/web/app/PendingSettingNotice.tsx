@@ -7,7 +7,7 @@ import {
   usePendingSettings,
 } from '../store/page/settingsTab.ts';
 import { chooseRun } from '../store/runs/chosenRun.ts';
-import { Notice } from '../ui/Notice.tsx';
+import { Notice } from '../ui/notices/Notice.tsx';
 import { useWords } from '../ui/words.tsx';
 
 export function PendingSettingNotice() {

@@ -13,8 +13,8 @@ import { useAwaitsPlay, useChapters } from '../panels/story/useChapters.ts';
 import { KeptRunBanner, useHasKeptRun } from '../panels/time/KeptRunBanner.tsx';
 import { useStore } from '../store/index.ts';
 import { useChosenRun } from '../store/runs/chosenRun.ts';
-import { ErrorBoundary, lazyComponent } from '../ui/lazyComponent.tsx';
-import { RunStoresContext } from '../ui/runStores.tsx';
+import { ErrorBoundary, lazyComponent } from '../ui/loading/lazyComponent.tsx';
+import { RunStoresContext } from '../ui/run/runStores.tsx';
 import { useWords } from '../ui/words.tsx';
 import { openDrawer } from './drawerState.ts';
 

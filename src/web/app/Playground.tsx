@@ -2,10 +2,10 @@
 // Boundary: lazyPlayground.tsx loads this file.
 import { useMemo, useState } from 'react';
 import type { CSSProperties, MouseEvent } from 'react';
-import type { QueryProblem } from '../../runs/share/query.ts';
+import type { QueryProblem } from '../../runs/urls/query.ts';
 import { beside, controls, useStateOf, useStore } from '../store/index.ts';
-import { useDialogs } from '../ui/dialogs.tsx';
-import { toggleFullScreen } from '../ui/fullScreen.ts';
+import { useDialogs } from '../ui/dialogs/dialogs.tsx';
+import { toggleFullScreen } from '../ui/browser/fullScreen.ts';
 import { usePanelSize } from '../store/page/drawer.ts';
 import { useResultCard } from '../store/page/resultCard.ts';
 import { openDrawer, useDrawerPosition, useShownPanel } from './drawerState.ts';
@@ -17,9 +17,9 @@ import { TourLink } from '../panels/stage/TourLink.tsx';
 import { ViewSelect } from '../panels/sequence/index.ts';
 import { usePanelWidth } from './PanelSplitter.tsx';
 import { Header } from './Header.tsx';
-import { useLagText, useReplayProgress, useHasRealClients, useIsServed } from '../ui/runStatus.ts';
-import { useShortcuts } from '../ui/shortcuts.ts';
-import { lazyComponent } from '../ui/lazyComponent.tsx';
+import { useLagText, useReplayProgress, useHasRealClients, useIsServed } from '../ui/run/runStatus.ts';
+import { useShortcuts } from '../ui/keyboard/shortcuts.ts';
+import { lazyComponent } from '../ui/loading/lazyComponent.tsx';
 import { PageNotices } from './Offline.tsx';
 import { SidePanel } from './SidePanel.tsx';
 import { Scene } from '../panels/stage/Scene.tsx';
@@ -30,8 +30,8 @@ import { CurrentDialog } from './CurrentDialog.tsx';
 import { Present } from '../panels/present/Present.tsx';
 import { Answer } from '../panels/key/Answer.tsx';
 import { useWords } from '../ui/words.tsx';
-import { areDesigns } from '../../runs/share/designs.ts';
-import { scenarioNamed } from '../../runs/share/scenarios/index.ts';
+import { areDesigns } from '../../runs/scenarios/designs.ts';
+import { scenarioNamed } from '../../runs/scenarios/index.ts';
 import { shownView } from '../store/stage/views.ts';
 
 const ServedNotices = lazyComponent(

@@ -4,7 +4,7 @@ import { controls, openPanelOf, useStore } from '../store/index.ts';
 import type { Panel } from '../store/index.ts';
 import { setDrawerOpen, usePanelSize } from '../store/page/drawer.ts';
 import { useHasGuide, useHasSettings } from '../store/page/settingsTab.ts';
-import { useIsPhoneLayout } from '../ui/phoneLayout.ts';
+import { useIsPhoneLayout } from '../ui/browser/phoneLayout.ts';
 
 /**
  * Returns what the side panel shows. It falls back to the story if Settings is unavailable, and for lessons,

@@ -2,9 +2,9 @@
 // head requests it early (firstScreen/boot.ts). A lesson fetches it when it is idle.
 import { useEffect } from 'react';
 import type { ComponentProps } from 'react';
-import { useLazyImport } from '../ui/lazyComponent.tsx';
-import { LoadError } from '../ui/LoadError.tsx';
-import { useHasBeenIdle } from '../ui/useHasBeenIdle.ts';
+import { useLazyImport } from '../ui/loading/lazyComponent.tsx';
+import { LoadError } from '../ui/loading/LoadError.tsx';
+import { useHasBeenIdle } from '../ui/loading/useHasBeenIdle.ts';
 import { useWords } from '../ui/words.tsx';
 import type * as PlaygroundModule from './Playground.tsx';
 

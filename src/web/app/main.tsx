@@ -2,11 +2,11 @@
 // page.
 import { createRoot } from 'react-dom/client';
 import './styles.css';
-import { parseQuery } from '../../runs/share/query.ts';
-import { ignoreSecondTaps } from '../ui/doubleTap.ts';
+import { parseQuery } from '../../runs/urls/query.ts';
+import { ignoreSecondTaps } from '../ui/browser/doubleTap.ts';
 import { syncMarkHeadlines } from '../store/playback/marks.ts';
 import { startOffline } from '../store/page/offline.ts';
-import { lessonLoader } from '../ui/lessonLoader.ts';
+import { lessonLoader } from '../ui/loading/lessonLoader.ts';
 import { loadPlayground } from './lazyPlayground.tsx';
 import { preloadEngineParts } from './preloadEngine.ts';
 import { engine, startFromUrl } from './startup.ts';

@@ -1,14 +1,19 @@
 // Navigates an embedded figure to another URL without a reload, when its host page asks for that.
 // Boundary: startup.ts opens the first URL.
-import { leadIn } from '../../runs/share/leadIn.ts';
-import { presetNamed } from '../../runs/share/presets.ts';
-import { parseQuery } from '../../runs/share/query.ts';
-import type { Query } from '../../runs/share/query.ts';
+import { leadIn } from '../../runs/transcript/leadIn.ts';
+import { presetNamed } from '../../runs/scenarios/presets.ts';
+import { parseQuery } from '../../runs/urls/query.ts';
+import type { Query } from '../../runs/urls/query.ts';
 import { controls, useStore } from '../store/index.ts';
 import { pageAddress, replaceFigureAddress } from '../store/browserHistory.ts';
 import type { Address } from '../store/browserHistory.ts';
-import { applyDisplayParameters, isSharedRunHash, urlProblemsOf, firstRunFromUrl } from '../ui/pageUrl.ts';
-import type { FirstRun } from '../ui/pageUrl.ts';
+import {
+  applyDisplayParameters,
+  isSharedRunHash,
+  urlProblemsOf,
+  firstRunFromUrl,
+} from '../ui/run/pageUrl.ts';
+import type { FirstRun } from '../ui/run/pageUrl.ts';
 import { startFirstRun } from './startup.ts';
 import type { LinkDecoder, StartupResult } from './startup.ts';
 

@@ -2,8 +2,8 @@
 // opens the first run.
 // Boundary: renders nothing.
 import type { ShareRefusal } from '../../runs/share/refusal.ts';
-import { parseQuery } from '../../runs/share/query.ts';
-import type { Query, QueryProblem } from '../../runs/share/query.ts';
+import { parseQuery } from '../../runs/urls/query.ts';
+import type { Query, QueryProblem } from '../../runs/urls/query.ts';
 import { recordEngine } from '../offline/usage.ts';
 import {
   onNextRetry,
@@ -27,9 +27,14 @@ import { startEngine } from '../../worker/page/startEngine.ts';
 import { followHistory, writeAddress } from '../panels/share/addressHistory.ts';
 import type { LinkArrival } from '../panels/share/openInput.ts';
 import { importAuditControls } from '../../audit/page/lazy.ts';
-import { loadFirstLanguage } from '../ui/languageLoading.ts';
-import { applyDisplayParameters, isSharedRunHash, urlProblemsOf, firstRunFromUrl } from '../ui/pageUrl.ts';
-import type { FirstRun } from '../ui/pageUrl.ts';
+import { loadFirstLanguage } from '../ui/loading/languageLoading.ts';
+import {
+  applyDisplayParameters,
+  isSharedRunHash,
+  urlProblemsOf,
+  firstRunFromUrl,
+} from '../ui/run/pageUrl.ts';
+import type { FirstRun } from '../ui/run/pageUrl.ts';
 
 /** What the page needs from startup for its first render. */
 export interface StartupResult {

@@ -1,8 +1,8 @@
 // Handles the addresses `?lesson` and `?lesson=` with an unknown name.
 import { useEffect, useRef } from 'react';
-import type { Query } from '../../runs/share/query.ts';
+import type { Query } from '../../runs/urls/query.ts';
 import { useStore } from '../store/index.ts';
-import { useDialogs } from '../ui/dialogs.tsx';
+import { useDialogs } from '../ui/dialogs/dialogs.tsx';
 
 /**
  * Opens the catalogue if the page's first URL asked for a lesson, but no lesson was opened. The catalogue

@@ -1,5 +1,5 @@
 // The page that the service worker answers with when a written page is neither saved nor reachable.
-import type { Language } from '../../runs/share/languages.ts';
+import type { Language } from '../../runs/languages.ts';
 
 const texts: Readonly<Record<Language, { readonly title: string; readonly advice: string }>> = {
   en: {

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import type { FileGroup } from '../../runs/share/siteFiles.ts';
+import type { FileGroup } from '../../runs/urls/siteFiles.ts';
 import { groupsToInstall, precache } from './precache.ts';
 import type { PrecacheManifest } from './precache.ts';
 import { cacheName, missingGroups, setMarker } from './versions.ts';

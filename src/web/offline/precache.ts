@@ -1,8 +1,8 @@
 // Precaches the groups of files of one version of the site. A group counts as saved only when all its assets
 // have arrived.
 // Boundary: runs in the service worker. scripts/vite/offline.ts writes the list of files.
-import { ASSET_MARK } from '../../runs/share/siteFiles.ts';
-import type { FileGroup } from '../../runs/share/siteFiles.ts';
+import { ASSET_MARK } from '../../runs/urls/siteFiles.ts';
+import type { FileGroup } from '../../runs/urls/siteFiles.ts';
 import {
   cacheName,
   cacheNames,

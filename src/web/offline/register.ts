@@ -1,8 +1,8 @@
 // The page's side of offline use: registers the service worker, checks for updates, and reports the status.
 // Boundary: only the playground and the editor of a whole site do this, and never in an iframe. It never
 // reloads the page.
-import { SERVICE_WORKER, VERSION_META } from '../../runs/share/siteFiles.ts';
-import type { FileGroup } from '../../runs/share/siteFiles.ts';
+import { SERVICE_WORKER, VERSION_META } from '../../runs/urls/siteFiles.ts';
+import type { FileGroup } from '../../runs/urls/siteFiles.ts';
 import { neededGroups, usedGroups, watchUsage } from './usage.ts';
 import { whenIdle } from './idle.ts';
 import { isWorkerHosted, lockVersion, mayDownload, missingGroups, setMarker, uninstall } from './versions.ts';

@@ -2,8 +2,8 @@
 // version takes over at once, since the caches of older tabs stay.
 // Boundary: it answers only for Hashslot's files. Workbox's precaching is not used: it deletes the old
 // version under open tabs, and saves whatever a host has at a listed URL.
-import { isLanguage } from '../../runs/share/languages.ts';
-import type { FileGroup } from '../../runs/share/siteFiles.ts';
+import { isLanguage } from '../../runs/languages.ts';
+import type { FileGroup } from '../../runs/urls/siteFiles.ts';
 import { fetchWithFallback } from './fetchWithFallback.ts';
 import { notSavedPage } from './notSavedPage.ts';
 import { findCachedFile, groupNames, groupsToInstall, isAsset, precache } from './precache.ts';

@@ -1,7 +1,7 @@
 // Records which groups of files this tab has used, so that only those are saved for offline use.
 // Boundary: register.ts passes them on to the service worker.
-import type { Language } from '../../runs/share/languages.ts';
-import type { FileGroup } from '../../runs/share/siteFiles.ts';
+import type { Language } from '../../runs/languages.ts';
+import type { FileGroup } from '../../runs/urls/siteFiles.ts';
 
 const used = new Set<FileGroup>(['common']);
 let pageLanguage: Language | null = null;

@@ -1,5 +1,5 @@
 import { afterEach, expect, test, vi } from 'vitest';
-import { NO_SERVICE_WORKER } from '../../runs/share/siteFiles.ts';
+import { NO_SERVICE_WORKER } from '../../runs/urls/siteFiles.ts';
 import { isWorkerHosted } from './versions.ts';
 
 afterEach(() => vi.unstubAllGlobals());

@@ -2,8 +2,8 @@
 // its open tabs hold.
 // Boundary: used by the page and by the service worker. A copy is identified by its scope, and touches no
 // other caches.
-import { NO_SERVICE_WORKER, SERVICE_WORKER } from '../../runs/share/siteFiles.ts';
-import type { FileGroup } from '../../runs/share/siteFiles.ts';
+import { NO_SERVICE_WORKER, SERVICE_WORKER } from '../../runs/urls/siteFiles.ts';
+import type { FileGroup } from '../../runs/urls/siteFiles.ts';
 import { savesData } from './idle.ts';
 
 /**

@@ -9,7 +9,7 @@ import { recordPageLanguage } from '../offline/usage.ts';
 import { useStore } from '../store/index.ts';
 import { chosenLanguage, useLanguageStore } from '../store/page/language.ts';
 import { useComparisonTitle } from '../store/runs/comparisonTitle.ts';
-import { showLanguageWhenLoaded } from './languageLoading.ts';
+import { showLanguageWhenLoaded } from './loading/languageLoading.ts';
 
 const CatalogueContext = createContext<Catalogue | null>(null);
 

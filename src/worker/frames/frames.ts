@@ -5,7 +5,7 @@ import { requestsIn } from '../../engine/index.ts';
 import type { Config } from '../../engine/config.ts';
 import type { Note } from '../../engine/record.ts';
 import type { DataSubscription, Survey, Totals } from '../../engine/survey/view.ts';
-import { followedKeys, lastUsedKey } from '../../runs/share/followedKeys.ts';
+import { followedKeys, lastUsedKey } from '../../runs/urls/followedKeys.ts';
 import {
   actionNamingPress,
   redoneOf,

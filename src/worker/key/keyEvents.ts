@@ -4,7 +4,7 @@
 import type { KeyCopy, Note } from '../../engine/index.ts';
 import { keySlot } from '../../engine/index.ts';
 import type { ShortValue } from './values.ts';
-import { hasSlot, parseSlotRanges } from '../../runs/share/slotRanges.ts';
+import { hasSlot, parseSlotRanges } from '../../runs/slotRanges.ts';
 
 /**
  * The running replicas of a write's master, split by whether the write had been sent to them when the reply

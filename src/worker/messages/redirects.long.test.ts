@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { create, parseConfig } from '../../engine/index.ts';
 import type { Config } from '../../engine/index.ts';
 import type { Action, TimedAction } from '../../engine/record.ts';
-import { presets } from '../../runs/share/presets.ts';
+import { presets } from '../../runs/scenarios/presets.ts';
 import { createHost } from '../host.ts';
 import type { Frame, FromWorker } from '../protocol.ts';
 

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { create, parseConfig } from '../../engine/index.ts';
 import type { Action, Config, Instant, TimedAction } from '../../engine/index.ts';
-import { presetNamed } from '../../runs/share/presets.ts';
+import { presetNamed } from '../../runs/scenarios/presets.ts';
 import { print, revive, seek } from '../../runs/timeline/index.ts';
 import { applyUserAction, createOpenRun, switchBranch } from '../openRun.ts';
 import { allMarksOf } from '../frames/strip.ts';

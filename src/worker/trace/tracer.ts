@@ -3,7 +3,7 @@
 // Boundary: the answer depends only on the query. A new action in the recorded past restarts the recording.
 import { create } from '../../engine/index.ts';
 import type { Instant, Simulation } from '../../engine/index.ts';
-import { followedKeys } from '../../runs/share/followedKeys.ts';
+import { followedKeys } from '../../runs/urls/followedKeys.ts';
 import type { Triple } from '../../runs/transcript/index.ts';
 import { startRecording } from './recording.ts';
 import type { RecordingSession } from './recording.ts';

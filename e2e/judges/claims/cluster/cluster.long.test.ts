@@ -5,7 +5,7 @@ import type { Instant } from '../../../../src/engine/index.ts';
 import { english, loadCatalogue } from '../../../../src/i18n/index.ts';
 import type { Situation } from '../../../../src/i18n/index.ts';
 import { wrongIn } from '../../../../src/i18n/testdata/wrong.ts';
-import { deploymentOf, presets } from '../../../../src/runs/share/presets.ts';
+import { deploymentOf, presets } from '../../../../src/runs/scenarios/presets.ts';
 import { rankOffers } from '../../../../src/offers/suggestions/ranking.ts';
 import { sentenceOf } from '../../../../src/story/sentence/index.ts';
 import { situationOf } from '../../../../src/story/situations/index.ts';

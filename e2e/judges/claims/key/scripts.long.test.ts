@@ -5,7 +5,7 @@ import type { Action, Config } from '../../../../src/engine/index.ts';
 import type { Catalogue } from '../../../../src/i18n/index.ts';
 import { catalogue as en } from '../../../../src/i18n/en/index.ts';
 import { catalogue as ko } from '../../../../src/i18n/ko/index.ts';
-import { presetNamed } from '../../../../src/runs/share/presets.ts';
+import { presetNamed } from '../../../../src/runs/scenarios/presets.ts';
 import { keyEventText, withKeyEvents } from '../../../../src/story/chapters/keyChapters.ts';
 import { chaptersOf } from '../../../../src/story/chapters/index.ts';
 import { chapterText } from '../../../../src/story/chapters/text.ts';

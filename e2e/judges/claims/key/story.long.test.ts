@@ -4,7 +4,7 @@ import { catalogue as en } from '../../../../src/i18n/en/index.ts';
 import { commandText } from '../../../../src/i18n/formatting/wire.ts';
 import { parseConfig } from '../../../../src/engine/index.ts';
 import type { Action, Config } from '../../../../src/engine/index.ts';
-import { presetNamed } from '../../../../src/runs/share/presets.ts';
+import { presetNamed } from '../../../../src/runs/scenarios/presets.ts';
 import { keyEventText, withKeyEvents } from '../../../../src/story/chapters/keyChapters.ts';
 import { latestCommandOnKey } from '../../../../src/story/commands/commands.ts';
 import { chooseFieldSender } from '../../../../src/story/commands/sender.ts';

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { parseConfig } from '../../../../src/engine/index.ts';
 import type { Config } from '../../../../src/engine/index.ts';
 import { catalogue as en } from '../../../../src/i18n/en/index.ts';
-import { presetNamed } from '../../../../src/runs/share/presets.ts';
+import { presetNamed } from '../../../../src/runs/scenarios/presets.ts';
 import { keyEventText, setChapterText } from '../../../../src/story/chapters/keyChapters.ts';
 import {
   chooseFieldSender,

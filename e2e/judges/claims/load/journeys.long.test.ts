@@ -4,7 +4,7 @@ import { create } from '../../../../src/engine/index.ts';
 import type { Config, Note } from '../../../../src/engine/index.ts';
 import { parseConfig } from '../../../../src/engine/config.ts';
 import { catalogue as en } from '../../../../src/i18n/en/index.ts';
-import { presetNamed, withKeyNames } from '../../../../src/runs/share/presets.ts';
+import { presetNamed, withKeyNames } from '../../../../src/runs/scenarios/presets.ts';
 import { offerContextOf } from '../../../../src/offers/actions/context.ts';
 import { scriptEndOf } from '../../../../src/story/state/guide.ts';
 import { rankOffers } from '../../../../src/offers/suggestions/ranking.ts';

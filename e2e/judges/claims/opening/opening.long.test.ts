@@ -1,7 +1,7 @@
 // Random runs have no presets, so each preset's first paragraph is checked here, at the instant at which the page opens it.
 import { expect, test } from 'vitest';
 import { catalogue as en } from '../../../../src/i18n/en/index.ts';
-import { presets, withKeyNames } from '../../../../src/runs/share/presets.ts';
+import { presets, withKeyNames } from '../../../../src/runs/scenarios/presets.ts';
 import { copyRun } from '../../../../src/runs/transcript/index.ts';
 import { create } from '../../../../src/engine/index.ts';
 import type { Instant, TimedAction } from '../../../../src/engine/index.ts';

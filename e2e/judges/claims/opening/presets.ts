@@ -2,8 +2,8 @@
 import { create } from '../../../../src/engine/index.ts';
 import type { Instant, Note } from '../../../../src/engine/index.ts';
 import { configAtStart } from '../../../../src/engine/config.ts';
-import { presetNamed } from '../../../../src/runs/share/presets.ts';
-import type { PresetName } from '../../../../src/runs/share/presets.ts';
+import { presetNamed } from '../../../../src/runs/scenarios/presets.ts';
+import type { PresetName } from '../../../../src/runs/scenarios/presets.ts';
 import { actionOf } from '../../runs/randomRun.ts';
 import type { Fork, Screen } from '../../runs/screens.ts';
 import { truthOf } from '../labels/truth.ts';

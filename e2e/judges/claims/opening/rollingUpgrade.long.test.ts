@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { create } from '../../../../src/engine/index.ts';
 import type { Instant, Simulation } from '../../../../src/engine/index.ts';
 import type { Version } from '../../../../src/engine/versions/index.ts';
-import { presetNamed, versioned } from '../../../../src/runs/share/presets.ts';
+import { presetNamed, versioned } from '../../../../src/runs/scenarios/presets.ts';
 import { rankOffers } from '../../../../src/offers/suggestions/ranking.ts';
 import { openingKill } from '../../../../src/offers/suggestions/guideProgress.ts';
 import { contextOf } from '../offers/press.ts';

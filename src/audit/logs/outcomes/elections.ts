@@ -1,7 +1,7 @@
 // Explains failovers that were given up: the election was lost, or the chosen replica was not promoted.
 // Source: src/engine/SPEC.md (Q6, Q7). Boundary: a reason rests only on the votes that the log shows, and
 // says so.
-import { groupBy } from '../../../runs/share/lists.ts';
+import { groupBy } from '../../../runs/lists.ts';
 import { latestFact, factsSince } from '../factIndex.ts';
 import type { ResolvedFact } from '../factIndex.ts';
 import type { LogFinding, LogOutcome } from '../types.ts';

@@ -1,7 +1,7 @@
 // Finds the outcomes about lost data: a master that restarted with no keys, and replicas that copied an empty
 // data set.
 // Boundary: a log counts keys only when they are loaded or saved, so no outcome says how many were lost.
-import { groupBy } from '../../../runs/share/lists.ts';
+import { groupBy } from '../../../runs/lists.ts';
 import type { ResolvedKeyCount } from '../factIndex.ts';
 import type { LogFinding, LogOutcome } from '../types.ts';
 import { SAME_TROUBLE_MS, createOutcome } from './endState.ts';

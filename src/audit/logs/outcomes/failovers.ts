@@ -1,6 +1,6 @@
 // Finds the outcomes about completed failovers: how many there were, the steps of each one that still holds,
 // and the steps of the last one that followed a failure.
-import { groupBy } from '../../../runs/share/lists.ts';
+import { groupBy } from '../../../runs/lists.ts';
 import { isLater, latestFact, factsSince } from '../factIndex.ts';
 import type { ResolvedFact } from '../factIndex.ts';
 import type { LogFinding, LogOutcome } from '../types.ts';

@@ -1,6 +1,6 @@
 // Finds the outcomes about single processes: one has stopped, fallen silent or come back, or has local
 // trouble such as a failed save.
-import { groupBy } from '../../../runs/share/lists.ts';
+import { groupBy } from '../../../runs/lists.ts';
 import type { OutcomeKind } from '../kinds.ts';
 import { latestFact, factsSince } from '../factIndex.ts';
 import type { ResolvedFact } from '../factIndex.ts';

@@ -1,7 +1,7 @@
 // Finds the outcomes that only sentinels report: timeouts after a promotion, failed scripts and connections,
 // and clashing sentinel entries.
 // Boundary: no line says that such trouble has ended, so none of it counts as lasting.
-import { groupBy } from '../../../runs/share/lists.ts';
+import { groupBy } from '../../../runs/lists.ts';
 import type { OutcomeKind } from '../kinds.ts';
 import { latestFact, factsSince } from '../factIndex.ts';
 import type { ResolvedFact } from '../factIndex.ts';

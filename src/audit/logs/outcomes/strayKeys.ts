@@ -1,7 +1,7 @@
 // Finds the outcomes about keys that a cluster node had in slots that it does not own, and what it did with
 // them.
 // Boundary: the log has one line for each slot, and does not count the keys.
-import { groupBy } from '../../../runs/share/lists.ts';
+import { groupBy } from '../../../runs/lists.ts';
 import type { StoryEventKind, OutcomeKind } from '../kinds.ts';
 import type { ResolvedFact } from '../factIndex.ts';
 import type { LogFinding, LogOutcome } from '../types.ts';

@@ -1,7 +1,7 @@
 // Detects a list of nodes that lacks running masters: it was cut off, or it is the CLUSTER SHARDS of a Valkey
 // node among masters of Redis 7.0.
 // Boundary: it only names that output. verdict/model.ts then asks for CLUSTER NODES instead of judging.
-import { countSlots } from '../../../runs/share/slotRanges.ts';
+import { countSlots } from '../../../runs/slotRanges.ts';
 import { toCount } from '../scanItems.ts';
 import type { InfoReply } from '../scanItems.ts';
 import { SLOT_COUNT } from './slotOwners.ts';

@@ -3,7 +3,7 @@
 // Source: clusterUpdateSlotsConfigWith, which skips a slot that the node imports, and clusterUpdateState, by
 // which each node decides from its own table whether it serves.
 // Boundary: verdict/symptoms.ts decides what that means for the verdict.
-import { slotsIn } from '../../../runs/share/slotRanges.ts';
+import { slotsIn } from '../../../runs/slotRanges.ts';
 import { clusterViewsIn } from './clusterViews.ts';
 import type { ClusterView } from './clusterViews.ts';
 import type { PastedLine } from '../text/cleanLines.ts';

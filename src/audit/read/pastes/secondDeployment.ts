@@ -1,7 +1,7 @@
 // Finds a second deployment in a text, which must not be merged with the first.
 // Boundary: it reports only servers that nothing links to the first. A lone second master may be a former
 // one, and is left for the verdict.
-import { countSlots } from '../../../runs/share/slotRanges.ts';
+import { countSlots } from '../../../runs/slotRanges.ts';
 import { replicasInInfo } from '../parsers/info.ts';
 import type { MergedServers } from '../servers/merge.ts';
 import { processKeyOf } from '../servers/infoSightings.ts';

@@ -2,7 +2,7 @@
 // supersedes.
 // Boundary: it takes and returns text. The order of outputs within one paste says little, but that of two
 // pastes is known.
-import { countSlots } from '../../../runs/share/slotRanges.ts';
+import { countSlots } from '../../../runs/slotRanges.ts';
 import { detectChanges } from './changes.ts';
 import { clusterViewsIn } from '../cluster/clusterViews.ts';
 import type { ClusterView } from '../cluster/clusterViews.ts';

@@ -2,7 +2,7 @@
 // or ports.
 // Boundary: a name is unique, has at most 40 characters of [A-Za-z0-9._-], and is not one that the simulation
 // uses for something else.
-import { countEach } from '../../../runs/share/lists.ts';
+import { countEach } from '../../../runs/lists.ts';
 import { isIp } from '../scanItems.ts';
 import type { Pod, ServerSighting } from '../scanItems.ts';
 

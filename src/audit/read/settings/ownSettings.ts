@@ -2,7 +2,7 @@
 // sentinels.
 // Boundary: servers/facts.ts gives the model its settings. Unlike there, a file without a title is also
 // matched by its `port` and `bind`.
-import { groupBy } from '../../../runs/share/lists.ts';
+import { groupBy } from '../../../runs/lists.ts';
 import type { LocateServer } from '../servers/locateServer.ts';
 import { itemsOfType, toPort } from '../scanItems.ts';
 import type { ConfigDirective, ScanItem, OutputOwner } from '../scanItems.ts';

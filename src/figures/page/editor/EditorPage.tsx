@@ -1,7 +1,7 @@
 // The root component of the figure editor: its header, its notices, and the workspace of the open draft.
 import { useEffect, useState } from 'react';
-import { languageCodes, languages } from '../../../runs/share/languages.ts';
-import { MANUAL_META } from '../../../runs/share/siteFiles.ts';
+import { languageCodes, languages } from '../../../runs/languages.ts';
+import { MANUAL_META } from '../../../runs/urls/siteFiles.ts';
 import { readExample } from '../../gallery/examples.ts';
 import { metaContent } from '../../../web/offline/register.ts';
 import { draftFile } from '../maker/embedCode.ts';
@@ -9,11 +9,11 @@ import { exportedOptions } from '../maker/options.ts';
 import type { Options } from '../maker/options.ts';
 import { figureFileName } from '../maker/pictures.ts';
 import { useLanguageStore } from '../../../web/store/page/language.ts';
-import { CopyFeedback, useCopyState } from '../../../web/ui/copyFeedback.tsx';
-import type { CopyState } from '../../../web/ui/copyFeedback.tsx';
-import { ErrorBoundary } from '../../../web/ui/lazyComponent.tsx';
-import { LoadErrorNotice } from '../../../web/ui/LoadError.tsx';
-import { saveBlob } from '../../../web/ui/saveFile.ts';
+import { CopyFeedback, useCopyState } from '../../../web/ui/controls/copyFeedback.tsx';
+import type { CopyState } from '../../../web/ui/controls/copyFeedback.tsx';
+import { ErrorBoundary } from '../../../web/ui/loading/lazyComponent.tsx';
+import { LoadErrorNotice } from '../../../web/ui/loading/LoadError.tsx';
+import { saveBlob } from '../../../web/ui/browser/saveFile.ts';
 import { LanguageProvider, useWords } from '../../../web/ui/words.tsx';
 import type { InitialDraft } from './initialDraft.ts';
 import { draftName } from './draft.ts';

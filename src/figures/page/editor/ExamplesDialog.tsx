@@ -2,7 +2,7 @@
 // the gallery.
 import { useRef, useState } from 'react';
 import { exampleNames, readExample } from '../../gallery/examples.ts';
-import { ModalDialog } from '../../../web/ui/ModalDialog.tsx';
+import { ModalDialog } from '../../../web/ui/dialogs/ModalDialog.tsx';
 import { useWords } from '../../../web/ui/words.tsx';
 import { openExample } from './initialDraft.ts';
 import { draftName } from './draft.ts';

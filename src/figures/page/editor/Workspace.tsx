@@ -4,7 +4,7 @@ import { useEffect, useEffectEvent, useMemo, useRef, useState } from 'react';
 import type { Mark, Mistake } from '../../../runs/transcript/index.ts';
 import { FigureMaker } from '../maker/FigureMaker.tsx';
 import { serverNamesOf, withOptionsChange } from '../maker/options.ts';
-import { useRetry } from '../../../web/ui/ErrorFallback.tsx';
+import { useRetry } from '../../../web/ui/loading/ErrorFallback.tsx';
 import { useWords } from '../../../web/ui/words.tsx';
 import type { Cursor, EditorProblem } from './codeMirror.ts';
 import { instantOfLine, lineOfMark } from './compile.ts';

@@ -1,7 +1,7 @@
 // Parses and runs the editor's text, within the limits of a figure's transcript.
 // Boundary: the caller decides where the engine runs.
-import { parseFigureScript } from '../../../runs/share/figureScript.ts';
-import type { Query } from '../../../runs/share/query.ts';
+import { parseFigureScript } from '../../../runs/transcript/figureScript.ts';
+import type { Query } from '../../../runs/urls/query.ts';
 import { limits } from '../../../runs/share/refusal.ts';
 import { RULES } from '../../../runs/share/rules.ts';
 import { readView } from '../../../runs/share/sharedView.ts';

@@ -3,7 +3,7 @@
 import { roleNouns as english } from '../../../i18n/en/roleNoun.ts';
 import { roleNouns as korean } from '../../../i18n/ko/roleNoun.ts';
 import type { Terminology } from '../../../i18n/terminology.ts';
-import { languageCodes } from '../../../runs/share/languages.ts';
+import { languageCodes } from '../../../runs/languages.ts';
 import { exampleNames, readExample } from '../../gallery/examples.ts';
 
 const nounsOf = (terms: Terminology): string[] => [

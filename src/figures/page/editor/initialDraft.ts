@@ -1,7 +1,7 @@
 // Chooses the draft with which the editor opens: from the URL, else from this tab, else from the last visit,
 // else the first example.
 import type { Language } from '../../../i18n/index.ts';
-import { languageCodes } from '../../../runs/share/languages.ts';
+import { languageCodes } from '../../../runs/languages.ts';
 import { isRefusal } from '../../../runs/share/refusal.ts';
 import type { ShareRefusal } from '../../../runs/share/refusal.ts';
 import { exampleNames } from '../../gallery/examples.ts';

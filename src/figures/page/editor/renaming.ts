@@ -2,8 +2,8 @@
 // text, the options follow. Pure.
 import { keysOf } from '../../../engine/index.ts';
 import { echoed } from '../../../runs/rediscli/echo.ts';
-import { followedKeys } from '../../../runs/share/followedKeys.ts';
-import { NO_HEADLINE, parseKey, parseNames, printKey } from '../../../runs/share/query.ts';
+import { followedKeys } from '../../../runs/urls/followedKeys.ts';
+import { NO_HEADLINE, parseKey, parseNames, printKey } from '../../../runs/urls/query.ts';
 import type { SharedRun } from '../../../runs/share/run.ts';
 import { isMistake } from '../../../runs/transcript/index.ts';
 import { printAction } from '../../../runs/transcript/actions.ts';

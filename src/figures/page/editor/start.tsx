@@ -1,12 +1,12 @@
 // Starts the editor: chooses the theme, the language and the first draft, renders the page, and enables
 // offline use.
 import { createRoot } from 'react-dom/client';
-import { parseQuery } from '../../../runs/share/query.ts';
+import { parseQuery } from '../../../runs/urls/query.ts';
 import { enableOfflineUse } from '../../../web/offline/register.ts';
-import { ignoreSecondTaps } from '../../../web/ui/doubleTap.ts';
+import { ignoreSecondTaps } from '../../../web/ui/browser/doubleTap.ts';
 import { useStore } from '../../../web/store/index.ts';
 import { chosenLanguage, setChosenLanguage } from '../../../web/store/page/language.ts';
-import { loadFirstLanguage } from '../../../web/ui/languageLoading.ts';
+import { loadFirstLanguage } from '../../../web/ui/loading/languageLoading.ts';
 import { loadInitialDraft, consumeUrl } from './initialDraft.ts';
 import { EditorPage } from './EditorPage.tsx';
 import { drafts } from './editorContext.ts';

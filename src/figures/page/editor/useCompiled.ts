@@ -1,10 +1,10 @@
 // A hook that compiles the editor's text, debounced. The last good run stays while the text has a mistake.
 import { useEffect, useEffectEvent, useRef, useState } from 'react';
-import { parseQuery } from '../../../runs/share/query.ts';
+import { parseQuery } from '../../../runs/urls/query.ts';
 import { isMistake } from '../../../runs/transcript/index.ts';
 import type { Mistake } from '../../../runs/transcript/index.ts';
 import { startAbortable, useEngine } from '../maker/useEngine.ts';
-import type { RetryControls } from '../../../web/ui/ErrorFallback.tsx';
+import type { RetryControls } from '../../../web/ui/loading/ErrorFallback.tsx';
 import { compileTranscript, runScript } from './compile.ts';
 import type { CompiledTranscript } from './compile.ts';
 import type { Draft } from './draft.ts';

@@ -4,7 +4,7 @@ import { useEffect, useEffectEvent, useState } from 'react';
 import { isRefusal } from '../../../runs/share/refusal.ts';
 import type { ShareRefusal } from '../../../runs/share/refusal.ts';
 import { tidyText } from '../../../runs/transcript/tidyText.ts';
-import type { CopyState } from '../../../web/ui/copyFeedback.tsx';
+import type { CopyState } from '../../../web/ui/controls/copyFeedback.tsx';
 import { useWords } from '../../../web/ui/words.tsx';
 import { loadInitialDraft, consumeUrl } from './initialDraft.ts';
 import type { InitialDraft } from './initialDraft.ts';

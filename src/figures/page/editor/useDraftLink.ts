@@ -6,7 +6,7 @@ import type { Mistake } from '../../../runs/transcript/index.ts';
 import { editorLinkOf, toPublish } from '../maker/embedCode.ts';
 import type { Options } from '../maker/options.ts';
 import { useFigureTexts } from '../maker/texts.ts';
-import type { CopyState } from '../../../web/ui/copyFeedback.tsx';
+import type { CopyState } from '../../../web/ui/controls/copyFeedback.tsx';
 import { useWords } from '../../../web/ui/words.tsx';
 import { useEditorTexts } from './editorContext.ts';
 

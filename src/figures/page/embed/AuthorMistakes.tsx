@@ -3,8 +3,8 @@
 import { useMemo, useState } from 'react';
 import type { ShareRefusal } from '../../../runs/share/refusal.ts';
 import { figureMistakes } from '../../../scene/figureMistakes.ts';
-import { Notice } from '../../../web/ui/Notice.tsx';
-import { useRunState } from '../../../web/ui/runStores.tsx';
+import { Notice } from '../../../web/ui/notices/Notice.tsx';
+import { useRunState } from '../../../web/ui/run/runStores.tsx';
 import { useWords } from '../../../web/ui/words.tsx';
 
 /** How many characters of a long line are shown on each side of the mistake. */

@@ -1,15 +1,15 @@
 // The control bar below an embedded figure: Play or Replay, the optional time track, and a link to the
 // playground.
 import { useEffect, useState } from 'react';
-import { namingFields, setKeyNamesParameter } from '../../../runs/share/address.ts';
+import { namingFields, setKeyNamesParameter } from '../../../runs/urls/address.ts';
 import { Track } from '../../../web/panels/time/Track.tsx';
 import { PlayButton } from '../../../web/panels/time/PlayButton.tsx';
 import { useFigureEnd } from '../../../web/store/figure/figureEndStore.ts';
 import { pageAddress } from '../../../web/store/browserHistory.ts';
-import { focusPlayButton } from '../../../web/ui/focus.ts';
-import { isSharedRunHash } from '../../../web/ui/pageUrl.ts';
-import { RunVersion } from '../../../web/ui/RunVersion.tsx';
-import { useRunState } from '../../../web/ui/runStores.tsx';
+import { focusPlayButton } from '../../../web/ui/keyboard/focus.ts';
+import { isSharedRunHash } from '../../../web/ui/run/pageUrl.ts';
+import { RunVersion } from '../../../web/ui/controls/RunVersion.tsx';
+import { useRunState } from '../../../web/ui/run/runStores.tsx';
 import { useWords } from '../../../web/ui/words.tsx';
 import { filterUserActions } from '../../../web/panels/time/actionText.ts';
 import { replay } from './figureEnd.ts';

@@ -1,8 +1,8 @@
 // The handlers of cues: the requests that `seek()`, a <hashslot-link>, a clicker or a deck makes of a figure.
 // Boundary: a handler throws if the author's value is wrong.
-import { parseQuery } from '../../../runs/share/query.ts';
+import { parseQuery } from '../../../runs/urls/query.ts';
 import { parseSelectedName } from '../../../scene/figureMistakes.ts';
-import { isMotionReduced } from '../../../web/ui/reducedMotion.ts';
+import { isMotionReduced } from '../../../web/ui/browser/reducedMotion.ts';
 import { filterUserActions } from '../../../web/panels/time/actionText.ts';
 import type { Cue } from '../player/messages.ts';
 import { controls, frames, useStore } from '../../../web/store/index.ts';

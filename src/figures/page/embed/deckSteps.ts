@@ -2,7 +2,7 @@
 // them one by one, as the instants at which a clicker's presses pause it.
 // Boundary: player/revealDeck.ts asks. Clicker.tsx decides what a press does.
 import { NEWS_US } from '../../../runs/timeline/results.ts';
-import { parseQuery } from '../../../runs/share/query.ts';
+import { parseQuery } from '../../../runs/urls/query.ts';
 import { MAX_DECK_STEPS } from '../player/messages.ts';
 import { controls, frames, useStore } from '../../../web/store/index.ts';
 import { pageAddress } from '../../../web/store/browserHistory.ts';

@@ -1,8 +1,8 @@
 // Applies an author's display options: `only`, `headline`, `bare`, `mesh`, the headlines of marks, and the
 // host page's colours.
 // Boundary: store/figure/authorOptions.ts passes them to the scene.
-import { NO_HEADLINE } from '../../../runs/share/query.ts';
-import type { Query } from '../../../runs/share/query.ts';
+import { NO_HEADLINE } from '../../../runs/urls/query.ts';
+import type { Query } from '../../../runs/urls/query.ts';
 import { useAuthorOptions } from '../../../web/store/figure/authorOptions.ts';
 import { syncMarkHeadlines } from '../../../web/store/playback/marks.ts';
 

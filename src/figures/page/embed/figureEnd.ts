@@ -3,12 +3,12 @@
 // If the event that `until` names never happens, it does not stop the figure.
 import { figureEndStore } from '../../../web/store/figure/figureEndStore.ts';
 import type { TimedAction } from '../../../engine/record.ts';
-import { leadIn } from '../../../runs/share/leadIn.ts';
-import { OUTCOME } from '../../../runs/share/query.ts';
-import type { Query } from '../../../runs/share/query.ts';
+import { leadIn } from '../../../runs/transcript/leadIn.ts';
+import { OUTCOME } from '../../../runs/urls/query.ts';
+import type { Query } from '../../../runs/urls/query.ts';
 import { keepsScheduledActions } from '../../../worker/time/scheduledActions.ts';
 import { noteWeightOf } from '../../../worker/director/weights.ts';
-import { isMotionReduced } from '../../../web/ui/reducedMotion.ts';
+import { isMotionReduced } from '../../../web/ui/browser/reducedMotion.ts';
 import { filterUserActions } from '../../../web/panels/time/actionText.ts';
 import { controls, frames, useStore } from '../../../web/store/index.ts';
 import type { LatestFrame } from '../../../web/store/index.ts';

@@ -1,7 +1,7 @@
 // A glide plays a span of the run in at most three real seconds, however long it is, and pauses at its end.
 // The figure's own speed is then restored.
 // Boundary: figureEnd.ts tells the worker where to pause.
-import { isMotionReduced } from '../../../web/ui/reducedMotion.ts';
+import { isMotionReduced } from '../../../web/ui/browser/reducedMotion.ts';
 import { controls, useStore } from '../../../web/store/index.ts';
 import type { LatestFrame, State } from '../../../web/store/index.ts';
 

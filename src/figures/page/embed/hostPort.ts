@@ -3,7 +3,7 @@
 // Boundary: player/messages.ts validates the messages. The host page can do only what a reader can do in the
 // iframe.
 import type { ShareRefusal } from '../../../runs/share/refusal.ts';
-import { inSeconds, printTotals } from '../../../runs/share/totals.ts';
+import { inSeconds, printTotals } from '../../../runs/totals.ts';
 import { describeMistake } from '../../../runs/transcript/script.ts';
 import { MAX_MESSAGE_TEXT_LENGTH, parseMessageToIframe } from '../player/messages.ts';
 import type { MessageToIframe, MessageToHost } from '../player/messages.ts';

@@ -4,7 +4,7 @@ import './styles.css';
 import { EmbedPage } from './EmbedPage.tsx';
 import { startFromUrl } from '../../../web/app/startup.ts';
 import type { StartupResult } from '../../../web/app/startup.ts';
-import { ignoreSecondTaps } from '../../../web/ui/doubleTap.ts';
+import { ignoreSecondTaps } from '../../../web/ui/browser/doubleTap.ts';
 import { controls } from '../../../web/store/index.ts';
 import { pageAddress } from '../../../web/store/browserHistory.ts';
 import { watchHashMismatch } from './authorWarnings.ts';

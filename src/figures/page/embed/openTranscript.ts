@@ -3,11 +3,11 @@
 import { isTranscriptLink } from '../../../runs/share/codec.ts';
 import { isRefusal, wrongLine } from '../../../runs/share/refusal.ts';
 import { authoredOf } from '../../../runs/share/readAuthored.ts';
-import { parseFigureScript } from '../../../runs/share/figureScript.ts';
-import { leadIn } from '../../../runs/share/leadIn.ts';
-import type { Setting } from '../../../runs/share/figureScript.ts';
-import { parseQuery } from '../../../runs/share/query.ts';
-import type { Query } from '../../../runs/share/query.ts';
+import { parseFigureScript } from '../../../runs/transcript/figureScript.ts';
+import { leadIn } from '../../../runs/transcript/leadIn.ts';
+import type { Setting } from '../../../runs/transcript/figureScript.ts';
+import { parseQuery } from '../../../runs/urls/query.ts';
+import type { Query } from '../../../runs/urls/query.ts';
 import { limits } from '../../../runs/share/refusal.ts';
 import type { ShareRefusal } from '../../../runs/share/refusal.ts';
 import { isSameRun } from '../../../runs/share/rules.ts';

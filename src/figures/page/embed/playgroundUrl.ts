@@ -1,6 +1,6 @@
 // Makes a share link that opens the figure's current run in the playground.
 import { printLink } from '../../../runs/share/codec.ts';
-import { mayHavePasswords } from '../../../runs/share/privateNames.ts';
+import { mayHavePasswords } from '../../../runs/privacy/privateNames.ts';
 import { RULES } from '../../../runs/share/rules.ts';
 import type { SharedRun } from '../../../runs/share/run.ts';
 import { controls, useStore } from '../../../web/store/index.ts';
@@ -13,7 +13,7 @@ export const playgroundUrl = location.pathname.endsWith('.htm') ? './' : './inde
 
 async function publicLinkOf(run: SharedRun): Promise<string | null> {
   if (!mayHavePasswords(run)) return printLink(run);
-  const { withoutPasswords } = await import('../../../runs/share/passwords/run.ts');
+  const { withoutPasswords } = await import('../../../runs/privacy/passwords/run.ts');
   return printLink(withoutPasswords(run));
 }
 

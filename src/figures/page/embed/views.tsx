@@ -1,8 +1,8 @@
 // Chooses the component for the values of the `view` parameter that replace the stage.
 import type { ReactNode } from 'react';
-import type { Query, View } from '../../../runs/share/query.ts';
+import type { Query, View } from '../../../runs/urls/query.ts';
 import { SequenceView } from '../../../web/panels/sequence/index.ts';
-import { lazyComponent } from '../../../web/ui/lazyComponent.tsx';
+import { lazyComponent } from '../../../web/ui/loading/lazyComponent.tsx';
 
 const TerminalTool = lazyComponent(() =>
   import('../../../web/panels/terminal/TerminalTool.tsx').then((module) => module.TerminalTool),

@@ -1,15 +1,15 @@
 // The toolbar for a figure's options: view, servers and keys, headline, terminology, language, width and theme.
 import { useId } from 'react';
 import { figureThemes, viewNames } from '../../picture/index.ts';
-import { languageCodes, languages } from '../../../runs/share/languages.ts';
-import { NO_HEADLINE } from '../../../runs/share/query.ts';
+import { languageCodes, languages } from '../../../runs/languages.ts';
+import { NO_HEADLINE } from '../../../runs/urls/query.ts';
 import { PopoverButton } from '../../../web/ui/menu/PopoverButton.tsx';
 import { useWords } from '../../../web/ui/words.tsx';
 import { OptionCheckbox, OptionField } from './fields.tsx';
 import { serverNamesOf, figureWidths, headlineVisibilityChange } from './options.ts';
 import type { OptionsChange, FigureDesign } from './options.ts';
 import { useFigureTexts } from './texts.ts';
-import { Select } from '../../../web/ui/inputs.tsx';
+import { Select } from '../../../web/ui/controls/inputs.tsx';
 
 export interface ChoiceProps {
   readonly design: FigureDesign;

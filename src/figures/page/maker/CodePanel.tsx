@@ -1,10 +1,10 @@
 // Shows the embed code of a live figure, with the options that only a live figure has. The code follows every
 // change of the figure.
 import { useEffect, useState } from 'react';
-import { parseQuery } from '../../../runs/share/query.ts';
-import { isLocal } from '../../../runs/share/snippet.ts';
+import { parseQuery } from '../../../runs/urls/query.ts';
+import { isLocal } from '../../../runs/urls/snippet.ts';
 import { figureMistakes } from '../../../scene/figureMistakes.ts';
-import type { CopyState } from '../../../web/ui/copyFeedback.tsx';
+import type { CopyState } from '../../../web/ui/controls/copyFeedback.tsx';
 import { useWords } from '../../../web/ui/words.tsx';
 import type { ChoiceProps } from './ChoiceBar.tsx';
 import { codeForms, embedCodeOf, isAnimated } from './embedCode.ts';

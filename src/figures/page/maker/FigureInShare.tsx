@@ -3,7 +3,7 @@ import { useState } from 'react';
 import { FigureMaker } from './FigureMaker.tsx';
 import { withOptionsChange } from './options.ts';
 import type { OptionsChange, Options, FigureInput } from './options.ts';
-import { addStyles } from '../../../web/ui/addStyles.ts';
+import { addStyles } from '../../../web/ui/loading/addStyles.ts';
 import styles from './figure.css?inline';
 
 addStyles(styles);

@@ -2,9 +2,9 @@
 // or SVG.
 import { useEffect, useState } from 'react';
 import { lazyImport } from '../../../web/store/index.ts';
-import type { CopyState } from '../../../web/ui/copyFeedback.tsx';
-import { LoadError } from '../../../web/ui/LoadError.tsx';
-import { saveBlob } from '../../../web/ui/saveFile.ts';
+import type { CopyState } from '../../../web/ui/controls/copyFeedback.tsx';
+import { LoadError } from '../../../web/ui/loading/LoadError.tsx';
+import { saveBlob } from '../../../web/ui/browser/saveFile.ts';
 import { copyPng, figureFileName, backgroundColourOf, svgFile } from './pictures.ts';
 import { renderPng } from './raster.ts';
 import { useFigureTexts } from './texts.ts';

@@ -3,9 +3,9 @@
 import { isOn } from '../../codeBlock/info.ts';
 import { withRulesLine, withRulesLineIfNeeded } from '../../../runs/share/blockRules.ts';
 import { printLink } from '../../../runs/share/codec.ts';
-import { namelessFigure } from '../../../runs/share/namelessFigure.ts';
-import { parseQuery } from '../../../runs/share/query.ts';
-import { iframeAddress, iframeCode, playerCode } from '../../../runs/share/snippet.ts';
+import { namelessFigure } from '../../../runs/privacy/namelessFigure.ts';
+import { parseQuery } from '../../../runs/urls/query.ts';
+import { iframeAddress, iframeCode, playerCode } from '../../../runs/urls/snippet.ts';
 import { printTranscriptLink } from '../../../runs/share/transcriptLink.ts';
 import { isMistake, markNamed, parseTranscript, printTime } from '../../../runs/transcript/index.ts';
 import { exportedOptions, parseOptionInstant, withOptionsChange } from './options.ts';

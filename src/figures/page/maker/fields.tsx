@@ -1,7 +1,7 @@
 // The form controls for a figure's options: a checkbox and a text field.
 import { useId } from 'react';
-import { Checkbox } from '../../../web/ui/inputs.tsx';
-import type { CheckboxProps } from '../../../web/ui/inputs.tsx';
+import { Checkbox } from '../../../web/ui/controls/inputs.tsx';
+import type { CheckboxProps } from '../../../web/ui/controls/inputs.tsx';
 
 export const OptionCheckbox = (props: CheckboxProps) => <Checkbox className="figure-check" {...props} />;
 

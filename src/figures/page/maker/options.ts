@@ -7,11 +7,11 @@ import type { FigureTheme, ViewName } from '../../picture/index.ts';
 import type { Options } from '../../reader/index.ts';
 import type { Language } from '../../../i18n/index.ts';
 import type { Terminology } from '../../../i18n/terminology.ts';
-import { MAX_START_US, NO_HEADLINE, parseKey, parseQuery } from '../../../runs/share/query.ts';
+import { MAX_START_US, NO_HEADLINE, parseKey, parseQuery } from '../../../runs/urls/query.ts';
 import type { SharedRun } from '../../../runs/share/run.ts';
 import { countsAfter, countsAtStart } from '../../../runs/timeline/growth.ts';
 import { markNamed, parseTime } from '../../../runs/transcript/index.ts';
-import { defaultView } from '../../../runs/share/defaultView.ts';
+import { defaultView } from '../../../runs/scenarios/defaultView.ts';
 
 export type { Options };
 

@@ -1,7 +1,7 @@
 // A hook that draws a figure's still picture at an instant. The previous one stays until the next is ready.
 import { useCallback, useEffect, useRef, useState } from 'react';
 import type { Figure } from '../../picture/index.ts';
-import type { RetryControls } from '../../../web/ui/ErrorFallback.tsx';
+import type { RetryControls } from '../../../web/ui/loading/ErrorFallback.tsx';
 import { drawStill } from './drawing.ts';
 import { startAbortable, useEngine } from './useEngine.ts';
 import type { FigureDesign } from './options.ts';

@@ -1,7 +1,7 @@
 // The custom element <hashslot-link>: words in a page's text that control a figure or show one of its totals.
 // Without this script, and in print, they are plain text.
 // Boundary: it reaches the figure only through figureHandle.ts.
-import { ignoreSecondTaps } from '../../../web/ui/doubleTap.ts';
+import { ignoreSecondTaps } from '../../../web/ui/browser/doubleTap.ts';
 import { findLinkedFigure, NO_ANSWER_REASON } from './figureHandle.ts';
 import type { Cue } from './messages.ts';
 import { revealFigure } from './revealFigure.ts';

@@ -1,7 +1,7 @@
 // The shape of a language's texts for two worlds side by side.
 import type { Config } from '../../../engine/config.ts';
-import type { PairName } from '../../../runs/share/compared.ts';
-import type { Variant } from '../../../runs/share/variants.ts';
+import type { PairName } from '../../../runs/scenarios/compared.ts';
+import type { Variant } from '../../../runs/scenarios/variants.ts';
 import type { MitigationKind } from '../story/mitigation.ts';
 
 /** The rule that has made two versions end differently. `has` names the version with that rule, `lacks` the other. */

@@ -1,6 +1,6 @@
 // The words of the chooser in "Sentinel or Cluster?". Boundary: types only.
 import type { Config } from '../../../engine/config.ts';
-import type { DesignFault } from '../../../runs/share/designChoices.ts';
+import type { DesignFault } from '../../../runs/scenarios/designChoices.ts';
 
 /** A phone shows the options without their labels, so each must make sense alone. */
 export interface DesignsTexts {

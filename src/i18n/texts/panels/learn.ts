@@ -1,6 +1,6 @@
 // The shape of a language's texts for lessons. Boundary: the lessons themselves are in src/lessons.
 import type { Fact } from '../../../engine/index.ts';
-import type { LessonGroup } from '../../../runs/share/lessonOrder.ts';
+import type { LessonGroup } from '../../../runs/scenarios/lessonOrder.ts';
 
 export interface PuzzleTexts {
   /** Gives a puzzle's length in the list of lessons, as its fewest moves: "3 moves". */

@@ -1,5 +1,5 @@
-// The texts of the scenarios. Boundary: types only; runs/share/scenarios has their rows.
-import type { PresetName } from '../../../runs/share/scenarios/index.ts';
+// The texts of the scenarios. Boundary: types only; runs/scenarios has their rows.
+import type { PresetName } from '../../../runs/scenarios/index.ts';
 import type { OpeningText } from '../story/chapters.ts';
 
 interface ScenarioText {

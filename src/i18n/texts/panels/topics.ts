@@ -1,5 +1,5 @@
 // The words of the catalogue and of the legend. Boundary: types only.
-import type { TopicName } from '../../../runs/share/topics.ts';
+import type { TopicName } from '../../../runs/scenarios/topics.ts';
 
 export type Sign =
   | 'master'

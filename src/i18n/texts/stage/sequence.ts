@@ -1,7 +1,7 @@
 // The words of the sequence diagram: on its arrows, beside its events, and for screen readers.
 import type { Note } from '../../../engine/record.ts';
 import type { MessageMeaning, RedirectMeaning } from '../../../worker/trace/types.ts';
-import type { StageViewName } from '../../../runs/share/query.ts';
+import type { StageViewName } from '../../../runs/urls/query.ts';
 
 type LabelledMessageType<S extends MessageMeaning> = Exclude<
   S['type'],

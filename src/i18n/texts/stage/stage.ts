@@ -12,7 +12,7 @@ import type {
   ServerView,
   VoteShortage,
 } from '../../../engine/survey/view.ts';
-import type { Language } from '../../../runs/share/languages.ts';
+import type { Language } from '../../../runs/languages.ts';
 import type { DataTexts } from './data.ts';
 import type { ClientTexts } from './clients.ts';
 import type { FlowTexts } from './flow.ts';

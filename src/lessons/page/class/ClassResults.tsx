@@ -20,10 +20,10 @@ import type { Roster } from '../../class/roster.ts';
 import { lessonTitle, tally } from '../../class/tally.ts';
 import { checkNumber } from '../../class/verdict.ts';
 import type { JudgedWork, Row } from '../../class/verdict.ts';
-import { copyToClipboard } from '../../../web/ui/clipboard.ts';
+import { copyToClipboard } from '../../../web/ui/browser/clipboard.ts';
 import { useWords } from '../../../web/ui/words.tsx';
 import { classTextsOf } from '../../../i18n/lazy/class.ts';
-import { TableHead } from '../../../web/ui/TableHead.tsx';
+import { TableHead } from '../../../web/ui/controls/TableHead.tsx';
 
 interface ResultRowProps {
   readonly cells: Cells;

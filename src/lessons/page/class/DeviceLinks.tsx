@@ -1,7 +1,7 @@
 // The section of the teacher's dialog with the links that were handed in on this device.
 import { useState } from 'react';
-import { isLessonLink } from '../../../runs/share/query.ts';
-import { saveBlob } from '../../../web/ui/saveFile.ts';
+import { isLessonLink } from '../../../runs/urls/query.ts';
+import { saveBlob } from '../../../web/ui/browser/saveFile.ts';
 import { useWords } from '../../../web/ui/words.tsx';
 import { ShareSection } from '../../../web/panels/share/dialogControls.tsx';
 import { deleteHandedInLinks, loadHandedInLinks } from './handedInLinks.ts';

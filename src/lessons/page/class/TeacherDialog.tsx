@@ -5,7 +5,7 @@ import { tableOfExport } from '../../class/chats.ts';
 import { readStudents } from '../../class/classList.ts';
 import { readList } from '../../class/pasted.ts';
 import type { ShareRefusal } from '../../../runs/share/refusal.ts';
-import { ModalDialog } from '../../../web/ui/ModalDialog.tsx';
+import { ModalDialog } from '../../../web/ui/dialogs/ModalDialog.tsx';
 import { useWords } from '../../../web/ui/words.tsx';
 import { ShareSection } from '../../../web/panels/share/dialogControls.tsx';
 import { DeviceLinks } from './DeviceLinks.tsx';
@@ -20,7 +20,7 @@ import { readTeacherFile, useDroppedFiles, useSessionText, useCustomLessons } fr
 import { useGrading } from './useGrading.ts';
 import { ClassResults } from './ClassResults.tsx';
 import { classTextsOf } from '../../../i18n/lazy/class.ts';
-import { addStyles } from '../../../web/ui/addStyles.ts';
+import { addStyles } from '../../../web/ui/loading/addStyles.ts';
 import styles from './class.css?inline';
 
 addStyles(styles);

@@ -7,7 +7,7 @@ import type { NumberRange } from '../../class/roster.ts';
 import { isMistake } from '../../../runs/transcript/index.ts';
 import { useWords } from '../../../web/ui/words.tsx';
 import { ShareSection } from '../../../web/panels/share/dialogControls.tsx';
-import { CopyFeedback, useCopyState } from '../../../web/ui/copyFeedback.tsx';
+import { CopyFeedback, useCopyState } from '../../../web/ui/controls/copyFeedback.tsx';
 import { LessonLink } from '../../../web/panels/share/LessonLink.tsx';
 import type { CustomLessons } from './teacherInputs.ts';
 import { classTextsOf } from '../../../i18n/lazy/class.ts';

@@ -3,7 +3,7 @@
 import { fingerprintOf } from '../../class/fingerprint.ts';
 import type { Task } from '../../class/handedIn.ts';
 import type { Lesson } from '../../lesson.ts';
-import { isLessonLink } from '../../../runs/share/query.ts';
+import { isLessonLink } from '../../../runs/urls/query.ts';
 import type { LessonPlace } from '../../../web/store/index.ts';
 import { locatedStepsOf } from '../navigation/lessons.ts';
 import type { RunSnapshot } from '../student/solvedRun.ts';

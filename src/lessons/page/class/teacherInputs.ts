@@ -7,13 +7,13 @@ import type { Lesson } from '../../lesson.ts';
 import { ownLessonsIn } from '../../class/ownLessons.ts';
 import { linksIn } from '../../class/pasted.ts';
 import { printLessonLink } from '../../../runs/share/codec.ts';
-import { isLessonLink } from '../../../runs/share/query.ts';
+import { isLessonLink } from '../../../runs/urls/query.ts';
 import { isRefusal, limits } from '../../../runs/share/refusal.ts';
 import type { ShareRefusal } from '../../../runs/share/refusal.ts';
 import { isMistake, isNotText, readText } from '../../../runs/transcript/index.ts';
 import type { Mistake } from '../../../runs/transcript/index.ts';
 import { useStore } from '../../../web/store/index.ts';
-import { useLazyImport } from '../../../web/ui/lazyComponent.tsx';
+import { useLazyImport } from '../../../web/ui/loading/lazyComponent.tsx';
 import { readItem, replaceSessionItem } from '../../../web/store/browserStorage.ts';
 
 /** An in-memory copy of the fields, for when sessionStorage is full or blocked. */

@@ -1,14 +1,14 @@
 // Loads built-in and custom lessons, and answers questions about their steps.
 // Boundary: it opens no run.
 import { loadLessons, loadedLesson } from '../../lazyLessons.ts';
-import { lessonNames } from '../../../runs/share/lessonOrder.ts';
+import { lessonNames } from '../../../runs/scenarios/lessonOrder.ts';
 import { preparedTour } from '../../preparedTour.ts';
 import { versionsOf } from '../../versions.ts';
 import type { Lesson, Part, Step } from '../../lesson.ts';
 import { lessonFor } from '../../play/rotate.ts';
 import { rubricOf } from '../../rubric.ts';
 import type { Rubric } from '../../rubric.ts';
-import { TOUR, isLessonLink } from '../../../runs/share/query.ts';
+import { TOUR, isLessonLink } from '../../../runs/urls/query.ts';
 import { wrongLine } from '../../../runs/share/refusal.ts';
 import { isRefusal } from '../../../runs/share/refusal.ts';
 import type { ShareRefusal } from '../../../runs/share/refusal.ts';
@@ -16,7 +16,7 @@ import { isMistake } from '../../../runs/transcript/index.ts';
 import type { Mistake } from '../../../runs/transcript/index.ts';
 import { lazyImport, loadFailureReporter } from '../../../web/store/index.ts';
 import type { LessonPlace } from '../../../web/store/index.ts';
-import { loadPanelTexts, pageLanguage } from '../../../web/ui/languageLoading.ts';
+import { loadPanelTexts, pageLanguage } from '../../../web/ui/loading/languageLoading.ts';
 import { lessonTools, loadLessonTools, waitForLessonTools } from '../lazyLessonTools.tsx';
 import type { StepState } from './stepState.ts';
 

@@ -3,14 +3,14 @@
 // Boundary: timeRanges.ts computes the instants.
 import { versionsOf } from '../../versions.ts';
 import { storedStep } from '../../places.ts';
-import { isLessonLink, parseQuery } from '../../../runs/share/query.ts';
+import { isLessonLink, parseQuery } from '../../../runs/urls/query.ts';
 import { isRefusal } from '../../../runs/share/refusal.ts';
 import { isMistake } from '../../../runs/transcript/index.ts';
 import type { Mistake } from '../../../runs/transcript/index.ts';
 import { controls, front, frames, useStore } from '../../../web/store/index.ts';
 import type { LessonPlace, Opening } from '../../../web/store/index.ts';
 import { createStore } from 'zustand';
-import { firstRunFromUrl } from '../../../web/ui/pageUrl.ts';
+import { firstRunFromUrl } from '../../../web/ui/run/pageUrl.ts';
 import { pauseAt } from '../../../web/panels/time/seeking.ts';
 import { pushOverlayHistory } from './overlayHistory.ts';
 import { findLesson, hidesStory, locatedStepsOf } from './lessons.ts';

@@ -3,8 +3,8 @@
 import { NUMBERED } from '../../class/handedIn.ts';
 import { nearestStep } from '../../places.ts';
 import { wrongLine } from '../../../runs/share/refusal.ts';
-import { TOUR, isLessonLink } from '../../../runs/share/query.ts';
-import type { Query } from '../../../runs/share/query.ts';
+import { TOUR, isLessonLink } from '../../../runs/urls/query.ts';
+import type { Query } from '../../../runs/urls/query.ts';
 import { isRefusal, limits } from '../../../runs/share/refusal.ts';
 import type { ShareRefusal } from '../../../runs/share/refusal.ts';
 import { isMistake } from '../../../runs/transcript/index.ts';

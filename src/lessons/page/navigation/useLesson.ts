@@ -4,7 +4,7 @@ import { useCallback, useEffect, useRef } from 'react';
 import type { Language } from '../../../i18n/index.ts';
 import type { Lesson } from '../../lesson.ts';
 import type { ShareRefusal } from '../../../runs/share/refusal.ts';
-import { useLazyImport } from '../../../web/ui/lazyComponent.tsx';
+import { useLazyImport } from '../../../web/ui/loading/lazyComponent.tsx';
 import { useWords } from '../../../web/ui/words.tsx';
 import { isMistake } from '../../../runs/transcript/index.ts';
 import { controls, useStore } from '../../../web/store/index.ts';

@@ -1,8 +1,8 @@
 // The keys that go forward and back in a lesson: a clicker's, and also the arrows, Space and Enter.
 import { useLayoutEffect } from 'react';
-import { isShortcutAllowed } from '../../../web/ui/shortcuts.ts';
-import { useClickerKeys } from '../../../web/ui/useClickerKeys.ts';
-import type { ClickerSteps } from '../../../web/ui/useClickerKeys.ts';
+import { isShortcutAllowed } from '../../../web/ui/keyboard/shortcuts.ts';
+import { useClickerKeys } from '../../../web/ui/keyboard/useClickerKeys.ts';
+import type { ClickerSteps } from '../../../web/ui/keyboard/useClickerKeys.ts';
 
 const directionByKey: Readonly<Record<string, keyof ClickerSteps>> = {
   ArrowRight: 'forward',

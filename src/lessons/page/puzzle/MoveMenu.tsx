@@ -3,7 +3,7 @@ import { useMemo } from 'react';
 import { actionsOf } from '../../play/solution.ts';
 import type { Layout } from '../../../scene/diagram/layout.ts';
 import { controls } from '../../../web/store/index.ts';
-import { focusStage } from '../../../web/ui/focus.ts';
+import { focusStage } from '../../../web/ui/keyboard/focus.ts';
 import { Menu, MenuItem } from '../../../web/ui/menu/Menu.tsx';
 import { useWords } from '../../../web/ui/words.tsx';
 import { NodePopover } from '../../../web/panels/act/StagePopover.tsx';

@@ -2,9 +2,9 @@
 import { useEffect, useRef, useState } from 'react';
 import { lessonAddress } from '../../class/handedIn.ts';
 import type { Puzzle } from '../../lesson.ts';
-import { printQuery } from '../../../runs/share/query.ts';
+import { printQuery } from '../../../runs/urls/query.ts';
 import type { LessonPlace } from '../../../web/store/index.ts';
-import { copyToClipboard } from '../../../web/ui/clipboard.ts';
+import { copyToClipboard } from '../../../web/ui/browser/clipboard.ts';
 import { useWords } from '../../../web/ui/words.tsx';
 import { SuccessBadge } from '../step/SuccessBadge.tsx';
 import type { StepProps } from '../navigation/lessons.ts';

@@ -6,7 +6,7 @@ import type { Puzzle as Rules } from '../../lesson.ts';
 import { MAX_PUZZLE_MOVES, couldSolve } from '../../format/puzzle.ts';
 import { standingOf } from '../../play/standing.ts';
 import { useStore } from '../../../web/store/index.ts';
-import { useQuery } from '../../../web/ui/useQuery.ts';
+import { useQuery } from '../../../web/ui/run/useQuery.ts';
 import { useWords } from '../../../web/ui/words.tsx';
 import { useHeadline } from '../../../web/panels/story/Sentence.tsx';
 import { possibleMovesAt, tapBehaviorOf } from './puzzleBoard.ts';
@@ -20,7 +20,7 @@ import { PuzzleSolved } from './PuzzleSolved.tsx';
 import { useDebouncedHeadline } from '../step/useDebouncedHeadline.ts';
 import { factTextsOf } from '../../../i18n/lazy/facts.ts';
 import { learnTextsOf } from '../../../i18n/lazy/learn.ts';
-import { addStyles } from '../../../web/ui/addStyles.ts';
+import { addStyles } from '../../../web/ui/loading/addStyles.ts';
 import styles from './puzzle.css?inline';
 
 addStyles(styles);

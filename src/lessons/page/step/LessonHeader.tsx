@@ -4,7 +4,7 @@ import type { ReactNode } from 'react';
 import type { Lesson } from '../../lesson.ts';
 import { plainText } from '../../format/markdown.ts';
 import { useStore } from '../../../web/store/index.ts';
-import { useDialogs } from '../../../web/ui/dialogs.tsx';
+import { useDialogs } from '../../../web/ui/dialogs/dialogs.tsx';
 import { Menu, MenuItem } from '../../../web/ui/menu/Menu.tsx';
 import { PopoverButton } from '../../../web/ui/menu/PopoverButton.tsx';
 import { useWords } from '../../../web/ui/words.tsx';

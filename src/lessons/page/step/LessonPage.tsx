@@ -6,7 +6,7 @@ import { useStore as useZustand } from 'zustand';
 import type { Lesson as Read } from '../../lesson.ts';
 import { plainText } from '../../format/markdown.ts';
 import { findStep, nearestStep } from '../../places.ts';
-import { TOUR, isLessonLink, parseQuery } from '../../../runs/share/query.ts';
+import { TOUR, isLessonLink, parseQuery } from '../../../runs/urls/query.ts';
 import type { LessonPlace } from '../../../web/store/index.ts';
 import { useWords } from '../../../web/ui/words.tsx';
 import { StepButtonRow } from './StepButtonRow.tsx';

@@ -1,7 +1,7 @@
 // The interactive stage of a lesson. In a task, a click on a server opens the same menu as in the playground.
 // In a puzzle, the click makes or lists the moves for that server.
 import { useCallback, useLayoutEffect, useRef, useState } from 'react';
-import type { StageViewName } from '../../../runs/share/query.ts';
+import type { StageViewName } from '../../../runs/urls/query.ts';
 import type { Layout } from '../../../scene/diagram/layout.ts';
 import { controls, nodeByName, useStore } from '../../../web/store/index.ts';
 import { useLessonStepDisplay } from '../../../web/store/stage/lessonStepDisplay.ts';

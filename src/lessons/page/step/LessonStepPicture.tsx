@@ -9,13 +9,13 @@ import { useLessonStepDisplay } from '../../../web/store/stage/lessonStepDisplay
 import { useAuthorOptions } from '../../../web/store/figure/authorOptions.ts';
 import { stepViewOf } from '../../stepView.ts';
 import { subjectAttributes, getHeadlineSubject, subjects } from '../../../web/panels/story/subjects.ts';
-import { ErrorBoundary } from '../../../web/ui/lazyComponent.tsx';
+import { ErrorBoundary } from '../../../web/ui/loading/lazyComponent.tsx';
 import { SequenceView } from '../../../web/panels/sequence/index.ts';
 import type { StepProps } from '../navigation/lessons.ts';
 import { lessonComponents } from '../lazyLessonComponents.ts';
 import { TourStage } from '../tour/TourStage.tsx';
 import { useStepTimeRange } from '../navigation/useLesson.ts';
-import type { StageViewName } from '../../../runs/share/query.ts';
+import type { StageViewName } from '../../../runs/urls/query.ts';
 
 /** The smallest stage, in px, on which all labels of a tour's ring fit. */
 const MIN_RING_STAGE_SIZE = { width: 380, height: 400 };

@@ -4,7 +4,7 @@ import type { ReactNode } from 'react';
 import type { TermId, Text } from '../../../i18n/index.ts';
 import { parseBlocks, parseLines } from '../../format/markdown.ts';
 import type { Markup } from '../../format/markdown.ts';
-import { TextWithTerms } from '../../../web/ui/Term.tsx';
+import { TextWithTerms } from '../../../web/ui/terms/Term.tsx';
 import { useWords } from '../../../web/ui/words.tsx';
 import { markTerms, buildTermMatcher } from './glossaryTerms.ts';
 import { useLessonTools } from '../lazyLessonTools.tsx';

@@ -4,9 +4,9 @@
 import { useEffect, useRef } from 'react';
 import { useStore as useZustand } from 'zustand';
 import { plainText } from '../../format/markdown.ts';
-import { lessonNames, puzzleNames } from '../../../runs/share/lessonOrder.ts';
+import { lessonNames, puzzleNames } from '../../../runs/scenarios/lessonOrder.ts';
 import { useStore } from '../../../web/store/index.ts';
-import { useDialogs } from '../../../web/ui/dialogs.tsx';
+import { useDialogs } from '../../../web/ui/dialogs/dialogs.tsx';
 import { useWords } from '../../../web/ui/words.tsx';
 import { hasActed } from '../../../web/panels/time/hasActed.ts';
 import { previousLessonPlaces, goBackInLesson } from '../navigation/goBack.ts';

@@ -1,7 +1,7 @@
 // The badge for a solved task or puzzle. Its rays fly out once; with reduced motion they are static.
 import type { CSSProperties } from 'react';
 import { useStore } from '../../../web/store/index.ts';
-import { isMotionReduced } from '../../../web/ui/reducedMotion.ts';
+import { isMotionReduced } from '../../../web/ui/browser/reducedMotion.ts';
 
 const RAYS = 12;
 

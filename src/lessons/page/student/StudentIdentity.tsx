@@ -6,7 +6,7 @@ import { useStore as useZustand } from 'zustand';
 import { MAX_SEED } from '../../../engine/config.ts';
 import { controls, useStore } from '../../../web/store/index.ts';
 import type { LessonPlace } from '../../../web/store/index.ts';
-import { parseTypedNumber } from '../../../web/ui/parseTypedNumber.ts';
+import { parseTypedNumber } from '../../../web/ui/controls/parseTypedNumber.ts';
 import { useWords } from '../../../web/ui/words.tsx';
 import { hasActed } from '../../../web/panels/time/hasActed.ts';
 import { hasHandedIn } from '../class/handedInLinks.ts';
@@ -24,7 +24,7 @@ import {
   studentWorkStore,
 } from './studentWork.ts';
 import { classTextsOf } from '../../../i18n/lazy/class.ts';
-import { addStyles } from '../../../web/ui/addStyles.ts';
+import { addStyles } from '../../../web/ui/loading/addStyles.ts';
 import styles from '../class/class.css?inline';
 
 addStyles(styles);

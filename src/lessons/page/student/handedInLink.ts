@@ -1,6 +1,6 @@
 // The link to a student's run. It has the lesson's own passwords, and stand-ins for any that the student has typed.
 import { printLink } from '../../../runs/share/codec.ts';
-import { hasPasswords } from '../../../runs/share/passwords/run.ts';
+import { hasPasswords } from '../../../runs/privacy/passwords/run.ts';
 import type { SharedRun } from '../../../runs/share/run.ts';
 import { withOwnEngine } from '../../../worker/page/ownEngine.ts';
 import { replayAnonymized } from '../../../web/store/connection/replay.ts';

@@ -4,7 +4,7 @@ import { createStore, useStore } from 'zustand';
 import { versionsOf } from '../../versions.ts';
 import { doneUpTo } from '../../places.ts';
 import type { DoneSteps } from '../../places.ts';
-import { TOUR } from '../../../runs/share/query.ts';
+import { TOUR } from '../../../runs/urls/query.ts';
 import { readItem, requestPersistentStorage, writeItem } from '../../../web/store/browserStorage.ts';
 
 const STORAGE_KEY = 'hashslot.lessons';

@@ -7,7 +7,7 @@ import { versionsOf } from '../../versions.ts';
 import { findAnswer, storedAnswer, storedStep } from '../../places.ts';
 import type { StoredStep } from '../../places.ts';
 import { stepsIn } from '../../rubric.ts';
-import { TOUR, isLessonLink } from '../../../runs/share/query.ts';
+import { TOUR, isLessonLink } from '../../../runs/urls/query.ts';
 import type { LessonPlace } from '../../../web/store/index.ts';
 import { requestPersistentStorage, writeItem } from '../../../web/store/browserStorage.ts';
 

@@ -8,7 +8,7 @@ import { openingLine } from '../../../runs/rediscli/index.ts';
 import { toBytes } from '../../../runs/transcript/bytes.ts';
 import { defaultTerminalTarget } from '../../../story/commands/sender.ts';
 import { controls, frames, useStore } from '../../../web/store/index.ts';
-import { useRunState, useRunStores } from '../../../web/ui/runStores.tsx';
+import { useRunState, useRunStores } from '../../../web/ui/run/runStores.tsx';
 import { useWords } from '../../../web/ui/words.tsx';
 import { startsWithRedisCommand, useTerminalScreens } from '../../../web/panels/terminal/screens.ts';
 import { TerminalScreen } from '../../../web/panels/terminal/TerminalScreen.tsx';

@@ -4,7 +4,7 @@ import { movesOf } from '../../play/solution.ts';
 import { isMistake } from '../../../runs/transcript/index.ts';
 import { useStore } from '../../../web/store/index.ts';
 import type { LessonPlace } from '../../../web/store/index.ts';
-import { useLazyImport } from '../../../web/ui/lazyComponent.tsx';
+import { useLazyImport } from '../../../web/ui/loading/lazyComponent.tsx';
 import { useWords } from '../../../web/ui/words.tsx';
 import { solutionMoveText } from './moveText.ts';
 import type { LocatedStep } from '../navigation/lessons.ts';

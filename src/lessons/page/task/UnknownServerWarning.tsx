@@ -5,7 +5,7 @@ import { learnTextsOf } from '../../../i18n/lazy/learn.ts';
 import type { Lesson } from '../../lesson.ts';
 import { unknownServerIn } from '../../play/unknownServer.ts';
 import { isMistake } from '../../../runs/transcript/index.ts';
-import { useLazyImport } from '../../../web/ui/lazyComponent.tsx';
+import { useLazyImport } from '../../../web/ui/loading/lazyComponent.tsx';
 import { useWords } from '../../../web/ui/words.tsx';
 import { locatedStepsOf } from '../navigation/lessons.ts';
 import { solutionTimeRange } from '../navigation/timeRanges.ts';

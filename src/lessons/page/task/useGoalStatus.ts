@@ -3,7 +3,7 @@ import { useEffect, useLayoutEffect } from 'react';
 import type { Challenge } from '../../lesson.ts';
 import { isMissedForGood } from '../../play/missed.ts';
 import { useStore } from '../../../web/store/index.ts';
-import { useQuery } from '../../../web/ui/useQuery.ts';
+import { useQuery } from '../../../web/ui/run/useQuery.ts';
 import { useWasInterrupted } from './useWasInterrupted.ts';
 import type { StepProps } from '../navigation/lessons.ts';
 import { markStepDone } from '../navigation/navigation.ts';

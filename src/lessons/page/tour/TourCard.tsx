@@ -4,7 +4,7 @@ import { parseBlocks, parseLines } from '../../format/markdown.ts';
 import { tableIn } from '../../format/table.ts';
 import { useWords } from '../../../web/ui/words.tsx';
 import { renderLessonMarkup } from '../step/Prose.tsx';
-import { TableHead } from '../../../web/ui/TableHead.tsx';
+import { TableHead } from '../../../web/ui/controls/TableHead.tsx';
 
 const marks: Readonly<Record<string, 'yes' | 'no'>> = { '✓': 'yes', '–': 'no' };
 

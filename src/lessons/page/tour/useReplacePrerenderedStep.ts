@@ -1,6 +1,6 @@
 // Hands over from the tour's prerendered first step to the live lesson.
 import { useLayoutEffect } from 'react';
-import { TOUR } from '../../../runs/share/query.ts';
+import { TOUR } from '../../../runs/urls/query.ts';
 import { prerenderedTourStep, isPressedEarly } from '../../../web/firstScreen/handover.ts';
 import type { LessonPlace } from '../../../web/store/index.ts';
 import { playStepEvent } from '../navigation/navigation.ts';

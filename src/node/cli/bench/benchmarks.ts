@@ -1,5 +1,5 @@
 // All benchmarks. Prints one measurement a line: `name value unit`, or JSON.
-import { presetFor, presets } from '../../../runs/share/presets.ts';
+import { presetFor, presets } from '../../../runs/scenarios/presets.ts';
 import { measureAudit } from './audit.ts';
 import { measureComparisons } from './comparison.ts';
 import { median } from './measure.ts';

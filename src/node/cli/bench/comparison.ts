@@ -4,12 +4,12 @@ import type { Action, Config, Instant } from '../../../engine/index.ts';
 import { measurePair } from '../../../runs/comparison/measurePair.ts';
 import type { Both, ComparedRun } from '../../../runs/comparison/result.ts';
 import { trialsAfter } from '../../../runs/comparison/seeds.ts';
-import { otherWorld, pairs } from '../../../runs/share/compared.ts';
-import type { RunStart } from '../../../runs/share/compared.ts';
-import { withDesignChoice } from '../../../runs/share/designChoices.ts';
-import { designWorlds } from '../../../runs/share/designs.ts';
-import { presetFor } from '../../../runs/share/presets.ts';
-import type { ComparisonName, PresetName } from '../../../runs/share/presets.ts';
+import { otherWorld, pairs } from '../../../runs/scenarios/compared.ts';
+import type { RunStart } from '../../../runs/scenarios/compared.ts';
+import { withDesignChoice } from '../../../runs/scenarios/designChoices.ts';
+import { designWorlds } from '../../../runs/scenarios/designs.ts';
+import { presetFor } from '../../../runs/scenarios/presets.ts';
+import type { ComparisonName, PresetName } from '../../../runs/scenarios/presets.ts';
 import type { Report } from './measure.ts';
 
 /** The µs that a person takes for each press. */

@@ -7,7 +7,7 @@ import type { Config } from '../../../engine/index.ts';
 import type { Version } from '../../../engine/versions/index.ts';
 import { isMistake, parseTranscript } from '../../../runs/transcript/index.ts';
 import { deploymentAfter } from '../../../runs/timeline/growth.ts';
-import { toCsv } from '../../../runs/share/csv.ts';
+import { toCsv } from '../../../runs/csv/csv.ts';
 import { SERVICE_BY_CLIENTS_SINCE } from '../../../runs/share/rules.ts';
 import { isDefault, namesOf, versionsOfScript } from '../versions.ts';
 import type { Failure } from './limit.ts';

@@ -4,7 +4,7 @@ import type { Block, Document } from '../../../export/report/document.ts';
 import { histogramOf } from '../../../export/report/histogram.ts';
 import { htmlOf } from '../../../export/report/html.ts';
 import { markdownOf } from '../../../export/report/markdown.ts';
-import { describeHidden, namelessFigure } from '../../../runs/share/namelessFigure.ts';
+import { describeHidden, namelessFigure } from '../../../runs/privacy/namelessFigure.ts';
 import { describeMistake, isMistake } from '../../../runs/transcript/index.ts';
 import { UsageError } from '../options.ts';
 import { save } from '../output.ts';

@@ -3,8 +3,8 @@
 import { parseConfig } from '../../../engine/config.ts';
 import type { Config } from '../../../engine/config.ts';
 import type { SharedRun } from '../run.ts';
-import { presetNamed } from '../presets.ts';
-import type { PresetName } from '../presets.ts';
+import { presetNamed } from '../../scenarios/presets.ts';
+import type { PresetName } from '../../scenarios/presets.ts';
 import { parseTimed } from '../../transcript/timed.ts';
 import { isMistake } from '../../transcript/script.ts';
 

@@ -1,10 +1,10 @@
 // The script of the manual, built as docs/manual.js. It runs in <head>, so that the first paint has the right
 // theme. The style sheet loads before it, so that its measurements see the final layout.
-import { copyToClipboard } from '../../../web/ui/clipboard.ts';
+import { copyToClipboard } from '../../../web/ui/browser/clipboard.ts';
 import { createElement, setUpDialog, language, requireElement } from '../../browser/dom.ts';
 import { manualTexts } from '../texts.ts';
 import { followTheme, setUpThemeButton } from './theme.ts';
-import '../../../web/ui/controls.css';
+import '../../../web/ui/styles/controls.css';
 import '../../template/prose.css';
 import './layout.css';
 import './text.css';

@@ -3,8 +3,8 @@ import { expect } from 'vitest';
 import { repository } from '../../../../scripts/articles.mjs';
 import { create } from '../../../engine/index.ts';
 import type { Simulation } from '../../../engine/index.ts';
-import { parseFigureScript } from '../../../runs/share/figureScript.ts';
-import { totalsOf } from '../../../runs/share/totals.ts';
+import { parseFigureScript } from '../../../runs/transcript/figureScript.ts';
+import { totalsOf } from '../../../runs/totals.ts';
 import { describeMistake, isMistake, runTranscript } from '../../../runs/transcript/index.ts';
 import type { ExampleArticle } from '../example.ts';
 

@@ -2,7 +2,7 @@
 // its node, and a click on another node shows that node's actions.
 import { useMemo } from 'react';
 import type { Layout } from '../../../scene/diagram/layout.ts';
-import { useRunState } from '../../ui/runStores.tsx';
+import { useRunState } from '../../ui/run/runStores.tsx';
 import { useWords } from '../../ui/words.tsx';
 import { actionText } from '../time/actionText.ts';
 import { applicableAllowedActions, parseAllowedActions } from '../../../offers/available/allowedActions.ts';

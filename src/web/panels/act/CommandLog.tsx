@@ -10,9 +10,9 @@ import { echoed } from '../../../runs/rediscli/echo.ts';
 import { withLetters } from '../../../runs/transcript/words.ts';
 import { controls } from '../../store/index.ts';
 import type { SaidLine } from '../../store/index.ts';
-import { copyToClipboard } from '../../ui/clipboard.ts';
-import { useQuery } from '../../ui/useQuery.ts';
-import { useRunStores } from '../../ui/runStores.tsx';
+import { copyToClipboard } from '../../ui/browser/clipboard.ts';
+import { useQuery } from '../../ui/run/useQuery.ts';
+import { useRunStores } from '../../ui/run/runStores.tsx';
 import { useWords } from '../../ui/words.tsx';
 import { replySenderLabel, linesAboutServer, truncateLogLine } from './commandLogLines.ts';
 

@@ -17,7 +17,7 @@ import { performOffer } from './performOffer.ts';
 import { NodeMenu } from './NodeMenu.tsx';
 import { nextActions } from '../../../offers/suggestions/nextActions.ts';
 import type { NextActionState, StageButton } from '../../../offers/suggestions/nextActions.ts';
-import { useIsPhoneLayout } from '../../ui/phoneLayout.ts';
+import { useIsPhoneLayout } from '../../ui/browser/phoneLayout.ts';
 import { isLoadOffer } from '../../../offers/actions/offer.ts';
 import { offerText } from '../../../offers/warnings/offerText.ts';
 import { useNextActionState } from './useNextActionState.ts';

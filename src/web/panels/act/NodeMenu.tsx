@@ -18,7 +18,7 @@ import {
 import type { StatusContext } from '../../../scene/diagram/status.ts';
 import { Menu, MenuItem } from '../../ui/menu/Menu.tsx';
 import { Popover } from '../../ui/menu/Popover.tsx';
-import { useStatusContext } from '../../ui/useStatusContext.ts';
+import { useStatusContext } from '../../ui/run/useStatusContext.ts';
 import { useWords } from '../../ui/words.tsx';
 import { performOffer } from './performOffer.ts';
 import { MoreItem, MoreList, useMoreLevel } from './moreLevel.tsx';

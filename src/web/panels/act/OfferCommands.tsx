@@ -2,7 +2,7 @@
 import { commandLineOfAction } from './performOffer.ts';
 import type { Offer } from '../../../offers/actions/offer.ts';
 import { cliProgramName } from '../../../offers/actions/shellLines.ts';
-import { useRunState } from '../../ui/runStores.tsx';
+import { useRunState } from '../../ui/run/runStores.tsx';
 
 const MAX_COMMAND_LINES = 3;
 

@@ -3,7 +3,7 @@ import { boxAround, padBox } from '../../../scene/diagram/geometry.ts';
 import type { Box } from '../../../scene/diagram/geometry.ts';
 import type { Layout } from '../../../scene/diagram/layout.ts';
 import { boxAt, placeBesideNode } from '../../../scene/diagram/boxPlacement.ts';
-import { focusNode } from '../../ui/focus.ts';
+import { focusNode } from '../../ui/keyboard/focus.ts';
 import { Popover } from '../../ui/menu/Popover.tsx';
 import type { Opener, PopoverProps } from '../../ui/menu/Popover.tsx';
 

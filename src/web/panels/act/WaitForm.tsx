@@ -5,9 +5,9 @@ import { useWords } from '../../ui/words.tsx';
 import { performOffer } from './performOffer.ts';
 import { OfferCommands } from './OfferCommands.tsx';
 import { useOfferContext } from './useOfferContext.ts';
-import { FoldableSection } from '../../ui/FoldableSection.tsx';
+import { FoldableSection } from '../../ui/controls/FoldableSection.tsx';
 import { waitOffers, writeAndWaitActions } from '../../../offers/available/durabilityOffers.ts';
-import { parseTypedNumber } from '../../ui/parseTypedNumber.ts';
+import { parseTypedNumber } from '../../ui/controls/parseTypedNumber.ts';
 
 const ranges = { replicas: [0, 99], timeout: [0, 60_000] } as const;
 type Field = keyof typeof ranges;

@@ -1,6 +1,6 @@
 // The way from a menu's first level to the list behind "More", and back.
 import { useState } from 'react';
-import { lazyComponent } from '../../ui/lazyComponent.tsx';
+import { lazyComponent } from '../../ui/loading/lazyComponent.tsx';
 import { MenuItem } from '../../ui/menu/Menu.tsx';
 import { useWords } from '../../ui/words.tsx';
 

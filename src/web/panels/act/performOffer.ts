@@ -3,7 +3,7 @@ import type { Action } from '../../../engine/record.ts';
 import { quoteArgument } from '../../../runs/rediscli/index.ts';
 import { isOwnProgram, makesCluster } from '../../../runs/timeline/growth.ts';
 import { controls, useStore } from '../../store/index.ts';
-import { focusNextSteps, focusNode, focusStage, isKeyboardFocus } from '../../ui/focus.ts';
+import { focusNextSteps, focusNode, focusStage, isKeyboardFocus } from '../../ui/keyboard/focus.ts';
 import { isLoadOffer, isInOfferGroup } from '../../../offers/actions/offer.ts';
 import type { Offer } from '../../../offers/actions/offer.ts';
 

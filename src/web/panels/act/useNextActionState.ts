@@ -1,7 +1,7 @@
 // Reads from the store the state of the run that `nextActions` needs.
 import type { NextActionState } from '../../../offers/suggestions/nextActions.ts';
-import { useRunState } from '../../ui/runStores.tsx';
-import { useIsServedRunOver, useIsServed } from '../../ui/runStatus.ts';
+import { useRunState } from '../../ui/run/runStores.tsx';
+import { useIsServedRunOver, useIsServed } from '../../ui/run/runStatus.ts';
 import { useOfferContext } from './useOfferContext.ts';
 
 export function useNextActionState(): NextActionState {

@@ -5,7 +5,7 @@ import { useShallow } from 'zustand/react/shallow';
 import { workloadSettingsOf } from '../../../story/state/facts.ts';
 import { beside, controls, front, useLiveOf, useStateOf, useStore } from '../../store/index.ts';
 import type { RunStores } from '../../store/index.ts';
-import { useRunStores } from '../../ui/runStores.tsx';
+import { useRunStores } from '../../ui/run/runStores.tsx';
 import type { OfferContext } from '../../../offers/actions/offer.ts';
 import { offerContextOf } from '../../../offers/actions/context.ts';
 

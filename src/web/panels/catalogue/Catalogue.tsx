@@ -2,13 +2,13 @@
 // version, and links for teachers and to the written pages.
 import { useEffect } from 'react';
 import { plainText } from '../../../lessons/format/markdown.ts';
-import { grouped } from '../../../runs/share/lessonOrder.ts';
-import { parseQuery } from '../../../runs/share/query.ts';
+import { grouped } from '../../../runs/scenarios/lessonOrder.ts';
+import { parseQuery } from '../../../runs/urls/query.ts';
 import { defaultPanelOf, useStore } from '../../store/index.ts';
-import { ModalDialog } from '../../ui/ModalDialog.tsx';
-import { SiteLinks } from '../../ui/SiteLinks.tsx';
-import { useDialogs } from '../../ui/dialogs.tsx';
-import type { DialogName } from '../../ui/dialogs.tsx';
+import { ModalDialog } from '../../ui/dialogs/ModalDialog.tsx';
+import { SiteLinks } from '../../ui/controls/SiteLinks.tsx';
+import { useDialogs } from '../../ui/dialogs/dialogs.tsx';
+import type { DialogName } from '../../ui/dialogs/dialogs.tsx';
 import { useWords } from '../../ui/words.tsx';
 import {
   LessonEntryLink,
@@ -21,7 +21,7 @@ import { VersionChoice } from '../worlds/VersionChoice.tsx';
 import { openDesigns } from '../worlds/openDesigns.ts';
 import { ScenarioButton, TopicCards } from './TopicCards.tsx';
 import { learnTextsOf } from '../../../i18n/lazy/learn.ts';
-import { addStyles } from '../../ui/addStyles.ts';
+import { addStyles } from '../../ui/loading/addStyles.ts';
 import styles from './catalogue.css?inline';
 
 addStyles(styles);

@@ -4,12 +4,12 @@ import type { Sign, SketchedSign } from '../../../i18n/texts/panels/topics.ts';
 import { legendTextsOf } from '../../../i18n/lazy/legend.ts';
 import { useLive, useStore } from '../../store/index.ts';
 import { shownView } from '../../store/stage/views.ts';
-import { ModalDialog } from '../../ui/ModalDialog.tsx';
+import { ModalDialog } from '../../ui/dialogs/ModalDialog.tsx';
 import { useWords } from '../../ui/words.tsx';
 import { sketches } from './sketches.ts';
 import { color } from './strokes.ts';
 import { signs, size, useThumbnailUrl } from './useThumbnailUrl.ts';
-import { addStyles } from '../../ui/addStyles.ts';
+import { addStyles } from '../../ui/loading/addStyles.ts';
 import styles from './catalogue.css?inline';
 
 addStyles(styles);

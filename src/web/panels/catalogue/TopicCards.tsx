@@ -2,11 +2,11 @@
 import type { ReactNode } from 'react';
 import type { PresetName } from '../../../i18n/index.ts';
 import { contentsOf } from '../../../i18n/formatting/topicContents.ts';
-import { isLabScenario } from '../../../runs/share/scenarios/index.ts';
-import { articlePath, topics } from '../../../runs/share/topics.ts';
-import type { Topic } from '../../../runs/share/topics.ts';
+import { isLabScenario } from '../../../runs/scenarios/index.ts';
+import { articlePath, topics } from '../../../runs/scenarios/topics.ts';
+import type { Topic } from '../../../runs/scenarios/topics.ts';
 import { useStore } from '../../store/index.ts';
-import { useHasArticles } from '../../ui/SiteLinks.tsx';
+import { useHasArticles } from '../../ui/controls/SiteLinks.tsx';
 import { useWords } from '../../ui/words.tsx';
 import { LessonItem } from '../../../lessons/page/navigation/lessonLinks.tsx';
 import type { LessonWithProgress } from '../../../lessons/page/navigation/lessonLinks.tsx';

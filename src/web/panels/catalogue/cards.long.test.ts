@@ -9,9 +9,9 @@ import { carryOut } from '../../../figures/picture/work.ts';
 import { SIZE, drawThumbnail } from '../../../figures/thumbnails/draw.ts';
 import { playScenario } from '../../../figures/thumbnails/ending.ts';
 import { english } from '../../../i18n/index.ts';
-import { presetFor } from '../../../runs/share/presets.ts';
-import { topics } from '../../../runs/share/topics.ts';
-import type { TopicName } from '../../../runs/share/topics.ts';
+import { presetFor } from '../../../runs/scenarios/presets.ts';
+import { topics } from '../../../runs/scenarios/topics.ts';
+import type { TopicName } from '../../../runs/scenarios/topics.ts';
 import { shownView } from '../../store/stage/views.ts';
 
 const factsOf = ({ facts: { nodes, cuts, stillLost: writesLost } }: Moment) => ({

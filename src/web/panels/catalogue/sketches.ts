@@ -1,6 +1,6 @@
 // The signs of the legend that no thumbnail has, as strokes in a box of 56 × 36, and the views that draw them.
 import type { SketchedSign } from '../../../i18n/texts/panels/topics.ts';
-import type { StageViewName } from '../../../runs/share/query.ts';
+import type { StageViewName } from '../../../runs/urls/query.ts';
 import { conditionIcons } from '../../../scene/draw/conditionIcons.ts';
 import {
   arrow,

@@ -7,23 +7,29 @@ import { versionName, versions } from '../../../engine/versions/index.ts';
 import type { Version } from '../../../engine/versions/index.ts';
 import type { CompareTexts } from '../../../i18n/index.ts';
 import { compareTextsOf } from '../../../i18n/lazy/compare.ts';
-import { onVersion, otherWorld, pairs, versionsOfPreset } from '../../../runs/share/compared.ts';
-import type { PairName } from '../../../runs/share/compared.ts';
-import { presetNamed, presetNames, runsOn, versioned, withKeyNames } from '../../../runs/share/presets.ts';
-import type { PresetName } from '../../../runs/share/presets.ts';
-import { varied, variantsOf } from '../../../runs/share/variants.ts';
-import type { Variant } from '../../../runs/share/variants.ts';
+import { onVersion, otherWorld, pairs, versionsOfPreset } from '../../../runs/scenarios/compared.ts';
+import type { PairName } from '../../../runs/scenarios/compared.ts';
+import {
+  presetNamed,
+  presetNames,
+  runsOn,
+  versioned,
+  withKeyNames,
+} from '../../../runs/scenarios/presets.ts';
+import type { PresetName } from '../../../runs/scenarios/presets.ts';
+import { varied, variantsOf } from '../../../runs/scenarios/variants.ts';
+import type { Variant } from '../../../runs/scenarios/variants.ts';
 import { controls, useStore } from '../../store/index.ts';
 import type { RunInfo } from '../../store/index.ts';
-import { FoldableSection } from '../../ui/FoldableSection.tsx';
-import { useIsServed } from '../../ui/runStatus.ts';
+import { FoldableSection } from '../../ui/controls/FoldableSection.tsx';
+import { useIsServed } from '../../ui/run/runStatus.ts';
 import { useWords } from '../../ui/words.tsx';
 import { branchName, toBranchTree } from '../time/actionText.ts';
 import { compareWithCurrent } from '../time/branchComparison.ts';
 import { openBeside } from '../worlds/openBeside.ts';
 import { openDesigns } from '../worlds/openDesigns.ts';
 import { checkWorld } from '../../store/runs/worldCheck.ts';
-import { Select } from '../../ui/inputs.tsx';
+import { Select } from '../../ui/controls/inputs.tsx';
 
 const pairNames = ['sentinelCluster', ...Object.keys(pairs)] as PairName[];
 

@@ -4,7 +4,7 @@ import { beside, controls, front } from '../../store/index.ts';
 import type { RunStores } from '../../store/index.ts';
 import { chooseRun, useChosenRun } from '../../store/runs/chosenRun.ts';
 import { useReplayedMitigation } from '../../store/runs/mitigationReplay.ts';
-import { RunStoresContext } from '../../ui/runStores.tsx';
+import { RunStoresContext } from '../../ui/run/runStores.tsx';
 import { Scene } from '../stage/Scene.tsx';
 import { useWords } from '../../ui/words.tsx';
 import { Result } from './Result.tsx';
@@ -12,7 +12,7 @@ import { WorldLetter, bothStores, useComparedWorldName } from '../worlds/compare
 import { WhyDifferent } from './WhyDifferent.tsx';
 import { terminalTextsOf } from '../../../i18n/lazy/terminal.ts';
 import { compareTextsOf } from '../../../i18n/lazy/compare.ts';
-import { addStyles } from '../../ui/addStyles.ts';
+import { addStyles } from '../../ui/loading/addStyles.ts';
 import styles from './result.css?inline';
 
 addStyles(styles);

@@ -2,13 +2,18 @@
 import { jobs } from '../../../engine/actions/ranges.ts';
 import type { Config } from '../../../engine/config.ts';
 import { designsTextsOf } from '../../../i18n/lazy/designs.ts';
-import { CUT_S, designFaultIn, designFaults, withDesignChoice } from '../../../runs/share/designChoices.ts';
-import type { DesignFault } from '../../../runs/share/designChoices.ts';
+import {
+  CUT_S,
+  designFaultIn,
+  designFaults,
+  withDesignChoice,
+} from '../../../runs/scenarios/designChoices.ts';
+import type { DesignFault } from '../../../runs/scenarios/designChoices.ts';
 import { controls, useStore } from '../../store/index.ts';
 import { setResultCardOpen, useResultCard } from '../../store/page/resultCard.ts';
 import { keepingPendingSettings } from '../../store/page/settingsTab.ts';
 import { inputsOfSide } from '../../store/runs/afterResult.ts';
-import { Select } from '../../ui/inputs.tsx';
+import { Select } from '../../ui/controls/inputs.tsx';
 import { useWords } from '../../ui/words.tsx';
 import { sides } from '../worlds/comparedWorlds.tsx';
 

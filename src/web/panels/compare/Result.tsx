@@ -9,7 +9,7 @@ import { controls, openPanelOf, useStore } from '../../store/index.ts';
 import { setDrawerOpen } from '../../store/page/drawer.ts';
 import { setResultCardOpen, useResultCard } from '../../store/page/resultCard.ts';
 import { compareAgainWith, inputsOfSide } from '../../store/runs/afterResult.ts';
-import { useIsPhoneLayout } from '../../ui/phoneLayout.ts';
+import { useIsPhoneLayout } from '../../ui/browser/phoneLayout.ts';
 import { useWords } from '../../ui/words.tsx';
 import { ResultCard } from './ResultCard.tsx';
 import { ResultLine } from './ResultLine.tsx';

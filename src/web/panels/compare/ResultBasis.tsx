@@ -3,7 +3,7 @@ import { useState } from 'react';
 import { compareTextsOf } from '../../../i18n/lazy/compare.ts';
 import { resultTextsOf } from '../../../i18n/lazy/result.ts';
 import type { ResultSetting, ResultText } from '../../../story/compare/resultText.ts';
-import { Select } from '../../ui/inputs.tsx';
+import { Select } from '../../ui/controls/inputs.tsx';
 import { useWords } from '../../ui/words.tsx';
 import { SettingInput } from '../menus/SettingInput.tsx';
 import { ResultNumbers } from './ResultNumbers.tsx';

@@ -6,7 +6,7 @@ import { setResultCardOpen } from '../../store/page/resultCard.ts';
 import { useIsResultPast } from '../../store/runs/comparisonResult.ts';
 import { useComparisonTitle } from '../../store/runs/comparisonTitle.ts';
 import { useReplayedMitigation } from '../../store/runs/mitigationReplay.ts';
-import { focusStage } from '../../ui/focus.ts';
+import { focusStage } from '../../ui/keyboard/focus.ts';
 import { useWords } from '../../ui/words.tsx';
 import { useDescribedResult, useIsResultExpected } from './useDescribedResult.ts';
 

@@ -1,7 +1,7 @@
 // The further numbers of a result, and why its two runs differ.
 import { compareTextsOf } from '../../../i18n/lazy/compare.ts';
 import type { ResultText } from '../../../story/compare/resultText.ts';
-import { TableHead } from '../../ui/TableHead.tsx';
+import { TableHead } from '../../ui/controls/TableHead.tsx';
 import { useWords } from '../../ui/words.tsx';
 import { firstDifferenceText } from '../time/actionText.ts';
 import { useBranchPair } from '../time/branchComparison.ts';

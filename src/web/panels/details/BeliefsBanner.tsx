@@ -4,13 +4,13 @@
 import { useEffect, useRef } from 'react';
 import { controls } from '../../store/index.ts';
 import type { RunStores } from '../../store/index.ts';
-import { useQuery } from '../../ui/useQuery.ts';
-import { useRunState, useRunStores } from '../../ui/runStores.tsx';
+import { useQuery } from '../../ui/run/useQuery.ts';
+import { useRunState, useRunStores } from '../../ui/run/runStores.tsx';
 import { toBelievedFrame } from './believedFrame.ts';
 import { useDisputes } from './useDisputes.ts';
 import { useWords } from '../../ui/words.tsx';
 import { detailsTextsOf } from '../../../i18n/lazy/details.ts';
-import { addStyles } from '../../ui/addStyles.ts';
+import { addStyles } from '../../ui/loading/addStyles.ts';
 import styles from './details.css?inline';
 
 addStyles(styles);

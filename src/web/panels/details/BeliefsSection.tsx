@@ -6,7 +6,7 @@ import type { Dispute, HealthOpinion } from '../../store/index.ts';
 import { useWords } from '../../ui/words.tsx';
 import { useDisputes } from './useDisputes.ts';
 import { ScrollRegion } from './ScrollRegion.tsx';
-import { TableHead } from '../../ui/TableHead.tsx';
+import { TableHead } from '../../ui/controls/TableHead.tsx';
 
 /** The most columns that fit in the matrix. With more nodes, only the suspected ones get a column. */
 const MAX_MATRIX_COLUMNS = 8;

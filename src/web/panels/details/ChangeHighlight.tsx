@@ -1,7 +1,7 @@
 // Highlights values that have changed since the story's latest note, and shows their previous value.
 import { useEffect, useState } from 'react';
 import type { ReactNode } from 'react';
-import { useRunState } from '../../ui/runStores.tsx';
+import { useRunState } from '../../ui/run/runStores.tsx';
 import { useWords } from '../../ui/words.tsx';
 import { detailsTextsOf } from '../../../i18n/lazy/details.ts';
 

@@ -5,7 +5,7 @@ import type { ReactNode } from 'react';
 import { nodeByName } from '../../store/index.ts';
 import { parseLinkOrMessage, parseSlotSelection } from '../../../story/state/selectionNames.ts';
 import { detailsTargetOf } from '../../../story/state/details.ts';
-import { useRunState } from '../../ui/runStores.tsx';
+import { useRunState } from '../../ui/run/runStores.tsx';
 import { WorldDetails } from './WorldDetails.tsx';
 import { DetailsBackButton } from './DetailsBackButton.tsx';
 import { SelectedClientDetails } from './SelectedClientDetails.tsx';
@@ -13,7 +13,7 @@ import { LinkDetails } from './LinkDetails.tsx';
 import { MessageDetails } from './MessageDetails.tsx';
 import { NodeDetails } from './NodeDetails.tsx';
 import { SlotRangeDetails } from './SlotRangeDetails.tsx';
-import { addStyles } from '../../ui/addStyles.ts';
+import { addStyles } from '../../ui/loading/addStyles.ts';
 import styles from './details.css?inline';
 
 addStyles(styles);

@@ -3,8 +3,8 @@
 import { useCallback, useState } from 'react';
 import { controls } from '../../store/index.ts';
 import { parseLinkOrMessage } from '../../../story/state/selectionNames.ts';
-import { useRunState } from '../../ui/runStores.tsx';
-import { useEscape } from '../../ui/useEscape.ts';
+import { useRunState } from '../../ui/run/runStores.tsx';
+import { useEscape } from '../../ui/keyboard/useEscape.ts';
 import { useWords } from '../../ui/words.tsx';
 import { detailsTextsOf } from '../../../i18n/lazy/details.ts';
 

@@ -2,7 +2,7 @@
 // power loss now.
 import { stamp } from '../../../i18n/index.ts';
 import { detailsTextsOf } from '../../../i18n/lazy/details.ts';
-import { useQuery } from '../../ui/useQuery.ts';
+import { useQuery } from '../../ui/run/useQuery.ts';
 import { useWords } from '../../ui/words.tsx';
 import { ChangeHighlight } from './ChangeHighlight.tsx';
 import { ReportLines } from './ReportSection.tsx';

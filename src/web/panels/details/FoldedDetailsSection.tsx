@@ -2,7 +2,7 @@
 import type { ReactNode } from 'react';
 import type { DetailsSection } from '../../../i18n/index.ts';
 import { detailsTextsOf } from '../../../i18n/lazy/details.ts';
-import { FoldableSection } from '../../ui/FoldableSection.tsx';
+import { FoldableSection } from '../../ui/controls/FoldableSection.tsx';
 import { useWords } from '../../ui/words.tsx';
 
 interface Props {

@@ -4,11 +4,11 @@ import { useState } from 'react';
 import { printable, quotable } from '../../../runs/rediscli/printable.ts';
 import type { KeysPage, SeenKey } from '../../store/index.ts';
 import { toBytes } from '../../../runs/transcript/bytes.ts';
-import { useQuery } from '../../ui/useQuery.ts';
+import { useQuery } from '../../ui/run/useQuery.ts';
 import { useWords } from '../../ui/words.tsx';
 import { ScrollRegion } from './ScrollRegion.tsx';
 import { detailsTextsOf } from '../../../i18n/lazy/details.ts';
-import { Select } from '../../ui/inputs.tsx';
+import { Select } from '../../ui/controls/inputs.tsx';
 
 interface TableProps {
   readonly rows: readonly SeenKey[];

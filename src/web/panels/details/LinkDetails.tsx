@@ -5,12 +5,12 @@ import { controls } from '../../store/index.ts';
 import type { SeenEnd, SeenLink } from '../../store/index.ts';
 import { linkName } from '../../../story/state/selectionNames.ts';
 import { linkCutOf } from '../../../story/state/details.ts';
-import { FoldableSection } from '../../ui/FoldableSection.tsx';
-import { useQuery } from '../../ui/useQuery.ts';
+import { FoldableSection } from '../../ui/controls/FoldableSection.tsx';
+import { useQuery } from '../../ui/run/useQuery.ts';
 import { useWords } from '../../ui/words.tsx';
 import { WireSection } from './WireSection.tsx';
 import { detailsTextsOf } from '../../../i18n/lazy/details.ts';
-import { TableHead } from '../../ui/TableHead.tsx';
+import { TableHead } from '../../ui/controls/TableHead.tsx';
 import { FactList } from './FactList.tsx';
 
 type LinkEnds = readonly [string, string];

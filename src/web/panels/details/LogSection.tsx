@@ -1,6 +1,6 @@
 // The Log section of a node's details: the log lines of a server or sentinel, as Redis writes them. It stays
 // scrolled to the newest line.
-import { useQuery } from '../../ui/useQuery.ts';
+import { useQuery } from '../../ui/run/useQuery.ts';
 import { useWords } from '../../ui/words.tsx';
 import { ScrollRegion } from './ScrollRegion.tsx';
 import { detailsTextsOf } from '../../../i18n/lazy/details.ts';

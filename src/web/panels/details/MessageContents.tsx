@@ -5,9 +5,9 @@ import { readable } from '../../../i18n/formatting/wire.ts';
 import { detailsTextsOf } from '../../../i18n/lazy/details.ts';
 import { controls } from '../../store/index.ts';
 import type { SeenMessage } from '../../store/index.ts';
-import { parseTypedNumber } from '../../ui/parseTypedNumber.ts';
+import { parseTypedNumber } from '../../ui/controls/parseTypedNumber.ts';
 import { useWords } from '../../ui/words.tsx';
-import { TableHead } from '../../ui/TableHead.tsx';
+import { TableHead } from '../../ui/controls/TableHead.tsx';
 import { FactList } from './FactList.tsx';
 
 const US_PER_MS = 1000;

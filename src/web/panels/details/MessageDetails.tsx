@@ -7,9 +7,9 @@ import type { SeenMessage } from '../../store/index.ts';
 import { linkName, messageName } from '../../../story/state/selectionNames.ts';
 import { readable } from '../../../i18n/formatting/wire.ts';
 import { detailsTextsOf } from '../../../i18n/lazy/details.ts';
-import { FoldableSection } from '../../ui/FoldableSection.tsx';
-import { useQuery } from '../../ui/useQuery.ts';
-import { useRunLive } from '../../ui/runStores.tsx';
+import { FoldableSection } from '../../ui/controls/FoldableSection.tsx';
+import { useQuery } from '../../ui/run/useQuery.ts';
+import { useRunLive } from '../../ui/run/runStores.tsx';
 import { useWords } from '../../ui/words.tsx';
 import { MessageFields, TamperControls } from './MessageContents.tsx';
 

@@ -3,8 +3,8 @@
 import type { NodeView } from '../../store/index.ts';
 import { WaitSection } from '../act/WaitForm.tsx';
 import { CommandLog } from '../act/CommandLog.tsx';
-import { lazyComponent } from '../../ui/lazyComponent.tsx';
-import { useStatusContext } from '../../ui/useStatusContext.ts';
+import { lazyComponent } from '../../ui/loading/lazyComponent.tsx';
+import { useStatusContext } from '../../ui/run/useStatusContext.ts';
 import { noMetrics, serverStatusOf, sentinelStatusOf } from '../../../scene/diagram/status.ts';
 import { BeliefsSection } from './BeliefsSection.tsx';
 import { DiskSection } from './DiskSection.tsx';

@@ -10,9 +10,9 @@ import { detailsTextsOf } from '../../../i18n/lazy/details.ts';
 import type { NodeView, LatestFrame, SentinelView, ServerView } from '../../store/index.ts';
 import { isServer } from '../../../story/state/servers.ts';
 import { keyCountInFrame, lagText, memoryInFrame, offsetInFrame } from './metrics.ts';
-import { PerFrameText } from '../../ui/LiveText.tsx';
-import { useRunState } from '../../ui/runStores.tsx';
-import { TermButton } from '../../ui/Term.tsx';
+import { PerFrameText } from '../../ui/controls/LiveText.tsx';
+import { useRunState } from '../../ui/run/runStores.tsx';
+import { TermButton } from '../../ui/terms/Term.tsx';
 import { useWords } from '../../ui/words.tsx';
 import { ChangeHighlight } from './ChangeHighlight.tsx';
 

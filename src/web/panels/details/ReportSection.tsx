@@ -2,8 +2,8 @@
 // lines. A line that starts with a node ID also gets the node's name.
 import { useMemo } from 'react';
 import type { Question } from '../../store/index.ts';
-import { useQuery } from '../../ui/useQuery.ts';
-import { useRunState } from '../../ui/runStores.tsx';
+import { useQuery } from '../../ui/run/useQuery.ts';
+import { useRunState } from '../../ui/run/runStores.tsx';
 import { useValueBeforeNote } from './ChangeHighlight.tsx';
 import { ScrollRegion } from './ScrollRegion.tsx';
 import { useWords } from '../../ui/words.tsx';

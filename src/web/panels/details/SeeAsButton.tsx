@@ -1,6 +1,6 @@
 // The toggle button that makes the stage show what one process believes, instead of the true state.
 import { controls } from '../../store/index.ts';
-import { useRunState, useRunStores } from '../../ui/runStores.tsx';
+import { useRunState, useRunStores } from '../../ui/run/runStores.tsx';
 import { useWords } from '../../ui/words.tsx';
 import { detailsTextsOf } from '../../../i18n/lazy/details.ts';
 

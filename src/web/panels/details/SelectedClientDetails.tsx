@@ -2,8 +2,8 @@
 import { shownName } from '../../../engine/names.ts';
 import { WorkloadFormSection } from '../network/formSections.tsx';
 import { rangesText, slotTableOf } from '../../../story/state/details.ts';
-import { useQuery } from '../../ui/useQuery.ts';
-import { useRunState, useRunLive } from '../../ui/runStores.tsx';
+import { useQuery } from '../../ui/run/useQuery.ts';
+import { useRunState, useRunLive } from '../../ui/run/runStores.tsx';
 import { useWords } from '../../ui/words.tsx';
 import { LinksSection } from './LinkDetails.tsx';
 import { FoldedDetailsSection } from './FoldedDetailsSection.tsx';

@@ -9,8 +9,8 @@ import { controls } from '../../store/index.ts';
 import type { SeenSetting } from '../../store/index.ts';
 import { toBytes } from '../../../runs/transcript/bytes.ts';
 import { quoteText } from '../../../runs/transcript/words.ts';
-import { useQuery } from '../../ui/useQuery.ts';
-import { useRunStores } from '../../ui/runStores.tsx';
+import { useQuery } from '../../ui/run/useQuery.ts';
+import { useRunStores } from '../../ui/run/runStores.tsx';
 import { useValueBeforeNote } from './ChangeHighlight.tsx';
 import { useWords } from '../../ui/words.tsx';
 

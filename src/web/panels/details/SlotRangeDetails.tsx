@@ -2,8 +2,8 @@
 import { SlotsFormSection } from '../network/formSections.tsx';
 import { rangesText, slotRangeInfoOf } from '../../../story/state/details.ts';
 import { controls } from '../../store/index.ts';
-import { useQuery } from '../../ui/useQuery.ts';
-import { useRunState } from '../../ui/runStores.tsx';
+import { useQuery } from '../../ui/run/useQuery.ts';
+import { useRunState } from '../../ui/run/runStores.tsx';
 import { useWords } from '../../ui/words.tsx';
 import { detailsTextsOf } from '../../../i18n/lazy/details.ts';
 import { FactList } from './FactList.tsx';

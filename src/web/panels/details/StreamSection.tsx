@@ -2,7 +2,7 @@
 // offset.
 import { commandText } from '../../../i18n/formatting/wire.ts';
 import { detailsTextsOf } from '../../../i18n/lazy/details.ts';
-import { useQuery } from '../../ui/useQuery.ts';
+import { useQuery } from '../../ui/run/useQuery.ts';
 import { useWords } from '../../ui/words.tsx';
 import { FactList } from './FactList.tsx';
 import { ScrollRegion } from './ScrollRegion.tsx';

@@ -1,10 +1,10 @@
 // The section of a sentinel's details that lists the instances it monitors, and what it believes about each.
-import { useQuery } from '../../ui/useQuery.ts';
+import { useQuery } from '../../ui/run/useQuery.ts';
 import { useWords } from '../../ui/words.tsx';
 import { ChangeHighlight } from './ChangeHighlight.tsx';
 import { ScrollRegion } from './ScrollRegion.tsx';
 import { detailsTextsOf } from '../../../i18n/lazy/details.ts';
-import { TableHead } from '../../ui/TableHead.tsx';
+import { TableHead } from '../../ui/controls/TableHead.tsx';
 
 export function WatchedSection({ name }: { readonly name: string }) {
   const words = useWords();

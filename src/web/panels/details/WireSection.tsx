@@ -1,7 +1,7 @@
 // The section of the Details panel that lists the messages in flight. Each one can be expanded.
 import { useState } from 'react';
 import type { SeenMessage } from '../../store/index.ts';
-import { useQuery } from '../../ui/useQuery.ts';
+import { useQuery } from '../../ui/run/useQuery.ts';
 import { useWords } from '../../ui/words.tsx';
 import { MessageFields, TamperControls } from './MessageContents.tsx';
 import { detailsTextsOf } from '../../../i18n/lazy/details.ts';

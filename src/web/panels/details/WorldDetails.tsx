@@ -4,8 +4,8 @@ import { WorldFormSections } from '../network/formSections.tsx';
 import { isClientName, isWorkloadName } from '../../../engine/names.ts';
 import { controls } from '../../store/index.ts';
 import { CommandLog } from '../act/CommandLog.tsx';
-import { useRunState, useRunLive } from '../../ui/runStores.tsx';
-import { useHasRealClients } from '../../ui/runStatus.ts';
+import { useRunState, useRunLive } from '../../ui/run/runStores.tsx';
+import { useHasRealClients } from '../../ui/run/runStatus.ts';
 import { ProgramList } from '../served/ProgramList.tsx';
 import { useWords } from '../../ui/words.tsx';
 import { BeliefsSection } from './BeliefsSection.tsx';
@@ -13,7 +13,7 @@ import { NodeTable } from './NodeTable.tsx';
 import { FoldedDetailsSection } from './FoldedDetailsSection.tsx';
 import { WireSection } from './WireSection.tsx';
 import { detailsTextsOf } from '../../../i18n/lazy/details.ts';
-import { TableHead } from '../../ui/TableHead.tsx';
+import { TableHead } from '../../ui/controls/TableHead.tsx';
 
 function ClientTable() {
   const { number, labels } = useWords();

@@ -2,8 +2,8 @@
 import { useEffect } from 'react';
 import { controls } from '../../store/index.ts';
 import type { AnswerTo } from '../../store/index.ts';
-import { useQuery } from '../../ui/useQuery.ts';
-import { useRunStores } from '../../ui/runStores.tsx';
+import { useQuery } from '../../ui/run/useQuery.ts';
+import { useRunStores } from '../../ui/run/runStores.tsx';
 import { isNodeName } from '../../../engine/names.ts';
 
 type Disputes = AnswerTo<{ readonly kind: 'disputes' }>;

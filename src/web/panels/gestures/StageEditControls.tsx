@@ -5,7 +5,7 @@ import { addButtonOn } from '../../../scene/diagram/layout.ts';
 import type { Layout } from '../../../scene/diagram/layout.ts';
 import { useStore } from '../../store/index.ts';
 import { useWords } from '../../ui/words.tsx';
-import { focusNextSteps } from '../../ui/focus.ts';
+import { focusNextSteps } from '../../ui/keyboard/focus.ts';
 import { performAndFocus } from '../act/performOffer.ts';
 import { DragOverlay } from './DragOverlay.tsx';
 

@@ -3,9 +3,9 @@ import { fidelity as en } from '../../../i18n/en/fidelity.ts';
 import type { Fidelity } from '../../../i18n/texts/panels/fidelity.ts';
 import { fidelity as ko } from '../../../i18n/ko/fidelity.ts';
 import { readingTextsOf } from '../../../i18n/lazy/reading.ts';
-import { ModalDialog } from '../../ui/ModalDialog.tsx';
+import { ModalDialog } from '../../ui/dialogs/ModalDialog.tsx';
 import { useWords } from '../../ui/words.tsx';
-import { TableHead } from '../../ui/TableHead.tsx';
+import { TableHead } from '../../ui/controls/TableHead.tsx';
 
 export function ShortcutsDialog() {
   const { labels } = useWords();

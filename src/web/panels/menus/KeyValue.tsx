@@ -2,7 +2,7 @@
 import { keySlot } from '../../../engine/server/keyspace/slot.ts';
 import { targetMenuTextsOf } from '../../../i18n/lazy/targetMenu.ts';
 import { printable } from '../../../runs/rediscli/printable.ts';
-import { useQuery } from '../../ui/useQuery.ts';
+import { useQuery } from '../../ui/run/useQuery.ts';
 import { useWords } from '../../ui/words.tsx';
 
 export function KeyValue({ name, hasSlots }: { readonly name: string; readonly hasSlots: boolean }) {

@@ -6,7 +6,7 @@ import { defaultOf, numericSettings, parseSetting } from '../../../offers/menus/
 import type { NumericSetting } from '../../../offers/menus/numericSettings.ts';
 import { settingText } from '../../../story/state/settingText.ts';
 import { useWords } from '../../ui/words.tsx';
-import { addStyles } from '../../ui/addStyles.ts';
+import { addStyles } from '../../ui/loading/addStyles.ts';
 import styles from './menus.css?inline';
 
 addStyles(styles);

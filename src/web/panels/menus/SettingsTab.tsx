@@ -32,15 +32,15 @@ import {
   useSettingsTarget,
 } from '../../store/page/settingsTab.ts';
 import type { SettingChoice } from '../../store/page/settingsTab.ts';
-import { useQuery } from '../../ui/useQuery.ts';
-import { useRunState, useRunStores } from '../../ui/runStores.tsx';
+import { useQuery } from '../../ui/run/useQuery.ts';
+import { useRunState, useRunStores } from '../../ui/run/runStores.tsx';
 import { useWords } from '../../ui/words.tsx';
 import { useOfferContext } from '../act/useOfferContext.ts';
 import { compareWithSettings, replayWithSettings } from './applySettings.ts';
 import { TypedSetting } from './SettingInput.tsx';
 import { SettingCaveatLines } from './SettingCaveatLines.tsx';
 import { settingText } from '../../../story/state/settingText.ts';
-import { addStyles } from '../../ui/addStyles.ts';
+import { addStyles } from '../../ui/loading/addStyles.ts';
 import styles from './menus.css?inline';
 
 addStyles(styles);

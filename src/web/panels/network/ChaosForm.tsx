@@ -4,7 +4,7 @@ import { actionTable, chaosActions } from '../../../engine/actions/fields.ts';
 import type { ChaosAction } from '../../../engine/record.ts';
 import type { NetworkTexts } from '../../../i18n/index.ts';
 import { NumberField, ActionButton, parseFieldValue, toggleInList } from './formControls.tsx';
-import { Checkbox } from '../../ui/inputs.tsx';
+import { Checkbox } from '../../ui/controls/inputs.tsx';
 
 const { rate: rateRule } = actionTable.chaos.takes;
 

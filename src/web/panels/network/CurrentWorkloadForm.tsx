@@ -3,7 +3,7 @@ import { useState } from 'react';
 import { distributions } from '../../../engine/actions/ranges.ts';
 import { configFields } from '../../../engine/config.ts';
 import type { NetworkTexts } from '../../../i18n/index.ts';
-import { useRunLive, useRunState } from '../../ui/runStores.tsx';
+import { useRunLive, useRunState } from '../../ui/run/runStores.tsx';
 import { useWords } from '../../ui/words.tsx';
 import {
   NumberField,

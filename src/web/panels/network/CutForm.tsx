@@ -1,11 +1,11 @@
 // The form that cuts or heals the network between two groups of processes, in one direction or both.
 import { useState } from 'react';
 import type { NetworkTexts } from '../../../i18n/texts/panels/network.ts';
-import { useRunState } from '../../ui/runStores.tsx';
+import { useRunState } from '../../ui/run/runStores.tsx';
 import { toCutAction, withSideMembers, toHealAction } from './cuts.ts';
 import type { CutSides } from './cuts.ts';
 import { SelectField, ActionButton, toggleInList } from './formControls.tsx';
-import { Checkbox } from '../../ui/inputs.tsx';
+import { Checkbox } from '../../ui/controls/inputs.tsx';
 
 type Texts = NetworkTexts['cut'];
 const noSides: CutSides = { a: [], b: [], way: 'both' };

@@ -1,13 +1,13 @@
 // The controls that the network forms share: select, number field, and a submit button that
 // previews its actions.
-import { parseTypedNumber } from '../../ui/parseTypedNumber.ts';
+import { parseTypedNumber } from '../../ui/controls/parseTypedNumber.ts';
 import { useId } from 'react';
 import { accepts } from '../../../engine/config.ts';
 import type { Action } from '../../../engine/record.ts';
 import type { NetworkTexts } from '../../../i18n/index.ts';
 import { printAction } from '../../../runs/transcript/actions.ts';
 import { performOffer } from '../act/performOffer.ts';
-import { Select } from '../../ui/inputs.tsx';
+import { Select } from '../../ui/controls/inputs.tsx';
 
 interface ActionButtonProps {
   readonly name: string;

@@ -2,8 +2,8 @@
 // chaos. Shared runs store open sections by their `id`, so the ids must not change.
 import { isNodeName, isClientName, isTrafficName } from '../../../engine/names.ts';
 import { useStore } from '../../store/index.ts';
-import { FoldableSection } from '../../ui/FoldableSection.tsx';
-import { useRunState } from '../../ui/runStores.tsx';
+import { FoldableSection } from '../../ui/controls/FoldableSection.tsx';
+import { useRunState } from '../../ui/run/runStores.tsx';
 import { useWords } from '../../ui/words.tsx';
 import { SlotsPanel } from '../slots/SlotsPanel.tsx';
 import { ChaosForm } from './ChaosForm.tsx';

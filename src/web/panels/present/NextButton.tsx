@@ -3,14 +3,14 @@ import type { ClickerPress } from '../../../offers/suggestions/nextActions.ts';
 import { nextScenario } from '../../../offers/suggestions/nextScenario.ts';
 import { isDestructiveOffer } from '../../../offers/actions/offer.ts';
 import { offerText } from '../../../offers/warnings/offerText.ts';
-import { comesAfter, topicAfter } from '../../../runs/share/topics.ts';
+import { comesAfter, topicAfter } from '../../../runs/scenarios/topics.ts';
 import { useStore } from '../../store/index.ts';
 import { useResultCard } from '../../store/page/resultCard.ts';
-import { useIsServed } from '../../ui/runStatus.ts';
+import { useIsServed } from '../../ui/run/runStatus.ts';
 import { useWords } from '../../ui/words.tsx';
 import { useOfferContext } from '../act/useOfferContext.ts';
 import { goBackOneStep, openNextTopic, rememberStop } from './topicNavigation.ts';
-import { useClickerKeys } from '../../ui/useClickerKeys.ts';
+import { useClickerKeys } from '../../ui/keyboard/useClickerKeys.ts';
 import { useClickerPress } from './useClickerPress.ts';
 import { usePressHandler } from './usePressHandler.ts';
 

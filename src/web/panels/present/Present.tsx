@@ -2,7 +2,7 @@
 import { controls, useStore } from '../../store/index.ts';
 import { useWords } from '../../ui/words.tsx';
 import { PresentBar } from './PresentBar.tsx';
-import { PresentKeys } from '../../ui/PresentKeys.tsx';
+import { PresentKeys } from '../../ui/keyboard/PresentKeys.tsx';
 
 export function Present() {
   const { labels } = useWords();

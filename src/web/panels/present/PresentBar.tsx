@@ -3,12 +3,12 @@
 import { useEffect, useRef, useState } from 'react';
 import type { KeyboardEvent } from 'react';
 import { controls, defaultPanelOf, useStore } from '../../store/index.ts';
-import { lazyComponent } from '../../ui/lazyComponent.tsx';
-import { RunVersion } from '../../ui/RunVersion.tsx';
-import { useIsServedRunOver } from '../../ui/runStatus.ts';
+import { lazyComponent } from '../../ui/loading/lazyComponent.tsx';
+import { RunVersion } from '../../ui/controls/RunVersion.tsx';
+import { useIsServedRunOver } from '../../ui/run/runStatus.ts';
 import { useWords } from '../../ui/words.tsx';
 import { toggleAddMenu } from '../../store/page/menu.ts';
-import { CatalogueButton } from '../../ui/CatalogueButton.tsx';
+import { CatalogueButton } from '../../ui/controls/CatalogueButton.tsx';
 import { ClosedFieldCountdown } from '../key/FieldWaits.tsx';
 import { Answer } from '../key/Answer.tsx';
 import { KeyField } from '../key/KeyField.tsx';

@@ -3,7 +3,7 @@ import { useRef } from 'react';
 import { controls, useStore } from '../../store/index.ts';
 import { shownView, usualView } from '../../store/stage/views.ts';
 import { useWords } from '../../ui/words.tsx';
-import { stageViewNames } from '../../../runs/share/query.ts';
+import { stageViewNames } from '../../../runs/urls/query.ts';
 
 function useViews() {
   const shown = useStore(shownView);

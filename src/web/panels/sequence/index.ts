@@ -1,5 +1,5 @@
 // Exports the sequence diagram as a lazy component, and the controls that choose a view.
-import { lazyComponent } from '../../ui/lazyComponent.tsx';
+import { lazyComponent } from '../../ui/loading/lazyComponent.tsx';
 
 export const SequenceView = lazyComponent(() =>
   import('./SequenceView.tsx').then((module) => module.SequenceView),

@@ -9,7 +9,7 @@ import type { Chapter } from '../../../story/chapters/index.ts';
 import { bufferedConnection } from '../../../worker/page/engineConnection.ts';
 import { startEngine } from '../../../worker/page/startEngine.ts';
 import type { Trace, TraceQuery } from '../../../worker/trace/types.ts';
-import { useRunLive, useRunState } from '../../ui/runStores.tsx';
+import { useRunLive, useRunState } from '../../ui/run/runStores.tsx';
 import { useWords } from '../../ui/words.tsx';
 import { useChapters } from '../story/useChapters.ts';
 

@@ -2,8 +2,8 @@
 import type { ProgramView } from '../../../engine/survey/view.ts';
 import { useStore } from '../../store/index.ts';
 import { useServedConnection } from '../../store/runs/servedState.ts';
-import { useRunLive } from '../../ui/runStores.tsx';
-import { useIsServed } from '../../ui/runStatus.ts';
+import { useRunLive } from '../../ui/run/runStores.tsx';
+import { useIsServed } from '../../ui/run/runStatus.ts';
 import { useWords } from '../../ui/words.tsx';
 
 /** Whether this is a connection that ioredis opens by itself, usually for a moment. */

@@ -2,7 +2,7 @@
 import { useEffect, useState } from 'react';
 import { controls, useStore } from '../../store/index.ts';
 import { useServedConnection } from '../../store/runs/servedState.ts';
-import { Notice } from '../../ui/Notice.tsx';
+import { Notice } from '../../ui/notices/Notice.tsx';
 import { useWords } from '../../ui/words.tsx';
 
 const clearServedNotices = (): void => useServedConnection.setState({ notSent: null, repointed: null });

@@ -5,7 +5,7 @@ import { takeAlongTextsOf } from '../../../i18n/lazy/takeAlong.ts';
 import type { SharedRun } from '../../../runs/share/run.ts';
 import { MAX_TITLE_LENGTH } from '../../../runs/share/sharedView.ts';
 import { setComparisonTitle, useComparisonTitle } from '../../store/runs/comparisonTitle.ts';
-import type { CopyState } from '../../ui/copyFeedback.tsx';
+import type { CopyState } from '../../ui/controls/copyFeedback.tsx';
 import { useWords } from '../../ui/words.tsx';
 import { queryDeployment } from './runAsText.ts';
 import { queryableRun } from './sides.ts';

@@ -1,11 +1,11 @@
 // The button that copies a picture of the screen. If the browser refuses, it saves the picture instead.
 import { takeAlongTextsOf } from '../../../i18n/lazy/takeAlong.ts';
 import type { Both } from '../../../runs/comparison/result.ts';
-import type { Hidden } from '../../../runs/share/privateNames.ts';
+import type { Hidden } from '../../../runs/privacy/privateNames.ts';
 import type { SharedRun } from '../../../runs/share/run.ts';
 import { beside, front, lazyImport, loadFailureReporter } from '../../store/index.ts';
-import type { CopyState } from '../../ui/copyFeedback.tsx';
-import { saveBlob } from '../../ui/saveFile.ts';
+import type { CopyState } from '../../ui/controls/copyFeedback.tsx';
+import { saveBlob } from '../../ui/browser/saveFile.ts';
 import { useWords } from '../../ui/words.tsx';
 import { useComparedWorldName } from '../worlds/comparedWorlds.tsx';
 import { copyPng } from '../../../figures/page/maker/pictures.ts';

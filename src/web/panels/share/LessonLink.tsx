@@ -3,10 +3,10 @@
 import { useState } from 'react';
 import { lessonAddress } from '../../../lessons/class/handedIn.ts';
 import { limits } from '../../../runs/share/refusal.ts';
-import { isLocal } from '../../../runs/share/snippet.ts';
+import { isLocal } from '../../../runs/urls/snippet.ts';
 import { useWords } from '../../ui/words.tsx';
-import type { CopyState } from '../../ui/copyFeedback.tsx';
-import { Checkbox } from '../../ui/inputs.tsx';
+import type { CopyState } from '../../ui/controls/copyFeedback.tsx';
+import { Checkbox } from '../../ui/controls/inputs.tsx';
 
 export function LessonLink({ id, copying }: { readonly id: string; readonly copying: CopyState }) {
   const { link, lesson, local } = useWords().share;

@@ -1,6 +1,6 @@
 // The error page for a link that cannot be opened. It says what is wrong, and lists scenarios to open
 // instead.
-import { firstPresets, presetNames } from '../../../runs/share/presets.ts';
+import { firstPresets, presetNames } from '../../../runs/scenarios/presets.ts';
 import type { ShareRefusal } from '../../../runs/share/refusal.ts';
 import { useWords } from '../../ui/words.tsx';
 

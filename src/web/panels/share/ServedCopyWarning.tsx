@@ -1,12 +1,12 @@
 // The warning at the top of the Share dialog for a run with real programs. It says what the shared copy
 // contains, and whether the copy ends before the servers' present.
-import { isAnonymous } from '../../../runs/share/privateNames.ts';
+import { isAnonymous } from '../../../runs/privacy/privateNames.ts';
 import type { SharedRun } from '../../../runs/share/run.ts';
 import { useStore } from '../../store/index.ts';
 import { MAX_PICTURE_LAG_US } from '../../store/connection/session.ts';
 import { useServedConnection } from '../../store/runs/servedState.ts';
-import { useRunLive } from '../../ui/runStores.tsx';
-import { formatMinutes } from '../../ui/runStatus.ts';
+import { useRunLive } from '../../ui/run/runStores.tsx';
+import { formatMinutes } from '../../ui/run/runStatus.ts';
 import { useWords } from '../../ui/words.tsx';
 
 interface Props {

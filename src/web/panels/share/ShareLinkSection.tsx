@@ -4,12 +4,12 @@ import { useEffect, useState } from 'react';
 import type { ShareTexts } from '../../../i18n/index.ts';
 import { limits } from '../../../runs/share/refusal.ts';
 import type { SharedRun } from '../../../runs/share/run.ts';
-import { isLocal } from '../../../runs/share/snippet.ts';
-import { useIsServed } from '../../ui/runStatus.ts';
+import { isLocal } from '../../../runs/urls/snippet.ts';
+import { useIsServed } from '../../ui/run/runStatus.ts';
 import { useWords } from '../../ui/words.tsx';
-import type { CopyState } from '../../ui/copyFeedback.tsx';
+import type { CopyState } from '../../ui/controls/copyFeedback.tsx';
 import { shareUrlOf } from './exportRun.ts';
-import { Checkbox } from '../../ui/inputs.tsx';
+import { Checkbox } from '../../ui/controls/inputs.tsx';
 
 interface Props {
   readonly run: SharedRun;

@@ -4,8 +4,8 @@ import { RULES } from '../../../runs/share/rules.ts';
 import { controls, useStore } from '../../store/index.ts';
 import type { ShareTexts } from '../../../i18n/index.ts';
 import type { SharedRunInfo } from '../../store/index.ts';
-import { Notice } from '../../ui/Notice.tsx';
-import { useRunState } from '../../ui/runStores.tsx';
+import { Notice } from '../../ui/notices/Notice.tsx';
+import { useRunState } from '../../ui/run/runStores.tsx';
 import { useWords } from '../../ui/words.tsx';
 
 /** Returns the text of the notice about an opened run, or null if none is needed. */

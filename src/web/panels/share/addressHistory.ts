@@ -8,12 +8,12 @@ import {
   queryOf,
   runOf,
   setKeyNamesParameter,
-} from '../../../runs/share/address.ts';
+} from '../../../runs/urls/address.ts';
 import { authoredUpTo } from '../../../runs/share/authored.ts';
-import type { RunStart } from '../../../runs/share/compared.ts';
-import { areDesigns } from '../../../runs/share/designs.ts';
-import { presetNamed } from '../../../runs/share/presets.ts';
-import { TOUR, isLessonLink, parseQuery, printKey, printQuery } from '../../../runs/share/query.ts';
+import type { RunStart } from '../../../runs/scenarios/compared.ts';
+import { areDesigns } from '../../../runs/scenarios/designs.ts';
+import { presetNamed } from '../../../runs/scenarios/presets.ts';
+import { TOUR, isLessonLink, parseQuery, printKey, printQuery } from '../../../runs/urls/query.ts';
 import type { SharedRun } from '../../../runs/share/run.ts';
 import { givenActionsOf } from '../../../runs/timeline/branches.ts';
 import { LIVE } from '../../../runs/timeline/feed.ts';
@@ -23,8 +23,13 @@ import { controls, lazyImport, loadFailureReporter, useStore } from '../../store
 import { writeHistory } from '../../store/browserHistory.ts';
 import { withoutDetails } from '../../store/page/panel.ts';
 import type { LessonPlace, Opening, State } from '../../store/index.ts';
-import { applyDisplayParameters, isSharedRunHash, hasUrlChanged, firstRunFromUrl } from '../../ui/pageUrl.ts';
-import { lessonLoader } from '../../ui/lessonLoader.ts';
+import {
+  applyDisplayParameters,
+  isSharedRunHash,
+  hasUrlChanged,
+  firstRunFromUrl,
+} from '../../ui/run/pageUrl.ts';
+import { lessonLoader } from '../../ui/loading/lessonLoader.ts';
 import { loadOpenInput } from './lazyOpenInput.ts';
 import { anonymizeRun } from '../../store/connection/replay.ts';
 import { currentAuditEntry, auditHistoryEntries } from '../../store/saving/auditHistory.ts';

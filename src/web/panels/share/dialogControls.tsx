@@ -1,7 +1,7 @@
 // The building blocks of the Share dialog: an accordion section and a radio group.
 import { useId } from 'react';
 import type { ReactNode } from 'react';
-import { addStyles } from '../../ui/addStyles.ts';
+import { addStyles } from '../../ui/loading/addStyles.ts';
 import styles from './dialog.css?inline';
 
 addStyles(styles);

@@ -16,15 +16,15 @@ import { authoredNow } from '../../store/playback/marks.ts';
 import { shownView } from '../../store/stage/views.ts';
 import { auditHistoryEntries } from '../../store/saving/auditHistory.ts';
 import { toBytes } from '../../../runs/transcript/bytes.ts';
-import { isPlayingBehindDialog } from '../../ui/usePause.ts';
-import { saveBlob, saveFile } from '../../ui/saveFile.ts';
+import { isPlayingBehindDialog } from '../../ui/dialogs/usePause.ts';
+import { saveBlob, saveFile } from '../../ui/browser/saveFile.ts';
 import { currentComparisonResult } from '../../store/runs/comparisonResult.ts';
 import { useComparisonTitle } from '../../store/runs/comparisonTitle.ts';
 import { findMatchingPreset } from './matchPreset.ts';
 import { queryDeployment, printLedgerCsv, printRunNotes, transcriptInChunks } from './runAsText.ts';
 import type { QueryableRun } from './runAsText.ts';
-import { printKey, printQuery } from '../../../runs/share/query.ts';
-import { defaultView } from '../../../runs/share/defaultView.ts';
+import { printKey, printQuery } from '../../../runs/urls/query.ts';
+import { defaultView } from '../../../runs/scenarios/defaultView.ts';
 
 /**
  * Returns a shareable snapshot of the current run, with any compared run and the state of the view. Null if
@@ -155,7 +155,7 @@ export async function saveCompose(shared: ExportedSide, words: Catalogue, hasNam
   const lines = shared.letter ? [takeAlongTextsOf(words).ofSide('compose.yaml', shared.letter)] : [];
   if (opened && auditHistoryEntries.has(opened.world.timeline)) {
     const auditExports = await lazyImport(
-      () => import('../../../audit/page/auditExports.ts'),
+      () => import('../../../audit/page/export/auditExports.ts'),
       loadFailureReporter('export'),
     );
     auditExports.saveCompose(words, { config: shared.run.config, deployment, hasNames }, lines);

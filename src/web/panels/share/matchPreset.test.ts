@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { create } from '../../../engine/index.ts';
 import type { Instant, TimedAction } from '../../../engine/index.ts';
-import { presets } from '../../../runs/share/presets.ts';
+import { presets } from '../../../runs/scenarios/presets.ts';
 import { findMatchingPreset } from './matchPreset.ts';
 
 const kill: TimedAction = { at: 9_000_000 as Instant, action: { type: 'kill', id: 'n2' } };

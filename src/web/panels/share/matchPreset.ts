@@ -2,7 +2,7 @@
 import { isConfigError, parseConfig } from '../../../engine/config.ts';
 import type { Config } from '../../../engine/config.ts';
 import type { TimedAction } from '../../../engine/record.ts';
-import { presets } from '../../../runs/share/presets.ts';
+import { presets } from '../../../runs/scenarios/presets.ts';
 
 /**
  * Returns the configuration with DEBUG disabled, unless it sets `enable-debug-command` itself. The page

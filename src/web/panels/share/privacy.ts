@@ -1,11 +1,11 @@
 // Decides what the exports of the open run replace. Boundary: store/connection/replay.ts replaces it.
-import { hasPasswords } from '../../../runs/share/passwords/run.ts';
-import { hasNames } from '../../../runs/share/privateNames.ts';
-import type { Hidden } from '../../../runs/share/privateNames.ts';
+import { hasPasswords } from '../../../runs/privacy/passwords/run.ts';
+import { hasNames } from '../../../runs/privacy/privateNames.ts';
+import type { Hidden } from '../../../runs/privacy/privateNames.ts';
 import type { SharedRun } from '../../../runs/share/run.ts';
 import { lazyImport, loadFailureReporter, useStore } from '../../store/index.ts';
 import type { KeptParts } from '../../store/connection/replay.ts';
-import { lessonLoader } from '../../ui/lessonLoader.ts';
+import { lessonLoader } from '../../ui/loading/lessonLoader.ts';
 
 /**
  * Returns what the open run keeps when it is shared. A served run keeps its names, since its programs' commands

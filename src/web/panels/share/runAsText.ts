@@ -2,7 +2,7 @@
 // Boundary: no DOM. The queries go to the run on the page, or to an anonymized replay.
 import type { ExportedDeployment } from '../../../export/compose/deployment.ts';
 import { presentDeployment } from '../../../export/compose/present.ts';
-import { ledgerCsv } from '../../../runs/share/ledgerCsv.ts';
+import { ledgerCsv } from '../../../runs/csv/ledgerCsv.ts';
 import type { SharedRun } from '../../../runs/share/run.ts';
 import { linesOfRun } from '../../../runs/transcript/copy.ts';
 import { noteToJson, printNote } from '../../../runs/transcript/printNote.ts';

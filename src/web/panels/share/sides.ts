@@ -1,6 +1,6 @@
 // The two sides of a comparison for exports: their runs, views and names.
 import type { Both } from '../../../runs/comparison/result.ts';
-import type { StageViewName } from '../../../runs/share/query.ts';
+import type { StageViewName } from '../../../runs/urls/query.ts';
 import type { SharedRun } from '../../../runs/share/run.ts';
 import { withOwnEngine } from '../../../worker/page/ownEngine.ts';
 import { beside, front, useStore } from '../../store/index.ts';

@@ -1,12 +1,12 @@
 // Provides the run that the Share dialog shares: the one on the page, or an anonymized replay of it.
 import { useEffect, useMemo, useState } from 'react';
-import type { Hidden } from '../../../runs/share/privateNames.ts';
+import type { Hidden } from '../../../runs/privacy/privateNames.ts';
 import type { SharedRun } from '../../../runs/share/run.ts';
 import { startEngine } from '../../../worker/page/startEngine.ts';
 import { controls, front, useStore } from '../../store/index.ts';
 import { replayAnonymized } from '../../store/connection/replay.ts';
 import type { KeptParts, Replay } from '../../store/connection/replay.ts';
-import { isLiveBehindDialog } from '../../ui/usePause.ts';
+import { isLiveBehindDialog } from '../../ui/dialogs/usePause.ts';
 import { hiddenIn, keptPartsNow } from './privacy.ts';
 import { seekToServedPresent } from './seekToServedPresent.ts';
 import { snapshotCurrentRun } from './exportRun.ts';

@@ -5,7 +5,7 @@ import type { SlotTexts } from '../../../i18n/index.ts';
 import type { ServerView } from '../../../story/state/run.ts';
 import { useAtomicMoves } from '../../store/actions/atomicMoves.ts';
 import { performAndFocus } from '../act/performOffer.ts';
-import { Checkbox } from '../../ui/inputs.tsx';
+import { Checkbox } from '../../ui/controls/inputs.tsx';
 
 interface Props {
   readonly servers: readonly ServerView[];

@@ -6,7 +6,7 @@ import { slotsText } from '../../../i18n/index.ts';
 import type { SlotTexts } from '../../../i18n/index.ts';
 import { countSlotsToMove } from './owners.ts';
 import type { SlotMoveRequest, SlotOwnership, SlotOwner } from './owners.ts';
-import { parseTypedNumber } from '../../ui/parseTypedNumber.ts';
+import { parseTypedNumber } from '../../ui/controls/parseTypedNumber.ts';
 import { useAtomicMoves } from '../../store/actions/atomicMoves.ts';
 
 interface Props {

@@ -2,8 +2,8 @@
 // obey.
 import { useMemo, useState } from 'react';
 import { outputLimitsOfAction, outputLimitsOfConfig } from '../../../runs/transcript/outputLimits.ts';
-import { Notice } from '../../ui/Notice.tsx';
-import { useRunState } from '../../ui/runStores.tsx';
+import { Notice } from '../../ui/notices/Notice.tsx';
+import { useRunState } from '../../ui/run/runStores.tsx';
 import { useWords } from '../../ui/words.tsx';
 
 export function OutputLimitNotice() {

@@ -4,8 +4,8 @@ import { useEffect } from 'react';
 import { prerenderedScene } from '../../firstScreen/handover.ts';
 import { useStore } from '../../store/index.ts';
 import { useIsFirstRun } from '../../store/runs/firstRun.ts';
-import { focusStage } from '../../ui/focus.ts';
-import { sendEarlyKill, useIsKillPending } from '../../ui/earlyKill.ts';
+import { focusStage } from '../../ui/keyboard/focus.ts';
+import { sendEarlyKill, useIsKillPending } from '../../ui/run/earlyKill.ts';
 
 function appendPrerenderedStage(place: HTMLElement | null): void {
   const stage = prerenderedScene()?.stage;

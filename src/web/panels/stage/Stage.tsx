@@ -14,22 +14,22 @@ import { otherSquareScale, setSquareScale, squareScales } from '../../store/stag
 import { stageInputOf } from '../../store/stage/stageInput.ts';
 import { getHeadlineSubject, subjects } from '../story/subjects.ts';
 import { requestViewData } from '../../store/connection/dataRequests.ts';
-import { isMotionReduced } from '../../ui/reducedMotion.ts';
+import { isMotionReduced } from '../../ui/browser/reducedMotion.ts';
 import type { StageView } from '../../../scene/stage/view.ts';
 import { createDiagram } from '../../view/diagram.ts';
 import { isKeylessRun } from '../../../scene/diagram/keyCounts.ts';
 import { withWhatIf } from '../../../scene/diagram/withWhatIf.ts';
 import type { Layout } from '../../../scene/diagram/layout.ts';
 import type { StageInput } from '../../../scene/diagram/input.ts';
-import { useRunState, useRunStores } from '../../ui/runStores.tsx';
-import { isSlideMode, onSlideModeChange } from '../../ui/slideMode.ts';
+import { useRunState, useRunStores } from '../../ui/run/runStores.tsx';
+import { isSlideMode, onSlideModeChange } from '../../ui/browser/slideMode.ts';
 import { useWords } from '../../ui/words.tsx';
 import { pauseAtMessage } from '../../store/playback/pauseAtMessage.ts';
 import { withoutDiagnosis } from '../../../scene/diagram/withoutDiagnosis.ts';
 import { useLessonStepDisplay } from '../../store/stage/lessonStepDisplay.ts';
 import { stageKeyOf } from '../../../scene/diagram/stageKey.ts';
 import { isRingLayout, ring } from '../../../scene/ring/index.ts';
-import type { StageViewName } from '../../../runs/share/query.ts';
+import type { StageViewName } from '../../../runs/urls/query.ts';
 import { useStageViews } from './useStageViews.ts';
 
 function buildStageInput(

@@ -2,7 +2,7 @@
 import { isPressedEarly, prerenderedTourUrl } from '../../firstScreen/handover.ts';
 import { useStore } from '../../store/index.ts';
 import { useIsFirstRun } from '../../store/runs/firstRun.ts';
-import { useIsPhoneLayout } from '../../ui/phoneLayout.ts';
+import { useIsPhoneLayout } from '../../ui/browser/phoneLayout.ts';
 import { useWords } from '../../ui/words.tsx';
 import { hasActed } from '../time/hasActed.ts';
 import { useHasKeptRun } from '../time/KeptRunBanner.tsx';

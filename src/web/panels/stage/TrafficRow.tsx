@@ -1,9 +1,9 @@
 // The row that holds the Traffic slider, in scenarios about load. It reserves its height while the slider is
 // lazily loaded.
 import type { Config } from '../../../engine/config.ts';
-import { isAboutLoad } from '../../../runs/share/traffic.ts';
+import { isAboutLoad } from '../../../runs/scenarios/traffic.ts';
 import { useStore } from '../../store/index.ts';
-import { lazyComponent } from '../../ui/lazyComponent.tsx';
+import { lazyComponent } from '../../ui/loading/lazyComponent.tsx';
 import type { TrafficSliderProps } from '../traffic/TrafficSlider.tsx';
 
 const TrafficSlider = lazyComponent(() =>

@@ -1,7 +1,7 @@
 // Loads the table of views, which has Shards and Flow.
-import type { StageViewName } from '../../../runs/share/query.ts';
+import type { StageViewName } from '../../../runs/urls/query.ts';
 import type { StageView } from '../../../scene/stage/view.ts';
-import { useLazyImport } from '../../ui/lazyComponent.tsx';
+import { useLazyImport } from '../../ui/loading/lazyComponent.tsx';
 
 let views: Readonly<Record<StageViewName, StageView>> | null = null;
 const loadViews = () => import('../../../scene/views.ts').then(({ stageViews }) => (views = stageViews));

@@ -5,8 +5,8 @@ import type { AppJob } from '../../../i18n/texts/story/app.ts';
 import { appViewOf } from '../../../story/state/app.ts';
 import { toWholeMs } from '../../../story/state/facts.ts';
 import type { LiveValues } from '../../store/index.ts';
-import { LiveText } from '../../ui/LiveText.tsx';
-import { useRunLive } from '../../ui/runStores.tsx';
+import { LiveText } from '../../ui/controls/LiveText.tsx';
+import { useRunLive } from '../../ui/run/runStores.tsx';
 import { useWords } from '../../ui/words.tsx';
 
 type AppMetric = keyof Catalogue['app']['counters'];

@@ -13,9 +13,9 @@ import {
 } from '../../../story/state/facts.ts';
 import { controls, useStateOf, useStore } from '../../store/index.ts';
 import type { LiveValues, RunStores, Totals } from '../../store/index.ts';
-import { LiveText } from '../../ui/LiveText.tsx';
-import { useRunLive, useRunState, useRunStores } from '../../ui/runStores.tsx';
-import { useHasRealClients } from '../../ui/runStatus.ts';
+import { LiveText } from '../../ui/controls/LiveText.tsx';
+import { useRunLive, useRunState, useRunStores } from '../../ui/run/runStores.tsx';
+import { useHasRealClients } from '../../ui/run/runStatus.ts';
 import { useWords } from '../../ui/words.tsx';
 import { AppCounters } from './AppCounters.tsx';
 

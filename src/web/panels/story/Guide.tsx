@@ -3,11 +3,11 @@
 import { chapterText } from '../../../story/chapters/text.ts';
 import { controls, useStore } from '../../store/index.ts';
 import { useReplayedMitigation } from '../../store/runs/mitigationReplay.ts';
-import { useIsKillPending } from '../../ui/earlyKill.ts';
-import { focusStage } from '../../ui/focus.ts';
+import { useIsKillPending } from '../../ui/run/earlyKill.ts';
+import { focusStage } from '../../ui/keyboard/focus.ts';
 import { usePanelSize } from '../../store/page/drawer.ts';
-import { useIsPhoneLayout } from '../../ui/phoneLayout.ts';
-import { useIsServed } from '../../ui/runStatus.ts';
+import { useIsPhoneLayout } from '../../ui/browser/phoneLayout.ts';
+import { useIsServed } from '../../ui/run/runStatus.ts';
 import { useWords } from '../../ui/words.tsx';
 import { actionText, filterUserActions } from '../time/actionText.ts';
 import { JobLine } from './job/lazyJob.tsx';

@@ -2,12 +2,12 @@
 import { useEffect } from 'react';
 import { prerenderedSentence } from '../../firstScreen/handover.ts';
 import { useAuthorOptions } from '../../store/figure/authorOptions.ts';
-import { useIsKillPending } from '../../ui/earlyKill.ts';
+import { useIsKillPending } from '../../ui/run/earlyKill.ts';
 import { useIsFirstRun } from '../../store/runs/firstRun.ts';
 import { useLessonStepDisplay } from '../../store/stage/lessonStepDisplay.ts';
 import { subjectAttributes, usePublishSubject } from './subjects.ts';
-import { useRunState, useRunStores } from '../../ui/runStores.tsx';
-import { useLagText, useReplayProgress } from '../../ui/runStatus.ts';
+import { useRunState, useRunStores } from '../../ui/run/runStores.tsx';
+import { useLagText, useReplayProgress } from '../../ui/run/runStatus.ts';
 import { useWords } from '../../ui/words.tsx';
 import { sentenceOf } from '../../../story/sentence/index.ts';
 import { subjectOfAuthorText } from '../../../story/subjects/authored.ts';

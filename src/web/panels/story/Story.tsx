@@ -3,9 +3,9 @@
 import { useState } from 'react';
 import type { ReactNode } from 'react';
 import type { DroppedHistory } from '../../../story/chapters/droppedWrites.ts';
-import { useRunState } from '../../ui/runStores.tsx';
-import { lazyComponent } from '../../ui/lazyComponent.tsx';
-import { useHasRealClients, useIsServed } from '../../ui/runStatus.ts';
+import { useRunState } from '../../ui/run/runStores.tsx';
+import { lazyComponent } from '../../ui/loading/lazyComponent.tsx';
+import { useHasRealClients, useIsServed } from '../../ui/run/runStatus.ts';
 import { useWords } from '../../ui/words.tsx';
 import { pauseAt } from '../time/seeking.ts';
 import type { Chapter } from '../../../story/chapters/index.ts';

@@ -2,9 +2,9 @@
 import { useMemo } from 'react';
 import { writesStillLost } from '../../../story/state/facts.ts';
 import type { DroppedHistory } from '../../../story/chapters/droppedWrites.ts';
-import { useQuery } from '../../ui/useQuery.ts';
-import { useHasRealClients } from '../../ui/runStatus.ts';
-import { useRunLive, useRunState } from '../../ui/runStores.tsx';
+import { useQuery } from '../../ui/run/useQuery.ts';
+import { useHasRealClients } from '../../ui/run/runStatus.ts';
+import { useRunLive, useRunState } from '../../ui/run/runStores.tsx';
 import {
   chaptersOf,
   withConditions,

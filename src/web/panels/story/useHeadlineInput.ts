@@ -8,7 +8,7 @@ import {
   firstRecentNoteNumber,
 } from '../../../story/state/facts.ts';
 import type { RunFacts } from '../../../story/state/facts.ts';
-import { useRunLive, useRunState } from '../../ui/runStores.tsx';
+import { useRunLive, useRunState } from '../../ui/run/runStores.tsx';
 
 /**
  * Returns the run's current servers, slots, cuts, notes and totals for the headline, or null until the first

@@ -3,7 +3,7 @@
 import { whoOf } from '../../../i18n/formatting/who.ts';
 import { isScenarioAction, scriptedInstants } from '../../../story/history/scripted.ts';
 import type { Note } from '../../store/index.ts';
-import { useRunState } from '../../ui/runStores.tsx';
+import { useRunState } from '../../ui/run/runStores.tsx';
 import { useWords } from '../../ui/words.tsx';
 
 export function useNoteActor(note: Note): string {

@@ -1,6 +1,6 @@
 // Tells whether a run waits for the user to press Play.
 import { useStore } from '../../store/index.ts';
-import { useRunLive } from '../../ui/runStores.tsx';
+import { useRunLive } from '../../ui/run/runStores.tsx';
 
 /**
  * Returns the run's last instant (µs) while it is paused there, and otherwise null. It is also null in a

@@ -6,7 +6,7 @@ import type { TerminalTexts } from '../../../i18n/index.ts';
 import type { Screen } from '../../../runs/rediscli/index.ts';
 import { toBytes, toText } from '../../../runs/transcript/bytes.ts';
 import { controls } from '../../store/index.ts';
-import { useRunState } from '../../ui/runStores.tsx';
+import { useRunState } from '../../ui/run/runStores.tsx';
 import { forgetPastedFile, forgetPastedFiles, pastedFileFor } from './pastedFiles.ts';
 
 interface Props {

@@ -9,7 +9,7 @@ import type { Screen, ScreenLine } from '../../../runs/rediscli/index.ts';
 import { toText } from '../../../runs/transcript/bytes.ts';
 import { hintsOn, hintsOnShell } from '../../../runs/transcript/hints.ts';
 import type { Hint } from '../../../runs/transcript/hints.ts';
-import { useCatchingUp } from '../../ui/useCatchingUp.ts';
+import { useCatchingUp } from '../../ui/run/useCatchingUp.ts';
 import { useWords } from '../../ui/words.tsx';
 import {
   nextCompletion,

@@ -7,15 +7,15 @@ import type { TerminalTexts } from '../../../i18n/index.ts';
 import { terminalTextsOf } from '../../../i18n/lazy/terminal.ts';
 import type { Screen } from '../../../runs/rediscli/index.ts';
 import { controls } from '../../store/index.ts';
-import { isOpenedByUser } from '../../ui/focus.ts';
-import { useRunState } from '../../ui/runStores.tsx';
+import { isOpenedByUser } from '../../ui/keyboard/focus.ts';
+import { useRunState } from '../../ui/run/runStores.tsx';
 import { TerminalFileEditor } from './TerminalFileEditor.tsx';
 import { TerminalScreen } from './TerminalScreen.tsx';
 import { useTerminalWindows } from './useTerminalWindows.ts';
 import { isClientName, isSentinelName, shownName } from '../../../engine/names.ts';
 import { traitsOf } from '../../../engine/versions/index.ts';
 import { useWords } from '../../ui/words.tsx';
-import { Select, Checkbox } from '../../ui/inputs.tsx';
+import { Select, Checkbox } from '../../ui/controls/inputs.tsx';
 
 type WindowsState = ReturnType<typeof useTerminalWindows>;
 

@@ -11,7 +11,7 @@ import { showNotes } from '../../../runs/rediscli/index.ts';
 import type { Screen, Screens, Texts } from '../../../runs/rediscli/index.ts';
 import { controls } from '../../store/index.ts';
 import type { LatestFrame, RunStores } from '../../store/index.ts';
-import { useRunState } from '../../ui/runStores.tsx';
+import { useRunState } from '../../ui/run/runStores.tsx';
 import { versionInPrompt } from './windows.ts';
 
 const serverHelp = perVersion((version) => readCommandHelp('server', version));

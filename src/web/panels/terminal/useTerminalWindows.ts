@@ -9,7 +9,7 @@ import { splitText } from '../../../runs/transcript/words.ts';
 import { defaultTerminalTarget } from '../../../story/commands/sender.ts';
 import { controls } from '../../store/index.ts';
 import { reportUnsentLine } from '../../store/actions/unsentLine.ts';
-import { useRunState, useRunStores } from '../../ui/runStores.tsx';
+import { useRunState, useRunStores } from '../../ui/run/runStores.tsx';
 import { useTerminalScreens } from './screens.ts';
 import {
   windowTitles,

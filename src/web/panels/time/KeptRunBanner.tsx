@@ -4,12 +4,12 @@ import type { ReactNode } from 'react';
 import { versionedIn } from '../../../engine/config.ts';
 import { versionNames } from '../../../engine/versions/index.ts';
 import type { KeptRun as Kept } from '../../../runs/share/kept.ts';
-import { presetNamed } from '../../../runs/share/presets.ts';
+import { presetNamed } from '../../../runs/scenarios/presets.ts';
 import { countActions } from '../../../runs/timeline/branches.ts';
-import { Notice } from '../../ui/Notice.tsx';
+import { Notice } from '../../ui/notices/Notice.tsx';
 import { useWords } from '../../ui/words.tsx';
 import { useStore } from 'zustand';
-import { clockText } from '../../ui/clock.ts';
+import { clockText } from '../../ui/run/clock.ts';
 import {
   discardOfferedRun,
   reopenOfferedRun,

@@ -3,10 +3,10 @@ import { useCallback } from 'react';
 import { speedText } from '../../../i18n/index.ts';
 import { controls, useStore } from '../../store/index.ts';
 import type { LatestFrame } from '../../store/index.ts';
-import { PerFrameText } from '../../ui/LiveText.tsx';
+import { PerFrameText } from '../../ui/controls/LiveText.tsx';
 import { useWords } from '../../ui/words.tsx';
-import { roundedSpeedText } from '../../ui/clock.ts';
-import { listedSpeeds } from '../../ui/speeds.ts';
+import { roundedSpeedText } from '../../ui/run/clock.ts';
+import { listedSpeeds } from '../../ui/run/speeds.ts';
 
 /** Shows the current speed as text, under an invisible native select that changes it. */
 export function SpeedSelect() {

@@ -5,11 +5,11 @@ import type { ReactNode } from 'react';
 import { controls, useLive, useStore } from '../../store/index.ts';
 import type { LiveValues, StepUnit } from '../../store/index.ts';
 import { Menu, MenuItem } from '../../ui/menu/Menu.tsx';
-import { lazyComponent } from '../../ui/lazyComponent.tsx';
-import { LiveText } from '../../ui/LiveText.tsx';
+import { lazyComponent } from '../../ui/loading/lazyComponent.tsx';
+import { LiveText } from '../../ui/controls/LiveText.tsx';
 import { useWords } from '../../ui/words.tsx';
 import { actionText } from './actionText.ts';
-import { exactClockText } from '../../ui/clock.ts';
+import { exactClockText } from '../../ui/run/clock.ts';
 import { EventButtons } from './EventButtons.tsx';
 import { stepTo } from './seeking.ts';
 import { SpeedSelect } from './SpeedSelect.tsx';
@@ -17,7 +17,7 @@ import { useBarSize } from './barSize.ts';
 import { tryAnotherSeed, restart } from './restart.ts';
 import { isZoomable } from './viewport.ts';
 import { useTrackViewport, zoomTrack } from './viewportStore.ts';
-import { Select } from '../../ui/inputs.tsx';
+import { Select } from '../../ui/controls/inputs.tsx';
 
 const Versions = lazyComponent(() => import('./Versions.tsx').then((module) => module.Versions));
 

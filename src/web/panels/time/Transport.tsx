@@ -2,11 +2,11 @@
 import type { ReactNode } from 'react';
 import { useStore } from '../../store/index.ts';
 import type { LatestFrame } from '../../store/index.ts';
-import { PerFrameText } from '../../ui/LiveText.tsx';
-import { lazyComponent } from '../../ui/lazyComponent.tsx';
-import { useIsServed } from '../../ui/runStatus.ts';
+import { PerFrameText } from '../../ui/controls/LiveText.tsx';
+import { lazyComponent } from '../../ui/loading/lazyComponent.tsx';
+import { useIsServed } from '../../ui/run/runStatus.ts';
 import { useWords } from '../../ui/words.tsx';
-import { clockText } from '../../ui/clock.ts';
+import { clockText } from '../../ui/run/clock.ts';
 import { EventButtons } from './EventButtons.tsx';
 import { PlayButton } from './PlayButton.tsx';
 import { SpeedSelect } from './SpeedSelect.tsx';

@@ -7,7 +7,7 @@ import type { BranchList } from '../../store/index.ts';
 import { common, partingOf, revive } from '../../../runs/timeline/branches.ts';
 import type { Branch, Branches } from '../../../runs/timeline/branches.ts';
 import { toText } from '../../../runs/transcript/bytes.ts';
-import { clockText } from '../../ui/clock.ts';
+import { clockText } from '../../ui/run/clock.ts';
 import { versionName } from '../../../engine/versions/index.ts';
 
 type TimelineEntry = NonNullable<BranchList['undo']>;

@@ -12,7 +12,7 @@ import type { SavedRun } from '../../store/saving/reloadState.ts';
 import { reopenRun } from '../../store/saving/reopenRun.ts';
 import { discardLatestRun, discardTabRun, saveLeftRunId } from '../../store/saving/runStorage.ts';
 import { discardRun, keepRun, tabRuns } from '../../store/saving/tabRuns.ts';
-import { loadServedRun } from '../../ui/pageUrl.ts';
+import { loadServedRun } from '../../ui/run/pageUrl.ts';
 
 const SAVE_INTERVAL_MS = 1000;
 

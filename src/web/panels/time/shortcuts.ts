@@ -3,7 +3,7 @@
 // Boundary: they are ignored while a field or another control needs the key.
 import { useEffect } from 'react';
 import { controls } from '../../store/index.ts';
-import { isShortcutAllowed } from '../../ui/shortcuts.ts';
+import { isShortcutAllowed } from '../../ui/keyboard/shortcuts.ts';
 import { seekBy, seekToFraction, repeatStep, jumpToEvent } from './seeking.ts';
 import { showWholeRun, getTrackViewport, zoomTrack } from './viewportStore.ts';
 

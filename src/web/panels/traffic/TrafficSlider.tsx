@@ -3,7 +3,7 @@
 // Boundary: stage/TrafficRow.tsx decides whether a world has the slider, loads it, and reserves its space.
 import { useId } from 'react';
 import type { CSSProperties } from 'react';
-import { ratesIn } from '../../../runs/share/traffic.ts';
+import { ratesIn } from '../../../runs/scenarios/traffic.ts';
 import { isServer } from '../../../story/state/servers.ts';
 import { controls, useLive, useStore } from '../../store/index.ts';
 import { useWords } from '../../ui/words.tsx';

@@ -1,5 +1,5 @@
 // Computes the range of the Traffic slider, and the server capacity shown with it, both in requests a second.
-import { SLOW_US } from '../../../runs/share/traffic.ts';
+import { SLOW_US } from '../../../runs/scenarios/traffic.ts';
 
 const SECOND_US = 1_000_000;
 /** The number of servers that the slider's highest request rate loads fully. */

@@ -10,7 +10,7 @@ import { deployments } from '../../../i18n/index.ts';
 import type { Deployment, FormField } from '../../../i18n/index.ts';
 import { controls, front, useStore } from '../../store/index.ts';
 import { checkWorld } from '../../store/runs/worldCheck.ts';
-import { ModalDialog } from '../../ui/ModalDialog.tsx';
+import { ModalDialog } from '../../ui/dialogs/ModalDialog.tsx';
 import { useWords } from '../../ui/words.tsx';
 import { baseFor, configOf, fieldsByDeployment, initialText, persistenceChoices } from './formConfig.ts';
 import type { ChosenZones, Edits, NumberField } from './formConfig.ts';

@@ -4,12 +4,12 @@ import { useState } from 'react';
 import type { ConfigError } from '../../../engine/config.ts';
 import { versionName, versions } from '../../../engine/versions/index.ts';
 import type { Version } from '../../../engine/versions/index.ts';
-import { presetNamed, runsOn } from '../../../runs/share/presets.ts';
+import { presetNamed, runsOn } from '../../../runs/scenarios/presets.ts';
 import { controls, defaultPanelOf, useStore } from '../../store/index.ts';
 import { countChangedActions, chosenVersion } from '../../store/runs/version.ts';
 import { useWords } from '../../ui/words.tsx';
 import { checkWorld } from '../../store/runs/worldCheck.ts';
-import { addStyles } from '../../ui/addStyles.ts';
+import { addStyles } from '../../ui/loading/addStyles.ts';
 import styles from '../catalogue/catalogue.css?inline';
 
 addStyles(styles);

@@ -1,6 +1,6 @@
 // Opens a second world with the same actions as the first.
 import type { Action } from '../../../engine/record.ts';
-import { versionOfWorld } from '../../../runs/share/compared.ts';
+import { versionOfWorld } from '../../../runs/scenarios/compared.ts';
 import { translateAction } from '../../../offers/actions/translation.ts';
 import { controls, front, useStore } from '../../store/index.ts';
 import type { Opening } from '../../store/index.ts';

@@ -1,5 +1,5 @@
 // Opens "Sentinel or Cluster?" on the current Redis version.
-import { designWorlds } from '../../../runs/share/designs.ts';
+import { designWorlds } from '../../../runs/scenarios/designs.ts';
 import { controls } from '../../store/index.ts';
 import { nextVersion } from '../../store/runs/opening.ts';
 

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { answer, create, isConfigError, parseConfig, wrongInWorld } from '../../../engine/index.ts';
 import type { Action, Config, DeploymentSnapshot, Instant } from '../../../engine/index.ts';
-import { presets } from '../../../runs/share/presets.ts';
+import { presets } from '../../../runs/scenarios/presets.ts';
 import { baseFor, configOf, initialText } from './formConfig.ts';
 import type { ChosenZones, Edits } from './formConfig.ts';
 import { worldOnStage } from './stageWorld.ts';

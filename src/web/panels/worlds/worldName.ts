@@ -1,6 +1,6 @@
 // Builds the display name of a world. Pure.
 import type { Catalogue } from '../../../i18n/index.ts';
-import { kept, presetNamed } from '../../../runs/share/presets.ts';
+import { kept, presetNamed } from '../../../runs/scenarios/presets.ts';
 import type { RunInfo } from '../../store/index.ts';
 
 /** The directives that every world on the page has, and that its name leaves out. */

@@ -3,8 +3,8 @@ import type { ReactNode } from 'react';
 import { commandText } from '../../../i18n/formatting/wire.ts';
 import { writesTextsOf } from '../../../i18n/lazy/writes.ts';
 import type { AnswerTo } from '../../store/index.ts';
-import { useQuery } from '../../ui/useQuery.ts';
-import { useHasRealClients } from '../../ui/runStatus.ts';
+import { useQuery } from '../../ui/run/useQuery.ts';
+import { useHasRealClients } from '../../ui/run/runStatus.ts';
 import { useWords } from '../../ui/words.tsx';
 import { useClientLabel } from './useClientLabel.ts';
 

@@ -5,10 +5,10 @@ import type { ReactNode } from 'react';
 import type { WritesTexts } from '../../../i18n/index.ts';
 import type { LedgerPage, LiveValues, LatestFrame, Totals } from '../../store/index.ts';
 import { memoryInFrame } from '../details/metrics.ts';
-import { LiveText, PerFrameText } from '../../ui/LiveText.tsx';
-import { markClipped } from '../../ui/markClipped.ts';
-import { useRunLive, useRunState } from '../../ui/runStores.tsx';
-import { TermButton } from '../../ui/Term.tsx';
+import { LiveText, PerFrameText } from '../../ui/controls/LiveText.tsx';
+import { markClipped } from '../../ui/controls/markClipped.ts';
+import { useRunLive, useRunState } from '../../ui/run/runStores.tsx';
+import { TermButton } from '../../ui/terms/Term.tsx';
 import { useWords } from '../../ui/words.tsx';
 
 const MB = 1024 * 1024;

@@ -6,7 +6,7 @@ import { commandText, readable } from '../../../i18n/formatting/wire.ts';
 import { readingTextsOf } from '../../../i18n/lazy/reading.ts';
 import { echoedLine } from '../../../runs/rediscli/echo.ts';
 import type { LedgerPage } from '../../store/index.ts';
-import { useRunState } from '../../ui/runStores.tsx';
+import { useRunState } from '../../ui/run/runStores.tsx';
 import { useWords } from '../../ui/words.tsx';
 import { findWriteLossCause } from './lossCause.ts';
 import { useClientLabel } from './useClientLabel.ts';

@@ -1,7 +1,7 @@
 // Binds `clientLabel` to the servers of the run and the page's language. With a job, the workload is the app.
 import { WORKLOAD } from '../../../engine/names.ts';
 import { namesOf } from '../../../story/state/run.ts';
-import { useRunState } from '../../ui/runStores.tsx';
+import { useRunState } from '../../ui/run/runStores.tsx';
 import { useWords } from '../../ui/words.tsx';
 import { clientLabel } from './clientLabel.ts';
 

@@ -3,7 +3,7 @@ import { withBroadcastSettings } from '../../../offers/actions/broadcastSettings
 import type { AnswerTo, Question } from '../../../engine/index.ts';
 import type { Action, Duration } from '../../../engine/record.ts';
 import type { ClientTotals } from '../../../engine/survey/view.ts';
-import { versionOfWorld } from '../../../runs/share/compared.ts';
+import { versionOfWorld } from '../../../runs/scenarios/compared.ts';
 import { isServer } from '../../../story/state/servers.ts';
 import { translateAction } from '../../../offers/actions/translation.ts';
 import type { ComparedCluster } from '../../../offers/actions/translation.ts';

@@ -3,7 +3,7 @@
 // Boundary: no DOM. The caller starts and closes the engine.
 import type { Answer, Question } from '../../../engine/index.ts';
 import type { Catalogue } from '../../../i18n/index.ts';
-import { hasNames } from '../../../runs/share/privateNames.ts';
+import { hasNames } from '../../../runs/privacy/privateNames.ts';
 import type { SharedRun } from '../../../runs/share/run.ts';
 import { revive } from '../../../runs/timeline/branches.ts';
 import type { StageInput } from '../../../scene/diagram/input.ts';
@@ -64,7 +64,7 @@ async function openReplay(
   };
 }
 
-const importAnonymizer = () => import('../../../runs/share/nameless.ts');
+const importAnonymizer = () => import('../../../runs/privacy/nameless.ts');
 
 /**
  * Returns node ids that the run's own nodes had at some time. It replays only until it has seen all ids that
@@ -105,7 +105,7 @@ export async function anonymizeRun(
   engine: () => Promise<EngineConnection>,
   { keepsNames, keepsPasswords, lessonText }: KeptParts = {},
 ): Promise<SharedRun> {
-  const { withoutPasswords } = await import('../../../runs/share/passwords/run.ts');
+  const { withoutPasswords } = await import('../../../runs/privacy/passwords/run.ts');
   const safe = keepsPasswords ? run : withoutPasswords(run, lessonText);
   if (keepsNames || !hasNames(run)) return safe;
   const { nameless } = await importAnonymizer();

@@ -1,6 +1,6 @@
 // The language that the page shows. It differs from the chosen one while that is loading, or if it cannot be
 // loaded.
-// Boundary: ui/languageLoading.ts loads the texts.
+// Boundary: web/ui/loading/languageLoading.ts loads the texts.
 import { create } from 'zustand';
 import { englishCatalogues, languageFor } from '../../../i18n/index.ts';
 import type { Catalogue, Language } from '../../../i18n/index.ts';

@@ -1,6 +1,6 @@
 // Lazy loading of code and texts, with retries. A failed load is retried at the next click and when the
 // network is back; this is the one place that decides when.
-// Boundary: ui/lazyComponent.tsx shows the error.
+// Boundary: web/ui/loading/lazyComponent.tsx shows the error.
 import type { LazyModuleName, Problem } from '../state.ts';
 import { useStore } from '../stores.ts';
 

@@ -1,7 +1,7 @@
 // Loads and saves the settings in localStorage. Storage throws inside a sandbox and may hold anything; both
 // count as "nothing saved".
 import type { Settings } from '../state.ts';
-import { languageCodes } from '../../../runs/share/languages.ts';
+import { languageCodes } from '../../../runs/languages.ts';
 import { readJsonItem, writeItem } from '../browserStorage.ts';
 
 const KEY = 'hashslot.settings';

@@ -1,5 +1,5 @@
 // Playback controls: play, pause, speed, steps, seeking, undo and branches.
-import { presetNamed } from '../../../runs/share/presets.ts';
+import { presetNamed } from '../../../runs/scenarios/presets.ts';
 import type { StepUnit } from '../../../worker/protocol.ts';
 import { session, sendToRun, seekThrottle, sleeper } from '../connection/session.ts';
 import { useStore } from '../stores.ts';

@@ -1,7 +1,7 @@
 // What follows the result of a comparison: one side goes on alone, or both run again with another setting.
 import { configAtStart, isConfigError } from '../../../engine/config.ts';
 import type { ComparedRun } from '../../../runs/comparison/result.ts';
-import { areDesigns } from '../../../runs/share/designs.ts';
+import { areDesigns } from '../../../runs/scenarios/designs.ts';
 import { currentOf, revive } from '../../../runs/timeline/branches.ts';
 import { branchesFrom } from '../../../runs/timeline/changeBranches.ts';
 import { session } from '../connection/session.ts';

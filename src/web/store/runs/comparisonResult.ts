@@ -5,7 +5,7 @@ import { create } from 'zustand';
 import { configAtStart } from '../../../engine/config.ts';
 import type { Comparison } from '../../../runs/comparison/trial.ts';
 import type { Both, ComparedRun, ComparisonResult, SeedRanges } from '../../../runs/comparison/result.ts';
-import { presetNamed } from '../../../runs/share/presets.ts';
+import { presetNamed } from '../../../runs/scenarios/presets.ts';
 import { startComparison, startOtherSeeds } from '../../../worker/page/comparison.ts';
 import { session } from '../connection/session.ts';
 import { pause, pauseAt, seek } from '../playback/time.ts';

@@ -3,7 +3,7 @@
 import { MAX_SEED, checkSeed, isConfigError, parseConfig } from '../../../engine/config.ts';
 import type { Config, ConfigError } from '../../../engine/config.ts';
 import type { Version } from '../../../engine/versions/index.ts';
-import { presetNamed, versioned, withKeyNames } from '../../../runs/share/presets.ts';
+import { presetNamed, versioned, withKeyNames } from '../../../runs/scenarios/presets.ts';
 import { trackUnconfirmed } from '../../../worker/page/unconfirmedMessages.ts';
 import type { FromWorker } from '../../../worker/protocol.ts';
 import { createTickLoop } from '../../../worker/page/tickLoop.ts';

@@ -4,7 +4,7 @@
 // it.
 import type { ActionRefusal } from '../../../engine/actions/refusals.ts';
 import type { Action } from '../../../engine/record.ts';
-import { LAZY_MODULES_META } from '../../../runs/share/siteFiles.ts';
+import { LAZY_MODULES_META } from '../../../runs/urls/siteFiles.ts';
 import { LIVE } from '../../../runs/timeline/feed.ts';
 import type { FeedLine } from '../../../runs/timeline/feed.ts';
 import { actionToJson } from '../../../runs/transcript/actionJson.ts';

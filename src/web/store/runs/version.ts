@@ -4,8 +4,8 @@ import { isConfigError, parseConfig, versionedIn } from '../../../engine/config.
 import type { Config } from '../../../engine/config.ts';
 import { versionsAmong } from '../../../engine/versions/index.ts';
 import type { Version } from '../../../engine/versions/index.ts';
-import { onVersion, versionsOfPreset } from '../../../runs/share/compared.ts';
-import { presetNamed } from '../../../runs/share/presets.ts';
+import { onVersion, versionsOfPreset } from '../../../runs/scenarios/compared.ts';
+import { presetNamed } from '../../../runs/scenarios/presets.ts';
 import { translateAction } from '../../../offers/actions/translation.ts';
 import type { ComparedCluster } from '../../../offers/actions/translation.ts';
 import type { Opening } from '../connection/session.ts';

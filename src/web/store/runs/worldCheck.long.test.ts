@@ -2,10 +2,10 @@
 import { expect, test, vi } from 'vitest';
 import { isConfigError } from '../../../engine/config.ts';
 import { versions } from '../../../engine/versions/index.ts';
-import { comparables } from '../../../runs/share/presets.ts';
-import { parseQuery } from '../../../runs/share/query.ts';
-import { scenarioNames } from '../../../runs/share/scenarios/index.ts';
-import { firstRunFromUrl } from '../../ui/pageUrl.ts';
+import { comparables } from '../../../runs/scenarios/presets.ts';
+import { parseQuery } from '../../../runs/urls/query.ts';
+import { scenarioNames } from '../../../runs/scenarios/index.ts';
+import { firstRunFromUrl } from '../../ui/run/pageUrl.ts';
 import { validateOpening } from './opening.ts';
 import { useStore } from '../stores.ts';
 import { checkWorld } from './worldCheck.ts';

@@ -1,7 +1,7 @@
 // Puts a saved run back on the page, with its comparison and its pending presses.
 import { authoredIn } from '../../../runs/share/authored.ts';
 import type { KeptRun } from '../../../runs/share/kept.ts';
-import { presetNamed } from '../../../runs/share/presets.ts';
+import { presetNamed } from '../../../runs/scenarios/presets.ts';
 import { RULES, isSameRun } from '../../../runs/share/rules.ts';
 import { givenActionsOf } from '../../../runs/timeline/branches.ts';
 import type { PrintedBranches } from '../../../runs/timeline/branches.ts';

@@ -1,8 +1,8 @@
 // Decides which view of a run the page shows.
 import type { State } from '../state.ts';
-import type { StageViewName } from '../../../runs/share/query.ts';
-import { areDesigns } from '../../../runs/share/designs.ts';
-import { defaultView } from '../../../runs/share/defaultView.ts';
+import type { StageViewName } from '../../../runs/urls/query.ts';
+import { areDesigns } from '../../../runs/scenarios/designs.ts';
+import { defaultView } from '../../../runs/scenarios/defaultView.ts';
 
 type View = NonNullable<State['view']>;
 

@@ -1,11 +1,11 @@
 // The three places that show the latest job: a step of the story, the phone's line, and a row in a figure.
 import { useEffect, useLayoutEffect, useState } from 'react';
 import type { ReactNode } from 'react';
-import { focusNextSteps, focusStage, isKeyboardFocus } from '../../../ui/focus.ts';
+import { focusNextSteps, focusStage, isKeyboardFocus } from '../../../ui/keyboard/focus.ts';
 import { useWords } from '../../../ui/words.tsx';
 import { useJob } from './useJob.ts';
 import type { Job } from './useJob.ts';
-import { addStyles } from '../../../ui/addStyles.ts';
+import { addStyles } from '../../../ui/loading/addStyles.ts';
 import styles from './job.css?inline';
 
 addStyles(styles);

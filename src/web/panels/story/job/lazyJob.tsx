@@ -1,8 +1,8 @@
 // Loads the views of a job once a run has something that could be one. A failover alone never does.
 import type { ReactNode } from 'react';
 import { useStore as useZustand } from 'zustand';
-import { lazyComponent, useLazyImport } from '../../../ui/lazyComponent.tsx';
-import { useRunState } from '../../../ui/runStores.tsx';
+import { lazyComponent, useLazyImport } from '../../../ui/loading/lazyComponent.tsx';
+import { useRunState } from '../../../ui/run/runStores.tsx';
 import { gestureResultStore } from '../../act/performGesture.ts';
 import { filterUserActions } from '../../time/actionText.ts';
 import type { JobStepProps } from './JobViews.tsx';

@@ -20,9 +20,9 @@ import {
 import { restOfJob } from '../../../../offers/gestures/restOfMove.ts';
 import { controls, front, useStore } from '../../../store/index.ts';
 import type { AnswerTo } from '../../../store/index.ts';
-import { focusStage } from '../../../ui/focus.ts';
-import { useQuery } from '../../../ui/useQuery.ts';
-import { useRunLive, useRunState, useRunStores } from '../../../ui/runStores.tsx';
+import { focusStage } from '../../../ui/keyboard/focus.ts';
+import { useQuery } from '../../../ui/run/useQuery.ts';
+import { useRunLive, useRunState, useRunStores } from '../../../ui/run/runStores.tsx';
 import { useWords } from '../../../ui/words.tsx';
 import { performAndFocus } from '../../act/performOffer.ts';
 import { useOfferContext } from '../../act/useOfferContext.ts';

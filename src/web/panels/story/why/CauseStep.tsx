@@ -1,7 +1,7 @@
 // One note in the answer to "Why?".
 import { noteText, plain, stamp } from '../../../../i18n/index.ts';
 import type { Note } from '../../../store/index.ts';
-import { useRunState, useRunStores } from '../../../ui/runStores.tsx';
+import { useRunState, useRunStores } from '../../../ui/run/runStores.tsx';
 import { useWords } from '../../../ui/words.tsx';
 import { toggleParticipants } from '../highlight.ts';
 import { useNoteActor } from '../useNoteActor.ts';

@@ -3,7 +3,7 @@
 import { stamp } from '../../../../i18n/index.ts';
 import type { WhyTexts } from '../../../../i18n/index.ts';
 import type { AnswerTo } from '../../../store/index.ts';
-import { useQuery } from '../../../ui/useQuery.ts';
+import { useQuery } from '../../../ui/run/useQuery.ts';
 import { scrollAnswerIntoView } from './scrollIntoView.ts';
 import { CauseStep } from './CauseStep.tsx';
 

@@ -2,7 +2,7 @@
 import { useId, useState } from 'react';
 import { Conditions } from './Conditions.tsx';
 import { useWhyTexts } from './texts.ts';
-import { addStyles } from '../../../ui/addStyles.ts';
+import { addStyles } from '../../../ui/loading/addStyles.ts';
 import styles from './why.css?inline';
 
 addStyles(styles);

@@ -5,7 +5,7 @@ import type { WhyTexts } from '../../../../i18n/index.ts';
 import type { NoteOf } from '../../../../i18n/catalogue.ts';
 import { controls } from '../../../store/index.ts';
 import type { AnswerTo, Note } from '../../../store/index.ts';
-import { useRunStores } from '../../../ui/runStores.tsx';
+import { useRunStores } from '../../../ui/run/runStores.tsx';
 import { findReplicationObstacles } from '../../../../story/situations/replicationObstacles.ts';
 import { rootActionOfLoss, causeChainOf } from '../../../../story/chapters/retries.ts';
 import { isRefusalNote } from '../../../../story/chapters/rows.ts';
@@ -13,7 +13,7 @@ import { Conditions } from './Conditions.tsx';
 import { scrollAnswerIntoView } from './scrollIntoView.ts';
 import { CauseStep } from './CauseStep.tsx';
 import { useWhyTexts } from './texts.ts';
-import { addStyles } from '../../../ui/addStyles.ts';
+import { addStyles } from '../../../ui/loading/addStyles.ts';
 import styles from './why.css?inline';
 
 addStyles(styles);

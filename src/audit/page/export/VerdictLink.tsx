@@ -1,0 +1,73 @@
+// The Share dialog's link and report for an audited deployment. Its servers at rest would look healthy, so
+// the link plays the failure that stops them.
+import { useEffect, useState } from 'react';
+import type { SharedRun } from '../../../runs/share/run.ts';
+import { setUpIn } from '../../../runs/share/sharedView.ts';
+import { withOwnEngine } from '../../../worker/page/ownEngine.ts';
+import { replayAnonymized } from '../../../web/store/connection/replay.ts';
+import { lazyImport, loadFailureReporter } from '../../../web/store/index.ts';
+import { useWords } from '../../../web/ui/words.tsx';
+import type { CopyState } from '../../../web/ui/controls/copyFeedback.tsx';
+import { ShareLinkSection } from '../../../web/panels/share/ShareLinkSection.tsx';
+
+interface Props {
+  /** The run with the pasted servers, as the page shows it. */
+  readonly run: SharedRun;
+  readonly isNamed: boolean;
+  /** Whether names are replaced. The report has no passwords in any case. */
+  readonly hidesNames: boolean;
+  readonly copying: CopyState;
+}
+
+/**
+ * Returns the run to link to. It plays the failure that stops the deployment, if there is one, and `hasLoss`
+ * says so.
+ */
+async function runForVerdictLink(
+  current: SharedRun,
+  isNamed: boolean,
+): Promise<{ run: SharedRun; hasLoss: boolean }> {
+  const opening = await (
+    await lazyImport(() => import('../stage/stage.ts'), loadFailureReporter('yours'))
+  ).fatalOpening();
+  const view = { ...current.view, selection: null, panels: ['yours'] };
+  if (!opening) return { run: { ...current, view }, hasLoss: false };
+  const { config, seed, timeline, from, setUp } = opening;
+  const run = {
+    ...current,
+    config,
+    seed,
+    timeline,
+    at: from,
+    hash: null,
+    view: { ...view, ...setUpIn(setUp), playing: true, director: true },
+  };
+  if (isNamed) return { run, hasLoss: true };
+  return { run: (await withOwnEngine((engine) => replayAnonymized(run, engine))).run, hasLoss: true };
+}
+
+export function VerdictLink({ run, isNamed, hidesNames, copying }: Props) {
+  const words = useWords();
+  const texts = words.share;
+  const { attempt } = copying;
+  const [linked, setLinked] = useState<Awaited<ReturnType<typeof runForVerdictLink>> | null>(null);
+  useEffect(() => attempt(() => runForVerdictLink(run, isNamed).then(setLinked)), [run, isNamed, attempt]);
+  const save = async () => {
+    const { saveReport } = await lazyImport(() => import('./auditExports.ts'), loadFailureReporter('export'));
+    await saveReport('html', words, !hidesNames);
+  };
+  if (!linked) return <p>{texts.computing}</p>;
+  return (
+    <>
+      <ShareLinkSection run={linked.run} texts={texts} copying={copying} />
+      <section className="share-part">
+        <p>{linked.hasLoss ? texts.verdict.loss : texts.verdict.servers}</p>
+        <div className="control-row">
+          <button type="button" onClick={() => attempt(save)}>
+            {texts.verdict.report}
+          </button>
+        </div>
+      </section>
+    </>
+  );
+}

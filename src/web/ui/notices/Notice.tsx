@@ -1,0 +1,33 @@
+// A dismissible message, usually about a problem.
+import type { ReactNode } from 'react';
+import { focusNextNotice } from '../keyboard/focus.ts';
+import { useWords } from '../words.tsx';
+
+interface NoticeProps {
+  readonly text: string;
+  readonly onClose: () => void;
+  /** An optional button that fixes the problem. */
+  readonly children?: ReactNode;
+}
+
+export function Notice({ text, onClose, children }: NoticeProps) {
+  const { labels } = useWords();
+  return (
+    <p className="notice">
+      <span>
+        {text} {children}
+      </span>
+      <button
+        type="button"
+        className="quiet"
+        aria-label={labels.page.close}
+        onClick={(event) => {
+          focusNextNotice(event.currentTarget);
+          onClose();
+        }}
+      >
+        ✕
+      </button>
+    </p>
+  );
+}
