@@ -73,7 +73,7 @@ const sharedScene = ['diagram', 'clients', 'signs', 'draw', 'stage'].map((name) 
 /** The views. They do not import each other, so that each can load on its own. */
 const views = ['ring', 'shards', 'flow', 'sequence'].map((name) => `scene/${name}`);
 const scene = [...sharedScene, ...views, 'scene/plain', 'scene'];
-const beforeStory = ['runs', 'worker', 'lessons', 'i18n'];
+const beforeStory = ['runs', 'worker', 'i18n'];
 /** What drawing code may import from outside scene. It cannot choose a headline or an offer: the subject is its input. */
 const sceneInputs = [
   ...beforeStory,
@@ -82,31 +82,43 @@ const sceneInputs = [
   'story/subjects/subject',
   'type:offers/actions',
 ];
-/** Outside the engine, a folder imports only those before it in this list. */
 /** The only texts that the element has. */
 const startTexts = ['i18n/en/start', 'i18n/ko/start'];
+const doubleTap = 'web/ui/browser/doubleTap';
+/** What needs neither a page nor Node, in import order. */
 const portable = [...startTexts, ...beforeStory, ...story, 'story', ...offers, 'offers', ...scene, 'export'];
-/** The audit stands on the playground. Of the page, only the panels may import it. */
+const web = [
+  doubleTap,
+  ...['offline', 'firstScreen', 'store', 'view', 'ui', 'panels', 'app'].map((name) => `web/${name}`),
+];
 const audit = ['read', 'verdict', 'fix', 'findings', 'advice', 'trials', 'texts', 'report', 'logs'].map(
   (name) => `audit/${name}`,
 );
-const web = [
-  'player',
-  'offline',
-  'firstScreen',
-  'store',
-  'view',
-  'ui',
-  'panels',
-  'app',
-  'embed',
+/** The products without their pages and commands, in import order. */
+const productLogic = ['figures', 'lessons', ...audit];
+const products = ['figures', 'lessons', 'audit'];
+/** All that the playground may import of the products. */
+export const productEntries = products.map((name) => `${name}/page/lazy`);
+const productPages = [
+  'figures/page/player',
+  'figures/page',
+  'figures/page/embed',
+  'lessons/page',
+  'audit/page',
+];
+/** What writes the site's other pages, in import order. The editor lists the gallery's examples. */
+const written = [
+  'site/template',
+  'site/search',
+  'site/browser',
+  'figures/gallery',
+  'figures/page/editor',
+  'lessons/articles',
   'site',
-  'articles',
-  'gallery',
-  'editor',
-  'manual',
-].map((name) => `web/${name}`);
-const node = ['node', 'node/bridge', 'node/cli', 'api'];
+];
+const commands = ['node/cli', ...products.map((name) => `${name}/cli`)];
+const node = ['node', 'node/bridge', ...commands, 'api'];
+const components = ['web/ui', 'web/panels', 'web/app', ...productPages.slice(1), 'figures/page/editor'];
 
 /** Lets each folder import those before it, the engine's public files, and `others`. */
 const inOrder = (names: readonly string[], others: readonly string[] = []) =>
@@ -236,34 +248,46 @@ const folders: Readonly<Record<string, readonly string[]>> = {
     'engine/insight',
     'engine/parts',
   ],
-  ...inOrder([...portable, ...web]),
-  ...inOrder([...portable, ...audit, ...node]),
+  ...inOrder([...portable, ...productLogic]),
+  ...inOrder(web, portable),
+  ...inOrder(['web/panels', 'web/app'], [...portable, ...web.slice(0, -2), ...productEntries]),
+  ...inOrder([...productPages, ...written], [...portable, ...productLogic, ...web, ...productEntries]),
+  ...Object.fromEntries(
+    products.map((name) => [
+      `${name}/page/lazy`,
+      [...publicFiles, ...portable, ...web, name, `${name}/page`],
+    ]),
+  ),
+  ...inOrder(node, [...portable, ...productLogic]),
+  ...Object.fromEntries(
+    commands.map((name) => [name, [...publicFiles, ...portable, ...productLogic, ...node.slice(0, -1)]]),
+  ),
   ...inOrder(sharedScene, sceneInputs),
   ...Object.fromEntries(views.map((view) => [view, viewImports])),
   'scene/sequence': [...viewImports, 'story/chapters'], // its rows are chapters
   'scene/plain': [...viewImports, 'scene/flow'], // the tour's form of Flow
   worker: [...publicFiles, 'runs', 'engine/parts'],
-  'web/panels': [...publicFiles, ...portable, ...audit, ...web.slice(0, web.indexOf('web/panels'))],
+  i18n: [...publicFiles, ...startTexts, 'runs', 'worker', 'type:lessons'],
   ...Object.fromEntries(startTexts.map((file) => [file, ['type:i18n']])),
-  'figures/page/player': ['type:i18n', ...startTexts], // it runs in other people's pages
+  'figures/page/player': ['type:i18n', ...startTexts, doubleTap], // it runs in other people's pages
 };
 
 /** Package -> the folders that may import it. The engine is in none of these lists. */
 const packages: Readonly<Record<string, readonly string[]>> = {
-  react: ['web/ui', 'web/panels', 'web/app', 'figures/page/embed', 'figures/page/editor'],
-  'react-dom': ['web/ui', 'web/panels', 'web/app', 'figures/page/embed', 'figures/page/editor'],
-  d3: [...scene, 'export', 'web/firstScreen', 'web/view'],
+  react: components,
+  'react-dom': components,
+  d3: [...scene, 'export', 'figures', 'site', 'web/view'],
   'virtual:thumbnails': ['web/panels'],
-  zustand: ['web/store', 'web/panels'],
+  zustand: ['web/store', 'web/panels', 'lessons/page', 'audit/page'],
   'mdast-util-from-markdown': ['lessons'],
   mdast: ['lessons'],
-  'markdown-it': ['site/manual'],
-  'github-slugger': ['site/manual'],
-  'highlight.js': ['site/manual'],
-  minisearch: ['web/site'],
+  'markdown-it': ['site'],
+  'github-slugger': ['site'],
+  'highlight.js': ['site'],
+  minisearch: ['site/search'],
   '@codemirror': ['figures/page/editor'],
-  fflate: ['export', 'web/panels'],
-  gifenc: ['web/panels'],
+  fflate: ['figures', 'audit/page'],
+  gifenc: ['figures/page'],
   luaparse: ['engine/lua'],
   '@exodus': ['node/cli'],
   sirv: ['node/cli'],
@@ -322,13 +346,17 @@ export const isOptionalEngineFile = (path: string): boolean =>
 
 export const pureFolders = /^src\/(engine|runs\/timeline)\/(?!testdata\/)/;
 
-/** Returns a file's entry in the table: the file itself, its subfolder, or its folder under src. */
+/** Returns a file's entry in the table: the file itself, or the deepest folder around it that is listed. */
 function folderOf(path: string): string {
-  const alone = path.slice('src/'.length, -'.ts'.length);
-  if (alone in folders) return alone;
-  const [, top = '', second = '', ...rest] = path.split('/');
-  const hasSubfolders = ['story', 'offers', 'scene', 'engine', 'audit', 'web', 'node'].includes(top);
-  return hasSubfolders && rest.length > 0 && second !== 'testdata' ? `${top}/${second}` : top;
+  const steps = path
+    .slice('src/'.length)
+    .replace(/\.tsx?$/, '')
+    .split('/');
+  const [top = '', second = ''] = steps;
+  const listed = steps.map((_, i) => steps.slice(0, i + 1).join('/')).findLast((name) => name in folders);
+  const needsRow = ['story', 'offers', 'scene', 'engine', 'audit', 'web', 'node'].includes(top);
+  const isUnlisted = needsRow && steps.length > 2 && second !== 'testdata' && !listed?.includes('/');
+  return isUnlisted ? `${top}/${second}` : (listed ?? top);
 }
 
 export const table = { folders, packages, folderOf };

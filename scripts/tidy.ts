@@ -12,6 +12,7 @@ export interface Source {
 interface Import {
   specifier: string;
   typeOnly: boolean;
+  isLazy?: boolean;
 }
 
 export interface Table {
@@ -78,7 +79,7 @@ function importsOf(source: Source): Import[] {
     ),
   ];
   for (const [, imported, address] of lazily)
-    found.push({ specifier: imported ?? address ?? '', typeOnly: false });
+    found.push({ specifier: imported ?? address ?? '', typeOnly: false, isLazy: true });
   return found;
 }
 
@@ -156,6 +157,21 @@ export function importsOfOptionalCode(
         .filter(isOptional)
         .map((target) => `${source.path} imports ${target}`),
     );
+}
+
+/** Returns the files that load together with `entry`: those that it imports without `import()`, and theirs. */
+export function loadedWith(entry: string, sources: Source[]): string[] {
+  const byPath = new Map(sources.map((source) => [source.path, source]));
+  const paths = new Set(byPath.keys());
+  const found = new Set([entry]);
+  for (const path of found) {
+    const source = byPath.get(path);
+    for (const { specifier, typeOnly, isLazy } of source ? importsOf(source) : []) {
+      const target = typeOnly || isLazy ? null : resolveImport(path, specifier, paths);
+      if (target) found.add(target);
+    }
+  }
+  return [...found].slice(1);
 }
 
 export function cycles(sources: Source[]): string[] {

@@ -3,7 +3,7 @@
 import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { dirname, join, posix } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { isOptionalEngineFile, pureFolders, table } from '../scripts/importTable.ts';
+import { isOptionalEngineFile, productEntries, pureFolders, table } from '../scripts/importTable.ts';
 import * as tidy from '../scripts/tidy.ts';
 import type { Source } from '../scripts/tidy.ts';
 
@@ -36,6 +36,14 @@ describe('the house', () => {
     const withoutEntries = sources.filter(({ path }) => !entries.includes(path));
     expect(tidy.importsOfOptionalCode(withoutEntries, 'src/engine/', isOptionalEngineFile)).toEqual([
       'src/engine/create.ts imports src/engine/parts/all.ts',
+    ]);
+  });
+  test("a product's entry loads none of the products, except two loaders of texts", () => {
+    const products = productEntries.map((entry) => `src/${entry.split('/')[0]}/`);
+    const loaded = productEntries.flatMap((entry) => tidy.loadedWith(`src/${entry}.ts`, sources));
+    expect(loaded.filter((path) => products.some((folder) => path.startsWith(folder)))).toEqual([
+      'src/lessons/lazyLessons.ts',
+      'src/audit/page/translations.ts',
     ]);
   });
   test('no file imports itself by way of others', () => {
@@ -196,6 +204,9 @@ describe('the checks', () => {
   });
 
   test.each([
+    ['web/panels', 'audit/page'],
+    ['web/app', 'lessons/page'],
+    ['web/panels', 'figures'],
     ['offers/menus', 'scene/diagram'],
     ['story/sentence', 'offers/actions'],
     ['offers/actions', 'offers/available'],

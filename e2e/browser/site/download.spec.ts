@@ -25,7 +25,8 @@ const inWorker = [
   'worker/*',
   'worker/{director,frames,key,messages,page,time}',
   'runs/{timeline,transcript}',
-  'runs/share/*', // but not the scenarios
+  'runs/{share,urls,privacy}/*',
+  'runs/*',
 ];
 const onPage = [
   'react',
@@ -42,29 +43,32 @@ const onPage = [
   'worker/{frames,messages,page,time}',
   'runs/timeline',
   'runs/rediscli/{echo,head,openingLine,printable,scriptError}',
-  'runs/share/{address,authored,base,compared,defaultView,designs,followedKeys,languages,lists,presets,printRun,privateNames}',
-  'runs/share/{query,refusal,rules,scenarios,sharedView,siteFiles,sitePaths,slotRanges,stageViewNames,topics,traffic}',
+  'runs/{languages,lists,slotRanges}',
+  'runs/share/{authored,base,printRun,refusal,rules,sharedView}',
+  'runs/scenarios/{application,cluster,index,load,scenario,slotless}',
+  'runs/scenarios/{compared,defaultView,designs,lessonOrder,presets,topics,traffic}',
+  'runs/urls/{address,followedKeys,query,siteFiles,sitePaths,stageViewNames}',
+  'runs/privacy/privateNames',
   'runs/transcript/{actions,bytes,fileKinds,marks,masterOf,notes,oldLines,outputLimits,packed,printSettings}',
   'runs/transcript/{listDirectives,processes,quantities,script,settings,timed,values,words}',
   'i18n', // but not `lazyTexts`
-  'lessons/{lazyLessons,order}',
+  'lessons/{lazyLessons,page/lazy}',
   'story/{state,history,commands,chapters,subjects,situations,answer,facts,sentence}',
   'offers/{actions,risks,available,warnings,gestures,mitigation,suggestions}',
   'offers/menus/nodeMenu',
   'scene/*',
   'scene/{diagram,clients,signs,draw,stage,ring}',
   'web/{app,firstScreen,offline,store,ui,view}',
-  'figures/page/player/doubleTap',
   'web/panels/{act,gestures,key,present,sequence,stage,story,time}',
   'web/panels/share/{AddressSync,DropOverlay,DropTarget,RefusedLinkPage,ShareNotices,addressHistory,lazyOpenInput}',
-  'audit/page/{lazyAudit,translations}',
+  'audit/page/{lazy,translations}',
 ];
 /** What a figure loads besides. It has no reader of transcripts or links until its URL holds one. */
 const inFigure = [
   'engine/actions/refusals',
   'worker/director/{sentinelWeights,weight,weights}',
-  'runs/share/{codec,crc32,leadIn,totals}',
-  'web/{embed,player}',
+  'runs/{share/codec,share/crc32,transcript/leadIn,totals}',
+  'figures/page/{embed,player}',
 ];
 /** Matches the texts that load with their panels. */
 const lazyTexts =

@@ -1,7 +1,6 @@
 // What a student hands in: a link to the run, with the lesson, the part and the predictions in its query:
 // ?handed=lost.task&v=2&said=gone.stays.-&no=12&by=k3x9q1#d1:… Positions stand for missing names, as in lost.4 and 1.1.-.
 // Boundary: addresses only; the run has its hash in it, and verdict.ts judges it.
-import { isLessonLink } from '../../runs/urls/query.ts';
 import { isName } from '../format/names.ts';
 
 export interface Task {
@@ -35,20 +34,8 @@ export interface Task {
 }
 
 export const OWN = 'own';
-/** With this parameter in its address, a lesson begins only when the student has entered a number. */
-export const NUMBERED = 'numbered';
 const NAME = /^[a-z][a-z0-9_-]{0,40}$/i;
 const MAX_QUESTIONS = 99;
-
-/** The address of the page at which a class begins a lesson. `id` is its name, or its link. A language in `page` stays. */
-export function lessonAddress(page: string, id: string, isNumbered: boolean): string {
-  const isOwn = isLessonLink(id);
-  const language = /(?<=[?&])lang=[\w-]+/.exec(page.split('#')[0] ?? '') ?? [];
-  const query = [...(isOwn ? [] : [`lesson=${id}`]), ...language, ...(isNumbered ? [NUMBERED] : [])].join(
-    '&',
-  );
-  return `${page.split(/[?#]/)[0]}${query && `?${query}`}${isOwn ? `#${id}` : ''}`;
-}
 
 /** Builds the hand-in URL from the page's address and the task. `link` is the run, as codec.ts prints it. */
 export function handedInAddress(page: string, task: Task, link: string): string {

@@ -3,7 +3,7 @@ import type { Config } from '../../engine/config.ts';
 import type { Instant, TimedAction } from '../../engine/record.ts';
 import type { StageViewName } from '../urls/stageViewNames.ts';
 
-/** The topics under which scenarios are listed. ../topics.ts has a row for each. */
+/** The topics under which scenarios are listed. topics.ts has a row for each. */
 export type TopicName =
   | 'failover'
   | 'cache'

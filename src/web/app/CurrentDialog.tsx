@@ -1,18 +1,24 @@
 // Renders the dialog that is currently open. Each dialog is lazy loaded.
 import type { ComponentType } from 'react';
-import { loadLessons } from '../../lessons/lazyLessons.ts';
+import { importLogStoryShareDialog } from '../../audit/page/lazy.ts';
+import { importClassroom, importLessonLists, importTeacherDialog } from '../../lessons/page/lazy.ts';
 import { usePanelSize } from '../store/page/drawer.ts';
 import { useDialogs } from '../ui/dialogs/dialogs.tsx';
 import type { DialogName } from '../ui/dialogs/dialogs.tsx';
 import { ErrorFallbackDialog } from '../ui/loading/ErrorFallback.tsx';
-import { importWithTexts } from '../ui/loading/languageLoading.ts';
 import { DialogLoadError } from '../ui/loading/LoadError.tsx';
 import { lazyComponent } from '../ui/loading/lazyComponent.tsx';
 
 const importHelpDialogs = () => import('../panels/help/HelpDialogs.tsx');
-const importCatalogue = () => importWithTexts(() => import('../panels/catalogue/Catalogue.tsx'), loadLessons);
-const importTeacherDialog = () =>
-  importWithTexts(() => import('../../lessons/page/class/index.ts'), loadLessons);
+
+async function importCatalogue(): Promise<ComponentType> {
+  const [{ CatalogueDialog }, lessons] = await Promise.all([
+    import('../panels/catalogue/Catalogue.tsx'),
+    importLessonLists(),
+  ]);
+  return () => <CatalogueDialog lessons={lessons} />;
+}
+
 const lazyDialog = (name: DialogName, load: () => Promise<ComponentType>) =>
   lazyComponent(load, <DialogLoadError piece={name} />, ErrorFallbackDialog);
 
@@ -22,14 +28,12 @@ const dialogComponents: Readonly<Record<DialogName, ReturnType<typeof lazyCompon
   ),
   keys: lazyDialog('keys', () => importHelpDialogs().then((help) => help.ShortcutsDialog)),
   about: lazyDialog('about', () => importHelpDialogs().then((help) => help.AboutDialog)),
-  worlds: lazyDialog('worlds', () => importCatalogue().then((module) => module.CatalogueDialog)),
+  worlds: lazyDialog('worlds', importCatalogue),
   form: lazyDialog('form', () =>
     import('../panels/worlds/ConfigForm.tsx').then((worlds) => worlds.ConfigDialog),
   ),
   class: lazyDialog('class', () => importTeacherDialog().then((module) => module.TeacherDialog)),
-  handIn: lazyDialog('handIn', () =>
-    import('../../lessons/page/class/index.ts').then((module) => module.HandInDialog),
-  ),
+  handIn: lazyDialog('handIn', () => importClassroom().then((module) => module.HandInDialog)),
   share: lazyDialog('share', () =>
     import('../panels/share/ShareDialog.tsx').then((share) => share.ShareDialog),
   ),
@@ -40,7 +44,7 @@ const dialogComponents: Readonly<Record<DialogName, ReturnType<typeof lazyCompon
  * story instead of the hidden run.
  */
 const logStoryShareDialog = lazyDialog('share', () =>
-  import('../../audit/page/logs/LogStoryShareDialog.tsx').then((share) => share.LogStoryShareDialog),
+  importLogStoryShareDialog().then((share) => share.LogStoryShareDialog),
 );
 
 export function CurrentDialog() {

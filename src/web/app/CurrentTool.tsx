@@ -1,5 +1,6 @@
 // Renders the open tool in the side panel, in place of the story. Each tool is lazy loaded.
 import type { ComponentType } from 'react';
+import { importLessonPage } from '../../lessons/page/lazy.ts';
 import type { Panel, LazyModuleName } from '../store/index.ts';
 import { importAuditTool } from '../../audit/page/lazy.ts';
 import { LoadError } from '../ui/loading/LoadError.tsx';
@@ -34,6 +35,6 @@ export function CurrentTool({ tool }: { readonly tool: ToolPanelName }) {
 
 /** The box with a lesson's task, shown while the user solves it in the playground. */
 export const PlaygroundTask = lazyComponent(
-  () => import('../../lessons/page/index.ts').then((module) => module.PlaygroundTask),
+  () => importLessonPage().then((module) => module.PlaygroundTask),
   null,
 );

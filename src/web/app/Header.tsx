@@ -1,5 +1,6 @@
 // The playground's header: the button that opens the catalogue, the Redis version, Present, Tools, Share, and
 // a menu for everything else.
+import { importLessonPage } from '../../lessons/page/lazy.ts';
 import { controls, useStore } from '../store/index.ts';
 import { CatalogueButton } from '../ui/controls/CatalogueButton.tsx';
 import { useDialogs } from '../ui/dialogs/dialogs.tsx';
@@ -9,10 +10,7 @@ import { RunVersion } from '../ui/controls/RunVersion.tsx';
 import { PageMenu, ToolsMenu } from './headerMenus.tsx';
 import { useWords } from '../ui/words.tsx';
 
-const BackToLesson = lazyComponent(
-  () => import('../../lessons/page/index.ts').then((module) => module.BackToLesson),
-  null,
-);
+const BackToLesson = lazyComponent(() => importLessonPage().then((module) => module.BackToLesson), null);
 
 export function Header() {
   const { page } = useWords().labels;

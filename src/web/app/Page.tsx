@@ -1,5 +1,6 @@
 // The root component of index.html. It shows either the playground or the lessons.
 import { useEffect } from 'react';
+import { importLessonPage } from '../../lessons/page/lazy.ts';
 import { defaultPanelOf, openPanelOf, useStore } from '../store/index.ts';
 import type { State } from '../store/index.ts';
 import { DialogProvider } from '../ui/dialogs/dialogs.tsx';
@@ -23,10 +24,7 @@ import { CommonMenu } from './headerMenus.tsx';
 import { LanguageProvider } from '../ui/words.tsx';
 import { LazyPlayground, usePreloadedPlayground } from './lazyPlayground.tsx';
 
-const Course = lazyComponent(
-  () => import('../../lessons/page/index.ts').then((module) => module.Course),
-  <LessonsLoadError />,
-);
+const Course = lazyComponent(() => importLessonPage().then((module) => module.Course), <LessonsLoadError />);
 
 function CoursePage({ fallen }: Pick<StartupResult, 'fallen'>) {
   const presenting = useStore((state) => state.presenting);

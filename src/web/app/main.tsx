@@ -1,6 +1,7 @@
 // The entry point of index.html. It starts the services, opens the run that the URL names, and mounts the
 // page.
 import { createRoot } from 'react-dom/client';
+import { importLessonPage } from '../../lessons/page/lazy.ts';
 import './styles.css';
 import { parseQuery } from '../../runs/urls/query.ts';
 import { ignoreSecondTaps } from '../ui/browser/doubleTap.ts';
@@ -13,7 +14,7 @@ import { engine, startFromUrl } from './startup.ts';
 import type { LinkDecoder } from './startup.ts';
 import { Page } from './Page.tsx';
 
-lessonLoader.load = () => import('../../lessons/page/index.ts');
+lessonLoader.load = importLessonPage;
 startOffline(engine.then(preloadEngineParts, () => undefined)); // startup.ts reports a failed start
 syncMarkHeadlines();
 ignoreSecondTaps(window);

@@ -1,11 +1,12 @@
 // The buttons that export a figure as a picture: the still as PNG, SVG or Mermaid, and the animation as GIF
 // or SVG.
 import { useEffect, useState } from 'react';
+import { copyPng } from '../../../web/ui/browser/clipboard.ts';
 import { lazyImport } from '../../../web/store/index.ts';
 import type { CopyState } from '../../../web/ui/controls/copyFeedback.tsx';
 import { LoadError } from '../../../web/ui/loading/LoadError.tsx';
 import { saveBlob } from '../../../web/ui/browser/saveFile.ts';
-import { copyPng, figureFileName, backgroundColourOf, svgFile } from './pictures.ts';
+import { figureFileName, backgroundColourOf, svgFile } from './pictures.ts';
 import { renderPng } from './raster.ts';
 import { useFigureTexts } from './texts.ts';
 import type { FigureAnimation } from './useAnimation.ts';

@@ -1,5 +1,4 @@
-// Helpers for exporting a drawn figure: its background colour, its file name, and copying it to the
-// clipboard.
+// Helpers for exporting a drawn figure: its background colour and its file name.
 import type { Figure } from '../../picture/index.ts';
 import type { ResolvedOptions } from './options.ts';
 
@@ -20,16 +19,3 @@ export function figureFileName({ title }: Pick<Figure, 'title'>, ending: string)
 }
 
 export const svgFile = ({ svg }: Figure): Blob => new Blob([svg], { type: 'image/svg+xml' });
-
-/**
- * Copies a PNG to the clipboard, and returns false if the browser refuses. It takes a promise because Safari
- * allows the call only during the click.
- */
-export async function copyPng(png: Promise<Blob>): Promise<boolean> {
-  try {
-    await navigator.clipboard.write([new ClipboardItem({ 'image/png': png })]);
-    return true;
-  } catch {
-    return false;
-  }
-}

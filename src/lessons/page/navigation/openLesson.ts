@@ -1,6 +1,6 @@
 // Opens the lesson that a URL names, or that a text contains.
 // Boundary: a refusal is returned as a value, and changes nothing on the page.
-import { NUMBERED } from '../../class/handedIn.ts';
+import { NUMBERED } from '../../../runs/urls/lessonAddress.ts';
 import { nearestStep } from '../../places.ts';
 import { wrongLine } from '../../../runs/share/refusal.ts';
 import { TOUR, isLessonLink } from '../../../runs/urls/query.ts';

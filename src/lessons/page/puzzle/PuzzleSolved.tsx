@@ -1,6 +1,6 @@
 // The screen of a solved puzzle: the badge, why the solution works, and a link that challenges a friend.
 import { useEffect, useRef, useState } from 'react';
-import { lessonAddress } from '../../class/handedIn.ts';
+import { lessonAddress } from '../../../runs/urls/lessonAddress.ts';
 import type { Puzzle } from '../../lesson.ts';
 import { printQuery } from '../../../runs/urls/query.ts';
 import type { LessonPlace } from '../../../web/store/index.ts';

@@ -1,6 +1,6 @@
 // Decides whether a student may begin a step. Boundary: StudentIdentity.tsx asks for what is missing.
 import { useStore as useZustand } from 'zustand';
-import { NUMBERED } from '../../class/handedIn.ts';
+import { NUMBERED } from '../../../runs/urls/lessonAddress.ts';
 import { useStore } from '../../../web/store/index.ts';
 import type { LessonPlace } from '../../../web/store/index.ts';
 import { studentWorkStore } from './studentWork.ts';

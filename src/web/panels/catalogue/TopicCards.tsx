@@ -8,8 +8,7 @@ import type { Topic } from '../../../runs/scenarios/topics.ts';
 import { useStore } from '../../store/index.ts';
 import { useHasArticles } from '../../ui/controls/SiteLinks.tsx';
 import { useWords } from '../../ui/words.tsx';
-import { LessonItem } from '../../../lessons/page/navigation/lessonLinks.tsx';
-import type { LessonWithProgress } from '../../../lessons/page/navigation/lessonLinks.tsx';
+import type { LessonLists } from '../../../lessons/page/lazy.ts';
 import { openScenario } from '../act/openScenario.ts';
 import { size, useThumbnailUrl } from './useThumbnailUrl.ts';
 
@@ -36,21 +35,13 @@ export function ScenarioButton({
   );
 }
 
-function TopicCard({
-  topic,
-  lessons,
-}: {
-  readonly topic: Topic;
-  readonly lessons: readonly LessonWithProgress[];
-}) {
+function TopicCard({ topic, lessons }: { readonly topic: Topic; readonly lessons: LessonLists }) {
   const { topics: texts, scenarios, language } = useWords();
   const pictureOf = useThumbnailUrl();
   const hasArticles = useHasArticles();
   const hasTerminal = useStore(({ presenting }) => !presenting);
   const { name, scenario, variants, article } = topic;
   const isCurrent = useStore(({ run }) => [scenario, ...variants].some((each) => each === run?.preset));
-  const topicLessons = lessons.filter((entry) => topic.lessons.includes(entry.name));
-  const doneCount = topicLessons.filter(({ steps }) => steps.every(Boolean)).length;
   return (
     <li className="topic" data-current={isCurrent}>
       <ScenarioButton name={scenario}>
@@ -60,12 +51,10 @@ function TopicCard({
       <details onToggle={({ currentTarget }) => currentTarget.scrollIntoView({ block: 'nearest' })}>
         <summary>
           {contentsOf(topic, texts)}
-          {doneCount > 0 && ` · ✓ ${doneCount}/${topicLessons.length}`}
+          <lessons.TopicProgress topic={topic} />
         </summary>
         <ul className="lesson-items">
-          {topicLessons.map((entry) => (
-            <LessonItem key={entry.name} entry={entry} />
-          ))}
+          <lessons.TopicItems topic={topic} />
           {variants
             .filter((variant) => hasTerminal || !isLabScenario(variant))
             .map((variant) => (
@@ -88,7 +77,7 @@ function TopicCard({
   );
 }
 
-export function TopicCards({ lessons }: { readonly lessons: readonly LessonWithProgress[] }) {
+export function TopicCards({ lessons }: { readonly lessons: LessonLists }) {
   return (
     <ul className="topics">
       {topics.map((topic) => (

@@ -1,6 +1,6 @@
 // The thumbnails of the catalogue's topics, as data URLs in the page's theme.
 import { thumbnails } from 'virtual:thumbnails';
-import type { PictureName } from '../../../figures/thumbnails/signs.ts';
+import type { PictureName } from '../../../figures/page/lazy.ts';
 import { useStore } from '../../store/index.ts';
 
 export const { size, signs } = thumbnails;

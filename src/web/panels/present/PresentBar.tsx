@@ -2,6 +2,7 @@
 // field, the add menu and the view list. Below it, beside the timeline: the totals and the large button.
 import { useEffect, useRef, useState } from 'react';
 import type { KeyboardEvent } from 'react';
+import { importLessonPage } from '../../../lessons/page/lazy.ts';
 import { controls, defaultPanelOf, useStore } from '../../store/index.ts';
 import { lazyComponent } from '../../ui/loading/lazyComponent.tsx';
 import { RunVersion } from '../../ui/controls/RunVersion.tsx';
@@ -16,10 +17,7 @@ import { ViewSelect } from '../sequence/index.ts';
 import { NextButton } from './NextButton.tsx';
 import { Totals } from './Totals.tsx';
 
-const BackToLesson = lazyComponent(
-  () => import('../../../lessons/page/index.ts').then((module) => module.BackToLesson),
-  null,
-);
+const BackToLesson = lazyComponent(() => importLessonPage().then((module) => module.BackToLesson), null);
 
 const focusField = (row: HTMLElement | null): void => row?.querySelector('input')?.focus();
 

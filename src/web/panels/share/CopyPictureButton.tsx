@@ -1,4 +1,5 @@
 // The button that copies a picture of the screen. If the browser refuses, it saves the picture instead.
+import { importScreenPicture } from '../../../figures/page/lazy.ts';
 import { takeAlongTextsOf } from '../../../i18n/lazy/takeAlong.ts';
 import type { Both } from '../../../runs/comparison/result.ts';
 import type { Hidden } from '../../../runs/privacy/privateNames.ts';
@@ -8,7 +9,7 @@ import type { CopyState } from '../../ui/controls/copyFeedback.tsx';
 import { saveBlob } from '../../ui/browser/saveFile.ts';
 import { useWords } from '../../ui/words.tsx';
 import { useComparedWorldName } from '../worlds/comparedWorlds.tsx';
-import { copyPng } from '../../../figures/page/maker/pictures.ts';
+import { copyPng } from '../../ui/browser/clipboard.ts';
 import { anonymizeNames } from './sides.ts';
 
 interface Props {
@@ -26,10 +27,7 @@ export function CopyPictureButton({ run, hidden, copying: { attempt, say } }: Pr
   const names = useSideNames();
 
   async function draw(): Promise<File> {
-    const { screenPicture } = await lazyImport(
-      () => import('../../../figures/page/screenPicture.ts'),
-      loadFailureReporter('export'),
-    );
+    const { screenPicture } = await lazyImport(importScreenPicture, loadFailureReporter('export'));
     return screenPicture(run, hidden ? anonymizeNames(names) : names, words);
   }
 

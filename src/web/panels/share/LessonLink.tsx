@@ -1,7 +1,7 @@
 // The Share dialog's link to a lesson, for a teacher to give to a class. It opens the first step. The link to
 // a custom lesson contains the whole lesson.
 import { useState } from 'react';
-import { lessonAddress } from '../../../lessons/class/handedIn.ts';
+import { lessonAddress } from '../../../runs/urls/lessonAddress.ts';
 import { limits } from '../../../runs/share/refusal.ts';
 import { isLocal } from '../../../runs/urls/snippet.ts';
 import { useWords } from '../../ui/words.tsx';

@@ -34,7 +34,7 @@ import { sharedRunTranscript } from './runAsText.ts';
 import { queryableRun } from './sides.ts';
 import { useRunToShare } from './useRunToShare.ts';
 import type { Original } from './useRunToShare.ts';
-import { VerdictLink } from '../../../audit/page/export/VerdictLink.tsx';
+import { VerdictLink } from './VerdictLink.tsx';
 import { Checkbox } from '../../ui/controls/inputs.tsx';
 
 interface SectionProps {

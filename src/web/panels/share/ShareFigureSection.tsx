@@ -16,13 +16,12 @@ import { shownView } from '../../store/stage/views.ts';
 import type { RetryControls } from '../../ui/loading/ErrorFallback.tsx';
 import { lazyComponent } from '../../ui/loading/lazyComponent.tsx';
 import { useWords } from '../../ui/words.tsx';
-import type { Options, FigureInput } from '../../../figures/page/maker/options.ts';
+import { importFigureMaker } from '../../../figures/page/lazy.ts';
+import type { FigureInput, Options } from '../../../figures/page/lazy.ts';
 import { ShareSection } from './dialogControls.tsx';
 import { comparedView } from './sides.ts';
 
-const FigureInShare = lazyComponent(() =>
-  import('../../../figures/page/maker/FigureInShare.tsx').then((module) => module.FigureInShare),
-);
+const FigureInShare = lazyComponent(() => importFigureMaker().then((module) => module.FigureInShare));
 
 /**
  * The minimum length of a figure without actions. Playback starts so slowly that hardly any virtual time has

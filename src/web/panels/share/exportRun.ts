@@ -1,5 +1,6 @@
 // Exports the current run as a link, a run file, compose.yaml, notes or the ledger.
 // Boundary: it builds and saves them; the Share dialog shows and copies them.
+import { importAuditExports } from '../../../audit/page/lazy.ts';
 import { composeOf } from '../../../export/compose/index.ts';
 import type { Catalogue } from '../../../i18n/index.ts';
 import { takeAlongTextsOf } from '../../../i18n/lazy/takeAlong.ts';
@@ -154,10 +155,7 @@ export async function saveCompose(shared: ExportedSide, words: Catalogue, hasNam
   const deployment = await queryDeployment(shared);
   const lines = shared.letter ? [takeAlongTextsOf(words).ofSide('compose.yaml', shared.letter)] : [];
   if (opened && auditHistoryEntries.has(opened.world.timeline)) {
-    const auditExports = await lazyImport(
-      () => import('../../../audit/page/export/auditExports.ts'),
-      loadFailureReporter('export'),
-    );
+    const auditExports = await lazyImport(importAuditExports, loadFailureReporter('export'));
     auditExports.saveCompose(words, { config: shared.run.config, deployment, hasNames }, lines);
   } else {
     const { compose } = composeOf(deployment, words.language, { settings: [], lines });

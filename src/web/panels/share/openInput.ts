@@ -2,6 +2,7 @@
 // checked there, and then plays if it was shared playing. A transcript plays from its start, unless it is the
 // copy of a served run.
 // Boundary: a refusal is returned as a value, and leaves the page's run as it is.
+import { importFormatDetection } from '../../../figures/page/lazy.ts';
 import { authoredIn } from '../../../runs/share/authored.ts';
 import { authoredOf } from '../../../runs/share/readAuthored.ts';
 import { isTranscriptLink } from '../../../runs/share/codec.ts';
@@ -95,11 +96,7 @@ function withQueryOverrides(run: SharedRun, { t, autoplay, speed, present }: Que
   return { ...run, at, view, hash: at === run.at ? run.hash : null };
 }
 
-const loadFormatDetection = () =>
-  lazyImport(
-    () => import('../../../figures/page/detectFormat.ts'),
-    () => reportLoadFailure(),
-  );
+const loadFormatDetection = () => lazyImport(importFormatDetection, () => reportLoadFailure());
 
 /**
  * Opens a file that was chosen or dropped. If it is refused, the page keeps its run. `others` are further

@@ -1,4 +1,4 @@
-// Writes text to the clipboard, and returns whether that worked. The browser may refuse in a sandboxed
+// Writes to the clipboard, and returns whether that worked. The browser may refuse in a sandboxed
 // iframe, on an insecure origin, or because the user has denied it.
 
 export async function copyToClipboard(text: string): Promise<boolean> {
@@ -26,5 +26,18 @@ export async function copyWhenReady(pendingText: Promise<string | null>): Promis
   } catch {
     const text = await pendingText;
     return text !== null && copyToClipboard(text);
+  }
+}
+
+/**
+ * Copies a PNG to the clipboard, and returns false if the browser refuses. It takes a promise because Safari
+ * allows the call only during the click.
+ */
+export async function copyPng(png: Promise<Blob>): Promise<boolean> {
+  try {
+    await navigator.clipboard.write([new ClipboardItem({ 'image/png': png })]);
+    return true;
+  } catch {
+    return false;
   }
 }

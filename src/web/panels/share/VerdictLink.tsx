@@ -1,14 +1,15 @@
 // The Share dialog's link and report for an audited deployment. Its servers at rest would look healthy, so
 // the link plays the failure that stops them.
 import { useEffect, useState } from 'react';
+import { importAuditExports, importAuditStage } from '../../../audit/page/lazy.ts';
 import type { SharedRun } from '../../../runs/share/run.ts';
 import { setUpIn } from '../../../runs/share/sharedView.ts';
 import { withOwnEngine } from '../../../worker/page/ownEngine.ts';
-import { replayAnonymized } from '../../../web/store/connection/replay.ts';
-import { lazyImport, loadFailureReporter } from '../../../web/store/index.ts';
-import { useWords } from '../../../web/ui/words.tsx';
-import type { CopyState } from '../../../web/ui/controls/copyFeedback.tsx';
-import { ShareLinkSection } from '../../../web/panels/share/ShareLinkSection.tsx';
+import { replayAnonymized } from '../../store/connection/replay.ts';
+import { lazyImport, loadFailureReporter } from '../../store/index.ts';
+import { useWords } from '../../ui/words.tsx';
+import type { CopyState } from '../../ui/controls/copyFeedback.tsx';
+import { ShareLinkSection } from './ShareLinkSection.tsx';
 
 interface Props {
   /** The run with the pasted servers, as the page shows it. */
@@ -27,9 +28,7 @@ async function runForVerdictLink(
   current: SharedRun,
   isNamed: boolean,
 ): Promise<{ run: SharedRun; hasLoss: boolean }> {
-  const opening = await (
-    await lazyImport(() => import('../stage/stage.ts'), loadFailureReporter('yours'))
-  ).fatalOpening();
+  const opening = await (await lazyImport(importAuditStage, loadFailureReporter('yours'))).fatalOpening();
   const view = { ...current.view, selection: null, panels: ['yours'] };
   if (!opening) return { run: { ...current, view }, hasLoss: false };
   const { config, seed, timeline, from, setUp } = opening;
@@ -53,7 +52,7 @@ export function VerdictLink({ run, isNamed, hidesNames, copying }: Props) {
   const [linked, setLinked] = useState<Awaited<ReturnType<typeof runForVerdictLink>> | null>(null);
   useEffect(() => attempt(() => runForVerdictLink(run, isNamed).then(setLinked)), [run, isNamed, attempt]);
   const save = async () => {
-    const { saveReport } = await lazyImport(() => import('./auditExports.ts'), loadFailureReporter('export'));
+    const { saveReport } = await lazyImport(importAuditExports, loadFailureReporter('export'));
     await saveReport('html', words, !hidesNames);
   };
   if (!linked) return <p>{texts.computing}</p>;
