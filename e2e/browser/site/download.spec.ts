@@ -25,7 +25,8 @@ const inWorker = [
   'worker/*',
   'worker/{director,frames,key,messages,page,time}',
   'runs/{timeline,transcript}',
-  'runs/{share,urls,privacy}/*',
+  'runs/share/*',
+  'runs/urls/followedKeys',
   'runs/*',
 ];
 const onPage = [
