@@ -21,7 +21,7 @@ describe('the references of', () => {
     read: (path: string) => readFileSync(path, 'utf8'),
   };
 
-  test.each(paths.filter((path) => /^(?:docs\/.*|[A-Z]+|e2e\/.*README|src\/audit\/SPEC)\.md$/.test(path)))(
+  test.each(paths.filter((path) => /^(?:docs\/.*|[A-Z]+|e2e\/.*README|src\/\w+\/README|src\/audit\/SPEC)\.md$/.test(path)))(
     '%s are valid',
     (page) => {
       expect(brokenReferences(page, project)).toEqual([]);
