@@ -4,6 +4,7 @@ import { useRef } from 'react';
 import type { KeyboardEvent, PointerEvent } from 'react';
 import { hasActed } from '../panels/time/hasActed.ts';
 import { controls, openPanelOf, useStore } from '../store/index.ts';
+import { useIsComparing } from '../store/runs/openRuns.ts';
 import { useWords } from '../ui/words.tsx';
 
 /** The default width of the panel. page.css makes sure that the scene keeps the room that it needs. */
@@ -24,7 +25,8 @@ const previewPanelWidth = (edge: HTMLElement | null, width: number): void =>
  * except while two scenes are compared.
  */
 export function usePanelWidth(): number {
-  return useStore(({ settings, comparing }) => {
+  const comparing = useIsComparing();
+  return useStore(({ settings }) => {
     const panel = comparing ? null : openPanelOf(settings);
     return settings.panelWidth ?? (panel === 'terminal' ? TERMINAL_PANEL_WIDTH_PX : DEFAULT_PANEL_WIDTH_PX);
   });

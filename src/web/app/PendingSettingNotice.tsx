@@ -6,7 +6,7 @@ import {
   setPendingSetting,
   usePendingSettings,
 } from '../store/page/settingsTab.ts';
-import { chooseRun } from '../store/runs/chosenRun.ts';
+import { updatePair } from '../store/runs/openRuns.ts';
 import { Notice } from '../ui/notices/Notice.tsx';
 import { useWords } from '../ui/words.tsx';
 
@@ -16,7 +16,7 @@ export function PendingSettingNotice() {
   if (!pending) return null;
   const { target, name } = pending;
   function show(): void {
-    chooseRun(target === SIDE_B ? beside : front);
+    updatePair({ chosen: target === SIDE_B ? beside : front });
     chooseSettingsTarget(target);
     controls.showPanel('settings');
     document.getElementById('tab-settings')?.focus();

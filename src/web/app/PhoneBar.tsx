@@ -11,8 +11,7 @@ import { LatestStep, MainAction } from '../panels/story/Guide.tsx';
 import { JobLine } from '../panels/story/job/lazyJob.tsx';
 import { useAwaitsPlay, useChapters } from '../panels/story/useChapters.ts';
 import { KeptRunBanner, useHasKeptRun } from '../panels/time/KeptRunBanner.tsx';
-import { useStore } from '../store/index.ts';
-import { useChosenRun } from '../store/runs/chosenRun.ts';
+import { useChosenRun, useIsComparing } from '../store/runs/openRuns.ts';
 import { ErrorBoundary, lazyComponent } from '../ui/loading/lazyComponent.tsx';
 import { RunStoresContext } from '../ui/run/runStores.tsx';
 import { useWords } from '../ui/words.tsx';
@@ -24,7 +23,7 @@ const ResultLine = lazyComponent(
 );
 
 function Status() {
-  const comparing = useStore((state) => state.comparing);
+  const comparing = useIsComparing();
   const hasCounted = useHasCounted();
   const hasKeptRun = useHasKeptRun();
   const hasTourLink = useHasTourLink();

@@ -7,7 +7,7 @@ import { beside, controls, useStateOf, useStore } from '../store/index.ts';
 import { useDialogs } from '../ui/dialogs/dialogs.tsx';
 import { toggleFullScreen } from '../ui/browser/fullScreen.ts';
 import { usePanelSize } from '../store/page/drawer.ts';
-import { useResultCard } from '../store/page/resultCard.ts';
+import { useIsComparing, useOpenRuns } from '../store/runs/openRuns.ts';
 import { openDrawer, useDrawerPosition, useShownPanel } from './drawerState.ts';
 import { useHasGuide } from '../store/page/settingsTab.ts';
 import { PhoneBar } from './PhoneBar.tsx';
@@ -84,8 +84,9 @@ function usePageKeys(): void {
 /** Whether a phone shows two compared worlds one above the other. Only tall pictures stay side by side. */
 function useIsComparisonStacked(): boolean {
   const isOtherAlone = useStateOf(beside, ({ nodes }) => nodes.length <= 1);
+  const comparing = useIsComparing();
   return useStore((state) => {
-    if (!state.comparing) return false;
+    if (!comparing) return false;
     const view = shownView(state);
     return view === 'flow' ? isOtherAlone && state.nodes.length === 1 : view !== 'sequence';
   });
@@ -111,7 +112,7 @@ function usePageAttributes(isKeyFieldOpen: boolean) {
     'data-wide': usePanelSize(({ isWide }) => isWide),
     'data-presenting': useStore((state) => state.presenting),
     'data-view': useStore((state) => state.view),
-    'data-result': useResultCard(({ isOpen }) => isOpen),
+    'data-result': useOpenRuns(({ kind }) => kind === 'result'),
     'data-stacked': useIsComparisonStacked(),
     style: { '--chosen': `${usePanelWidth()}px`, height: height ?? undefined } as CSSProperties,
   };
@@ -119,7 +120,7 @@ function usePageAttributes(isKeyFieldOpen: boolean) {
 
 export function Playground({ fallen }: { readonly fallen: readonly QueryProblem[] }) {
   const { labels } = useWords();
-  const comparing = useStore((state) => state.comparing);
+  const comparing = useIsComparing();
   const presenting = useStore((state) => state.presenting);
   const drawer = useDrawerPosition();
   const isDesigns = useStore(({ opened }) => areDesigns(opened));

@@ -12,7 +12,7 @@ import { closeDrawer, useDrawerPosition, useShownPanel } from './drawerState.ts'
 import { useHasGuide, useHasSettings } from '../store/page/settingsTab.ts';
 import { setDrawerOpen } from '../store/page/drawer.ts';
 import { useLessonStepDisplay } from '../store/stage/lessonStepDisplay.ts';
-import { useChosenRun } from '../store/runs/chosenRun.ts';
+import { useChosenRun, useIsComparing } from '../store/runs/openRuns.ts';
 import { ErrorBoundary, lazyComponent } from '../ui/loading/lazyComponent.tsx';
 import { RunStoresContext } from '../ui/run/runStores.tsx';
 import { PanelSplitter } from './PanelSplitter.tsx';
@@ -129,7 +129,7 @@ function useOpenDetailsOnSelect(): void {
 }
 
 function PanelContent({ shown, hasGuide }: { readonly shown: PanelName; readonly hasGuide: boolean }) {
-  const comparing = useStore((state) => state.comparing);
+  const comparing = useIsComparing();
   const stores = useChosenRun();
   if (isTool(shown))
     return (
@@ -154,7 +154,7 @@ function PanelContent({ shown, hasGuide }: { readonly shown: PanelName; readonly
 
 /** The counters and the guide, which stay in sight at the foot of the panel. */
 function PanelFoot({ shown, hasGuide }: { readonly shown: PanelName; readonly hasGuide: boolean }) {
-  const comparing = useStore((state) => state.comparing);
+  const comparing = useIsComparing();
   const stores = useChosenRun();
   return (
     <div className="panel-foot">
@@ -175,7 +175,7 @@ export function SidePanel() {
   const home = useLessonStepDisplay((step) => (step.isStoryHidden ? 'lesson' : 'story'));
   const shown = useShownPanel();
   const inLesson = useStore(({ opened }) => opened?.world.lesson !== undefined);
-  const comparing = useStore((state) => state.comparing);
+  const comparing = useIsComparing();
   const drawer = useDrawerPosition();
   const isClosed = drawer === 'closed'; // the phone's bar then has the counters and the main button
   const isGuideAtFoot = useHasGuide() && drawer === null;

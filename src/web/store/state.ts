@@ -168,10 +168,6 @@ export interface State extends RunView {
   readonly view: StageViewName | 'sequence' | null;
   /** Whether the page is in presentation mode, with only the headline, the stage and the timeline. */
   readonly presenting: boolean;
-  /** Whether another run is shown beside this one. */
-  readonly comparing: boolean;
-  /** The id of this run's branch that is shown beside it. Null if nothing, or another world, is compared. */
-  readonly compared: number | null;
 }
 
 /**

@@ -10,6 +10,7 @@ import type { Frame, FromWorker, ToWorker } from '../../worker/protocol.ts';
 import type { EngineConnection } from '../../worker/page/engineConnection.ts';
 import { compareWithCurrent } from '../panels/time/branchComparison.ts';
 import { beside, controls, front, frames, useLive, useStore } from './index.ts';
+import { isComparing } from './runs/openRuns.ts';
 
 const sent: ToWorker[] = [];
 let say: (message: FromWorker) => void = () => {};
@@ -203,7 +204,7 @@ describe('two runs side by side', () => {
     const [first, second] = opens().slice(-2);
     expect(first).not.toHaveProperty('beside');
     expect(second).toMatchObject({ beside: first?.run, config: { deployment: 'standalone' } });
-    expect(useStore.getState().comparing).toBe(true);
+    expect(isComparing()).toBe(true);
   });
 
   test('are both told what is done', () => {
@@ -243,7 +244,7 @@ describe('two runs side by side', () => {
     controls.kill('n1');
     expect(acts()).toHaveLength(1);
     controls.openPreset('smallest');
-    expect(useStore.getState().comparing).toBe(false);
+    expect(isComparing()).toBe(false);
   });
 });
 

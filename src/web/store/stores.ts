@@ -57,8 +57,6 @@ export const createRunStores = (settings: Settings): RunStores => {
     unsimulated: null,
     view: null,
     presenting: false,
-    comparing: false,
-    compared: null,
   }));
   const live = create<LiveValues>()(() => ({ at: 0, end: 0, speed: 1, totals: noTotals, clients: [] }));
   return { state, live, ...createFrameChannel(state) };

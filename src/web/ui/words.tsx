@@ -8,7 +8,7 @@ import type { Terminology } from '../../i18n/terminology.ts';
 import { recordPageLanguage } from '../offline/usage.ts';
 import { useStore } from '../store/index.ts';
 import { chosenLanguage, useLanguageStore } from '../store/page/language.ts';
-import { useComparisonTitle } from '../store/runs/comparisonTitle.ts';
+import { useComparisonTitle } from '../store/runs/openRuns.ts';
 import { showLanguageWhenLoaded } from './loading/languageLoading.ts';
 
 const CatalogueContext = createContext<Catalogue | null>(null);

@@ -3,7 +3,7 @@
 import { useEffect } from 'react';
 import type { ReactNode } from 'react';
 import { defaultPanelOf, nodeByName, useStore } from '../../store/index.ts';
-import { useReplayedMitigation } from '../../store/runs/mitigationReplay.ts';
+import { useReplayedMitigation } from '../../store/runs/openRuns.ts';
 import type { Layout } from '../../../scene/diagram/layout.ts';
 import { nudgeOffLabels, placePrompt } from '../../../scene/diagram/promptPlacement.ts';
 import { boxAt } from '../../../scene/diagram/boxPlacement.ts';

@@ -3,8 +3,9 @@
 import { useMemo } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import { workloadSettingsOf } from '../../../story/state/facts.ts';
-import { beside, controls, front, useLiveOf, useStateOf, useStore } from '../../store/index.ts';
+import { beside, controls, front, useLiveOf, useStateOf } from '../../store/index.ts';
 import type { RunStores } from '../../store/index.ts';
+import { useIsComparing } from '../../store/runs/openRuns.ts';
 import { useRunStores } from '../../ui/run/runStores.tsx';
 import type { OfferContext } from '../../../offers/actions/offer.ts';
 import { offerContextOf } from '../../../offers/actions/context.ts';
@@ -27,7 +28,7 @@ function useContextOf(stores: RunStores): OfferContext {
 export function useOfferContext(): OfferContext {
   const stores = useRunStores();
   const isBeside = stores === beside;
-  const comparing = useStore((state) => state.comparing);
+  const comparing = useIsComparing();
   const ownContext = useContextOf(stores);
   const context = useContextOf(isBeside ? front : beside);
   return useMemo(() => {

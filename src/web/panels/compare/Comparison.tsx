@@ -2,8 +2,7 @@
 // the switch between their stories.
 import { beside, controls, front } from '../../store/index.ts';
 import type { RunStores } from '../../store/index.ts';
-import { chooseRun, useChosenRun } from '../../store/runs/chosenRun.ts';
-import { useReplayedMitigation } from '../../store/runs/mitigationReplay.ts';
+import { updatePair, useChosenRun, useReplayedMitigation } from '../../store/runs/openRuns.ts';
 import { RunStoresContext } from '../../ui/run/runStores.tsx';
 import { Scene } from '../stage/Scene.tsx';
 import { useWords } from '../../ui/words.tsx';
@@ -75,7 +74,12 @@ export function ComparedRunSwitch({ isTerminal = false }: { readonly isTerminal?
       {isTerminal ? <legend>{terminal.whose}</legend> : <legend className="unseen">{texts.whose}</legend>}
       {bothStores.map((each, at) => (
         <label key={at} data-chosen={each === stores}>
-          <input type="radio" name="whose" checked={each === stores} onChange={() => chooseRun(each)} />
+          <input
+            type="radio"
+            name="whose"
+            checked={each === stores}
+            onChange={() => updatePair({ chosen: each })}
+          />
           <WorldLetter of={each} /> <span className="whose-name">{names[at]}</span>
         </label>
       ))}

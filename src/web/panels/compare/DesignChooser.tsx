@@ -10,7 +10,7 @@ import {
 } from '../../../runs/scenarios/designChoices.ts';
 import type { DesignFault } from '../../../runs/scenarios/designChoices.ts';
 import { controls, useStore } from '../../store/index.ts';
-import { setResultCardOpen, useResultCard } from '../../store/page/resultCard.ts';
+import { setResultCardOpen, useOpenRuns } from '../../store/runs/openRuns.ts';
 import { keepingPendingSettings } from '../../store/page/settingsTab.ts';
 import { inputsOfSide } from '../../store/runs/afterResult.ts';
 import { Select } from '../../ui/controls/inputs.tsx';
@@ -21,7 +21,7 @@ import { sides } from '../worlds/comparedWorlds.tsx';
 function choose(app: Config['app'], fault: DesignFault): void {
   const [first, second] = sides.map(inputsOfSide).map((run) => run && withDesignChoice(run, app, fault));
   if (!first || !second) return;
-  const hadResult = useResultCard.getState().isOpen;
+  const hadResult = useOpenRuns.getState().kind === 'result';
   keepingPendingSettings(() => controls.compareWorlds(first, second));
   if (hadResult && fault !== 'none') controls.showComparisonResult();
   else setResultCardOpen(false);

@@ -7,7 +7,7 @@ import { describeNextBasis } from '../../../story/compare/resultText.ts';
 import type { SettingChange } from '../../../story/compare/resultText.ts';
 import { controls, openPanelOf, useStore } from '../../store/index.ts';
 import { setDrawerOpen } from '../../store/page/drawer.ts';
-import { setResultCardOpen, useResultCard } from '../../store/page/resultCard.ts';
+import { setResultCardOpen, updatePair, useOpenRuns } from '../../store/runs/openRuns.ts';
 import { compareAgainWith, inputsOfSide } from '../../store/runs/afterResult.ts';
 import { useIsPhoneLayout } from '../../ui/browser/phoneLayout.ts';
 import { useWords } from '../../ui/words.tsx';
@@ -44,15 +44,15 @@ function useClickerSkip(hasResult: boolean): void {
   const text = compareTextsOf(useWords()).result.show;
   const isAhead = useIsResultExpected() && !hasResult;
   useEffect(() => {
-    useResultCard.setState({ skip: isAhead ? { text, press: controls.showComparisonResult } : null });
-    return () => useResultCard.setState({ skip: null });
+    updatePair({ skip: isAhead ? { text, press: controls.showComparisonResult } : null });
+    return () => updatePair({ skip: null });
   }, [isAhead, text]);
 }
 
 export function Result() {
   const words = useWords();
   const current = useDescribedResult();
-  const isOpen = useResultCard((card) => card.isOpen);
+  const isOpen = useOpenRuns(({ kind }) => kind === 'result');
   const isPhone = useIsPhoneLayout();
   // After a setting has been changed, the old result stays until the new one replaces it.
   const [stale, setStale] = useState<StaleResult | null>(null);

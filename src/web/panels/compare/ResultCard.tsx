@@ -3,10 +3,9 @@
 import { useEffect, useLayoutEffect, useRef } from 'react';
 import { compareTextsOf } from '../../../i18n/lazy/compare.ts';
 import { describeRanges } from '../../../story/compare/resultText.ts';
-import { setResultCardOpen } from '../../store/page/resultCard.ts';
+import { setResultCardOpen, useComparisonTitle } from '../../store/runs/openRuns.ts';
 import { continueWith } from '../../store/runs/afterResult.ts';
 import { measureOtherSeeds, useSeedRanges } from '../../store/runs/comparisonResult.ts';
-import { useComparisonTitle } from '../../store/runs/comparisonTitle.ts';
 import { useDialogs } from '../../ui/dialogs/dialogs.tsx';
 import { focusStage } from '../../ui/keyboard/focus.ts';
 import { useWords } from '../../ui/words.tsx';

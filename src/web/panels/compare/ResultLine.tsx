@@ -2,10 +2,8 @@
 import { compareTextsOf } from '../../../i18n/lazy/compare.ts';
 import { controls } from '../../store/index.ts';
 import { setDrawerOpen } from '../../store/page/drawer.ts';
-import { setResultCardOpen } from '../../store/page/resultCard.ts';
+import { setResultCardOpen, useComparisonTitle, useReplayedMitigation } from '../../store/runs/openRuns.ts';
 import { useIsResultPast } from '../../store/runs/comparisonResult.ts';
-import { useComparisonTitle } from '../../store/runs/comparisonTitle.ts';
-import { useReplayedMitigation } from '../../store/runs/mitigationReplay.ts';
 import { focusStage } from '../../ui/keyboard/focus.ts';
 import { useWords } from '../../ui/words.tsx';
 import { useDescribedResult, useIsResultExpected } from './useDescribedResult.ts';

@@ -5,11 +5,12 @@ import { create } from 'zustand';
 import type { Catalogue } from '../../../i18n/index.ts';
 import { answerOf } from '../../../story/answer/index.ts';
 import type { AnswerText } from '../../../story/answer/index.ts';
-import { beside, front, useStore } from '../../store/index.ts';
+import { beside, front } from '../../store/index.ts';
 import type { Problem } from '../../store/index.ts';
 import { useUnsentLine } from '../../store/actions/unsentLine.ts';
 import type { UnsentLine } from '../../store/actions/unsentLine.ts';
 import { useLessonStepDisplay } from '../../store/stage/lessonStepDisplay.ts';
+import { useIsComparing } from '../../store/runs/openRuns.ts';
 import { ReloadButton } from '../../ui/loading/LoadError.tsx';
 import { RunStoresContext, useRunState, useRunStores } from '../../ui/run/runStores.tsx';
 import { useWords } from '../../ui/words.tsx';
@@ -117,7 +118,7 @@ function RunAnswer({ isCompared }: { readonly isCompared: boolean }) {
 
 /** The place of the answer. It keeps its height while it is empty. Compared runs get a line each. */
 export function Answer() {
-  const comparing = useStore((state) => state.comparing);
+  const comparing = useIsComparing();
   useLayoutEffect(() => {
     usePlaceCount.setState((count) => count + 1, true);
     return () => usePlaceCount.setState((count) => count - 1, true);

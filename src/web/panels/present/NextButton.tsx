@@ -5,7 +5,7 @@ import { isDestructiveOffer } from '../../../offers/actions/offer.ts';
 import { offerText } from '../../../offers/warnings/offerText.ts';
 import { comesAfter, topicAfter } from '../../../runs/scenarios/topics.ts';
 import { useStore } from '../../store/index.ts';
-import { useResultCard } from '../../store/page/resultCard.ts';
+import { pairOf, useIsComparing, useOpenRuns } from '../../store/runs/openRuns.ts';
 import { useIsServed } from '../../ui/run/runStatus.ts';
 import { useWords } from '../../ui/words.tsx';
 import { useOfferContext } from '../act/useOfferContext.ts';
@@ -32,12 +32,12 @@ export function NextButton({ mayAct }: { readonly mayAct: boolean }) {
   const topic = useStore(({ run }) => topicAfter(run?.preset ?? null));
   const scenario = useStore(({ run }) => nextScenario(run?.preset ?? null));
   const playBeat = usePressHandler(isServed);
-  const toResult = useResultCard(({ skip }) => (next === 'end' ? skip : null));
+  const toResult = useOpenRuns((runs) => (next === 'end' ? pairOf(runs)?.skip : null));
   const hasNextTopic = useStore(({ run }) => comesAfter(topic, run?.preset ?? null));
   const isFinished = next === 'end' && !toResult && !scenario && !hasNextTopic;
   const question = hasNextTopic ? topics.nextQuestion : topics.lastQuestion;
   const end = toResult?.text ?? (scenario ? topics.next(scenarios[scenario].title) : question);
-  const isOver = useStore(({ comparing }) => comparing) && next === 'end' && !toResult;
+  const isOver = useIsComparing() && next === 'end' && !toResult;
   const press = (): void => {
     if (isOver || isFinished) return;
     if (toResult) return toResult.press();

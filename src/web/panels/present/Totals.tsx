@@ -2,8 +2,9 @@
 // scenario has ended.
 import { repairAfterEnd } from '../../../offers/suggestions/nextActions.ts';
 import { offerText } from '../../../offers/warnings/offerText.ts';
-import { beside, useStore } from '../../store/index.ts';
+import { beside } from '../../store/index.ts';
 import { useLessonStepDisplay } from '../../store/stage/lessonStepDisplay.ts';
+import { useIsComparing } from '../../store/runs/openRuns.ts';
 import { useIsServed } from '../../ui/run/runStatus.ts';
 import { RunStoresContext } from '../../ui/run/runStores.tsx';
 import { useWords } from '../../ui/words.tsx';
@@ -47,7 +48,7 @@ const comparedTotals = (
 );
 
 export function Totals({ mayAct }: { readonly mayAct: boolean }) {
-  const comparing = useStore((state) => state.comparing);
+  const comparing = useIsComparing();
   const isHidden = useLessonStepDisplay((step) => step.isStoryHidden || step.isAsking);
   if (isHidden) return null;
   return (

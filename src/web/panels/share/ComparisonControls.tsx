@@ -4,7 +4,7 @@ import { sideLetters } from '../../../export/comparison/sides.ts';
 import { takeAlongTextsOf } from '../../../i18n/lazy/takeAlong.ts';
 import type { SharedRun } from '../../../runs/share/run.ts';
 import { MAX_TITLE_LENGTH } from '../../../runs/share/sharedView.ts';
-import { setComparisonTitle, useComparisonTitle } from '../../store/runs/comparisonTitle.ts';
+import { updatePair, useComparisonTitle } from '../../store/runs/openRuns.ts';
 import type { CopyState } from '../../ui/controls/copyFeedback.tsx';
 import { useWords } from '../../ui/words.tsx';
 import { queryDeployment } from './runAsText.ts';
@@ -21,7 +21,7 @@ export function TitleField() {
       placeholder={texts.titlePlaceholder}
       maxLength={MAX_TITLE_LENGTH}
       value={title}
-      onChange={({ target }) => setComparisonTitle(target.value)}
+      onChange={({ target }) => updatePair({ title: target.value })}
     />
   );
 }

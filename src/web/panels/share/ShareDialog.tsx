@@ -11,7 +11,7 @@ import type { SharedRun } from '../../../runs/share/run.ts';
 import { titleIn } from '../../../runs/share/sharedView.ts';
 import { withOwnEngine } from '../../../worker/page/ownEngine.ts';
 import { useStore } from '../../store/index.ts';
-import { useComparisonTitle } from '../../store/runs/comparisonTitle.ts';
+import { useComparisonTitle } from '../../store/runs/openRuns.ts';
 import { ModalDialog } from '../../ui/dialogs/ModalDialog.tsx';
 import { useIsServed } from '../../ui/run/runStatus.ts';
 import { useWords } from '../../ui/words.tsx';

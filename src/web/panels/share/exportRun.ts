@@ -20,7 +20,7 @@ import { toBytes } from '../../../runs/transcript/bytes.ts';
 import { isPlayingBehindDialog } from '../../ui/dialogs/usePause.ts';
 import { saveBlob, saveFile } from '../../ui/browser/saveFile.ts';
 import { currentComparisonResult } from '../../store/runs/comparisonResult.ts';
-import { useComparisonTitle } from '../../store/runs/comparisonTitle.ts';
+import { comparedBranch, comparisonTitle } from '../../store/runs/openRuns.ts';
 import { findMatchingPreset } from './matchPreset.ts';
 import { queryDeployment, printLedgerCsv, printRunNotes, transcriptInChunks } from './runAsText.ts';
 import type { QueryableRun } from './runAsText.ts';
@@ -59,13 +59,13 @@ export async function snapshotCurrentRun(): Promise<SharedRun | null> {
     at,
     hash,
     view: { ...view, ...setUpIn(state.getState().run?.setUp) },
-    ...sharedBranchesOf(state.getState()),
+    ...sharedBranchesOf(state.getState(), state === useStore ? comparedBranch() : null),
   });
   const run = toSharedRun(record, front);
   const second = other && toSharedRun(other, beside);
   return {
     ...run,
-    view: { ...run.view, ...titleIn(other && useComparisonTitle.getState()) },
+    view: { ...run.view, ...titleIn(other && comparisonTitle()) },
     ...authored,
     ...(received && { timeline: received }),
     ...(second && { beside: { ...second, view: { ...second.view, ...(result && { since: result.from }) } } }),
@@ -73,7 +73,10 @@ export async function snapshotCurrentRun(): Promise<SharedRun | null> {
 }
 
 /** Returns `{ branches }`, or nothing for a run with a single branch that has no name. */
-function sharedBranchesOf({ branches, compared, opened }: State): { branches?: SharedBranches } {
+function sharedBranchesOf(
+  { branches, opened }: State,
+  compared: number | null,
+): { branches?: SharedBranches } {
   const { current, given, all } = branches;
   if (all.length <= 1 && !all[0]?.name) return {};
   const { marks, end } = opened?.world ?? {};

@@ -29,7 +29,7 @@ import {
 import { pageAddress } from '../../store/browserHistory.ts';
 import type { Mistake, Script } from '../../../runs/transcript/index.ts';
 import type { Opening, RunRecord, SharedRunInfo, StartOptions } from '../../store/index.ts';
-import { setComparisonTitle } from '../../store/runs/comparisonTitle.ts';
+import { setComparedBranch, updatePair } from '../../store/runs/openRuns.ts';
 import { lessonLoader } from '../../ui/loading/lessonLoader.ts';
 import { importAuditControls } from '../../../audit/page/lazy.ts';
 import { withTranscriptDefaults, findMatchingPreset } from './matchPreset.ts';
@@ -137,7 +137,7 @@ async function openBytes(name: string, bytes: Uint8Array): Promise<void> {
   const run = withQueryOverrides(detected.run, parseQuery(detected.search ?? '', detected.run.marks));
   const { opening, beside: other, ...pace } = startOfSharedRun(run);
   controls.openWithPlayback(pace, opening, other);
-  if (other) useStore.setState({ compared: run.branches?.compared ?? null });
+  setComparedBranch(run.branches?.compared ?? null);
   const key = parseKey(run.view.follow ?? null);
   if (key !== null) controls.followKey(key);
   applyFigureOptions(detected.search);
@@ -304,7 +304,7 @@ function restoreAndVerify(run: SharedRun, from: SharedRunInfo['from'], stored = 
   const { settings } = useStore.getState();
   const panels = Object.fromEntries(panelNames.map((name) => [name, true]));
   useStore.setState({ shared, settings: { ...settings, panels } }); // for this visit only
-  setComparisonTitle(run.beside && run.view.title);
+  updatePair({ title: (run.beside && run.view.title) ?? '' });
   let isOver = false;
   const unsubscribe = frames.subscribe((frame) => {
     const { shared: current, run: opened } = useStore.getState();

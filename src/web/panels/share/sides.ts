@@ -6,6 +6,7 @@ import { withOwnEngine } from '../../../worker/page/ownEngine.ts';
 import { beside, front, useStore } from '../../store/index.ts';
 import { queryReplay } from '../../store/connection/replay.ts';
 import { usualView } from '../../store/stage/views.ts';
+import { comparedBranch } from '../../store/runs/openRuns.ts';
 import type { QueryableRun } from './runAsText.ts';
 
 /** Returns a run that is replayed in the background for each query. */
@@ -33,5 +34,5 @@ export function anonymizeNames([a, b]: Both<string>): Both<string> {
     .flatMap(({ name, ip, host, zone }) => [name, ip, host ?? '', zone ?? ''])
     .filter((word) => word.length >= MIN_PRIVATE_LENGTH);
   const isPrivate = (name: string): boolean => privateWords.some((word) => name.includes(word));
-  return useStore.getState().compared !== null || isPrivate(a) || isPrivate(b) ? ['', ''] : [a, b];
+  return comparedBranch() !== null || isPrivate(a) || isPrivate(b) ? ['', ''] : [a, b];
 }

@@ -27,6 +27,7 @@ import { useWords } from '../../ui/words.tsx';
 import { pauseAtMessage } from '../../store/playback/pauseAtMessage.ts';
 import { withoutDiagnosis } from '../../../scene/diagram/withoutDiagnosis.ts';
 import { useLessonStepDisplay } from '../../store/stage/lessonStepDisplay.ts';
+import { isComparing } from '../../store/runs/openRuns.ts';
 import { stageKeyOf } from '../../../scene/diagram/stageKey.ts';
 import { isRingLayout, ring } from '../../../scene/ring/index.ts';
 import type { StageViewName } from '../../../runs/urls/query.ts';
@@ -63,7 +64,7 @@ function buildStageInput(
     hasMesh,
     showsModulo,
     largestRing,
-    isCompared: front.state.getState().comparing,
+    isCompared: isComparing(),
     covered,
     hidesConditions,
     subject: getHeadlineSubject(stores),

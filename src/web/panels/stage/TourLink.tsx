@@ -2,6 +2,7 @@
 import { isPressedEarly, prerenderedTourUrl } from '../../firstScreen/handover.ts';
 import { useStore } from '../../store/index.ts';
 import { useIsFirstRun } from '../../store/runs/firstRun.ts';
+import { useIsComparing } from '../../store/runs/openRuns.ts';
 import { useIsPhoneLayout } from '../../ui/browser/phoneLayout.ts';
 import { useWords } from '../../ui/words.tsx';
 import { hasActed } from '../time/hasActed.ts';
@@ -11,15 +12,13 @@ export function useHasTourLink(): boolean {
   const isFirstRun = useIsFirstRun();
   const isPhone = useIsPhoneLayout();
   const isDisplaced = useHasKeptRun() && isPhone; // the offer of the last run has its line
+  const comparing = useIsComparing();
   const isBusy = useStore(
-    (state) =>
-      hasActed(state) ||
-      state.followed !== null ||
-      state.comparing ||
-      state.presenting ||
-      state.verdict !== null,
+    (state) => hasActed(state) || state.followed !== null || state.presenting || state.verdict !== null,
   );
-  return prerenderedTourUrl !== null && isFirstRun && !isBusy && !isDisplaced && !isPressedEarly();
+  return (
+    prerenderedTourUrl !== null && isFirstRun && !isBusy && !comparing && !isDisplaced && !isPressedEarly()
+  );
 }
 
 export function TourLink() {

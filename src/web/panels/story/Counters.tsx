@@ -13,6 +13,7 @@ import {
 } from '../../../story/state/facts.ts';
 import { controls, useStateOf, useStore } from '../../store/index.ts';
 import type { LiveValues, RunStores, Totals } from '../../store/index.ts';
+import { useIsComparing } from '../../store/runs/openRuns.ts';
 import { LiveText } from '../../ui/controls/LiveText.tsx';
 import { useRunLive, useRunState, useRunStores } from '../../ui/run/runStores.tsx';
 import { useHasRealClients } from '../../ui/run/runStatus.ts';
@@ -151,7 +152,8 @@ const byImportance = [
  * A presented comparison keeps its zeros, since they are its result.
  */
 function useIsHiddenZero(count: (totals: Totals) => number): boolean {
-  const isSlide = useStore(({ presenting, comparing }) => presenting && !comparing);
+  const comparing = useIsComparing();
+  const isSlide = useStore(({ presenting }) => presenting && !comparing);
   return useRunLive(({ totals }) => (isSlide || totals.keysEvicted > 0) && count(totals) === 0);
 }
 

@@ -2,7 +2,7 @@
 // first button alone.
 import { chapterText } from '../../../story/chapters/text.ts';
 import { controls, useStore } from '../../store/index.ts';
-import { useReplayedMitigation } from '../../store/runs/mitigationReplay.ts';
+import { useReplayedMitigation } from '../../store/runs/openRuns.ts';
 import { useIsKillPending } from '../../ui/run/earlyKill.ts';
 import { focusStage } from '../../ui/keyboard/focus.ts';
 import { usePanelSize } from '../../store/page/drawer.ts';

@@ -18,7 +18,7 @@ import type { Catalogue } from '../../../i18n/index.ts';
 import { controls, useStore } from '../../store/index.ts';
 import { auditHistoryEntries } from '../../store/saving/auditHistory.ts';
 import { setDrawerOpen } from '../../store/page/drawer.ts';
-import { useReplayedMitigation, useTriedMitigation } from '../../store/runs/mitigationReplay.ts';
+import { triedOf, useOpenRuns, useReplayedMitigation } from '../../store/runs/openRuns.ts';
 import { focusNextSteps, focusStage, isKeyboardFocus } from '../../ui/keyboard/focus.ts';
 import { useIsPhoneLayout } from '../../ui/browser/phoneLayout.ts';
 import { useRunLive, useRunState, useRunStores } from '../../ui/run/runStores.tsx';
@@ -166,7 +166,7 @@ function useStoryButtons(state: NextActionState): readonly StoryButton[] {
     isScriptAhead: useRunLive(({ at }) => isScriptAhead(at, timeline, state.preset)),
     isPlaying: useRunState(({ playing }) => playing),
     incident: useIncidentFacts(),
-    tried: useTriedMitigation(),
+    tried: useOpenRuns(triedOf)?.mitigation ?? null,
     isReplaying: useReplayedMitigation() !== null,
   });
   return buttons ?? [];

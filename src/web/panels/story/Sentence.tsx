@@ -15,7 +15,8 @@ import type { SentenceWithSubject } from '../../../story/subjects/shared.ts';
 import { WHOLE_WORLD_SUBJECT } from '../../../story/subjects/subject.ts';
 import type { Mode } from '../../../story/facts/fact.ts';
 import { hasActed } from '../time/hasActed.ts';
-import { useStore } from '../../store/index.ts';
+import { front, useStore } from '../../store/index.ts';
+import { useIsComparing } from '../../store/runs/openRuns.ts';
 import { useHeadlineInput } from './useHeadlineInput.ts';
 
 interface SentenceProps {
@@ -28,7 +29,8 @@ interface SentenceProps {
 type ShownSentence = SentenceWithSubject & { readonly essential?: string | undefined };
 
 function useMode(isFigure: boolean): Mode {
-  return useStore(({ comparing, presenting, opened }) => {
+  const comparing = useIsComparing();
+  return useStore(({ presenting, opened }) => {
     if (comparing) return 'comparison';
     if (opened?.world.lesson !== undefined) return 'lesson';
     return isFigure || presenting ? 'figure' : 'playground';
@@ -65,7 +67,8 @@ export function Sentence(props: SentenceProps) {
   const { labels, served } = words;
   const howFar = useLagText(served.catchingUp.line);
   const computed = useReplayProgress();
-  const isComparing = useRunState((state) => state.comparing);
+  const stores = useRunStores();
+  const isComparing = useIsComparing() && stores === front;
   const verdict = useRunState((state) => state.verdict);
   const isFirstRun = useIsFirstRun();
   const told = useHeadline(props);
@@ -79,7 +82,7 @@ export function Sentence(props: SentenceProps) {
         }
       : (verdict?.(words) ?? happening);
   const subject = told && sentence === told ? told.subject : WHOLE_WORLD_SUBJECT;
-  usePublishSubject(useRunStores(), subject);
+  usePublishSubject(stores, subject);
   const shown = sentence?.headline ?? '';
   useEffect(() => useAuthorOptions.setState({ shown }), [shown]);
   return (

@@ -1,6 +1,7 @@
 // The time bar's buttons that jump to the previous and the next turning point of the story.
 import { beside, useLive, useStateOf, useStore } from '../../store/index.ts';
 import type { State } from '../../store/index.ts';
+import { useIsComparing } from '../../store/runs/openRuns.ts';
 import { useWords } from '../../ui/words.tsx';
 import { jumpToEvent } from './seeking.ts';
 
@@ -10,7 +11,7 @@ export function EventButtons() {
   const { transport } = useWords().labels;
   const own = useStore(lastMarkIn);
   const other = useStateOf(beside, lastMarkIn);
-  const last = useStore((state) => state.comparing) ? Math.max(own, other) : own;
+  const last = useIsComparing() ? Math.max(own, other) : own;
   const coming = useStore((state) => state.coming);
   const isOver = useLive(({ at }) => at >= last) && !coming;
   return (

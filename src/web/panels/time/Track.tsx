@@ -4,9 +4,9 @@
 import { createRef, useEffect, useState } from 'react';
 import type { KeyboardEvent, PointerEvent } from 'react';
 import { setAttribute, setAttributes } from '../../../scene/draw/drawHelpers.ts';
-import { frames, front, useStore } from '../../store/index.ts';
+import { frames, front } from '../../store/index.ts';
 import type { LatestFrame } from '../../store/index.ts';
-import { useChosenRun } from '../../store/runs/chosenRun.ts';
+import { useChosenRun, useIsComparing } from '../../store/runs/openRuns.ts';
 import { currentMarks } from '../../store/playback/marks.ts';
 import { useIsServed } from '../../ui/run/runStatus.ts';
 import { useWords } from '../../ui/words.tsx';
@@ -154,7 +154,7 @@ const Tooltip = ({ x, text, width }: TooltipContent & { readonly width: number }
 /** While two runs are compared, shows the letter (A or B) of the one whose events are on the track. */
 function RunLetter() {
   const letter = useChosenRun() === front ? 'A' : 'B';
-  return useStore((state) => state.comparing) && <span className="track-letter">{letter}</span>;
+  return useIsComparing() && <span className="track-letter">{letter}</span>;
 }
 
 export function Track() {

@@ -4,7 +4,7 @@ import { memo, useId } from 'react';
 import type { RefObject } from 'react';
 import { useLive, useStateOf, useStore } from '../../store/index.ts';
 import type { TimelineStrip } from '../../store/index.ts';
-import { useChosenRun } from '../../store/runs/chosenRun.ts';
+import { useChosenRun } from '../../store/runs/openRuns.ts';
 import { currentMarks } from '../../store/playback/marks.ts';
 import { useBranchPair } from './branchComparison.ts';
 import { MARK_RADIUS, hiddenOutages, visibleMarks, instantToX, withoutPiles } from './viewport.ts';

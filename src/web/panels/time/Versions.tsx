@@ -4,6 +4,7 @@ import { useState } from 'react';
 import type { FormEvent, ReactNode } from 'react';
 import type { TimeTexts } from '../../../i18n/index.ts';
 import { controls, useStore } from '../../store/index.ts';
+import { comparedBranch, useOpenRuns } from '../../store/runs/openRuns.ts';
 import type { Branch } from '../../../runs/timeline/branches.ts';
 import { usePopover } from '../../ui/menu/Popover.tsx';
 import { useWords } from '../../ui/words.tsx';
@@ -53,7 +54,7 @@ interface VersionProps {
 function Version({ branch, tree, texts }: VersionProps) {
   const words = useWords();
   const current = useStore((state) => state.branches.current === branch.id);
-  const compared = useStore((state) => state.compared === branch.id);
+  const compared = useOpenRuns(comparedBranch) === branch.id;
   const { close } = usePopover();
   const [naming, setNaming] = useState(false);
   const name = branchName({ words, texts }, tree, branch);

@@ -1,6 +1,7 @@
 // Compares two branches of one run side by side: starts the comparison, names both, and finds where they
 // diverge.
 import { controls, frames, useStore } from '../../store/index.ts';
+import { comparedBranch, useOpenRuns } from '../../store/runs/openRuns.ts';
 import { partingOf } from '../../../runs/timeline/branches.ts';
 import type { Branch } from '../../../runs/timeline/branches.ts';
 import { useWords } from '../../ui/words.tsx';
@@ -29,7 +30,7 @@ export function compareWithCurrent({ id, actions }: Branch): void {
  */
 export function useBranchPair(): BranchPair | null {
   const branches = useStore((state) => state.branches);
-  const compared = useStore((state) => state.compared);
+  const compared = useOpenRuns(comparedBranch);
   const tree = toBranchTree(branches);
   const own = tree.all.find(({ id }) => id === branches.current);
   const other = tree.all.find(({ id }) => id === compared);

@@ -28,7 +28,8 @@ async function importPage() {
   const { runIdOf } = await import('../../store/saving/reloadState.ts');
   const history = await import('../../store/saving/tabRuns.ts');
   const reading = await import('../../store/saving/savedRuns.ts');
-  return { ...store, ...keeping, ...reading, ...history, returnToRun, runIdOf };
+  const openRuns = await import('../../store/runs/openRuns.ts');
+  return { ...store, ...openRuns, ...keeping, ...reading, ...history, returnToRun, runIdOf };
 }
 
 const nothing = () => undefined;
@@ -286,15 +287,14 @@ const presses: Readonly<Record<string, (page: Page, number: number) => void>> = 
   stopComparing: ({ controls }) => controls.stopComparing(),
 };
 
-function screenOf({ front, beside, useStore }: Page) {
-  const { comparing, compared, branches } = useStore.getState();
-  const { all, current, undo, redo } = branches;
-  const panes = (comparing ? [front, beside] : [front]).map(({ state, frames }) => {
+function screenOf({ front, beside, useStore, ...page }: Page) {
+  const { all, current, undo, redo } = useStore.getState().branches;
+  const panes = (page.isComparing() ? [front, beside] : [front]).map(({ state, frames }) => {
     const { at, end, hash } = frames.current() ?? expect.fail();
     const { actions } = currentOf(revive(state.getState().branches));
     return { actions, at, hash, end: state === useStore && end };
   });
-  return { all, current, undo, redo, compared, panes };
+  return { all, current, undo, redo, compared: page.comparedBranch(), panes };
 }
 
 test('a tab that reloads after a press, even before the engine has answered, shows what one without reloads does', async () => {

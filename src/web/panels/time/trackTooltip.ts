@@ -1,5 +1,5 @@
 // Describes the events near an instant on the track, for its tooltip and for screen readers.
-import { chosenRun } from '../../store/runs/chosenRun.ts';
+import { chosenRun } from '../../store/runs/openRuns.ts';
 import { currentMarks } from '../../store/playback/marks.ts';
 import { useLessonStepDisplay } from '../../store/stage/lessonStepDisplay.ts';
 import { actionText, isScriptedAction } from './actionText.ts';

@@ -9,6 +9,7 @@ import { controls, defaultPanelOf, useStore } from '../../store/index.ts';
 import { countChangedActions, chosenVersion } from '../../store/runs/version.ts';
 import { useWords } from '../../ui/words.tsx';
 import { checkWorld } from '../../store/runs/worldCheck.ts';
+import { comparedBranch, isComparing, useOpenRuns } from '../../store/runs/openRuns.ts';
 import { addStyles } from '../../ui/loading/addStyles.ts';
 import styles from '../catalogue/catalogue.css?inline';
 
@@ -19,8 +20,8 @@ export function VersionChoice() {
   const texts = slotless.labels.version;
   const world = useStore(({ opened }) => opened?.world);
   const currentVersion = useStore(chosenVersion);
-  const comparison = useStore(
-    ({ comparing, compared }) => comparing && (compared === null ? 'twoWorlds' : 'twoBranches'),
+  const comparison = useOpenRuns(
+    (runs) => isComparing(runs) && (comparedBranch(runs) === null ? 'twoWorlds' : 'twoBranches'),
   );
   const [refused, setRefused] = useState<ConfigError | null>(null);
   const [changedActionCount, setChangedActionCount] = useState(0);

@@ -10,7 +10,7 @@ import { parameterValue } from '../../../story/commands/parameterChanges.ts';
 import { settingText } from '../../../story/state/settingText.ts';
 import { beside, front, useStateOf } from '../../store/index.ts';
 import type { RunStores } from '../../store/index.ts';
-import { useReplayedMitigation } from '../../store/runs/mitigationReplay.ts';
+import { useReplayedMitigation } from '../../store/runs/openRuns.ts';
 import { versionsOfRun } from '../../ui/controls/RunVersion.tsx';
 import { clockText } from '../../ui/run/clock.ts';
 import { useWords } from '../../ui/words.tsx';

@@ -8,6 +8,7 @@ import { MAX_NOTES } from '../state.ts';
 import type { LiveValues, RunInfo, State } from '../state.ts';
 import { beside, emptyRun, front } from '../stores.ts';
 import type { RunStores } from '../stores.ts';
+import { isComparing } from '../runs/openRuns.ts';
 
 /** The throttle interval for text that changes all the time, such as the clock, in real milliseconds. */
 const LIVE_EVERY_MS = 200;
@@ -72,7 +73,7 @@ function receiveFrame(stores: RunStores, frame: Frame, run: number): void {
   if (Object.keys(changed).length > 0) store.setState(changed);
   const state = store.getState();
   const { at, end, speed, totals, clients, expiry } = frame;
-  if (stores === front && state.comparing) updateIsInStep(frame);
+  if (stores === front && isComparing()) updateIsInStep(frame);
   updateLiveStore(stores, frame);
   const { nodes, ring, playing, selection, highlight, settings } = state;
   stores.show({

@@ -8,6 +8,7 @@ import type { Mark } from '../../../runs/transcript/marks.ts';
 import { useAuthorOptions } from '../figure/authorOptions.ts';
 import type { State } from '../state.ts';
 import { front, useStore } from '../stores.ts';
+import { isComparing } from '../runs/openRuns.ts';
 
 type MarksState = Pick<State, 'opened' | 'branches'>;
 
@@ -52,9 +53,8 @@ export const currentMarks = (state: MarksState = useStore.getState()): readonly 
   cachedMarks(state).marks;
 
 function markedHeadline(at: number): string | null {
-  const state = useStore.getState();
-  const { marks, parting } = cachedMarks(state);
-  return at < parting && !state.comparing ? headlineAt(marks, at) : null;
+  const { marks, parting } = cachedMarks(useStore.getState());
+  return at < parting && !isComparing() ? headlineAt(marks, at) : null;
 }
 
 /**

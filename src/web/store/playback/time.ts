@@ -3,6 +3,7 @@ import { presetNamed } from '../../../runs/scenarios/presets.ts';
 import type { StepUnit } from '../../../worker/protocol.ts';
 import { session, sendToRun, seekThrottle, sleeper } from '../connection/session.ts';
 import { useStore } from '../stores.ts';
+import { comparedBranch } from '../runs/openRuns.ts';
 
 export const play = (): void => sendToRun({ type: 'play' });
 export const pause = (): void => sendToRun({ type: 'pause' });
@@ -38,7 +39,7 @@ export const setSuspended = (on: boolean): void => sleeper.sleep(on);
 
 /** Undoes or redoes in the open run, and in another world that is compared with it, since both get each action. */
 function sendUndo(type: 'undo' | 'redo'): void {
-  const withCompared = session.beside !== null && useStore.getState().compared === null;
+  const withCompared = session.beside !== null && comparedBranch() === null;
   sendToRun({ type, ...(withCompared && { withCompared }) });
 }
 
@@ -49,10 +50,10 @@ export const nameBranch = (branch: number, name: string): void =>
   sendToRun({ type: 'nameBranch', branch, name });
 /** Starts the same world from its beginning. The earlier actions stay on their own branch. */
 export function startOver(): void {
-  const { run, compared } = useStore.getState();
+  const { run } = useStore.getState();
   const at = presetNamed(run?.preset ?? '')?.from ?? 0;
   sendToRun({ type: 'restart', at });
-  if (compared === null) sendToRun({ type: 'restart', at }, session.beside);
+  if (comparedBranch() === null) sendToRun({ type: 'restart', at }, session.beside);
 }
 /** Plays again from just before the last action. */
 export const watchAgain = (): void => sendToRun({ type: 'watchAgain' });

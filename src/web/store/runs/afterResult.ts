@@ -10,7 +10,7 @@ import { keepingPendingSettings } from '../page/settingsTab.ts';
 import { play, seek, switchToBranch } from '../playback/time.ts';
 import { beside, emptyRun, frames, front, useStore } from '../stores.ts';
 import { closeComparedRun } from './comparing.ts';
-import { replayedMitigation } from './mitigationReplay.ts';
+import { comparedBranch, replayedMitigation, setComparedBranch } from './openRuns.ts';
 import { freshOpening, hasRunLoaded, openWithPlayback, validateOpening } from './opening.ts';
 import { checkWorld } from './worldCheck.ts';
 
@@ -40,7 +40,8 @@ function openingOf(opening: Opening, { config, timeline }: ComparedRun, resumeAt
 
 /** Ends the comparison at the present instant, and plays on with one side as the page's run. */
 export function continueWith(side: 0 | 1): void {
-  const { compared, actedAt, speed, director, opened } = useStore.getState();
+  const { actedAt, speed, director, opened } = useStore.getState();
+  const compared = comparedBranch();
   const chosen = (side === 0 ? session.front : session.beside)?.opening;
   const inputs = inputsOfSide(side);
   if (!session.beside || !chosen || !inputs) return;
@@ -69,7 +70,8 @@ export function compareAgainWith(
   change: (run: ComparedRun, side: 0 | 1) => Pick<ComparedRun, 'config' | 'timeline'>,
   { playing }: { readonly playing: boolean },
 ): boolean {
-  const { speed, director, compared, branches: shownBranches, opened } = useStore.getState();
+  const { speed, director, branches: shownBranches, opened } = useStore.getState();
+  const compared = comparedBranch();
   const branches = shownBranches.all.length === 0 ? session.front?.opening.branches : shownBranches;
   const [first, second] = ([0, 1] as const).map((index) => {
     const handle = index === 0 ? session.front : session.beside;
@@ -85,6 +87,6 @@ export function compareAgainWith(
   const mitigation = replayedMitigation();
   const since = opened?.other?.since ?? mitigation?.since ?? mitigation?.from;
   keepingPendingSettings(() => openWithPlayback({ playing, speed, director }, first, { ...second, since }));
-  if (first.branches === branches) useStore.setState({ compared });
+  if (first.branches === branches) setComparedBranch(compared);
   return true;
 }

@@ -6,8 +6,7 @@ import type { TimedAction } from '../../../engine/record.ts';
 import type { Mitigation } from '../../../offers/mitigation/mitigation.ts';
 import { scriptedInstants } from '../../../story/history/scripted.ts';
 import { lazyImport, reportLoadFailure } from '../page/lazyImport.ts';
-import { useLastMitigationReplay } from './mitigationReplay.ts';
-import { setComparisonTitle } from './comparisonTitle.ts';
+import { isComparing, pairOf, recordMitigation, setComparedBranch, showOneRun } from './openRuns.ts';
 import { cancelQueriesExcept } from '../connection/pendingQueries.ts';
 import { openNewRun, openWithPlayback, openBeside, currentOpening, validateOpening } from './opening.ts';
 import { session, sendToRun } from '../connection/session.ts';
@@ -57,7 +56,7 @@ export function compareBranch(id: number, timeline: readonly TimedAction[], from
   const { config, seed, preset, setUp, scripted } = run;
   sendToRun({ type: 'seek', at: from });
   openBeside({ config: configAtStart(config), seed, preset, setUp, scripted, timeline, from });
-  useStore.setState({ compared: id });
+  setComparedBranch(id);
   play();
 }
 
@@ -68,28 +67,28 @@ export async function compareWithMitigation(mitigation: Mitigation): Promise<voi
     () => import('../../../offers/mitigation/mitigationReplay.ts'),
     () => !reportLoadFailure(), // the button is still there, and a later click elsewhere must not start it
   );
-  const { run, strip, playing, actedAt, comparing } = useStore.getState();
-  if (!run || !front || front !== session.front || comparing) return;
+  const { run, strip, playing, actedAt } = useStore.getState();
+  if (!run || !front || front !== session.front || isComparing()) return;
   const inputs = mitigatedRun({ config: configAtStart(run.config), timeline: strip.actions }, mitigation);
   const given = new Set(front.opening.timeline.map(({ at }) => at));
   const repeated = inputs.timeline.filter(({ at }) => !given.has(at));
   const scripted = [...scriptedInstants(run)];
   const opening = { ...inputs, repeated, scripted, seed: run.seed, preset: null, from: front.opening.from };
   const resume = { at: frames.current()?.at ?? 0, isPlaying: playing, actedAt };
-  useLastMitigationReplay.setState({ mitigation, run: run.number, opening, resume }, true);
   sendToRun({ type: 'seek', at: mitigation.from });
   openBeside(opening);
+  recordMitigation({ mitigation, resume, isShown: true });
   play();
 }
 
 /** Takes the run back to where the replay of a mitigation interrupted it, unless the user has acted since. */
 function leaveMitigationReplay(): void {
-  const replay = useLastMitigationReplay.getState();
-  const { opened, actedAt } = useStore.getState();
-  if (!replay || opened?.other !== replay.opening) return;
-  if (actedAt !== replay.resume.actedAt) return;
-  sendToRun({ type: 'seek', at: replay.resume.at });
-  if (replay.resume.isPlaying) play();
+  const pair = pairOf();
+  if (pair?.kind !== 'replay') return;
+  const { resume } = pair.tried;
+  if (useStore.getState().actedAt !== resume.actedAt) return;
+  sendToRun({ type: 'seek', at: resume.at });
+  if (resume.isPlaying) play();
   else pause();
 }
 
@@ -102,8 +101,8 @@ export function stopComparing(): void {
 export function closeComparedRun(): void {
   sendToRun({ type: 'close' }, session.beside);
   session.beside = null;
-  setComparisonTitle();
   cancelQueriesExcept([session.front?.run]);
+  showOneRun();
   const { opened } = useStore.getState();
-  useStore.setState({ comparing: false, compared: null, opened: opened && { ...opened, other: null } });
+  useStore.setState({ opened: opened && { ...opened, other: null } });
 }

@@ -1,36 +1,38 @@
-// The store for the result of the comparison on the page. The future of a run is known, so each new action is
+// Measures the result of the comparison on the page. The future of a run is known, so each new action is
 // measured at once, and its result shows when the playback has reached it.
 // Boundary: measures from the moment at which it is loaded, so only lazy code may import it.
-import { create } from 'zustand';
 import { configAtStart } from '../../../engine/config.ts';
 import type { Comparison } from '../../../runs/comparison/trial.ts';
 import type { Both, ComparedRun, ComparisonResult, SeedRanges } from '../../../runs/comparison/result.ts';
 import { presetNamed } from '../../../runs/scenarios/presets.ts';
 import { startComparison, startOtherSeeds } from '../../../worker/page/comparison.ts';
 import { session } from '../connection/session.ts';
+import { usePanelSize } from '../page/drawer.ts';
 import { pause, pauseAt, seek } from '../playback/time.ts';
 import type { State } from '../state.ts';
 import { beside, emptyRun, useLive, useStore } from '../stores.ts';
-import { replayedMitigation } from './mitigationReplay.ts';
-
-interface Measuring {
-  readonly comparison: Comparison | null;
-  /** The latest result, even if the playback has not reached its `until` yet. */
-  readonly result: ComparisonResult | null;
-  /** The range of its costs under other seeds, once they are done. */
-  readonly ranges: SeedRanges | null;
-  readonly isMeasuring: boolean;
-}
+import {
+  isComparing,
+  pairOf,
+  replayedMitigation,
+  setResultCardOpen,
+  updatePair,
+  useOpenRuns,
+} from './openRuns.ts';
+import type { Measurement, OpenRuns } from './openRuns.ts';
 
 /** The ms without a new action after which measuring begins, so that a dragged slider starts it only once. */
 const DEBOUNCE_MS = 200;
 
-const useMeasuring = create<Measuring>()(() => ({
-  comparison: null,
-  result: null,
-  ranges: null,
-  isMeasuring: false,
-}));
+const measurementOf = (runs?: OpenRuns): Partial<Measurement> => pairOf(runs)?.measurement ?? {};
+
+const useMeasuredResult = (): ComparisonResult | null =>
+  useOpenRuns((runs) => measurementOf(runs).result ?? null);
+
+function updateMeasurement(change: Partial<Measurement>): void {
+  const measurement = pairOf()?.measurement;
+  if (measurement) updatePair({ measurement: { ...measurement, ...change } });
+}
 
 /** Returns a run's inputs, or null until its first frame has come. */
 const comparedRunOf = ({ run, strip }: State): ComparedRun | null =>
@@ -57,7 +59,7 @@ function sinceOf({ opened }: State, other: ComparedRun): number | undefined {
 function currentComparison(): Comparison | null {
   const state = useStore.getState();
   const [a, b] = [comparedRunOf(state), comparedRunOf(beside.state.getState())];
-  if (!state.comparing || !a || !b) return null;
+  if (!isComparing() || !a || !b) return null;
   const setUpUntil = setUpUntilOf(state);
   return { runs: [a, b], since: sinceOf(state, b) ?? setUpUntil, setUpUntil };
 }
@@ -78,14 +80,14 @@ const holdsAt = (result: ComparisonResult, at: number): boolean =>
 function measure(comparison: Comparison): () => void {
   let willPause = false;
   const pool = startComparison(comparison, (result) => {
-    useMeasuring.setState({ result, isMeasuring: false });
+    updateMeasurement({ result, isMeasuring: false });
     if (!result || (isFinal(result) && !replayedMitigation()) || useLive.getState().at >= result.until)
       return;
     willPause = true;
     pauseAt(result.until);
   });
   // The run on the page reports a bug of the engine when it gets there.
-  pool.done.catch(() => useMeasuring.setState({ isMeasuring: false }));
+  pool.done.catch(() => updateMeasurement({ isMeasuring: false }));
   return () => {
     pool.stop();
     if (willPause) pauseAt(Infinity);
@@ -99,53 +101,66 @@ function followRuns(): void {
   measured.stop();
   const timer = comparison && setTimeout(() => (measured.stop = measure(comparison)), DEBOUNCE_MS);
   measured = { key, stop: () => clearTimeout(timer ?? undefined) };
-  useMeasuring.setState({ comparison, result: null, ranges: null, isMeasuring: comparison !== null });
+  updatePair({ measurement: comparison && { comparison, result: null, ranges: null, isMeasuring: true } });
 }
 
 for (const store of [useStore, beside.state])
   store.subscribe((state, before) => {
-    if (state.strip !== before.strip || state.run !== before.run || state.comparing !== before.comparing)
-      followRuns();
+    if (state.strip !== before.strip || state.run !== before.run) followRuns();
   });
+useOpenRuns.subscribe((runs, before) => {
+  if (pairOf(runs)?.kind !== pairOf(before)?.kind) followRuns();
+});
 followRuns();
 
+// The card gives way to any panel that the user asks for.
+useStore.subscribe(({ settings }, before) => {
+  if (settings.panels !== before.settings.panels) setResultCardOpen(false);
+});
+usePanelSize.subscribe((size, before) => {
+  if (size.isOpen && !before.isOpen) setResultCardOpen(false);
+});
+
 export const useComparedRuns = (): Both<ComparedRun> | null =>
-  useMeasuring(({ comparison }) => comparison?.runs ?? null);
+  useOpenRuns((runs) => measurementOf(runs).comparison?.runs ?? null);
 
 /** Returns whether the result is still being computed. */
-export const useIsMeasuring = (): boolean => useMeasuring(({ isMeasuring }) => isMeasuring);
+export const useIsMeasuring = (): boolean => useOpenRuns((runs) => measurementOf(runs).isMeasuring === true);
 
 /** Returns whether there is a result, also if the playback has not reached it. */
-export const useHasComparisonResult = (): boolean => useMeasuring(({ result }) => result !== null);
+export const useHasComparisonResult = (): boolean => useMeasuredResult() !== null;
 
 /** Returns the result while the runs on the screen have its numbers, and otherwise null. */
 export function useComparisonResult(): ComparisonResult | null {
-  const result = useMeasuring((measuring) => measuring.result);
+  const result = useMeasuredResult();
   return useLive(({ at }) => (result && holdsAt(result, at) ? result : null));
 }
 
 export function currentComparisonResult(): ComparisonResult | null {
-  const { result } = useMeasuring.getState();
+  const { result } = measurementOf();
   return result && holdsAt(result, useLive.getState().at) ? result : null;
 }
 
 /** Returns whether the playback has left a result behind. */
 export function useIsResultPast(): boolean {
-  const result = useMeasuring((measuring) => measuring.result);
+  const result = useMeasuredResult();
   return useLive(({ at }) => result !== null && at > result.until);
 }
 
 /** Returns the ranges of a result under other seeds, or null until they are measured. */
 export const useSeedRanges = (shown: ComparisonResult): SeedRanges | null =>
-  useMeasuring(({ result, ranges }) => (result === shown ? ranges : null));
+  useOpenRuns((runs) => {
+    const { result, ranges = null } = measurementOf(runs);
+    return result === shown ? ranges : null;
+  });
 
 /** Starts measuring a result's other seeds, unless they are done. Returns a function that stops it. */
 export function measureOtherSeeds(shown: ComparisonResult): () => void {
-  const { comparison, result, ranges } = useMeasuring.getState();
+  const { comparison, result, ranges } = measurementOf();
   if (!comparison || result !== shown || ranges) return () => {};
-  const pool = startOtherSeeds(comparison, shown, (found) => useMeasuring.setState({ ranges: found }));
+  const pool = startOtherSeeds(comparison, shown, (found) => updateMeasurement({ ranges: found }));
   pool.done.catch(() => undefined); // the result stands without them
-  const unsubscribe = useMeasuring.subscribe((now) => now.result === shown || pool.stop());
+  const unsubscribe = useOpenRuns.subscribe(() => measurementOf().result === shown || pool.stop());
   return () => {
     unsubscribe();
     pool.stop();
@@ -155,7 +170,8 @@ export function measureOtherSeeds(shown: ComparisonResult): () => void {
 /** Jumps to the result of the comparison that is open now, as soon as it is known, and pauses there. */
 export function jumpToResult(): void {
   const opened = session.beside;
-  function check({ comparison, result, isMeasuring }: Measuring): void {
+  function check(): void {
+    const { comparison, result, isMeasuring } = measurementOf();
     const isOpen = session.beside === opened;
     if (isOpen && !result && (isMeasuring || !comparison)) return;
     unsubscribe();
@@ -163,6 +179,6 @@ export function jumpToResult(): void {
     pause();
     seek(result.until);
   }
-  const unsubscribe = useMeasuring.subscribe(check);
-  check(useMeasuring.getState());
+  const unsubscribe = useOpenRuns.subscribe(check);
+  check();
 }

@@ -22,7 +22,7 @@ import type { State } from '../state.ts';
 import { beside, emptyRun, front, useStore } from '../stores.ts';
 import { followForLesson, sendFollowedKey } from '../actions/followKey.ts';
 import { resendDataRequest } from '../connection/dataRequests.ts';
-import { setComparisonTitle } from './comparisonTitle.ts';
+import { comparedBranch, showComparison, showOneRun } from './openRuns.ts';
 import { chosenVersion, convertOpeningToVersion } from './version.ts';
 import { auditHistoryEntries } from '../saving/auditHistory.ts';
 import { scriptEndOf } from '../../../story/state/guide.ts';
@@ -124,9 +124,7 @@ export const whenRunLoaded = (): Promise<void> =>
  */
 export function openNewRun(opening: Opening): ConfigError | null {
   const isSameScenario = session.front ? opening.preset === session.front.opening.preset : isReload();
-  const error = openAndCloseTools(opening, isSameScenario ? ['compare'] : tools);
-  if (!error) setComparisonTitle();
-  return error;
+  return openAndCloseTools(opening, isSameScenario ? ['compare'] : tools);
 }
 
 const closeListeners = new Set<() => void>();
@@ -141,16 +139,22 @@ export const isReload = (): boolean =>
   performance.getEntriesByType('navigation').some((entry) => 'type' in entry && entry.type === 'reload');
 
 /**
- * Opens a run like `openNewRun`. If one of `toolsToClose` is open, it is closed, because it was about the
- * previous run.
+ * Opens a run like `openNewRun`, and `other` beside it. If one of `toolsToClose` is open, it is closed, because
+ * it was about the previous run.
  */
-function openAndCloseTools(opening: Opening, toolsToClose: readonly Tool[]): ConfigError | null {
+function openAndCloseTools(
+  opening: Opening,
+  toolsToClose: readonly Tool[],
+  other?: Opening | null,
+): ConfigError | null {
   const config = validateOpening(opening);
   if (isConfigError(config)) return config;
   for (const listener of closeListeners) listener();
   session.beside = null;
   session.front = { run: ++session.runs, opening };
   cancelQueriesExcept([session.front.run]);
+  if (other) showComparison(null, front);
+  else showOneRun(null);
   const { playing, speed, director: on, settings } = useStore.getState();
   const home = config.lab && defaultPanelOf(opening) === 'story' ? 'terminal' : defaultPanelOf(opening);
   const switchesPanel = home !== 'story' || ['lesson', ...toolsToClose].includes(openPanelOf(settings));
@@ -161,8 +165,6 @@ function openAndCloseTools(opening: Opening, toolsToClose: readonly Tool[]): Con
     opened: { world: opening, other: null },
     actedAt: opening.actedAt ?? 0,
     problem: null,
-    comparing: false,
-    compared: null,
     shared: null,
   });
   const { seed, timeline, from, resumeAt = from, branches, isScheduled, served } = opening;
@@ -185,6 +187,7 @@ function openAndCloseTools(opening: Opening, toolsToClose: readonly Tool[]): Con
   sendToRun({ type: 'director', on });
   sendToRun({ type: served ? 'goLive' : playing ? 'play' : 'pause' });
   served?.begin();
+  if (other) openBeside(other);
   return null;
 }
 
@@ -195,8 +198,8 @@ export function openWithPlayback(
   other?: Opening | null,
 ): void {
   useStore.setState(playback);
-  const error = other ? openAndCloseTools(opening, []) : openNewRun(opening);
-  if (other && !error) openBeside(other);
+  if (other) openAndCloseTools(opening, [], other);
+  else openNewRun(opening);
 }
 
 /**
@@ -301,10 +304,8 @@ export function reopenOnVersion(
   const world = convertOpeningToVersion(opening, version, clusterIn(front));
   const entry = auditHistoryEntries.get(opening.timeline);
   if (entry) auditHistoryEntries.set(world.timeline, entry); // it is still a run of that pasted cluster
-  const other = useStore.getState().compared === null ? session.beside?.opening : null;
-  const error = check(world) ?? openAndCloseTools(world, []);
-  if (other && !error) openBeside({ ...freshOpening(other), from: world.from });
-  return error;
+  const other = comparedBranch() === null ? session.beside?.opening : null;
+  return check(world) ?? openAndCloseTools(world, [], other && { ...freshOpening(other), from: world.from });
 }
 
 /**
@@ -315,23 +316,22 @@ export const currentOpening = (): Opening | null => session.front && freshOpenin
 function restartAs(change: (opening: Opening) => Opening): void {
   const { front: first, beside: second } = session;
   if (!first) return;
-  const comparesBranch = useStore.getState().compared !== null;
+  const other = second && comparedBranch() === null ? change(freshOpening(second.opening)) : null;
   useStore.setState({ playing: true });
-  openAndCloseTools(change(freshOpening(first.opening)), []);
-  if (second && !comparesBranch) openBeside(change(freshOpening(second.opening)));
+  openAndCloseTools(change(freshOpening(first.opening)), [], other);
 }
 
 export function openBeside(opening: Opening): void {
   const config = validateOpening(opening);
-  if (isConfigError(config) || !session.front) return;
+  if (isConfigError(config) || !session.front) {
+    if (!session.beside) showOneRun();
+    return;
+  }
   session.beside = { run: ++session.runs, opening };
   beside.state.setState({ ...emptyRun, run: null, problem: null });
   if (openPanelOf(useStore.getState().settings) === 'compare') showDefaultPanel();
-  useStore.setState({
-    comparing: true,
-    compared: null,
-    opened: { world: session.front.opening, other: opening },
-  });
+  showComparison();
+  useStore.setState({ opened: { world: session.front.opening, other: opening } });
   const { seed, timeline, from, branches } = opening;
   sendToRun(
     { type: 'open', config, seed, timeline, from, ...(branches && { branches }), beside: session.front.run },

@@ -10,9 +10,8 @@ import { setUpIn, titleIn } from '../../../runs/share/sharedView.ts';
 import { hasUserActions, print, rootOf } from '../../../runs/timeline/branches.ts';
 import type { PrintedBranches } from '../../../runs/timeline/branches.ts';
 import type { RunNumber } from '../../../worker/protocol.ts';
-import { saveMitigationReplay } from '../runs/mitigationReplay.ts';
-import type { SavedMitigationReplay } from '../runs/mitigationReplay.ts';
-import { useComparisonTitle } from '../runs/comparisonTitle.ts';
+import { comparedBranch, comparisonTitle, replayedMitigation, triedOf } from '../runs/openRuns.ts';
+import type { SavedMitigationReplay } from '../runs/openRuns.ts';
 import { hasRunLoaded, validateOpening } from '../runs/opening.ts';
 import { seekThrottle, session } from '../connection/session.ts';
 import type { OpenRunHandle, Opening, RunMessage } from '../connection/session.ts';
@@ -128,18 +127,19 @@ function pendingMessages(): readonly PendingMessage[] {
  * again), or if it is restored in another way: by `hashslot serve`, or as the verdict of an audit.
  */
 export function captureRun(): SavedRun | null {
-  const { problem, verdict, compared, actedAt } = useStore.getState();
+  const { problem, verdict, actedAt } = useStore.getState();
   const { front: first, beside: second } = session;
   const run = first && !first.opening.served && !verdict && problem?.kind !== 'panic' && toKeptRun(first);
   if (!run) return null;
+  const tried = triedOf();
   return {
     ...run,
-    view: { ...run.view, ...titleIn(second && useComparisonTitle.getState()) },
+    view: { ...run.view, ...titleIn(second && comparisonTitle()) },
     id: runIdOf(first.opening),
     actedAt: actedAt || undefined,
     beside: (second && toKeptRun(second)) ?? undefined,
-    compared: compared ?? undefined,
-    mitigationReplay: saveMitigationReplay(first.run),
+    compared: comparedBranch() ?? undefined,
+    mitigationReplay: tried ? { ...tried, isShown: replayedMitigation() !== null } : undefined,
     pending: pendingMessages(),
     isLessonStep: first.opening.lesson?.isFree === false,
   };

@@ -6,8 +6,7 @@ import { RULES, isSameRun } from '../../../runs/share/rules.ts';
 import { givenActionsOf } from '../../../runs/timeline/branches.ts';
 import type { PrintedBranches } from '../../../runs/timeline/branches.ts';
 import { auditHistoryEntries, currentAuditEntry } from './auditHistory.ts';
-import { useLastMitigationReplay } from '../runs/mitigationReplay.ts';
-import { setComparisonTitle } from '../runs/comparisonTitle.ts';
+import { recordMitigation, setComparedBranch, updatePair } from '../runs/openRuns.ts';
 import { openWithPlayback } from '../runs/opening.ts';
 import { withoutDetails } from '../page/panel.ts';
 import { sendPress } from '../actions/presses.ts';
@@ -61,13 +60,9 @@ export function reopenRun(saved: SavedRun, lesson?: LessonPlace, open: OpenRuns 
   const other = saved.beside && openingOf(saved.beside, at);
   runIds.set(opening, id);
   open({ playing: view.playing, speed: view.speed, director: view.director }, opening, other);
-  if (other) useStore.setState({ compared });
-  setComparisonTitle(view.title);
-  if (mitigationReplay && session.front) {
-    const { mitigation, resume, isShown } = mitigationReplay;
-    const replay = { mitigation, resume, run: session.front.run, opening: isShown ? other : undefined };
-    useLastMitigationReplay.setState(replay, true);
-  }
+  setComparedBranch(compared);
+  updatePair({ title: view.title ?? '' });
+  if (mitigationReplay) recordMitigation(mitigationReplay);
   for (const { message, isForBeside } of pending)
     if (message.type === 'act') void sendPress(isForBeside ? beside : front, message);
     else sendToRun(message, isForBeside ? session.beside : session.front);

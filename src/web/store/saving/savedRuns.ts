@@ -6,7 +6,7 @@ import { isCount } from '../../../runs/share/readBranches.ts';
 import { RULES } from '../../../runs/share/rules.ts';
 import { isObject } from '../../../runs/share/run.ts';
 import { readView } from '../../../runs/share/sharedView.ts';
-import type { SavedMitigationReplay } from '../runs/mitigationReplay.ts';
+import type { SavedMitigationReplay } from '../runs/openRuns.ts';
 import { pendingTypes, printSavedRun } from './reloadState.ts';
 import type { PendingMessage, SavedRun } from './reloadState.ts';
 import {

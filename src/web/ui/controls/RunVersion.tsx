@@ -2,6 +2,7 @@
 import { DEFAULT_VERSION, versionName, versionNames } from '../../../engine/versions/index.ts';
 import { beside, useStateOf, useStore } from '../../store/index.ts';
 import type { State } from '../../store/index.ts';
+import { useIsComparing } from '../../store/runs/openRuns.ts';
 
 /**
  * Returns the names of the versions that the run's servers have. For a lab without servers, it is the version
@@ -17,7 +18,7 @@ export const versionsOfRun = ({ run, nodes }: Pick<State, 'run' | 'nodes'>): str
 export function RunVersion() {
   const own = useStore(versionsOfRun);
   const other = useStateOf(beside, versionsOfRun);
-  const comparing = useStore((state) => state.comparing);
+  const comparing = useIsComparing();
   if (comparing && own !== other) return null;
   return (
     <span className="run-version" data-default={own === versionName(DEFAULT_VERSION)}>
