@@ -4,6 +4,7 @@
 import type { FormattedClient } from '../../worker/messages/formatRequest.ts';
 import type { Labels } from '../../i18n/texts/panels/labels.ts';
 import type { ConfigError } from '../../engine/config.ts';
+import type { Version } from '../../engine/versions/index.ts';
 import type { Note } from '../../engine/record.ts';
 import type { ClientView, DataView, NodeView, Segment, Totals } from '../../engine/survey/view.ts';
 import type { IdleLine } from '../../runs/share/idle.ts';
@@ -168,6 +169,12 @@ export interface State extends RunView {
   readonly view: StageViewName | 'sequence' | null;
   /** Whether the page is in presentation mode, with only the headline, the stage and the timeline. */
   readonly presenting: boolean;
+  /** The Redis version that the person had chosen before opening a scenario that prescribes its own. */
+  readonly userVersion?: Version;
+  /** What the run did before an open dialog paused it. Undefined while no dialog has. */
+  readonly beforeDialog?: 'playing' | 'live';
+  /** Set once a frame has come after the engine answered the first screen's kill. It may have been undone by then. */
+  readonly isKillAnswered?: true;
 }
 
 /**

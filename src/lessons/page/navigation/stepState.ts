@@ -156,38 +156,43 @@ function savePredictions(visited: ReadonlyMap<string, VisitedStep>): void {
   }
 }
 
-const visitedSteps = createStore<ReadonlyMap<string, VisitedStep>>(() => loadPredictions());
-
-/** The student's states while a presentation works on a copy of them, or null outside a presentation. */
-let statesBeforePresentation: ReadonlyMap<string, VisitedStep> | null = null;
-
-export const isInPresentation = (): boolean => statesBeforePresentation !== null;
-
-export function beginPresentation(): void {
-  statesBeforePresentation ??= visitedSteps.getState();
+interface VisitedSteps {
+  readonly steps: ReadonlyMap<string, VisitedStep>;
+  /** The student's steps while a presentation works on a copy of them, or null outside a presentation. */
+  readonly beforePresentation: ReadonlyMap<string, VisitedStep> | null;
 }
+
+const visitedSteps = createStore<VisitedSteps>(() => ({
+  steps: loadPredictions(),
+  beforePresentation: null,
+}));
+
+const studentSteps = ({ steps, beforePresentation } = visitedSteps.getState()) => beforePresentation ?? steps;
+
+export const isInPresentation = (): boolean => visitedSteps.getState().beforePresentation !== null;
+
+export const beginPresentation = (): void => visitedSteps.setState({ beforePresentation: studentSteps() });
 
 /** Discards the presentation's states, and restores the student's. */
 export function endPresentation(): void {
-  if (statesBeforePresentation) visitedSteps.setState(statesBeforePresentation, true);
-  statesBeforePresentation = null;
+  visitedSteps.setState({ steps: studentSteps(), beforePresentation: null });
 }
 
 /** Returns the student's own state of a step, also during a presentation. */
 export const studentStateAt = (place: LessonPlace): StepState =>
-  (statesBeforePresentation ?? visitedSteps.getState()).get(keyOf(place))?.state ?? initialStepState;
+  studentSteps().get(keyOf(place))?.state ?? initialStepState;
 
 studentWorkStore.subscribe((now, before) => {
   if (now.by === before.by) return;
-  visitedSteps.setState(new Map(), true); // a new student has begun, here or in another tab
-  statesBeforePresentation &&= visitedSteps.getState();
-  savePredictions(visitedSteps.getState());
+  const steps = new Map<string, VisitedStep>(); // a new student has begun, here or in another tab
+  visitedSteps.setState({ steps, beforePresentation: isInPresentation() ? steps : null });
+  savePredictions(steps);
 });
 
 export const stepStateAt = (place: LessonPlace): StepState =>
-  visitedSteps.getState().get(keyOf(place))?.state ?? initialStepState;
+  visitedSteps.getState().steps.get(keyOf(place))?.state ?? initialStepState;
 export const useStepState = (place: LessonPlace): StepState =>
-  useStore(visitedSteps).get(keyOf(place))?.state ?? initialStepState;
+  useStore(visitedSteps, ({ steps }) => steps).get(keyOf(place))?.state ?? initialStepState;
 
 /**
  * Merges a change into a step's state. Outside a presentation it also records the first answer, and a look at
@@ -195,12 +200,12 @@ export const useStepState = (place: LessonPlace): StepState =>
  */
 export function updateStepState(place: LessonPlace, change: Partial<StepState>): void {
   const state = { ...stepStateAt(place), ...change };
-  visitedSteps.setState(new Map(visitedSteps.getState()).set(keyOf(place), { place, state }), true);
+  visitedSteps.setState(({ steps }) => ({ steps: new Map(steps).set(keyOf(place), { place, state }) }));
   if (isInPresentation()) return;
   if (change.phase !== undefined && change.phase !== 'asked') recordFirstAnswer(place, state.chosen);
   if (change.isSolutionShown) recordSolutionSeen(place);
   if ((change.phase === 'asked' || change.moves) && !state.isReplay) saveMoves(place, state);
-  if (change.chosen !== undefined) savePredictions(visitedSteps.getState());
+  if (change.chosen !== undefined) savePredictions(visitedSteps.getState().steps);
 }
 
 const isSolved = ({ isReached, isGoalUnmet }: StepState): boolean => isReached && !isGoalUnmet;
@@ -211,9 +216,13 @@ const isSolved = ({ isReached, isGoalUnmet }: StepState): boolean => isReached &
  */
 export function onTaskSolved(listener: (place: LessonPlace) => void): void {
   visitedSteps.subscribe((now, before) => {
-    if (isInPresentation()) return;
-    for (const [key, { place, state }] of now)
-      if (state.phase === 'asked' && isSolved(state) && !isSolved(before.get(key)?.state ?? initialStepState))
+    if (now.beforePresentation ?? before.beforePresentation) return;
+    for (const [key, { place, state }] of now.steps)
+      if (
+        state.phase === 'asked' &&
+        isSolved(state) &&
+        !isSolved(before.steps.get(key)?.state ?? initialStepState)
+      )
         listener(place);
   });
 }

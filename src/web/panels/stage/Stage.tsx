@@ -9,8 +9,7 @@ import { controls, front, reportLoadFailure } from '../../store/index.ts';
 import type { LatestFrame, RunStores } from '../../store/index.ts';
 import { useAuthorOptions } from '../../store/figure/authorOptions.ts';
 import { promptBox } from '../../store/stage/promptBox.ts';
-import { otherRingRadius, ringSizes, setRingSize } from '../../store/stage/ringSizes.ts';
-import { otherSquareScale, setSquareScale, squareScales } from '../../store/stage/squareScales.ts';
+import { otherRingRadius, otherSquareScale, setStageFit, stageFits } from '../../store/stage/stageFits.ts';
 import { stageInputOf } from '../../store/stage/stageInput.ts';
 import { getHeadlineSubject, subjects } from '../story/subjects.ts';
 import { requestViewData } from '../../store/connection/dataRequests.ts';
@@ -140,11 +139,8 @@ function subscribeToPicture(
       if (now.as !== before.as) generation++; // moving messages belong to another process's view
       if (redrawKeys.some((choice) => now[choice] !== before[choice])) drawAgain();
     }),
-    ringSizes.subscribe((now, before) => {
+    stageFits.subscribe((now, before) => {
       if (now.get(stores) === before.get(stores)) drawAgain(); // the other world's has changed
-    }),
-    squareScales.subscribe((now, before) => {
-      if (now.get(stores) === before.get(stores)) drawAgain();
     }),
     useAuthorOptions.subscribe((now, before) => {
       if ((['only', 'isBare', 'hasMesh', 'showsModulo'] as const).some((name) => now[name] !== before[name]))
@@ -194,10 +190,10 @@ function DiagramHost({
         onPress(name);
       },
       onWanted: (wanted) => requestViewData(stores, wanted),
-      onScale: (scale) => setSquareScale(stores, view.name, scale),
+      onScale: (scale) => setStageFit(stores, { squares: { view: view.name, scale } }),
       onLayout(layout, { deployment }) {
         onLayout(layout);
-        if (isRingLayout(layout)) setRingSize(stores, { ring: layout.fullRadius, deployment });
+        if (isRingLayout(layout)) setStageFit(stores, { ring: { radius: layout.fullRadius, deployment } });
       },
       ...(looks && { onMessage: selectMessage }),
       ...(hasMenus && { menus: stageMenus(words, () => onPress(null)) }),
@@ -213,8 +209,7 @@ function DiagramHost({
     });
     return () => {
       stop();
-      setRingSize(stores, null);
-      setSquareScale(stores, view.name, 0);
+      setStageFit(stores, null);
       diagram.destroy();
     };
   }, [view, words, texts, stores, looks, hasMenus, onLayout, onPress]);

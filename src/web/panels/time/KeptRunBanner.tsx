@@ -8,16 +8,8 @@ import { presetNamed } from '../../../runs/scenarios/presets.ts';
 import { countActions } from '../../../runs/timeline/branches.ts';
 import { Notice } from '../../ui/notices/Notice.tsx';
 import { useWords } from '../../ui/words.tsx';
-import { useStore } from 'zustand';
 import { clockText } from '../../ui/run/clock.ts';
-import {
-  discardOfferedRun,
-  reopenOfferedRun,
-  reopenServedRun,
-  offeredRun,
-  servedOffer,
-  storageNotice,
-} from './autosave.ts';
+import { discardOfferedRun, reopenOfferedRun, reopenServedRun, useAutosave } from './autosave.ts';
 
 /**
  * Returns the names of the server versions in a saved run, including those of later restarts and added
@@ -59,24 +51,19 @@ function Banner({ onOpen, onDiscard, children }: BannerProps) {
 
 export function StorageNotice() {
   const { notKept } = useWords().time;
-  const isShown = useStore(storageNotice) === 'shown';
-  return isShown && <Notice text={notKept} onClose={() => storageNotice.setState('closed', true)} />;
+  const isShown = useAutosave(({ notice }) => notice === 'shown');
+  return isShown && <Notice text={notKept} onClose={() => useAutosave.setState({ notice: 'closed' })} />;
 }
 
-export function useHasKeptRun(): boolean {
-  const kept = useStore(offeredRun);
-  const served = useStore(servedOffer);
-  return Boolean(kept ?? served);
-}
+export const useHasKeptRun = (): boolean => useAutosave(({ offered, served }) => Boolean(offered ?? served));
 
 export function KeptRunBanner() {
   const { labels, scenarios, time: texts } = useWords();
-  const kept = useStore(offeredRun);
-  const served = useStore(servedOffer);
+  const { offered: kept, served } = useAutosave();
   // Offer whichever run was left last.
   if (served && (!kept || kept === served.before))
     return (
-      <Banner onOpen={() => void reopenServedRun()} onDiscard={() => servedOffer.setState(null, true)}>
+      <Banner onOpen={() => void reopenServedRun()} onDiscard={() => useAutosave.setState({ served: null })}>
         <span>hashslot serve</span>
       </Banner>
     );

@@ -77,14 +77,14 @@ test.each([
   leave();
   settle();
   expect(useStore.getState().branches.all[0]?.own).toEqual([]);
-  const kept = offeredRun.getState();
+  const kept = offeredRun();
   if (!kept) throw new Error('nothing was kept');
   reopenOfferedRun(kept);
   settle();
   const { run, branches } = useStore.getState();
   expect(run).toMatchObject({ preset: 'three-masters', seed: before.run?.seed, config: before.run?.config });
   expect(branches).toEqual(before.branches);
-  expect(offeredRun.getState()).toBeNull();
+  expect(offeredRun()).toBeNull();
 });
 
 test.each([
@@ -94,7 +94,7 @@ test.each([
   act('n1');
   controls.openPreset('smallest');
   settle();
-  const kept = offeredRun.getState();
+  const kept = offeredRun();
   if (!kept) throw new Error('nothing was kept');
   expect(kept.hash).toMatch(/^[0-9a-f]{16}$/);
   reopenOfferedRun({ ...kept, rules: 3, ...change });
@@ -107,7 +107,7 @@ test("a world without a person's action is not offered again", () => {
   settle();
   controls.openPreset('smallest');
   settle();
-  expect(offeredRun.getState()).toBeNull();
+  expect(offeredRun()).toBeNull();
 });
 
 test('the first action in the next run ends the offer, also in a run that was opened again', () => {
@@ -115,17 +115,17 @@ test('the first action in the next run ends the offer, also in a run that was op
   act('n2');
   controls.openPreset('smallest');
   settle();
-  const first = offeredRun.getState() ?? expect.fail();
+  const first = offeredRun() ?? expect.fail();
   act('n1');
-  expect(offeredRun.getState()).toBeNull();
+  expect(offeredRun()).toBeNull();
   reopenOfferedRun(first);
   settle();
-  expect(offeredRun.getState()).toMatchObject({ preset: 'smallest' });
+  expect(offeredRun()).toMatchObject({ preset: 'smallest' });
   act('n3');
-  expect(offeredRun.getState()).toBeNull();
+  expect(offeredRun()).toBeNull();
   controls.openPreset('smallest');
   settle();
-  expect(offeredRun.getState()).toMatchObject({ preset: 'smallest' }); // it was not thrown away
+  expect(offeredRun()).toMatchObject({ preset: 'smallest' }); // it was not thrown away
 });
 
 test('what was kept in the last visit is offered, and gone when it is discarded', async () => {
@@ -135,7 +135,7 @@ test('what was kept in the last visit is offered, and gone when it is discarded'
   controls.openPreset('three-masters'); // like a new visit
   settle();
   page.stop = startAutosave(loadSavedRuns().stored);
-  expect(offeredRun.getState()).toMatchObject({ preset: 'three-masters', at: frames.current()?.at });
+  expect(offeredRun()).toMatchObject({ preset: 'three-masters', at: frames.current()?.at });
   await discardOfferedRun();
   expect(savedRunTexts()).toEqual([]);
 });
@@ -149,7 +149,7 @@ test.each([
   act('n1');
   controls.openPreset('smallest');
   settle();
-  const kept = offeredRun.getState();
+  const kept = offeredRun();
   if (!kept) throw new Error('nothing was kept');
   const at = kept.at + 3_000_000;
   const reopen = (): void => reopenOfferedRun({ ...kept, at, hash: null });
@@ -172,9 +172,9 @@ test('a damaged run is passed over, and nothing is offered in its place that is 
   controls.openPreset('three-masters'); // like a new visit
   sessionStorage.setItem('hashslot.run', '{"rules":2,"conf');
   page.stop = startAutosave(loadSavedRuns().stored);
-  expect(offeredRun.getState()).toMatchObject({ preset: 'three-masters' }); // the latest run of all tabs
+  expect(offeredRun()).toMatchObject({ preset: 'three-masters' }); // the latest run of all tabs
   page.stop();
   localStorage.setItem('hashslot.run', '[]');
   page.stop = startAutosave(loadSavedRuns().stored);
-  expect(offeredRun.getState()).toBeNull();
+  expect(offeredRun()).toBeNull();
 });

@@ -2,7 +2,7 @@
 // When another run replaces one with actions, the page offers to reopen it until the user's next action. A new
 // tab is offered the run in which the user acted last.
 // Boundary: store/saving/tabRuns.ts holds the runs.
-import { createStore } from 'zustand';
+import { create } from 'zustand';
 import { countActions } from '../../../runs/timeline/branches.ts';
 import { controls, lazyImport, useStore } from '../../store/index.ts';
 import type { Opening, State } from '../../store/index.ts';
@@ -16,22 +16,26 @@ import { loadServedRun } from '../../ui/run/pageUrl.ts';
 
 const SAVE_INTERVAL_MS = 1000;
 
-/** The saved run that the page currently offers to reopen, if any. */
-export const offeredRun = createStore<SavedRun | null>(() => null);
+interface AutosaveState {
+  /** The saved run that the page currently offers to reopen, if any. */
+  readonly offered: SavedRun | null;
+  /**
+   * Set while a banner leads back to the run of `hashslot serve`. `before` is the value of `offered` when the
+   * user left the served run. A served run is not saved: store/runs/served.ts holds it.
+   */
+  readonly served: { readonly before: SavedRun | null } | null;
+  /** The state of the notice that the browser refuses to store runs. It appears once in a visit. */
+  readonly notice: 'none' | 'shown' | 'closed';
+}
 
-/** The state of the notice that the browser refuses to store runs. It appears once in a visit. */
-export const storageNotice = createStore<'none' | 'shown' | 'closed'>(() => 'none');
+export const useAutosave = create<AutosaveState>()(() => ({ offered: null, served: null, notice: 'none' }));
 
-/**
- * The store for the banner that leads back to the run of `hashslot serve`; null while there is none. `before`
- * is the value of `offeredRun` when the user left the served run. A served run is not saved: store/runs/served.ts
- * holds it.
- */
-export const servedOffer = createStore<{ readonly before: SavedRun | null } | null>(() => null);
+export const offeredRun = (): SavedRun | null => useAutosave.getState().offered;
+const offer = (offered: SavedRun | null): void => useAutosave.setState({ offered });
 
 function offerServed({ opened }: State, before: State): void {
-  if (opened?.world.served) servedOffer.setState(null, true);
-  else if (before.opened?.world.served) servedOffer.setState({ before: offeredRun.getState() }, true);
+  if (opened?.world.served) useAutosave.setState({ served: null });
+  else if (before.opened?.world.served) useAutosave.setState({ served: { before: offeredRun() } });
 }
 
 export async function reopenServedRun(): Promise<void> {
@@ -48,8 +52,8 @@ function offerRunFor(opening: Opening): void {
   const others = [...tabRuns.values()].filter((run) => run.id !== id && hasActedIn(run));
   const config = JSON.stringify(controls.validateOpening(opening));
   const own = others.findLast((run) => run.seed === opening.seed && JSON.stringify(run.config) === config);
-  if (own && !opening.branches) offeredRun.setState(own, true);
-  else if (offeredRun.getState()?.id === id) offeredRun.setState(others.at(-1) ?? null, true);
+  if (own && !opening.branches) offer(own);
+  else if (offeredRun()?.id === id) offer(others.at(-1) ?? null);
 }
 
 export function reopenOfferedRun(run: SavedRun): void {
@@ -58,10 +62,10 @@ export function reopenOfferedRun(run: SavedRun): void {
 }
 
 export async function discardOfferedRun(): Promise<void> {
-  const run = offeredRun.getState();
+  const run = offeredRun();
   if (!run) return;
   discardRun(run);
-  offeredRun.setState(null, true);
+  offer(null);
   const present = captureRun();
   if (!present || !hasActedIn(present)) discardTabRun(); // else the present run is saved there
   const { readSavedRun } = await lazyImport(() => import('../../store/saving/savedRuns.ts'));
@@ -99,8 +103,8 @@ function save({ isLeaving }: { readonly isLeaving: boolean }): SavedRun | null {
   if (!run || run.isLessonStep) return null; // a step's address begins its task again
   const isUsers = hasActedIn(run);
   if (!isUsers && !(isLeaving && hasInstantToKeep(run))) return null;
-  if (!keepRun(run) && run.actedAt && storageNotice.getState() === 'none')
-    storageNotice.setState('shown', true);
+  if (!keepRun(run) && run.actedAt && useAutosave.getState().notice === 'none')
+    useAutosave.setState({ notice: 'shown' });
   return isUsers ? run : null;
 }
 
@@ -115,7 +119,7 @@ function onStoreChange(state: State, before: State): void {
   if (opened !== before.opened) offerServed(state, before);
   if (!opened) return;
   if (opened.world !== before.opened?.world && !run) offerRunFor(opened.world);
-  if (branches !== before.branches && hasNewUserAction(state, before)) offeredRun.setState(null, true);
+  if (branches !== before.branches && hasNewUserAction(state, before)) offer(null);
   if (problem !== before.problem && problem?.kind === 'panic') dropPending(opened.world);
 }
 
@@ -125,7 +129,7 @@ function onStoreChange(state: State, before: State): void {
  */
 export function startAutosave(stored: SavedRun | null): () => void {
   const world = useStore.getState().opened?.world;
-  offeredRun.setState(world && runIdOf(world) === stored?.id ? null : stored, true);
+  offer(world && runIdOf(world) === stored?.id ? null : stored);
   const timer = setInterval(() => save({ isLeaving: false }), SAVE_INTERVAL_MS);
   const onLeave = ({ type }: Event) => {
     save({ isLeaving: true });
@@ -137,7 +141,7 @@ export function startAutosave(stored: SavedRun | null): () => void {
   for (const type of leavingEvents) addEventListener(type, onLeave);
   const stopOffering = controls.beforeRunCloses(() => {
     const left = save({ isLeaving: true });
-    if (left) offeredRun.setState(left, true);
+    if (left) offer(left);
   });
   const unsubscribe = useStore.subscribe(onStoreChange);
   return () => {

@@ -177,7 +177,7 @@ const passiveSteps: Readonly<Record<string, (tab: Tab) => void>> = {
     tab.load();
   },
   goBack({ page }) {
-    const kept = page.offeredRun.getState();
+    const kept = page.offeredRun();
     if (kept) page.reopenOfferedRun(kept);
   },
   world: ({ page }) => page.controls.openNewRun(otherWorld),
@@ -239,7 +239,7 @@ test('an action counts as the last one although the clock was set back', () =>
 test('discarding an offer leaves the run that another tab has kept since', () =>
   inTwoTabs(async (older, newer) => {
     older.focus().close();
-    expect(older.page.offeredRun.getState()).toMatchObject<Partial<KeptRun>>({ seed: 1 });
+    expect(older.page.offeredRun()).toMatchObject<Partial<KeptRun>>({ seed: 1 });
     newer.focus().set('newest');
     newer.close();
     await older.focus().page.discardOfferedRun();
@@ -248,18 +248,18 @@ test('discarding an offer leaves the run that another tab has kept since', () =>
 
 test('where storage is forbidden, the page says so after the first action, and only once', () => {
   const { left, right } = openBrowser();
-  const { storageNotice } = left.page;
+  const { useAutosave } = left.page;
   right.focus().leave();
   vi.stubGlobal('localStorage', undefined);
   left.focus().play();
-  expect(storageNotice.getState()).toBe('none');
+  expect(useAutosave.getState().notice).toBe('none');
   left.set('first');
   left.onSecond();
-  expect(storageNotice.getState()).toBe('shown');
-  storageNotice.setState('closed', true);
+  expect(useAutosave.getState().notice).toBe('shown');
+  useAutosave.setState({ notice: 'closed' });
   left.set('second');
   left.leave();
-  expect(storageNotice.getState()).toBe('closed');
+  expect(useAutosave.getState().notice).toBe('closed');
 });
 
 type Page = Tab['page'];

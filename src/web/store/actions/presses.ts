@@ -21,9 +21,9 @@ interface PendingPress {
 export const usePendingPresses = create<{
   readonly presses: readonly PendingPress[];
   readonly isDownloading: boolean;
-}>()(() => ({ presses: [], isDownloading: false }));
-
-let pressCount = 0;
+  /** The number of the latest press. */
+  readonly count: number;
+}>()(() => ({ presses: [], isDownloading: false, count: 0 }));
 
 const actionsOf = ({ action, followedBy = [] }: Press): readonly Action[] => [action, ...followedBy];
 
@@ -53,8 +53,8 @@ export function sendPress(stores: RunStores, press: Press): Promise<PressResult>
   if (stores.state.getState().problem?.kind === 'action') stores.state.setState({ problem: null });
   front.state.setState({ actedAt: nextActionTime() });
   return new Promise((settle) => {
-    const pending = { number: ++pressCount, run: handle.run, actions, settle };
-    usePendingPresses.setState(({ presses }) => ({ presses: [...presses, pending] }));
+    const pending = { number: usePendingPresses.getState().count + 1, run: handle.run, actions, settle };
+    usePendingPresses.setState(({ presses }) => ({ presses: [...presses, pending], count: pending.number }));
     sendToRun({ type: 'act', ...press, press: pending.number }, handle);
   });
 }

@@ -22,21 +22,22 @@ export function useHasSettings(): boolean {
   return useHasGuide() && !isLab;
 }
 
-const useChoice = create(() => ({
+const useSettingsTab = create(() => ({
   target: ALL_SERVERS,
   run: undefined as number | undefined,
   isForClient: false,
+  pending: [] as readonly PendingSetting[],
 }));
 
 /** Makes the Settings tab show one server, or `ALL_SERVERS`, until another run opens. */
 export const chooseSettingsTarget = (target: string, isForClient = false): void =>
-  useChoice.setState({ target, run: useStore.getState().run?.number, isForClient });
+  useSettingsTab.setState({ target, run: useStore.getState().run?.number, isForClient });
 
 /** Whether the tab has yet to scroll to the client's rows. */
-export const useIsForClient = (): boolean => useChoice(({ isForClient }) => isForClient);
+export const useIsForClient = (): boolean => useSettingsTab(({ isForClient }) => isForClient);
 
 export function useSettingsTarget(): string {
-  const { target, run } = useChoice();
+  const { target, run } = useSettingsTab();
   return useStore((state) => (state.run?.number === run ? target : ALL_SERVERS));
 }
 
@@ -54,26 +55,24 @@ interface PendingSetting extends SettingChoice {
   readonly target: string;
 }
 
-const usePendingStore = create<{ readonly all: readonly PendingSetting[] }>(() => ({ all: [] }));
-
 /** Keeps a choice until it is applied or another run opens, also while the tab is hidden. Null drops it. */
 export function setPendingSetting(target: string, name: SettingName, values: SettingValues | null): void {
   const run = session.front?.run;
-  const others = usePendingStore
+  const others = useSettingsTab
     .getState()
-    .all.filter((each) => each.run === run && (each.target !== target || each.name !== name));
-  usePendingStore.setState({ all: values ? [...others, { run, target, name, values }] : others });
+    .pending.filter((each) => each.run === run && (each.target !== target || each.name !== name));
+  useSettingsTab.setState({ pending: values ? [...others, { run, target, name, values }] : others });
 }
 
 /** Calls `reopen`, and hands the pending choices on to the run that it opens. */
 export function keepingPendingSettings(reopen: () => void): void {
-  const kept = usePendingStore.getState().all.filter(({ run }) => run === session.front?.run);
+  const kept = useSettingsTab.getState().pending.filter(({ run }) => run === session.front?.run);
   reopen();
-  usePendingStore.setState({ all: kept.map((each) => ({ ...each, run: session.front?.run })) });
+  useSettingsTab.setState({ pending: kept.map((each) => ({ ...each, run: session.front?.run })) });
 }
 
 /** Returns the choices of this run that have not been applied, the latest last. */
 export function usePendingSettings(): readonly PendingSetting[] {
   const run = useStore((state) => state.run?.number);
-  return usePendingStore(({ all }) => all).filter((each) => each.run === run);
+  return useSettingsTab(({ pending }) => pending).filter((each) => each.run === run);
 }

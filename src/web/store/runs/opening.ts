@@ -223,9 +223,6 @@ function withDebugEnabled(config: unknown): Readonly<Record<string, unknown>> {
   return { ...given, parameters: { 'enable-debug-command': 'local', ...parameters } };
 }
 
-/** The Redis version that the person had chosen before opening a scenario that prescribes its own. */
-let userVersion: Version | undefined;
-
 /**
  * Returns the Redis version for the next world: the current one, or the person's earlier choice if a scenario
  * prescribed the current one.
@@ -234,7 +231,7 @@ export function nextVersion(): Version | undefined {
   const state = useStore.getState();
   const current = chosenVersion(state) ?? state.run?.config.version;
   const isPrescribed = current === presetNamed(state.run?.preset ?? '')?.config.version;
-  return isPrescribed ? (userVersion ?? current) : current;
+  return isPrescribed ? (state.userVersion ?? current) : current;
 }
 
 /**
@@ -245,7 +242,8 @@ export function openPreset(name: string): boolean {
   const preset = presetNamed(name);
   if (!preset) return false;
   resumeAfterLesson();
-  userVersion = nextVersion();
+  const userVersion = nextVersion();
+  useStore.setState({ userVersion });
   openNewRun({ ...versioned(withKeyNames(preset), preset.config.version ?? userVersion), preset: name });
   return true;
 }

@@ -2,24 +2,23 @@
 import { useEffect } from 'react';
 import { controls, useStore } from '../../store/index.ts';
 
-let isPausedByDialog = false;
-let wasLive = false;
-
 /** Whether the run is playing, or is paused only by an open dialog. */
-export const isPlayingBehindDialog = (): boolean => isPausedByDialog || useStore.getState().playing;
+export const isPlayingBehindDialog = ({ beforeDialog, playing } = useStore.getState()): boolean =>
+  beforeDialog !== undefined || playing;
 
 /** Whether the page follows a served run live, or would if no dialog were open. */
-export const isLiveBehindDialog = (): boolean => (isPausedByDialog ? wasLive : useStore.getState().isLive);
+export const isLiveBehindDialog = ({ beforeDialog, isLive } = useStore.getState()): boolean =>
+  beforeDialog ? beforeDialog === 'live' : isLive;
 
 /** Keeps the run paused while `shouldPause` is true, then resumes it if it was playing. */
 export function usePause(shouldPause: boolean): void {
   useEffect(() => {
-    if (!shouldPause || isPausedByDialog || !useStore.getState().playing) return;
-    isPausedByDialog = true;
-    wasLive = useStore.getState().isLive;
+    const { beforeDialog, playing, isLive: wasLive } = useStore.getState();
+    if (!shouldPause || beforeDialog || !playing) return;
+    useStore.setState({ beforeDialog: wasLive ? 'live' : 'playing' });
     controls.pause();
     return () => {
-      isPausedByDialog = false;
+      useStore.setState({ beforeDialog: undefined });
       if (wasLive && useStore.getState().opened?.world.served) controls.goLive();
       else controls.play();
     };

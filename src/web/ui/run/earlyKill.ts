@@ -5,13 +5,12 @@ import { prerenderedScene, isPressedEarly, onEarlyPress } from '../../firstScree
 import { useIsFirstRun } from '../../store/runs/firstRun.ts';
 import { controls, frames, useStore } from '../../store/index.ts';
 
-/** Whether a frame has come since the engine answered the kill. It may have been undone by then. */
-let isAnswered = false;
-
 export function useIsKillPending(): boolean {
   const isPressed = useSyncExternalStore(onEarlyPress, isPressedEarly);
   const isFirstRun = useIsFirstRun();
-  const isOver = useStore(({ nodes }) => isAnswered || nodes.some(({ process }) => process === 'dead'));
+  const isOver = useStore(
+    ({ nodes, isKillAnswered }) => isKillAnswered ?? nodes.some(({ process }) => process === 'dead'),
+  );
   return isPressed && isFirstRun && !isOver && prerenderedScene() !== null;
 }
 
@@ -21,8 +20,7 @@ export async function sendEarlyKill(): Promise<void> {
   const before = frames.current();
   const stop = frames.subscribe((frame) => {
     if (frame === before) return;
-    isAnswered = true;
     queueMicrotask(stop);
-    useStore.setState({}); // runs the hook's selector again
+    useStore.setState({ isKillAnswered: true });
   });
 }
