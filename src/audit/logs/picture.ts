@@ -2,7 +2,7 @@
 // Boundary: the picture has names, sentences and the first words of warnings, and no other text from a log.
 import { wrapText } from '../../scene/diagram/wrap.ts';
 import type { Language } from '../../i18n/index.ts';
-import { numbering } from '../../runs/privacy/aliases.ts';
+import { aliasesOf } from '../../runs/privacy/aliases.ts';
 import { NO_HEADLINE } from '../../runs/urls/query.ts';
 import { estimateTextWidth } from '../../scene/diagram/fontSizes.ts';
 import { createSvgPrinter } from '../../scene/draw/svgPrinter.ts';
@@ -216,10 +216,9 @@ export function renderLogPicture(
  * Details, warnings and quoted lines are removed, since they can contain a host name.
  */
 export function anonymiseStory(story: LogStory): LogStory {
-  const server = numbering((number) => `n${number}`);
-  const sentinel = numbering((number) => `s${number}`);
+  const table = aliasesOf([]);
   const aliases = new Map(
-    story.processes.map(({ name, role }) => [name, (role === 'sentinel' ? sentinel : server)(name)]),
+    story.processes.map(({ name, role }) => [name, table.process(name, role === 'sentinel')]),
   );
   const alias = (name: string): string => aliases.get(name) ?? '';
   const told = ({ kind, by, about, cause, count, isUneven }: EventSummary): EventSummary => {

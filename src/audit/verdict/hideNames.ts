@@ -92,10 +92,7 @@ function hidingOf(servers: readonly PlacedServer[]): Hiding {
   return {
     ...aliases,
     hostname: numbering((number) => `name-${number}.example`),
-    placement(name, own) {
-      const { host, zone } = placed.get(name) ?? own;
-      return { host: host && aliases.host(host), zone: zone && aliases.zone(zone) };
-    },
+    placement: (name, own) => aliases.place(placed.get(name) ?? own),
   };
 }
 

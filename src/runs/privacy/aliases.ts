@@ -1,5 +1,5 @@
 // Stand-ins for the names, addresses, hosts and zones of somebody's own servers. What was the same stays the same.
-// Boundary: the table alone. The audit applies it to a topology, and nameless.ts to a run.
+// Boundary: the table alone. The audit applies it to a topology and to logs, and nameless.ts to a run.
 import { isPlainDirective } from '../../engine/index.ts';
 import { isSentinelName } from '../../engine/names.ts';
 import type { PlacedServer } from '../../engine/servers.ts';
@@ -8,13 +8,17 @@ import { isNumberedZone } from './privateNames.ts';
 import { USER_DIRECTIVE } from './privateWords.ts';
 
 type Settings = Readonly<Record<string, string>>;
+type Place = Pick<PlacedServer, 'host' | 'zone'>;
 
 /**
  * The table of aliases. Each function gives a value that it has not seen the next free alias, so that nothing
  * private is passed through.
  */
 export interface Aliases {
+  /** Returns the alias of a server. A sentinel of a run keeps the name that the simulation gave it. */
   name(name: string): string;
+  /** Returns the alias of a process with any name: n1, n2 … for servers, and s1, s2 … for sentinels. */
+  process(name: string, isSentinel: boolean): string;
   /**
    * Returns the alias of an IP address. 127.0.0.1 stays: it reveals nothing, and is the default of redis-cli.
    */
@@ -24,6 +28,8 @@ export interface Aliases {
   host(host: string): string;
   /** Returns the alias of a zone. The simulation's own z1, z2 … stay. */
   zone(zone: string): string;
+  /** Returns the aliases of the host and the zone of a process. */
+  place(place: Place): Place;
   /** Returns the alias of a node id. */
   id(id: string): string;
   /** Returns the alias of a user, or of other free text. The user `default` stays. */
@@ -56,6 +62,7 @@ const letters = (number: number): string =>
 
 export function aliasesOf(servers: readonly PlacedServer[]): Aliases {
   const serverName = numbering((number) => `n${number}`);
+  const sentinelName = numbering((number) => `s${number}`);
   const otherIp = numbering((number) => `10.0.${Math.floor((number - 1) / 250)}.${((number - 1) % 250) + 1}`);
   const otherZone = numbering(letters);
   const otherWord = numbering((number) => `private${number}`);
@@ -63,6 +70,7 @@ export function aliasesOf(servers: readonly PlacedServer[]): Aliases {
   const last = { server: PORT, sentinel: SENTINEL_PORT };
   const aliases: Aliases = {
     name: (name) => (isSentinelName(name) ? name : serverName(name)),
+    process: (name, isSentinel) => (isSentinel ? sentinelName : serverName)(name),
     ip: (ip) => (ip === '127.0.0.1' ? ip : otherIp(ip)),
     port(port, isSentinel = false) {
       const alias = ports.get(port) ?? ++last[isSentinel ? 'sentinel' : 'server'];
@@ -71,6 +79,7 @@ export function aliasesOf(servers: readonly PlacedServer[]): Aliases {
     },
     host: numbering((number) => `h${number}`),
     zone: (zone) => (isNumberedZone(zone) ? zone : otherZone(zone)),
+    place: ({ host, zone }) => ({ zone: zone && aliases.zone(zone), host: host && aliases.host(host) }),
     id: numbering((number) => `${number}`.padStart(40, '0')),
     word: (word) => (word === '' || word === 'default' ? word : otherWord(word)),
     settings: (settings, hidePassword) =>
