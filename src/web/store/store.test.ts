@@ -8,9 +8,9 @@ import type { Note } from '../../engine/record.ts';
 import type { LedgerPage } from '../../engine/index.ts';
 import type { Frame, FromWorker, ToWorker } from '../../worker/protocol.ts';
 import type { EngineConnection } from '../../worker/page/engineConnection.ts';
-import { compareWithCurrent } from '../panels/time/branchComparison.ts';
 import { beside, controls, front, frames, useLive, useStore } from './index.ts';
 import { isComparing } from './runs/openRuns.ts';
+import { compareWith, compareWithCurrent } from './runs/comparing.ts';
 
 const sent: ToWorker[] = [];
 let say: (message: FromWorker) => void = () => {};
@@ -193,7 +193,7 @@ describe('two runs side by side', () => {
   const acts = () => sent.flatMap((message) => (message.type === 'act' ? [message] : []));
 
   beforeEach(() => {
-    controls.compareWith(other);
+    compareWith(other);
     const [first, second] = opens().slice(-2);
     const config = parseConfig({}) as Config;
     say({ type: 'opened', run: first?.run ?? 0, config, seed: 7, processes: names });
@@ -269,9 +269,7 @@ describe('a look into the run', () => {
 
 test('two worlds show their figures of the same instant, whichever of them has news', () => {
   const own = run();
-  controls.compareWith({ ...controls.currentOpening(), timeline: [] } as Parameters<
-    typeof controls.compareWith
-  >[0]);
+  compareWith({ ...controls.currentOpening(), timeline: [] } as Parameters<typeof compareWith>[0]);
   const other = run();
   for (let at = 2; at < 8; at++) {
     say({ type: 'frame', run: other, frame: { ...quiet, at, reset: at === 2, ring: at === 3 ? [] : null } });

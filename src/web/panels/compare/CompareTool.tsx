@@ -25,10 +25,10 @@ import { FoldableSection } from '../../ui/controls/FoldableSection.tsx';
 import { useIsServed } from '../../ui/run/runStatus.ts';
 import { useWords } from '../../ui/words.tsx';
 import { branchName, toBranchTree } from '../time/actionText.ts';
-import { compareWithCurrent } from '../time/branchComparison.ts';
 import { openBeside } from '../worlds/openBeside.ts';
 import { openDesigns } from '../worlds/openDesigns.ts';
 import { checkWorld } from '../../store/runs/worldCheck.ts';
+import { compareWithCurrent, compareWorlds } from '../../store/runs/comparing.ts';
 import { Select } from '../../ui/controls/inputs.tsx';
 
 const pairNames = ['sentinelCluster', ...Object.keys(pairs)] as PairName[];
@@ -45,7 +45,7 @@ function compareSuggestedPair(pair: PairName, { seed, config }: RunInfo): void {
   };
   const other = first && otherWorld(choice, first);
   if (first && other && !checkWorld(first) && !checkWorld(other))
-    controls.compareWorlds(first, { ...other, from: first.from });
+    compareWorlds(first, { ...other, from: first.from });
 }
 
 function compareWithVariant({ config, seed }: RunInfo, variant: Variant): void {

@@ -9,10 +9,12 @@ import {
   withDesignChoice,
 } from '../../../runs/scenarios/designChoices.ts';
 import type { DesignFault } from '../../../runs/scenarios/designChoices.ts';
-import { controls, useStore } from '../../store/index.ts';
+import { useStore } from '../../store/index.ts';
 import { setResultCardOpen, useOpenRuns } from '../../store/runs/openRuns.ts';
 import { keepingPendingSettings } from '../../store/page/settingsTab.ts';
 import { inputsOfSide } from '../../store/runs/afterResult.ts';
+import { compareWorlds } from '../../store/runs/comparing.ts';
+import { jumpToResult } from '../../store/runs/comparisonResult.ts';
 import { Select } from '../../ui/controls/inputs.tsx';
 import { useWords } from '../../ui/words.tsx';
 import { sides } from '../worlds/comparedWorlds.tsx';
@@ -22,8 +24,8 @@ function choose(app: Config['app'], fault: DesignFault): void {
   const [first, second] = sides.map(inputsOfSide).map((run) => run && withDesignChoice(run, app, fault));
   if (!first || !second) return;
   const hadResult = useOpenRuns.getState().kind === 'result';
-  keepingPendingSettings(() => controls.compareWorlds(first, second));
-  if (hadResult && fault !== 'none') controls.showComparisonResult();
+  keepingPendingSettings(() => compareWorlds(first, second));
+  if (hadResult && fault !== 'none') jumpToResult();
   else setResultCardOpen(false);
 }
 

@@ -5,10 +5,11 @@ import { compareTextsOf } from '../../../i18n/lazy/compare.ts';
 import { withSettingFromStart } from '../../../offers/mitigation/mitigationReplay.ts';
 import { describeNextBasis } from '../../../story/compare/resultText.ts';
 import type { SettingChange } from '../../../story/compare/resultText.ts';
-import { controls, openPanelOf, useStore } from '../../store/index.ts';
+import { openPanelOf, useStore } from '../../store/index.ts';
 import { setDrawerOpen } from '../../store/page/drawer.ts';
 import { setResultCardOpen, updatePair, useOpenRuns } from '../../store/runs/openRuns.ts';
 import { compareAgainWith, inputsOfSide } from '../../store/runs/afterResult.ts';
+import { jumpToResult } from '../../store/runs/comparisonResult.ts';
 import { useIsPhoneLayout } from '../../ui/browser/phoneLayout.ts';
 import { useWords } from '../../ui/words.tsx';
 import { ResultCard } from './ResultCard.tsx';
@@ -44,7 +45,7 @@ function useClickerSkip(hasResult: boolean): void {
   const text = compareTextsOf(useWords()).result.show;
   const isAhead = useIsResultExpected() && !hasResult;
   useEffect(() => {
-    updatePair({ skip: isAhead ? { text, press: controls.showComparisonResult } : null });
+    updatePair({ skip: isAhead ? { text, press: jumpToResult } : null });
     return () => updatePair({ skip: null });
   }, [isAhead, text]);
 }
@@ -75,7 +76,7 @@ export function Result() {
               const restsOn = describeNextBasis(shown.result, [a, b], changes, shown.names, words);
               setStale({ ...shown, changes, text: { ...shown.text, restsOn, caveat: '' } });
             }
-            controls.showComparisonResult();
+            jumpToResult();
           }}
         />
       ) : (

@@ -3,7 +3,7 @@ import { compareTextsOf } from '../../../i18n/lazy/compare.ts';
 import { controls } from '../../store/index.ts';
 import { setDrawerOpen } from '../../store/page/drawer.ts';
 import { setResultCardOpen, useComparisonTitle, useReplayedMitigation } from '../../store/runs/openRuns.ts';
-import { useIsResultPast } from '../../store/runs/comparisonResult.ts';
+import { useIsResultPast, jumpToResult } from '../../store/runs/comparisonResult.ts';
 import { focusStage } from '../../ui/keyboard/focus.ts';
 import { useWords } from '../../ui/words.tsx';
 import { useDescribedResult, useIsResultExpected } from './useDescribedResult.ts';
@@ -22,7 +22,7 @@ export function ResultLine() {
     controls.showDefaultPanel();
     setDrawerOpen(false);
     if (sentence) setResultCardOpen(true);
-    else controls.showComparisonResult();
+    else jumpToResult();
   }
   return (
     <div className="result-line">

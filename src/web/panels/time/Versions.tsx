@@ -10,7 +10,7 @@ import { usePopover } from '../../ui/menu/Popover.tsx';
 import { useWords } from '../../ui/words.tsx';
 import { branchName, toBranchTree } from './actionText.ts';
 import type { BranchTree } from './actionText.ts';
-import { compareWithCurrent } from './branchComparison.ts';
+import { compareWithCurrent } from '../../store/runs/comparing.ts';
 
 interface RenameFormProps {
   readonly branch: Branch;

@@ -1,6 +1,5 @@
-// Compares two branches of one run side by side: starts the comparison, names both, and finds where they
-// diverge.
-import { controls, frames, useStore } from '../../store/index.ts';
+// Names two compared branches of one run, and finds where they diverge.
+import { useStore } from '../../store/index.ts';
 import { comparedBranch, useOpenRuns } from '../../store/runs/openRuns.ts';
 import { partingOf } from '../../../runs/timeline/branches.ts';
 import type { Branch } from '../../../runs/timeline/branches.ts';
@@ -13,15 +12,6 @@ interface BranchPair {
   readonly own: Branch;
   readonly other: Branch;
   readonly parting: number;
-}
-
-/**
- * Opens another branch beside the current one. Both play on from the end of the longer one, so that their
- * results show at once. If the other branch's end is unknown, the time of its last action is used.
- */
-export function compareWithCurrent({ id, actions }: Branch): void {
-  const otherEnd = useStore.getState().branches.ends?.[id] ?? actions.at(-1)?.at ?? 0;
-  controls.compareBranch(id, actions, Math.max(frames.current()?.end ?? 0, otherEnd));
 }
 
 /**

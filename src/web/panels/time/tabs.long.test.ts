@@ -29,7 +29,8 @@ async function importPage() {
   const history = await import('../../store/saving/tabRuns.ts');
   const reading = await import('../../store/saving/savedRuns.ts');
   const openRuns = await import('../../store/runs/openRuns.ts');
-  return { ...store, ...openRuns, ...keeping, ...reading, ...history, returnToRun, runIdOf };
+  const comparing = await import('../../store/runs/comparing.ts');
+  return { ...store, ...openRuns, ...comparing, ...keeping, ...reading, ...history, returnToRun, runIdOf };
 }
 
 const nothing = () => undefined;
@@ -185,7 +186,7 @@ const passiveSteps: Readonly<Record<string, (tab: Tab) => void>> = {
   rewind: ({ page }) => page.controls.seek(0),
   undo: ({ page }) => page.controls.undo(),
   startOver: ({ page }) => page.controls.startOver(),
-  compare: ({ page }) => page.controls.compareWith(otherWorld),
+  compare: ({ page }) => page.compareWith(otherWorld),
 };
 
 test('a new tab is offered the run with the last action, whatever both tabs have done since', async () => {
@@ -279,10 +280,10 @@ const presses: Readonly<Record<string, (page: Page, number: number) => void>> = 
   switch: (page, number) => page.controls.switchToBranch(branchAt(page, number).id),
   name: (page, number) => page.controls.nameBranch(branchAt(page, number).id, `name ${number}`),
   startOver: ({ controls }) => controls.startOver(),
-  compareWorld: ({ controls }) => controls.compareWith(otherWorld),
+  compareWorld: (page) => page.compareWith(otherWorld),
   compareBranch(page, number) {
     const { id, actions } = branchAt(page, number);
-    page.controls.compareBranch(id, actions, number * 300_000);
+    page.compareBranch(id, actions, number * 300_000);
   },
   stopComparing: ({ controls }) => controls.stopComparing(),
 };

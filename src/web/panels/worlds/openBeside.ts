@@ -6,6 +6,7 @@ import { controls, front, useStore } from '../../store/index.ts';
 import type { Opening } from '../../store/index.ts';
 import { filterUserActions } from '../time/actionText.ts';
 import { checkWorld } from '../../store/runs/worldCheck.ts';
+import { compareWith } from '../../store/runs/comparing.ts';
 
 /**
  * Starts a comparison with `other`, and repeats the user's actions in it, translated to its version.
@@ -27,5 +28,5 @@ export function openBeside(other: Opening, isRepeated: (action: Action) => boole
       };
     });
   const timeline = [...other.timeline, ...repeated].toSorted((a, b) => a.at - b.at);
-  controls.compareWith({ ...other, timeline, repeated });
+  compareWith({ ...other, timeline, repeated });
 }

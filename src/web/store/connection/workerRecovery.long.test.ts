@@ -12,6 +12,7 @@ import { beside, controls, frames, front, useStore } from '../index.ts';
 import type { State } from '../index.ts';
 import { cancelPresses } from '../actions/presses.ts';
 import { restartWorker, restartWorkerWhenLost, retryMissingPart } from './workerRecovery.ts';
+import { compareWith } from '../runs/comparing.ts';
 
 /** Frames that the page has asked the browser for, the workers that live with what waits for their locks, and what starts the next. */
 const page = {
@@ -124,7 +125,7 @@ test('what a person does while the next worker starts is done there', async () =
 });
 
 test('both worlds of a comparison are back', async () => {
-  controls.compareWith({ config: { masters: 4 }, seed: 3, timeline: [], from: 0, preset: null });
+  compareWith({ config: { masters: 4 }, seed: 3, timeline: [], from: 0, preset: null });
   controls.pause();
   controls.seek(START);
   await until(() => isAt(START)() && beside.frames.current()?.at === START);

@@ -9,7 +9,7 @@ import type { Opening } from '../connection/session.ts';
 import { keepingPendingSettings } from '../page/settingsTab.ts';
 import { play, seek, switchToBranch } from '../playback/time.ts';
 import { beside, emptyRun, frames, front, useStore } from '../stores.ts';
-import { closeComparedRun } from './comparing.ts';
+import { closeComparedRun } from './comparisonControls.ts';
 import { comparedBranch, replayedMitigation, setComparedBranch } from './openRuns.ts';
 import { freshOpening, hasRunLoaded, openWithPlayback, validateOpening } from './opening.ts';
 import { checkWorld } from './worldCheck.ts';

@@ -1,18 +1,19 @@
-// Starts and stops comparing two runs side by side: another world, another branch of the same run, or its
+// Starts comparing two runs side by side: another world, another branch of the same run, or its
 // replay with a mitigation.
+// Boundary: only lazy code imports it. comparisonControls.ts stops a comparison.
 import { configAtStart, isConfigError } from '../../../engine/config.ts';
 import type { ConfigError } from '../../../engine/config.ts';
 import type { TimedAction } from '../../../engine/record.ts';
 import type { Mitigation } from '../../../offers/mitigation/mitigation.ts';
+import { mitigatedRun } from '../../../offers/mitigation/mitigationReplay.ts';
+import type { Branch } from '../../../runs/timeline/branches.ts';
 import { scriptedInstants } from '../../../story/history/scripted.ts';
-import { lazyImport, reportLoadFailure } from '../page/lazyImport.ts';
-import { isComparing, pairOf, recordMitigation, setComparedBranch, showOneRun } from './openRuns.ts';
-import { cancelQueriesExcept } from '../connection/pendingQueries.ts';
+import { isComparing, recordMitigation, setComparedBranch } from './openRuns.ts';
 import { openNewRun, openWithPlayback, openBeside, currentOpening, validateOpening } from './opening.ts';
 import { session, sendToRun } from '../connection/session.ts';
 import type { Opening } from '../connection/session.ts';
 import { frames, useStore } from '../stores.ts';
-import { pause, play } from '../playback/time.ts';
+import { play } from '../playback/time.ts';
 
 /**
  * Opens another world beside the current one, and plays both from the instant at which the current one was
@@ -37,15 +38,6 @@ export function compareWorlds(first: Opening, other: Opening): void {
   openWithPlayback({ playing: true, speed, director }, first, other);
 }
 
-/** Jumps to the result of the comparison as soon as it is known, and pauses there. */
-export function showComparisonResult(): void {
-  const loading = lazyImport(
-    () => import('./comparisonResult.ts'),
-    () => !reportLoadFailure(),
-  );
-  void loading.then(({ jumpToResult }) => jumpToResult());
-}
-
 /**
  * Opens another branch of the current run beside it, and plays both from the instant `from` (µs). `timeline`
  * is the actions of that branch.
@@ -60,15 +52,20 @@ export function compareBranch(id: number, timeline: readonly TimedAction[], from
   play();
 }
 
-/** Replays an incident of the current run beside a copy that has the mitigation. */
-export async function compareWithMitigation(mitigation: Mitigation): Promise<void> {
+/**
+ * Opens another branch beside the current one. Both play on from the end of the longer one, so that their
+ * results show at once. If the other branch's end is unknown, the time of its last action is used.
+ */
+export function compareWithCurrent({ id, actions }: Branch): void {
+  const otherEnd = useStore.getState().branches.ends?.[id] ?? actions.at(-1)?.at ?? 0;
+  compareBranch(id, actions, Math.max(frames.current()?.end ?? 0, otherEnd));
+}
+
+/** Opens a copy of the current run that has the mitigation, and plays both from its incident. */
+export function replayMitigation(mitigation: Mitigation): void {
   const { front } = session;
-  const { mitigatedRun } = await lazyImport(
-    () => import('../../../offers/mitigation/mitigationReplay.ts'),
-    () => !reportLoadFailure(), // the button is still there, and a later click elsewhere must not start it
-  );
   const { run, strip, playing, actedAt } = useStore.getState();
-  if (!run || !front || front !== session.front || isComparing()) return;
+  if (!run || !front || isComparing()) return;
   const inputs = mitigatedRun({ config: configAtStart(run.config), timeline: strip.actions }, mitigation);
   const given = new Set(front.opening.timeline.map(({ at }) => at));
   const repeated = inputs.timeline.filter(({ at }) => !given.has(at));
@@ -79,30 +76,4 @@ export async function compareWithMitigation(mitigation: Mitigation): Promise<voi
   openBeside(opening);
   recordMitigation({ mitigation, resume, isShown: true });
   play();
-}
-
-/** Takes the run back to where the replay of a mitigation interrupted it, unless the user has acted since. */
-function leaveMitigationReplay(): void {
-  const pair = pairOf();
-  if (pair?.kind !== 'replay') return;
-  const { resume } = pair.tried;
-  if (useStore.getState().actedAt !== resume.actedAt) return;
-  sendToRun({ type: 'seek', at: resume.at });
-  if (resume.isPlaying) play();
-  else pause();
-}
-
-export function stopComparing(): void {
-  leaveMitigationReplay();
-  closeComparedRun();
-}
-
-/** Closes world B, and leaves the page's run as it is. */
-export function closeComparedRun(): void {
-  sendToRun({ type: 'close' }, session.beside);
-  session.beside = null;
-  cancelQueriesExcept([session.front?.run]);
-  showOneRun();
-  const { opened } = useStore.getState();
-  useStore.setState({ opened: opened && { ...opened, other: null } });
 }

@@ -6,7 +6,7 @@ import { createMainThreadEngine } from '../../../worker/page/mainThreadEngine.ts
 import { chaptersOf } from '../../../story/chapters/index.ts';
 import { controls, useLive, useStore } from '../index.ts';
 import { compareAgainWith, continueWith, inputsOfSide } from './afterResult.ts';
-import { currentComparisonResult } from './comparisonResult.ts';
+import { currentComparisonResult, jumpToResult } from './comparisonResult.ts';
 
 const alone = { deployment: 'standalone', rate: 2, reads: 0, parameters: { save: '' } };
 const incidentAt = (seconds: number) =>
@@ -46,7 +46,7 @@ afterEach(async () => {
 
 test('the result is there from its instant on, and gives way to a new action', async () => {
   controls.openBeside({ ...world, config: { ...alone, parameters: { appendonly: 'yes' } } });
-  controls.showComparisonResult();
+  jumpToResult();
   await until(currentComparisonResult);
   const end = useLive.getState().at;
   expect(currentComparisonResult()).toMatchObject({ from: SECOND, until: end });
@@ -56,7 +56,7 @@ test('the result is there from its instant on, and gives way to a new action', a
   await until(currentComparisonResult);
   controls.kill('n1');
   await until(() => !currentComparisonResult());
-  controls.showComparisonResult();
+  jumpToResult();
   await until(() => currentComparisonResult()?.until === end + 60 * SECOND);
   // Neither side recovers, so later counters are no longer the result's.
   controls.seek(end + 61 * SECOND);
