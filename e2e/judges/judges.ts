@@ -26,6 +26,7 @@ import { checkSequence } from './sequence/checkSequence.ts';
 import { checkLoad } from './availability/load.ts';
 import { checkShards } from './shards/checkShards.ts';
 import { checkBacklog } from './flow/backlog.ts';
+import { checkForecast } from './forecast/checkForecast.ts';
 import { checkTiles } from './flow/tiles.ts';
 
 export interface Trial {
@@ -83,6 +84,14 @@ export const judges = {
         ...(isWanted(keyJudge) ? checkClaims(keyRun(seed, profile), [keyJudge], reached) : []),
       ];
       return { findings, reached };
+    },
+  },
+  forecast: {
+    profiles: ['plain', 'uneven', 'versions'],
+    kinds: ['takeover', 'none', 'unsure', 'timed', 'keepsWrites'],
+    check({ seed, profile }) {
+      const reached = new Map<string, number>();
+      return { findings: checkForecast(runForClaims(seed, profile), reached), reached };
     },
   },
   sequence: {

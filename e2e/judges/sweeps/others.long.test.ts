@@ -3,7 +3,7 @@ import { isNight, sweep } from '../../../scripts/seeds.ts';
 import type { JudgeName } from '../judges.ts';
 import { describeSweep } from './describeSweep.ts';
 
-const seeds: Readonly<Record<Exclude<JudgeName, 'claims' | 'verdicts'>, readonly number[]>> = {
+const seeds: Readonly<Record<Exclude<JudgeName, 'claims' | 'forecast' | 'verdicts'>, readonly number[]>> = {
   sequence: sweep(8),
   tiles: sweep(40, 4),
   shards: isNight ? sweep(16) : [7], // a short run with a failover

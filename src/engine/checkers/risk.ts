@@ -1,80 +1,23 @@
-// Counts acknowledged writes that clients will not find if things go on as they are. Source: SPEC W11.
-// Boundary: a figure for the page, computed on request. While nothing is wrong, it costs only a look at each process.
+// Finds the acknowledged writes that are at risk if only some servers keep their data. Source: SPEC W11.
+// Boundary: forecast/atRisk.ts says which servers do. While nothing is wrong, it costs only a look at each process.
 import { hasNoCuts } from '../kernel/paths.ts';
-import type { RunState } from '../kernel/state.ts';
 import { databaseAt, slotEntries } from '../server/keyspace/dataset.ts';
 import { isReplicaWriteMark } from '../server/replication/localWrites.ts';
-import { contains, storesOf } from './copies.ts';
+import { storesOf } from './copies.ts';
 import type { Store } from './copies.ts';
 import { allDrained } from './drained.ts';
 import { allEarlier } from './earlier.ts';
-import { lasting } from './fates.ts';
 import { wasEvicted } from './evicted.ts';
 import { isAmong, isOutdatedIn } from './ledger.ts';
 import type { Ledger } from './ledger.ts';
 import { stopsIn } from './readers.ts';
 import { twinsIn } from './renamed.ts';
-import { watchersIn } from './sentinelReach.ts';
-import { survivors } from './survivors.ts';
-import type { Choices } from './survivors.ts';
 import { hasKey, hasRemoved, undoneIn } from './undone.ts';
 import { serversOf, unixMsIn } from './world.ts';
 import type { SeenServer, ObservedWorld } from './world.ts';
 import { isDeletion } from './write.ts';
 import type { Write } from './write.ts';
 import { hasOpenSlots } from '../cluster/cluster.ts';
-
-type ActingMasterLookup = () => SeenServer | undefined;
-
-/** Returns a test of whether a write is at risk now. Null if none can be. */
-function riskNow(
-  ledger: Ledger,
-  world: RunState,
-  choices: Choices,
-  acting: ActingMasterLookup,
-): ((write: Write) => boolean) | null {
-  if (ledger.acknowledged === 0) return null;
-  const servers = serversOf(world);
-  const isPromoting = watchersIn(world).some(({ group }) => group.failover === 'wait_promotion');
-  if (!isPromoting && isCalm(world, servers)) return ledger.isShaken ? riskInCalm(ledger, world) : null;
-  const keeping = servers[0]?.cluster
-    ? lasting(world, ledger.histories)
-    : survivors(world, choices, acting());
-  return riskIn(ledger, world, keeping);
-}
-
-/** W11. Counts the acknowledged writes that are at risk. */
-export function writesAtRisk(
-  ledger: Ledger,
-  world: RunState,
-  choices: Choices,
-  acting: ActingMasterLookup,
-): number {
-  const isAtRisk = riskNow(ledger, world, choices, acting);
-  return isAtRisk ? countAll(ledger, isAtRisk) : 0;
-}
-
-/** A callback for a write at risk. `count` includes the older writes that are folded into it. */
-export type RiskVisitor = (write: Write, server: string, count: number) => void;
-
-/** W13. Visits each write at risk, with the name of the server at which it is shown. */
-export function eachAtRiskOn(
-  ledger: Ledger,
-  world: RunState,
-  choices: Choices,
-  acting: ActingMasterLookup,
-  visit: RiskVisitor,
-): void {
-  const isAtRisk = riskNow(ledger, world, choices, acting);
-  if (!isAtRisk) return;
-  const servers = serversOf(world);
-  const byName = new Map(servers.map((seen) => [seen.name, seen]));
-  eachAtRisk(ledger, isAtRisk, (write, count) => {
-    const has = (seen?: SeenServer) => seen !== undefined && contains(ledger.histories, seen.server, write);
-    const name = has(byName.get(write.by)) ? write.by : (servers.find(has)?.name ?? write.by);
-    visit(write, name, count);
-  });
-}
 
 /**
  * The age by which the replicas usually have a write, µs. An older pending write starts a search for writes
@@ -99,7 +42,7 @@ export function reviewRisk(ledger: Ledger, world: ObservedWorld): void {
 /**
  * Whether all processes run and can talk, and every replica receives its master's stream and nothing else.
  */
-function isCalm({ paths, processes }: ObservedWorld, servers: readonly SeenServer[]): boolean {
+export function isCalm({ paths, processes }: ObservedWorld, servers: readonly SeenServer[]): boolean {
   if (!hasNoCuts(paths) || processes.some(({ status }) => status !== 'up')) return false;
   const masters = servers.filter(({ server }) => server.master === null).length;
   return servers.every(({ server: { master, local }, cluster }) => {
@@ -112,7 +55,7 @@ function isCalm({ paths, processes }: ObservedWorld, servers: readonly SeenServe
  * Visits each watched write that passes `isAtRisk`. A write of several keys counts once. `count` includes the
  * older writes that are folded into it.
  */
-function eachAtRisk(
+export function eachAtRisk(
   ledger: Ledger,
   isAtRisk: (write: Write) => boolean,
   visit: (write: Write, count: number) => void,
@@ -132,13 +75,13 @@ function eachAtRisk(
     }
 }
 
-function countAll(ledger: Ledger, isAtRisk: (write: Write) => boolean): number {
+export function countAll(ledger: Ledger, isAtRisk: (write: Write) => boolean): number {
   let sum = 0;
   eachAtRisk(ledger, isAtRisk, (_, count) => (sum += count));
   return sum;
 }
 
-function riskInCalm(ledger: Ledger, world: ObservedWorld): (write: Write) => boolean {
+export function riskInCalm(ledger: Ledger, world: ObservedWorld): (write: Write) => boolean {
   const keeping = serversOf(world).filter(
     ({ cluster, server }) => cluster !== null || server.master === null,
   );
@@ -153,7 +96,7 @@ const shownBy = (group: readonly SeenServer[]): readonly Store[] =>
   group.flatMap(({ server }) => storesOf(server).slice(0, server.runId === '' ? undefined : 1));
 
 /** Returns a test of whether a write is at risk, if only the data of the `keeping` servers will last. */
-function riskIn(
+export function riskIn(
   ledger: Ledger,
   world: ObservedWorld,
   keeping: readonly SeenServer[],

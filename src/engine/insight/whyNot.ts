@@ -4,10 +4,11 @@
 import { nodeNamed, nodesOf } from '../checkers/world.ts';
 import type { SeenNode } from '../checkers/world.ts';
 import { clock, iAmMaster, myMaster, quorum } from '../cluster/cluster.ts';
-import { dataAge, deadlines, oldestData } from '../cluster/election.ts';
+import { deadlines } from '../cluster/election.ts';
 import { accusers } from '../cluster/failure.ts';
 import { NOBODY } from '../cluster/slots.ts';
 import { FAIL, PFAIL, eachNode, hasFlag, isVoter } from '../cluster/table.ts';
+import { standingOf } from '../forecast/standing.ts';
 import type { Instant } from '../kernel/time.ts';
 import type { Note } from '../record.ts';
 import { traitsOf } from '../versions/index.ts';
@@ -99,16 +100,15 @@ function mayStand(seen: SeenNode, run: Run): readonly Condition[] {
   const held = hasFlag(table, id, FAIL) ? 'fail' : hasFlag(table, id, PFAIL) ? 'pfail' : 'up';
   const reports = accusers(node, id);
   const slots = table.slots[id] as number;
-  const age = dataAge(node, { now: run.now as Instant });
-  const limit = oldestData(node);
+  const { isAllowed, isFresh, age, limit } = standingOf(node, run.now);
   const fails = held === 'fail';
   return [
     { what: 'masterFails', met: fails, master, held, reports, needed: quorum(cluster) },
-    { what: 'allowed', met: !node.server.parameters['cluster-replica-no-failover'] },
+    { what: 'allowed', met: isAllowed },
     ...(traitsOf(node.server).electsWithoutSlots
       ? []
       : [{ what: 'masterHasSlots', met: slots > 0, master, slots } as const]),
-    { what: 'dataAge', met: age <= limit, age, limit: limit === Infinity ? null : limit },
+    { what: 'dataAge', met: isFresh, age, limit: limit === Infinity ? null : limit },
   ];
 }
 

@@ -1,7 +1,8 @@
 // The optional part that simulates sentinels.
 import { optionalBehaviours } from '../behaviours.ts';
-import { optionalOutlook } from '../checkers/optionalOutlook.ts';
-import { readiness, sentinelOutlook } from '../checkers/sentinelOutlook.ts';
+import { optionalOutlook } from '../forecast/optionalOutlook.ts';
+import { readiness, sentinelOutlook } from '../forecast/sentinelOutlook.ts';
+import { predictSentinels } from '../forecast/sentinels.ts';
 import { sentinelLines } from '../log/lines/sentinel.ts';
 import { optionalSentinelLines } from '../logging/writer.ts';
 import { firstConf, formSentinels, reportOf, sentinel } from '../sentinel/index.ts';
@@ -13,6 +14,6 @@ export function installSentinel(): void {
   optionalBehaviours.sentinel.install(sentinel);
   optionalSentinels.install({ firstConf, formSentinels, reportOf });
   optionalSentinelLines.install(sentinelLines);
-  optionalOutlook.install({ sentinelOutlook, readiness });
+  optionalOutlook.install({ sentinelOutlook, readiness, predictSentinels });
   optionalSentinelMessages.install(amongSentinels);
 }

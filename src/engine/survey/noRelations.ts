@@ -13,6 +13,7 @@ export const noRelations: Relations = {
   refusedConnections: 0,
   operated: false,
   scripted: false,
+  isUnsettled: false,
   lacksAuthPass: false,
   dark: false,
   locked: false,

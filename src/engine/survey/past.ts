@@ -37,6 +37,8 @@ export interface PastEvents {
   readonly firstAddresses: Map<string, Address>;
   /** When each server last acknowledged a write that came from no workload, µs. */
   readonly writtenAt: Map<string, number>;
+  /** Whether a person has ever dropped, delayed or duplicated a message. */
+  isTampered: boolean;
 }
 
 export const createPast = (): PastEvents => ({
@@ -50,6 +52,7 @@ export const createPast = (): PastEvents => ({
   outlived: new Set(),
   firstAddresses: new Map(),
   writtenAt: new Map(),
+  isTampered: false,
 });
 
 const newRoles: ReadonlySet<string> = new Set([
@@ -76,6 +79,7 @@ export function followPast(past: PastEvents, run: RunState, name: string, note: 
   if (type === 'manualFailoverStarted' || (type === 'electionStarted' && !hasAttempt(run, name)))
     caughtUp.delete(name);
   if (type === 'exited') crashed['how' in note && note.how === 'crash' ? 'add' : 'delete'](name);
+  if (type === 'tampered') past.isTampered = true;
   if (type === 'added') ended.clear();
   if (isProcessEnd(note)) {
     ended.add(name);

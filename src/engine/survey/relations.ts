@@ -208,6 +208,20 @@ function takesCommands(
   );
 }
 
+const ADMIN_COMMAND = /^(?:config|cluster|sentinel|shutdown|debug|client|replicaof|slaveof|failover)$/i;
+
+const isUnsettled = (process: ProcessRecord, own: ClientState | undefined): boolean =>
+  (process.status !== 'dead' && serverOf(process).pauses.has('shutdown')) ||
+  (process.status === 'up' &&
+    (process.busyUntil === Infinity ||
+      (own !== undefined &&
+        exchangesOf(own).some(({ request }) => ADMIN_COMMAND.test(request.argv[0] ?? '')))));
+
+const commandRelations = (run: RunState, process: ProcessRecord, own: ClientState | undefined) => ({
+  takesCommands: takesCommands(run, process, own),
+  isUnsettled: isUnsettled(process, own),
+});
+
 const asksForMaster = ({ kind, state }: ProcessRecord): boolean =>
   (kind === 'client' || kind === 'workload') &&
   ((state as ClientState).group?.search?.step ?? 'pause') !== 'pause';
@@ -295,6 +309,7 @@ export function withRelations(run: RunState, survey: Survey): Survey {
       stalledConnections: stalled.get(view.name) ?? 0,
       operated: survey.operating,
       scripted,
+      ...commandRelations(run, process, own.get(view.name)),
       lacksAuthPass: shutOut.has(view.index),
       dark: run.paths.dark.has(view.index),
       ...refusalsOf(run, process),
@@ -309,7 +324,6 @@ export function withRelations(run: RunState, survey: Survey): Survey {
       priority: serverOf(process).parameters['replica-priority'],
       startsAsReplicaOf: masterAtStart(run, process),
       pausesOnlyWrites: pausedNow(serverOf(process)) === 'write',
-      takesCommands: takesCommands(run, process, own.get(view.name)),
       handsOver: process.status !== 'dead' && serverOf(process).failover !== null,
       childStillSaves: childStillSaves(run, process),
       isRemembered:

@@ -22,7 +22,7 @@ import { clients } from './clients.ts';
 import { newLinkView } from './replication/firstCopy.ts';
 import { lossesOf } from './data.ts';
 import { hotKeyOf } from './load/hotKey.ts';
-import { sentinelOutlook } from '../checkers/optionalOutlook.ts';
+import { sentinelOutlook } from '../forecast/optionalOutlook.ts';
 import { copyLoopOf } from './replication/copyLoops.ts';
 import { prospectsOf } from './slotless/prospects.ts';
 import { actingMaster, lastRole } from './slotless/roles.ts';
@@ -36,6 +36,7 @@ import {
   historyOf,
   meterOf,
   monitorOf,
+  pastOf,
   rolesOf,
   rowsOf,
   scalingsOf,
@@ -44,11 +45,12 @@ import {
   totals,
 } from './observers.ts';
 import { isNearlyFull } from './load/strains.ts';
-import { nodeTimeoutUs } from './failover/bus.ts';
+import { nodeTimeoutUs } from '../forecast/bus.ts';
 import { downBecause, slotMoves } from './slots/duties.ts';
-import { toInstant } from './failover/candidacy.ts';
+import { toInstant } from '../forecast/candidacy.ts';
 import { withVoteShortages } from './failover/majority.ts';
-import { outlook } from './failover/outlook.ts';
+import { withForecasts } from '../forecast/index.ts';
+import { outlook } from '../forecast/outlook.ts';
 import { highestClaims, rangesByOwner } from './slots/ring.ts';
 import type { Claims } from './slots/ring.ts';
 import {
@@ -78,7 +80,8 @@ import { withMessages } from './failover/messages.ts';
 export function survey(run: RunState, config: Config): Survey {
   const isCluster = config.deployment === 'cluster';
   const observed = withVoteShortages(run, withRelations(run, observe(run, config)));
-  return withMessages(run, withCountdowns(run, observed, isCluster), isCluster);
+  const timed = withCountdowns(run, observed, isCluster);
+  return withMessages(run, withForecasts(run, timed, pastOf(run).isTampered), isCluster);
 }
 
 function observe(run: RunState, config: Config): Survey {
@@ -121,7 +124,7 @@ function observe(run: RunState, config: Config): Survey {
     nodes: views,
     sentinels: [],
     ring: withService(run, segments(byId, claims, views)),
-    outlook: outlook(run, nodes, claims, views),
+    outlook: outlook(run, nodes, { claims, cuts: cutsOf(run), episodes: monitorOf(run).episodes }, views),
     cuts: cutsOf(run),
     clients: clients(run),
     totals: totals(run),

@@ -3,7 +3,8 @@
 import type { AppTotals } from './views/applicationView.ts';
 import type { ClientView, ProgramView } from './views/clientView.ts';
 import type { WriteLossReason as LossReason } from '../checkers/row.ts';
-import type { Readiness, SentinelOutlook } from '../checkers/sentinelOutlook.ts';
+import type { Readiness, SentinelOutlook } from '../forecast/sentinelOutlook.ts';
+import type { Forecast } from '../forecast/types.ts';
 import type { Version } from '../versions/index.ts';
 import type { GrowthView } from './views/growthView.ts';
 import type { MigrationView, Range, Relations } from './views/relationsView.ts';
@@ -12,7 +13,7 @@ import type { MessagesView } from './views/messageView.ts';
 import type { Blocker, ExitActivity, PastCondition, ServerCondition } from './views/serviceView.ts';
 import type { Countdown, ElectionView, VoteShortage } from './views/timerView.ts';
 
-export type { SentinelObstacle, SentinelOutlook } from '../checkers/sentinelOutlook.ts';
+export type { SentinelObstacle, SentinelOutlook } from '../forecast/sentinelOutlook.ts';
 export type { UnsuitableReplicaReason } from '../checkers/sentinelReach.ts';
 export type { LedgerRow, RowsWanted } from '../checkers/row.ts';
 export type { ClientTotals, WaitTotals } from './views/clientView.ts';
@@ -26,7 +27,7 @@ export type * from './views/loadView.ts';
 export type * from './views/messageView.ts';
 export type * from './views/placementView.ts';
 export type * from './views/serviceView.ts';
-export type { Countdown, ElectionView, LossReason, MigrationView, Range, Relations, VoteShortage };
+export type { Countdown, Forecast, ElectionView, LossReason, MigrationView, Range, Relations, VoteShortage };
 
 /** A server or a sentinel; `role` tells which. */
 export type NodeView = ServerView | SentinelView;
@@ -158,6 +159,8 @@ export interface ServerView extends ProcessView {
   readonly strains?: readonly Strain[];
   readonly election: ElectionView | null;
   readonly countdown?: Countdown;
+  /** Set on a master that has an `Outlook` or a `sentinelOutlook`. */
+  readonly forecast?: Forecast;
   /** Set if this replica cannot take over, or this master refuses requests, for lack of a majority. */
   readonly voteShortage?: VoteShortage;
   /** Whether a sentinel has chosen it as the next master. */

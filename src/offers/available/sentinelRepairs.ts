@@ -69,7 +69,8 @@ export function manualPromotionOffers(context: OfferContext): readonly Offer[] {
 export function preemptsFailover({ kind, who }: Offer, context: OfferContext): boolean {
   const master = kind === 'restart' ? serverNamed(context, who) : undefined;
   const outlook = master?.sentinelOutlook;
-  if (!master || !outlook || outlook.certain || outlook.obstacle || outlook.delay) return false;
+  if (!master || !outlook || master.forecast?.outcome !== 'unsure' || outlook.obstacle || outlook.delay)
+    return false;
   return (
     (outlook.step === 'unnoticed' || outlook.step === 'sdown') &&
     replicasOf(master, context).some(({ relations }) => relations.hasLastCopy)

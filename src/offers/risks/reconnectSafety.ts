@@ -38,11 +38,11 @@ import type { OfferEffects } from './effects.ts';
  * next attempt.
  */
 function returnsBeforeRetry(node: ServerView, { sentinels, cuts }: OfferContext): boolean {
-  const { delay, certain } = node.sentinelOutlook ?? {};
+  const delay = node.sentinelOutlook?.delay;
   return (
     node.process === 'dead' &&
     node.relations.startsAsReplicaOf === null &&
-    certain === true &&
+    node.forecast?.outcome === 'takeover' &&
     delay?.why === 'retry' &&
     delay.isLong &&
     cuts.length === 0 &&

@@ -8,7 +8,10 @@ import { offerKinds } from '../actions/kinds.ts';
 import type { ComparedWorld, Offer, OfferContext } from '../actions/offer.ts';
 import { mayStopWrites, restartsAsCluster } from '../risks/outages.ts';
 import { precautionOffers } from '../available/rescues.ts';
-import { isOfferSafe } from './safety.ts';
+import { isOfferSafe, meetsUnsureFailover } from './safety.ts';
+
+const mayLoseData = (offer: Offer, context: OfferContext): boolean =>
+  !isOfferSafe(offer, context) || meetsUnsureFailover(offer, context);
 
 /** Whether the offer is meant to cause a fault, such as a kill, so that its button needs no warning of data loss. */
 function isDeliberateFault({ kind, who }: Offer, context: OfferContext): boolean {
@@ -49,9 +52,9 @@ function warnsInOther(
       'newSentinels',
     ].includes(offer.kind)
   )
-    return !isOfferSafe(offer, other);
+    return mayLoseData(offer, other);
   if (!same) return !isOwnFault;
-  return !(isOwnFault && isDeliberateFault(same, other)) && !isOfferSafe(same, other);
+  return !(isOwnFault && isDeliberateFault(same, other)) && mayLoseData(same, other);
 }
 
 /** Whether the offer may stop writes in its own world, or in one that is compared with it. */
@@ -74,7 +77,7 @@ export function offerText(offer: Offer, context: OfferContext, texts: OfferTexts
   const name = restartsAsCluster(offer, context) ? texts.interrupting(plain) : plain;
   const { compared } = context;
   const isOwnFault = isDeliberateFault(offer, context);
-  const warns = !isOwnFault && !isOfferSafe(offer, context);
+  const warns = !isOwnFault && mayLoseData(offer, context);
   const stops = mayStopWritesInEither(offer, context);
   if (compared && warns !== warnsInOther(offer, isOwnFault, context, compared))
     return texts.costlyIn(stops ? texts.stopping(name, false) : name, warns ? compared.own : compared.other);

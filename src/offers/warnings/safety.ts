@@ -276,3 +276,19 @@ export const isOfferSafe = (offer: Offer, context: OfferContext): boolean =>
     addsEmptyServer(offer, context) ||
     !hasAutomaticFailover(context) ||
     leavesWorldStable(offer, context));
+
+/**
+ * Whether the offer restarts or reconnects a server of a shard in which the forecast can promise neither the
+ * outcome nor the writes. That only adds a warning: as a reason to rank it lower, it would put worse repairs first.
+ */
+export function meetsUnsureFailover(offer: Offer, context: OfferContext): boolean {
+  const restarts = offer.kind === 'restartAs' || offer.kind === 'restartEmpty';
+  if (!restarts && SAFETY_CHECKS[offer.kind] !== isSafeToReconnect) return false;
+  const { touches } = offerEffectsOf(offer, context);
+  return context.servers.some(
+    (node) =>
+      node.forecast?.outcome === 'unsure' &&
+      !node.forecast.keepsWrites &&
+      serversInShardOf(node, context).some(touches),
+  );
+}

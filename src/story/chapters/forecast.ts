@@ -3,7 +3,6 @@
 import type { UpcomingStep } from '../../i18n/texts/story/upcomingSteps.ts';
 import { guideOf, isWatched } from '../state/guide.ts';
 import { hasConnectionPool, isAllWritable } from '../state/run.ts';
-import type { Note, NoteType } from '../state/run.ts';
 import type { Chapter } from './chapter.ts';
 import { forecastCluster, willClientsFollow } from './clusterForecast.ts';
 import { EMPTY_FORECAST, serversOf, forecastOfSteps } from './forecastTypes.ts';
@@ -13,7 +12,6 @@ import { forecastJoin } from './joinForecast.ts';
 import { forecastManualRepair, forecastSentinels } from './slotlessForecast.ts';
 
 export type { StepForecast, ForecastInput } from './forecastTypes.ts';
-import { ALL_SERVERS } from '../../engine/names.ts';
 
 /** The steps that servers or sentinels take by themselves, within their timeouts. */
 const AUTOMATIC_STEPS: ReadonlySet<UpcomingStep> = new Set<UpcomingStep>([
@@ -113,43 +111,6 @@ export const isWorldUntouched = (
  */
 const RECONFIGURING_LINE = /\b(?:config\s+set|sentinel\s+(?:set|remove|reset))\b/i;
 
-const ADMIN_COMMAND = /^(?:config|cluster|sentinel|shutdown|debug|client|replicaof|slaveof|failover)$/i;
-const COMMAND_ENDING_NOTES: ReadonlySet<NoteType> = new Set([
-  'gaveUp',
-  'killed',
-  'unplugged',
-  'restarted',
-] as const);
-
-/** How long before a kill a command can be sent and still reach the process after its restart. */
-const MAX_IN_FLIGHT_US = 1_000_000;
-
-function endsPendingCommand(note: Note, { process, type, at }: Note): boolean {
-  if (process === ALL_SERVERS) return note.type === 'gaveUp';
-  if (process !== note.process) return false;
-  return type === 'exited'
-    ? note.type !== 'gaveUp'
-    : note.type === 'gaveUp' || note.at - at > MAX_IN_FLIGHT_US;
-}
-
-/**
- * Whether an admin command, such as CONFIG or CLUSTER, was sent to a running process and has no reply yet, or
- * a process is in the middle of exiting. Either could make a forecast wrong.
- */
-function isCommandPending({ notes, nodes }: ForecastInput): boolean {
-  const pending = new Map<number, Note>();
-  for (const note of notes) {
-    if (note.type === 'exited' || (note.type === 'command' && ADMIN_COMMAND.test(note.argv[0] ?? '')))
-      pending.set(note.n, note);
-    else if (note.type === 'reply') for (const cause of note.causes) pending.delete(cause);
-    else if (COMMAND_ENDING_NOTES.has(note.type))
-      for (const [n, each] of pending) if (endsPendingCommand(note, each)) pending.delete(n);
-  }
-  return [...pending.values()].some(({ process: to }) =>
-    nodes.some(({ name, process }) => (name === to || to === ALL_SERVERS) && process === 'up'),
-  );
-}
-
 /** Predicts the next steps of the story from the chapters so far and the run's current state. */
 export function forecastSteps(chapters: readonly Chapter[], wholeRun: ForecastInput): StepForecast {
   const now = sinceConversion(wholeRun);
@@ -159,10 +120,7 @@ export function forecastSteps(chapters: readonly Chapter[], wholeRun: ForecastIn
     chapters.every(({ summary }) => summary.type === 'redirected') &&
     !now.notes.some((note) => note.type === 'typed' && RECONFIGURING_LINE.test(note.line));
   if (isUntouched && isWorldUntouched(chapters, now)) return openingForecast(now);
-  const isUnsettled = serversOf(now.nodes).some(
-    ({ pausedBy, relations }) => pausedBy === 'shutdown' || relations.scripted,
-  );
-  if (isUnsettled || isCommandPending(now)) return EMPTY_FORECAST;
+  if (now.nodes.some(({ relations }) => relations.isUnsettled || relations.scripted)) return EMPTY_FORECAST;
   // A remedy's chapter covers all its steps, so they are not listed.
   const joining =
     chapters.at(-1)?.summary.type === 'remedy' || deployment !== 'cluster' ? null : forecastJoin(now);

@@ -40,7 +40,16 @@ test('a failing node is news, and so are its countdown, its suspicions, the ring
     const n1 = diffSurvey(sent, simulation.survey()).nodes.find(({ name }) => name === 'n1');
     if (n1) doubts.push(`${n1.suspectedBy.length} ${n1.state}`);
   }
-  expect(doubts).toEqual(['0 dead', '1 suspected', '2 suspected', '4 suspected', '5 suspected', '5 failed']);
+  // The last change is the forecast's, once the election has a time.
+  expect(doubts).toEqual([
+    '0 dead',
+    '1 suspected',
+    '2 suspected',
+    '4 suspected',
+    '5 suspected',
+    '5 failed',
+    '5 failed',
+  ]);
 });
 
 test('a sentinel is news when it holds a server down, and so is that server', () => {

@@ -7,8 +7,8 @@ import { NO_NOTE } from '../../kernel/process.ts';
 import type { RunState } from '../../kernel/state.ts';
 import { electionsOf } from '../observers.ts';
 import type { SentMessage, Survey } from '../view.ts';
-import { nodeTimeoutUs } from './bus.ts';
-import { toInstant } from './candidacy.ts';
+import { nodeTimeoutUs } from '../../forecast/bus.ts';
+import { toInstant } from '../../forecast/candidacy.ts';
 import type { ElectionRecord } from './elections.ts';
 
 export type Message = SentMessage & { readonly from: string };

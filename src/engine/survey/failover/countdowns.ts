@@ -11,8 +11,8 @@ import { listenerAt } from '../../kernel/state.ts';
 import type { RunState } from '../../kernel/state.ts';
 import { isUntried, linkOf } from '../../sentinel/linkState.ts';
 import { replicaLink } from '../../server/index.ts';
-import { nodeTimeoutUs } from './bus.ts';
-import { toInstant } from './candidacy.ts';
+import { nodeTimeoutUs } from '../../forecast/bus.ts';
+import { toInstant } from '../../forecast/candidacy.ts';
 import type { Countdown, Outlook, ServerView, Survey } from '../view.ts';
 
 /** The age from which a ping counts as unanswered, µs. A younger one may just be on its way. */

@@ -1,6 +1,6 @@
 // What awaits a server of a world without a cluster: what a crash would leave, whether writes reach it, what sentinels would do.
 // Source: SPEC chapters D and Q. Boundary: reads only.
-import { readiness } from '../../checkers/optionalOutlook.ts';
+import { readiness } from '../../forecast/optionalOutlook.ts';
 import { willConvert } from '../../checkers/sentinelReach.ts';
 import type { SeenServer } from '../../checkers/world.ts';
 import { isCut, pathBetween } from '../../kernel/paths.ts';

@@ -1,7 +1,7 @@
 // Which server is the master of a world without a cluster. Source: SPEC R14, Q4.
 // Boundary: an observer's memory holds what the servers cannot: a dead one has only the role in its redis.conf.
 import { newestOf, watchersIn } from '../../checkers/sentinelReach.ts';
-import type { Choices } from '../../checkers/survivors.ts';
+import type { Choices } from '../../forecast/survivors.ts';
 import { mastersIn, serversOf } from '../../checkers/world.ts';
 import type { SeenServer } from '../../checkers/world.ts';
 import type { NoteBody } from '../../kernel/process.ts';

@@ -4,7 +4,7 @@ import { nodeAt, nodesOf } from '../../checkers/world.ts';
 import type { SeenNode } from '../../checkers/world.ts';
 import { clock, myMaster, openAt } from '../../cluster/cluster.ts';
 import { votePause } from '../../cluster/voting.ts';
-import { dataAge, deadlines, oldestData } from '../../cluster/election.ts';
+import { deadlines } from '../../cluster/election.ts';
 import { gossipFlags, gossipId } from '../../cluster/messages.ts';
 import type { BusMessage } from '../../cluster/messages.ts';
 import { awaitedOrphan } from '../../cluster/orphans.ts';
@@ -24,6 +24,7 @@ import {
   masterOf,
 } from '../../cluster/table.ts';
 import type { Members } from '../../cluster/table.ts';
+import { standingOf } from '../../forecast/standing.ts';
 import type { Address } from '../../kernel/process.ts';
 import { processAtIndex } from '../../kernel/state.ts';
 import type { RunState } from '../../kernel/state.ts';
@@ -117,7 +118,7 @@ function isCopiedInTime({ cluster, server }: SeenNode, master: SeenNode | undefi
 }
 
 function stalenessOf(seen: SeenNode, master: SeenNode | undefined, now: Instant) {
-  const isTooOld = master !== undefined && dataAge(seen.node, { now }) > oldestData(seen.node);
+  const isTooOld = master !== undefined && !standingOf(seen.node, now).isFresh;
   return { isTooOld, standsOnceCopied: isTooOld && isCopiedInTime(seen, master, now) };
 }
 
@@ -125,10 +126,10 @@ function stalenessOf(seen: SeenNode, master: SeenNode | undefined, now: Instant)
  * E3. Whether the replica's next cron will set an election delay. A forced failover that arrives after that
  * waits it out, and another replica may win meanwhile.
  */
-const isAboutToStand = ({ node, cluster, server }: SeenNode, now: Instant): boolean =>
-  cluster.table.failedAt.has(myMaster(cluster)) &&
-  !server.parameters['cluster-replica-no-failover'] &&
-  dataAge(node, { now }) <= oldestData(node);
+function isAboutToStand({ node, cluster }: SeenNode, now: Instant): boolean {
+  const { isAllowed, isFresh } = standingOf(node, now);
+  return cluster.table.failedAt.has(myMaster(cluster)) && isAllowed && isFresh;
+}
 
 const hasKeysIn = ({ server }: SeenNode, slot: number): boolean =>
   countInSlot(databaseAt(server.dataset, 0), slot) > 0;

@@ -46,6 +46,8 @@ export interface Relations {
   readonly operated: boolean;
   /** Whether a shell has yet to run a command that stops, starts or promotes some server. */
   readonly scripted: boolean;
+  /** Whether it is shutting down, or runs and has yet to answer a command such as CONFIG or CLUSTER. */
+  readonly isUnsettled: boolean;
   /** Whether this sentinel's auth-pass differs from its master's requirepass. */
   readonly lacksAuthPass: boolean;
   /** Whether its machine has no power, so that a connection to it is not even refused. */

@@ -1,19 +1,19 @@
 // How far one replica will get with replacing its master, if nothing changes. Source: SPEC E1 to E7, F6.
 // Boundary: reads only; outlook.ts chooses among the replicas.
-import type { SeenNode } from '../../checkers/world.ts';
-import { CLOCK_BASE_MS, myMaster, quorum } from '../../cluster/cluster.ts';
-import { dataAge, deadlines, oldestData } from '../../cluster/election.ts';
-import { reconnectLimit } from '../../cluster/links.ts';
-import { NOBODY, assign, eachPiece, slotsOf } from '../../cluster/slots.ts';
-import { FAIL, hasFlag, isVoter, knows } from '../../cluster/table.ts';
-import { votePause } from '../../cluster/voting.ts';
-import type { Instant } from '../../kernel/time.ts';
-import { replicaLink } from '../../server/index.ts';
-import { traitsOf } from '../../versions/index.ts';
+import type { SeenNode } from '../checkers/world.ts';
+import { CLOCK_BASE_MS, myMaster, quorum } from '../cluster/cluster.ts';
+import { deadlines } from '../cluster/election.ts';
+import { reconnectLimit } from '../cluster/links.ts';
+import { NOBODY, assign, eachPiece, slotsOf } from '../cluster/slots.ts';
+import { FAIL, hasFlag, isVoter, knows } from '../cluster/table.ts';
+import { votePause } from '../cluster/voting.ts';
+import { replicaLink } from '../server/index.ts';
+import { traitsOf } from '../versions/index.ts';
 import { nodeTimeoutUs } from './bus.ts';
 import { ELECTION_DELAY } from './detection.ts';
 import type { Cluster, Detection } from './detection.ts';
-import type { Outlook, ServerView } from '../view.ts';
+import { standingOf } from './standing.ts';
+import type { Outlook, ServerView } from '../survey/view.ts';
 
 /** From a node's clock (ms) to virtual time (µs). */
 export const toInstant = (clockMs: number): number => (clockMs - CLOCK_BASE_MS) * 1000;
@@ -99,11 +99,10 @@ function lackOfVotes(failure: Failure, replica: SeenNode): CandidacyVerdict | nu
 
 function refusal({ run, owner, bus }: Failure, replica: SeenNode): CandidacyVerdict | null {
   const { server, node, cluster } = replica;
-  if (server.parameters['cluster-replica-no-failover']) return { state: 'forbidden', have: 0, need: 1 };
+  const { isAllowed, isFresh, age: have, limit: need } = standingOf(node, run.now);
+  if (!isAllowed) return { state: 'forbidden', have: 0, need: 1 };
   if (myMaster(cluster) !== owner.cluster.id) return { state: 'uncertain' };
-  const have = dataAge(node, { now: run.now as Instant });
-  const need = oldestData(node);
-  if (have <= need) return null;
+  if (isFresh) return null;
   if ((bus(replica, owner) ?? 'slowLink') === 'slowLink') return { state: 'uncertain' };
   // E2. When a silent link times out, the age counts from then.
   const { lastInteraction } = replicaLink(server);
@@ -160,7 +159,7 @@ function progress(failure: Failure, replica: SeenNode): CandidacyVerdict {
   const asksAt = isFailed && due !== null ? due + 200_000 : Math.max(failsAt, retryAt) + ELECTION_DELAY;
   const isFed = replicaLink(replica.server).up && !failure.misses(replica);
   const isSure =
-    (isFed || dataAge(replica.node, { now: asksAt as Instant }) <= oldestData(replica.node)) &&
+    (isFed || standingOf(replica.node, asksAt).isFresh) &&
     holdsFailAt(failure, replica, asksAt) &&
     voters.filter(
       (voter) => voter !== owner && holdsFailAt(failure, voter, asksAt) && bus(replica, voter) === null,
@@ -193,7 +192,7 @@ export function mayRunOut(failure: Failure, { replica: name }: CandidacyVerdict)
   const hasAsked = isAsking(failure, replica);
   const asksAt = hasAsked ? startsAt : failedBy(failure, replica);
   const retryAt = asksAt + deadlines(replica.node).retry * 1000 + 2 * ELECTION_DELAY;
-  if (dataAge(replica.node, { now: retryAt as Instant }) <= oldestData(replica.node)) return false;
+  if (standingOf(replica.node, retryAt).isFresh) return false;
   if (running.some((node) => node !== replica && myMaster(node.cluster) === id)) return true;
   if (hasAsked) return run.now - startsAt >= ELECTION_DELAY / 2;
   return voters.some((voter) => {

@@ -5,11 +5,11 @@ import { iAmMaster, myMaster, quorum } from '../cluster/cluster.ts';
 import { NOBODY, eachRun } from '../cluster/slots.ts';
 import { FAIL, eachNode, hasFlag, isVoter } from '../cluster/table.ts';
 import { isCut } from '../kernel/paths.ts';
-import { extentsOf } from './copies.ts';
-import { reaches } from './histories.ts';
-import type { Histories } from './histories.ts';
-import { mastersIn, nodesOf, ownersIn, serversOf } from './world.ts';
-import type { SeenServer, ObservedWorld } from './world.ts';
+import { extentsOf } from '../checkers/copies.ts';
+import { reaches } from '../checkers/histories.ts';
+import type { Histories } from '../checkers/histories.ts';
+import { mastersIn, nodesOf, ownersIn, serversOf } from '../checkers/world.ts';
+import type { SeenServer, ObservedWorld } from '../checkers/world.ts';
 
 /** The tests that predict whether a cluster's master will be replaced, and by which replica. */
 interface Succession {

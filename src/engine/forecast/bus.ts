@@ -1,13 +1,13 @@
 // Which nodes can talk over the cluster bus if nothing changes, and what keeps the others apart. Source: SPEC G2, G9, G11, S18.
 // Boundary: reads only. It remembers its answers, so it is good for one instant.
-import type { SeenNode } from '../../checkers/world.ts';
-import { parseAddress } from '../../cluster/links.ts';
-import { addressOf, knows } from '../../cluster/table.ts';
-import { isCut, pathBetween } from '../../kernel/paths.ts';
-import type { Path } from '../../kernel/paths.ts';
-import { listenerAt } from '../../kernel/state.ts';
-import type { RunState } from '../../kernel/state.ts';
-import { cutsOf } from '../observers.ts';
+import type { SeenNode } from '../checkers/world.ts';
+import { parseAddress } from '../cluster/links.ts';
+import { addressOf, knows } from '../cluster/table.ts';
+import { isCut, pathBetween } from '../kernel/paths.ts';
+import type { Path } from '../kernel/paths.ts';
+import { listenerAt } from '../kernel/state.ts';
+import type { RunState } from '../kernel/state.ts';
+import type { Cut } from '../survey/view.ts';
 
 /** What keeps two nodes from talking. Over a `slowLink`, some packets may still arrive in time. */
 export type Barrier = 'stopped' | 'unknown' | 'cut' | 'newAddress' | 'slowLink';
@@ -27,9 +27,8 @@ const MAX_CUTS = 31;
  * Returns a test of whether a cut separates two nodes. It uses a bit for each cut, so a partition of 1,000
  * nodes needs no look-up for each pair.
  */
-function severedIn(run: RunState): (a: SeenNode, b: SeenNode) => boolean {
+function severedIn(run: RunState, cuts: readonly Cut[]): (a: SeenNode, b: SeenNode) => boolean {
   const { paths, processes } = run;
-  const cuts = cutsOf(run);
   if (cuts.length === 0) return () => false;
   if (cuts.length > MAX_CUTS)
     return (a, b) => isCut(paths, a.index, b.index) || isCut(paths, b.index, a.index);
@@ -45,11 +44,11 @@ function severedIn(run: RunState): (a: SeenNode, b: SeenNode) => boolean {
     (((from[a] ?? 0) & (to[b] ?? 0)) | ((from[b] ?? 0) & (to[a] ?? 0))) !== 0;
 }
 
-export function busOf(run: RunState, nodes: readonly SeenNode[]): Bus {
+export function busOf(run: RunState, nodes: readonly SeenNode[], cuts: readonly Cut[]): Bus {
   const { paths } = run;
   const listeners = new Map<number, number>();
   const guides = new Map<SeenNode, readonly SeenNode[]>();
-  const isSevered = severedIn(run);
+  const isSevered = severedIn(run, cuts);
 
   function hasAddress({ cluster: { table } }: SeenNode, peer: SeenNode): boolean {
     if (!knows(table, peer.cluster.id)) return false;

@@ -2,10 +2,12 @@
 import { optional } from '../kernel/optional.ts';
 import type { RunState } from '../kernel/state.ts';
 import type { Readiness, SentinelOutlook } from './sentinelOutlook.ts';
+import type { predictSentinels } from './sentinels.ts';
 
 export const optionalOutlook = optional<{
   sentinelOutlook(run: RunState): SentinelOutlook | null;
   readiness(run: RunState, master: number): Readiness | null;
+  readonly predictSentinels: typeof predictSentinels;
 }>('sentinel');
 
 const hasSentinels = ({ processes }: RunState): boolean => processes.some(({ kind }) => kind === 'sentinel');

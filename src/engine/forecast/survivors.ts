@@ -5,10 +5,10 @@ import { listenerAt } from '../kernel/state.ts';
 import type { RunState } from '../kernel/state.ts';
 import { currentAddress } from '../sentinel/addresses.ts';
 import { sentinelOutlook } from './optionalOutlook.ts';
-import { newestOf, suitableReplicas, watchersIn } from './sentinelReach.ts';
-import type { Watcher } from './sentinelReach.ts';
-import { mastersIn, serversOf } from './world.ts';
-import type { SeenServer } from './world.ts';
+import { newestOf, suitableReplicas, watchersIn } from '../checkers/sentinelReach.ts';
+import type { Watcher } from '../checkers/sentinelReach.ts';
+import { mastersIn, serversOf } from '../checkers/world.ts';
+import type { SeenServer } from '../checkers/world.ts';
 
 /**
  * Which servers of a world without a cluster were chosen as master, or added and never used. The servers do

@@ -14,9 +14,9 @@ import {
   toInstant,
   unsuitability,
   watchersIn,
-} from './sentinelReach.ts';
-import type { UnsuitableReplicaReason, Watcher } from './sentinelReach.ts';
-import { serverAt, serversOf } from './world.ts';
+} from '../checkers/sentinelReach.ts';
+import type { UnsuitableReplicaReason, Watcher } from '../checkers/sentinelReach.ts';
+import { serverAt, serversOf } from '../checkers/world.ts';
 
 export type SentinelStep =
   | 'unnoticed' // no sentinel holds the master down yet

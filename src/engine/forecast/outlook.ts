@@ -1,30 +1,37 @@
 // Whether a replica will take over the slots of a master that the others miss, and if not, which condition is missing.
 // Source: SPEC F3, E1, E2, E5, E7. Boundary: reads only; the page has the texts.
-import type { SeenNode } from '../../checkers/world.ts';
-import { iAmMaster, myMaster, myShard } from '../../cluster/cluster.ts';
-import { ownerOf } from '../../cluster/slots.ts';
-import { countVoters } from '../../cluster/state.ts';
-import { isVoter } from '../../cluster/table.ts';
-import type { RunState } from '../../kernel/state.ts';
+import type { SeenNode } from '../checkers/world.ts';
+import { iAmMaster, myMaster, myShard } from '../cluster/cluster.ts';
+import { ownerOf } from '../cluster/slots.ts';
+import { countVoters } from '../cluster/state.ts';
+import { isVoter } from '../cluster/table.ts';
+import type { RunState } from '../kernel/state.ts';
 import { busOf } from './bus.ts';
 import type { Barrier } from './bus.ts';
 import { candidacyOf, mayRunOut } from './candidacy.ts';
 import type { CandidacyVerdict, Failure } from './candidacy.ts';
 import { detectionOf } from './detection.ts';
 import type { Cluster } from './detection.ts';
-import type { Claims } from '../slots/ring.ts';
-import type { Outlook, ServerView } from '../view.ts';
+import type { Cut, Outlook, ServerView } from '../survey/view.ts';
 
 const passable: ReadonlySet<Barrier | null> = new Set([null, 'slowLink', 'unknown'] as const);
+
+/** What only the observers know. */
+interface Observed {
+  readonly claims: { readonly slots: ReadonlyMap<number, unknown>; readonly owners: number };
+  readonly cuts: readonly Cut[];
+  /** The present condition of each process, by its index. */
+  readonly episodes: readonly ({ readonly from: number } | null | undefined)[];
+}
 
 export function outlook(
   run: RunState,
   nodes: readonly SeenNode[],
-  claims: Claims,
+  { claims, cuts, episodes }: Observed,
   views: readonly ServerView[],
 ): Outlook[] {
   const running = nodes.filter(({ status }) => status === 'up');
-  const bus = busOf(run, nodes);
+  const bus = busOf(run, nodes, cuts);
   // A replaced master soon hears of it from any node that knows.
   const stepsDown = (node: SeenNode): boolean => {
     const { id, table } = node.cluster;
@@ -62,7 +69,8 @@ export function outlook(
     if (view.state === 'up' && !view.cutOff && !isBusy && !hasMoved) return [];
     const isSafe = view.process === 'up' && !view.failed && !isBusy && masters.length === voters.length;
     if (isSafe && reachOf(owner) >= need) return [];
-    const failure = { ...cluster, ...detectionOf(cluster, owner, isBusy), owner, view };
+    const busySince = isBusy ? (episodes[owner.index]?.from ?? run.now) : null;
+    const failure = { ...cluster, ...detectionOf(cluster, owner, busySince), owner, view };
     const verdict = verdictOf(failure, views);
     const { silence, willSuspect, willFail } = failure;
     const usual = { master: view.name, replica: null, due: null, have: view.suspicions, need };

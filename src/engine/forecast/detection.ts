@@ -1,16 +1,15 @@
 // Whether the nodes will suspect a master and agree that it has failed, if nothing changes. Source: SPEC F1 to F4.
 // Boundary: reads only; outlook.ts says what follows.
-import type { SeenNode } from '../../checkers/world.ts';
-import { myMaster, quorum } from '../../cluster/cluster.ts';
-import { countsOwnSuspicion } from '../../cluster/failure.ts';
-import { FAILING, NOADDR, hasFlag, isVoter, knows } from '../../cluster/table.ts';
-import { processAtIndex } from '../../kernel/state.ts';
-import type { RunState } from '../../kernel/state.ts';
-import { traitsOf } from '../../versions/index.ts';
+import type { SeenNode } from '../checkers/world.ts';
+import { myMaster, quorum } from '../cluster/cluster.ts';
+import { countsOwnSuspicion } from '../cluster/failure.ts';
+import { FAILING, NOADDR, hasFlag, isVoter, knows } from '../cluster/table.ts';
+import { processAtIndex } from '../kernel/state.ts';
+import type { RunState } from '../kernel/state.ts';
+import { traitsOf } from '../versions/index.ts';
 import { nodeTimeoutUs } from './bus.ts';
 import type { Bus } from './bus.ts';
-import { monitorOf } from '../observers.ts';
-import type { Outlook } from '../view.ts';
+import type { Outlook } from '../survey/view.ts';
 
 export interface Cluster {
   readonly run: RunState;
@@ -51,9 +50,8 @@ const FOUR_CRONS = 400_000;
  * Whether a long command keeps the master busy long enough for a failover. Detection takes up to two node
  * timeouts of the observer. F6: a FAIL then stays for two more, in which the election must begin.
  */
-function isBusyTooLong(run: RunState, owner: SeenNode, observer: SeenNode): boolean {
+function isBusyTooLong(run: RunState, owner: SeenNode, observer: SeenNode, since: number): boolean {
   const { busyUntil } = processAtIndex(run, owner.index);
-  const since = monitorOf(run).episodes[owner.index]?.from ?? run.now;
   const twice = 2 * nodeTimeoutUs(observer);
   return (
     busyUntil > run.now &&
@@ -68,11 +66,12 @@ const counts = (node: SeenNode, { cluster }: SeenNode): boolean =>
 /** About how many nodes of a large cluster are checked for whether they would hear enough reports. */
 const SAMPLE = 24;
 
-export function detectionOf(cluster: Cluster, owner: SeenNode, isBusy: boolean): Detection {
+export function detectionOf(cluster: Cluster, owner: SeenNode, busySince: number | null): Detection {
+  const isBusy = busySince !== null;
   const { run, bus, running, masters, need } = cluster;
   const { id } = owner.cluster;
   const isSilentTo = (node: SeenNode): boolean =>
-    owner.status !== 'up' || (isBusy && isBusyTooLong(run, owner, node));
+    owner.status !== 'up' || (isBusy && isBusyTooLong(run, owner, node, busySince));
   const misses = (node: SeenNode): boolean => {
     const barrier = isSilentTo(node) ? 'stopped' : bus(node, owner);
     if (barrier === null || node === owner) return false;
