@@ -55,6 +55,7 @@ const descriptions: Readonly<Record<Name, Description>> = {
   'cache-ttl': ['clients'],
   'database-rate': ['clients'],
   'database-timeout': ['clients'],
+  'order-lists': ['clients'],
   'slot-table': ['clients'],
 };
 

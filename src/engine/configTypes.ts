@@ -89,6 +89,8 @@ export interface Config {
   readonly 'database-rate': number;
   /** How long the application waits for its database, µs. */
   readonly 'database-timeout': Duration;
+  /** Whether orders go to a list on each master, or all to one list. */
+  readonly 'order-lists': 'each' | 'one';
   /** The size of the workload's connection pool for each server, or 0 for no pool. */
   readonly connections: number;
   /** N23. The values at time 0 of the fields that actions have changed. */

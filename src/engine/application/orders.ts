@@ -15,21 +15,24 @@ import type { AppClient } from './requests.ts';
 export const MAX_ORDERS = 1_000_000;
 /** Y4. How many names are tried for each master. A master with very few slots may get no list. */
 const NAMES_PER_MASTER = 50;
+const ONE_LIST = ['orders:1'] as const;
 
 /** Y4. Returns a key for each master of a slot table: the first of orders:1, orders:2 … in one of its slots. */
-function keysFor(table: Int16Array): string[] {
+function keysFor(table: Int16Array): readonly string[] {
   const masters = new Set(table);
   masters.delete(-1);
   const keys: string[] = [];
   for (let number = 1, last = masters.size * NAMES_PER_MASTER; number <= last && masters.size > 0; number++)
     if (masters.delete(table[keySlot(`orders:${number}`)] ?? -1)) keys.push(`orders:${number}`);
-  return keys.length > 0 ? keys : ['orders:1'];
+  return keys.length > 0 ? keys : ONE_LIST;
 }
 
 /** Returns the lists that take orders. They are chosen again when the client has refreshed its slot table. */
-function currentKeys({ table, refreshing, refreshedAt }: AppClient, orders: Orders): readonly string[] {
+function currentKeys(client: AppClient, orders: Orders): readonly string[] {
+  const { table, refreshing, refreshedAt, workload } = client;
   if (orders.current.keys.length === 0 || (refreshing < 0 && refreshedAt !== orders.current.at)) {
-    orders.current = { immutable: true, keys: keysFor(table), at: refreshing < 0 ? refreshedAt : null };
+    const keys = workload.hasOneList ? ONE_LIST : keysFor(table);
+    orders.current = { immutable: true, keys, at: refreshing < 0 ? refreshedAt : null };
     for (const key of orders.current.keys) orders.keys.add(key);
   }
   return orders.current.keys;

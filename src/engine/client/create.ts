@@ -26,7 +26,7 @@ export interface ClientOptions {
   readonly replicas?: ClientState['replicas'];
   readonly pool?: Pick<Pool, 'size' | 'timeout'> | undefined;
   readonly workload?: Pick<Workload, 'rate' | 'keys' | 'reads'> &
-    Partial<Pick<Workload, 'distribution' | 'naming' | 'valueSize' | keyof JobSettings>>;
+    Partial<Pick<Workload, 'distribution' | 'naming' | 'hasOneList' | 'valueSize' | keyof JobSettings>>;
 }
 
 const createWorkload = (settings: ClientOptions['workload']): Workload => ({

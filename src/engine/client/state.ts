@@ -117,6 +117,8 @@ export interface Workload extends JobSettings {
   reads: number;
   distribution: Distribution;
   readonly naming: KeyNaming;
+  /** Whether all orders go to one list, whatever the number of masters. */
+  readonly hasOneList?: true;
   /** The size in bytes to which shorter values are padded. */
   valueSize: number;
   /** The cached result of `zipfOctaves(keys)` for a Zipf distribution, and else empty. */

@@ -275,6 +275,7 @@ function addWorkload(run: RunState, loop: Loop, config: Config, rate: number): n
       naming: config['key-names'],
       valueSize: config['value-size'],
       app: config.app,
+      ...(config['order-lists'] === 'one' && { hasOneList: true }),
       cacheTtl: config['cache-ttl'],
       databaseRate: config['database-rate'],
       databaseTimeout: config['database-timeout'],

@@ -52,6 +52,7 @@ export const settings: Readonly<Record<Setting, string>> = {
   'client-discovery':
     'with fixed, the workload keeps its first address despite sentinels, and only MOVED corrects its slot table',
   app: 'the job of the workload: a cache in front of a database, or orders',
+  'order-lists': 'whether orders go to a list on each master, or all to one list',
   'cache-ttl': 'the time to live of a cached key',
   'database-rate': 'how many queries a second the database behind the cache answers',
   'database-timeout': 'how long the application waits for its database',

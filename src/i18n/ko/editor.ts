@@ -158,6 +158,7 @@ export const editor: EditorTexts = {
       'client-retry': '오류가 난 요청을 타임아웃까지 재시도할지 여부',
       'client-discovery': 'fixed이면 센티널이 있어도 처음 주소를 쓰고, 슬롯 테이블은 MOVED를 받을 때만 갱신',
       app: '애플리케이션이 하는 일: 데이터베이스 앞의 캐시 또는 주문',
+      'order-lists': '주문을 마스터마다 하나씩 둔 리스트에 나눠 넣을지, 리스트 하나에 모두 넣을지 여부',
       'cache-ttl': '캐시한 키의 TTL',
       'database-rate': '데이터베이스가 1초에 처리하는 쿼리 수',
       'database-timeout': '애플리케이션이 데이터베이스를 기다리는 최대 시간',

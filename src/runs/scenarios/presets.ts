@@ -110,6 +110,7 @@ const work = [
   'cache-ttl',
   'database-rate',
   'database-timeout',
+  'order-lists',
   'connections',
   'pool-timeout',
 ] as const;

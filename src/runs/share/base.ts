@@ -41,6 +41,7 @@ export const base: Readonly<Record<string, unknown>> = {
   'cache-ttl': 60_000_000,
   'database-rate': 100,
   'database-timeout': 1_000_000,
+  'order-lists': 'each',
   connections: 0,
   'pool-timeout': 500_000,
   'slot-table': 'loaded',
