@@ -15,7 +15,7 @@ const otherBrowsers = 'e2e/crossBrowser/*.nightly.test.ts';
  * simulations would take twice as long. A test cannot mock them.
  */
 const external = [
-  /\/src\/(?:engine|runs|worker|lessons(?!\/versions|\/lazy)|i18n|story|offers|scene|export|figures|audit)\/(?!page\/|cli\/).*(?<!\.test)\.ts$/,
+  /\/src\/(?:engine|runs|worker|lessons(?!\/versions|\/lazy)|i18n|story|offers|scene|export|figures|design|audit)\/(?!page\/|cli\/).*(?<!\.test)\.ts$/,
   /\/e2e\/(?:judges|redis)\/(?!needs).*(?<!\.test)\.ts$/,
 ];
 

@@ -95,14 +95,15 @@ const audit = ['read', 'verdict', 'fix', 'findings', 'advice', 'trials', 'texts'
   (name) => `audit/${name}`,
 );
 /** The products without their pages and commands, in import order. */
-const productLogic = ['figures', 'lessons', ...audit];
-const products = ['figures', 'lessons', 'audit'];
+const productLogic = ['figures', 'design', 'lessons', ...audit];
+const products = ['figures', 'design', 'lessons', 'audit'];
 /** All that the playground may import of the products. */
 export const productEntries = products.map((name) => `${name}/page/lazy`);
 const productPages = [
   'figures/page/player',
   'figures/page',
   'figures/page/embed',
+  'design/page',
   'lessons/page',
   'audit/page',
 ];
@@ -287,7 +288,7 @@ const packages: Readonly<Record<string, readonly string[]>> = {
   'react-dom': components,
   d3: [...scene, 'export', 'figures', 'site', 'web/view'],
   'virtual:thumbnails': ['web/panels'],
-  zustand: ['web/store', 'web/panels', 'lessons/page', 'audit/page'],
+  zustand: ['web/store', 'web/panels', 'design/page', 'lessons/page', 'audit/page'],
   'mdast-util-from-markdown': ['lessons'],
   mdast: ['lessons'],
   'markdown-it': ['site'],

@@ -21,12 +21,13 @@ describe('the references of', () => {
     read: (path: string) => readFileSync(path, 'utf8'),
   };
 
-  test.each(paths.filter((path) => /^(?:docs\/.*|[A-Z]+|e2e\/.*README|src\/\w+\/README|src\/audit\/SPEC)\.md$/.test(path)))(
-    '%s are valid',
-    (page) => {
-      expect(brokenReferences(page, project)).toEqual([]);
-    },
-  );
+  test.each(
+    paths.filter((path) =>
+      /^(?:docs\/.*|[A-Z]+|e2e\/.*README|src\/\w+\/README|src\/audit\/SPEC)\.md$/.test(path),
+    ),
+  )('%s are valid', (page) => {
+    expect(brokenReferences(page, project)).toEqual([]);
+  });
 
   test('messages, the help and comments are valid', () => {
     const sources = paths.filter(

@@ -1,5 +1,6 @@
 // Runs background jobs in the engine's worker: running or printing a transcript, sampling a chart, tracing
 // messages, trials and comparisons. A job computes its own run from start to end, and sends no frames.
+import { countOrders } from '../runs/comparison/countOrders.ts';
 import { measurePair } from '../runs/comparison/measurePair.ts';
 import { sample } from '../runs/study/series.ts';
 import type { Outcome } from '../runs/study/outcome.ts';
@@ -30,6 +31,8 @@ export function createJobs(post: HostOptions['post']): Jobs {
         return { type: 'studied', run, outcomes: runTrials(job.transcript, job.seeds) };
       case 'compare':
         return { type: 'compared', run, result: measurePair(job.trial) };
+      case 'countOrders':
+        return { type: 'ordersCounted', run, result: countOrders(job.trial) };
       case 'trace':
         return { type: 'traced', run, trace: trace(job.wanted) };
     }

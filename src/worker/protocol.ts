@@ -7,8 +7,8 @@ import type { ActionRefusal } from '../engine/actions/refusals.ts';
 import type { Action, TimedAction } from '../engine/record.ts';
 import type { Config } from '../engine/config.ts';
 import type { Answer, Question } from '../engine/index.ts';
-import type { ComparisonResult } from '../runs/comparison/result.ts';
-import type { PairTrial } from '../runs/comparison/trial.ts';
+import type { ComparisonResult, OrderResult } from '../runs/comparison/result.ts';
+import type { OrderTrial, PairTrial } from '../runs/comparison/trial.ts';
 import type { Sample } from '../runs/study/series.ts';
 import type { Outcome } from '../runs/study/outcome.ts';
 import type { PrintedBranches } from '../runs/timeline/index.ts';
@@ -165,6 +165,8 @@ export type ToWorker =
     }
   /** Measures two compared runs. It needs no open run. */
   | { readonly type: 'compare'; readonly run: RunNumber; readonly trial: PairTrial }
+  /** Counts what becomes of a run's orders. It needs no open run. */
+  | { readonly type: 'countOrders'; readonly run: RunNumber; readonly trial: OrderTrial }
   /** Computes a run from its start, and takes the samples for its charts. It needs no open run. */
   | { readonly type: 'chart'; readonly run: RunNumber; readonly course: RunSoFar }
   /** Finds the messages that led to some notes of a run. It needs no open run. */
@@ -180,7 +182,10 @@ export type ToWorker =
     };
 
 /** A message that computes a run of its own, and sends no frames. */
-export type Job = Extract<ToWorker, { type: 'script' | 'print' | 'study' | 'compare' | 'chart' | 'trace' }>;
+export type Job = Extract<
+  ToWorker,
+  { type: 'script' | 'print' | 'study' | 'compare' | 'countOrders' | 'chart' | 'trace' }
+>;
 
 /** Why a worker lacks an optional part: it could not be fetched, or the run needed it without warning. */
 export type MissingPartCause = 'downloadFailed' | 'unforeseen';
@@ -244,6 +249,7 @@ export type FromWorker =
   | { readonly type: 'charted'; readonly run: RunNumber; readonly samples: readonly Sample[] }
   | { readonly type: 'studied'; readonly run: RunNumber; readonly outcomes: readonly Outcome[] }
   | { readonly type: 'compared'; readonly run: RunNumber; readonly result: ComparisonResult | null }
+  | { readonly type: 'ordersCounted'; readonly run: RunNumber; readonly result: OrderResult }
   /** The engine threw, and the run is closed. `report` is a text to copy, with the run as a transcript. */
   | {
       readonly type: 'panic';

@@ -34,7 +34,7 @@ export interface Jobs {
 }
 
 export const isJob = (message: ToWorker): message is Job =>
-  ['script', 'print', 'study', 'compare', 'chart', 'trace'].includes(message.type);
+  ['script', 'print', 'study', 'compare', 'countOrders', 'chart', 'trace'].includes(message.type);
 
 /** A message for lazyHost.ts. A host that has all its code ignores it. */
 type DownloadMessage = Extract<ToWorker, { type: 'loadParts' | 'skipStalled' | 'cancelPresses' }>;

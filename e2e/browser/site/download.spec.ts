@@ -62,6 +62,7 @@ const onPage = [
   'web/{app,firstScreen,offline,store,ui,view}',
   'web/panels/{act,gestures,key,present,sequence,stage,story,time}',
   'web/panels/share/{AddressSync,DropOverlay,DropTarget,RefusedLinkPage,ShareNotices,addressHistory,lazyOpenInput}',
+  'design/page/lazy',
   'audit/page/{lazy,translations}',
 ];
 /** What a figure loads besides. It has no reader of transcripts or links until its URL holds one. */

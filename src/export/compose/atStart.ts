@@ -77,13 +77,18 @@ function counted(config: Config): readonly Role[] {
     return {
       name: `n${index + 1}`,
       master: isMaster ? null : `n${Math.floor((index - masters) / replicas) + 1}`,
-      slots: ownsSlots ? [[firstSlot(index, masters), firstSlot(index + 1, masters) - 1]] : [],
+      slots: ownsSlots ? slotsOfMaster(index, masters) : [],
       epoch: isMember && config['config-epochs'] === 'assigned' ? index + 1 : 0,
       peer: isCluster && isMember ? peerOf(index, names) : null,
       own: {},
     };
   });
 }
+
+/** Returns the slots that redis-cli --cluster create gives the master at `index`. */
+export const slotsOfMaster = (index: number, masters: number): Role['slots'] => [
+  [firstSlot(index, masters), firstSlot(index + 1, masters) - 1],
+];
 
 /**
  * Returns the first slot that redis-cli --cluster create gives the master at `index`. redis-cli computes with

@@ -24,6 +24,7 @@ export const topics = (roleNoun: RoleNoun): TopicTexts => ({
   lastQuestion: 'That was the last question',
   tour: 'The 3-minute tour',
   designs: 'Sentinel or Cluster?',
+  designYourOwn: 'Design your own',
   course: 'The course in order',
   counts: {
     lessons: (n) => count(n, 'lesson', 'lessons'),

@@ -16,6 +16,12 @@ import { DEFAULT_SAVE_POINTS } from '../../story/state/settingText.ts';
 import { defaultOf, numericSettings } from './numericSettings.ts';
 import { isUp } from '../../story/state/run.ts';
 
+/** What the choices of the settings depend on. */
+export interface SettingsContext extends Pick<OfferContext, 'deployment' | 'config'> {
+  readonly sentinels: readonly unknown[];
+  readonly servers: readonly { readonly memory: number; readonly maxmemory: number }[];
+}
+
 const MB = 1 << 20;
 const REAL_COMMAND_TIME = '10';
 const POOL_CONNECTIONS = 4;
@@ -33,7 +39,7 @@ export const WITH_AOF: SettingValues = { appendonly: 'yes' };
 const isOfSentinels = (name: SettingName): boolean => name === 'downAfter' || name === 'quorum';
 
 /** Returns the names of the settings that this kind of deployment has for `target`: all servers, or one. */
-export function settingsIn({ deployment }: OfferContext, target = ALL_SERVERS): readonly SettingName[] {
+export function settingsIn({ deployment }: SettingsContext, target = ALL_SERVERS): readonly SettingName[] {
   const names = settingsByDeployment[deployment];
   return target === ALL_SERVERS || deployment !== 'sentinel'
     ? names
@@ -56,7 +62,7 @@ const isClientSetting = (name: SettingName): name is ClientSettingName => name i
  * Returns the names of the client's settings, with those of the cache if that is its job. A client can find a new
  * master only through sentinels or a cluster.
  */
-export const clientSettingsIn = ({ config, deployment }: OfferContext): readonly ClientSettingName[] => [
+export const clientSettingsIn = ({ config, deployment }: SettingsContext): readonly ClientSettingName[] => [
   'clientTimeout',
   'clientRetry',
   ...(deployment === 'sentinel' || deployment === 'cluster' ? (['clientDiscovery'] as const) : []),
@@ -87,7 +93,7 @@ const presetsOf = (parameter: string) => (): SettingValues[] =>
  * highest that any server has now. If no server has one, it is what the fullest server uses now, plus room
  * for the backlog and for more keys.
  */
-function memoryChoices({ servers }: OfferContext): SettingValues[] {
+function memoryChoices({ servers }: SettingsContext): SettingValues[] {
   const used = Math.max(0, ...servers.map(({ memory }) => memory));
   const limit = Math.max(0, ...servers.map((server) => server.maxmemory));
   const maxmemory = formatMemorySize(limit || Math.ceil(used / MB + (servers.length > 1 ? 1.5 : 0.5)) * MB);
@@ -98,7 +104,7 @@ function memoryChoices({ servers }: OfferContext): SettingValues[] {
   ];
 }
 
-const choices: Readonly<Record<SettingName, (context: OfferContext) => SettingValues[]>> = {
+const choices: Readonly<Record<SettingName, (context: SettingsContext) => SettingValues[]>> = {
   nodeTimeout: presetsOf('cluster-node-timeout'),
   coverage: () => choicesForParameter('cluster-require-full-coverage', 'yes', 'no'),
   downAfter: presetsOf('down-after-milliseconds'),
@@ -125,7 +131,7 @@ const choices: Readonly<Record<SettingName, (context: OfferContext) => SettingVa
 };
 
 /** Returns the values among which the user can choose for a setting. */
-export const settingChoices = (name: SettingName, context: OfferContext): SettingValues[] =>
+export const settingChoices = (name: SettingName, context: SettingsContext): SettingValues[] =>
   choices[name](context);
 
 /**

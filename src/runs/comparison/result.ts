@@ -1,7 +1,7 @@
 // The result of a comparison, as plain data. Boundary: types only, which the page imports without the engine.
 import type { Config } from '../../engine/config.ts';
 import type { TimedAction } from '../../engine/record.ts';
-import type { Blocker } from '../../engine/survey/view.ts';
+import type { Blocker, LedgerRow } from '../../engine/survey/view.ts';
 
 /** A value for side A, and one for side B. */
 export type Both<T> = readonly [a: T, b: T];
@@ -72,3 +72,26 @@ export interface ComparisonResult {
 
 /** The lowest and the highest costs of each side under other seeds. */
 export type SeedRanges = Both<Readonly<Record<'low' | 'high', Costs>>>;
+
+export interface OrderCounts {
+  readonly requests: number;
+  /** The orders that have failed, or that still wait at the end. */
+  readonly failed: number;
+  readonly lost: number;
+  readonly doubled: number;
+}
+
+/** What has become of the orders of one run. */
+export interface OrderResult extends OrderCounts {
+  readonly fates: RequestFates;
+  /** How many of the failed orders still wait at the end. */
+  readonly waiting: number;
+  /** The counts up to the first action. Only an order that has waited for a second has failed there. */
+  readonly before: OrderCounts & { readonly outage: Blocker['cause'] | null };
+  /** Why writes have failed for the longest time, or null if they never have. */
+  readonly outage: Blocker['cause'] | null;
+  /** Why most of the lost orders are lost. */
+  readonly loss: LedgerRow['lost'];
+  /** How many replicas have become masters. */
+  readonly promotions: number;
+}

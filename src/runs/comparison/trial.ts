@@ -16,3 +16,8 @@ export interface PairTrial extends Comparison {
   /** A seed for both runs, and the window of the runs on the screen. It may need a later `until`. */
   readonly repeat?: { readonly seed: number; readonly from: number; readonly until: number };
 }
+
+/** A run whose workload places orders, and the instant (µs) up to which they are counted. */
+export interface OrderTrial extends ComparedRun {
+  readonly end: number;
+}

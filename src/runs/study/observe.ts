@@ -121,7 +121,7 @@ function costOf(simulation: Simulation): Omit<Outcome, 'agreement' | 'elected'> 
 }
 
 /** The type of the note that reports a new master. It changes when a run grows into a cluster. */
-const promotionIn = ({ config }: Simulation): string =>
+export const promotionIn = ({ config }: Pick<Simulation, 'config'>): string =>
   config.deployment === 'cluster' ? 'promoted' : 'becameMaster';
 
 /** Removes the processes that are gone, and says whether there were any. A process still runs for a moment after `exited`. */

@@ -26,6 +26,7 @@ export const namingFields = [
   'lesson',
   'step',
   'moves',
+  'design',
 ] as const satisfies readonly (keyof Query)[];
 
 /**
@@ -34,7 +35,8 @@ export const namingFields = [
  */
 const ALLOWED = 'enable-debug-command';
 
-function plainConfig(given: unknown): Config | null {
+/** Returns a valid config without the directive that every page adds, or null. */
+export function plainConfig(given: unknown): Config | null {
   const config = parseConfig(given as Readonly<Record<string, unknown>>);
   if (isConfigError(config)) return null;
   const own = Object.entries(config.parameters).filter(([name]) => name !== ALLOWED);

@@ -44,6 +44,8 @@ export const views = [...stageViewNames, 'sequence', 'terminal', 'key'] as const
 export type View = (typeof views)[number];
 /** The name of the tour's lesson, which is also the URL parameter that opens it: `?tour`. */
 export const TOUR = 'tour';
+/** The URL parameter that opens a world on the design board. */
+export const DESIGN = 'design';
 export { OUTCOME };
 /** The value of the URL parameter `headline` that hides a figure's headline. */
 export const NO_HEADLINE = 'none';
@@ -115,6 +117,8 @@ export interface Query {
   readonly step: number | string | null;
   /** A solution of that step's puzzle: positions among its moves, from 0. The address counts from 1. */
   readonly moves: readonly number[] | null;
+  /** Whether the world opens on the design board. */
+  readonly design: boolean;
   readonly problems: readonly QueryProblem[];
 }
 
@@ -322,6 +326,7 @@ export function parseQuery(search: string, marks: readonly Mark[] = []): Query {
     width: parseWidth(input.get('width') ?? ''),
     step: read('step', parseStep, `1 to ${MAX_STEPS}, or the name of a step`),
     moves: read('moves', parseMoves, 'numbers such as 2-1-4'),
+    design: input.has(DESIGN),
     problems,
   };
 }

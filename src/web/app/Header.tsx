@@ -1,5 +1,6 @@
 // The playground's header: the button that opens the catalogue, the Redis version, Present, Tools, Share, and
 // a menu for everything else.
+import { importBackToDesign } from '../../design/page/lazy.ts';
 import { importLessonPage } from '../../lessons/page/lazy.ts';
 import { controls, useStore } from '../store/index.ts';
 import { CatalogueButton } from '../ui/controls/CatalogueButton.tsx';
@@ -12,12 +13,15 @@ import { useWords } from '../ui/words.tsx';
 
 const BackToLesson = lazyComponent(() => importLessonPage().then((module) => module.BackToLesson), null);
 
+const BackToDesign = lazyComponent(() => importBackToDesign().then((module) => module.BackToDesign), null);
+
 export function Header() {
   const { page } = useWords().labels;
   const { open } = useDialogs();
   const isInLesson = useStore(({ opened }) => opened?.world.lesson !== undefined);
+  const isFromDesign = useStore(({ opened }) => opened?.world.design === 'run');
   return (
-    <header className="header" data-lesson={isInLesson}>
+    <header className="header" data-lesson={isInLesson || isFromDesign}>
       <h1 className="logo">
         hash<span>slot</span>
       </h1>
@@ -25,6 +29,7 @@ export function Header() {
       <RunVersion />
       <div className="header-end">
         {isInLesson && <BackToLesson />}
+        {isFromDesign && <BackToDesign />}
         <button type="button" className="quiet present-door" onClick={() => controls.setPresenting(true)}>
           {page.present}
         </button>

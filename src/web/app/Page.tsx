@@ -1,5 +1,7 @@
-// The root component of index.html. It shows either the playground or the lessons.
+// The root component of index.html. It shows the playground, a lesson or the design board.
 import { useEffect } from 'react';
+import type { ReactNode } from 'react';
+import { importDesignPage } from '../../design/page/lazy.ts';
 import { importLessonPage } from '../../lessons/page/lazy.ts';
 import { defaultPanelOf, openPanelOf, useStore } from '../store/index.ts';
 import type { State } from '../store/index.ts';
@@ -26,14 +28,16 @@ import { LazyPlayground, usePreloadedPlayground } from './lazyPlayground.tsx';
 
 const Course = lazyComponent(() => importLessonPage().then((module) => module.Course), <LessonsLoadError />);
 
-function CoursePage({ fallen }: Pick<StartupResult, 'fallen'>) {
+const DesignPage = lazyComponent(() => importDesignPage().then((module) => module.DesignPage));
+
+/** The frame of a page that stands in for the playground: a lesson, or the design board. */
+function ProductPage({ fallen, children }: Pick<StartupResult, 'fallen'> & { readonly children: ReactNode }) {
   const presenting = useStore((state) => state.presenting);
   usePreloadedPlayground();
   return (
     <div className="course" data-presenting={presenting}>
       <PageNotices />
-      <PrerenderedTourStep />
-      <Course menu={<CommonMenu />} />
+      {children}
       <div className="trouble" role="status">
         <UrlProblemNotices fallen={fallen} />
         <ErrorBanner />
@@ -57,11 +61,19 @@ function showsLessonPage({ settings, opened, presenting }: State): boolean {
 
 function PageContent({ fallen, query, stored = null }: StartupResult) {
   const showsLessons = useStore((state) => (state.opened ? showsLessonPage(state) : query.lesson !== null));
+  const showsBoard = useStore(({ opened }) => (opened ? opened.world.design === 'board' : query.design));
   useEffect(() => startAutosave(stored), [stored]);
   useCatalogueForUnknownLesson(query);
   return (
     <>
-      {showsLessons ? <CoursePage fallen={fallen} /> : <LazyPlayground fallen={fallen} />}
+      {showsBoard || showsLessons ? (
+        <ProductPage fallen={fallen}>
+          {!showsBoard && <PrerenderedTourStep />}
+          {showsBoard ? <DesignPage menu={<CommonMenu />} /> : <Course menu={<CommonMenu />} />}
+        </ProductPage>
+      ) : (
+        <LazyPlayground fallen={fallen} />
+      )}
       <AddressSync />
       <DropTarget />
     </>

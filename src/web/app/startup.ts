@@ -31,6 +31,7 @@ import { loadFirstLanguage } from '../ui/loading/languageLoading.ts';
 import {
   applyDisplayParameters,
   isSharedRunHash,
+  onBoardIf,
   urlProblemsOf,
   firstRunFromUrl,
 } from '../ui/run/pageUrl.ts';
@@ -73,7 +74,8 @@ export async function startFromUrl(
     history.state?.handedOver || (panes === 'two' && [...savedRunTexts(), ...tabRunTexts()].length > 0);
   const { resumed = null, stored = null, isUrlBehind } = hasSavedRun ? await readSavedRuns(panes) : {};
   let isResumed = false;
-  const beginOrResume = (fromUrl: FirstRun): void => {
+  const beginOrResume = (named: FirstRun): void => {
+    const fromUrl = panes === 'two' ? onBoardIf(query, named) : named;
     isResumed =
       resumed !== null &&
       returnToRun(resumed, fromUrl.opening, (playback, opening, beside) =>
@@ -94,7 +96,7 @@ export async function startFromUrl(
   if (arrived) {
     const { start, follow } = arrived;
     beginOrResume(panes === 'one' ? { ...start, beside: null } : start);
-    if (!isResumed) follow();
+    if (!isResumed && !query.design) follow();
   }
   if (panes === 'two' && wasShowingAudit())
     await Promise.resolve(started)

@@ -14,7 +14,7 @@ import { answer, create, parseConfig, wrongInWorld } from '../../../engine/index
 import type { Config, DeploymentSnapshot } from '../../../engine/index.ts';
 import { isMistake, parseTranscript } from '../../../runs/transcript/index.ts';
 import { configOf } from '../../../web/panels/worlds/formConfig.ts';
-import { worldOnStage } from '../../../web/panels/worlds/stageWorld.ts';
+import { worldOnStage } from '../../../design/stageWorld.ts';
 import { effectOfFix } from './fixEffect.ts';
 import { fixedWorld, lacksOnlyServers } from './fixedWorld.ts';
 

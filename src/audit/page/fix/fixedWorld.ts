@@ -6,7 +6,7 @@ import { SENTINEL_PORT, isConfigError, parseConfig } from '../../../engine/confi
 import type { Config, ConfigError } from '../../../engine/config.ts';
 import { isSentinelName } from '../../../engine/names.ts';
 import type { GivenServer } from '../../../engine/servers.ts';
-import { serversIn } from '../../../web/panels/worlds/stageWorld.ts';
+import { serversIn } from '../../../design/stageWorld.ts';
 
 const SLOT_COUNT = 16_384;
 const suppliable: ReadonlySet<FixShortage['type']> = new Set([

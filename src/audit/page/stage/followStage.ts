@@ -9,7 +9,7 @@ import type { Model } from '../../verdict/index.ts';
 import { isConfigError } from '../../../engine/config.ts';
 import { controls, frames, front, useStore } from '../../../web/store/index.ts';
 import { auditHistoryEntries } from '../../../web/store/saving/auditHistory.ts';
-import { worldOnStage } from '../../../web/panels/worlds/stageWorld.ts';
+import { worldOnStage } from '../../../design/stageWorld.ts';
 import { showStageModel, stopTrials, resumeTrials } from '../controls.ts';
 import { fixedWorld } from '../fix/fixedWorld.ts';
 import { isWatchingTrial } from './stage.ts';

@@ -103,6 +103,7 @@ export interface TopicTexts {
   readonly tour: string;
   /** The title of the comparison of Sentinel and Cluster. */
   readonly designs: string;
+  readonly designYourOwn: string;
   readonly course: string;
   readonly counts: Readonly<Record<'lessons' | 'puzzles' | 'variants', (count: number) => string>>;
   readonly puzzle: string;

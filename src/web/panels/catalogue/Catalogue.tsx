@@ -1,15 +1,15 @@
 // The catalogue: the one dialog that leads to every scenario, lesson and puzzle. It also has the choice of
 // version, and links for teachers and to the written pages.
 import { useEffect } from 'react';
+import { importDesignEntrances } from '../../../design/page/lazy.ts';
 import type { LessonLists } from '../../../lessons/page/lazy.ts';
-import { useStore } from '../../store/index.ts';
+import { lazyImport, loadFailureReporter, useStore } from '../../store/index.ts';
 import { ModalDialog } from '../../ui/dialogs/ModalDialog.tsx';
 import { SiteLinks } from '../../ui/controls/SiteLinks.tsx';
 import { useDialogs } from '../../ui/dialogs/dialogs.tsx';
 import type { DialogName } from '../../ui/dialogs/dialogs.tsx';
 import { useWords } from '../../ui/words.tsx';
 import { VersionChoice } from '../worlds/VersionChoice.tsx';
-import { openDesigns } from '../worlds/openDesigns.ts';
 import { ScenarioButton, TopicCards } from './TopicCards.tsx';
 import { learnTextsOf } from '../../../i18n/lazy/learn.ts';
 import { addStyles } from '../../ui/loading/addStyles.ts';
@@ -45,22 +45,33 @@ function DialogButton(props: {
   );
 }
 
+function BoardButton({
+  entrance,
+  label,
+}: {
+  readonly entrance: 'designStage' | 'compareSentinelAndCluster';
+  readonly label: string;
+}) {
+  async function open(): Promise<void> {
+    const entrances = await lazyImport(importDesignEntrances, loadFailureReporter('part'));
+    closeCatalogue();
+    await entrances[entrance]();
+  }
+  return (
+    <button type="button" onClick={() => void open()}>
+      {label}
+    </button>
+  );
+}
+
 function StartRow({ lessons }: LessonsProps) {
-  const { topics, scenarios, slotless } = useWords();
+  const { topics, scenarios } = useWords();
   return (
     <div className="control-row catalogue-start">
       <lessons.StartLinks closeCatalogue={closeCatalogue} />
       <ScenarioButton name="grow">{scenarios.grow.title}</ScenarioButton>
-      <button
-        type="button"
-        onClick={() => {
-          openDesigns();
-          closeCatalogue();
-        }}
-      >
-        {topics.designs}
-      </button>
-      <DialogButton name="form" label={`${slotless.labels.own} …`} />
+      <BoardButton entrance="designStage" label={topics.designYourOwn} />
+      <BoardButton entrance="compareSentinelAndCluster" label={topics.designs} />
       <VersionChoice />
     </div>
   );

@@ -1,10 +1,10 @@
 // Both sides of a result: each has its name, the strip of its requests, and its numbers.
 import { Fragment, useMemo } from 'react';
 import { axisOf, drawStrip, drawSwatch, fatesOf } from '../../../export/comparison/strip.ts';
-import type { StripPath } from '../../../export/comparison/strip.ts';
 import { compareTextsOf } from '../../../i18n/lazy/compare.ts';
 import type { Legend, SideText } from '../../../i18n/texts/story/result.ts';
 import type { Both, ComparisonResult } from '../../../runs/comparison/result.ts';
+import { SWATCH, StripPaths } from '../../ui/controls/StripPaths.tsx';
 import { useWords } from '../../ui/words.tsx';
 import { WorldLetter, bothStores, sides } from '../worlds/comparedWorlds.tsx';
 import type { DescribedResult } from './useDescribedResult.ts';
@@ -13,26 +13,6 @@ import type { DescribedResult } from './useDescribedResult.ts';
 const STRIP = { x: 0, y: 0, width: 600, height: 48 };
 /** A mark's label is centred on it, unless it is within this share of the strip from an edge. */
 const EDGE = 0.03;
-const SWATCH = { x: 3, y: 3, width: 14, height: 14 };
-
-interface PathsProps {
-  readonly paths: readonly StripPath[];
-  readonly box: typeof STRIP;
-  readonly className: string;
-}
-
-const Paths = ({ paths, box: { x, y, width, height }, className }: PathsProps) => (
-  <svg
-    className={className}
-    viewBox={`${x} ${y} ${width} ${height}`}
-    preserveAspectRatio="none"
-    aria-hidden="true"
-  >
-    {paths.map(({ d, fill }) => (
-      <path key={fill} d={d} fill={fill} />
-    ))}
-  </svg>
-);
 
 function AxisAndLegend({ result, legend }: { readonly result: ComparisonResult; readonly legend: Legend }) {
   const texts = compareTextsOf(useWords());
@@ -52,7 +32,7 @@ function AxisAndLegend({ result, legend }: { readonly result: ComparisonResult; 
         {legend.name}
         {fatesOf(result).map((fate) => (
           <span key={fate}>
-            <Paths
+            <StripPaths
               className="result-swatch"
               box={SWATCH}
               paths={fate === 'waiting' ? [] : drawSwatch(fate, SWATCH)}
@@ -103,7 +83,7 @@ export function ResultSides({ result, names, text, ranges }: Props) {
             </strong>{' '}
             <span>{text.sides[side].timeouts}</span>
           </p>
-          {text.legend && <Paths className="result-strip" box={STRIP} paths={strips[side] ?? []} />}
+          {text.legend && <StripPaths className="result-strip" box={STRIP} paths={strips[side] ?? []} />}
           <Numbers {...text.sides[side]} range={ranges[side]} />
         </div>
       ))}

@@ -38,6 +38,7 @@ import { useWords } from '../../ui/words.tsx';
 import { useOfferContext } from '../act/useOfferContext.ts';
 import { compareWithSettings, replayWithSettings } from './applySettings.ts';
 import { TypedSetting } from './SettingInput.tsx';
+import { SettingOptions } from './SettingOptions.tsx';
 import { SettingCaveatLines } from './SettingCaveatLines.tsx';
 import { settingText } from '../../../story/state/settingText.ts';
 import { addStyles } from '../../ui/loading/addStyles.ts';
@@ -80,41 +81,6 @@ function useCurrentSettings(context: OfferContext, target: string): CurrentSetti
     ...clientSettingValues(config),
   };
   return { values, servers: target === ALL_SERVERS ? [...all, ...watchers] : [shown] };
-}
-
-interface SettingOptionsProps {
-  /** The id of the checked option. The setting's name has the id `${id}-name`. */
-  readonly id: string;
-  /** The choices, by their text. */
-  readonly options: ReadonlyMap<string, SettingValues>;
-  readonly shown: string;
-  readonly isDisabled: boolean;
-  readonly onChoose: (values: SettingValues) => void;
-}
-
-function SettingOptions({ id, options, shown, isDisabled, onChoose }: SettingOptionsProps) {
-  const version = useRunState(({ run }) => run?.config.version ?? DEFAULT_VERSION);
-  const texts = settingsTabTextsOf(useWords());
-  return (
-    <div className="segmented" role="radiogroup" aria-labelledby={`${id}-name`}>
-      {[...options].map(([text, values]) => (
-        <label key={text} data-checked={text === shown}>
-          <input
-            type="radio"
-            id={text === shown ? id : undefined}
-            name={id}
-            checked={text === shown}
-            disabled={isDisabled}
-            onChange={() => onChoose(values)}
-          />
-          <span>
-            {text}
-            {areDefaults(values, version) && <small> ({texts.default})</small>}
-          </span>
-        </label>
-      ))}
-    </div>
-  );
 }
 
 interface SettingRowProps {
@@ -207,7 +173,12 @@ function SettingRow({ name, target, isDisabled, settings, context }: SettingRowP
       <span id={`${id}-name`}>{words.menus.settings.names[name]}</span>
       {name !== 'speed' && <code>{parameters.join(', ')}</code>}
       <div className="setting-values">
-        <SettingOptions {...{ id, options, isDisabled }} shown={textOf(shown)} onChoose={choose} />
+        <SettingOptions
+          {...{ id, options, isDisabled }}
+          shown={textOf(shown)}
+          isDefault={(values) => areDefaults(values, context.config?.version ?? DEFAULT_VERSION)}
+          onChoose={choose}
+        />
         {numeric && !isDisabled && (
           <TypedSetting
             setting={numeric}

@@ -13,7 +13,7 @@ import { authoredUpTo } from '../../../runs/share/authored.ts';
 import type { RunStart } from '../../../runs/scenarios/compared.ts';
 import { areDesigns } from '../../../runs/scenarios/designs.ts';
 import { presetNamed } from '../../../runs/scenarios/presets.ts';
-import { TOUR, isLessonLink, parseQuery, printKey, printQuery } from '../../../runs/urls/query.ts';
+import { DESIGN, TOUR, isLessonLink, parseQuery, printKey, printQuery } from '../../../runs/urls/query.ts';
 import type { SharedRun } from '../../../runs/share/run.ts';
 import { givenActionsOf } from '../../../runs/timeline/branches.ts';
 import { LIVE } from '../../../runs/timeline/feed.ts';
@@ -28,6 +28,7 @@ import {
   isSharedRunHash,
   hasUrlChanged,
   firstRunFromUrl,
+  onBoardIf,
 } from '../../ui/run/pageUrl.ts';
 import { lessonLoader } from '../../ui/loading/lessonLoader.ts';
 import { loadOpenInput } from './lazyOpenInput.ts';
@@ -73,7 +74,10 @@ async function openFromUrl(panes: 'one' | 'two'): Promise<void> {
     : null;
   const isRefused = arrival && 'why' in arrival;
   if (isRefused || !useStore.getState().opened) return location.reload(); // a page without a run says why a link was refused
-  const { opening, beside, ...pace } = arrival?.start ?? (await firstRunFromUrl(query, panes));
+  const { opening, beside, ...pace } = onBoardIf(
+    query,
+    arrival?.start ?? (await firstRunFromUrl(query, panes)),
+  );
   if (location.href !== href) return; // the user has navigated meanwhile
   applyDisplayParameters(query);
   const { playing = true, speed = 1, director = true } = pace;
@@ -83,7 +87,7 @@ async function openFromUrl(panes: 'one' | 'two'): Promise<void> {
     controls.openWithPlayback({ playing, speed, director }, opening, panes === 'two' ? beside : null);
   openedFromUrl.opened = useStore.getState().opened;
   if (useStore.getState().settings.panels['yours']) controls.showDefaultPanel(); // the audit is about another world
-  if (!isResumed) arrival?.follow();
+  if (!isResumed && !query.design) arrival?.follow();
 }
 
 /** Returns the run with this id. Two history entries may name the open run, which is newer than its saved copy. */
@@ -140,6 +144,7 @@ function needsNewHistoryEntry(
   const { world: before } = earlier;
   if (areDesigns(earlier) && !other && world !== before) return true;
   if (before.served || world.served) return true;
+  if (before.design === 'board' || world.design === 'board') return before.design !== world.design;
   if (before.lesson || world.lesson)
     return before.lesson?.id !== world.lesson?.id || before.lesson?.step !== world.lesson?.step;
   return !isSameWorld(runStartOf(before), runStartOf(world));
@@ -172,14 +177,15 @@ async function runUrlParts({ world, other }: NonNullable<OpenedRuns>): Promise<r
   const userActions = second ? filterUserActions(branches, strip.actions) : []; // both worlds of a comparison begin with them
   const mainRun = { ...first, timeline: [...first.timeline, ...userActions].toSorted((a, b) => a.at - b.at) };
   const authored = authoredUpTo(world, userActions[0]?.at ?? Infinity);
-  const query = authored.marks ? null : queryOf(mainRun, second);
+  const isOnBoard = world.design === 'board';
+  const query = authored.marks || isOnBoard ? null : queryOf(mainRun, second);
   if (query) return [printQuery(query), ''];
   const panels = Object.keys(settings.panels).filter((name) => withoutDetails(settings).panels[name]);
   const view = { playing, speed, director, selection: null, panels };
   const run = runOf(mainRun, view);
   const beside = second && runOf(second, view);
   const link = run && (await linkWithoutNames({ ...run, ...authored, ...(beside && { beside }) }));
-  return ['', link ? `#${link}` : ''];
+  return [isOnBoard ? DESIGN : '', link ? `#${link}` : ''];
 }
 
 /** Prints the query parameters that do not name the run. Slashes stay unescaped, and flags have no `=`. */
@@ -187,7 +193,7 @@ const printOtherParams = (params: URLSearchParams): string =>
   params
     .toString()
     .replaceAll('%2F', '/')
-    .replace(new RegExp(`(^|&)(${LIVE}|${TOUR})=(?=&|$)`), '$1$2');
+    .replace(new RegExp(`(^|&)(${LIVE}|${TOUR}|${DESIGN})=(?=&|$)`), '$1$2');
 
 /**
  * Returns the `key-names` setting of an opened scenario. Null for a link, a lesson or a served run, which

@@ -14,7 +14,7 @@ import { ModalDialog } from '../../ui/dialogs/ModalDialog.tsx';
 import { useWords } from '../../ui/words.tsx';
 import { baseFor, configOf, fieldsByDeployment, initialText, persistenceChoices } from './formConfig.ts';
 import type { ChosenZones, Edits, NumberField } from './formConfig.ts';
-import { worldOnStage } from './stageWorld.ts';
+import { worldOnStage } from '../../../design/stageWorld.ts';
 import { ZoneChoice } from './ZoneChoice.tsx';
 
 const VISIBLE_FIELD_COUNT = 4;

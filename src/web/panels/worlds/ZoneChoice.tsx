@@ -3,7 +3,7 @@ import type { Config } from '../../../engine/config.ts';
 import { isSentinelName, isZoneName } from '../../../engine/names.ts';
 import { zoneName } from '../../../i18n/texts/stage/stage.ts';
 import { useWords } from '../../ui/words.tsx';
-import { serversIn } from './stageWorld.ts';
+import { serversIn } from '../../../design/stageWorld.ts';
 
 const MAX_LISTED_SERVERS = 30;
 const usualZones = ['z1', 'z2', 'z3', 'z4', 'z5'];

@@ -3,7 +3,7 @@ import { isConfigError, parseConfig } from '../../../engine/config.ts';
 import type { Config, ConfigError } from '../../../engine/config.ts';
 import type { Deployment, FormField } from '../../../i18n/index.ts';
 import { parseTypedNumber } from '../../ui/controls/parseTypedNumber.ts';
-import { serversIn } from './stageWorld.ts';
+import { serversIn } from '../../../design/stageWorld.ts';
 
 export const persistenceChoices = ['nothing', 'rdb', 'aof'] as const;
 type PersistenceChoice = (typeof persistenceChoices)[number];

@@ -46,6 +46,8 @@ export interface Opening extends AuthoredFields {
   readonly actedAt?: number;
   /** The step of a lesson that the run shows. */
   readonly lesson?: LessonPlace;
+  /** Set if the world is a design: it is on the board, or it is a run that was opened from there. */
+  readonly design?: 'board' | 'run' | undefined;
   /** The stream of `hashslot serve`, if this is its growing run. */
   readonly served?: ServedRun;
   /** Whether this run is a fallback: the URL asked for a served run, but no servers were found. */

@@ -28,6 +28,7 @@ export interface SavedRun extends KeptRun {
   readonly pending?: readonly PendingMessage[];
   /** Set if the run is a lesson's step that the user has not left to experiment. */
   readonly isLessonStep?: boolean;
+  readonly design?: Opening['design'];
 }
 
 /** A message of the user's whose effect the page had not shown when it was saved. */
@@ -142,6 +143,7 @@ export function captureRun(): SavedRun | null {
     mitigationReplay: tried ? { ...tried, isShown: replayedMitigation() !== null } : undefined,
     pending: pendingMessages(),
     isLessonStep: first.opening.lesson?.isFree === false,
+    design: first.opening.design,
   };
 }
 
@@ -151,8 +153,9 @@ export const printSavedRun = ({
   mitigationReplay,
   pending,
   isLessonStep,
+  design,
   ...run
-}: SavedRun): string => printKept(run, { id, compared, mitigationReplay, pending, isLessonStep });
+}: SavedRun): string => printKept(run, { id, compared, mitigationReplay, pending, isLessonStep, design });
 
 /**
  * Reloads the page, and hands the run over in `history.state`. That also works in a figure, and if storage is

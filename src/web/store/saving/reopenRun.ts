@@ -56,7 +56,11 @@ type OpenRuns = (playback: Playback, opening: Opening, other?: Opening) => void;
 /** Opens a saved run in place of the current one. `lesson` is the step from which it began. */
 export function reopenRun(saved: SavedRun, lesson?: LessonPlace, open: OpenRuns = openWithPlayback): void {
   const { id, at, view, compared = null, mitigationReplay, pending = [] } = saved;
-  const opening = { ...openingOf(saved, at), lesson: lesson && { ...lesson, isFree: !saved.isLessonStep } };
+  const opening = {
+    ...openingOf(saved, at),
+    design: saved.design,
+    lesson: lesson && { ...lesson, isFree: !saved.isLessonStep },
+  };
   const other = saved.beside && openingOf(saved.beside, at);
   runIds.set(opening, id);
   open({ playing: view.playing, speed: view.speed, director: view.director }, opening, other);

@@ -73,7 +73,7 @@ export function takeHandedOver(): SavedRun | null {
 export function readSavedRun(text: string): SavedRun | null {
   const run = readKept(text);
   if (!run) return null;
-  const { id, compared, mitigationReplay, pending, isLessonStep } = JSON.parse(text) as Record<
+  const { id, compared, mitigationReplay, pending, isLessonStep, design } = JSON.parse(text) as Record<
     string,
     unknown
   >;
@@ -82,6 +82,7 @@ export function readSavedRun(text: string): SavedRun | null {
     ...run,
     id: typeof id === 'string' ? id : `${run.seed}-${run.actedAt ?? 0}`,
     isLessonStep: isLessonStep === true,
+    ...((design === 'board' || design === 'run') && { design }),
     ...(isCount(compared) && { compared }),
     ...(isCurrent && isMitigationReplay(mitigationReplay) && { mitigationReplay }),
     ...(isCurrent && Array.isArray(pending) && { pending: pending.filter(isPendingMessage) }),

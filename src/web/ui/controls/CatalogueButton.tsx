@@ -14,7 +14,9 @@ function useRunTitle(): string {
   const isInLesson = useStore(({ opened }) => opened?.world.lesson !== undefined);
   const topic = topics.find(({ scenario }) => scenario === name);
   const isDesigns = useStore(({ opened }) => areDesigns(opened));
+  const isOnBoard = useStore(({ opened }) => opened?.world.design === 'board');
   if (useIsServed()) return 'hashslot serve';
+  if (isOnBoard) return words.topics.designYourOwn;
   if (isDesigns) return words.topics.designs;
   if (topic) return words.topics.questions[topic.name];
   if (name) return words.scenarios[name].title;

@@ -76,6 +76,10 @@ export async function loadServedRun(): Promise<Opening | null> {
 /** The run to open at startup, with its playback settings and an optional second run to compare. */
 export type FirstRun = Omit<StartOptions, 'remote' | 'opening'> & { readonly opening: Opening };
 
+/** Puts a run on the design board, if the URL asks for that. */
+export const onBoardIf = <Run extends FirstRun>({ design }: Query, run: Run): Run =>
+  design ? { ...run, playing: false, opening: { ...run.opening, design: 'board' } } : run;
+
 /** Returns the run that the URL's parameters name: a lesson's step, the served run, or a scenario. */
 export async function firstRunFromUrl(query: Query, panes: 'one' | 'two'): Promise<FirstRun> {
   const { scenario, deployment, compare, seed, speed, autoplay, t } = query;

@@ -1,12 +1,12 @@
 // Turns the world on the stage, as it is now, into a config that begins with the same servers and settings. Pure.
 // Boundary: keeps no data and no fault, so every server begins running and in sync.
-import { zoneOf } from '../../../engine/index.ts';
-import type { DeploymentSnapshot, ServerView } from '../../../engine/index.ts';
-import { SENTINEL_PORT, configFields, isConfigError, parseConfig } from '../../../engine/config.ts';
-import type { Config } from '../../../engine/config.ts';
-import type { GivenServer } from '../../../engine/servers.ts';
-import { deploymentAtStart } from '../../../export/compose/atStart.ts';
-import { withoutDecided } from '../../../export/compose/deployment.ts';
+import { zoneOf } from '../engine/index.ts';
+import type { DeploymentSnapshot, ServerView } from '../engine/index.ts';
+import { SENTINEL_PORT, configFields, isConfigError, parseConfig } from '../engine/config.ts';
+import type { Config } from '../engine/config.ts';
+import type { GivenServer } from '../engine/servers.ts';
+import { deploymentAtStart } from '../export/compose/atStart.ts';
+import { withoutDecided } from '../export/compose/deployment.ts';
 
 type Lines = Config['parameters'];
 

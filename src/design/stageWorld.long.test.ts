@@ -1,10 +1,10 @@
 // "Build your own" begins with the world on the stage.
 import { expect, test } from 'vitest';
-import { answer, create, isConfigError, parseConfig, wrongInWorld } from '../../../engine/index.ts';
-import type { Action, Config, DeploymentSnapshot, Instant } from '../../../engine/index.ts';
-import { presets } from '../../../runs/scenarios/presets.ts';
-import { baseFor, configOf, initialText } from './formConfig.ts';
-import type { ChosenZones, Edits } from './formConfig.ts';
+import { answer, create, isConfigError, parseConfig, wrongInWorld } from '../engine/index.ts';
+import type { Action, Config, DeploymentSnapshot, Instant } from '../engine/index.ts';
+import { presets } from '../runs/scenarios/presets.ts';
+import { baseFor, configOf, initialText } from '../web/panels/worlds/formConfig.ts';
+import type { ChosenZones, Edits } from '../web/panels/worlds/formConfig.ts';
 import { worldOnStage } from './stageWorld.ts';
 
 function after(given: object, ...actions: readonly Action[]): DeploymentSnapshot {

@@ -1,0 +1,66 @@
+// Names the cause of the harm in a box, from what happened in its run and from the design. Pure.
+// Boundary: where neither tells, the cause is `other`.
+import { majorityOf, piecesWith } from './design.ts';
+import type { Design } from './design.ts';
+import { mastersOf } from './replicas.ts';
+import type { ScoredBox } from './scorecard.ts';
+import { diskOf, valueIn } from './settings.ts';
+
+export type Cause =
+  | 'noLog'
+  | 'unsynced'
+  | 'hastyFailover'
+  | 'cutOffMaster'
+  | 'tooFewReplicas'
+  | 'tooFewReplicasInCluster'
+  | 'noReplica'
+  | 'replicaInSameZone'
+  | 'noSentinels'
+  | 'tooFewSentinels'
+  | 'tooFewMasters'
+  | 'slowFailover'
+  | 'overloaded'
+  | 'other';
+
+/** Returns what keeps the masters in a zone from being replaced while it is gone, or null. */
+function obstacleIn(design: Design, zone: string | null): Cause | null {
+  const { deployment } = design.config;
+  const masterOf = mastersOf(design);
+  const masters = piecesWith(design, 'master');
+  const replicasOfStruck = masters
+    .filter((master) => master.zone === zone)
+    .map((master) => design.pieces.filter(({ name }) => masterOf.get(name) === master.name));
+  if (replicasOfStruck.length === 0) return null;
+  if (replicasOfStruck.some((replicas) => replicas.length === 0)) return 'noReplica';
+  if (replicasOfStruck.some((replicas) => replicas.every((replica) => replica.zone === zone)))
+    return 'replicaInSameZone';
+  if (deployment !== 'cluster' && deployment !== 'sentinel') return 'noSentinels';
+  const voters = deployment === 'cluster' ? masters : piecesWith(design, 'sentinel');
+  const left = voters.filter((voter) => voter.zone !== zone).length;
+  if (deployment === 'cluster') return left < majorityOf(voters.length) ? 'tooFewMasters' : null;
+  return left < Math.max(majorityOf(voters.length), Number(valueIn(design, 'quorum')))
+    ? 'tooFewSentinels'
+    : null;
+}
+
+function causeOfLoss(design: Design, { fault, zone, result: { loss, promotions } }: ScoredBox): Cause {
+  if (fault === 'split') return loss === 'minority' ? 'cutOffMaster' : 'other';
+  if (fault === 'crash' && promotions > 0 && loss === 'copiedOver') return 'hastyFailover';
+  const obstacle = fault === 'power' && obstacleIn(design, zone);
+  if (promotions === 0 && diskOf(design) !== 'log') return 'noLog';
+  return obstacle || (loss === 'unsynced' ? 'unsynced' : 'other');
+}
+
+function causeOfFailures(design: Design, { fault, zone, result: { outage, promotions } }: ScoredBox): Cause {
+  const isCluster = design.config.deployment === 'cluster';
+  const isGone = fault === 'power' || (fault === 'split' && isCluster);
+  const obstacle = isGone && obstacleIn(design, zone);
+  if (obstacle) return obstacle;
+  if (outage === 'noReplicas') return isCluster ? 'tooFewReplicasInCluster' : 'tooFewReplicas';
+  if (fault === 'rush') return outage === null || outage === 'overloaded' ? 'overloaded' : 'other';
+  return isGone && promotions > 0 ? 'slowFailover' : 'other';
+}
+
+/** Returns why the orders of a box are lost, or why they fail. */
+export const causeOf = (design: Design, box: ScoredBox, harm: 'lost' | 'failed'): Cause =>
+  (harm === 'lost' ? causeOfLoss : causeOfFailures)(design, box);

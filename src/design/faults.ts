@@ -1,0 +1,92 @@
+// The faults of the scorecard, and the run behind each of its boxes. Pure.
+// Boundary: lessons record the names of faults, so what a name does must not change.
+import type { Config } from '../engine/config.ts';
+import { zoneOf } from '../engine/index.ts';
+import { WORKLOAD } from '../engine/names.ts';
+import type { Action, TimedAction } from '../engine/record.ts';
+import type { OrderTrial } from '../runs/comparison/trial.ts';
+import { micros } from '../offers/actions/offer.ts';
+import { at } from '../runs/scenarios/scenario.ts';
+import { occupiedZones, piecesWith, serverCount } from './design.ts';
+import type { Design } from './design.ts';
+import { worldOf } from './world.ts';
+
+export const faults = ['crash', 'power', 'split', 'rush'] as const;
+export type Fault = (typeof faults)[number];
+
+export const ORDERS_PER_S = 20;
+export const FAULT_AT_S = 2;
+/** How long each fault lasts. */
+export const FAULT_S: Readonly<Record<Fault, number>> = { crash: 1, power: 40, split: 40, rush: 20 };
+const AFTERMATH_S = 25;
+export const RUSH_ORDERS_PER_S = 240;
+/** Servers are slow only in the rush. In a split, they would stall on the commands that pile up. */
+export const RUSH_COMMAND_US = 10_000;
+const RUSH_CONNECTIONS = 4;
+
+export const MAX_SCORED_SERVERS = 100;
+export const MAX_SCORED_ZONES = 6;
+
+export const isTooLarge = (design: Design): boolean =>
+  serverCount(design) > MAX_SCORED_SERVERS || occupiedZones(design).length > MAX_SCORED_ZONES;
+
+/** One run of the scorecard. The rush strikes all zones, so it has none. */
+export interface Box {
+  readonly fault: Fault;
+  readonly zone: string | null;
+  readonly run: OrderTrial;
+}
+
+function runOf(
+  config: Config,
+  seed: number,
+  fault: Fault,
+  begin: readonly Action[],
+  end: Action,
+): OrderTrial {
+  const overAt = FAULT_AT_S + FAULT_S[fault];
+  const timeline: TimedAction[] = [
+    ...begin.map((action) => ({ at: at(FAULT_AT_S), action })),
+    { at: at(overAt), action: end },
+  ];
+  return { config, seed, timeline, end: at(overAt + AFTERMATH_S) };
+}
+
+const cut = (from: readonly string[], to: readonly string[]): Action[] =>
+  to.length > 0 ? [{ type: 'cut', from, to, oneWay: false }] : [];
+
+/** Returns the boxes of these faults, row by row. There are none for a design that cannot run. */
+export function boxesOf(design: Design, rows: readonly Fault[] = faults): readonly Box[] {
+  const world = worldOf(design);
+  if (!world) return [];
+  const { seed } = world;
+  const config: Config = { ...world.config, app: 'orders', rate: ORDERS_PER_S };
+  const zones = occupiedZones(design);
+  const idOf = (zone: string): string =>
+    zoneOf(config, design.pieces.find((piece) => piece.zone === zone)?.name ?? '') ?? zone;
+  function zoneRun(fault: Exclude<Fault, 'rush'>, zone: string): OrderTrial {
+    const id = idOf(zone);
+    if (fault !== 'split') {
+      const stop: Action = { type: fault === 'crash' ? 'kill' : 'unplug', id };
+      return runOf(config, seed, fault, [stop], { type: 'restart', id });
+    }
+    // The client listens to its first sentinel. With those outside in reach, the sentinels' names would decide.
+    const outside = piecesWith(design, 'sentinel').filter((piece) => piece.zone !== zone);
+    const cuts = [
+      ...cut([id], zones.filter((other) => other !== zone).map(idOf)),
+      ...cut(
+        [WORKLOAD],
+        outside.map(({ name }) => name),
+      ),
+    ];
+    return runOf(config, seed, fault, cuts, { type: 'heal' });
+  }
+  return rows.flatMap((fault): Box[] => {
+    if (fault === 'split' && zones.length < 2) return [];
+    if (fault !== 'rush') return zones.map((zone) => ({ fault, zone, run: zoneRun(fault, zone) }));
+    const slow = { ...config, 'command-time': micros(RUSH_COMMAND_US), connections: RUSH_CONNECTIONS };
+    const rush: Action = { type: 'workload', rate: RUSH_ORDERS_PER_S };
+    const run = runOf(slow, seed, fault, [rush], { type: 'workload', rate: ORDERS_PER_S });
+    return [{ fault, zone: null, run }];
+  });
+}

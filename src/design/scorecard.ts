@@ -1,0 +1,31 @@
+// Sums up the boxes of a scorecard. Pure.
+// Boundary: runs nothing. `countOrders` gives the result of a box, in a worker or in Node.
+import type { OrderCounts, OrderResult } from '../runs/comparison/result.ts';
+import { sum } from '../runs/lists.ts';
+import type { Box, Fault } from './faults.ts';
+
+export interface ScoredBox extends Box {
+  readonly result: OrderResult;
+}
+
+export type Total = Pick<OrderCounts, 'failed' | 'lost' | 'doubled'>;
+
+/** Adds up the boxes of one row. */
+export function totalOf(boxes: readonly ScoredBox[], fault: Fault): Total {
+  const all = (count: keyof Total): number =>
+    sum(boxes.flatMap((box) => (box.fault === fault ? box.result[count] : [])));
+  return { failed: all('failed'), lost: all('lost'), doubled: all('doubled') };
+}
+
+/** A customer can repeat a failed order, but never hears of a lost one. So it weighs as much as this many. */
+const LOSS_WEIGHT = 10;
+
+const harmOf = ({ result }: ScoredBox): number => LOSS_WEIGHT * result.lost + result.failed + result.doubled;
+
+/** Returns the first box with the most harm, or null if all orders are served. */
+export const worstOf = (boxes: readonly ScoredBox[]): ScoredBox | null =>
+  boxes.filter((box) => harmOf(box) > 0).toSorted((a, b) => harmOf(b) - harmOf(a))[0] ?? null;
+
+/** Returns a box in which orders fail before the fault, or null. The rush does not count, since it slows the servers. */
+export const failingBeforeFault = (boxes: readonly ScoredBox[]): ScoredBox | null =>
+  boxes.find(({ fault, result }) => fault !== 'rush' && result.before.failed > 0) ?? null;

@@ -1,0 +1,202 @@
+// The design board, in English.
+import { count, list, number } from '../../i18n/en/format.ts';
+import type { Total } from '../scorecard.ts';
+import type { DesignTexts } from './types.ts';
+
+const lower = (zone: string): string => zone.replace(/^Z/, 'z');
+
+function outcome({ lost, failed, doubled }: Total): string {
+  const clauses = (
+    [
+      [lost, 'is lost', 'are lost'],
+      [failed, 'fails', 'fail'],
+      [lost + failed > 0 ? 0 : doubled, 'is placed twice', 'are placed twice'],
+    ] as const
+  ).filter(([orders]) => orders > 0);
+  return clauses
+    .map(([orders, one, many], index) => {
+      const subject = index === 0 ? count(orders, 'order', 'orders') : number(orders);
+      return `${subject} ${orders === 1 ? one : many}`;
+    })
+    .join(' and ');
+}
+
+const disks = { nothing: 'nothing on disk', snapshot: 'snapshots', log: 'an append-only file' } as const;
+
+export const en: DesignTexts = {
+  zone: (name) => `Zone ${name.replace(/^z(?=\d+$)|^zone-/, '')}`,
+  summary({ deployment, masters, replicas, sentinels, disk }) {
+    if (deployment === 'standalone') return `One server, with ${disks[disk]}`;
+    const parts = list([
+      count(masters, 'master', 'masters'),
+      replicas > 0 ? count(replicas, 'replica', 'replicas') : 'no replica',
+      ...(sentinels > 0 ? [count(sentinels, 'sentinel', 'sentinels')] : []),
+    ]);
+    return `${{ replication: 'Replication', sentinel: 'Sentinel', cluster: 'Cluster' }[deployment]}, with ${parts}`;
+  },
+  timeout: (length, usual) => `Timeout ${length} (Redis’s default${usual ? ` is ${usual}` : ''})`,
+  headlines: {
+    worst(fault, zone, total) {
+      const conditions = {
+        crash: `If Redis crashes in ${lower(zone)}`,
+        power: `If ${lower(zone)} loses power`,
+        split: `If ${lower(zone)} is cut off`,
+        rush: 'In a rush',
+      };
+      return `${conditions[fault]}, ${outcome(total)}`;
+    },
+    served: 'Every order is served',
+    running: 'Running the faults …',
+    addMaster: 'Add a master',
+    failsBefore: 'Orders fail before any fault',
+    waitsForPress: 'The faults have not been run yet',
+    tooLarge: (servers, zones) => `The scorecard takes at most ${servers} servers and ${zones} zones`,
+    broken: 'The faults could not be run',
+  },
+  board: {
+    shop: 'your shop',
+    dragHint: 'Drag into a zone',
+    wasDealt: 'This world had no zones, so its servers were dealt over these.',
+    roles: { master: 'master', replica: 'replica', sentinel: 'sentinel' },
+    newPieces: { master: 'a master', replica: 'a replica', sentinel: 'a sentinel' },
+    add: { master: 'Add a master', replica: 'Add a replica', sentinel: 'Add a sentinel' },
+    noSentinelsInCluster: 'A cluster needs none',
+    addTo: (zone) => `Add to ${lower(zone)}`,
+    of: (master) => `of ${master}`,
+    piece: (name, role, zone, master) =>
+      `${name}, ${role}${master ? ` of ${master}` : ''}, in ${lower(zone)}`,
+    moveTo: (zone) => `Move to ${lower(zone)}`,
+    replicate: (master) => `Make it a replica of ${master}`,
+    remove: (name) => `Remove ${name}`,
+    masters: 'Masters',
+    replicasEach: 'Replicas of each',
+    servers: (servers) => count(servers, 'server', 'servers'),
+  },
+  scorecard: {
+    name: 'Scorecard',
+    rows: {
+      crash: { title: 'Redis crashes', detail: 'and restarts after 1 s' },
+      power: { title: 'The power fails', detail: 'for 40 s' },
+      split: { title: 'The zone is cut off', detail: 'for 40 s; bad case: the shop still reaches it' },
+      rush: { title: 'A rush of customers', detail: '240 orders/s for 20 s; servers slowed to 100/s' },
+    },
+    counts: ({ lost, failed, doubled }) =>
+      [
+        lost > 0 && `${number(lost)} lost`,
+        failed > 0 && `${number(failed)} ${failed === 1 ? 'fails' : 'fail'}`,
+        doubled > 0 && `${number(doubled)} twice`,
+      ]
+        .filter(Boolean)
+        .join(', ') || 'all served',
+    was: (counts) => `was ${counts}`,
+    stillWait: (orders) =>
+      `This counts ${count(orders, 'order that still waits', 'orders that still wait')}.`,
+    nothingToSplit: 'With one zone, there is nothing to split.',
+    running: 'running',
+    watch: 'Watch',
+    run: 'Run the faults',
+    retry: 'Try again',
+    legend: { served: 'served', failed: 'failed', lost: 'confirmed, then lost' },
+    eachBox: 'Each box is one run, with 20 orders a second.',
+    orderLists: {
+      each: 'Orders are spread over all masters.',
+      one: 'All orders go to one list, on one master.',
+    },
+    notTested: {
+      title: 'What is not tested',
+      text: 'The scorecard does not test two faults at once, full memory, a lost disk, upgrades, reads, or commands on several keys. Each box is one seed, so small differences are luck.',
+    },
+  },
+  settings: {
+    name: 'Settings',
+    disk: 'On disk',
+    disks: { nothing: 'nothing', snapshot: 'snapshot', log: 'log' },
+    timeout: (length) => `Fail over after ${length}`,
+    noTimeout: 'Fail over after …',
+    needsFailover: 'needs sentinels or a cluster',
+    redisDefault: (length) => `Redis’s default: ${length}`,
+    onlyWithReplica: 'Write only with a replica',
+    all: 'All settings',
+    orderLists: 'Lists of orders',
+    orderListChoices: { each: 'one on each master', one: 'only one' },
+    asText: 'Edit as text',
+    apply: 'Apply',
+    mistake: (line, message) => `Line ${line}: ${message}`,
+    ignoresActions: 'A design has only a first line and server lines. Remove the actions.',
+  },
+  page: {
+    undo: 'Undo',
+    compare: 'Keep and compare',
+    play: 'Play',
+    watchWorst: 'Watch the worst run',
+    back: 'Back to the design',
+    design: (letter) => `Design ${letter}`,
+    close: (letter) => `Close design ${letter}`,
+    edited: 'The design to change',
+    usualChoice: {
+      title: 'Which is the usual choice?',
+      sentinel:
+        'Sentinel, while the data and the traffic fit on one master. It needs fewer servers, and every command works.',
+      cluster:
+        'Cluster, when one master is too small or too slow. The keys of one command must then share a hash slot, and a single busy key gains nothing.',
+    },
+  },
+  causes: {
+    noLog: [
+      'Redis keeps the orders in memory, and restarts with only what is on its disk.',
+      'Set “On disk” to log. Redis then appends each order to a file.',
+    ],
+    unsynced: [
+      'The last orders were in the file, but the system had not yet written them to the disk.',
+      'A replica in another zone has them, if it takes over. appendfsync always writes each order at once.',
+    ],
+    hastyFailover: [
+      'The timeout is shorter than the restart. A replica takes over while the old master is back and takes orders.',
+      'Choose a timeout of a few seconds.',
+    ],
+    cutOffMaster: [
+      'The cut-off master goes on confirming orders while a replica replaces it. When the network is back, it drops them.',
+      'With “Write only with a replica”, a master that is alone soon refuses orders. A new master then needs a replica too.',
+    ],
+    tooFewReplicas: [
+      'With “Write only with a replica”, a master refuses orders while it has no replica.',
+      'Add replicas until the master has one after any fault, or turn that setting off.',
+    ],
+    tooFewReplicasInCluster: [
+      '“Write only with a replica” does harm here: after a failover, the new master has no replica and refuses orders.',
+      'Turn it off. In a cluster, a cut-off master stops by itself after the timeout.',
+    ],
+    noReplica: [
+      'A master is gone, and it has no replica that could take over.',
+      'Give each master a replica in another zone.',
+    ],
+    replicaInSameZone: [
+      'A master and its replica are in the same zone, so both are gone.',
+      'Move the replica to another zone.',
+    ],
+    noSentinels: [
+      'The replica has the orders, but it never takes over by itself.',
+      'Sentinels promote a replica. Put one into each of three zones.',
+    ],
+    tooFewSentinels: [
+      'Too few sentinels are left. A failover needs the quorum, and a majority of all sentinels.',
+      'Put one sentinel into each of three zones, so that two are always left.',
+    ],
+    tooFewMasters: [
+      'Too few masters are left. A replica needs the votes of a majority of all masters.',
+      'Put one master into each of three zones, so that two are always left.',
+    ],
+    slowFailover: [
+      'A replica takes over only after the timeout, and orders fail until then.',
+      'Shorten “Fail over after” to a few seconds.',
+    ],
+    overloaded: [
+      'Each master takes 100 orders a second here, and 240 arrive. Replicas take no writes.',
+      'A cluster spreads the orders over its masters. Use three, each with a replica in another zone.',
+    ],
+    other: [
+      'Press the worst box to see what happens in its run.',
+      'Change one thing at a time, and watch the totals.',
+    ],
+  },
+};
