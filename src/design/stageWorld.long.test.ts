@@ -1,11 +1,12 @@
-// "Build your own" begins with the world on the stage.
+// The board begins with the world on the stage.
 import { expect, test } from 'vitest';
-import { answer, create, isConfigError, parseConfig, wrongInWorld } from '../engine/index.ts';
+import { answer, create, parseConfig, wrongInWorld } from '../engine/index.ts';
 import type { Action, Config, DeploymentSnapshot, Instant } from '../engine/index.ts';
 import { presets } from '../runs/scenarios/presets.ts';
-import { baseFor, configOf, initialText } from '../web/panels/worlds/formConfig.ts';
-import type { ChosenZones, Edits } from '../web/panels/worlds/formConfig.ts';
+import { addPiece, movePiece } from './edits.ts';
+import { changeSetting } from './settings.ts';
 import { worldOnStage } from './stageWorld.ts';
+import { configOf, designOf } from './world.ts';
 
 function after(given: object, ...actions: readonly Action[]): DeploymentSnapshot {
   const simulation = create(parseConfig({ ...given }) as Config, 1);
@@ -18,10 +19,9 @@ function after(given: object, ...actions: readonly Action[]): DeploymentSnapshot
   ) as DeploymentSnapshot;
 }
 
-function built(stage: DeploymentSnapshot, edits: Edits = {}, zones: ChosenZones = {}): Config {
-  const world = worldOnStage(stage);
-  const config = configOf(baseFor(world, world.deployment), edits, zones);
-  if (isConfigError(config)) throw new Error(JSON.stringify(config));
+function built(stage: DeploymentSnapshot): Config {
+  const config = parseConfig({ ...worldOnStage(stage) }) as Config;
+  expect(config).toHaveProperty('deployment');
   expect(wrongInWorld(config)).toBeNull();
   return config;
 }
@@ -78,21 +78,19 @@ test('a master that died and was replaced begins as a replica', () => {
   expect(servers[0]).toMatchObject({ name: 'n1', master: 'n4', slots: [] });
 });
 
-test('a changed field holds for every server, and a chosen zone for one', () => {
-  const stage = after({ zones: 2 }, command('n2', 'CONFIG SET maxmemory 9mb'));
-  const config = built(stage, { maxmemory: '1.5' }, { n1: 'z3', n2: '' });
-  expect(initialText('maxmemory', config)).toBe('1.5');
-  const { nodes } = after(config).survey;
-  expect(new Set(nodes.map(({ maxmemory }) => maxmemory))).toEqual(new Set([1.5 * 2 ** 20]));
-  expect(nodes.map(({ zone }) => zone)).toEqual(['z3', null, 'z1', 'z2', 'z1', 'z2']);
-  expect(after(built(stage, { masters: '2' })).survey.nodes).toHaveLength(4);
+const designOn = (stage: DeploymentSnapshot) => designOf({ config: built(stage), seed: 1 });
+
+test('a changed setting holds for every server, and a chosen zone for one', () => {
+  const design = designOn(after({ zones: 2 }, command('n2', 'CONFIG SET maxmemory 9mb')));
+  const changed = movePiece(changeSetting(design, 'memory', { maxmemory: '2mb' }), 'n1', 'z3');
+  const { nodes } = after({ ...configOf(changed) }).survey;
+  expect(new Set(nodes.map(({ maxmemory }) => maxmemory))).toEqual(new Set([2 * 2 ** 20]));
+  expect(nodes.map(({ zone }) => zone)).toEqual(['z3', 'z2', 'z1', 'z2', 'z1', 'z2']);
 });
 
 test('with another number of servers, those that remain keep their zones and settings', () => {
-  const placed = built(after({ zones: 2 }), {}, { n1: 'z3' });
-  const stage = after(placed, command('n2', 'CONFIG SET maxmemory 9mb'));
-  const { nodes } = after(built(stage, { masters: '4' }, { n3: 'z4' })).survey;
-  expect(nodes).toHaveLength(8);
-  expect(nodes.slice(0, 3)).toMatchObject([{ zone: 'z3' }, { maxmemory: 9 * 2 ** 20 }, { zone: 'z4' }]);
-  expect(built(stage, { zones: '1' }).servers.map(({ zone }) => zone)).toEqual(Array(6).fill('z1'));
+  const design = designOn(after({ zones: 2 }, command('n2', 'CONFIG SET maxmemory 9mb')));
+  const { nodes } = after({ ...configOf(addPiece(movePiece(design, 'n1', 'z3'), 'master', 'z3')) }).survey;
+  expect(nodes).toHaveLength(7);
+  expect(nodes.slice(0, 3)).toMatchObject([{ zone: 'z3' }, { maxmemory: 9 * 2 ** 20 }, { zone: 'z1' }]);
 });

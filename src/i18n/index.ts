@@ -9,7 +9,7 @@ import type { ByTerms, Terminology } from './terminology.ts';
 export type { Language };
 export type { ArticleTexts } from './texts/pages/articles.ts';
 export type { Catalogue } from './catalogue.ts';
-export type { Deployment, FormField, SlotlessLabels } from './texts/stage/slotless.ts';
+export type { Deployment, SlotlessLabels } from './texts/stage/slotless.ts';
 export type { ClassTexts } from './texts/panels/class.ts';
 export type { CompareTexts } from './texts/panels/compare.ts';
 export type { DetailsSection, DetailsTexts } from './texts/panels/details.ts';

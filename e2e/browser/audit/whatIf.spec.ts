@@ -28,12 +28,14 @@ test('nothing in the verdict on the stage keeps people out', async ({ page }) =>
 
 test('after a long fix, the new verdict is in sight', async ({ page }) => {
   await openCatalogue(page);
-  await press(page, 'Build your own …');
-  const form = page.getByRole('dialog');
-  await form.getByText('Zone of each server').click();
-  for (const [index, zone] of ['z1', 'z1', 'z2', 'z1', 'z2', 'z2'].entries())
-    await form.getByRole('combobox', { name: new RegExp(`^n${index + 1}`) }).selectOption(zone);
-  await press(page, 'Start');
+  await press(page, 'Design your own');
+  for (const [name, zone] of Object.entries({ n2: 1, n3: 2, n4: 1, n5: 2, n6: 2 })) {
+    await page.locator(`.piece[data-name="${name}"]`).click();
+    await page.getByRole('menuitem', { name: `Move to zone ${zone}` }).click();
+  }
+  await page.locator('.piece[data-name="n4"]').click();
+  await page.getByRole('menuitem', { name: 'Make it a replica of n1' }).click();
+  await press(page, 'Play');
   await openTool(page, 'What if');
   await press(page, 'Find a fix');
   await press(page, 'Start anew with these servers');

@@ -1,4 +1,4 @@
-// A failover under Sentinel on the real worker, and the chooser, form and menus of deployments in each theme.
+// A failover under Sentinel on the real worker, and the catalogue, board and menus of deployments in each theme.
 import type { Page } from '@playwright/test';
 import {
   expect,
@@ -54,7 +54,7 @@ async function violations(page: Page): Promise<readonly string[]> {
   return found;
 }
 
-test('nothing keeps people out of chooser, form and commands in any theme', async ({ page }) => {
+test('nothing keeps people out of catalogue, board and commands in any theme', async ({ page }) => {
   await openPage(page, '?scenario=sentinel&autoplay=no');
   await test.step('a long offer stays inside the menu of its node', async () => {
     await node(page, 'n1').click();
@@ -68,9 +68,8 @@ test('nothing keeps people out of chooser, form and commands in any theme', asyn
   await openCatalogue(page);
   await expect(page.getByRole('dialog')).toBeVisible();
   expect(await violations(page)).toEqual([]);
-  await button(page, 'Build your own …').click();
-  await expect(page.getByRole('dialog').getByLabel('Quorum')).toBeVisible();
+  await button(page, 'Design your own').click();
+  await page.getByText('All settings').click();
+  await expect(page.locator('[data-setting="quorum"]')).toBeVisible();
   expect(await violations(page)).toEqual([]);
-  await page.getByRole('dialog').getByLabel('Cluster').check();
-  await expect(page.getByRole('dialog').locator('input:not([type=radio]):visible')).toHaveCount(4);
 });

@@ -47,7 +47,7 @@ const onPage = [
   'runs/{languages,lists,slotRanges}',
   'runs/share/{authored,base,printRun,refusal,rules,sharedView}',
   'runs/scenarios/{application,cluster,index,load,scenario,slotless}',
-  'runs/scenarios/{compared,defaultView,designs,lessonOrder,presets,topics,traffic}',
+  'runs/scenarios/{compared,defaultView,lessonOrder,presets,sentinelOrCluster,topics,traffic}',
   'runs/urls/{address,followedKeys,query,siteFiles,sitePaths,stageViewNames}',
   'runs/privacy/privateNames',
   'runs/transcript/{actions,bytes,fileKinds,marks,masterOf,notes,oldLines,outputLimits,packed,printSettings}',

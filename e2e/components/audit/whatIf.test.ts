@@ -1,53 +1,40 @@
 // Someone who is still designing shapes a deployment, and asks what would stop it.
-import { screen, within } from '@testing-library/dom';
 import { beforeEach, expect, test } from 'vitest';
+import { chooseAction, click, find, get, openTool, press, type } from '../controls.ts';
 import {
-  chooseAction,
-  click,
-  fill,
-  find,
-  get,
-  openCatalogue,
-  openTool,
-  press,
-  type,
-  user,
-} from '../controls.ts';
+  add,
+  chooseFor,
+  designStage,
+  holdScorecards,
+  moveAll,
+  pieces,
+  play,
+  remove,
+} from '../design/board.ts';
 import { openPage } from '../page.ts';
-import { dialog } from '../sharing/shareDialog.ts';
-import {
-  expectAttribute,
-  expectCount,
-  expectProcess,
-  expectTexts,
-  expectToContain,
-  findText,
-} from '../waiting.ts';
+import { expectAttribute, expectCount, expectProcess, expectTexts, expectToContain } from '../waiting.ts';
 import { limitTrials } from './auditPanel.ts';
 
 const TAKES_TWO = 'It takes two servers at once to stop your cluster';
 
 const expectVerdict = (text: string | RegExp) => expectTexts('.yours-stage h3', text);
-const zoneOf = (name: string | RegExp) => within(dialog()).getByRole('combobox', { name });
 
-async function openBuilder(address: string): Promise<void> {
+async function openOnBoard(address: string): Promise<void> {
   await openPage(address);
-  await openCatalogue();
-  await press('Build your own …');
+  await holdScorecards();
+  await designStage();
 }
 
-async function startAndAsk(): Promise<void> {
-  await press('Start', 'button', dialog());
+async function playAndAsk(): Promise<void> {
+  await play();
   await openTool('What if');
 }
 
 /** Builds the deployment of an address with these zones, and asks what would stop it. */
 async function build(address: string, zones: Readonly<Record<string, string>>): Promise<void> {
-  await openBuilder(address);
-  await click(await findText('Zone of each server'));
-  for (const [name, zone] of Object.entries(zones))
-    await user().selectOptions(zoneOf(new RegExp(`^${name}`)), zone);
-  await startAndAsk();
+  await openOnBoard(address);
+  await moveAll(zones);
+  await playAndAsk();
 }
 
 beforeEach(() => limitTrials(0));
@@ -90,7 +77,10 @@ test('the fix for Sentinel hands over on the stage, and says to spread the senti
 });
 
 test('a partial fix says what it gains, and names every command that it plays', async () => {
-  await build('?autoplay=no', { n1: 'z1', n2: 'z1', n3: 'z2', n4: 'z1', n5: 'z2', n6: 'z2' });
+  await openOnBoard('?autoplay=no');
+  await moveAll({ n1: 'z1', n2: 'z1', n3: 'z2', n4: 'z1', n5: 'z2', n6: 'z2' });
+  await chooseFor('n4', 'Make it a replica of n1');
+  await playAndAsk();
   await press('Find a fix');
   expect(get('.yours-fix')).toHaveTextContent('If zone 2 fails, your cluster recovers by itself.');
   expect(get('.yours-fix')).toHaveTextContent('CONFIG SET cluster-allow-replica-migration no');
@@ -98,14 +88,19 @@ test('a partial fix says what it gains, and names every command that it plays', 
   await expectVerdict(/^It takes two servers/);
 });
 
-test('the builder names each role and keeps chosen zones, and a fix brings the servers that it needs', async () => {
-  await openBuilder('?autoplay=no');
-  await click(await findText('Zone of each server'));
-  for (const [index, role] of ['master', 'master', 'master', 'replica of n1'].entries())
-    await user().selectOptions(zoneOf(`n${index + 1} · ${role}`), `zone ${index % 3 ? 2 : 1}`);
-  await fill(screen.getByLabelText('Masters'), '2');
-  expect(zoneOf('n3 · replica of n1')).toHaveValue('z2');
-  await startAndAsk();
+test('the board names each role and keeps chosen zones, and a fix brings the servers that it needs', async () => {
+  await openOnBoard('?autoplay=no');
+  await moveAll({ n4: 'z1', n5: 'z2' });
+  await remove('n3');
+  await remove('n6');
+  await chooseFor('n4', 'Make it a replica of n1');
+  expect(pieces()).toEqual([
+    'n1, master, in zone 1',
+    'n4, replica of n1, in zone 1',
+    'n2, master, in zone 2',
+    'n5, replica of n2, in zone 2',
+  ]);
+  await playAndAsk();
   await expectVerdict(/fails, your cluster stays down/);
   await press('Find a fix');
   await press('Start anew with these servers');
@@ -113,14 +108,11 @@ test('the builder names each role and keeps chosen zones, and a fix brings the s
   await expectVerdict(/^It takes two servers/);
 });
 
-test('the builder begins with the stage, and says what two masters cannot do', async () => {
-  await openBuilder('?scenario=sentinel&autoplay=no');
-  const form = within(dialog());
-  expect(await form.findByLabelText('Sentinels')).toHaveProperty('value', '3');
-  await click(form.getByLabelText(/Cluster/));
-  await fill(form.getByLabelText('Masters'), '2');
-  expect(form.getByLabelText('Masters')).toHaveAccessibleDescription(/no majority is left/);
-  await startAndAsk();
+test('the board begins with the stage, and What if says what two masters cannot do', async () => {
+  await openOnBoard('?scenario=sentinel&autoplay=no');
+  expect(pieces().filter((piece) => piece.includes('sentinel'))).toHaveLength(3);
+  await add('master', 2);
+  await playAndAsk();
   await expectCount('[data-node]', 4);
   await expectVerdict('If n1 fails, your cluster stays down');
 });

@@ -19,14 +19,14 @@ test("in Present, the clicker goes from a lesson's end through the catalogue to 
   expect(screen.queryByRole('dialog')).toBeNull();
 });
 
-test.each(['What happens when a master dies?', 'Sentinel or Cluster?'])(
-  'on a phone, "%s" leads from a lesson to the playground, and closes the catalogue',
-  async (name) => {
-    resizeWindow(PHONE);
-    await visit('?tour&step=compare');
-    await press(/Lessons/i);
-    await press(name, 'button', await screen.findByRole('dialog'));
-    expect(await find('.page')).toBeVisible();
-    await waitFor(() => expect(screen.queryByRole('dialog')).toBeNull());
-  },
-);
+test.each([
+  ['What happens when a master dies?', '.page'],
+  ['Sentinel or Cluster?', '.design[data-sides="2"]'],
+])('on a phone, "%s" leads from a lesson to its page, and closes the catalogue', async (name, page) => {
+  resizeWindow(PHONE);
+  await visit('?tour&step=compare');
+  await press(/Lessons/i);
+  await press(name, 'button', await screen.findByRole('dialog'));
+  expect(await find(page)).toBeVisible();
+  await waitFor(() => expect(screen.queryByRole('dialog')).toBeNull());
+});

@@ -1,12 +1,11 @@
 // Four deployments on one page: chosen from one place, each with its own story and its own commands.
-import { screen, waitFor, within } from '@testing-library/dom';
+import { waitFor } from '@testing-library/dom';
 import { expect, test } from 'vitest';
 import {
   all,
   choose,
   chooseAction,
   click,
-  fill,
   find,
   get,
   node,
@@ -16,8 +15,8 @@ import {
   press,
   textOf,
   type,
-  user,
 } from '../controls.ts';
+import { applyText, designStage, designText, holdScorecards, play } from '../design/board.ts';
 import { openPage } from '../page.ts';
 import { expectCount, expectNode, expectText, expectToContain, findWith } from '../waiting.ts';
 import { button, menuItem } from './steps.ts';
@@ -118,35 +117,19 @@ test('cluster: a server more, it joins, and slots move to it', async () => {
   await expectNode('n7', 'data-slots', /./);
 });
 
-test('a world of one’s own: impossible values are refused beside their fields', async () => {
-  const form = () => within(screen.getByRole('dialog'));
-  const field = (label: RegExp) => form().getByLabelText(label, { selector: 'input, select' });
-  async function openForm(): Promise<void> {
-    await openCatalogue();
-    await press('Build your own …');
-    await screen.findByLabelText(/Which keys/);
-  }
+test('a world of one’s own: impossible values are refused, and what runs is what the board begins with', async () => {
   await openPage('?scenario=sentinel&autoplay=no');
-  await openForm();
-  await fill(field(/Quorum/), '900');
-  await press('Start');
-  expect(field(/Quorum/)).toHaveAttribute('aria-invalid', 'true');
-  expect(form().getByRole('alert')).toHaveTextContent('1 to 99');
-  await click(field(/Cluster/));
-  await fill(field(/Masters/), '4');
-  await click(form().getByText('More settings'));
-  await user().selectOptions(field(/Which keys/), 'one hot key takes half');
-  await fill(field(/Sent twice, %/), '250');
-  await click(form().getByText('More settings'));
-  expect(field(/Sent twice, %/)).not.toBeVisible();
-  await press('Start');
-  expect(field(/Sent twice, %/)).toBeVisible(); // its refusal has unfolded it
-  await fill(field(/Sent twice, %/), '2.5');
-  await press('Start');
+  await holdScorecards();
+  await designStage();
+  await applyText('sentinel quorum=900');
+  expect(get('.design-text [role="alert"]')).toHaveTextContent(/^Line 1: .*1 to 99/);
+  await applyText('cluster masters=4 distribution=hot duplicate=250%');
+  expect(get('.design-text textarea')).toHaveAttribute('aria-invalid', 'true');
+  await applyText('cluster masters=4 distribution=hot duplicate=2.5%');
+  await play();
   await expectCount('[data-node]', 8);
-  await openForm();
-  expect(field(/Which keys/)).toHaveValue('hot'); // what runs is what the form begins with
-  expect(field(/Sent twice, %/)).toHaveDisplayValue('2.5');
+  await designStage();
+  expect(await designText()).toMatch(/(?=.*distribution=hot)(?=.*duplicate=2\.5%)/s);
 });
 
 test('by keyboard alone: choose, reach a sentinel, kill it', async () => {

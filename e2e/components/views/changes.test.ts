@@ -1,7 +1,8 @@
-// Changes of a comparison's settings, application and fault: none is dropped, however quickly they come.
+// Changes of a comparison's settings: none is dropped, however quickly they come.
 import { fireEvent, screen, waitFor, within } from '@testing-library/dom';
 import { flushSync } from 'react-dom';
 import { expect, test } from 'vitest';
+import { linkToSentinelOrCluster } from '../../browser/views/comparisonLink.ts';
 import { all, click, find, get, openTab, press, textOf, texts, type } from '../controls.ts';
 import { openPage } from '../page.ts';
 import { CARD, card, openForResult, showWorld, skipToResult } from './comparing.ts';
@@ -57,19 +58,15 @@ test('"From now on" leaves other choices pending, and "Side by side" takes them 
   expect(texts('.world-name').at(-1)).toContain('appendfsync always');
 });
 
-test('two quick changes both hold, in the chooser and on the card', async () => {
+test('two quick changes both hold on the card', async () => {
   const expectTimeouts = () =>
     expect(texts(`${CARD} .setting-input > span[aria-hidden]`).slice(0, 2)).toEqual([
       expect.stringMatching(/^5\ss/),
       expect.stringMatching(/^2\ss/),
     ]);
-  await openForResult('?compare=sentinel-or-cluster');
+  await openForResult(await linkToSentinelOrCluster('orders', 'kill'));
   await waitFor(() => expect(texts('.world-name')).toEqual(['A Sentinel', 'B Cluster']));
-  await find('.design-chooser');
-  selectAtOnce('.design-chooser select', ['orders', 'kill']);
   await skipToResult();
-  expect(screen.getByRole('combobox', { name: 'Application' })).toHaveValue('orders');
-  expect(screen.getByRole('combobox', { name: 'Fault' })).toHaveValue('kill');
 
   await click(within(card()).getByText('What this rests on'));
   await find('.result-basis select');

@@ -1,9 +1,7 @@
 // Opens comparisons, and goes to their results.
-import { screen } from '@testing-library/dom';
 import { vi } from 'vitest';
 import { all, click, find, get, press } from '../controls.ts';
 import { openPage } from '../page.ts';
-import { select } from './steps.ts';
 
 export const CARD = 'section.result-card[aria-label="Result"]';
 
@@ -34,7 +32,3 @@ export async function showWorld(letter: 'A' | 'B'): Promise<void> {
   await find('.whose');
   await click(all('.whose input')[letter === 'A' ? 0 : 1] as HTMLElement);
 }
-
-/** Chooses in a list of "Sentinel or Cluster?". */
-export const chooseDesign = async (name: 'Application' | 'Fault', option: string): Promise<void> =>
-  select(await screen.findByRole('combobox', { name }), option);

@@ -25,7 +25,7 @@ export const compare = (roleNoun: RoleNoun): CompareTexts => ({
   pairs: {
     sentinelCluster: {
       title: 'Sentinel or Cluster?',
-      text: 'Choose an application and a fault, and see what fails in each.',
+      text: 'Both have Redis’s default timeouts. Kill a server, and see what fails in each.',
     },
     clusterGuarded: {
       title: 'Lose writes, or refuse them?',

@@ -56,7 +56,6 @@ export const labels = (roleNoun: RoleNoun): Labels => ({
     keys: 'The list of shortcut keys',
     about: '“What is simulated”',
     worlds: 'The list of scenarios',
-    form: 'The form for your own scenario',
     class: 'The table of your class',
     handIn: 'The link for your teacher',
     terminal: 'The Terminal tool',

@@ -194,7 +194,7 @@ export const result = (roleNoun: RoleNoun): ResultTexts => ({
     return [`This rests on ${field ?? 'the timeouts'}: `, ...values, end];
   },
   valueFor: (value, name) => [...value, ` for ${name}`],
-  designs: { 'down-after-milliseconds': 'Sentinel', 'cluster-node-timeout': 'Cluster' },
+  deploymentOf: { 'down-after-milliseconds': 'Sentinel', 'cluster-node-timeout': 'Cluster' },
   and: ' and ',
   phrases: {
     rate: ['a rate of ', ' a second'],

@@ -23,7 +23,7 @@ export const topics = (roleNoun: RoleNoun): TopicTexts => ({
   nextQuestion: 'Next question',
   lastQuestion: 'That was the last question',
   tour: 'The 3-minute tour',
-  designs: 'Sentinel or Cluster?',
+  sentinelOrCluster: 'Sentinel or Cluster?',
   designYourOwn: 'Design your own',
   course: 'The course in order',
   counts: {

@@ -28,7 +28,7 @@ export const compare = (roleNoun: RoleNoun): CompareTexts => ({
   pairs: {
     sentinelCluster: {
       title: '센티널과 클러스터',
-      text: '애플리케이션과 장애를 고르고 양쪽에서 무엇이 실패하는지 비교해 보세요.',
+      text: '둘 다 Redis 기본 타임아웃을 씁니다. 서버를 종료하고 양쪽에서 무엇이 실패하는지 비교해 보세요.',
     },
     clusterGuarded: {
       title: '쓰기 유실과 쓰기 거부',

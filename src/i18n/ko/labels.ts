@@ -56,7 +56,6 @@ export const labels: Labels = {
     keys: '단축키 목록',
     about: '‘시뮬레이션 범위’ 창',
     worlds: '시나리오 목록',
-    form: '시나리오 설정 창',
     class: '제출 현황 표',
     handIn: '제출용 링크',
     terminal: '터미널 도구',

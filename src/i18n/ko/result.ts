@@ -179,7 +179,7 @@ export const result = (roleNoun: RoleNoun): ResultTexts => ({
       : `이며, ${field ? '' : '모두 '}Redis 기본값입니다.`,
   ],
   valueFor: (value, name) => [`${name} `, ...value],
-  designs: { 'down-after-milliseconds': '센티널', 'cluster-node-timeout': '클러스터' },
+  deploymentOf: { 'down-after-milliseconds': '센티널', 'cluster-node-timeout': '클러스터' },
   and: ' / ',
   phrases: {
     rate: ['초당 요청 ', '건'],

@@ -22,7 +22,7 @@ export const topics = (roleNoun: RoleNoun): TopicTexts => ({
   nextQuestion: '다음 질문',
   lastQuestion: '마지막 질문이었습니다',
   tour: '3분 투어',
-  designs: '센티널과 클러스터',
+  sentinelOrCluster: '센티널과 클러스터',
   designYourOwn: '직접 설계하기',
   course: '전체 과정 순서대로 보기',
   counts: { lessons: (n) => `레슨 ${n}개`, puzzles: (n) => `퍼즐 ${n}개`, variants: (n) => `변형 ${n}개` },

@@ -18,7 +18,7 @@ export const pairs = {
   reshardAtomic: ['reshard', 'atomic-migration'],
   rdbAof: ['alone-rdb', 'alone-aof'],
 } as const satisfies Readonly<Record<string, readonly [PresetName, ComparisonName]>>;
-/** designs.ts has the worlds of `sentinelCluster`. */
+/** sentinelOrCluster.ts has the worlds of `sentinelCluster`. */
 export type PairName = 'sentinelCluster' | keyof typeof pairs;
 
 export interface RunStart {

@@ -5,7 +5,7 @@ import type { Config } from '../../engine/config.ts';
 import { isSameWorld, queryOf, runOf, setKeyNamesParameter } from './address.ts';
 import { otherWorld } from '../scenarios/compared.ts';
 import type { RunStart } from '../scenarios/compared.ts';
-import { DESIGNS } from '../scenarios/designs.ts';
+import { SENTINEL_OR_CLUSTER } from '../scenarios/sentinelOrCluster.ts';
 import { comparables, presetNamed, presetNames, presets, withKeyNames } from '../scenarios/presets.ts';
 import type { PresetName } from '../scenarios/presets.ts';
 import { parseQuery, printQuery } from './query.ts';
@@ -21,7 +21,7 @@ function opened(search: string): readonly [RunStart, RunStart | null] {
   const { scenario, seed, t, compare } = parseQuery(search);
   const first = worldNamed(scenario ?? 'three-masters');
   const world = { ...first, seed: seed ?? first.seed, from: t ?? first.from };
-  const other = compare && compare !== DESIGNS ? otherWorld(compare, world) : null;
+  const other = compare && compare !== SENTINEL_OR_CLUSTER ? otherWorld(compare, world) : null;
   return [world, other && { ...other, from: world.from }];
 }
 

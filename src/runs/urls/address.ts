@@ -5,7 +5,7 @@ import type { Config } from '../../engine/config.ts';
 import { DEFAULT_VERSION } from '../../engine/versions/index.ts';
 import { otherWorld, versionsOfPreset } from '../scenarios/compared.ts';
 import type { RunStart } from '../scenarios/compared.ts';
-import { DESIGNS, designWorlds } from '../scenarios/designs.ts';
+import { SENTINEL_OR_CLUSTER, sentinelOrCluster } from '../scenarios/sentinelOrCluster.ts';
 import { comparables, preloaded, presetNamed, versioned, withKeyNames } from '../scenarios/presets.ts';
 import { MAX_START_US, defaultKeyNames, parseKey } from './query.ts';
 import type { Query } from './query.ts';
@@ -48,12 +48,12 @@ export const isSameWorld = (a: RunStart, b: RunStart): boolean =>
   JSON.stringify([plainConfig(a.config), a.timeline]) === JSON.stringify([plainConfig(b.config), b.timeline]);
 
 /** Returns the query of "Sentinel or Cluster?", or null unless these are its worlds as they begin. */
-function designsQueryOf(world: RunStart, other: RunStart): Partial<Query> | null {
+function sentinelOrClusterQueryOf(world: RunStart, other: RunStart): Partial<Query> | null {
   const { version = DEFAULT_VERSION } = world.config;
-  const [sentinel, cluster] = designWorlds({ version });
+  const [sentinel, cluster] = sentinelOrCluster({ version });
   if (world.seed !== other.seed || !isSameWorld(world, sentinel) || !isSameWorld(other, cluster)) return null;
   return {
-    compare: DESIGNS,
+    compare: SENTINEL_OR_CLUSTER,
     version: version === DEFAULT_VERSION ? null : version,
     seed: world.seed === sentinel.seed ? null : world.seed,
   };
@@ -64,8 +64,8 @@ function designsQueryOf(world: RunStart, other: RunStart): Partial<Query> | null
  * name them. `setKeyNamesParameter` completes it, once the rest of the address is known.
  */
 export function queryOf(world: RunStart, other: RunStart | null): Partial<Query> | null {
-  const designs = other && designsQueryOf(world, other);
-  if (designs) return designs;
+  const named = other && sentinelOrClusterQueryOf(world, other);
+  if (named) return named;
   const preset = presetNamed(world.preset ?? '');
   const { preload = 0, 'key-names': keyNames = 'app' } = world.config;
   const fitting = versionsOfPreset(world);

@@ -13,7 +13,7 @@ import type { Version } from '../../engine/versions/index.ts';
 import { parseInteger, parseTime, printTime } from '../transcript/quantities.ts';
 import { comparables, firstPresets, ownVersion, presetNamed, runsOn } from '../scenarios/presets.ts';
 import type { ComparisonName, PresetName } from '../scenarios/presets.ts';
-import { DESIGNS } from '../scenarios/designs.ts';
+import { SENTINEL_OR_CLUSTER } from '../scenarios/sentinelOrCluster.ts';
 import { scenarioNames } from '../scenarios/index.ts';
 import { stageViewNames } from './stageViewNames.ts';
 import type { StageViewName } from './stageViewNames.ts';
@@ -64,7 +64,7 @@ export interface Query {
   /** The version of every server and sentinel. */
   readonly version: Version | null;
   /** The second world, for a comparison. The embed has no room for one. */
-  readonly compare: ComparisonName | typeof DESIGNS | null;
+  readonly compare: ComparisonName | typeof SENTINEL_OR_CLUSTER | null;
   readonly seed: number | null;
   /** How many keys the scenario begins with. */
   readonly preload: number | null;
@@ -264,7 +264,9 @@ function readVersion(
 /** Parses `compare`. A version is spelled as for `version`. */
 function parseCompared(value: string, others: readonly ComparisonName[]): Query['compare'] {
   const release = parseRelease(value);
-  return oneOf([...others, DESIGNS])(release && isSimulated(release) ? nearestVersion(release) : value);
+  return oneOf([...others, SENTINEL_OR_CLUSTER])(
+    release && isSimulated(release) ? nearestVersion(release) : value,
+  );
 }
 
 /**
@@ -297,7 +299,11 @@ export function parseQuery(search: string, marks: readonly Mark[] = []): Query {
     scenario,
     deployment: read('deployment', oneOf(deployments), deployments.join(', ')),
     version: readVersion(input.get('version'), scenario, problems),
-    compare: read('compare', (value) => parseCompared(value, others), [...others, DESIGNS].join(', ')),
+    compare: read(
+      'compare',
+      (value) => parseCompared(value, others),
+      [...others, SENTINEL_OR_CLUSTER].join(', '),
+    ),
     seed: read('seed', upTo(MAX_SEED), `0 to ${MAX_SEED}`),
     preload: read('preload', upTo(MAX_PRELOAD), `0 to ${MAX_PRELOAD}`),
     'key-names': read('key-names', oneOf(keyNamings), keyNamings.join(', ')),

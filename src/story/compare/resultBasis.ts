@@ -72,7 +72,7 @@ export function restsOnOf(
   const timeouts = timeoutPremises(settings);
   const fields = [...new Set(timeouts.map(({ field }) => field))];
   const values = timeouts.map((each) =>
-    valueOf(each, fields.length > 1 ? texts.designs[each.field] : undefined),
+    valueOf(each, fields.length > 1 ? texts.deploymentOf[each.field] : undefined),
   );
   const defaults = (timeouts.every(({ isDefault }) => isDefault) ? [] : fields).map((field) =>
     texts.settingValue({ field, value: defaultTimeouts[field] }),

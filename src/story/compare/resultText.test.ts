@@ -98,7 +98,7 @@ test('a changed timeout is no default while its result is on its way', () => {
   );
 });
 
-test('Korean joins two differences, and names the designs in Korean', () => {
+test('Korean joins two differences, and names the deployments in Korean', () => {
   const { sentence, restsOn } = describeResult(
     resultOf({ ordersDoubled: 2 }, { failed: 6 }),
     runs,

@@ -29,9 +29,6 @@ const dialogComponents: Readonly<Record<DialogName, ReturnType<typeof lazyCompon
   keys: lazyDialog('keys', () => importHelpDialogs().then((help) => help.ShortcutsDialog)),
   about: lazyDialog('about', () => importHelpDialogs().then((help) => help.AboutDialog)),
   worlds: lazyDialog('worlds', importCatalogue),
-  form: lazyDialog('form', () =>
-    import('../panels/worlds/ConfigForm.tsx').then((worlds) => worlds.ConfigDialog),
-  ),
   class: lazyDialog('class', () => importTeacherDialog().then((module) => module.TeacherDialog)),
   handIn: lazyDialog('handIn', () => importClassroom().then((module) => module.HandInDialog)),
   share: lazyDialog('share', () =>

@@ -30,7 +30,6 @@ import { CurrentDialog } from './CurrentDialog.tsx';
 import { Present } from '../panels/present/Present.tsx';
 import { Answer } from '../panels/key/Answer.tsx';
 import { useWords } from '../ui/words.tsx';
-import { areDesigns } from '../../runs/scenarios/designs.ts';
 import { scenarioNamed } from '../../runs/scenarios/index.ts';
 import { shownView } from '../store/stage/views.ts';
 
@@ -44,10 +43,6 @@ const MainWorldHeading = lazyComponent(
   null,
 );
 const ComparedScene = lazyComponent(() => importComparison().then((module) => module.ComparedScene));
-const DesignChooser = lazyComponent(
-  () => import('../panels/compare/DesignChooser.tsx').then((module) => module.DesignChooser),
-  null,
-);
 
 /**
  * Handles the skip link by focusing the panel. Following the link would overwrite the URL's hash, which holds
@@ -123,7 +118,6 @@ export function Playground({ fallen }: { readonly fallen: readonly QueryProblem[
   const comparing = useIsComparing();
   const presenting = useStore((state) => state.presenting);
   const drawer = useDrawerPosition();
-  const isDesigns = useStore(({ opened }) => areDesigns(opened));
   const hasViews = useHasViews();
   const hasTerminalDrawer = useShownPanel() === 'terminal' && drawer !== null && drawer !== 'closed';
   const [isKeyFieldOpen, setKeyFieldOpen] = useState(false);
@@ -134,13 +128,7 @@ export function Playground({ fallen }: { readonly fallen: readonly QueryProblem[
         {labels.page.skipToStory}
       </a>
       <PageNotices />
-      <main
-        className="main"
-        aria-label={labels.stage.name}
-        data-comparing={comparing}
-        data-designs={isDesigns}
-      >
-        {isDesigns && <DesignChooser />}
+      <main className="main" aria-label={labels.stage.name} data-comparing={comparing}>
         <Scene fallen={fallen} name={comparing ? <MainWorldHeading /> : <ServedRow />} />
         {comparing && <ComparedScene />}
         <TrafficRow />

@@ -13,8 +13,7 @@ import type { Loss, Model } from '../../verdict/index.ts';
 import { answer, create, parseConfig, wrongInWorld } from '../../../engine/index.ts';
 import type { Config, DeploymentSnapshot } from '../../../engine/index.ts';
 import { isMistake, parseTranscript } from '../../../runs/transcript/index.ts';
-import { configOf } from '../../../web/panels/worlds/formConfig.ts';
-import { worldOnStage } from '../../../design/stageWorld.ts';
+import { serversIn, worldOnStage } from '../../../design/stageWorld.ts';
 import { effectOfFix } from './fixEffect.ts';
 import { fixedWorld, lacksOnlyServers } from './fixedWorld.ts';
 
@@ -31,7 +30,9 @@ async function staged(config: Config) {
 }
 
 const worldOf = (given: object) => parseConfig({ ...given }) as Config;
-const lopsided = configOf(worldOf({}), {}, { n1: 'z1', n2: 'z1', n3: 'z2', n4: 'z1', n5: 'z2', n6: 'z2' });
+const lopsided = worldOf({
+  servers: serversIn(worldOf({})).map((one) => ({ ...one, zone: /n[124]/.test(one.name) ? 'z1' : 'z2' })),
+});
 
 test.each<object>([
   lopsided,

@@ -1,4 +1,4 @@
-// The fixed texts of worlds without slots, of the chooser and the form, in English.
+// The fixed texts of worlds without slots, in English.
 import type { SlotlessLabels } from '../../texts/stage/slotless.ts';
 import { count } from '../format.ts';
 import type { RoleNoun } from '../roleNoun.ts';
@@ -13,7 +13,6 @@ export const distributions = {
 };
 
 export const labels = (roleNoun: RoleNoun): SlotlessLabels => ({
-  deployment: 'Deployment',
   deployments: {
     standalone: {
       name: 'Standalone',
@@ -42,53 +41,13 @@ export const labels = (roleNoun: RoleNoun): SlotlessLabels => ({
     changed: (actions, version) =>
       `${count(actions, 'action of this run was', 'actions of this run were')} changed to fit ${version}.`,
   },
-  moreSettings: 'More settings',
   tools: {
     terminal: 'redis-cli, on any server',
     writes: 'What became of each write',
     figures: 'Requests, errors, response time and lag',
     compare: 'Two worlds with the same faults',
   },
-  own: 'Build your own',
-  fields: {
-    masters: roleNoun.Masters,
-    replicas: 'Replicas of each',
-    sentinels: 'Sentinels',
-    quorum: 'Quorum',
-    zones: 'Zones (0: none)',
-    persistence: 'On disk',
-    'cluster-node-timeout': 'Node timeout, ms',
-    'down-after-milliseconds': 'Down after, ms',
-    'failover-timeout': 'Failover timeout, ms',
-    latency: 'Latency, µs',
-    rate: 'Requests per second',
-    keys: 'Keys in use',
-    preload: 'Keys at the start',
-    reads: 'Reads, %',
-    distribution: 'Which keys',
-    loss: 'Loss, %',
-    duplicate: 'Sent twice, %',
-    maxmemory: 'maxmemory, MB (0: none)',
-    'command-time': 'A command takes, µs',
-    connections: 'Pool size (0: none)',
-  },
-  persistence: {
-    nothing: 'nothing',
-    rdb: 'RDB file',
-    aof: 'append-only file',
-  },
   distributions,
-  start: 'Start',
-  fewMasters: `With one or two ${roleNoun.masters}, no majority is left when one dies, so no replica takes over by itself. redis-cli --cluster create refuses fewer than three.`,
-  zones: {
-    title: 'Zone of each server',
-    none: 'none',
-    name: (zone) => `zone ${zone}`,
-    master: roleNoun.master,
-    sentinel: 'sentinel',
-    replicaOf: (master) => `replica of ${master}`,
-    tooMany: (limit) => `With more than ${limit} servers, set the number of zones under “More settings”.`,
-  },
   verdicts: 'Says down',
   vote: 'Vote',
   epoch: 'Epoch',

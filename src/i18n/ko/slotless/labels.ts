@@ -1,9 +1,8 @@
-// The fixed texts of worlds without slots, of the chooser and the form, in Korean.
+// The fixed texts of worlds without slots, in Korean.
 import type { SlotlessLabels } from '../../texts/stage/slotless.ts';
 import type { RoleNoun } from '../roleNoun.ts';
 
 export const labels = (roleNoun: RoleNoun): SlotlessLabels => ({
-  deployment: '구성',
   deployments: {
     standalone: {
       name: '단일 서버(Standalone)',
@@ -31,37 +30,12 @@ export const labels = (roleNoun: RoleNoun): SlotlessLabels => ({
     atomic: '이 시나리오에는 원자적 슬롯 마이그레이션이 필요한데, Redis 7.0에는 이 기능이 없습니다.',
     changed: (actions, version) => `이 실행의 조작 ${actions}개를 ${version}에 맞게 바꿨습니다.`,
   },
-  moreSettings: '설정 더 보기',
   tools: {
     terminal: '모든 서버에서 redis-cli 실행',
     writes: '쓰기별 결과 확인',
     figures: '초당 요청, 오류, 응답 시간, 복제 지연',
     compare: '두 구성에 같은 장애 재현',
   },
-  own: '직접 구성',
-  fields: {
-    masters: roleNoun.master,
-    replicas: `${roleNoun.master}당 레플리카`,
-    sentinels: '센티널',
-    quorum: '쿼럼(quorum)',
-    zones: '존(0이면 없음)',
-    persistence: '디스크',
-    'cluster-node-timeout': '노드 타임아웃, ms',
-    'down-after-milliseconds': '다운 판단 기준, ms',
-    'failover-timeout': '페일오버 타임아웃, ms',
-    latency: '지연 시간, µs',
-    rate: '초당 요청',
-    keys: '키 개수',
-    preload: '시작할 때 있는 키',
-    reads: '읽기, %',
-    distribution: '키 분포',
-    loss: '손실, %',
-    duplicate: '중복, %',
-    maxmemory: 'maxmemory, MB(0이면 무제한)',
-    'command-time': '명령당 처리 시간, µs',
-    connections: '커넥션 풀 크기(0이면 없음)',
-  },
-  persistence: { nothing: '없음', rdb: 'RDB 파일', aof: 'AOF' },
   distributions: {
     uniform: '균등',
     zipf: 'Zipf(일부 키에 집중)',
@@ -69,17 +43,6 @@ export const labels = (roleNoun: RoleNoun): SlotlessLabels => ({
     tagged: '해시 태그별 그룹',
     alphabet: 'a, b, c 순서대로',
     gapless: 'a, b, c 순서, 실패한 키는 재시도',
-  },
-  start: '시작',
-  fewMasters: `${roleNoun.master}가 한두 대이면 한 대만 죽어도 과반수가 남지 않아 자동 페일오버가 되지 않습니다. redis-cli --cluster create는 3대 미만이면 거부합니다.`,
-  zones: {
-    title: '서버별 존',
-    none: '없음',
-    name: (zone) => `존 ${zone}`,
-    master: roleNoun.master,
-    sentinel: '센티널',
-    replicaOf: (master) => `${master}의 레플리카`,
-    tooMany: (limit) => `서버가 ${limit}대를 넘으면 ‘설정 더 보기’에서 존 개수를 지정하세요.`,
   },
   verdicts: '다운으로 판단',
   vote: '투표',

@@ -59,7 +59,6 @@ export interface Labels {
       | 'keys'
       | 'about'
       | 'worlds'
-      | 'form'
       | 'class'
       | 'handIn'
       | 'terminal'

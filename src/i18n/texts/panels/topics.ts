@@ -102,7 +102,7 @@ export interface TopicTexts {
   readonly lastQuestion: string;
   readonly tour: string;
   /** The title of the comparison of Sentinel and Cluster. */
-  readonly designs: string;
+  readonly sentinelOrCluster: string;
   readonly designYourOwn: string;
   readonly course: string;
   readonly counts: Readonly<Record<'lessons' | 'puzzles' | 'variants', (count: number) => string>>;

@@ -1,4 +1,4 @@
-// Texts for worlds without slots: the sentence, labels on the stage, the chooser and its forms, manual commands.
+// Texts for worlds without slots: the sentence, labels on the stage, manual commands.
 // Boundary: types only.
 import type { Config } from '../../../engine/config.ts';
 import type { SlotlessSituationTexts } from '../story/slotlessSituation.ts';
@@ -7,58 +7,18 @@ import type { StageTexts } from './stage.ts';
 export type Deployment = Config['deployment'];
 export const deployments: readonly Deployment[] = ['standalone', 'replication', 'sentinel', 'cluster'];
 
-/** The names of the form's fields. */
-export type FormField =
-  | 'masters'
-  | 'replicas'
-  | 'sentinels'
-  | 'quorum'
-  | 'zones'
-  | 'persistence'
-  | 'cluster-node-timeout'
-  | 'down-after-milliseconds'
-  | 'failover-timeout'
-  | 'latency'
-  | 'rate'
-  | 'keys'
-  | 'preload'
-  | 'reads'
-  | 'distribution'
-  | 'loss'
-  | 'duplicate'
-  | 'maxmemory'
-  | 'command-time'
-  | 'connections';
-
 export interface SlotlessLabels {
-  readonly deployment: string;
   /** The name of each deployment, and in one line what it survives. */
   readonly deployments: Readonly<Record<Deployment, { readonly name: string; readonly survives: string }>>;
   /** The texts below the choice of a version: what it does, and why some cannot be chosen. */
   readonly version: Readonly<Record<'ofA' | 'twoWorlds' | 'twoBranches' | 'upgrade' | 'atomic', string>> & {
     readonly changed: (actions: number, version: string) => string;
   };
-  readonly moreSettings: string;
   /** What each tool is for. */
   readonly tools: Readonly<Record<'terminal' | 'writes' | 'figures' | 'compare', string>>;
-  readonly own: string;
-  readonly fields: Readonly<Record<FormField, string>>;
-  readonly persistence: Readonly<Record<'nothing' | 'rdb' | 'aof', string>>;
   readonly distributions: Readonly<
     Record<'uniform' | 'zipf' | 'hot' | 'tagged' | 'alphabet' | 'gapless', string>
   >;
-  readonly start: string;
-  /** The note on a cluster with fewer than three masters. */
-  readonly fewMasters: string;
-  readonly zones: {
-    readonly title: string;
-    readonly none: string;
-    readonly name: (zone: string) => string;
-    readonly master: string;
-    readonly sentinel: string;
-    readonly replicaOf: (master: string) => string;
-    readonly tooMany: (limit: number) => string;
-  };
   readonly verdicts: string;
   readonly vote: string;
   readonly epoch: string;

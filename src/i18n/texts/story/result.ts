@@ -166,7 +166,7 @@ export interface ResultTexts {
   /** Says which side or design has a value. */
   readonly valueFor: (value: Parts, name: string) => Parts;
   /** The design that each timeout belongs to. */
-  readonly designs: Readonly<Record<TimeoutField, string>>;
+  readonly deploymentOf: Readonly<Record<TimeoutField, string>>;
   readonly and: string;
   /** Puts the value of one of the application's settings into a phrase, with its unit. */
   readonly phrases: Readonly<Record<AppField, readonly [before: string, after: string]>>;

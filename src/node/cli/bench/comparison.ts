@@ -6,8 +6,8 @@ import type { Both, ComparedRun } from '../../../runs/comparison/result.ts';
 import { trialsAfter } from '../../../runs/comparison/seeds.ts';
 import { otherWorld, pairs } from '../../../runs/scenarios/compared.ts';
 import type { RunStart } from '../../../runs/scenarios/compared.ts';
-import { withDesignChoice } from '../../../runs/scenarios/designChoices.ts';
-import { designWorlds } from '../../../runs/scenarios/designs.ts';
+import { at } from '../../../runs/scenarios/scenario.ts';
+import { sentinelOrCluster } from '../../../runs/scenarios/sentinelOrCluster.ts';
 import { presetFor } from '../../../runs/scenarios/presets.ts';
 import type { ComparisonName, PresetName } from '../../../runs/scenarios/presets.ts';
 import type { Report } from './measure.ts';
@@ -29,15 +29,23 @@ function worldsOf([name, choice]: readonly [PresetName, ComparisonName]): Both<R
   return [first, otherWorld(choice, first) ?? first];
 }
 
-function designsWith(app: Config['app']): Both<RunStart> {
-  const [sentinel, cluster] = designWorlds();
-  return [withDesignChoice(sentinel, app, 'kill'), withDesignChoice(cluster, app, 'kill')];
+/** Returns Sentinel and Cluster with this workload. In both, n1 is killed at 2 s. */
+function killedWith(workload: Partial<Config>): Both<RunStart> {
+  const [sentinel, cluster] = sentinelOrCluster(workload);
+  const fault = { timeline: [{ at: at(2), action: kill }], from: at(1.8) };
+  return [
+    { ...sentinel, ...fault },
+    { ...cluster, ...fault },
+  ];
 }
 
+const cache = { app: 'cache', rate: 200, 'client-retry': false } as const;
+const orders = { app: 'orders', rate: 20, preload: 0, 'client-retry': true } as const;
+
 const cases: Readonly<Record<string, Case>> = {
-  'sentinel-cluster': { worlds: designsWith('none'), presses: [] },
-  'sentinel-cluster-cache': { worlds: designsWith('cache'), presses: [] },
-  'sentinel-cluster-orders': { worlds: designsWith('orders'), presses: [] },
+  'sentinel-cluster': { worlds: killedWith({}), presses: [] },
+  'sentinel-cluster-cache': { worlds: killedWith(cache), presses: [] },
+  'sentinel-cluster-orders': { worlds: killedWith(orders), presses: [] },
   'cluster-guarded': { worlds: worldsOf(pairs.clusterGuarded), presses: [] },
   'alone-sentinel': { worlds: worldsOf(pairs.aloneSentinel), presses: [kill] },
   'alone-cluster': { worlds: worldsOf(pairs.aloneCluster), presses: [] },

@@ -71,7 +71,7 @@ function StartRow({ lessons }: LessonsProps) {
       <lessons.StartLinks closeCatalogue={closeCatalogue} />
       <ScenarioButton name="grow">{scenarios.grow.title}</ScenarioButton>
       <BoardButton entrance="designStage" label={topics.designYourOwn} />
-      <BoardButton entrance="compareSentinelAndCluster" label={topics.designs} />
+      <BoardButton entrance="compareSentinelAndCluster" label={topics.sentinelOrCluster} />
       <VersionChoice />
     </div>
   );

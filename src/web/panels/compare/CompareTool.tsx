@@ -26,16 +26,24 @@ import { useIsServed } from '../../ui/run/runStatus.ts';
 import { useWords } from '../../ui/words.tsx';
 import { branchName, toBranchTree } from '../time/actionText.ts';
 import { openBeside } from '../worlds/openBeside.ts';
-import { openDesigns } from '../worlds/openDesigns.ts';
+import { sentinelOrCluster } from '../../../runs/scenarios/sentinelOrCluster.ts';
+import { nextVersion } from '../../store/runs/opening.ts';
 import { checkWorld } from '../../store/runs/worldCheck.ts';
 import { compareWithCurrent, compareWorlds } from '../../store/runs/comparing.ts';
 import { Select } from '../../ui/controls/inputs.tsx';
 
 const pairNames = ['sentinelCluster', ...Object.keys(pairs)] as PairName[];
 
+function compareSentinelWithCluster(): void {
+  const version = nextVersion();
+  controls.followKey(null); // the new worlds do not have that key
+  compareWorlds(...sentinelOrCluster(version && { version }));
+  controls.showPanel('story');
+}
+
 /** Opens both presets of a suggested pair, with the current seed and version. */
 function compareSuggestedPair(pair: PairName, { seed, config }: RunInfo): void {
-  if (pair === 'sentinelCluster') return openDesigns();
+  if (pair === 'sentinelCluster') return compareSentinelWithCluster();
   const [name, choice] = pairs[pair];
   const preset = presetNamed(name);
   const first = preset && {

@@ -11,7 +11,6 @@ import {
 } from '../../../runs/urls/address.ts';
 import { authoredUpTo } from '../../../runs/share/authored.ts';
 import type { RunStart } from '../../../runs/scenarios/compared.ts';
-import { areDesigns } from '../../../runs/scenarios/designs.ts';
 import { presetNamed } from '../../../runs/scenarios/presets.ts';
 import { DESIGN, TOUR, isLessonLink, parseQuery, printKey, printQuery } from '../../../runs/urls/query.ts';
 import type { SharedRun } from '../../../runs/share/run.ts';
@@ -137,12 +136,8 @@ function lessonStepUrlParts({ id, step, stored = step, seed }: LessonPlace): rea
 }
 
 /** Whether two opened runs differ enough to get separate history entries. */
-function needsNewHistoryEntry(
-  earlier: NonNullable<OpenedRuns>,
-  { world, other }: NonNullable<OpenedRuns>,
-): boolean {
+function needsNewHistoryEntry(earlier: NonNullable<OpenedRuns>, { world }: NonNullable<OpenedRuns>): boolean {
   const { world: before } = earlier;
-  if (areDesigns(earlier) && !other && world !== before) return true;
   if (before.served || world.served) return true;
   if (before.design === 'board' || world.design === 'board') return before.design !== world.design;
   if (before.lesson || world.lesson)

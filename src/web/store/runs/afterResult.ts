@@ -1,7 +1,6 @@
 // What follows the result of a comparison: one side goes on alone, or both run again with another setting.
 import { configAtStart, isConfigError } from '../../../engine/config.ts';
 import type { ComparedRun } from '../../../runs/comparison/result.ts';
-import { areDesigns } from '../../../runs/scenarios/designs.ts';
 import { currentOf, revive } from '../../../runs/timeline/branches.ts';
 import { branchesFrom } from '../../../runs/timeline/changeBranches.ts';
 import { session } from '../connection/session.ts';
@@ -40,15 +39,14 @@ function openingOf(opening: Opening, { config, timeline }: ComparedRun, resumeAt
 
 /** Ends the comparison at the present instant, and plays on with one side as the page's run. */
 export function continueWith(side: 0 | 1): void {
-  const { actedAt, speed, director, opened } = useStore.getState();
+  const { actedAt, speed, director } = useStore.getState();
   const compared = comparedBranch();
   const chosen = (side === 0 ? session.front : session.beside)?.opening;
   const inputs = inputsOfSide(side);
   if (!session.beside || !chosen || !inputs) return;
   const at = now();
   const isUnchangedBranch = compared !== null && inputs.timeline.length === chosen.timeline.length;
-  // A is the user's own run, except in "Sentinel or Cluster?". There it becomes a new one, so Back returns to the result.
-  if (side === 0 ? areDesigns(opened) : !isUnchangedBranch) {
+  if (side === 1 && !isUnchangedBranch) {
     const opening = { ...openingOf(chosen, inputs, at), ...(actedAt > 0 && { actedAt }) };
     openWithPlayback({ playing: true, speed, director }, opening);
     return;

@@ -1,5 +1,4 @@
 // The button that opens the catalogue, in the header and in Present.
-import { areDesigns } from '../../../runs/scenarios/designs.ts';
 import { presetNamed } from '../../../runs/scenarios/presets.ts';
 import { topics } from '../../../runs/scenarios/topics.ts';
 import { useStore } from '../../store/index.ts';
@@ -13,11 +12,9 @@ function useRunTitle(): string {
   const name = useStore(({ run }) => presetNamed(run?.preset ?? '')?.name);
   const isInLesson = useStore(({ opened }) => opened?.world.lesson !== undefined);
   const topic = topics.find(({ scenario }) => scenario === name);
-  const isDesigns = useStore(({ opened }) => areDesigns(opened));
   const isOnBoard = useStore(({ opened }) => opened?.world.design === 'board');
   if (useIsServed()) return 'hashslot serve';
   if (isOnBoard) return words.topics.designYourOwn;
-  if (isDesigns) return words.topics.designs;
   if (topic) return words.topics.questions[topic.name];
   if (name) return words.scenarios[name].title;
   return isInLesson ? words.labels.page.scenario : words.labels.own;

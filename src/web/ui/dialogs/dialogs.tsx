@@ -3,7 +3,7 @@ import { createContext, useContext, useMemo, useState } from 'react';
 import type { ReactNode } from 'react';
 import { usePause } from './usePause.ts';
 
-export type DialogName = 'legend' | 'keys' | 'about' | 'worlds' | 'form' | 'share' | 'class' | 'handIn';
+export type DialogName = 'legend' | 'keys' | 'about' | 'worlds' | 'share' | 'class' | 'handIn';
 
 interface Dialogs {
   readonly current: DialogName | null;

@@ -1,7 +1,7 @@
 // Interprets the page's URL: which run to open, and how to show the page.
 // Boundary: opens no run.
 import { otherWorld, versionOfWorld } from '../../../runs/scenarios/compared.ts';
-import { DESIGNS, designWorlds } from '../../../runs/scenarios/designs.ts';
+import { SENTINEL_OR_CLUSTER, sentinelOrCluster } from '../../../runs/scenarios/sentinelOrCluster.ts';
 import {
   firstPresets,
   preloaded,
@@ -104,8 +104,11 @@ export async function firstRunFromUrl(query: Query, panes: 'one' | 'two'): Promi
     ...(wantsServed && { isStandIn: true as const }),
   };
   if (compare === null || panes === 'one') return { opening, ...pace };
-  if (compare === DESIGNS) {
-    const [first, beside] = designWorlds(query.version ? { version: query.version } : {}, seed ?? undefined);
+  if (compare === SENTINEL_OR_CLUSTER) {
+    const [first, beside] = sentinelOrCluster(
+      query.version ? { version: query.version } : {},
+      seed ?? undefined,
+    );
     return { opening: first, beside, ...pace };
   }
   const other = otherWorld(compare, opening);

@@ -1,11 +1,8 @@
 // "Sentinel or Cluster?" on a laptop: its settings can be read aloud, and its results are in sight.
 import type { Page } from '@playwright/test';
 import type { Config } from '../../../src/engine/index.ts';
-import { withDesignChoice } from '../../../src/runs/scenarios/designChoices.ts';
-import type { DesignFault } from '../../../src/runs/scenarios/designChoices.ts';
-import { designWorlds } from '../../../src/runs/scenarios/designs.ts';
 import { expect, openPage, seriousViolations, test } from '../fixtures.ts';
-import { linkToComparison } from './comparisonLink.ts';
+import { linkToSentinelOrCluster } from './comparisonLink.ts';
 import { holdOtherSeeds } from './otherSeeds.ts';
 
 test.use({ permissions: ['clipboard-read', 'clipboard-write'] });
@@ -17,14 +14,9 @@ const card = (page: Page) => page.getByRole('region', { name: 'Result', exact: t
 /** Returns the px by which the card can scroll. */
 const hiddenHeight = (page: Page) => card(page).evaluate((each) => each.scrollHeight - each.clientHeight);
 
-async function openResult(page: Page, app: Config['app'], fault: DesignFault): Promise<void> {
-  const [a, b] = designWorlds();
+async function openResult(page: Page, app: Config['app'], fault: 'kill' | 'cut'): Promise<void> {
   await holdOtherSeeds(page);
-  await openPage(
-    page,
-    await linkToComparison(withDesignChoice(a, app, fault), withDesignChoice(b, app, fault)),
-  );
-  await expect(page.getByRole('combobox', { name: 'Fault' })).toHaveValue(fault);
+  await openPage(page, await linkToSentinelOrCluster(app, fault));
   await expect(page.locator('.other-pane .hs-client').first()).toContainText(
     app === 'none' ? 'client' : 'my app',
   );

@@ -1,25 +1,24 @@
-// "Sentinel or Cluster?" from the catalogue: its timeouts, applications and faults.
-import { screen, waitFor, within } from '@testing-library/dom';
+// Sentinel beside a cluster, as a ready-made comparison.
+import { waitFor, within } from '@testing-library/dom';
 import { expect, test } from 'vitest';
-import { all, fill, find, get, openCatalogue, openTab, press, texts, type } from '../controls.ts';
+import { linkToSentinelOrCluster } from '../../browser/views/comparisonLink.ts';
+import { all, chooseAction, fill, find, get, openTab, openTool, press, type } from '../controls.ts';
 import { openPage, reload } from '../page.ts';
-import { expectNode, expectToContain } from '../waiting.ts';
-import { CARD, card, chooseDesign, openForResult, skipToResult } from './comparing.ts';
+import { expectNode, expectTexts, expectToContain } from '../waiting.ts';
+import { CARD, card, openForResult, skipToResult } from './comparing.ts';
 
 const DOWN_AFTER = '[data-setting="downAfter"]';
 
-test('Sentinel or Cluster keeps my timeout while I try faults and applications', async () => {
-  const door = () => screen.findByRole('button', { name: 'Topics: Sentinel or Cluster?' });
+test('Sentinel or Cluster keeps my timeout through a fault and a reload', async () => {
   const downAfter = () => within(get(DOWN_AFTER));
   const untilBothDead = () =>
     waitFor(() => expect(all('.main .hs-node[data-process="dead"]')).toHaveLength(2));
   await openPage();
-  await openCatalogue();
-  await press('Sentinel or Cluster?', 'button', await screen.findByRole('dialog'));
+  await openTool('Compare');
+  await press(/^Sentinel or Cluster\?/);
   await waitFor(() => expect(location.href).toMatch(/\?compare=sentinel-or-cluster$/));
   await openForResult(`${location.href}&lang=en`);
-  expect(await door()).toBeVisible();
-  expect(texts('.world-name')).toEqual(['A Sentinel', 'B Cluster']);
+  await expectTexts('.world-name', 'A Sentinel', 'B Cluster');
 
   await openTab('Settings');
   expect(downAfter().getByRole('radio', { name: /^30\ss \(default\)$/ })).toBeChecked();
@@ -32,26 +31,21 @@ test('Sentinel or Cluster keeps my timeout while I try faults and applications',
   await waitFor(() => expect(downAfter().queryAllByRole('button')).toEqual([]));
   expect(document.body).not.toHaveTextContent(/Not done/i);
 
-  await chooseDesign('Fault', 'A master loses power');
-  await untilBothDead();
-  await chooseDesign('Application', 'Orders');
-  await expectToContain('.other-pane .hs-client', 'my app');
+  await chooseAction('n1', 'Kill n1');
   await untilBothDead();
   await reload();
-  expect(await door()).toBeVisible();
-  await waitFor(() => expect(screen.getByRole('combobox', { name: 'Fault' })).toHaveValue('unplug'));
+  await untilBothDead();
   await openTab('Settings');
   await find(DOWN_AFTER);
   expect(downAfter().getByRole('radio', { name: /^7\.5\ss$/ })).toBeChecked();
 });
 
-test('Back returns to the result after going on with Sentinel', async () => {
-  await openForResult('?compare=sentinel-or-cluster');
-  await chooseDesign('Fault', 'A master is killed');
+test('Back returns to the result after going on with the cluster', async () => {
+  await openForResult(await linkToSentinelOrCluster('none', 'kill'));
   await skipToResult();
   await waitFor(() => expect(location.hash).toMatch(/#./));
   const comparison = location.href;
-  await press('Continue with A', 'button', card());
+  await press('Continue with B', 'button', card());
   expect(all('.other-pane')).toEqual([]);
   await expectNode('n1', 'data-process', 'dead');
   await waitFor(() => expect(location.href).not.toBe(comparison));
