@@ -1,5 +1,6 @@
 // A design: a world before it runs, as the pieces that a person places in zones. Pure.
 // Boundary: world.ts turns it into a config and back, and edits.ts changes it.
+import { accepts, configFields } from '../engine/config.ts';
 import type { Config } from '../engine/config.ts';
 import type { PlacedServer } from '../engine/servers.ts';
 
@@ -39,6 +40,8 @@ export const MAX_SERVERS_AS_PIECES = 12;
 export const piecesWith = ({ pieces }: Pick<Design, 'pieces'>, role: Role): readonly Piece[] =>
   pieces.filter((piece) => piece.role === role);
 
+export const hasSlots = ({ details }: Piece): boolean => (details.slots?.length ?? 0) > 0;
+
 /** Counts the masters and the replicas. */
 export const serverCount = ({ pieces }: Design): number =>
   pieces.filter(({ role }) => role !== 'sentinel').length;
@@ -58,8 +61,11 @@ const failoverTimeouts = {
 
 export const timeoutSettingOf = ({ deployment }: Config) => failoverTimeouts[deployment];
 
-/** Returns the timeout before a failover in ms, or null if nothing fails over. */
+/** Returns the timeout before a failover in ms, or null if nothing fails over. One that is too long for a cluster gives way to the default. */
 export function timeoutMsOf({ config, timeoutMs }: Design): number | null {
   const setting = timeoutSettingOf(config);
-  return setting && (timeoutMs ?? setting.defaultMs);
+  if (!setting) return null;
+  return timeoutMs !== null && accepts(configFields[setting.field], timeoutMs)
+    ? timeoutMs
+    : setting.defaultMs;
 }

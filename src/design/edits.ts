@@ -1,7 +1,7 @@
 // What a person does to the pieces of a design. Each function returns a new design. Pure.
 import { configFields, isConfigError, parseConfig } from '../engine/config.ts';
 import type { Config, ConfigError } from '../engine/config.ts';
-import { piecesWith, roles } from './design.ts';
+import { hasSlots, piecesWith, roles } from './design.ts';
 import type { Design, Piece, Role } from './design.ts';
 import { designOf, worldOf } from './world.ts';
 
@@ -31,7 +31,11 @@ function withPieces(design: Design, given: readonly Piece[]): Design {
   const deployment = deploymentOf({ pieces: given });
   const masters = piecesWith({ pieces: given }, 'master').map(({ name }) => name);
   const keepsSlots =
-    deployment === design.config.deployment && masters.length === piecesWith(design, 'master').length;
+    deployment === design.config.deployment &&
+    masters.length === piecesWith(design, 'master').length &&
+    given.some(hasSlots);
+  // Only outside a cluster can a replica follow a replica.
+  const followable = deployment === 'cluster' ? masters : given.map(({ name }) => name);
   const sorted = roles.flatMap((role) =>
     role === 'sentinel' && deployment === 'cluster' ? [] : piecesWith({ pieces: given }, role),
   );
@@ -49,7 +53,7 @@ function withPieces(design: Design, given: readonly Piece[]): Design {
     return {
       ...piece,
       name: piece.role === 'sentinel' ? `s${index - firstSentinel + 1}` : piece.name,
-      master: masters.find((name) => name === piece.master),
+      master: followable.find((name) => name === piece.master),
       details: {
         ...details,
         ...(ip !== design.config.ip && { ip, port, bus }),
@@ -101,7 +105,8 @@ export function withCounts(
 ): Design | ConfigError {
   const { config = design.config } = worldOf(design) ?? {};
   const hasSentinels = piecesWith(design, 'sentinel').length > 0;
-  const deployment = masters > 1 ? 'cluster' : hasSentinels ? 'sentinel' : 'replication';
+  const unwatched = replicas > 0 ? 'replication' : 'standalone';
+  const deployment = masters > 1 ? 'cluster' : hasSentinels ? 'sentinel' : unwatched;
   const zones = Math.min(26, design.zones.length);
   const counted = parseConfig({ ...config, deployment, masters, replicas, zones, spares: 0, servers: [] });
   if (isConfigError(counted)) return counted;

@@ -1,15 +1,16 @@
 // Deals the replicas of a design to its masters. Pure.
 import { countEach } from '../runs/lists.ts';
-import { piecesWith } from './design.ts';
+import { hasSlots, piecesWith } from './design.ts';
 import type { Design, Piece } from './design.ts';
 
 /**
  * Returns the name of each replica's master. Replicas without a chosen one are dealt evenly, and to a master in
- * another zone where that is possible. It is empty without a master.
+ * another zone where that is possible. A spare gets none. It is empty without a master.
  */
 export function mastersOf(design: Pick<Design, 'pieces' | 'zones'>): ReadonlyMap<string, string> {
   const { zones } = design;
-  const masters = piecesWith(design, 'master');
+  const all = piecesWith(design, 'master');
+  const masters = all.some(hasSlots) ? all.filter(hasSlots) : all;
   const replicas = piecesWith(design, 'replica');
   const chosen = replicas.flatMap(({ name, master }) => (master ? [[name, master] as const] : []));
   const counts = countEach(chosen.map(([, master]) => master));

@@ -4,6 +4,7 @@ import { zoneOf } from '../engine/index.ts';
 import type { DeploymentSnapshot, ServerView } from '../engine/index.ts';
 import { SENTINEL_PORT, configFields, isConfigError, parseConfig } from '../engine/config.ts';
 import type { Config } from '../engine/config.ts';
+import { isSentinelName } from '../engine/names.ts';
 import type { GivenServer } from '../engine/servers.ts';
 import { deploymentAtStart } from '../export/compose/atStart.ts';
 import { withoutDecided } from '../export/compose/deployment.ts';
@@ -12,12 +13,14 @@ type Lines = Config['parameters'];
 
 /** Returns the servers and sentinels of a config, also of one that only counts them. */
 export function serversIn(config: Config): readonly GivenServer[] {
-  if (config.servers.length > 0) return config.servers;
+  if (config.servers.some(({ name }) => isSentinelName(name))) return config.servers;
   const { servers, sentinels } = deploymentAtStart(config);
+  const counted = servers.map(({ name, master, slots, epoch }) => ({ name, master, slots, epoch }));
+  const placed = (one: GivenServer): GivenServer => ({ ...one, zone: zoneOf(config, one.name) });
   return [
-    ...servers.map(({ name, master, slots, epoch }) => ({ name, master, slots, epoch })),
-    ...sentinels.map(({ name }, index) => ({ name, port: SENTINEL_PORT + index })),
-  ].map((one) => ({ ...one, zone: zoneOf(config, one.name) }));
+    ...(config.servers.length > 0 ? config.servers : counted.map(placed)),
+    ...sentinels.map(({ name }, index) => placed({ name, port: SENTINEL_PORT + index })),
+  ];
 }
 
 export function worldOnStage(snapshot: DeploymentSnapshot): Config {

@@ -20,6 +20,20 @@ test('[Y4] each master of a cluster gets one list', () => {
   expect(run.totals()).toMatchObject({ requests: 30, failed: 0, ordersConfirmed: 30, ordersLost: 0 });
 });
 
+test('[Y4] with order-lists=one, one master of a cluster gets all orders', () => {
+  const run = world({ ...shop, 'order-lists': 'one' }).play(3);
+  const holders = run.simulation.survey().nodes.filter(({ keys }) => keys > 0);
+  expect(holders.map(({ role, keys }) => `${role} ${keys}`)).toEqual(['master 1', 'replica 1']);
+  expect(run.totals()).toMatchObject({ requests: 30, failed: 0, ordersConfirmed: 30, ordersLost: 0 });
+  run.play(kill(holders[0]?.name ?? ''), 20);
+  expect(
+    run.simulation
+      .survey()
+      .nodes.filter(({ role, keys, process }) => role === 'master' && keys > 0 && process !== 'dead'),
+  ).toHaveLength(1);
+  expect(run.app()?.recent.failed).toBe(0);
+});
+
 test('[Y5] the application stops at the limit, and says so', () => {
   const run = world({ ...shop, deployment: 'standalone' }).play(0.3);
   const orders = workloadIn(run.simulation.state)?.application?.orders;
