@@ -7,7 +7,7 @@ import type { Action, TimedAction } from '../engine/record.ts';
 import type { OrderTrial } from '../runs/comparison/trial.ts';
 import { micros } from '../offers/actions/offer.ts';
 import { at } from '../runs/scenarios/scenario.ts';
-import { occupiedZones, piecesWith, serverCount } from './design.ts';
+import { occupiedZones, piecesWith, serverCount, timeoutMsOf } from './design.ts';
 import type { Design } from './design.ts';
 import { worldOf } from './world.ts';
 
@@ -26,9 +26,25 @@ const RUSH_CONNECTIONS = 4;
 
 export const MAX_SCORED_SERVERS = 100;
 export const MAX_SCORED_ZONES = 6;
+/** Allows a cluster of 100 servers a timeout of 3 s. `countOrders` stops a run that is long for another reason. */
+const MAX_HEARTBEATS_PER_S = 15_000;
+const CRON_MS = 100;
+
+export const hasTooManyServersOrZones = (design: Design): boolean =>
+  serverCount(design) > MAX_SCORED_SERVERS || occupiedZones(design).length > MAX_SCORED_ZONES;
+
+/** Estimates the pings, pongs and hello messages of one second, which are most of a large run's work. */
+function heartbeatsPerS(design: Design): number {
+  const [servers, sentinels] = [serverCount(design), piecesWith(design, 'sentinel').length];
+  const timeoutMs = timeoutMsOf(design) ?? Infinity;
+  const pings = (pairs: number, periodMs: number): number => (2 * pairs * 1000) / Math.max(CRON_MS, periodMs);
+  if (design.config.deployment === 'cluster') return pings(servers * (servers - 1), timeoutMs / 2);
+  const hellos = (sentinels * servers * sentinels) / 2; // every 2 s, through each server to each sentinel
+  return hellos + pings(sentinels * (servers + sentinels - 1), Math.min(1000, timeoutMs));
+}
 
 export const isTooLarge = (design: Design): boolean =>
-  serverCount(design) > MAX_SCORED_SERVERS || occupiedZones(design).length > MAX_SCORED_ZONES;
+  hasTooManyServersOrZones(design) || heartbeatsPerS(design) > MAX_HEARTBEATS_PER_S;
 
 /** One run of the scorecard. The rush strikes all zones, so it has none. */
 export interface Box {

@@ -298,6 +298,15 @@ export const table: Table = {
     },
   },
   study,
+  score: {
+    examples: { seed: '--seed 9', json: '--json', encoding },
+    inputs: {
+      'a transcript': { argv: 'run.txt' },
+      'standard input': { argv: '-' },
+      'a saved run': { argv: 'saved.json' },
+      'a link': { argv: 'LINK', warns: ['encoding'] },
+    },
+  },
   audit,
   swarm: {
     examples: { seeds: '--seeds 2', from: { use: '--from 5', beside: '--limit 0' }, limit: '--limit 0' },

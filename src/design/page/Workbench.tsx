@@ -3,9 +3,8 @@ import type { CSSProperties, ReactNode } from 'react';
 import { addStyles } from '../../web/ui/loading/addStyles.ts';
 import { useWords } from '../../web/ui/words.tsx';
 import type { Design } from '../design.ts';
-import { MAX_SCORED_SERVERS, MAX_SCORED_ZONES } from '../faults.ts';
 import { failingBeforeFault } from '../scorecard.ts';
-import { headlineOf, summaryOf, timeoutLineOf } from '../texts/index.ts';
+import { headlineOf, summaryOf, timeoutLineOf, tooLargeHeadlineOf } from '../texts/index.ts';
 import { configOf } from '../world.ts';
 import { Board } from './board/Board.tsx';
 import boardStyles from './board/board.css?inline';
@@ -35,7 +34,7 @@ function useHeadline({ design, scorecard, headline }: Props): string {
   const error = scorecard.status === 'empty' && configOf(design);
   return {
     empty: error && 'field' in error ? trouble.configRefused(error) : headlines.addMaster,
-    tooLarge: headlines.tooLarge(MAX_SCORED_SERVERS, MAX_SCORED_ZONES),
+    tooLarge: tooLargeHeadlineOf(design, texts),
     waiting: headlines.waitsForPress,
     running: headlines.running,
     failed: headlines.broken,

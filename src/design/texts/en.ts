@@ -51,6 +51,8 @@ export const en: DesignTexts = {
     failsBefore: 'Orders fail before any fault',
     waitsForPress: 'The faults have not been run yet',
     tooLarge: (servers, zones) => `The scorecard takes at most ${servers} servers and ${zones} zones`,
+    tooManyMessages:
+      'There are too many messages to score. Use fewer servers or sentinels, or a longer timeout',
     broken: 'The faults could not be run',
   },
   board: {

@@ -4,6 +4,7 @@ import type { Language } from '../../runs/languages.ts';
 import { settingText } from '../../story/state/settingText.ts';
 import { piecesWith, timeoutMsOf, timeoutSettingOf } from '../design.ts';
 import type { Design } from '../design.ts';
+import { MAX_SCORED_SERVERS, MAX_SCORED_ZONES, hasTooManyServersOrZones } from '../faults.ts';
 import { failingBeforeFault, worstOf } from '../scorecard.ts';
 import type { ScoredBox } from '../scorecard.ts';
 import { diskOf } from '../settings.ts';
@@ -43,6 +44,12 @@ export function headlineOf(boxes: readonly ScoredBox[], texts: DesignTexts): str
   if (!worst) return texts.headlines.served;
   return texts.headlines.worst(worst.fault, texts.zone(worst.zone ?? ''), worst.result);
 }
+
+/** Says why a design is too large for the scorecard. */
+export const tooLargeHeadlineOf = (design: Design, { headlines }: DesignTexts): string =>
+  hasTooManyServersOrZones(design)
+    ? headlines.tooLarge(MAX_SCORED_SERVERS, MAX_SCORED_ZONES)
+    : headlines.tooManyMessages;
 
 /** Says what every box assumes. */
 export const premisesOf = ({ config }: Design, { scorecard }: DesignTexts): string =>

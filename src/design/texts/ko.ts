@@ -45,6 +45,7 @@ export const ko: DesignTexts = {
     failsBefore: '장애가 없어도 주문이 실패합니다',
     waitsForPress: '아직 장애를 실행하지 않았습니다',
     tooLarge: (servers, zones) => `채점은 서버 ${servers}대, 존 ${zones}개까지 가능합니다`,
+    tooManyMessages: '메시지가 너무 많아 채점할 수 없습니다. 서버나 센티널을 줄이거나 타임아웃을 늘리세요',
     broken: '장애를 실행하지 못했습니다',
   },
   board: {

@@ -28,6 +28,7 @@ export interface DesignTexts {
     readonly failsBefore: string;
     readonly waitsForPress: string;
     tooLarge(servers: number, zones: number): string;
+    readonly tooManyMessages: string;
     readonly broken: string;
   };
   readonly board: {

@@ -147,6 +147,17 @@ export const commands = {
     },
     instead: { version: 'use --vary version=valkey-9.1, with one version or several' },
   },
+  score: {
+    usage: ['FILE [options]'],
+    help: "Prints the design board's scorecard for the servers of a transcript, a saved run or a link: the orders that fail or are lost in a crash, a power cut, a split and a rush. It ignores the actions in FILE, which may be - for standard input.",
+    files: 1,
+    options: {
+      seed: { value: 'N', help: "uses this seed instead of the design's" },
+      json: { help: 'prints a JSON object for each box' },
+      encoding,
+    },
+    instead: { version: CHOOSE_VERSION },
+  },
   audit: {
     usage: ['FILE … [options]', 'redis://HOST:PORT [FILE …] [options]'],
     help: 'Says whether your own deployment is down, which loss would stop it, and how to fix that. Of logs, it tells what happened. FILE may be - for standard input.',

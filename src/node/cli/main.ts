@@ -17,6 +17,7 @@ const handlers: Readonly<Record<Name, (args: Arguments) => Promise<number>>> = {
   lesson: async (args) => (await import('../../lessons/cli/lesson.ts')).lesson(args),
   check: async (args) => (await import('../../lessons/cli/check.ts')).check(args),
   study: async (args) => (await import('./study/study.ts')).study(args),
+  score: async (args) => (await import('../../design/cli/score.ts')).score(args),
   audit: async (args) => (await import('../../audit/cli/audit.ts')).audit(args),
   swarm: async (args) => (await import('./swarm/swarm.ts')).swarm(args),
   serve: async (args) => (await import('./serve.ts')).serve(args),

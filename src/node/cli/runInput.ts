@@ -1,4 +1,4 @@
-// What `run`, `study` and `figure` are given: a transcript, a saved run, a link, or any form of a figure.
+// What `run`, `study`, `score` and `figure` are given: a transcript, a saved run, a link, or any form of a figure.
 // Boundary: mistakes are thrown, warnings go to standard error.
 import { figuresIn, readFigure, transcriptOf } from '../../figures/reader/index.ts';
 import type { Form, Options } from '../../figures/reader/index.ts';

@@ -10,6 +10,11 @@ import { TICK_US } from './trial.ts';
 import type { OrderTrial } from './trial.ts';
 
 const SECOND_US = 1_000_000;
+/** Some seconds of processor time. A cluster of 100 servers with a timeout of 5 s needs about 360,000. */
+export const MAX_EVENTS = 2_000_000;
+
+/** The error for a run with more than `MAX_EVENTS` events. */
+export class TooManyEventsError extends Error {}
 
 /** Counts the orders so far. One that has waited for at least `patienceUs` has failed. */
 function countsIn(seen: ReadableRun, patienceUs: number): OrderCounts {
@@ -19,8 +24,10 @@ function countsIn(seen: ReadableRun, patienceUs: number): OrderCounts {
   return { requests, failed: failed + waiting.length, lost: ordersLost, doubled: ordersDoubled };
 }
 
+/** Throws a `TooManyEventsError` if the settings make the run too long to compute. */
 export function countOrders({ config, seed, timeline, end }: OrderTrial): OrderResult {
   let promotions = 0;
+  let events = 0;
   const promotion = promotionIn({ config });
   const note = ({ type }: Note): void => void (promotions += Number(type === promotion));
   const simulation = create(config, seed, { listener: { note } });
@@ -30,7 +37,10 @@ export function countOrders({ config, seed, timeline, end }: OrderTrial): OrderR
   function runUntil(until: number): void {
     while (simulation.now < until) {
       const tickEnd = Math.min(until, simulation.now + TICK_US) as Instant;
-      while (simulation.step(tickEnd)) log.look(seen);
+      while (simulation.step(tickEnd)) {
+        if (++events > MAX_EVENTS) throw new TooManyEventsError(`a run has more than ${MAX_EVENTS} events`);
+        log.look(seen);
+      }
       simulation.runUntil(tickEnd);
       const { blocker } = simulation.service();
       if (blocker) outages.push(blocker.cause);

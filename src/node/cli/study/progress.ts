@@ -1,5 +1,4 @@
-// How far a study is, on standard error if that is a terminal. Boundary: one line, which is gone in the end.
-import type { StudyJournal } from './journal.ts';
+// How far a study or a scorecard is, on standard error if that is a terminal. Boundary: one line, which is gone in the end.
 
 const EVERY_MS = 200;
 const START = '\r\u001B[K';
@@ -10,7 +9,7 @@ export interface Progress {
   clear(): void;
 }
 
-export function showProgress({ all, left }: Pick<StudyJournal, 'all' | 'left'>): Progress {
+export function showProgress({ all, left }: { all: number; left: readonly unknown[] }): Progress {
   if (!process.stderr.isTTY) return { step: () => undefined, clear: () => undefined };
   const began = Date.now();
   let shownAt = 0;
