@@ -1,43 +1,14 @@
 // [Y2] [Y3] [Y7] [C100] [C101] The application's jobs end alike in the simulation, and with ioredis on real servers.
 // Boundary: needs redis-server 7.0. It compares outcomes, not times or counts, since the machine may be busy.
-import { describe, expect, test } from 'vitest';
-import { formatReply } from '../../src/runs/rediscli/index.ts';
+import { failOver, testCases, untilRole, works } from './jobs/cases.ts';
+import type { Case } from './jobs/cases.ts';
 import { ORDERS_KEY } from './jobs/programs.ts';
-import { runReal } from './jobs/real.ts';
-import { runSimulated } from './jobs/simulated.ts';
 import { CACHE } from './jobs/trial.ts';
-import type { Setup, Trial, TrialRunner } from './jobs/trial.ts';
-import { withRedis } from './needs.ts';
+import type { Setup, Trial } from './jobs/trial.ts';
 
 const world = 'sentinel replicas=1 down-after-milliseconds=3000 failover-timeout=5000 save=no';
 const site: Setup = { world, app: 'cache', rate: 5 * CACHE.databaseRate, retries: false, discovery: 'auto' };
 const shop: Setup = { world, app: 'orders', rate: 5, retries: true, discovery: 'auto' };
-
-const WINDOW_SECONDS = 3;
-const MAX_WINDOWS = 8;
-
-/** Whether the requests of some window, soon after now, all succeed. */
-async function works(trial: Trial, rate: number): Promise<boolean> {
-  for (let window = 0; window < MAX_WINDOWS; window++) {
-    const before = trial.requests();
-    await trial.until('more requests have ended', async () => {
-      const { succeeded, failed } = trial.requests();
-      return succeeded + failed - before.succeeded - before.failed >= WINDOW_SECONDS * rate;
-    });
-    if (trial.requests().failed === before.failed) return true;
-  }
-  return false;
-}
-
-const untilRole = (trial: Trial, server: string, role: 'master' | 'slave'): Promise<void> =>
-  trial.until(`${server} is a ${role}`, async () =>
-    formatReply(await trial.ask(server, 'ROLE')).includes(`"${role}"`),
-  );
-
-async function failOver(trial: Trial): Promise<void> {
-  await trial.kill('n1');
-  await untilRole(trial, 'n2', 'master');
-}
 
 async function restartEmpty(trial: Trial) {
   const lowRate = CACHE.databaseRate / 4;
@@ -69,7 +40,7 @@ async function bringOldMasterBack(trial: Trial) {
 async function killMaster(trial: Trial) {
   await failOver(trial);
   const isWorking = await works(trial, shop.rate);
-  const { doubled, placedAnyway } = await trial.orders();
+  const { doubled, placedAnyway } = await trial.orders('n2');
   return { works: isWorking, doubles: doubled > 0, placesFailedOrders: placedAnyway > 0 };
 }
 
@@ -81,8 +52,6 @@ async function loseRepliesAndKill(trial: Trial) {
   });
   return killMaster(trial);
 }
-
-type Case = [name: string, Setup, steps: (trial: Trial) => Promise<object>, outcome: object];
 
 const cases: readonly Case[] = [
   [
@@ -114,18 +83,4 @@ const cases: readonly Case[] = [
   ],
 ];
 
-async function check(run: TrialRunner, [, setup, steps, outcome]: Case): Promise<void> {
-  await run(setup, async (trial) => {
-    expect(await works(trial, setup.rate), 'it works before the fault').toBe(true);
-    expect(await steps(trial)).toEqual(outcome);
-  });
-}
-
-// A simulation holds the event loop, so none may run beside a real program.
-describe('in the simulation', () => {
-  test.for(cases)('%s', (each) => check(runSimulated, each));
-});
-
-withRedis.describe('on real servers', () => {
-  test.concurrent.for(cases)('%s', { timeout: 600_000 }, (each) => check(runReal, each));
-});
+testCases(cases);

@@ -68,7 +68,7 @@ function settle(simulation: Simulation): void {
   wait(simulation, 40);
 }
 
-function countsIn(simulation: Simulation, confirmed: ReadonlySet<string>) {
+export function countsIn(simulation: Simulation, confirmed: ReadonlySet<string>) {
   const { nodes } = simulation.survey();
   const lists = nodes.flatMap(({ index }) => [...listsAt(simulation, index).values()]);
   const kept = new Set(lists.flat());

@@ -1,4 +1,5 @@
 // A trial with ioredis and real servers. The application reaches n1 through a proxy.
+import { setTimeout as sleep } from 'node:timers/promises';
 import { Redis } from 'ioredis';
 import type { Reply } from '../../../src/runs/rediscli/index.ts';
 import { openConnection } from '../connection.ts';
@@ -36,11 +37,16 @@ function createClient(
 
 /** Starts `rate` requests a second, whatever happens to earlier ones. A late timer catches up. */
 function startTraffic(program: Program, rate: number) {
-  const traffic = { rate, succeeded: 0, failed: new Set<number>(), stop: () => clearInterval(timer) };
+  const traffic = {
+    rate,
+    succeeded: new Set<number>(),
+    failed: new Set<number>(),
+    stop: () => clearInterval(timer),
+  };
   let dueAt = performance.now();
   let started = 0;
   async function request(number: number): Promise<void> {
-    if (await program(number)) traffic.succeeded += 1;
+    if (await program(number)) traffic.succeeded.add(number);
     else traffic.failed.add(number);
   }
   const timer: NodeJS.Timeout = setInterval(() => {
@@ -59,13 +65,15 @@ async function ask(server: Server, argv: readonly string[], retries = 3): Promis
   return reply;
 }
 
-async function countOrders(real: Deployment, failed: ReadonlySet<number>) {
-  const reply = await ask(real.named('n2'), ['LRANGE', ORDERS_KEY, '0', '-1']);
-  if (reply.type !== 'array') throw new Error('n2 has no list');
+async function countOrders(master: Server, { succeeded, failed }: ReturnType<typeof startTraffic>) {
+  const confirmed = [...succeeded]; // later ones may miss the list that is read now
+  const reply = await ask(master, ['LRANGE', ORDERS_KEY, '0', '-1']);
+  if (reply.type !== 'array') throw new Error('the master has no list');
   const list = (reply.items ?? []).map((item) => Number(item.type === 'bulk' && item.value));
   return {
     doubled: new Set(list.filter((order, at) => list.indexOf(order) < at)).size,
     placedAnyway: [...failed].filter((order) => list.includes(order)).length,
+    lost: confirmed.filter((order) => !list.includes(order)).length,
   };
 }
 
@@ -79,13 +87,14 @@ export const runReal: TrialRunner = (setup, use) =>
       const traffic = startTraffic(program, setup.rate);
       return await use({
         until: (what, holds) => until(what, holds, PATIENCE_MS),
+        pass: (ms) => sleep(ms),
         ask: (server, ...argv) => ask(real.named(server), argv),
         kill: (server) => kill(real.named(server)),
         restart: (server) => start(real.named(server)),
         loseReplies: proxy.dropReplies,
         setRate: (rate) => void (traffic.rate = rate),
-        requests: () => ({ succeeded: traffic.succeeded, failed: traffic.failed.size }),
-        orders: () => countOrders(real, traffic.failed),
+        requests: () => ({ succeeded: traffic.succeeded.size, failed: traffic.failed.size }),
+        orders: (master) => countOrders(real.named(master), traffic),
       }).finally(traffic.stop);
     } finally {
       redis.disconnect();

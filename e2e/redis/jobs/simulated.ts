@@ -45,6 +45,7 @@ export const runSimulated: TrialRunner = (setup, use) => {
 
   return use({
     until,
+    pass: async (ms) => simulation.runUntil((simulation.now + ms * 1000) as Instant),
     async ask(id, ...argv) {
       act({ type: 'command', id, argv });
       await until(`a reply from ${id}`, async () => replies.length > 0);
@@ -62,7 +63,8 @@ export const runSimulated: TrialRunner = (setup, use) => {
     async orders() {
       const view = app();
       if (view?.job !== 'orders') throw new Error('the job is not orders');
-      return { doubled: view.orders.doubled.count, placedAnyway: view.orders.placedAnyway.count };
+      const { doubled, placedAnyway, lost } = view.orders;
+      return { doubled: doubled.count, placedAnyway: placedAnyway.count, lost: lost.count };
     },
   });
 };

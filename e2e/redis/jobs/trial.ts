@@ -20,6 +20,8 @@ export const PATIENCE_MS = 100_000;
 export interface Trial {
   /** Lets time pass until the condition holds, and throws after `PATIENCE_MS`. */
   until(what: string, holds: () => Promise<boolean>): Promise<void>;
+  /** Lets a fault last for so long. */
+  pass(ms: number): Promise<void>;
   ask(server: string, ...argv: string[]): Promise<Reply>;
   kill(server: string): Promise<void>;
   restart(server: string): Promise<void>;
@@ -28,8 +30,8 @@ export interface Trial {
   setRate(rate: number): void;
   /** The requests that have ended. */
   requests(): { readonly succeeded: number; readonly failed: number };
-  /** Counts the orders that n2 has twice, and those that it has although they failed. */
-  orders(): Promise<{ readonly doubled: number; readonly placedAnyway: number }>;
+  /** Counts the orders that a master has twice, has although they failed, and lacks although they were confirmed. */
+  orders(master: string): Promise<Readonly<Record<'doubled' | 'placedAnyway' | 'lost', number>>>;
 }
 
 export type TrialRunner = <T>(setup: Setup, use: (trial: Trial) => Promise<T>) => Promise<T>;
