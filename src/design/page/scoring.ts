@@ -27,11 +27,18 @@ const queue = {
   pool: null as Pool | null,
 };
 
+/** The first box is quick, and comes first. The last one takes longest, and would else end while other engines idle. */
+const inRunningOrder = <Trial>(trials: readonly Trial[]): readonly Trial[] => [
+  ...trials.slice(0, 1),
+  ...trials.slice(1).slice(-1),
+  ...trials.slice(1, -1),
+];
+
 /** Returns the next run. The scorecard that has changed last comes first. */
 const nextTrial = () =>
   [...queue.wanted]
     .toReversed()
-    .flatMap((trials) => [...trials])
+    .flatMap((trials) => inRunningOrder([...trials]))
     .find(([key]) => !queue.running.has(key) && !useScoring.getState().results.has(key));
 
 function remember(key: string, result: OrderResult): void {

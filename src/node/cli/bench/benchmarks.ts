@@ -9,6 +9,7 @@ import type { Measurement } from './external.ts';
 import { measureMemory } from './memory.ts';
 import { HOUR_US, growth, slowestSeek } from './rewind.ts';
 import { busyCache } from './runs.ts';
+import { measureScorecards } from './scorecard.ts';
 import { JOB, measureSpeed, rateOf } from './speed.ts';
 import { storySeconds } from './tempo.ts';
 import { visit } from './waits.ts';
@@ -55,6 +56,7 @@ export const benchmarks: Readonly<Record<string, (report: Report, against?: stri
   waits: measureWaits,
   audit: measureAudit,
   comparison: measureComparisons,
+  scorecard: measureScorecards,
   bridge: (report) => reportAll('bridge', measureBridge(), report),
   page: (report) => reportAll('page', measureBrowser(), report),
 };
