@@ -1,7 +1,7 @@
 // Which screens there are, and the way to each. The lists come from the product. Boundary: page.ts knows what to press.
 import { builtInLessons } from '../../src/lessons/builtIn.ts';
 import type { Challenge, Puzzle, Question, Step } from '../../src/lessons/lesson.ts';
-import { lessonGroups } from '../../src/runs/scenarios/lessonOrder.ts';
+import { SHOP, lessonGroups } from '../../src/runs/scenarios/lessonOrder.ts';
 import { answerOrder } from '../../src/lessons/play/shuffle.ts';
 import { presetNamed } from '../../src/runs/scenarios/presets.ts';
 import { scenarioNames } from '../../src/runs/scenarios/index.ts';
@@ -196,11 +196,13 @@ const views: Readonly<Record<string, Walk['go']>> = {
 
 export const walks: readonly Walk[] = [
   ...lessonGroups.flatMap(({ group, names }) =>
-    names.map((name): Walk => ({
-      group: group === 'puzzles' || group === 'cases' ? group : 'lessons',
-      name,
-      go: (tab, look) => walkLesson(tab, look, name),
-    })),
+    names
+      .filter((name) => name !== SHOP)
+      .map((name): Walk => ({
+        group: group === 'puzzles' || group === 'cases' ? group : 'lessons',
+        name,
+        go: (tab, look) => walkLesson(tab, look, name),
+      })),
   ),
   ...scenarioNames.map((name): Walk => ({
     group: 'scenarios',

@@ -4,19 +4,23 @@ import { majorityOf, piecesWith } from './design.ts';
 import type { Design } from './design.ts';
 import { mastersOf } from './replicas.ts';
 import type { ScoredBox } from './scorecard.ts';
-import { diskOf, valueIn } from './settings.ts';
+import { diskOf, valueIn, writesOnlyWithReplica } from './settings.ts';
 
 export type Cause =
   | 'noLog'
   | 'unsynced'
   | 'hastyFailover'
   | 'cutOffMaster'
+  | 'cutOffMasterInCluster'
+  | 'cutOffWithReplica'
+  | 'lateRefusal'
   | 'tooFewReplicas'
   | 'tooFewReplicasInCluster'
   | 'noReplica'
   | 'replicaInSameZone'
   | 'noSentinels'
   | 'tooFewSentinels'
+  | 'highQuorum'
   | 'tooFewMasters'
   | 'slowFailover'
   | 'overloaded'
@@ -38,13 +42,20 @@ function obstacleIn(design: Design, zone: string | null): Cause | null {
   const voters = deployment === 'cluster' ? masters : piecesWith(design, 'sentinel');
   const left = voters.filter((voter) => voter.zone !== zone).length;
   if (deployment === 'cluster') return left < majorityOf(voters.length) ? 'tooFewMasters' : null;
-  return left < Math.max(majorityOf(voters.length), Number(valueIn(design, 'quorum')))
-    ? 'tooFewSentinels'
-    : null;
+  if (left < majorityOf(voters.length)) return 'tooFewSentinels';
+  return left < Number(valueIn(design, 'quorum')) ? 'highQuorum' : null;
+}
+
+/** Returns why a master that is cut off in a zone goes on confirming orders. */
+function causeOfCutOffWrites(design: Design, zone: string | null): Cause {
+  if (design.config.deployment === 'cluster') return 'cutOffMasterInCluster';
+  if (!writesOnlyWithReplica(design)) return 'cutOffMaster';
+  const beside = piecesWith(design, 'replica').filter((replica) => replica.zone === zone).length;
+  return beside >= Number(valueIn(design, 'min-replicas-to-write')) ? 'cutOffWithReplica' : 'lateRefusal';
 }
 
 function causeOfLoss(design: Design, { fault, zone, result: { loss, promotions } }: ScoredBox): Cause {
-  if (fault === 'split') return loss === 'minority' ? 'cutOffMaster' : 'other';
+  if (fault === 'split') return loss === 'minority' ? causeOfCutOffWrites(design, zone) : 'other';
   if (fault === 'crash' && promotions > 0 && loss === 'copiedOver') return 'hastyFailover';
   const obstacle = fault === 'power' && obstacleIn(design, zone);
   if (promotions === 0 && diskOf(design) !== 'log') return 'noLog';
@@ -57,9 +68,14 @@ function causeOfFailures(design: Design, { fault, zone, result: { outage, promot
   const obstacle = isGone && obstacleIn(design, zone);
   if (obstacle) return obstacle;
   if (outage === 'noReplicas') return isCluster ? 'tooFewReplicasInCluster' : 'tooFewReplicas';
-  if (fault === 'rush') return outage === null || outage === 'overloaded' ? 'overloaded' : 'other';
+  const isBusy = (outage === null || outage === 'overloaded') && design.config['order-lists'] === 'each';
+  if (fault === 'rush') return isBusy ? 'overloaded' : 'other';
   return isGone && promotions > 0 ? 'slowFailover' : 'other';
 }
+
+/** Returns why orders fail in a box before its fault. */
+export const causeBeforeFault = ({ result }: ScoredBox): Cause =>
+  result.before.outage === 'noReplicas' ? 'tooFewReplicas' : 'other';
 
 /** Returns why the orders of a box are lost, or why they fail. */
 export const causeOf = (design: Design, box: ScoredBox, harm: 'lost' | 'failed'): Cause =>

@@ -1,5 +1,7 @@
 // What a lesson is after reading: parts of steps, each with what is said, asked, done and wanted. Source: docs/lessons.md.
 // Boundary: types only. parse.ts reads it, and script.ts makes transcripts of it.
+import type { Fault } from '../design/faults.ts';
+import type { Limit } from '../design/goal.ts';
 import type { Fact } from '../engine/index.ts';
 import type { Rotation } from './play/rotate.ts';
 
@@ -78,7 +80,21 @@ export interface Step {
   /** Passages of explanation, shown once the event is over or the puzzle is solved. */
   readonly because: readonly string[];
   readonly challenge: Challenge | null;
+  /** The task of a step that is solved on the design board. Such a step has no `challenge`. */
+  readonly level?: Level;
 }
+
+/** A task on the design board. It starts from the world of its part, which keeps its seed. */
+export interface Level {
+  /** The rows of its scorecard. */
+  readonly faults: readonly Fault[];
+  readonly goal: readonly WrittenLimit[];
+  readonly hints: readonly string[];
+  /** One design that meets the goal. */
+  readonly solution: Block;
+}
+
+export type WrittenLimit = Limit & Omit<WrittenFact, 'fact'>;
 
 export interface Question {
   readonly text: string;

@@ -1,6 +1,6 @@
 // One version of a lesson without its words: what is needed to mark work and to find a stored place again.
 // Boundary: plain data. versions.jsonl has the rubric of every version of the built-in lessons.
-import type { Lesson } from './lesson.ts';
+import type { Lesson, Level } from './lesson.ts';
 import { placesFor, rotate } from './play/rotate.ts';
 import type { Rotation } from './play/rotate.ts';
 
@@ -23,6 +23,8 @@ export interface RubricStep {
   /** The moves of a puzzle. Links name them by their positions. */
   readonly moves?: readonly string[];
   readonly waitUs?: number;
+  /** The rows of a level. Its goal then has limits, and not facts. */
+  readonly faults?: Level['faults'];
 }
 
 export const rubricOf = ({ version, rotation, parts }: Lesson): Rubric => ({
@@ -30,7 +32,7 @@ export const rubricOf = ({ version, rotation, parts }: Lesson): Rubric => ({
   ...(rotation && { rotation }),
   parts: parts.map(({ world, steps }) => ({
     world: world.lines,
-    steps: steps.map(({ name, does, question, challenge }) => ({
+    steps: steps.map(({ name, does, question, challenge, level }) => ({
       name,
       ...(does && { does: does.lines }),
       ...(question && {
@@ -39,6 +41,7 @@ export const rubricOf = ({ version, rotation, parts }: Lesson): Rubric => ({
         ),
       }),
       ...(challenge && { goal: challenge.goal.map(({ text }) => text) }),
+      ...(level && { goal: level.goal.map(({ text }) => text), faults: level.faults }),
       ...(challenge?.puzzle && {
         moves: challenge.puzzle.moves.map(({ lines }) => lines.join('\n')),
         waitUs: challenge.puzzle.waitUs,
@@ -51,8 +54,9 @@ export const rubricOf = ({ version, rotation, parts }: Lesson): Rubric => ({
 export const partFor = ({ rotation, parts }: Rubric, part: RubricPart, seed: number): RubricPart =>
   rotation ? rotate(part, rotation, placesFor(seed, parts[0]?.world ?? [])) : part;
 
-/** Whether a part has a puzzle, and so keeps the seed of its world whatever the student's number. */
-export const hasFixedSeed = ({ steps }: RubricPart): boolean => steps.some(({ moves }) => moves);
+/** Whether a part has a puzzle or a level, and so keeps the seed of its world whatever the student's number. */
+export const hasFixedSeed = ({ steps }: RubricPart): boolean =>
+  steps.some(({ moves, faults }) => moves ?? faults);
 
 export const stepsIn = (rubric: Rubric | undefined): readonly RubricStep[] =>
   rubric?.parts.flatMap(({ steps }) => steps) ?? [];

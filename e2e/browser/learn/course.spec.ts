@@ -19,7 +19,9 @@ for (const [way, device, press, query, praise, sample] of [
 ] as const)
   test.describe(way, () => {
     test.use(device);
-    for (const name of lessonNames.filter((each) => each !== 'tour' && !each.startsWith('puzzle-')))
+    for (const name of lessonNames.filter(
+      (each) => each !== 'tour' && each !== 'shop' && !each.startsWith('puzzle-'),
+    ))
       test(name === sample ? name : `${name} @nightly`, async ({ page }) => {
         await openPage(page, `?lesson=${name}&speed=${speedOf(name)}&${query}`);
         await takeLesson(page, press);

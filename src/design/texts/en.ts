@@ -154,11 +154,23 @@ export const en: DesignTexts = {
     ],
     hastyFailover: [
       'The timeout is shorter than the restart. A replica takes over while the old master is back and takes orders.',
-      'Choose a timeout of a few seconds.',
+      'Set “Fail over after” to two or three seconds.',
     ],
     cutOffMaster: [
       'The cut-off master goes on confirming orders while a replica replaces it. When the network is back, it drops them.',
       'With “Write only with a replica”, a master that is alone soon refuses orders. A new master then needs a replica too.',
+    ],
+    cutOffMasterInCluster: [
+      'A cut-off master of a cluster stops by itself, but only after the timeout. The orders that it confirms until then are lost.',
+      'Shorten “Fail over after” to two or three seconds.',
+    ],
+    cutOffWithReplica: [
+      'The cut-off master still has a replica in its own zone, so it goes on confirming orders. They are lost later.',
+      'Move that replica to another zone.',
+    ],
+    lateRefusal: [
+      'The cut-off master confirms orders until it notices that its replicas are gone. Those orders are lost.',
+      'It notices after min-replicas-max-lag. Set that to 2 s, under “All settings”.',
     ],
     tooFewReplicas: [
       'With “Write only with a replica”, a master refuses orders while it has no replica.',
@@ -184,13 +196,17 @@ export const en: DesignTexts = {
       'Too few sentinels are left. A failover needs the quorum, and a majority of all sentinels.',
       'Put one sentinel into each of three zones, so that two are always left.',
     ],
+    highQuorum: [
+      'Most sentinels are left, but fewer than the quorum. So they never agree that the master is down.',
+      'Under “All settings”, lower the quorum to a majority of the sentinels.',
+    ],
     tooFewMasters: [
       'Too few masters are left. A replica needs the votes of a majority of all masters.',
       'Put one master into each of three zones, so that two are always left.',
     ],
     slowFailover: [
       'A replica takes over only after the timeout, and orders fail until then.',
-      'Shorten “Fail over after” to a few seconds.',
+      'Shorten “Fail over after” to two or three seconds.',
     ],
     overloaded: [
       'Each master takes 100 orders a second here, and 240 arrive. Replicas take no writes.',

@@ -6,7 +6,7 @@ import { articlePath, topics, type Topic } from '../../runs/scenarios/topics.ts'
 import { siteTexts } from '../../site/template/texts.ts';
 import type { Article } from './article.ts';
 import { plainText } from '../format/markdown.ts';
-import { grouped, lessonGroups } from '../../runs/scenarios/lessonOrder.ts';
+import { SHOP, grouped, lessonGroups } from '../../runs/scenarios/lessonOrder.ts';
 import { lessonFolder, renderLessonDocument, pathTo } from '../../site/template/pageTemplate.ts';
 import type { SiteConfig } from '../../site/template/pageTemplate.ts';
 import { playgroundPath } from '../../runs/urls/sitePaths.ts';
@@ -17,9 +17,11 @@ import { escapeHtml } from '../../runs/escapeHtml.ts';
 type LessonEntry = Pick<Article, 'name' | 'lesson'>;
 
 /**
- * Whether a lesson has a static page. The tour and the puzzles have none, since they only work interactively.
+ * Whether a lesson has a static page. The tour, the puzzles and the levels have none, since they only work
+ * interactively.
  */
 export const hasStaticPage = (name: string): boolean =>
+  name !== SHOP &&
   !lessonGroups.some(
     ({ group, names }) => ['start', 'puzzles'].includes(group) && names.some((one) => one === name),
   );

@@ -10,11 +10,11 @@ import type { Lesson } from '../lesson.ts';
 export function fingerprintOf({ parts, rotation = [] }: Lesson): string {
   const texts = parts.flatMap(({ world, steps }) => [
     world.lines.join(''),
-    ...steps.flatMap(({ does, question, challenge }) => [
+    ...steps.flatMap(({ does, question, challenge, level }) => [
       does?.lines.join('') ?? '',
       question?.text ?? '',
       ...(question?.answers.map(({ text, isRight }) => `${isRight ? '*' : '-'}${text}`) ?? []),
-      challenge?.goal.map(({ text }) => text).join(',') ?? '',
+      (challenge ?? level)?.goal.map(({ text }) => text).join(',') ?? '',
     ]),
   ]);
   const text = [...texts, ...rotation.map(String)].join('|').normalize('NFC').replaceAll(/\s+/g, '');

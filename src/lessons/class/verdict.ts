@@ -13,6 +13,7 @@ import type { GoalRemark, GoalResult } from './goal.ts';
 import { OWN } from './handedIn.ts';
 import type { Task } from './handedIn.ts';
 import type { Lesson } from '../lesson.ts';
+import { markLevel } from './level.ts';
 import type { PastedLink } from './pasted.ts';
 import type { Engine } from '../play/replay.ts';
 import { isGivenOut } from './roster.ts';
@@ -131,12 +132,19 @@ function numberOf(task: Task, run: SharedRun | null, course: Course): number | n
 }
 
 /**
- * Wraps an engine so that it caches the results of transcripts. Many runs of a class begin in the same way.
+ * Wraps an engine so that it caches the results of transcripts and boxes. Many runs of a class begin in the same way.
  */
 function memoized(engine: Engine): Engine {
   const known = new Map<string, ReturnType<Engine['carryOut']>>();
+  const counted = new Map<string, ReturnType<Engine['countOrders']>>();
   return {
     ...engine,
+    countOrders(trial) {
+      const key = JSON.stringify(trial);
+      const result = counted.get(key) ?? engine.countOrders(trial);
+      counted.set(key, result);
+      return result;
+    },
     carryOut(script) {
       const key = [script.world.seed, ...script.lines.map(({ text }) => text)].join('\n');
       const done = known.get(key) ?? engine.carryOut(script);
@@ -253,9 +261,18 @@ async function judgeRun(
         stepsIn(rubric).length,
         goal === 'none' && !chosen.includes(null),
       ),
+      ...(task.leftAt === undefined ? levelsLeftAfter(rubric, part) : []),
       ...likeness,
     ],
   };
+}
+
+/** Returns a remark if this part has a level, and a later part has another. */
+function levelsLeftAfter(rubric: Rubric, part: RubricPart): readonly Remark[] {
+  const steps = stepsIn(rubric);
+  const step = steps.findIndex((each) => each.faults && part.steps.includes(each)) + 1;
+  const hasMore = step > 0 && steps.slice(step).some(({ faults }) => faults);
+  return hasMore ? [{ kind: 'unfinished', step, steps: steps.length }] : [];
 }
 
 /**
@@ -275,14 +292,11 @@ async function playTask(
   run: SharedRun,
   engine: Engine,
 ): Promise<GoalResult> {
-  if (task.leftAt === undefined)
-    return play(
-      partFor(rubric, part, numberOfRun(task, part, run)),
-      typeof task.part === 'string' ? task.part : null,
-      run,
-      engine,
-    );
-  return { goal: stepsIn(rubric).some(({ goal }) => goal) ? 'missed' : 'none', own: [], remarks: [] };
+  if (task.leftAt !== undefined)
+    return { goal: stepsIn(rubric).some(({ goal }) => goal) ? 'missed' : 'none', own: [], remarks: [] };
+  const own = partFor(rubric, part, numberOfRun(task, part, run));
+  const step = typeof task.part === 'string' ? task.part : null;
+  return (await markLevel(own, run, engine)) ?? play(own, step, run, engine);
 }
 
 /**

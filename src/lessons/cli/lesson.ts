@@ -1,6 +1,7 @@
 // `hashslot lesson`: checks a lesson for its author. Each complaint is a line that editors can follow: FILE:line:column.
 // Boundary: files and streams only; src/lessons reads a lesson and runs it.
 import { checkLesson } from '../play/check.ts';
+import { checkLevels } from '../play/checkLevels.ts';
 import { shortcutsIn } from '../play/fewest.ts';
 import type { Lesson } from '../lesson.ts';
 import { parseLesson } from '../format/parse.ts';
@@ -32,9 +33,9 @@ export function lesson({ files: [file = '-'], values }: Arguments): number {
   const found = complaintsAbout(read, first, last);
   for (const [complaint, { seed, count }] of found)
     process.stdout.write(`${complaint} (seed ${seed}${seeds > 1 ? `; ${count} of ${seeds} seeds` : ''})\n`);
-  const shortcuts = shortcutsIn(read);
-  for (const shortcut of shortcuts) process.stdout.write(print(shortcut));
-  const holds = found.size + shortcuts.length === 0;
+  const underOwnSeed = [...shortcutsIn(read), ...checkLevels(read)];
+  for (const mistake of underOwnSeed) process.stdout.write(print(mistake));
+  const holds = found.size + underOwnSeed.length === 0;
   if (holds) process.stdout.write(`${name}: holds under ${seeds} ${seeds > 1 ? 'seeds' : 'seed'}\n`);
   return holds ? 0 : 1;
 

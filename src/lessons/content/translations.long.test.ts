@@ -17,7 +17,7 @@ const behaviourOf = ({ minutes, version, parts }: Lesson): object => ({
   version,
   parts: parts.map(({ world, steps }) => ({
     world: world.lines,
-    steps: steps.map(({ name, question, does, chips, challenge, view, hasSlider }) => ({
+    steps: steps.map(({ name, question, does, chips, challenge, level, view, hasSlider }) => ({
       name,
       view,
       hasSlider,
@@ -35,6 +35,12 @@ const behaviourOf = ({ minutes, version, parts }: Lesson): object => ({
       chips,
       hints: challenge?.hints.length,
       solution: challenge?.solution.lines,
+      level: level && [
+        level.faults,
+        level.goal.map(({ text }) => text),
+        level.hints.length,
+        level.solution.lines,
+      ],
     })),
   })),
 });

@@ -30,6 +30,7 @@ import puzzleWipe from './puzzle-wipe.md?raw';
 import replica from './replica.md?raw';
 import scaling from './scaling.md?raw';
 import sentinels from './sentinels.md?raw';
+import shop from './shop.md?raw';
 import slots from './slots.md?raw';
 import spare from './spare.md?raw';
 import tour from './tour.md?raw';
@@ -66,6 +67,7 @@ export const readLesson = lessonReader('en', {
   replica,
   scaling,
   sentinels,
+  shop,
   slots,
   spare,
   tour,

@@ -1,7 +1,19 @@
 // A lesson while it is read, and what must hold of it at the end. Source: docs/lessons.md. Boundary: parse.ts fills it.
 import { isMistake } from '../../runs/transcript/index.ts';
 import type { OpenQuestion } from './answers.ts';
-import type { Block, Button, Challenge, DeadEnd, Lesson, Part, Step, WrittenFact } from '../lesson.ts';
+import type {
+  Block,
+  Button,
+  Challenge,
+  DeadEnd,
+  Lesson,
+  Level,
+  Part,
+  Step,
+  WrittenFact,
+  WrittenLimit,
+} from '../lesson.ts';
+import { checkDesign } from './level.ts';
 import { WrongLine } from './outline.ts';
 import { bestOf } from './puzzle.ts';
 import type { OpenPuzzle } from './puzzle.ts';
@@ -9,7 +21,7 @@ import type { Rotation } from '../play/rotate.ts';
 import { scriptOfBlocks } from '../play/script.ts';
 
 type MutableDraft<T> = { -readonly [K in keyof T]: T[K] extends readonly (infer U)[] ? U[] : T[K] };
-export type OpenStep = Omit<MutableDraft<Step>, 'challenge' | 'question'> & {
+export type OpenStep = Omit<MutableDraft<Step>, 'challenge' | 'level' | 'question'> & {
   question: OpenQuestion | null;
   goal: WrittenFact[];
   hints: string[];
@@ -17,6 +29,8 @@ export type OpenStep = Omit<MutableDraft<Step>, 'challenge' | 'question'> & {
   buttons: Button[];
   deadEnds: DeadEnd[];
   puzzle: OpenPuzzle | null;
+  faults: Level['faults'] | null;
+  limits: readonly WrittenLimit[];
   /** Whether the step has a do block, even if that has not been read yet. */
   hasEvent: boolean;
 };
@@ -70,8 +84,10 @@ export function finish(
     if (part.world) check(part.world, []);
   }
   if (read.length === 0) throw wrongAt(1, 'expected a world: a block that begins with ```world');
-  for (const { line, question, does, challenge } of read.flatMap(({ steps }) => steps)) {
-    if (isTour && (question || challenge)) throw wrongAt(line, 'a tour has no questions and no tasks');
+  for (const part of read) checkLevelIn(part);
+  for (const { line, question, does, challenge, level } of read.flatMap(({ steps }) => steps)) {
+    if (isTour && (question || challenge || level))
+      throw wrongAt(line, 'a tour has no questions and no tasks');
     if (does) check(does);
     if (challenge) check(challenge.solution);
   }
@@ -89,16 +105,35 @@ export function finish(
 
 const wrongAt = (line: number, message: string): WrongLine => new WrongLine(line, 1, message);
 
-const hasContent = ({ text, question, does, goal, hints, solution }: OpenStep): boolean =>
+/** Handed-in work may name only the part, so a level is the only task of its part. */
+function checkLevelIn({ world, steps }: Part): void {
+  const level = steps.find((step) => step.level)?.level;
+  if (!level) return;
+  const [, second] = steps.filter((step) => step.level ?? step.challenge);
+  if (second) throw wrongAt(second.line, 'a part with a level has no other task; ## begins another part');
+  checkDesign(world);
+  checkDesign(level.solution);
+}
+
+const hasContent = ({ text, question, does, goal, hints, solution, faults }: OpenStep): boolean =>
   text.some((each) => !each.startsWith(COMMENT)) ||
   goal.length + hints.length > 0 ||
   question !== null ||
   does !== null ||
+  faults !== null ||
   solution !== null;
 
 function finishStep(open: OpenStep): Step {
-  const { goal, hints, solution, buttons, deadEnds, puzzle, hasEvent: _, ...step } = open;
+  const { goal, hints, solution, buttons, deadEnds, puzzle, faults, limits, hasEvent: _, ...step } = open;
   const { line, question, does } = step;
+  if (faults) {
+    if (question || does || puzzle || step.hasSlider || step.chips || buttons.length + deadEnds.length > 0)
+      throw wrongAt(line, 'a level has only text, hints, a goal and a solution; --- begins another step');
+    if (goal.length > 0 || limits.length === 0)
+      throw wrongAt(line, 'expected a goal below the faults of this level, such as power failed <= 150');
+    if (!solution) throw wrongAt(line, 'a level needs a solution: a design that meets its goal');
+    return { ...step, question: null, challenge: null, level: { faults, goal: limits, hints, solution } };
+  }
   if (question && !question.answers.some(({ isRight }) => isRight))
     throw wrongAt(question.line, 'the question of this step has no right answer: mark it with *');
   if (question && !does && goal.length > 0)

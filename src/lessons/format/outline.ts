@@ -30,13 +30,14 @@ const markers = [
   ['buttons', /^buttons:\s+(?=[^`]*`)/],
   ['chips', /^chips:\s+(?=`)/],
   ['moves', /^moves \(\d[\w.]*\):\s+/],
+  ['faults', /^faults:\s+(?=[a-z]+(?:,\s*[a-z]+)*$)/],
   ['stuck', /^stuck:\s+/],
   ['why', /^why:\s+/],
   ['hint', /^(?:hint|힌트)\s*[:：]\s*/i],
 ] as const;
 
 const oneLine: ReadonlySet<string> = new Set(
-  'blank rule title part name follow view mesh compare style slider story rotate'.split(' '),
+  'blank rule title part name follow view mesh compare style slider story rotate faults'.split(' '),
 );
 
 /** A piece of a lesson's file: a line with its kind of marker, and the lines that continue it. */

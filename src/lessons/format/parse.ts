@@ -7,6 +7,7 @@ import { readButtons } from './buttons.ts';
 import { COMMENT, finish } from './draft.ts';
 import type { Draft, OpenPart, OpenStep, Passage } from './draft.ts';
 import type { Block, Lesson, WrittenFact } from '../lesson.ts';
+import { readFaults, readLimits, rejectLimits } from './level.ts';
 import { definitionsIn } from './markdown.ts';
 import { takeName } from './names.ts';
 import { FENCE, WrongLine, blockNames, positionOf, segmentsOf } from './outline.ts';
@@ -92,6 +93,8 @@ const emptyStep = (line: number): OpenStep => ({
   buttons: [],
   deadEnds: [],
   puzzle: null,
+  faults: null,
+  limits: [],
   hasEvent: false,
 });
 
@@ -137,6 +140,7 @@ function readSetting(step: OpenStep, segment: Segment): void {
   else if (marker === 'slider') step.hasSlider = true;
   else if (marker === 'stuck') step.deadEnds.push(deadEnd(segment));
   else if (marker === 'moves') step.puzzle = readMoves(segment);
+  else if (marker === 'faults') step.faults = readFaults(segment);
   else if (marker === 'chips') step.chips = [...(step.chips ?? []), ...chipsIn(segment)];
   else for (const button of readButtons(segment)) step.buttons.push(button);
 }
@@ -211,6 +215,7 @@ function readSegment(draft: Draft, segment: Segment): void {
     case 'buttons':
     case 'chips':
     case 'moves':
+    case 'faults':
       return readSetting(stepOf(draft, `${marker}:`), segment);
     case 'stuck':
       if (text.endsWith('}')) return readSetting(stepOf(draft, 'stuck:'), segment);
@@ -338,10 +343,12 @@ function readBlock(draft: Draft, { line, lines }: Segment, name: string, label: 
     if (step.does) throw new TranscriptSyntaxError(1, 'a step has one do block; --- begins another step');
     step.does = { ...block, label: label || null };
     draft.into = step.because;
-  } else if (name === 'goal') for (const fact of readGoal(block)) step.goal.push(fact);
+  } else if (name === 'goal' && step.faults)
+    step.limits = [...step.limits, ...readLimits(block, step.faults)];
+  else if (name === 'goal') for (const fact of readGoal(block)) step.goal.push(fact);
   else {
     step.solution = block;
-    if (step.puzzle) draft.into = step.because;
+    if (step.puzzle ?? step.faults) draft.into = step.because;
   }
 }
 
@@ -362,6 +369,7 @@ function readWorld(draft: Draft, block: Block): void {
 }
 
 function readGoal({ line, lines }: Block): readonly WrittenFact[] {
+  rejectLimits({ line, lines });
   return lines.flatMap((text, i) => {
     try {
       return factsIn(text, 0, (column) => ({ line: line + i, column }));

@@ -11,13 +11,17 @@ import { isShortcutAllowed } from '../../web/ui/keyboard/shortcuts.ts';
 import { useWords } from '../../web/ui/words.tsx';
 import { PresentKeys } from '../../web/ui/keyboard/PresentKeys.tsx';
 import { hasActed } from '../../web/panels/time/hasActed.ts';
+import { lazyComponent } from '../../web/ui/loading/lazyComponent.tsx';
 import { LessonPage } from './step/LessonPage.tsx';
+import { locatedStepsOf } from './navigation/lessons.ts';
 import { currentLessonPlace } from './navigation/navigation.ts';
 import { startFollowingPresentMode } from './student/presentation.ts';
 import { startStoringSolvedRuns } from './student/solvedRun.ts';
 import { stepStateAt } from './navigation/stepState.ts';
 import { useReplacePrerenderedStep } from './tour/useReplacePrerenderedStep.ts';
 import { useLesson } from './navigation/useLesson.ts';
+
+const LevelPage = lazyComponent(() => import('./level/LevelPage.tsx').then((module) => module.LevelPage));
 
 startStoringSolvedRuns(); // also while a task is open in the playground
 startFollowingPresentMode();
@@ -63,10 +67,12 @@ export function Course({ menu }: { readonly menu: ReactNode }) {
   const isPresenting = useStore(({ presenting }) => presenting);
   usePageKeys();
   useReplacePrerenderedStep(lesson ? place : null);
+  const isLevel = place && lesson && !isRefusal(lesson) && locatedStepsOf(lesson)[place.step - 1]?.step.level;
+  const Page = isLevel ? LevelPage : LessonPage;
   return (
     <>
       {place && lesson && !isRefusal(lesson) ? (
-        <LessonPage lesson={lesson} place={place} menu={menu} />
+        <Page lesson={lesson} place={place} menu={menu} />
       ) : (
         !prerenderedTourStep() && <p className="course-waiting">{labels.page.loading}</p>
       )}

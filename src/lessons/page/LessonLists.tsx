@@ -1,7 +1,7 @@
 // The lessons' parts of the catalogue: the buttons that start one, those of a topic, and the whole course.
 import { useEffect } from 'react';
 import { learnTextsOf } from '../../i18n/lazy/learn.ts';
-import { grouped } from '../../runs/scenarios/lessonOrder.ts';
+import { SHOP, grouped } from '../../runs/scenarios/lessonOrder.ts';
 import type { Topic } from '../../runs/scenarios/topics.ts';
 import { parseQuery } from '../../runs/urls/query.ts';
 import { defaultPanelOf, useStore } from '../../web/store/index.ts';
@@ -52,7 +52,7 @@ export function UnknownLesson() {
   );
 }
 
-/** The links to the tour and to the student's next lesson. The first of them is the primary button. */
+/** The links to the student's next lesson, the tour and the levels. The first of them is the primary button. */
 export function StartLinks({ closeCatalogue }: { readonly closeCatalogue: () => void }) {
   const { topics } = useWords();
   const learn = learnTextsOf(useWords());
@@ -63,6 +63,7 @@ export function StartLinks({ closeCatalogue }: { readonly closeCatalogue: () => 
   const next = [...lessons.slice(first), ...lessons].find(({ steps }) => steps.includes(false));
   useLessonClicker(next, closeCatalogue);
   const tour = lessons.find(({ lesson }) => lesson.isTour);
+  const shop = lessons.find(({ name }) => name === SHOP);
   const upNext = next !== tour && next;
   return (
     <>
@@ -74,6 +75,11 @@ export function StartLinks({ closeCatalogue }: { readonly closeCatalogue: () => 
       {tour && (
         <LessonEntryLink entry={tour} className={upNext ? 'button' : 'button primary'}>
           {topics.tour}
+        </LessonEntryLink>
+      )}
+      {shop && shop !== upNext && (
+        <LessonEntryLink entry={shop} className="button">
+          {plainText(shop.lesson.title)}
         </LessonEntryLink>
       )}
     </>

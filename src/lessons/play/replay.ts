@@ -1,6 +1,8 @@
 // An engine that carries out transcripts and replays shared runs: in a worker for the page, on the same thread in Node.
 // Boundary: speaks the worker's protocol; verdict.ts knows what the answers mean.
 import type { Fact } from '../../engine/index.ts';
+import type { OrderResult } from '../../runs/comparison/result.ts';
+import type { OrderTrial } from '../../runs/comparison/trial.ts';
 import type { SharedRun } from '../../runs/share/run.ts';
 import type { Script } from '../../runs/transcript/index.ts';
 import type { TranscriptResult, FromWorker, ToWorker } from '../../worker/protocol.ts';
@@ -16,6 +18,8 @@ export interface Engine {
   carryOut(script: Script): Promise<TranscriptResult>;
   /** Replays a run up to its instant, and returns its hash and which facts hold there. */
   replay(run: SharedRun, facts: readonly Fact[]): Promise<ReplayResult>;
+  /** Runs one box of a scorecard. */
+  countOrders(trial: OrderTrial): Promise<OrderResult>;
   close(): void;
 }
 
@@ -55,6 +59,7 @@ export function engineOver(remote: EngineConnection): Engine {
       if (answer?.kind !== 'facts') throw new Error('the engine did not answer with facts');
       return { hash, holds: answer.facts.map(({ holds }) => holds) };
     },
+    countOrders: async (trial) => (await ask({ type: 'countOrders', run: 0, trial }, 'ordersCounted')).result,
     close: () => remote.close(),
   };
 }

@@ -11,7 +11,7 @@ export interface ScriptExtent {
   readonly solved?: boolean;
   /** The puzzle moves to append, as indexes into the puzzle's `moves`, if the last step is a puzzle. */
   readonly moves?: readonly number[];
-  /** The seed that replaces the lesson's own, except in a puzzle. In a class, each student may have one. */
+  /** The seed that replaces the lesson's own, except in a puzzle or a level. In a class, each student may have one. */
   readonly seed?: number;
 }
 
@@ -33,11 +33,14 @@ function blocksOf(
   return solved && solution ? [...blocks, solution] : blocks;
 }
 
+/** Whether a part has a puzzle or a level, which is the same for every student. */
+export const keepsSeed = ({ steps }: Part): boolean =>
+  steps.some(({ challenge, level }) => challenge?.puzzle ?? level);
+
 /** Parses the transcript of a part, up to a step. A mistake has its line in the lesson's file. */
 export function scriptOf(part: Part, upto: ScriptExtent): Script | Mistake {
   const script = scriptOfBlocks(blocksOf(part, upto));
-  const hasPuzzle = part.steps.some(({ challenge }) => challenge?.puzzle);
-  if (isMistake(script) || upto.seed === undefined || hasPuzzle) return script;
+  if (isMistake(script) || upto.seed === undefined || keepsSeed(part)) return script;
   return { ...script, world: { ...script.world, seed: upto.seed } };
 }
 

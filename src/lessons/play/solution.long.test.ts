@@ -4,6 +4,7 @@ import { create } from '../../engine/index.ts';
 import type { Instant } from '../../engine/index.ts';
 import { isMistake, printTimed, runTranscript } from '../../runs/transcript/index.ts';
 import { checkLesson } from './check.ts';
+import { SHOP } from '../../runs/scenarios/lessonOrder.ts';
 import { builtInLessons } from '../builtIn.ts';
 import type { Lesson } from '../lesson.ts';
 import { isMissedForGood } from './missed.ts';
@@ -15,9 +16,9 @@ import { scriptOf } from './script.ts';
 import { lengthsFrom, movesOf, withIds } from './solution.ts';
 import type { Move } from './solution.ts';
 
-/** A puzzle has no terminal, and a tour no task. */
+/** A puzzle and a level have no terminal, and a tour has no task. */
 const lessons = new Map(
-  [...builtInLessons('en')].filter(([, lesson]) => !puzzleOf(lesson) && !lesson.isTour),
+  [...builtInLessons('en')].filter(([name, lesson]) => !puzzleOf(lesson) && !lesson.isTour && name !== SHOP),
 );
 
 function taskOf({ parts }: Lesson) {

@@ -2,7 +2,10 @@
 export const lessonGroups = [
   { group: 'start', names: ['tour'] },
   { group: 'basics', names: ['alone', 'replica', 'sentinels', 'scaling', 'slots', 'moved', 'failover'] },
-  { group: 'faults', names: ['cache', 'orders', 'lost', 'catching-up', 'majority', 'partition', 'lock'] },
+  {
+    group: 'faults',
+    names: ['cache', 'orders', 'lost', 'catching-up', 'majority', 'partition', 'lock', 'shop'],
+  },
   { group: 'operating', names: ['build', 'growing', 'spare', 'gossip', 'upgrade', 'night'] },
   {
     group: 'puzzles',
@@ -21,6 +24,9 @@ export const lessonGroups = [
   },
   { group: 'cases', names: ['case-night', 'case-change', 'case-outage'] },
 ] as const;
+
+/** The lesson whose steps are levels on the design board. */
+export const SHOP = 'shop';
 
 export type LessonGroup = (typeof lessonGroups)[number]['group'];
 

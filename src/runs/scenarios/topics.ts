@@ -25,7 +25,7 @@ export interface Topic extends TopicRow {
 const rows: Readonly<Record<TopicName, TopicRow>> = {
   failover: { lessons: ['failover', 'gossip', 'puzzle-stop', 'puzzle-depose', 'puzzle-hurry'] },
   cache: { lessons: ['cache'] },
-  app: { lessons: ['orders'] },
+  app: { lessons: ['orders', 'shop'] },
   loss: { lessons: ['lost', 'lock', 'puzzle-lose', 'puzzle-copies'], article: '' },
   slots: { lessons: ['slots', 'moved'], article: 'cluster/' },
   load: { lessons: ['scaling', 'puzzle-hot', 'puzzle-rush'], article: 'cluster/' },

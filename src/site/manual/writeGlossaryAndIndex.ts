@@ -58,8 +58,8 @@ const lessonPassages = (words: Catalogue): Passage[] =>
     const entry = lessonTarget(name, words);
     const partPassages = parts.map(({ title, steps }) => {
       const paragraphs = steps
-        .flatMap(({ text, because, challenge }) =>
-          challenge || isPuzzleOrCase(name) ? text : [...text, ...because],
+        .flatMap(({ text, because, challenge, level }) =>
+          challenge || level || isPuzzleOrCase(name) ? text : [...text, ...because],
         )
         .flatMap((each) => each.split('\n\n'));
       const summary = paragraphs.flatMap((each) => (tableIn(each) ? [] : plainText(each))).join(' ');

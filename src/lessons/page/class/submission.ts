@@ -2,7 +2,8 @@
 // Source: docs/class.md.
 import { fingerprintOf } from '../../class/fingerprint.ts';
 import type { Task } from '../../class/handedIn.ts';
-import type { Lesson } from '../../lesson.ts';
+import type { Lesson, Step } from '../../lesson.ts';
+import { keepsSeed } from '../../play/script.ts';
 import { isLessonLink } from '../../../runs/urls/query.ts';
 import type { LessonPlace } from '../../../web/store/index.ts';
 import { locatedStepsOf } from '../navigation/lessons.ts';
@@ -20,7 +21,7 @@ export interface Submission {
   readonly goal: 'reached' | 'kept' | 'open' | null;
   /**
    * Whether the run's seed is not the student number, because the task was done before the number was
-   * entered. Always false for a puzzle, which has its own seed.
+   * entered. Always false for a puzzle or a level, which has its own seed.
    */
   readonly isOtherSeed: boolean;
 }
@@ -35,6 +36,9 @@ interface SubmissionInput {
   readonly isSolutionRun: boolean;
 }
 
+const isTask = (located: { readonly step: Step } | undefined): boolean =>
+  Boolean(located?.step.challenge ?? located?.step.level);
+
 /**
  * Builds a student's submission. On a task's step, it has that task's run. On any other, it has the run of
  * the last solved task, or else the current run.
@@ -47,9 +51,9 @@ export function buildSubmission({ lesson, place, work, now, isSolutionRun }: Sub
     return { ...located, ...rest, kept, chosen: firstAnswer(work, at) ?? null };
   });
   const currentStep = steps[place.step - 1];
-  const allTasks = steps.filter(({ step }) => step.challenge);
-  const tasks = currentStep?.step.challenge ? [currentStep] : allTasks;
-  const isAttempt = Boolean(currentStep?.step.challenge) && !isSolutionRun && !place.isFree;
+  const allTasks = steps.filter(isTask);
+  const tasks = currentStep && isTask(currentStep) ? [currentStep] : allTasks;
+  const isAttempt = isTask(currentStep) && !isSolutionRun && !place.isFree;
   const isReached = isAttempt && now.holds;
   const solved = isReached && now.link !== null ? undefined : tasks.findLast(({ kept }) => kept);
   const submittedStep = solved ?? currentStep;
@@ -71,7 +75,7 @@ export function buildSubmission({ lesson, place, work, now, isSolutionRun }: Sub
   };
   const goal = solved ? 'kept' : isReached ? 'reached' : 'open';
   const run = solved?.kept ?? now;
-  const hasPuzzle = submittedStep?.part.steps.some(({ challenge }) => challenge?.puzzle);
-  const isOtherSeed = task.leftAt === undefined && !hasPuzzle && (place.seed ?? run.seed) !== run.seed;
+  const hasOwnSeed = submittedStep && keepsSeed(submittedStep.part);
+  const isOtherSeed = task.leftAt === undefined && !hasOwnSeed && (place.seed ?? run.seed) !== run.seed;
   return { task, run, isOtherSeed, goal: allTasks.length > 0 ? goal : null };
 }

@@ -3,6 +3,7 @@
 // Boundary: what is handed in outlives the visit, and is passed on to studentWork.ts. During a presentation
 // nothing is stored, and the student's states return after it.
 import { createStore, useStore } from 'zustand';
+import type { Design } from '../../../design/design.ts';
 import { versionsOf } from '../../versions.ts';
 import { findAnswer, findStep, storedAnswer, storedStep } from '../../places.ts';
 import type { LessonPlace } from '../../../web/store/index.ts';
@@ -55,6 +56,8 @@ export interface StepState {
   readonly undone: readonly number[];
   /** The name of the server that got the student's last command in a case. */
   readonly server?: string;
+  /** The player's designs in a level, oldest first. Undo returns to the one before the last. */
+  readonly designs?: readonly Design[];
 }
 
 const initialStepState: StepState = {

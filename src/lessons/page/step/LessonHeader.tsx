@@ -26,7 +26,7 @@ interface Props extends StepProps {
  * The progress bar, with a segment for each step. A tour has many steps, so its bar has a segment for each
  * part. A puzzle shows its number of moves instead.
  */
-function LessonProgressBar({ lesson, located, place, state }: Props) {
+export function LessonProgressBar({ lesson, located, place, state }: Omit<Props, 'menu'>) {
   const learn = learnTextsOf(useWords());
   const puzzle = located.step.challenge?.puzzle;
   if (puzzle) {
@@ -63,7 +63,7 @@ function OfferedNumberForm({ place }: Pick<Props, 'place'>) {
   return <StudentNumberForm place={place} label={student.offer} />;
 }
 
-function LessonMenu({ lesson, place, menu }: Props) {
+export function LessonMenu({ lesson, place, menu }: Pick<Props, 'lesson' | 'place' | 'menu'>) {
   const { labels } = useWords();
   const learn = learnTextsOf(useWords());
   const dialogs = useDialogs();

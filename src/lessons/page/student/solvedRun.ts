@@ -4,7 +4,7 @@ import { isRefusal } from '../../../runs/share/refusal.ts';
 import { RULES } from '../../../runs/share/rules.ts';
 import { print, rootOf } from '../../../runs/timeline/branches.ts';
 import { isMistake } from '../../../runs/transcript/index.ts';
-import { controls, front } from '../../../web/store/index.ts';
+import { controls, lazyImport, front } from '../../../web/store/index.ts';
 import type { LessonPlace, Opening } from '../../../web/store/index.ts';
 import { waitForLessonTools } from '../lazyLessonTools.tsx';
 import { findLesson, lessonTextOf, locatedStepsOf } from '../navigation/lessons.ts';
@@ -31,6 +31,10 @@ export async function captureTaskRun(
   place: LessonPlace,
   located: LocatedStep | undefined,
 ): Promise<RunSnapshot | null> {
+  if (located?.step.level) {
+    const { captureDesign } = await lazyImport(() => import('../level/playerDesign.ts'));
+    return captureDesign(place, located);
+  }
   const facts = (located?.step.challenge?.goal ?? []).map(({ fact }) => fact);
   const [record, result] = await Promise.all([
     controls.fetchRunRecord(),
@@ -56,7 +60,7 @@ async function storeSolvedRun(place: LessonPlace): Promise<void> {
   const lesson = await findLesson(place.id, place.seed);
   if (!lesson || isRefusal(lesson)) return;
   const located = locatedStepsOf(lesson)[place.step - 1];
-  const run = located?.step.challenge && (await captureTaskRun(place, located));
+  const run = (located?.step.challenge ?? located?.step.level) && (await captureTaskRun(place, located));
   if (run?.link && run.holds)
     recordSolvedRun(place, { link: run.link, seed: run.seed, version: lesson.version });
 }
@@ -72,7 +76,8 @@ export async function reopenSolvedTask(opening: Opening, place: LessonPlace): Pr
     return null;
   const lesson = await findLesson(place.id, place.seed);
   if (!lesson || isRefusal(lesson) || lesson.version !== solved.version) return null;
-  if (locatedStepsOf(lesson)[place.step - 1]?.step.challenge?.puzzle) return null; // it has its saved moves
+  const step = locatedStepsOf(lesson)[place.step - 1]?.step;
+  if (step?.challenge?.puzzle ?? step?.level) return null; // it has its saved moves, or its saved design
   const run = await (await waitForLessonTools()).readLink(solved.link);
   if (isRefusal(run) || run.rules !== RULES || !containsActionsOf(opening, run.timeline)) return null;
   const tree = rootOf(run.timeline);

@@ -1,0 +1,126 @@
+// A player takes the levels of "Keep the shop open", and a teacher presents and marks them.
+import { readFileSync } from 'node:fs';
+import { fireEvent, screen } from '@testing-library/dom';
+import { expect, test } from 'vitest';
+import { printLessonLink } from '../../../src/runs/share/codec.ts';
+import { goBack, goForward } from '../browser.ts';
+import { all, choose, fill, find, openCatalogue, press, type } from '../controls.ts';
+import { openPage, reload, visit } from '../page.ts';
+import { expectAttribute, expectCount, expectText, expectToContain } from '../waiting.ts';
+import { pressMain } from './student.ts';
+
+const NOTE = '.level-note';
+const expectScored = () => expectAttribute('.workbench', 'data-status', 'done');
+const expectLevel = (title: string) => expectText('.level-title', title);
+const expectDesign = (summary: string) => expectToContain('.design-say', summary);
+
+async function add(role: string, ...zones: readonly number[]): Promise<void> {
+  for (const zone of zones) {
+    await press(`Add to zone ${zone}`);
+    await choose(new RegExp(`^Add a ${role}`));
+  }
+}
+
+async function handIn(): Promise<string> {
+  await press('Hand in');
+  const { value } = await screen.findByRole<HTMLInputElement>('textbox', { name: 'Hand it in' });
+  await type('{Escape}');
+  return value;
+}
+
+test('a player grows one server into a cluster, and the teacher marks it', { timeout: 120_000 }, async () => {
+  await visit('?lesson=shop&seed=12');
+  await press('log', 'radio');
+  await pressMain('Next level');
+  await expectLevel('Level 2: The power fails');
+  await add('replica', 2);
+  await add('sentinel', 1, 2, 3);
+  fireEvent.change(await screen.findByRole('slider'), { target: { value: 3 } });
+  await pressMain('Next level');
+  await expectLevel('Level 3: The network splits');
+  await add('replica', 3);
+  await press('Write only with a replica', 'switch');
+  await pressMain('Next level');
+  await expectLevel('Level 4: A rush');
+  await add('master', 2, 3);
+  await add('replica', 1);
+  await expectScored();
+  await press('Give me a hint');
+  await expectToContain(NOTE, 'does harm here');
+  await press('Write only with a replica', 'switch');
+  expect(all('.level-goals [data-holds="true"]').length).toBeLessThan(5);
+  await screen.findByRole('button', { name: 'Share my design' });
+  await expectToContain(NOTE, 'does not test');
+  expect(localStorage.getItem('hashslot.lessons')).toBe('{"shop":4}');
+  const link = await handIn();
+  expect(link).toContain('?handed=shop.rush&no=12');
+  await openPage('?class');
+  await fill(await screen.findByLabelText('Links'), `Ada\t${link}`);
+  await expectToContain('.handed-rows tbody tr', /Adareached/);
+  expect((await find('.handed-rows')).textContent).not.toContain('another world');
+});
+
+test('hints name the cause and the remedy, and the solution does not count', async () => {
+  await openPage();
+  await openCatalogue();
+  (await find('.catalogue-start a[href="?lesson=shop"]')).click();
+  await expectScored();
+  await press('Give me a hint');
+  await expectText(NOTE, 'Redis keeps the orders in memory, and restarts with only what is on its disk.');
+  await press('Another hint');
+  await expectToContain(NOTE, 'Set “On disk” to log');
+  await press('Show one way');
+  await expectCount('.level-goals [data-holds="true"]', 2);
+  expect(localStorage.getItem('hashslot.lessons')).toBeNull();
+  await press('Your turn');
+  await expectDesign('nothing on disk');
+});
+
+test('a design stays after a watched run, a reload, Back and Forward', async () => {
+  await visit('?lesson=shop');
+  await press('snapshot', 'radio');
+  await expectScored();
+  await pressMain('Watch the worst run');
+  await press(/Back to the design/);
+  await expectDesign('with snapshots');
+  await reload();
+  await expectDesign('with snapshots');
+  await press('log', 'radio');
+  await pressMain('Next level');
+  await expectLevel('Level 2: The power fails');
+  await add('replica', 2);
+  await goBack();
+  await expectDesign('One server, with an append-only file');
+  await goForward();
+  await expectDesign('Replication');
+});
+
+test('a clicker shows the solution and goes on, and nothing is stored', async () => {
+  await visit('?lesson=shop&present=yes');
+  await expectDesign('nothing on disk');
+  await type('{PageDown}');
+  await expectDesign('append-only file');
+  await type('{PageDown}');
+  await expectLevel('Level 2: The power fails');
+  await type('{PageUp}');
+  await expectLevel('Level 1: Redis crashes');
+  expect(localStorage.getItem('hashslot.lessons')).toBeNull();
+  expect(localStorage.getItem('hashslot.work') ?? '').not.toContain('shop');
+});
+
+test("a teacher's lesson has a level after an ordinary step, with a hint of its own", async () => {
+  const link = await printLessonLink(readFileSync('src/lessons/testdata/own-level.txt', 'utf8'));
+  await openPage(`?seed=5#${link}`);
+  await pressMain('Next');
+  await expectScored();
+  await pressMain('Watch the worst run');
+  await press(/Back to the design/);
+  await expectScored();
+  for (const label of ['Give me a hint', 'Another hint', 'Another hint']) await press(label);
+  await expectToContain(NOTE, 'Think of a diary.');
+  await press('log', 'radio');
+  await expectToContain(NOTE, 'The file has every order.');
+  await press('Back');
+  await find('.lesson');
+  expect(await handIn()).toContain('?handed=own.2&');
+});

@@ -1,0 +1,84 @@
+// The hook with the design that a level shows, its scorecard, and which parts of the goal it meets.
+// Boundary: all of it is computed from the results of that very design, so nothing is ever ticked for another.
+import { useLayoutEffect, useMemo } from 'react';
+import type { Design } from '../../../design/design.ts';
+import { HEALTH_ROWS, isExceeded, withinLevel, worstAgainst } from '../../../design/goal.ts';
+import type { Limit } from '../../../design/goal.ts';
+import { useScorecard } from '../../../design/page/useScorecard.ts';
+import type { Scorecard } from '../../../design/page/useScorecard.ts';
+import { failingBeforeFault } from '../../../design/scorecard.ts';
+import type { Level } from '../../lesson.ts';
+import { solutionOf, startOf } from '../../play/levelDesigns.ts';
+import type { StepProps } from '../navigation/lessons.ts';
+import { markStepDone } from '../navigation/navigation.ts';
+import { updateStepState } from '../navigation/stepState.ts';
+import { useCanStartStep } from '../student/admission.ts';
+import { keepDesigns, savedDesign } from './playerDesign.ts';
+
+export interface LevelProps extends StepProps {
+  readonly level: Level;
+}
+
+/** The limits on one row, or on the servers. `holds` is null until that is known. */
+export interface GoalLine {
+  readonly fault: Limit['fault'];
+  readonly limits: readonly Limit[];
+  readonly holds: boolean | null;
+}
+
+function goalLinesOf(
+  design: Design,
+  { goal }: Level,
+  card: Scorecard,
+  health: Scorecard,
+): readonly GoalLine[] {
+  function holds(fault: Limit['fault'], limits: readonly Limit[]): boolean | null {
+    if (limits.some((limit) => isExceeded(limit, design, card.scored))) return false;
+    if (fault === null) return true;
+    const boxes = card.boxes.filter((box) => box.fault === fault);
+    if (boxes.length === 0 || failingBeforeFault(health.scored)) return false;
+    return health.scored.length > 0 && boxes.every(({ result }) => result) ? true : null;
+  }
+  return [...Map.groupBy(goal, ({ fault }) => fault)].map(([fault, limits]) => ({
+    fault,
+    limits,
+    holds: holds(fault, limits),
+  }));
+}
+
+export type LevelPlay = ReturnType<typeof useLevel>;
+
+/** In the phase `answered`, the board shows the lesson's solution, which does not count as the player's. */
+export function useLevel({ located, place, state, level }: LevelProps) {
+  const { lines: world } = located.part.world;
+  const start = useMemo(() => startOf(world), [world]);
+  const solution = useMemo(() => solutionOf(start, level), [start, level]);
+  const saved = useMemo(() => savedDesign(place, start), [place, start]);
+  const designs = state.designs ?? [saved];
+  const isSolution = state.phase === 'answered';
+  const design = isSolution ? solution : (designs.at(-1) ?? start);
+  const scorecard = useScorecard(design, level.faults);
+  const health = useScorecard(design, HEALTH_ROWS);
+  const lines = goalLinesOf(design, level, scorecard, health);
+  const isScored = scorecard.status === 'done' && health.scored.length > 0;
+  const isMet = isScored && lines.every(({ holds }) => holds);
+  const isReached = useCanStartStep(place) && isMet && !isSolution;
+  useLayoutEffect(() => {
+    if (isReached === state.isReached) return;
+    updateStepState(place, { isReached });
+    if (isReached) markStepDone(place);
+  }, [isReached, state.isReached, place]);
+  const early = failingBeforeFault(health.scored);
+  return {
+    design,
+    scorecard,
+    lines,
+    isScored,
+    isMet,
+    isSolution,
+    worst: isScored ? worstAgainst(design, level.goal, early ? [early] : scorecard.scored) : null,
+    change: (changed: Design) =>
+      void (changed !== design && keepDesigns(place, [...designs, withinLevel(start, changed)])),
+    undo: designs.length > 1 && !isSolution ? () => keepDesigns(place, designs.slice(0, -1)) : null,
+  };
+}
