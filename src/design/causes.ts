@@ -55,7 +55,8 @@ function causeOfCutOffWrites(design: Design, zone: string | null): Cause {
 }
 
 function causeOfLoss(design: Design, { fault, zone, result: { loss, promotions } }: ScoredBox): Cause {
-  if (fault === 'split') return loss === 'minority' ? causeOfCutOffWrites(design, zone) : 'other';
+  const wasReplaced = promotions > 0 && (loss === 'minority' || loss === 'copiedOver');
+  if (fault === 'split') return wasReplaced ? causeOfCutOffWrites(design, zone) : 'other';
   if (fault === 'crash' && promotions > 0 && loss === 'copiedOver') return 'hastyFailover';
   const obstacle = fault === 'power' && obstacleIn(design, zone);
   if (promotions === 0 && diskOf(design) !== 'log') return 'noLog';
