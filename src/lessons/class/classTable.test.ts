@@ -1,7 +1,8 @@
 // The columns of a class's table, and the name in a row.
 import { expect, test } from 'vitest';
 import { classTexts as texts } from '../../i18n/en/class.ts';
-import type { Remark, Row } from './verdict.ts';
+import type { Remark } from './marks.ts';
+import type { Row } from './verdict.ts';
 import { cellsOf, fixedColumns, linesOf, tableOf } from './classTable.ts';
 
 const rowOf = (lesson: string, number: number, remarks: readonly Remark[] = []): Row => ({

@@ -5,7 +5,8 @@ import type { LineWithoutLink } from './owners.ts';
 import { matchOf, missingIn } from './roster.ts';
 import type { Roster, Student } from './roster.ts';
 import type { LessonTally } from './tally.ts';
-import type { JudgedWork, Row } from './verdict.ts';
+import type { JudgedWork } from './marks.ts';
+import type { Row } from './verdict.ts';
 import { toCsv } from '../../runs/csv/csv.ts';
 
 const allColumns = ['row', 'beside', 'lesson', 'goal', 'predictions', 'actions', 'seed', 'remarks'] as const;

@@ -12,31 +12,7 @@ import { FIRST_SHELL_RULES, migrateLine } from '../../runs/transcript/oldLines.t
 import { parseFact } from '../format/facts.ts';
 import type { Engine } from '../play/replay.ts';
 import type { RubricPart } from '../rubric.ts';
-
-export interface GoalRemark {
-  readonly kind:
-    /**
-     * The handed-in run has another world than the lesson's part. With `otherBeginning`, it lacks the part's
-     * own actions.
-     */
-    | 'otherWorld'
-    | 'otherBeginning'
-    /**
-     * Replaying gives another hash than the link states, under the same rules or under those of another
-     * release.
-     */
-    | 'otherHash'
-    | 'otherRules'
-    /** The goal uses a quantity, such as `outage`, that was counted differently under the link's rules. */
-    | 'otherMeaning';
-}
-
-export interface GoalResult {
-  readonly goal: 'reached' | 'missed' | 'unknown' | 'none';
-  /** The student's actions. */
-  readonly own: readonly TimedAction[];
-  readonly remarks: readonly GoalRemark[];
-}
+import type { GoalResult } from './marks.ts';
 
 /**
  * Replays a handed-in run, and says whether it reaches its goal. `step` is the name of the task's step, if

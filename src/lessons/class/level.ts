@@ -9,7 +9,7 @@ import { readLimits } from '../format/level.ts';
 import { startOf } from '../play/levelDesigns.ts';
 import type { Engine } from '../play/replay.ts';
 import type { RubricPart } from '../rubric.ts';
-import type { GoalResult } from './goal.ts';
+import type { GoalResult } from './marks.ts';
 
 /** Marks a design for the level of this part. Returns null if the part has none. */
 export async function markLevel(

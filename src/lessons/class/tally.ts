@@ -7,7 +7,8 @@ import type { Lesson } from '../lesson.ts';
 import { plainText } from '../format/markdown.ts';
 import { rubricOf, stepsIn } from '../rubric.ts';
 import type { RubricStep } from '../rubric.ts';
-import type { Course, JudgedWork, Row } from './verdict.ts';
+import type { JudgedWork } from './marks.ts';
+import type { Course, Row } from './verdict.ts';
 
 export interface QuestionTally {
   readonly question: string;

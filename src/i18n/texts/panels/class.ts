@@ -1,5 +1,5 @@
 // The shape of a language's texts for classes: the student's number, handing in a run, and the table of what a class has handed in.
-import type { JudgedWork, Remark, WorkVerdict } from '../../../lessons/class/verdict.ts';
+import type { JudgedWork, Remark, WorkVerdict } from '../../../lessons/class/marks.ts';
 
 export type UnjudgedVerdict = Exclude<WorkVerdict, { readonly kind: 'judged' }>;
 

@@ -15,6 +15,7 @@ import { goToStep } from '../navigation/navigation.ts';
 import { updateStepState } from '../navigation/stepState.ts';
 import { useStepKeys } from '../navigation/useStepKeys.ts';
 import { Prose } from '../step/Prose.tsx';
+import { ScrollPane } from '../step/ScrollPane.tsx';
 import { SuccessBadge } from '../step/SuccessBadge.tsx';
 import { carryDesign } from './playerDesign.ts';
 import { useLevelTexts } from './texts.ts';
@@ -130,8 +131,10 @@ export function LevelFoot(props: Props) {
   );
   return (
     <>
-      <div className="level-note" role="status" tabIndex={isOver ? 0 : undefined}>
-        {isOver ? <Explanation {...props} /> : <Prose text={help.shown} />}
+      <div className="level-note" role="status">
+        {(isOver || help.shown.length > 0) && (
+          <ScrollPane>{isOver ? <Explanation {...props} /> : <Prose text={help.shown} />}</ScrollPane>
+        )}
       </div>
       <div className="design-foot">
         {other && <PressButton press={other} />}

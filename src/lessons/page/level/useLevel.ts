@@ -77,8 +77,9 @@ export function useLevel({ located, place, state, level }: LevelProps) {
     isMet,
     isSolution,
     worst: isScored ? worstAgainst(design, level.goal, early ? [early] : scorecard.scored) : null,
-    change: (changed: Design) =>
-      void (changed !== design && keepDesigns(place, [...designs, withinLevel(start, changed)])),
+    change: (changed: Design): void => {
+      if (changed !== design) keepDesigns(place, [...designs, withinLevel(start, changed)]);
+    },
     undo: designs.length > 1 && !isSolution ? () => keepDesigns(place, designs.slice(0, -1)) : null,
   };
 }
