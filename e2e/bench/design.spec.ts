@@ -40,8 +40,8 @@ const watchChange = (page: Page) =>
         if (has('.workbench[data-status="done"]')) resolve(seen);
         else requestAnimationFrame(look);
       }
-      function onDrop({ timeStamp }: Event): void {
-        droppedAt = timeStamp;
+      function onDrop(): void {
+        droppedAt = performance.now(); // the fixtures shift the time stamps of clicks
         const begin = (now: number): void =>
           has('.workbench[data-status="running"]') ? look(now) : void requestAnimationFrame(begin);
         requestAnimationFrame(begin);
