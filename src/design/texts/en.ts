@@ -143,6 +143,27 @@ export const en: DesignTexts = {
         'Cluster, when one master is too small or too slow. The keys of one command must then share a hash slot, and a single busy key gains nothing.',
     },
   },
+  share: {
+    title: (designs) => (designs > 1 ? 'Share both designs' : 'Share this design'),
+    link: 'Link to this design',
+    tooLong: 'This design is too large for a link. Copy it from “Edit as text”.',
+    theme: 'Picture',
+    savePicture: 'Save picture',
+    copySettings: 'Copy settings',
+    settingsCopied: (files) => `The lines for ${files.join(' and ')} are on the clipboard.`,
+    compose: (letter) => (letter ? `Save ${letter}’s compose.yaml` : 'Save compose.yaml'),
+  },
+  picture: {
+    on: 'on',
+    off: 'off',
+    quorum: (quorum, sentinels) => `quorum ${quorum} of ${sentinels}`,
+    otherSettings: (lines) => `Other settings: ${lines}`,
+    ownSettings: 'Some servers have settings of their own.',
+    total: (counts) => `In all: ${counts}`,
+    reading:
+      'A box stands below the zone that its fault strikes. Time runs from left to right, until 25 s after the fault has ended.',
+    seed: (seeds) => `seed ${seeds}`,
+  },
   causes: {
     noLog: [
       'Redis keeps the orders in memory, and restarts with only what is on its disk.',

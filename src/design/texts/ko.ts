@@ -127,6 +127,26 @@ export const ko: DesignTexts = {
         '마스터 한 대로 용량이나 처리량이 부족하면 클러스터를 씁니다. 한 명령의 키는 같은 해시 슬롯에 있어야 하고, 요청이 키 하나에 몰리면 효과가 없습니다.',
     },
   },
+  share: {
+    title: (designs) => (designs > 1 ? '두 설계 공유' : '이 설계 공유'),
+    link: '이 설계의 링크',
+    tooLong: '설계가 너무 커서 링크에 담을 수 없습니다. ‘텍스트로 편집’에서 복사하세요.',
+    theme: '이미지',
+    savePicture: '이미지 저장',
+    copySettings: '설정 복사',
+    settingsCopied: (files) => `${files.join(', ')} 설정을 클립보드에 복사했습니다.`,
+    compose: (letter) => `${letter && `${letter}의 `}compose.yaml 저장`,
+  },
+  picture: {
+    on: '켬',
+    off: '끔',
+    quorum: (quorum, sentinels) => `쿼럼 ${sentinels}대 중 ${quorum}대`,
+    otherSettings: (lines) => `그 밖의 설정: ${lines}`,
+    ownSettings: '일부 서버에는 별도 설정이 있습니다.',
+    total: (counts) => `합계 ${counts}`,
+    reading: '각 칸은 장애가 난 존 아래에 있습니다. 시간은 왼쪽에서 오른쪽으로, 장애가 끝나고 25초 뒤까지 흐릅니다.',
+    seed: (seeds) => `시드 ${seeds}`,
+  },
   causes: {
     noLog: [
       'Redis는 주문을 메모리에 두므로, 재시작하면 디스크에 있는 데이터만 남습니다.',

@@ -95,6 +95,27 @@ export interface DesignTexts {
     readonly edited: string;
     readonly usualChoice: { readonly title: string; readonly sentinel: string; readonly cluster: string };
   };
+  readonly share: {
+    title(designs: number): string;
+    readonly link: string;
+    readonly tooLong: string;
+    readonly theme: string;
+    readonly savePicture: string;
+    readonly copySettings: string;
+    settingsCopied(files: readonly string[]): string;
+    compose(letter: string): string;
+  };
+  readonly picture: {
+    readonly on: string;
+    readonly off: string;
+    quorum(quorum: number, sentinels: number): string;
+    otherSettings(lines: string): string;
+    readonly ownSettings: string;
+    total(counts: string): string;
+    /** Says how to read a strip and a total. */
+    readonly reading: string;
+    seed(seeds: string): string;
+  };
   /** Why the orders of a box fail or are lost, and what helps. */
   readonly causes: Readonly<Record<Cause, readonly [cause: string, remedy: string]>>;
 }

@@ -9,6 +9,7 @@ export interface TextStyle {
   /** The name of a colour in colors.css; `ink` by default. */
   readonly colour?: string;
   readonly isCentred?: boolean;
+  readonly isRightAligned?: boolean;
 }
 
 /** The top left corner and the width of a block, px. */
@@ -43,13 +44,13 @@ export function addText(
   { x, y, width }: Place,
   style: TextStyle,
 ): number {
-  const { size, isStrong, colour = 'ink', isCentred } = style;
+  const { size, isStrong, colour = 'ink', isCentred, isRightAligned } = style;
   const lines = wrapText(text, width, (line) => textWidth(line, style), isCentred === true);
   for (const [index, line] of lines.entries())
     addElement(sheet, 'text', {
-      x: isCentred ? x + width / 2 : x,
+      x: isCentred ? x + width / 2 : isRightAligned ? x + width : x,
       y: y + size * (1 + index * LINE_HEIGHT_EM),
-      'text-anchor': isCentred ? 'middle' : 'start',
+      'text-anchor': isCentred ? 'middle' : isRightAligned ? 'end' : 'start',
       'font-size': size,
       'font-weight': isStrong ? 700 : 400,
       fill: `var(--hs-${colour})`,

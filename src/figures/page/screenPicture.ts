@@ -14,16 +14,11 @@ import { currentComparisonResult } from '../../web/store/runs/comparisonResult.t
 import { shownView } from '../../web/store/stage/views.ts';
 import { figureFileName } from './maker/pictures.ts';
 import { renderPng } from './maker/raster.ts';
+import { shownTheme } from '../../web/panels/share/shownTheme.ts';
 import { comparedView } from '../../web/panels/share/sides.ts';
 
 const draw = (work: Work<Figure>): Promise<Figure> =>
   withOwnEngine((engine) => carryOutOn(engine, work, new AbortController().signal));
-
-function shownTheme(): 'light' | 'dark' {
-  const { theme } = useStore.getState().settings;
-  const isDark = theme === 'dark' || (theme === 'auto' && matchMedia('(prefers-color-scheme: dark)').matches);
-  return isDark ? 'dark' : 'light';
-}
 
 async function figureOfScreen(run: SharedRun, names: Both<string>, words: Catalogue): Promise<Figure> {
   const state = useStore.getState();

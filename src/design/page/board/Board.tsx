@@ -6,12 +6,13 @@ import { MAX_SERVERS_AS_PIECES, piecesWith, roles, serverCount } from '../../des
 import type { Design, Piece } from '../../design.ts';
 import { addPiece, canAdd, movePiece, removePiece } from '../../edits.ts';
 import { mastersOf } from '../../replicas.ts';
+import { MAX_NAME_INSIDE } from '../../shapes.ts';
 import { useDesignTexts } from '../useTexts.ts';
 import { BoardMenu } from './BoardMenu.tsx';
 import type { MenuSubject } from './BoardMenu.tsx';
 import { Counters } from './Counters.tsx';
 import { startDrag } from './drag.ts';
-import { MAX_NAME_INSIDE, PieceIcon } from './PieceIcon.tsx';
+import { PieceIcon } from './PieceIcon.tsx';
 import { ReplicationLines } from './ReplicationLines.tsx';
 
 interface Props {

@@ -9,35 +9,22 @@ import {
   settingsIn,
   withTypedValue,
 } from '../../../offers/menus/settings.ts';
-import type { SettingsContext } from '../../../offers/menus/settings.ts';
-import { parseMemorySize } from '../../../story/state/memorySize.ts';
 import { settingText } from '../../../story/state/settingText.ts';
 import { TypedSetting } from '../../../web/panels/menus/SettingInput.tsx';
 import { SettingOptions } from '../../../web/panels/menus/SettingOptions.tsx';
 import { useWords } from '../../../web/ui/words.tsx';
-import { piecesWith } from '../../design.ts';
-import type { Design } from '../../design.ts';
-import { changeSetting, valueIn, withOrderLists } from '../../settings.ts';
+import { contextOf, valuesOfRow } from '../../settingRows.ts';
+import { changeSetting, withOrderLists } from '../../settings.ts';
 import { useDesignTexts } from '../useTexts.ts';
 import { Fold } from './Fold.tsx';
 import type { SettingsProps } from './MainSettings.tsx';
-
-/** The limit that the row for memory offers while there is none. */
-const USUAL_MAXMEMORY = '100mb';
-
-function contextOf(design: Design): SettingsContext {
-  const { config } = design;
-  const maxmemory = parseMemorySize(valueIn(design, 'maxmemory')) || parseMemorySize(USUAL_MAXMEMORY);
-  const sentinels = piecesWith(design, 'sentinel');
-  return { config, deployment: config.deployment, sentinels, servers: [{ memory: 0, maxmemory }] };
-}
 
 function SettingRow({ design, onChange, name }: SettingsProps & { readonly name: SettingName }) {
   const words = useWords();
   const id = useId();
   const choices = settingChoices(name, contextOf(design));
-  const parameters = Object.keys(choices[0] ?? {});
-  const current = Object.fromEntries(parameters.map((each) => [each, valueIn(design, each)]));
+  const current = valuesOfRow(design, name);
+  const parameters = Object.keys(current);
   const textOf = (values: SettingValues): string => settingText(name, values, words);
   const choose = (values: SettingValues): void => onChange(changeSetting(design, name, values));
   const numeric = numericSettings[parameters[0] ?? ''];

@@ -1,5 +1,4 @@
 // What the Share dialog adds for a comparison: its title, and each side's settings.
-import { confFilesOf, printConfFiles } from '../../../export/comparison/settings.ts';
 import { sideLetters } from '../../../export/comparison/sides.ts';
 import { takeAlongTextsOf } from '../../../i18n/lazy/takeAlong.ts';
 import type { SharedRun } from '../../../runs/share/run.ts';
@@ -7,8 +6,7 @@ import { MAX_TITLE_LENGTH } from '../../../runs/share/sharedView.ts';
 import { updatePair, useComparisonTitle } from '../../store/runs/openRuns.ts';
 import type { CopyState } from '../../ui/controls/copyFeedback.tsx';
 import { useWords } from '../../ui/words.tsx';
-import { queryDeployment } from './runAsText.ts';
-import { queryableRun } from './sides.ts';
+import { copySettings } from './copyExports.ts';
 
 export function TitleField() {
   const texts = takeAlongTextsOf(useWords());
@@ -33,17 +31,11 @@ interface Props {
 }
 
 export function CopySettingsButtons({ runs, isAnonymized, copying }: Props) {
-  const texts = takeAlongTextsOf(useWords());
+  const words = useWords();
+  const texts = takeAlongTextsOf(words);
   function copy(side: 0 | 1): Promise<void> {
-    copying.say(null);
-    const making = queryDeployment(queryableRun(runs[side])).then((deployment) =>
-      confFilesOf(deployment, texts.comments, isAnonymized),
-    );
-    const names = making.then((files) => files.map(({ name }) => name));
-    return copying.copyText(
-      making.then(printConfFiles),
-      names.then((all) => texts.settingsCopied(sideLetters[side], all)),
-    );
+    const done = (files: readonly string[]): string => texts.settingsCopied(sideLetters[side], files);
+    return copySettings({ run: runs[side], isAnonymized, done }, copying, words);
   }
   return ([0, 1] as const).map((side) => (
     <button key={side} type="button" onClick={() => copying.attempt(() => copy(side))}>

@@ -6,10 +6,9 @@ import type { Hidden } from '../../../runs/privacy/privateNames.ts';
 import type { SharedRun } from '../../../runs/share/run.ts';
 import { beside, front, lazyImport, loadFailureReporter } from '../../store/index.ts';
 import type { CopyState } from '../../ui/controls/copyFeedback.tsx';
-import { saveBlob } from '../../ui/browser/saveFile.ts';
 import { useWords } from '../../ui/words.tsx';
 import { useComparedWorldName } from '../worlds/comparedWorlds.tsx';
-import { copyPng } from '../../ui/browser/clipboard.ts';
+import { copyPicture } from './copyExports.ts';
 import { anonymizeNames } from './sides.ts';
 
 interface Props {
@@ -21,7 +20,7 @@ interface Props {
 
 export const useSideNames = (): Both<string> => [useComparedWorldName(front), useComparedWorldName(beside)];
 
-export function CopyPictureButton({ run, hidden, copying: { attempt, say } }: Props) {
+export function CopyPictureButton({ run, hidden, copying }: Props) {
   const words = useWords();
   const texts = takeAlongTextsOf(words);
   const names = useSideNames();
@@ -31,16 +30,8 @@ export function CopyPictureButton({ run, hidden, copying: { attempt, say } }: Pr
     return screenPicture(run, hidden ? anonymizeNames(names) : names, words);
   }
 
-  async function copy(): Promise<void> {
-    say(texts.drawing);
-    const png = draw().finally(() => say(null));
-    const [isCopied, file] = await Promise.all([copyPng(png), png]);
-    if (!isCopied) saveBlob(file.name, file);
-    say(isCopied ? texts.pictureCopied : texts.pictureSaved(file.name));
-  }
-
   return (
-    <button type="button" onClick={() => attempt(copy)}>
+    <button type="button" onClick={() => copying.attempt(() => copyPicture(draw, copying, words))}>
       {texts.copyPicture}
     </button>
   );

@@ -8,6 +8,7 @@ import { isLocal } from '../../../runs/urls/snippet.ts';
 import { useIsServed } from '../../ui/run/runStatus.ts';
 import { useWords } from '../../ui/words.tsx';
 import type { CopyState } from '../../ui/controls/copyFeedback.tsx';
+import { LinkField } from './dialogControls.tsx';
 import { shareUrlOf } from './exportRun.ts';
 import { Checkbox } from '../../ui/controls/inputs.tsx';
 
@@ -40,7 +41,7 @@ function useShareUrl(
   return address;
 }
 
-export function ShareLinkSection({ run, texts: { link, computing, local }, copying }: Props) {
+export function ShareLinkSection({ run, texts: { link, local }, copying }: Props) {
   const [plays, setPlays] = useState(run.view.playing);
   const address = useShareUrl(run, plays, copying.attempt);
   const isServed = useIsServed();
@@ -54,23 +55,7 @@ export function ShareLinkSection({ run, texts: { link, computing, local }, copyi
         <p className="notice">{link.tooLong}</p>
       ) : (
         <>
-          <div className="share-link">
-            <input
-              type="text"
-              readOnly
-              aria-label={link.field}
-              value={address ?? computing}
-              onFocus={(event) => event.target.select()}
-            />
-            <button
-              type="button"
-              className={isServed ? undefined : 'primary'}
-              disabled={!address}
-              onClick={() => address && void copying.copyText(address, link.copied)}
-            >
-              {link.copy}
-            </button>
-          </div>
+          <LinkField address={address} label={link.field} isPrimary={!isServed} copying={copying} />
           <div className="control-row share-about">
             <Checkbox label={link.plays} checked={plays} onChange={setPlays} />
             <span className="muted">{length > 0 && link.length(length)}</span>

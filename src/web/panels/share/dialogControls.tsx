@@ -1,7 +1,9 @@
-// The building blocks of the Share dialog: an accordion section and a radio group.
+// The building blocks of the Share dialog: an accordion section, a radio group and a link's field.
 import { useId } from 'react';
 import type { ReactNode } from 'react';
 import { addStyles } from '../../ui/loading/addStyles.ts';
+import type { CopyState } from '../../ui/controls/copyFeedback.tsx';
+import { useWords } from '../../ui/words.tsx';
 import styles from './dialog.css?inline';
 
 addStyles(styles);
@@ -48,5 +50,30 @@ export function ShareRadioGroup<T>({ legend, options, value, onChange }: ShareRa
         </label>
       ))}
     </fieldset>
+  );
+}
+
+interface LinkFieldProps {
+  /** Undefined while it is being built. */
+  readonly address: string | undefined;
+  readonly label: string;
+  readonly isPrimary: boolean;
+  readonly copying: CopyState;
+}
+
+export function LinkField({ address, label, isPrimary, copying }: LinkFieldProps) {
+  const { link, computing } = useWords().share;
+  return (
+    <div className="share-link">
+      <input type="text" readOnly aria-label={label} value={address ?? computing} onFocus={(event) => event.target.select()} />
+      <button
+        type="button"
+        className={isPrimary ? 'primary' : undefined}
+        disabled={!address}
+        onClick={() => address && void copying.copyText(address, link.copied)}
+      >
+        {link.copy}
+      </button>
+    </div>
   );
 }
