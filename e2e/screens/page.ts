@@ -25,6 +25,8 @@ export const RESULT = '.result-card:has(.result-range:not(:empty))';
 export const TRAFFIC = '.traffic input';
 
 export const LESSON_LIST = '.topics';
+/** No design on the board lacks a box. */
+export const SCORED = '.design-main:not(:has(.workbench:not([data-status="done"])))';
 export const GALLERY = '.gallery';
 /** The editor has drawn its figure. */
 export const PREVIEW = '.figure-preview[aria-busy="false"] img';
@@ -37,7 +39,7 @@ export const landmarks: Landmarks = {
   overlay: 'dialog, [role="dialog"], .popover',
   scrolls: '.terminal-window, pre, [role="log"]',
   scrollsVertically:
-    '.sequence, .panels[data-panel="story"], dialog.worlds, .result-card, .lesson-pane:has(.solution), html:has(.gallery, .workspace)',
+    '.sequence, .panels[data-panel="story"], dialog.worlds, .result-card, .design-main, .design-panel-body, .lesson-pane:has(.solution), html:has(.gallery, .workspace)',
   ignored: '.skip',
 };
 
@@ -50,6 +52,8 @@ export const openFirstScreen = (tab: Tab) => open(tab, '');
 export const openLesson = (tab: Tab, name: string) => open(tab, `lesson=${name}`);
 export const openScenario = (tab: Tab, name: string) => open(tab, `scenario=${name}`);
 export const openCompare = (tab: Tab) => open(tab, 'scenario=sentinel&compare=three-masters');
+export const openDesign = (tab: Tab) => open(tab, 'design&scenario=sentinel');
+export const openTwoDesigns = (tab: Tab) => open(tab, 'design&compare=sentinel-or-cluster');
 export const openSequence = (tab: Tab) => open(tab, 'scenario=three-masters&view=sequence');
 export const openShards = (tab: Tab, scenario: string) => open(tab, `scenario=${scenario}&view=shards`);
 export const openBothMoves = (tab: Tab) =>

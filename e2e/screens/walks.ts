@@ -169,6 +169,14 @@ const failoverIn =
     await followSuggestions(tab, look, 1);
   };
 
+const scoredBoard =
+  (open: (tab: Tab) => Promise<void>): Walk['go'] =>
+  async (tab, look) => {
+    await open(tab);
+    if (!(await tab.pass(STUCK_MS, { has: page.SCORED }))) throw new Error('no scorecard is shown');
+    await look('scored', { isTextOnly: true }); // the board has no stage
+  };
+
 const views: Readonly<Record<string, Walk['go']>> = {
   first: (tab, look) => page.openFirstScreen(tab).then(() => look('start')),
   async list(tab, look) {
@@ -182,6 +190,8 @@ const views: Readonly<Record<string, Walk['go']>> = {
     if (!(await tab.pass(STUCK_MS, { has: page.RESULT }))) throw new Error('no result is shown');
     await look('result');
   },
+  design: scoredBoard(page.openDesign),
+  'design-two': scoredBoard(page.openTwoDesigns),
   sequence: failoverIn(page.openSequence),
   // The scenarios with a reshard and with zones open in Shards by themselves.
   shards: failoverIn((tab) => page.openShards(tab, 'three-masters')),

@@ -28,23 +28,38 @@ const WIDTH_OF_TWO = 1320;
 
 const distinct = <T>(values: readonly T[]): readonly T[] => [...new Set(values)];
 
-const writeLines = (sheet: VirtualSvgElement, lines: readonly string[], place: Place, colour: string): number =>
-  lines.reduce((y, line) => addText(sheet, line, { ...place, y }, { size: 15, colour }), place.y);
+const writeLines = (
+  sheet: VirtualSvgElement,
+  lines: readonly string[],
+  place: Place,
+  colour: string,
+): number => lines.reduce((y, line) => addText(sheet, line, { ...place, y }, { size: 15, colour }), place.y);
 
 /** Draws the designs band by band, so that their rows are aligned. Returns the y below them. */
-function drawSides(sheet: VirtualSvgElement, sides: readonly ScoredDesign[], width: number, words: Catalogue): number {
+function drawSides(
+  sheet: VirtualSvgElement,
+  sides: readonly ScoredDesign[],
+  width: number,
+  words: Catalogue,
+): number {
   const texts = designTextsOf(words);
   const step = width / sides.length;
   let y = 0;
   function band(gap: number, draw: (side: ScoredDesign, place: Place, index: number) => number): void {
     const top = y + gap;
-    y = Math.max(...sides.map((side, index) => draw(side, { x: index * step + MARGIN, y: top, width: step - 2 * MARGIN }, index)));
+    y = Math.max(
+      ...sides.map((side, index) =>
+        draw(side, { x: index * step + MARGIN, y: top, width: step - 2 * MARGIN }, index),
+      ),
+    );
   }
   band(22, ({ design }, place, index) => {
     const name = sides.length > 1 ? `${texts.page.design(sideLetters[index] ?? '')} · ` : '';
     return addText(sheet, name + summaryOf(design, texts), place, { size: 18, colour: 'quiet' });
   });
-  band(4, ({ boxes }, place) => addText(sheet, headlineOf(boxes, texts), place, { size: 26, isStrong: true }));
+  band(4, ({ boxes }, place) =>
+    addText(sheet, headlineOf(boxes, texts), place, { size: 26, isStrong: true }),
+  );
   band(8, ({ design }, place) => writeLines(sheet, settingLinesOf(design, words), place, 'ink'));
   const zonesTop = y + 14;
   band(14, ({ design }, place) => drawZones(sheet, design, place, texts));
@@ -68,10 +83,16 @@ function assumptionsOf(sides: readonly ScoredDesign[], words: Catalogue): readon
   /** States once what holds for all designs that have it, and otherwise names each. */
   function ofEach(lines: readonly string[]): readonly string[] {
     const different = distinct(lines.filter(Boolean));
-    return different.length > 1 ? lines.map((line, index) => `${page.design(sideLetters[index] ?? '')}: ${line}`) : different;
+    return different.length > 1
+      ? lines.map((line, index) => `${page.design(sideLetters[index] ?? '')}: ${line}`)
+      : different;
   }
-  const lists = designs.map(({ config }) => (config.deployment === 'cluster' ? scorecard.orderLists[config['order-lists']] : ''));
-  const versions = designs.map(({ config, pieces }) => versionNames(pieces.map(({ details }) => ({ version: details.version ?? config.version }))));
+  const lists = designs.map(({ config }) =>
+    config.deployment === 'cluster' ? scorecard.orderLists[config['order-lists']] : '',
+  );
+  const versions = designs.map(({ config, pieces }) =>
+    versionNames(pieces.map(({ details }) => ({ version: details.version ?? config.version }))),
+  );
   const seeds = distinct(designs.map(({ seed }) => seed)).join(', ');
   return [
     `${scorecard.eachBox} ${picture.reading}`,
@@ -91,7 +112,9 @@ export function designPicture(sides: readonly ScoredDesign[], { words, theme }: 
   const height = Math.ceil(writeLines(sheet, assumptionsOf(sides, words), across(belowLegend), 'quiet') + 22);
 
   const title = sides.map(({ design }) => summaryOf(design, texts)).join(' / ');
-  const alt = sides.map(({ design, boxes }) => `${summaryOf(design, texts)}: ${headlineOf(boxes, texts)}.`).join(' ');
+  const alt = sides
+    .map(({ design, boxes }) => `${summaryOf(design, texts)}: ${headlineOf(boxes, texts)}.`)
+    .join(' ');
   const printer = stagePrinter(theme);
   const body = printer.children(sheet).join('');
   const svg = printer.file({ width, height, title, description: alt, language: words.language, body });

@@ -33,7 +33,13 @@ function countStyle({ lost, failed, doubled }: Total, size: number) {
 }
 
 /** Writes a row's name on the left and its total on the right, and returns the y below them. */
-export function drawRowHead(sheet: VirtualSvgElement, { boxes }: ScoredDesign, fault: Fault, place: Place, texts: DesignTexts): number {
+export function drawRowHead(
+  sheet: VirtualSvgElement,
+  { boxes }: ScoredDesign,
+  fault: Fault,
+  place: Place,
+  texts: DesignTexts,
+): number {
   const { title, detail } = texts.scorecard.rows[fault];
   const count = boxes.filter((box) => box.fault === fault).length;
   const total = totalOf(boxes, fault);
@@ -46,7 +52,13 @@ export function drawRowHead(sheet: VirtualSvgElement, { boxes }: ScoredDesign, f
 }
 
 /** Draws a row's boxes, and returns the y below them. */
-export function drawBoxes(sheet: VirtualSvgElement, { design, boxes }: ScoredDesign, fault: Fault, place: Place, { scorecard }: DesignTexts): number {
+export function drawBoxes(
+  sheet: VirtualSvgElement,
+  { design, boxes }: ScoredDesign,
+  fault: Fault,
+  place: Place,
+  { scorecard }: DesignTexts,
+): number {
   const placed = boxes
     .filter((box) => box.fault === fault)
     .map((box) => ({ box, column: box.zone === null ? place : columnOf(design, box.zone, place) }));
@@ -55,10 +67,16 @@ export function drawBoxes(sheet: VirtualSvgElement, { design, boxes }: ScoredDes
     const inside = { x: column.x + PADDING, y: column.y + PADDING, width: column.width - 2 * PADDING };
     const span = { start: 0, end: run.end, faultAt: FAULT_AT_S * 1_000_000 };
     addPaths(sheet, drawStrip(result.fates, span, { ...inside, height: STRIP_HEIGHT }));
-    return addText(sheet, scorecard.counts(result), { ...inside, y: inside.y + STRIP_HEIGHT + 5 }, countStyle(result, 16));
+    return addText(
+      sheet,
+      scorecard.counts(result),
+      { ...inside, y: inside.y + STRIP_HEIGHT + 5 },
+      countStyle(result, 16),
+    );
   });
   const bottom = Math.max(...bottoms) + 5;
-  for (const { box, column } of placed) addFrame(sheet, column, bottom - place.y, box === worstOf(boxes) ? 'ink' : 'hairline');
+  for (const { box, column } of placed)
+    addFrame(sheet, column, bottom - place.y, box === worstOf(boxes) ? 'ink' : 'hairline');
   return bottom;
 }
 

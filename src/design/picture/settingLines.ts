@@ -20,7 +20,8 @@ const isDrawn = ([name, value]: readonly [string, string]): boolean =>
 export function settingLinesOf(design: Design, words: Catalogue): readonly string[] {
   const { settings, picture } = designTextsOf(words);
   const { deployment, parameters } = design.config;
-  const listed = (names: readonly string[]): string => names.map((name) => `${name} ${valueIn(design, name)}`).join(', ');
+  const listed = (names: readonly string[]): string =>
+    names.map((name) => `${name} ${valueIn(design, name)}`).join(', ');
   const inBrackets = (names: readonly string[]): string => (names.length > 0 ? ` (${listed(names)})` : '');
   const disk = diskOf(design);
   const isGuarded = writesOnlyWithReplica(design);
@@ -28,7 +29,8 @@ export function settingLinesOf(design: Design, words: Catalogue): readonly strin
   const others = Object.entries(parameters).filter((line) => !stated.has(line[0]) && isDrawn(line));
   const failover = [
     timeoutLineOf(design, words),
-    deployment === 'sentinel' && picture.quorum(Number(valueIn(design, 'quorum')), piecesWith(design, 'sentinel').length),
+    deployment === 'sentinel' &&
+      picture.quorum(Number(valueIn(design, 'quorum')), piecesWith(design, 'sentinel').length),
     deployment === 'cluster' && listed(['cluster-require-full-coverage']),
   ];
   return [
@@ -36,7 +38,9 @@ export function settingLinesOf(design: Design, words: Catalogue): readonly strin
     failover.filter(Boolean).join(', '),
     `${settings.onlyWithReplica}: ${isGuarded ? picture.on + inBrackets(replicaParameters) : picture.off}`,
     others.length > 0 ? picture.otherSettings(listed(others.map(([name]) => name))) : '',
-    design.pieces.some(({ details }) => Object.keys(details.parameters ?? {}).length > 0) ? picture.ownSettings : '',
+    design.pieces.some(({ details }) => Object.keys(details.parameters ?? {}).length > 0)
+      ? picture.ownSettings
+      : '',
   ].filter(Boolean);
 }
 
@@ -44,5 +48,7 @@ export function settingLinesOf(design: Design, words: Catalogue): readonly strin
 export function clientLineOf(design: Design, words: Catalogue): string {
   const { names } = words.menus.settings;
   const rows = clientSettingsIn(contextOf(design)).filter((name) => name.startsWith('client'));
-  return rows.map((name) => `${names[name]} ${settingText(name, valuesOfRow(design, name), words)}.`).join(' ');
+  return rows
+    .map((name) => `${names[name]} ${settingText(name, valuesOfRow(design, name), words)}.`)
+    .join(' ');
 }

@@ -144,7 +144,8 @@ export const ko: DesignTexts = {
     otherSettings: (lines) => `그 밖의 설정: ${lines}`,
     ownSettings: '일부 서버에는 별도 설정이 있습니다.',
     total: (counts) => `합계 ${counts}`,
-    reading: '각 칸은 장애가 난 존 아래에 있습니다. 시간은 왼쪽에서 오른쪽으로, 장애가 끝나고 25초 뒤까지 흐릅니다.',
+    reading:
+      '각 칸은 장애가 난 존 아래에 있습니다. 시간은 왼쪽에서 오른쪽으로, 장애가 끝나고 25초 뒤까지 흐릅니다.',
     seed: (seeds) => `시드 ${seeds}`,
   },
   causes: {

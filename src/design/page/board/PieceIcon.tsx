@@ -1,6 +1,13 @@
 // The picture of a master, a replica or a sentinel, with its name.
 import type { Role } from '../../design.ts';
-import { CROWN_PATH, MASTER_RADIUS, MAX_NAME_INSIDE, REPLICA_RADIUS, SENTINEL_PATH, shardColour } from '../../shapes.ts';
+import {
+  CROWN_PATH,
+  MASTER_RADIUS,
+  MAX_NAME_INSIDE,
+  REPLICA_RADIUS,
+  SENTINEL_PATH,
+  shardColour,
+} from '../../shapes.ts';
 
 interface Props {
   readonly role: Role;

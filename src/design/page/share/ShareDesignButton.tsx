@@ -19,7 +19,10 @@ interface Props {
 export function ShareDesignButton({ className, label, ...shared }: Props) {
   const [Dialog, setDialog] = useState<ComponentType<ShareDesignProps> | null>(null);
   async function open(): Promise<void> {
-    const { ShareDesignDialog } = await lazyImport(() => import('./ShareDesignDialog.tsx'), loadFailureReporter('share'));
+    const { ShareDesignDialog } = await lazyImport(
+      () => import('./ShareDesignDialog.tsx'),
+      loadFailureReporter('share'),
+    );
     setDialog(() => ShareDesignDialog);
   }
   return (
@@ -28,7 +31,9 @@ export function ShareDesignButton({ className, label, ...shared }: Props) {
         {label}
       </button>
       {Dialog && (
-        <ErrorBoundary>{createPortal(<Dialog {...shared} onClose={() => setDialog(null)} />, document.body)}</ErrorBoundary>
+        <ErrorBoundary>
+          {createPortal(<Dialog {...shared} onClose={() => setDialog(null)} />, document.body)}
+        </ErrorBoundary>
       )}
     </>
   );

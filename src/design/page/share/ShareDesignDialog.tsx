@@ -61,14 +61,22 @@ function Files({ run, forCompose, letter, isAnonymized, copying }: FilesProps) {
   const texts = takeAlongTextsOf(words);
   const omissionsId = useId();
   const exported = useMemo(() => ({ ...queryableRun(forCompose), letter }), [forCompose, letter]);
-  const done = (files: readonly string[]): string => (letter ? texts.settingsCopied(letter, files) : share.settingsCopied(files));
+  const done = (files: readonly string[]): string =>
+    letter ? texts.settingsCopied(letter, files) : share.settingsCopied(files);
   return (
     <div className="share-part">
       <div className="control-row">
-        <button type="button" onClick={() => copying.attempt(() => copySettings({ run, isAnonymized, done }, copying, words))}>
+        <button
+          type="button"
+          onClick={() => copying.attempt(() => copySettings({ run, isAnonymized, done }, copying, words))}
+        >
           {letter ? texts.copySettings(letter) : share.copySettings}
         </button>
-        <button type="button" aria-describedby={omissionsId} onClick={() => copying.attempt(() => saveCompose(exported, words, !isAnonymized))}>
+        <button
+          type="button"
+          aria-describedby={omissionsId}
+          onClick={() => copying.attempt(() => saveCompose(exported, words, !isAnonymized))}
+        >
           {share.compose(letter)}
         </button>
       </div>
@@ -87,7 +95,11 @@ function Exports({ original, isAnonymized, designs, scorecards }: ExportsProps) 
   const { run, renamed, forCompose } = useMemo(() => {
     if (!isAnonymized) return { run: original, renamed: null, forCompose: sidesOf(original) };
     const hidden = anonymized(original);
-    return { run: hidden, renamed: sidesOf(hidden).map(designOf), forCompose: sidesOf(withoutNames(original)) };
+    return {
+      run: hidden,
+      renamed: sidesOf(hidden).map(designOf),
+      forCompose: sidesOf(withoutNames(original)),
+    };
   }, [original, isAnonymized]);
   // Other names make other runs. The picture has the numbers that the link's reader will get.
   const rows = scorecards[0]?.rows;
@@ -95,7 +107,11 @@ function Exports({ original, isAnonymized, designs, scorecards }: ExportsProps) 
   return (
     <>
       <LinkSection run={run} copying={copying} />
-      <PictureSection designs={renamed ?? designs} scorecards={renamed ? rescored : scorecards} copying={copying} />
+      <PictureSection
+        designs={renamed ?? designs}
+        scorecards={renamed ? rescored : scorecards}
+        copying={copying}
+      />
       {sidesOf(run).map((side, index) => (
         <Files
           key={index}
@@ -128,7 +144,11 @@ export function ShareDesignDialog({ designs, scorecards, onClose }: ShareDesignP
       )}
       {/* The key remounts the exports, so nothing with names stays while they are anonymized. */}
       {original ? (
-        <Exports key={`${isNamed}`} {...{ original, designs, scorecards }} isAnonymized={hidden !== null && !isNamed} />
+        <Exports
+          key={`${isNamed}`}
+          {...{ original, designs, scorecards }}
+          isAnonymized={hidden !== null && !isNamed}
+        />
       ) : (
         <p>{headlines.addMaster}</p>
       )}

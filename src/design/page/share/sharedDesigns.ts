@@ -20,7 +20,8 @@ export function runOfDesigns(designs: readonly Design[]): SharedRun | null {
   return first && beside !== null ? { ...first, ...(beside && { beside }) } : null;
 }
 
-export const sidesOf = ({ beside, ...first }: SharedRun): readonly SharedRun[] => (beside ? [first, beside] : [first]);
+export const sidesOf = ({ beside, ...first }: SharedRun): readonly SharedRun[] =>
+  beside ? [first, beside] : [first];
 
 export const withoutNames = (run: SharedRun): SharedRun => (hasNames(run) ? nameless(run) : run);
 

@@ -10,7 +10,11 @@ import { queryDeployment } from './runAsText.ts';
 import { queryableRun } from './sides.ts';
 
 /** If the browser refuses, it saves the picture instead. */
-export async function copyPicture(draw: () => Promise<File>, { say }: CopyState, words: Catalogue): Promise<void> {
+export async function copyPicture(
+  draw: () => Promise<File>,
+  { say }: CopyState,
+  words: Catalogue,
+): Promise<void> {
   const texts = takeAlongTextsOf(words);
   say(texts.drawing);
   const png = draw().finally(() => say(null));
@@ -26,7 +30,11 @@ interface SettingsToCopy {
   readonly done: (files: readonly string[]) => string;
 }
 
-export function copySettings({ run, isAnonymized, done }: SettingsToCopy, copying: CopyState, words: Catalogue): Promise<void> {
+export function copySettings(
+  { run, isAnonymized, done }: SettingsToCopy,
+  copying: CopyState,
+  words: Catalogue,
+): Promise<void> {
   copying.say(null);
   const making = queryDeployment(queryableRun(run)).then((deployment) =>
     confFilesOf(deployment, takeAlongTextsOf(words).comments, isAnonymized),

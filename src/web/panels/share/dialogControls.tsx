@@ -65,7 +65,13 @@ export function LinkField({ address, label, isPrimary, copying }: LinkFieldProps
   const { link, computing } = useWords().share;
   return (
     <div className="share-link">
-      <input type="text" readOnly aria-label={label} value={address ?? computing} onFocus={(event) => event.target.select()} />
+      <input
+        type="text"
+        readOnly
+        aria-label={label}
+        value={address ?? computing}
+        onFocus={(event) => event.target.select()}
+      />
       <button
         type="button"
         className={isPrimary ? 'primary' : undefined}
