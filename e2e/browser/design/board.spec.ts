@@ -3,6 +3,8 @@
 import type { Locator, Page } from '@playwright/test';
 import { expect, openCatalogue, openPage, seriousViolations, test } from '../fixtures.ts';
 
+test.use({ permissions: ['clipboard-read', 'clipboard-write'] });
+
 const ONE_SERVER = '?design&deployment=standalone';
 
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
@@ -72,6 +74,8 @@ test('nothing keeps people out of two designs and their Share, which saves a PNG
   const [download] = await Promise.all([page.waitForEvent('download'), button(page, 'Save picture').click()]);
   const png = Buffer.concat(await (await download.createReadStream()).toArray());
   expect([png.toString('latin1', 1, 4), png.readUInt32BE(16)]).toEqual(['PNG', 2640]);
+  await button(page, 'Copy link').click();
+  await expect(page.getByText('The link is on the clipboard.')).toBeInViewport({ ratio: 0.9 });
   await expectNoViolations();
 });
 

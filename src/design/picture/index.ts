@@ -55,7 +55,7 @@ function drawSides(
   }
   band(22, ({ design }, place, index) => {
     const name = sides.length > 1 ? `${texts.page.design(sideLetters[index] ?? '')} · ` : '';
-    return addText(sheet, name + summaryOf(design, texts), place, { size: 18, colour: 'quiet' });
+    return addText(sheet, name + summaryOf(design, texts), place, { size: 16, colour: 'quiet' });
   });
   band(4, ({ boxes }, place) =>
     addText(sheet, headlineOf(boxes, texts), place, { size: 26, isStrong: true }),
@@ -93,9 +93,14 @@ function assumptionsOf(sides: readonly ScoredDesign[], words: Catalogue): readon
   const versions = designs.map(({ config, pieces }) =>
     versionNames(pieces.map(({ details }) => ({ version: details.version ?? config.version }))),
   );
+  const splitsSentinels = sides.some(
+    ({ design, boxes }) =>
+      design.config.deployment === 'sentinel' && boxes.some(({ fault }) => fault === 'split'),
+  );
   const seeds = distinct(designs.map(({ seed }) => seed)).join(', ');
   return [
     `${scorecard.eachBox} ${picture.reading}`,
+    ...(splitsSentinels ? [picture.sentinelsInSplit] : []),
     ...ofEach(lists),
     ...ofEach(designs.map((design) => clientLineOf(design, words))),
     scorecard.notTested.text,

@@ -31,12 +31,12 @@ export function settingLinesOf(design: Design, words: Catalogue): readonly strin
     timeoutLineOf(design, words),
     deployment === 'sentinel' &&
       picture.quorum(Number(valueIn(design, 'quorum')), piecesWith(design, 'sentinel').length),
-    deployment === 'cluster' && listed(['cluster-require-full-coverage']),
   ];
   return [
     `${settings.disk}: ${settings.disks[disk]}${inBrackets(diskParameters[disk])}`,
     failover.filter(Boolean).join(', '),
     `${settings.onlyWithReplica}: ${isGuarded ? picture.on + inBrackets(replicaParameters) : picture.off}`,
+    deployment === 'cluster' ? listed(['cluster-require-full-coverage']) : '',
     others.length > 0 ? picture.otherSettings(listed(others.map(([name]) => name))) : '',
     design.pieces.some(({ details }) => Object.keys(details.parameters ?? {}).length > 0)
       ? picture.ownSettings

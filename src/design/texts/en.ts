@@ -147,7 +147,7 @@ export const en: DesignTexts = {
     title: (designs) => (designs > 1 ? 'Share both designs' : 'Share this design'),
     link: 'Link to this design',
     tooLong: 'This design is too large for a link. Copy it from “Edit as text”.',
-    theme: 'Picture',
+    picture: 'Picture',
     savePicture: 'Save picture',
     copySettings: 'Copy settings',
     settingsCopied: (files) => `The lines for ${files.join(' and ')} are on the clipboard.`,
@@ -159,9 +159,11 @@ export const en: DesignTexts = {
     quorum: (quorum, sentinels) => `quorum ${quorum} of ${sentinels}`,
     otherSettings: (lines) => `Other settings: ${lines}`,
     ownSettings: 'Some servers have settings of their own.',
-    total: (counts) => `In all: ${counts}`,
+    total: (counts) => `Total: ${counts}`,
     reading:
       'A box stands below the zone that its fault strikes. Time runs from left to right, until 25 s after the fault has ended.',
+    sentinelsInSplit:
+      'While a zone is cut off, the shop reaches every server, but only the sentinels in that zone.',
     seed: (seeds) => `seed ${seeds}`,
   },
   causes: {

@@ -131,7 +131,7 @@ export const ko: DesignTexts = {
     title: (designs) => (designs > 1 ? '두 설계 공유' : '이 설계 공유'),
     link: '이 설계의 링크',
     tooLong: '설계가 너무 커서 링크에 담을 수 없습니다. ‘텍스트로 편집’에서 복사하세요.',
-    theme: '이미지',
+    picture: '이미지',
     savePicture: '이미지 저장',
     copySettings: '설정 복사',
     settingsCopied: (files) => `${files.join(', ')} 설정을 클립보드에 복사했습니다.`,
@@ -146,6 +146,8 @@ export const ko: DesignTexts = {
     total: (counts) => `합계 ${counts}`,
     reading:
       '각 칸은 장애가 난 존 아래에 있습니다. 시간은 왼쪽에서 오른쪽으로, 장애가 끝나고 25초 뒤까지 흐릅니다.',
+    sentinelsInSplit:
+      '존이 단절된 동안 가게는 모든 서버에 연결되지만, 센티널은 그 존에 있는 것에만 연결됩니다.',
     seed: (seeds) => `시드 ${seeds}`,
   },
   causes: {

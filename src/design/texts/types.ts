@@ -99,7 +99,7 @@ export interface DesignTexts {
     title(designs: number): string;
     readonly link: string;
     readonly tooLong: string;
-    readonly theme: string;
+    readonly picture: string;
     readonly savePicture: string;
     readonly copySettings: string;
     settingsCopied(files: readonly string[]): string;
@@ -114,6 +114,7 @@ export interface DesignTexts {
     total(counts: string): string;
     /** Says how to read a strip and a total. */
     readonly reading: string;
+    readonly sentinelsInSplit: string;
     seed(seeds: string): string;
   };
   /** Why the orders of a box fail or are lost, and what helps. */

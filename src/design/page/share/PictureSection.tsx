@@ -51,7 +51,7 @@ export function PictureSection({ designs, scorecards, copying }: Props) {
     new File([await renderPng(figure, 'white')], figureFileName(figure, '.png'), { type: 'image/png' });
   const save = (): Promise<void> => draw().then((file) => saveBlob(file.name, file));
   return (
-    <section className="share-part" aria-label={share.theme}>
+    <section className="share-part" aria-label={share.picture}>
       <img className="design-preview" src={svgDataUrl(figure.svg)} alt={figure.alt} />
       <div className="control-row">
         <button type="button" onClick={() => copying.attempt(() => copyPicture(draw, copying, words))}>
@@ -61,7 +61,7 @@ export function PictureSection({ designs, scorecards, copying }: Props) {
           {share.savePicture}
         </button>
         <ShareRadioGroup
-          legend={share.theme}
+          legend={words.labels.settings.theme}
           options={(['light', 'dark'] as const).map((each) => [each, words.labels.settings.themes[each]])}
           value={theme}
           onChange={setTheme}
