@@ -65,7 +65,10 @@ function drawPieces(
   const pieces = design.pieces.filter((piece) => piece.zone === zone);
   function captionsOf({ name, role }: Piece): readonly string[] {
     const master = masters.length > 1 && masterOf.get(name);
-    return [...(name.length > MAX_NAME_INSIDE ? [name] : []), master ? board.of(master) : board.roles[role]];
+    return [
+      ...(name.length > MAX_NAME_INSIDE ? [name] : []),
+      ...(master ? board.replicaOf(master) : [board.roles[role]]),
+    ];
   }
   const widest = Math.max(
     MIN_PIECE_WIDTH,

@@ -64,7 +64,7 @@ export const en: DesignTexts = {
     add: { master: 'Add a master', replica: 'Add a replica', sentinel: 'Add a sentinel' },
     noSentinelsInCluster: 'A cluster needs none',
     addTo: (zone) => `Add to ${lower(zone)}`,
-    of: (master) => `of ${master}`,
+    replicaOf: (master) => ['replica', `of ${master}`],
     piece: (name, role, zone, master) =>
       `${name}, ${role}${master ? ` of ${master}` : ''}, in ${lower(zone)}`,
     moveTo: (zone) => `Move to ${lower(zone)}`,

@@ -57,7 +57,7 @@ export const ko: DesignTexts = {
     add: { master: '마스터 추가', replica: '레플리카 추가', sentinel: '센티널 추가' },
     noSentinelsInCluster: '클러스터에는 필요 없음',
     addTo: (zone) => `${zone}에 추가`,
-    of: (master) => `${master} 복제`,
+    replicaOf: (master) => [`${master}의`, roles.replica],
     piece: (name, role, zone, master) => `${name}, ${master ? `${master}의 ` : ''}${roles[role]}, ${zone}`,
     moveTo: (zone) => `${josa(zone, '으로/로')} 이동`,
     replicate: (master) => `${master}의 레플리카로 지정`,

@@ -40,8 +40,8 @@ export interface DesignTexts {
     readonly add: Readonly<Record<Role, string>>;
     readonly noSentinelsInCluster: string;
     addTo(zone: string): string;
-    /** The short caption of a replica in a cluster. */
-    of(master: string): string;
+    /** The two lines of the caption of a replica in a cluster. */
+    replicaOf(master: string): readonly [string, string];
     piece(name: string, role: Role, zone: string, master: string | undefined): string;
     moveTo(zone: string): string;
     replicate(master: string): string;

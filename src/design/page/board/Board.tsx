@@ -30,6 +30,7 @@ function PieceButton({ design, onChange, opens, piece }: PartProps & { readonly 
   const { name, role, zone } = piece;
   const master = mastersOf(design).get(name);
   const masters = piecesWith(design, 'master').map((each) => each.name);
+  const caption = master && masters.length > 1 ? texts.board.replicaOf(master) : [texts.board.roles[role]];
   function onKeyDown(event: KeyboardEvent): void {
     const step = { ArrowLeft: -1, ArrowRight: 1 }[event.key];
     if (step) onChange(movePiece(design, name, design.zones[design.zones.indexOf(zone) + step] ?? zone));
@@ -49,7 +50,9 @@ function PieceButton({ design, onChange, opens, piece }: PartProps & { readonly 
     >
       <PieceIcon role={role} name={name} shard={masters.indexOf(master ?? name)} />
       {name.length > MAX_NAME_INSIDE && <b>{name}</b>}
-      <span>{master && masters.length > 1 ? texts.board.of(master) : texts.board.roles[role]}</span>
+      {caption.map((line) => (
+        <span key={line}>{` ${line}`}</span>
+      ))}
     </button>
   );
 }
