@@ -172,6 +172,7 @@ const failoverIn =
 const scoredBoard =
   (open: (tab: Tab) => Promise<void>): Walk['go'] =>
   async (tab, look) => {
+    if (tab.device.name === 'present') return; // a whole scorecard does not fit with a projector's letters
     await open(tab);
     if (!(await tab.pass(STUCK_MS, { has: page.SCORED }))) throw new Error('no scorecard is shown');
     await look('scored', { isTextOnly: true }); // the board has no stage

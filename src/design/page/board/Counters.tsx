@@ -30,7 +30,9 @@ export function Counters({ design, onChange }: Props) {
     <label>
       {label}
       <input
-        ref={(input) => void (input && input !== document.activeElement && (input.value = `${counts[name]}`))}
+        ref={(input) => {
+          if (input && input !== document.activeElement) input.value = `${counts[name]}`;
+        }}
         type="number"
         min={name === 'masters' ? 1 : 0}
         onBlur={({ target }) => commit(name, target.value)}

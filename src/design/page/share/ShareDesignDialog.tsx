@@ -61,14 +61,16 @@ function Files({ run, forCompose, letter, isAnonymized, copying }: FilesProps) {
   const texts = takeAlongTextsOf(words);
   const omissionsId = useId();
   const exported = useMemo(() => ({ ...queryableRun(forCompose), letter }), [forCompose, letter]);
-  const done = (files: readonly string[]): string =>
+  const confirmation = (files: readonly string[]): string =>
     letter ? texts.settingsCopied(letter, files) : share.settingsCopied(files);
   return (
     <div className="share-part">
       <div className="control-row">
         <button
           type="button"
-          onClick={() => copying.attempt(() => copySettings({ run, isAnonymized, done }, copying, words))}
+          onClick={() =>
+            copying.attempt(() => copySettings({ run, isAnonymized, confirmation }, copying, words))
+          }
         >
           {letter ? texts.copySettings(letter) : share.copySettings}
         </button>

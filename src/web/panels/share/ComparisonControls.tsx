@@ -34,8 +34,8 @@ export function CopySettingsButtons({ runs, isAnonymized, copying }: Props) {
   const words = useWords();
   const texts = takeAlongTextsOf(words);
   function copy(side: 0 | 1): Promise<void> {
-    const done = (files: readonly string[]): string => texts.settingsCopied(sideLetters[side], files);
-    return copySettings({ run: runs[side], isAnonymized, done }, copying, words);
+    const confirmation = (files: readonly string[]): string => texts.settingsCopied(sideLetters[side], files);
+    return copySettings({ run: runs[side], isAnonymized, confirmation }, copying, words);
   }
   return ([0, 1] as const).map((side) => (
     <button key={side} type="button" onClick={() => copying.attempt(() => copy(side))}>

@@ -27,11 +27,11 @@ interface SettingsToCopy {
   readonly run: SharedRun;
   readonly isAnonymized: boolean;
   /** Returns the confirmation for the names of the copied files. */
-  readonly done: (files: readonly string[]) => string;
+  readonly confirmation: (files: readonly string[]) => string;
 }
 
 export function copySettings(
-  { run, isAnonymized, done }: SettingsToCopy,
+  { run, isAnonymized, confirmation }: SettingsToCopy,
   copying: CopyState,
   words: Catalogue,
 ): Promise<void> {
@@ -41,6 +41,6 @@ export function copySettings(
   );
   return copying.copyText(
     making.then(printConfFiles),
-    making.then((files) => done(files.map(({ name }) => name))),
+    making.then((files) => confirmation(files.map(({ name }) => name))),
   );
 }
