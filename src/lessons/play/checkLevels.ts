@@ -3,7 +3,7 @@
 import type { Design } from '../../design/design.ts';
 import { firstMiss } from '../../design/goal.ts';
 import type { Limit, Miss } from '../../design/goal.ts';
-import { countOrders } from '../../runs/comparison/countOrders.ts';
+import { TooManyEventsError, countOrders } from '../../runs/comparison/countOrders.ts';
 import type { Mistake } from '../../runs/transcript/index.ts';
 import type { Lesson, Level, Part } from '../lesson.ts';
 import { solutionOf, startOf } from './levelDesigns.ts';
@@ -11,9 +11,14 @@ import { solutionOf, startOf } from './levelDesigns.ts';
 /** Returns why a design misses a goal, or null. It runs only as many boxes as it takes to tell. */
 export function missOf<L extends Limit>(design: Design, goal: readonly L[]): Miss<L> | null {
   const judging = firstMiss(design, goal);
-  let next = judging.next();
-  while (!next.done) next = judging.next(countOrders(next.value.run));
-  return next.value;
+  try {
+    let next = judging.next();
+    while (!next.done) next = judging.next(countOrders(next.value.run));
+    return next.value;
+  } catch (error) {
+    if (error instanceof TooManyEventsError) return 'cannotRun';
+    throw error;
+  }
 }
 
 const reasons = {
