@@ -54,6 +54,7 @@ export const openScenario = (tab: Tab, name: string) => open(tab, `scenario=${na
 export const openCompare = (tab: Tab) => open(tab, 'scenario=sentinel&compare=three-masters');
 export const openDesign = (tab: Tab) => open(tab, 'design&scenario=sentinel');
 export const openTwoDesigns = (tab: Tab) => open(tab, 'design&compare=sentinel-or-cluster');
+export const openLastLevel = (tab: Tab) => open(tab, 'lesson=shop&step=rush');
 export const openSequence = (tab: Tab) => open(tab, 'scenario=three-masters&view=sequence');
 export const openShards = (tab: Tab, scenario: string) => open(tab, `scenario=${scenario}&view=shards`);
 export const openBothMoves = (tab: Tab) =>

@@ -172,7 +172,6 @@ const failoverIn =
 const scoredBoard =
   (open: (tab: Tab) => Promise<void>): Walk['go'] =>
   async (tab, look) => {
-    if (tab.device.name === 'present') return; // a whole scorecard does not fit with a projector's letters
     await open(tab);
     if (!(await tab.pass(STUCK_MS, { has: page.SCORED }))) throw new Error('no scorecard is shown');
     await look('scored', { isTextOnly: true }); // the board has no stage
@@ -207,13 +206,11 @@ const views: Readonly<Record<string, Walk['go']>> = {
 
 export const walks: readonly Walk[] = [
   ...lessonGroups.flatMap(({ group, names }) =>
-    names
-      .filter((name) => name !== SHOP)
-      .map((name): Walk => ({
-        group: group === 'puzzles' || group === 'cases' ? group : 'lessons',
-        name,
-        go: (tab, look) => walkLesson(tab, look, name),
-      })),
+    names.map((name): Walk => ({
+      group: group === 'puzzles' || group === 'cases' ? group : 'lessons',
+      name,
+      go: name === SHOP ? scoredBoard(page.openLastLevel) : (tab, look) => walkLesson(tab, look, name),
+    })),
   ),
   ...scenarioNames.map((name): Walk => ({
     group: 'scenarios',

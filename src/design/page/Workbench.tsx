@@ -9,12 +9,13 @@ import { configOf } from '../world.ts';
 import { Board } from './board/Board.tsx';
 import boardStyles from './board/board.css?inline';
 import pageStyles from './design.css?inline';
+import presentStyles from './present.css?inline';
 import scoreStyles from './scorecard.css?inline';
 import { ScoreRows } from './ScoreRows.tsx';
 import type { Scorecard } from './useScorecard.ts';
 import { useDesignTexts } from './useTexts.ts';
 
-addStyles(pageStyles + boardStyles + scoreStyles);
+addStyles(pageStyles + boardStyles + scoreStyles + presentStyles);
 
 interface Props {
   readonly design: Design;
