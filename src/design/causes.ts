@@ -54,8 +54,11 @@ function causeOfCutOffWrites(design: Design, zone: string | null): Cause {
   return beside >= Number(valueIn(design, 'min-replicas-to-write')) ? 'cutOffWithReplica' : 'lateRefusal';
 }
 
-function causeOfLoss(design: Design, { fault, zone, result: { loss, promotions } }: ScoredBox): Cause {
-  const wasReplaced = promotions > 0 && (loss === 'minority' || loss === 'copiedOver');
+function causeOfLoss(
+  design: Design,
+  { fault, zone, result: { loss, atRisk, promotions } }: ScoredBox,
+): Cause {
+  const wasReplaced = promotions > 0 && (atRisk > 0 || loss === 'minority' || loss === 'copiedOver');
   if (fault === 'split') return wasReplaced ? causeOfCutOffWrites(design, zone) : 'other';
   if (fault === 'crash' && promotions > 0 && loss === 'copiedOver') return 'hastyFailover';
   const obstacle = fault === 'power' && obstacleIn(design, zone);

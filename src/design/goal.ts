@@ -8,11 +8,16 @@ import { serverCount } from './design.ts';
 import type { Design } from './design.ts';
 import { boxesOf, isTooLarge } from './faults.ts';
 import type { Box, Fault } from './faults.ts';
-import { failingBeforeFault, totalOf, worstOf } from './scorecard.ts';
+import { failingBeforeFault, lossOf, totalOf, worstOf } from './scorecard.ts';
 import type { ScoredBox, Total } from './scorecard.ts';
 
+type Count = Exclude<keyof Total, 'atRisk'>;
+
+/** An order that is about to be lost counts as lost. */
+const countIn = (total: Total, count: Count): number => (count === 'lost' ? lossOf(total) : total[count]);
+
 export type Limit =
-  | { readonly fault: Fault; readonly count: keyof Total; readonly max: number }
+  | { readonly fault: Fault; readonly count: Count; readonly max: number }
   | { readonly fault: null; readonly count: 'servers'; readonly max: number };
 
 /** The config fields that say which pieces there are, and the servers' settings. */
@@ -59,7 +64,8 @@ export const HEALTH_ROWS: readonly Fault[] = ['crash'];
 
 /** Whether a limit is broken already. `scored` may lack some boxes of its row. */
 export const isExceeded = (limit: Limit, design: Design, scored: readonly ScoredBox[]): boolean =>
-  (limit.fault === null ? serverCount(design) : totalOf(scored, limit.fault)[limit.count]) > limit.max;
+  (limit.fault === null ? serverCount(design) : countIn(totalOf(scored, limit.fault), limit.count)) >
+  limit.max;
 
 /** Why a design does not pass. A limit on a row without boxes is not met, since nothing has tested it. */
 export type Miss<L extends Limit = Limit> = L | 'cannotRun' | 'failsBeforeFault';
@@ -100,11 +106,19 @@ export function worstAgainst(
   if (early) return { box: early, cause: causeBeforeFault(early) };
   const broken = goal.filter((limit) => isExceeded(limit, design, scored));
   const counted = scored.map((box) => {
-    const harm = (count: keyof Total): number =>
-      broken.some((limit) => limit.fault === box.fault && limit.count === count) ? box.result[count] : 0;
+    const harm = (count: Count): number =>
+      broken.some((limit) => limit.fault === box.fault && limit.count === count)
+        ? countIn(box.result, count)
+        : 0;
     return {
       ...box,
-      result: { ...box.result, failed: harm('failed'), lost: harm('lost'), doubled: harm('doubled') },
+      result: {
+        ...box.result,
+        failed: harm('failed'),
+        lost: harm('lost'),
+        atRisk: 0,
+        doubled: harm('doubled'),
+      },
     };
   });
   const worst = worstOf(counted);

@@ -1,6 +1,6 @@
 // Sums up the boxes of a scorecard. Pure.
 // Boundary: runs nothing. `countOrders` gives the result of a box, in a worker or in Node.
-import type { OrderCounts, OrderResult } from '../runs/comparison/result.ts';
+import type { OrderResult } from '../runs/comparison/result.ts';
 import { sum } from '../runs/lists.ts';
 import type { Box, Fault } from './faults.ts';
 
@@ -8,19 +8,23 @@ export interface ScoredBox extends Box {
   readonly result: OrderResult;
 }
 
-export type Total = Pick<OrderCounts, 'failed' | 'lost' | 'doubled'>;
+export type Total = Pick<OrderResult, 'failed' | 'lost' | 'atRisk' | 'doubled'>;
+
+/** Counts the orders that are lost, with those that will be if the run goes on. */
+export const lossOf = ({ lost, atRisk }: Total): number => lost + atRisk;
 
 /** Adds up the boxes of one row. */
 export function totalOf(boxes: readonly ScoredBox[], fault: Fault): Total {
   const all = (count: keyof Total): number =>
     sum(boxes.flatMap((box) => (box.fault === fault ? box.result[count] : [])));
-  return { failed: all('failed'), lost: all('lost'), doubled: all('doubled') };
+  return { failed: all('failed'), lost: all('lost'), atRisk: all('atRisk'), doubled: all('doubled') };
 }
 
 /** A customer can repeat a failed order, but never hears of a lost one. So it weighs as much as this many. */
 const LOSS_WEIGHT = 10;
 
-const harmOf = ({ result }: ScoredBox): number => LOSS_WEIGHT * result.lost + result.failed + result.doubled;
+const harmOf = ({ result }: ScoredBox): number =>
+  LOSS_WEIGHT * lossOf(result) + result.failed + result.doubled;
 
 /** Returns the first box with the most harm, or null if all orders are served. */
 export const worstOf = (boxes: readonly ScoredBox[]): ScoredBox | null =>

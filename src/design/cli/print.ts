@@ -12,8 +12,17 @@ import { headlineOf, premisesOf, summaryOf, timeoutLineOf } from '../texts/index
 export function scorecardJson(boxes: readonly ScoredBox[], letter?: string): string {
   const early = failingBeforeFault(boxes);
   return (early ? [{ fault: null, zone: null, result: early.result.before }] : boxes)
-    .map(({ fault, zone, result: { requests, failed, lost, doubled } }) =>
-      JSON.stringify({ design: letter, fault, zone, requests, failed, lost, doubled }),
+    .map(({ fault, zone, result: { requests, failed, lost, doubled, atRisk } }) =>
+      JSON.stringify({
+        design: letter,
+        fault,
+        zone,
+        requests,
+        failed,
+        lost,
+        doubled,
+        ...(atRisk > 0 && { atRisk }),
+      }),
     )
     .join('\n')
     .concat('\n');

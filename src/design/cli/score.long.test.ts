@@ -81,3 +81,14 @@ test.each([
 ])('%j is refused', async (text, why) => {
   await expect(scored(text)).rejects.toThrow(why);
 });
+
+test('orders that are lost only after the end of a run are shown as at risk', async () => {
+  const input = `sentinel down-after-milliseconds=1s appendonly=yes seed=7
+server n1 zone=z1
+server n2 zone=z1 master=n1
+server n3 zone=z2 master=n1
+server s1 zone=z2
+server s2 zone=z3`;
+  const { out } = await hashslot(['score', '-'], { input });
+  expect(out).toMatch(/^If zone 1 is cut off, 1,0\d\d orders are about to be lost/);
+});

@@ -6,7 +6,8 @@ import { SWATCH, StripPaths } from '../../web/ui/controls/StripPaths.tsx';
 import type { Design } from '../design.ts';
 import { FAULT_AT_S } from '../faults.ts';
 import type { Fault } from '../faults.ts';
-import { totalOf, worstOf } from '../scorecard.ts';
+import { lossOf, totalOf, worstOf } from '../scorecard.ts';
+import type { Total } from '../scorecard.ts';
 import { premisesOf } from '../texts/index.ts';
 import { watchBox } from './playRun.ts';
 import type { Scorecard } from './useScorecard.ts';
@@ -39,8 +40,8 @@ const Counts = ({ text }: { readonly text: string }) =>
       </Fragment>
     ));
 
-const toneOf = ({ lost, failed, doubled }: ReturnType<typeof totalOf>): string =>
-  lost > 0 ? 'lost' : failed + doubled > 0 ? 'failed' : 'served';
+const toneOf = (total: Total): string =>
+  lossOf(total) > 0 ? 'lost' : total.failed + total.doubled > 0 ? 'failed' : 'served';
 
 interface Props {
   readonly design: Design;

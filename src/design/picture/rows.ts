@@ -7,7 +7,7 @@ import type { VirtualSvgElement } from '../../scene/draw/virtualSvg.ts';
 import type { Design } from '../design.ts';
 import { FAULT_AT_S } from '../faults.ts';
 import type { Fault } from '../faults.ts';
-import { totalOf, worstOf } from '../scorecard.ts';
+import { lossOf, totalOf, worstOf } from '../scorecard.ts';
 import type { ScoredBox, Total } from '../scorecard.ts';
 import type { DesignTexts } from '../texts/types.ts';
 import { addFrame, columnOf } from './zones.ts';
@@ -27,7 +27,9 @@ function addPaths(sheet: VirtualSvgElement, paths: readonly StripPath[]): void {
   for (const { d, fill } of paths) addElement(sheet, 'path', { d, fill });
 }
 
-function countStyle({ lost, failed, doubled }: Total, size: number) {
+function countStyle(total: Total, size: number) {
+  const { failed, doubled } = total;
+  const lost = lossOf(total);
   const isStrong = lost + failed + doubled > 0;
   return { size, isStrong, colour: lost > 0 ? 'failed' : isStrong ? 'ink' : 'quiet' };
 }

@@ -5,12 +5,13 @@ import type { DesignTexts } from './types.ts';
 
 const lower = (zone: string): string => zone.replace(/^Z/, 'z');
 
-function outcome({ lost, failed, doubled }: Total): string {
+function outcome({ lost, atRisk, failed, doubled }: Total): string {
   const clauses = (
     [
       [lost, 'is lost', 'are lost'],
+      [atRisk, 'is about to be lost', 'are about to be lost'],
       [failed, 'fails', 'fail'],
-      [lost + failed > 0 ? 0 : doubled, 'is placed twice', 'are placed twice'],
+      [lost + atRisk + failed > 0 ? 0 : doubled, 'is placed twice', 'are placed twice'],
     ] as const
   ).filter(([orders]) => orders > 0);
   return clauses
@@ -82,9 +83,10 @@ export const en: DesignTexts = {
       split: { title: 'The zone is cut off', detail: 'for 40 s; bad case: the shop still reaches it' },
       rush: { title: 'A rush of customers', detail: '240 orders/s for 20 s; servers slowed to 100/s' },
     },
-    counts: ({ lost, failed, doubled }) =>
+    counts: ({ lost, atRisk, failed, doubled }) =>
       [
         lost > 0 && `${number(lost)} lost`,
+        atRisk > 0 && `${number(atRisk)} at risk`,
         failed > 0 && `${number(failed)} ${failed === 1 ? 'fails' : 'fail'}`,
         doubled > 0 && `${number(doubled)} twice`,
       ]

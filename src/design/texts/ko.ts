@@ -8,9 +8,10 @@ const roles = { master: '마스터', replica: '레플리카', sentinel: '센티�
 const disks = { nothing: '디스크 저장 없음', snapshot: '스냅숏 저장', log: 'AOF 사용' } as const;
 const deployments = { replication: '복제', sentinel: '센티널', cluster: '클러스터' } as const;
 
-const harms = ({ lost, failed, doubled }: Total): string =>
+const harms = ({ lost, atRisk, failed, doubled }: Total): string =>
   [
     lost > 0 && `${number(lost)}건 유실`,
+    atRisk > 0 && `${number(atRisk)}건 유실 위험`,
     failed > 0 && `${number(failed)}건 실패`,
     doubled > 0 && `${number(doubled)}건 중복`,
   ]

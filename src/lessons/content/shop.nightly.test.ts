@@ -29,27 +29,12 @@ const lessons: readonly ((shape: Shape) => boolean)[] = [
   ({ masters, replicas, hasGuard }) => zonesOf(masters) === 3 && replicas.length === 3 && !hasGuard,
 ];
 
-/**
- * A known gap of level 3. The replica beside the cut-off master keeps its orders until just after the box has ended,
- * so the scorecard counts none of the 1,073 that are then lost.
- */
-const LOSES_TOO_LATE: Shape = {
-  masters: '1',
-  replicas: '12',
-  sentinels: '23',
-  timeoutMs: 1000,
-  hasLog: true,
-  hasGuard: false,
-};
-
 test.for([1, 2, 3, 4])(
   'each small design that passes level %i has learnt its lesson',
   { timeout: TIMEOUT_MS },
   (level) => {
     const passing = smallDesigns(level).filter(({ design }) => missIn(level, design) === null);
     expect(passing.length).toBeGreaterThan(0);
-    expect(passing.map(({ shape }) => shape).filter((shape) => !lessons[level - 1]?.(shape))).toEqual(
-      level === 3 ? [LOSES_TOO_LATE] : [],
-    );
+    expect(passing.map(({ shape }) => shape).filter((shape) => !lessons[level - 1]?.(shape))).toEqual([]);
   },
 );

@@ -1,6 +1,6 @@
 // Runs a world up to a fixed instant, and counts what becomes of its orders.
 // Boundary: imports the engine, so the page uses it only in a worker.
-import { applicationObserverOf, create } from '../../engine/index.ts';
+import { create, totalsIn } from '../../engine/index.ts';
 import type { Instant, Note, ReadableRun } from '../../engine/index.ts';
 import { mostCommon } from '../lists.ts';
 import { promotionIn } from '../study/observe.ts';
@@ -18,10 +18,10 @@ export class TooManyEventsError extends Error {}
 
 /** Counts the orders so far. One that has waited for at least `patienceUs` has failed. */
 function countsIn(seen: ReadableRun, patienceUs: number): OrderCounts {
-  const totals = applicationObserverOf(seen.run)?.totalsIn(seen.run);
+  const { app: totals, writesAtRisk: atRisk } = totalsIn(seen.run);
   const { requests = 0, failed = 0, ordersLost = 0, ordersDoubled = 0 } = totals ?? {};
   const waiting = waitingIn(seen, 'orders').filter((madeAt) => seen.run.now - madeAt >= patienceUs);
-  return { requests, failed: failed + waiting.length, lost: ordersLost, doubled: ordersDoubled };
+  return { requests, failed: failed + waiting.length, lost: ordersLost, atRisk, doubled: ordersDoubled };
 }
 
 /** Throws a `TooManyEventsError` if the settings make the run too long to compute. */

@@ -78,6 +78,8 @@ export interface OrderCounts {
   /** The orders that have failed, or that still wait at the end. */
   readonly failed: number;
   readonly lost: number;
+  /** The confirmed orders that are not lost yet, but will be if the run goes on. */
+  readonly atRisk: number;
   readonly doubled: number;
 }
 
