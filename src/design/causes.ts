@@ -3,6 +3,7 @@
 import { majorityOf, piecesWith } from './design.ts';
 import type { Design } from './design.ts';
 import { mastersOf } from './replicas.ts';
+import { failingBeforeFault, lossOf, worstOf } from './scorecard.ts';
 import type { ScoredBox } from './scorecard.ts';
 import { diskOf, valueIn, writesOnlyWithReplica } from './settings.ts';
 
@@ -24,6 +25,7 @@ export type Cause =
   | 'tooFewMasters'
   | 'slowFailover'
   | 'overloaded'
+  | 'password'
   | 'other';
 
 /** Returns what keeps the masters in a zone from being replaced while it is gone, or null. */
@@ -79,8 +81,26 @@ function causeOfFailures(design: Design, { fault, zone, result: { outage, promot
 
 /** Returns why orders fail in a box before its fault. */
 export const causeBeforeFault = ({ result }: ScoredBox): Cause =>
-  result.before.outage === 'noReplicas' ? 'tooFewReplicas' : 'other';
+  result.before.outage === 'noReplicas'
+    ? 'tooFewReplicas'
+    : result.before.outage === 'noAuth'
+      ? 'password'
+      : 'other';
 
 /** Returns why the orders of a box are lost, or why they fail. */
 export const causeOf = (design: Design, box: ScoredBox, harm: 'lost' | 'failed'): Cause =>
   (harm === 'lost' ? causeOfLoss : causeOfFailures)(design, box);
+
+/** Returns the known causes of what a scorecard's headline says. Failures get one if they outnumber the losses. */
+export function causesOfWorst(design: Design, boxes: readonly ScoredBox[]): readonly Cause[] {
+  const [early, worst] = [failingBeforeFault(boxes), worstOf(boxes)];
+  if (!worst) return [];
+  const lost = lossOf(worst.result);
+  const causes = early
+    ? [causeBeforeFault(early)]
+    : [
+        ...(lost > 0 ? [causeOfLoss(design, worst)] : []),
+        ...(worst.result.failed > lost ? [causeOfFailures(design, worst)] : []),
+      ];
+  return [...new Set(causes)].filter((cause) => cause !== 'other');
+}

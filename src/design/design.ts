@@ -32,6 +32,8 @@ export interface Design {
   readonly quorum: number | null;
   /** Whether it came without zones, and was dealt over them. It is false again after a piece has changed. */
   readonly wasDealt: boolean;
+  /** Whether the latest change of pieces has made it a cluster, and removed its sentinels. */
+  readonly hasLostSentinels?: boolean;
 }
 
 /** Above this, the board has counters instead of pieces, and its scorecard waits for a press. */

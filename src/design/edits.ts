@@ -21,6 +21,7 @@ const replaced = (design: Design, pieces: readonly Piece[]): Design => ({
   pieces,
   isCounted: false,
   wasDealt: false,
+  hasLostSentinels: false,
 });
 
 /**
@@ -63,7 +64,12 @@ function withPieces(design: Design, given: readonly Piece[]): Design {
   });
   const usual = Object.fromEntries(deploymentFields.map((field) => [field, configFields[field].preset]));
   const config = { ...design.config, ...usual, deployment, formed: true };
-  return { ...replaced(design, pieces), config, quorum: deployment === 'sentinel' ? design.quorum : null };
+  return {
+    ...replaced(design, pieces),
+    config,
+    hasLostSentinels: pieces.length < given.length,
+    quorum: deployment === 'sentinel' ? design.quorum : null,
+  };
 }
 
 export const canAdd = (design: Design, role: Role): boolean =>

@@ -2,7 +2,7 @@
 // Boundary: lessons record the names of faults, so what a name does must not change.
 import type { Config } from '../engine/config.ts';
 import { zoneOf } from '../engine/index.ts';
-import { WORKLOAD } from '../engine/names.ts';
+import { WORKLOAD, isSentinelName } from '../engine/names.ts';
 import type { Action, TimedAction } from '../engine/record.ts';
 import type { OrderTrial } from '../runs/comparison/trial.ts';
 import { micros } from '../offers/actions/offer.ts';
@@ -68,6 +68,27 @@ function runOf(
   return { config, seed, timeline, end: at(overAt + AFTERMATH_S) };
 }
 
+const withoutPassword = ({ requirepass: _, masterauth: _auth, ...others }: Config['parameters']) => others;
+
+/** The simulated shop cannot log in. So a password is left out of the runs, if all servers have it and know it. */
+function withoutSharedPassword(config: Config): Config {
+  const { parameters, servers } = config;
+  const listed = servers.filter(({ name }) => !isSentinelName(name));
+  const lines =
+    listed.length > 0 ? listed.map((one) => ({ ...parameters, ...one.parameters })) : [parameters];
+  const password = lines[0]?.['requirepass'];
+  const hasReplicas = config.replicas > 0 || listed.some(({ master }) => master !== null);
+  const isShared = lines.every(
+    (own) => own['requirepass'] === password && (!hasReplicas || own['masterauth'] === password),
+  );
+  if (!password || !isShared) return config;
+  return {
+    ...config,
+    parameters: withoutPassword(parameters),
+    servers: servers.map((one) => ({ ...one, parameters: withoutPassword(one.parameters) })),
+  };
+}
+
 const cut = (from: readonly string[], to: readonly string[]): Action[] =>
   to.length > 0 ? [{ type: 'cut', from, to, oneWay: false }] : [];
 
@@ -76,7 +97,7 @@ export function boxesOf(design: Design, rows: readonly Fault[] = faults): readon
   const world = worldOf(design);
   if (!world) return [];
   const { seed } = world;
-  const config: Config = { ...world.config, app: 'orders', rate: ORDERS_PER_S };
+  const config: Config = { ...withoutSharedPassword(world.config), app: 'orders', rate: ORDERS_PER_S };
   const zones = occupiedZones(design);
   const idOf = (zone: string): string =>
     zoneOf(config, design.pieces.find((piece) => piece.zone === zone)?.name ?? '') ?? zone;

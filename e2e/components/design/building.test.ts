@@ -102,9 +102,9 @@ test('the playground’s world opens as it is now, says that it was dealt, and i
   await holdScorecards();
   await designStage();
   expect(pieces().join()).toMatch(/n2, master.*n3, replica of n2/);
-  expect(await findText('This world had no zones')).toBeVisible();
+  expect(await findText('These servers had no zone')).toBeVisible();
   await add('replica', 3);
-  expect(document.body).not.toHaveTextContent('This world had no zones');
+  expect(document.body).not.toHaveTextContent('These servers had no zone');
   await play();
   await expectCount('[data-node]', 4);
   await expectRole('n2', 'master');
@@ -124,4 +124,11 @@ test('more than twelve servers have counters, and their scorecard waits for a pr
   await fill(screen.getByLabelText('Masters'), '3');
   await type('{Enter}');
   expect(pieces()).toHaveLength(6);
+});
+
+test('after Undo, the text is that of the design again', async () => {
+  await openUnscored();
+  await applyText('cluster seed=7');
+  await press('Undo');
+  expect(get<HTMLTextAreaElement>('.design-text textarea').value).toMatch(/^standalone/);
 });

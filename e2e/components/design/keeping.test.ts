@@ -43,7 +43,7 @@ test('pasted names and a password stay in the tab, and never reach the URL', asy
   const first = location.href;
   await applyText(pastedText);
   const [address, built] = [await addressAfter(first), pieces()];
-  expect(built).toContain('cache-a, master, in zone eu-west-1a');
+  expect(built).toContain('cache-a, master, in eu-west-1a');
   expect(await contentOf(address)).toMatch(/requirepass/);
   expect(await contentOf(address)).not.toMatch(PRIVATE);
   await play();

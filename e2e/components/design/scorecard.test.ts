@@ -20,7 +20,7 @@ test('totals say what they were, and no number of the old design stays after a c
   await press('log', 'radio');
   await untilScored();
   expect(textOf(get('[data-total="crash"] strong'))).not.toContain('lost');
-  expect(textOf(get('[data-total="crash"] > span'))).toBe(`was ${crashed}`);
+  expect(textOf(get('[data-total="crash"] > span'))).toBe(`before: ${crashed}`);
 
   await holdScorecards();
   await press('snapshot', 'radio');

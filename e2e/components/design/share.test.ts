@@ -32,7 +32,7 @@ test('the picture has the numbers on the board, light or dark', async () => {
   for (const text of texts('.design-headline, .score-counts, .score-label strong').filter(
     (each) => !each.includes('cut off'),
   ))
-    expect(light.replaceAll(/<\/text><text[^>]*>/g, ' ')).toContain(text);
+    expect(light.replaceAll(/<\/text><text[^>]*>|\u00a0/g, ' ')).toContain(text);
   await press(/^dark$/i, 'radio');
   expect(await shownPicture()).not.toBe(light);
 });

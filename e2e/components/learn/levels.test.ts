@@ -42,9 +42,12 @@ test('a player grows one server into a cluster, and the teacher marks it', { tim
   await press('Write only with a replica', 'switch');
   await pressMain('Next level');
   await expectLevel('Level 4: A rush');
-  await add('master', 2, 3);
+  await add('master', 2);
+  await expectDesign('A cluster needs no sentinels');
+  await add('master', 3);
   await add('replica', 1);
   await expectScored();
+  await expectToContain('.design-headline', 'loses power'); // a split loses more, but within its goal
   await press('Give me a hint');
   await expectToContain(NOTE, 'does harm here');
   await press('Write only with a replica', 'switch');

@@ -6,7 +6,7 @@ import { faults } from '../faults.ts';
 import { failingBeforeFault, totalOf } from '../scorecard.ts';
 import type { ScoredBox } from '../scorecard.ts';
 import { en } from '../texts/en.ts';
-import { headlineOf, premisesOf, summaryOf, timeoutLineOf } from '../texts/index.ts';
+import { explanationOf, headlineOf, premisesOf, summaryOf, timeoutLineOf } from '../texts/index.ts';
 
 /** Returns a line for each box. If orders fail before any fault, one line without a fault has those. */
 export function scorecardJson(boxes: readonly ScoredBox[], letter?: string): string {
@@ -38,8 +38,9 @@ export function scorecardText(design: Design, boxes: readonly ScoredBox[], lette
       .filter(Boolean)
       .join('. '),
   ];
-  const hints = early?.result.before.outage === 'noReplicas' ? [en.causes.tooFewReplicas] : [];
-  const paragraphs = early ? [head, ...hints] : [head, tableOf(design, boxes), assumptionsOf(design, boxes)];
+  const why = [explanationOf(design, boxes, en)].filter(Boolean);
+  const rest = early ? [why] : [tableOf(design, boxes), why, assumptionsOf(design, boxes)];
+  const paragraphs = [head, ...rest].filter((lines) => lines.length > 0);
   return `${paragraphs.map((lines) => lines.join('\n')).join('\n\n')}\n`;
 }
 

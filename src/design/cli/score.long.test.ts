@@ -38,7 +38,9 @@ test('--json prints a line for each box, and the remarks go to standard error', 
 
 test('the table has the headline, the totals and the assumptions', async () => {
   const { out, err } = await scored('```hashslot\nstandalone appendonly=yes seed=7\n```');
-  expect(out).toMatch(/^In a rush, 2,747 orders fail\nOne server, with an append-only file. Seed 7.\n/);
+  expect(out).toMatch(
+    /^If zone 1 loses power, 19 orders are lost and 787 fail\nOne server, with an append-only file. Seed 7.\n/,
+  );
   expect(out).toMatch(/^The power fails +19 lost, 787 fail +19 lost, 787 fail$/m);
   expect(out).toContain('With one zone, there is nothing to split.');
   expect(out).toContain('Each box is one run');
@@ -91,4 +93,11 @@ server s1 zone=z2
 server s2 zone=z3`;
   const { out } = await hashslot(['score', '-'], { input });
   expect(out).toMatch(/^If zone 1 is cut off, 1,0\d\d orders are about to be lost/);
+});
+
+test('a password that all servers know changes no number, and one that they do not is named', async () => {
+  const score = async (settings: string) =>
+    (await hashslot(['score', '-'], { input: `replication zones=1 seed=7 ${settings}` })).out;
+  expect(await score('requirepass=tiger masterauth=tiger')).toBe(await score(''));
+  expect(await score('requirepass=tiger')).toMatch(/before any fault[^]*masterauth/);
 });

@@ -1,12 +1,15 @@
 // The page of the design board: one design or two side by side, and the panel with their settings.
 import { useEffect, useLayoutEffect } from 'react';
-import type { ReactNode } from 'react';
+import type { CSSProperties, ReactNode } from 'react';
 import { sideLetters } from '../../export/comparison/sides.ts';
+import { countEach } from '../../runs/lists.ts';
 import { controls, useStore } from '../../web/store/index.ts';
 import { CatalogueButton } from '../../web/ui/controls/CatalogueButton.tsx';
 import { PresentKeys } from '../../web/ui/keyboard/PresentKeys.tsx';
 import { PopoverButton } from '../../web/ui/menu/PopoverButton.tsx';
 import { useWords } from '../../web/ui/words.tsx';
+import { MAX_SERVERS_AS_PIECES, serverCount } from '../design.ts';
+import type { Design } from '../design.ts';
 import { faults } from '../faults.ts';
 import { DesignPanel } from './DesignPanel.tsx';
 import { changeDesign, followOpenedRuns, showDesigns, useOpenDesigns } from './openDesigns.ts';
@@ -14,6 +17,14 @@ import { ShareDesignButton } from './share/ShareDesignButton.tsx';
 import { useScorecard } from './useScorecard.ts';
 import { useDesignTexts } from './useTexts.ts';
 import { Workbench } from './Workbench.tsx';
+
+/** Counts the rows of two pieces that the fullest zone needs. Side by side, all zones get that height. */
+function styleOf(designs: readonly Design[]): CSSProperties {
+  const counts = designs
+    .filter((design) => serverCount(design) <= MAX_SERVERS_AS_PIECES)
+    .flatMap(({ pieces }) => [...countEach(pieces.map(({ zone }) => zone)).values()]);
+  return { '--piece-rows': Math.ceil(Math.max(1, ...counts) / 2) } as CSSProperties;
+}
 
 function SideHeading({ index }: { readonly index: number }) {
   const { page } = useDesignTexts();
@@ -51,7 +62,7 @@ export function DesignPage({ menu }: { readonly menu: ReactNode }) {
   ] as const;
   const [design, scorecard] = [designs[edited], scorecards[edited]];
   return (
-    <div className="design" data-sides={designs.length}>
+    <div className="design" data-sides={designs.length} style={styleOf(designs)}>
       <header className="header" data-lesson={false}>
         <h1 className="logo">
           hash<span>slot</span>

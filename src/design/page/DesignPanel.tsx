@@ -4,6 +4,7 @@ import { sideLetters } from '../../export/comparison/sides.ts';
 import { SettingOptions } from '../../web/panels/menus/SettingOptions.tsx';
 import type { Design } from '../design.ts';
 import { failingBeforeFault, worstOf } from '../scorecard.ts';
+import { explanationOf } from '../texts/index.ts';
 import { worldOf } from '../world.ts';
 import { changeDesign, chooseEdited, showDesigns, undo, useOpenDesigns } from './openDesigns.ts';
 import { playDesign, watchBox } from './playRun.ts';
@@ -54,12 +55,15 @@ export function DesignPanel({
   readonly design: Design;
   readonly scorecard: Scorecard;
 }) {
-  const { page, settings, scorecard: score } = useDesignTexts();
+  const texts = useDesignTexts();
+  const { page, settings, scorecard: score } = texts;
   const { designs, edited, past } = useOpenDesigns();
   const props = { design, onChange: (changed: Design) => changeDesign(edited, changed) };
   const canRun = worldOf(design) !== null;
   const worst =
     scorecard.status === 'done' && (failingBeforeFault(scorecard.scored) ?? worstOf(scorecard.scored));
+  const why =
+    worst && !failingBeforeFault(scorecard.scored) && explanationOf(design, scorecard.scored, texts);
   return (
     <aside className="design-panel" aria-label={settings.name}>
       <div className="design-panel-body">
@@ -87,6 +91,7 @@ export function DesignPanel({
           <p className="design-prose">{score.notTested.text}</p>
         </Fold>
       </div>
+      <p className="design-why">{why}</p>
       <div className="design-foot">
         <button type="button" className="large" aria-disabled={!canRun} onClick={() => playDesign(design)}>
           {page.play}

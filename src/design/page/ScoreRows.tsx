@@ -6,8 +6,8 @@ import { SWATCH, StripPaths } from '../../web/ui/controls/StripPaths.tsx';
 import type { Design } from '../design.ts';
 import { FAULT_AT_S } from '../faults.ts';
 import type { Fault } from '../faults.ts';
-import { lossOf, totalOf, worstOf } from '../scorecard.ts';
-import type { Total } from '../scorecard.ts';
+import { lossOf, totalOf } from '../scorecard.ts';
+import type { ScoredBox, Total } from '../scorecard.ts';
 import { premisesOf } from '../texts/index.ts';
 import { watchBox } from './playRun.ts';
 import type { Scorecard } from './useScorecard.ts';
@@ -46,9 +46,10 @@ const toneOf = (total: Total): string =>
 interface Props {
   readonly design: Design;
   readonly scorecard: Scorecard;
+  readonly worst: ScoredBox | null;
 }
 
-function ScoreBox({ design, scorecard, box }: Props & { readonly box: Scorecard['boxes'][number] }) {
+function ScoreBox({ design, scorecard, worst, box }: Props & { readonly box: Scorecard['boxes'][number] }) {
   const texts = useDesignTexts();
   const { rows, counts, running, watch, stillWait } = texts.scorecard;
   const { fault, zone, run, result } = box;
@@ -61,7 +62,7 @@ function ScoreBox({ design, scorecard, box }: Props & { readonly box: Scorecard[
       style={{ gridColumn: zone === null ? '1 / -1' : design.zones.indexOf(zone) + 1 }}
       data-box={zone === null ? fault : `${fault} ${zone}`}
       data-tone={result ? toneOf(result) : 'pending'}
-      data-worst={scorecard.status === 'done' && worstOf(scorecard.scored)?.run === run}
+      data-worst={scorecard.status === 'done' && worst?.run === run}
       aria-label={`${place}: ${result ? counts(result) : pending}. ${watch}`}
       title={result && result.waiting > 0 ? stillWait(result.waiting) : undefined}
       onClick={() => watchBox(box)}
@@ -83,13 +84,15 @@ function RowTotal({
   scorecard: { boxes, scored, before },
   fault,
 }: Pick<Props, 'scorecard'> & { fault: Fault }) {
-  const { counts, was } = useDesignTexts().scorecard;
+  const texts = useDesignTexts();
+  const { counts, was } = texts.scorecard;
   const own = boxes.filter((box) => box.fault === fault);
   if (own.length === 0 || own.some(({ result }) => !result)) return <p className="score-total" />;
   const total = totalOf(scored, fault);
   const earlier = before?.some((box) => box.fault === fault) ? counts(totalOf(before, fault)) : null;
   return (
     <p className="score-total" data-total={fault} data-tone={toneOf(total)}>
+      {own.length > 1 && <small>{texts.picture.total('')}</small>}
       <strong>
         <Counts text={counts(total)} />
       </strong>{' '}
@@ -102,7 +105,7 @@ function RowTotal({
   );
 }
 
-export function ScoreRows({ design, scorecard }: Props) {
+export function ScoreRows({ design, scorecard, worst }: Props) {
   const texts = useDesignTexts();
   const { name, rows, nothingToSplit, legend } = texts.scorecard;
   return (
@@ -110,13 +113,13 @@ export function ScoreRows({ design, scorecard }: Props) {
       {scorecard.rows.map((fault) => {
         const boxes = scorecard.boxes.filter((box) => box.fault === fault);
         return (
-          <div key={fault} className="design-row score-row">
+          <div key={fault} className="design-row score-row" data-fault={fault}>
             <p className="score-label">
               <strong>{rows[fault].title}</strong> <span>{rows[fault].detail}</span>
             </p>
             <div className="design-columns">
               {boxes.map((box) => (
-                <ScoreBox key={box.zone} {...{ design, scorecard, box }} />
+                <ScoreBox key={box.zone} {...{ design, scorecard, worst, box }} />
               ))}
               {boxes.length === 0 && <p className="score-none">{nothingToSplit}</p>}
             </div>

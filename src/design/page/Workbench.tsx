@@ -3,8 +3,9 @@ import type { CSSProperties, ReactNode } from 'react';
 import { addStyles } from '../../web/ui/loading/addStyles.ts';
 import { useWords } from '../../web/ui/words.tsx';
 import type { Design } from '../design.ts';
-import { failingBeforeFault } from '../scorecard.ts';
-import { headlineOf, summaryOf, timeoutLineOf, tooLargeHeadlineOf } from '../texts/index.ts';
+import { failingBeforeFault, worstOf } from '../scorecard.ts';
+import type { ScoredBox } from '../scorecard.ts';
+import { explanationOf, headlineOf, summaryOf, timeoutLineOf, tooLargeHeadlineOf } from '../texts/index.ts';
 import { configOf } from '../world.ts';
 import { Board } from './board/Board.tsx';
 import boardStyles from './board/board.css?inline';
@@ -23,30 +24,29 @@ interface Props {
   readonly onChange: (design: Design) => void;
   /** Replaces the headline of a finished scorecard. */
   readonly headline?: string | undefined;
+  /** The box that the headline names, if that is not the worst of all. */
+  readonly worst?: ScoredBox | undefined;
   /** What names this design beside another. With it, the timeout is stated too. */
   readonly heading?: ReactNode;
 }
 
-function useHeadline({ design, scorecard, headline }: Props): string {
+function useHeadline({ design, scorecard, headline, worst }: Props): string {
   const { trouble } = useWords();
   const texts = useDesignTexts();
   const { headlines } = texts;
-  if (scorecard.status === 'done') return headline ?? headlineOf(scorecard.scored, texts);
+  if (scorecard.status === 'done') return headline ?? headlineOf(scorecard.scored, texts, worst);
   const error = scorecard.status === 'empty' && configOf(design);
   return {
-    empty: error && 'field' in error ? trouble.configRefused(error) : headlines.addMaster,
+    empty: !error
+      ? headlines.addMaster
+      : 'field' in error
+        ? trouble.configRefused(error)
+        : texts.scorecard.nothingToSplit,
     tooLarge: tooLargeHeadlineOf(design, texts),
     waiting: headlines.waitsForPress,
     running: headlines.running,
     failed: headlines.broken,
   }[scorecard.status];
-}
-
-/** What replaces the scorecard if orders fail without a fault. */
-function EarlyFailure({ scorecard }: Pick<Props, 'scorecard'>) {
-  const { causes } = useDesignTexts();
-  const isGuarded = failingBeforeFault(scorecard.scored)?.result.before.outage === 'noReplicas';
-  return isGuarded && <p className="design-note">{causes.tooFewReplicas.join(' ')}</p>;
 }
 
 export function Workbench(props: Props) {
@@ -70,6 +70,7 @@ export function Workbench(props: Props) {
           {status !== 'empty' && <span>{summaryOf(design, texts)}</span>}
           {heading && <span>{timeoutLineOf(design, words)}</span>}
           {design.wasDealt && <span>{texts.board.wasDealt}</span>}
+          {design.hasLostSentinels && <span>{texts.board.sentinelsLeft}</span>}
         </p>
       </div>
       <Board design={design} onChange={onChange} />
@@ -80,8 +81,10 @@ export function Workbench(props: Props) {
           </button>
         </p>
       )}
-      {failsBefore && <EarlyFailure scorecard={scorecard} />}
-      {scorecard.boxes.length > 0 && !failsBefore && <ScoreRows design={design} scorecard={scorecard} />}
+      {failsBefore && <p className="design-note">{explanationOf(design, scorecard.scored, texts)}</p>}
+      {scorecard.boxes.length > 0 && !failsBefore && (
+        <ScoreRows design={design} scorecard={scorecard} worst={props.worst ?? worstOf(scorecard.scored)} />
+      )}
     </div>
   );
 }

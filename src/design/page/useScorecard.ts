@@ -34,8 +34,8 @@ function useEarlier(
   finished: readonly ScoredBox[] | null,
 ): readonly ScoredBox[] | null {
   const [[last, earlier], setHistory] = useState<readonly (Finished | undefined)[]>([]);
-  if (finished && (last?.key !== key || last.series !== series))
-    setHistory([{ key, series, boxes: finished }, last]);
+  if (last && last.series !== series) setHistory([]);
+  else if (finished && last?.key !== key) setHistory([{ key, series, boxes: finished }, last]);
   const found = last?.key === key ? earlier : last;
   return found && found.series === series ? found.boxes : null;
 }

@@ -11,7 +11,8 @@ import { VirtualSvgElement } from '../../scene/draw/virtualSvg.ts';
 import { stagePrinter } from '../../scene/stage/still.ts';
 import { faults } from '../faults.ts';
 import { failingBeforeFault } from '../scorecard.ts';
-import { designTextsOf, headlineOf, summaryOf } from '../texts/index.ts';
+import { diskOf } from '../settings.ts';
+import { designTextsOf, explanationOf, headlineOf, summaryOf } from '../texts/index.ts';
 import { drawBoxes, drawLegend, drawRowHead } from './rows.ts';
 import type { ScoredDesign } from './rows.ts';
 import { clientLineOf, settingLinesOf } from './settingLines.ts';
@@ -60,6 +61,9 @@ function drawSides(
   band(4, ({ boxes }, place) =>
     addText(sheet, headlineOf(boxes, texts), place, { size: 26, isStrong: true }),
   );
+  band(2, ({ design, boxes }, place) =>
+    writeLines(sheet, [explanationOf(design, boxes, texts)].filter(Boolean), place, 'quiet'),
+  );
   band(8, ({ design }, place) => writeLines(sheet, settingLinesOf(design, words), place, 'ink'));
   const zonesTop = y + 14;
   band(14, ({ design }, place) => drawZones(sheet, design, place, texts));
@@ -101,6 +105,7 @@ function assumptionsOf(sides: readonly ScoredDesign[], words: Catalogue): readon
   return [
     `${scorecard.eachBox} ${picture.reading}`,
     ...(splitsSentinels ? [picture.sentinelsInSplit] : []),
+    ...(designs.some((design) => diskOf(design) !== 'log') ? [scorecard.beginsEmpty] : []),
     ...ofEach(lists),
     ...ofEach(designs.map((design) => clientLineOf(design, words))),
     scorecard.notTested.text,

@@ -71,7 +71,7 @@ export function drawBoxes(
     addPaths(sheet, drawStrip(result.fates, span, { ...inside, height: STRIP_HEIGHT }));
     return addText(
       sheet,
-      scorecard.counts(result),
+      scorecard.counts(result).replaceAll(/(\d) /g, '$1\u00a0'),
       { ...inside, y: inside.y + STRIP_HEIGHT + 5 },
       countStyle(result, 16),
     );

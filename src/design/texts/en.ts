@@ -1,9 +1,10 @@
 // The design board, in English.
 import { count, list, number } from '../../i18n/en/format.ts';
 import type { Total } from '../scorecard.ts';
+import { zoneLabel } from './zoneLabel.ts';
 import type { DesignTexts } from './types.ts';
 
-const lower = (zone: string): string => zone.replace(/^Z/, 'z');
+const lower = (zone: string): string => zone.replace(/^Zone /, 'zone ');
 
 function outcome({ lost, atRisk, failed, doubled }: Total): string {
   const clauses = (
@@ -25,7 +26,7 @@ function outcome({ lost, atRisk, failed, doubled }: Total): string {
 const disks = { nothing: 'nothing on disk', snapshot: 'snapshots', log: 'an append-only file' } as const;
 
 export const en: DesignTexts = {
-  zone: (name) => `Zone ${name.replace(/^z(?=\d+$)|^zone-/, '')}`,
+  zone: (name) => zoneLabel(name, 'Zone'),
   summary({ deployment, masters, replicas, sentinels, disk }) {
     if (deployment === 'standalone') return `One server, with ${disks[disk]}`;
     const parts = list([
@@ -59,10 +60,11 @@ export const en: DesignTexts = {
   board: {
     shop: 'your shop',
     dragHint: 'Drag into a zone',
-    wasDealt: 'This world had no zones, so its servers were dealt over these.',
+    wasDealt: 'These servers had no zone, so each was given one.',
     roles: { master: 'master', replica: 'replica', sentinel: 'sentinel' },
     newPieces: { master: 'a master', replica: 'a replica', sentinel: 'a sentinel' },
     add: { master: 'Add a master', replica: 'Add a replica', sentinel: 'Add a sentinel' },
+    sentinelsLeft: 'A cluster needs no sentinels.',
     noSentinelsInCluster: 'A cluster needs none',
     addTo: (zone) => `Add to ${lower(zone)}`,
     replicaOf: (master) => ['replica', `of ${master}`],
@@ -92,7 +94,7 @@ export const en: DesignTexts = {
       ]
         .filter(Boolean)
         .join(', ') || 'all served',
-    was: (counts) => `was ${counts}`,
+    was: (counts) => `before: ${counts}`,
     stillWait: (orders) =>
       `This counts ${count(orders, 'order that still waits', 'orders that still wait')}.`,
     nothingToSplit: 'With one zone, there is nothing to split.',
@@ -101,6 +103,7 @@ export const en: DesignTexts = {
     run: 'Run the faults',
     retry: 'Try again',
     legend: { served: 'served', failed: 'failed', lost: 'confirmed, then lost' },
+    beginsEmpty: 'A run begins 2 s before its fault. Without a log, a real server would lose far more.',
     eachBox: 'Each box is one run, with 20 orders a second.',
     orderLists: {
       each: 'Orders are spread over all masters.',
@@ -108,7 +111,7 @@ export const en: DesignTexts = {
     },
     notTested: {
       title: 'What is not tested',
-      text: 'The scorecard does not test two faults at once, full memory, a lost disk, upgrades, reads, or commands on several keys. Each box is one seed, so small differences are luck.',
+      text: 'The scorecard does not test two faults at once, full memory, a lost disk, upgrades, logins, reads, or commands on several keys. Each box is one seed, so small differences are luck.',
     },
   },
   settings: {
@@ -165,7 +168,7 @@ export const en: DesignTexts = {
     reading:
       'A box stands below the zone that its fault strikes. Time runs from left to right, until 25 s after the fault has ended.',
     sentinelsInSplit:
-      'While a zone is cut off, the shop reaches every server, but only the sentinels in that zone.',
+      'While a zone is cut off, the shop reaches every server, but only the sentinels in that zone. If the shop loses the zone too, see the power cut.',
     seed: (seeds) => `seed ${seeds}`,
   },
   causes: {
@@ -230,12 +233,16 @@ export const en: DesignTexts = {
       'Put one master into each of three zones, so that two are always left.',
     ],
     slowFailover: [
-      'A replica takes over only after the timeout, and orders fail until then.',
+      'A replica takes over only after the timeout (“Fail over after”), and orders fail until then.',
       'Shorten “Fail over after” to two or three seconds.',
     ],
     overloaded: [
       'Each master takes 100 orders a second here, and 240 arrive. Replicas take no writes.',
       'A cluster spreads the orders over its masters. Use three, each with a replica in another zone.',
+    ],
+    password: [
+      'The servers ask for a password that they do not all know.',
+      'Give all of them the same requirepass and masterauth.',
     ],
     other: [
       'Press the worst box to see what happens in its run.',

@@ -1,7 +1,9 @@
 // The words of the design board in each language, and the sentences that page, picture and command line share.
+import { sentences } from '../../i18n/formatting/sentences.ts';
 import type { Catalogue } from '../../i18n/index.ts';
 import type { Language } from '../../runs/languages.ts';
 import { settingText } from '../../story/state/settingText.ts';
+import { causesOfWorst } from '../causes.ts';
 import { piecesWith, timeoutMsOf, timeoutSettingOf } from '../design.ts';
 import type { Design } from '../design.ts';
 import { MAX_SCORED_SERVERS, MAX_SCORED_ZONES, hasTooManyServersOrZones } from '../faults.ts';
@@ -38,9 +40,8 @@ export function timeoutLineOf(design: Design, words: Catalogue): string | null {
 }
 
 /** Returns the headline of a finished scorecard, which names its worst box. */
-export function headlineOf(boxes: readonly ScoredBox[], texts: DesignTexts): string {
+export function headlineOf(boxes: readonly ScoredBox[], texts: DesignTexts, worst = worstOf(boxes)): string {
   if (failingBeforeFault(boxes)) return texts.headlines.failsBefore;
-  const worst = worstOf(boxes);
   if (!worst) return texts.headlines.served;
   return texts.headlines.worst(worst.fault, texts.zone(worst.zone ?? ''), worst.result);
 }
@@ -51,8 +52,16 @@ export const tooLargeHeadlineOf = (design: Design, { headlines }: DesignTexts): 
     ? headlines.tooLarge(MAX_SCORED_SERVERS, MAX_SCORED_ZONES)
     : headlines.tooManyMessages;
 
+/** Says why the worst box is so bad, where that is known. Orders that fail before any fault also get the remedy. */
+export const explanationOf = (design: Design, boxes: readonly ScoredBox[], { causes }: DesignTexts): string =>
+  causesOfWorst(design, boxes)
+    .flatMap((cause) => causes[cause].slice(0, failingBeforeFault(boxes) ? 2 : 1))
+    .join(' ');
+
 /** Says what every box assumes. */
-export const premisesOf = ({ config }: Design, { scorecard }: DesignTexts): string =>
-  config.deployment === 'cluster'
-    ? `${scorecard.eachBox} ${scorecard.orderLists[config['order-lists']]}`
-    : scorecard.eachBox;
+export const premisesOf = (design: Design, { scorecard }: DesignTexts): string =>
+  sentences(
+    scorecard.eachBox,
+    design.config.deployment === 'cluster' && scorecard.orderLists[design.config['order-lists']],
+    diskOf(design) !== 'log' && scorecard.beginsEmpty,
+  );

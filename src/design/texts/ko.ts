@@ -2,6 +2,7 @@
 import { josa } from '../../i18n/formatting/josa.ts';
 import { number } from '../../i18n/ko/format.ts';
 import type { Total } from '../scorecard.ts';
+import { zoneLabel } from './zoneLabel.ts';
 import type { DesignTexts } from './types.ts';
 
 const roles = { master: '마스터', replica: '레플리카', sentinel: '센티널' } as const;
@@ -19,7 +20,7 @@ const harms = ({ lost, atRisk, failed, doubled }: Total): string =>
     .join(', ');
 
 export const ko: DesignTexts = {
-  zone: (name) => `존 ${name.replace(/^z(?=\d+$)|^zone-/, '')}`,
+  zone: (name) => zoneLabel(name, '존'),
   summary({ deployment, masters, replicas, sentinels, disk }) {
     if (deployment === 'standalone') return `단일 서버, ${disks[disk]}`;
     const parts = [
@@ -56,6 +57,7 @@ export const ko: DesignTexts = {
     roles,
     newPieces: roles,
     add: { master: '마스터 추가', replica: '레플리카 추가', sentinel: '센티널 추가' },
+    sentinelsLeft: '클러스터에는 센티널이 필요 없습니다.',
     noSentinelsInCluster: '클러스터에는 필요 없음',
     addTo: (zone) => `${zone}에 추가`,
     replicaOf: (master) => [`${master}의`, roles.replica],
@@ -84,6 +86,7 @@ export const ko: DesignTexts = {
     run: '장애 실행',
     retry: '다시 시도',
     legend: { served: '처리', failed: '실패', lost: '접수된 뒤 유실' },
+    beginsEmpty: '실행은 장애 2초 전에 시작합니다. AOF가 없는 실제 서버는 훨씬 많은 주문을 잃습니다.',
     eachBox: '칸 하나가 초당 주문 20건으로 실행한 결과입니다.',
     orderLists: {
       each: '주문은 모든 마스터에 분산됩니다.',
@@ -91,7 +94,7 @@ export const ko: DesignTexts = {
     },
     notTested: {
       title: '시험하지 않는 것',
-      text: '동시에 일어나는 두 장애, 메모리 부족, 디스크 손실, 업그레이드, 읽기, 여러 키를 쓰는 명령은 시험하지 않습니다. 칸마다 시드 하나로 실행하므로 작은 차이는 우연입니다.',
+      text: '동시에 일어나는 두 장애, 메모리 부족, 디스크 손실, 업그레이드, 인증, 읽기, 여러 키를 쓰는 명령은 시험하지 않습니다. 칸마다 시드 하나로 실행하므로 작은 차이는 우연입니다.',
     },
   },
   settings: {
@@ -148,7 +151,7 @@ export const ko: DesignTexts = {
     reading:
       '각 칸은 장애가 난 존 아래에 있습니다. 시간은 왼쪽에서 오른쪽으로, 장애가 끝나고 25초 뒤까지 흐릅니다.',
     sentinelsInSplit:
-      '존이 단절된 동안 가게는 모든 서버에 연결되지만, 센티널은 그 존에 있는 것에만 연결됩니다.',
+      '존이 단절된 동안 가게는 모든 서버에 연결되지만, 센티널은 그 존에 있는 것에만 연결됩니다. 가게도 그 존과 단절되는 경우는 정전을 참고하세요.',
     seed: (seeds) => `시드 ${seeds}`,
   },
   causes: {
@@ -216,6 +219,10 @@ export const ko: DesignTexts = {
     overloaded: [
       '여기서 마스터 한 대는 초당 100건을 처리하는데 주문은 초당 240건이 들어옵니다. 레플리카는 쓰기를 받지 않습니다.',
       '클러스터는 주문을 여러 마스터에 분산합니다. 마스터 3대를 두고 각각 다른 존에 레플리카를 두세요.',
+    ],
+    password: [
+      '서버가 요구하는 비밀번호를 모르는 서버가 있습니다.',
+      '모든 서버의 requirepass와 masterauth를 같게 설정하세요.',
     ],
     other: ['가장 나쁜 칸을 눌러 무슨 일이 일어나는지 보세요.', '한 번에 하나씩 바꾸면서 합계를 확인하세요.'],
   },

@@ -38,6 +38,7 @@ export interface DesignTexts {
     readonly roles: Readonly<Record<Role, string>>;
     readonly newPieces: Readonly<Record<Role, string>>;
     readonly add: Readonly<Record<Role, string>>;
+    readonly sentinelsLeft: string;
     readonly noSentinelsInCluster: string;
     addTo(zone: string): string;
     /** The two lines of the caption of a replica in a cluster. */
@@ -64,6 +65,7 @@ export interface DesignTexts {
     readonly retry: string;
     readonly legend: Readonly<Record<'served' | 'failed' | 'lost', string>>;
     readonly eachBox: string;
+    readonly beginsEmpty: string;
     readonly orderLists: Readonly<Record<Config['order-lists'], string>>;
     readonly notTested: { readonly title: string; readonly text: string };
   };

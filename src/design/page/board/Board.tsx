@@ -68,13 +68,14 @@ function NewPieces({ design, onChange, opens }: PartProps) {
           type="button"
           aria-label={board.add[role]}
           data-off={!canAdd(design, role)}
+          title={canAdd(design, role) ? undefined : board.sentinelsLeft}
           onPointerDown={(event) =>
             canAdd(design, role) && startDrag(event, (zone) => onChange(addPiece(design, role, zone)))
           }
           {...opens({ role })}
         >
           <PieceIcon role={role} />
-          {board.newPieces[role]}
+          {canAdd(design, role) ? board.newPieces[role] : <s>{board.newPieces[role]}</s>}
         </button>
       ))}
     </div>

@@ -20,9 +20,13 @@ export function DesignText({ design, onChange }: SettingsProps) {
     event.preventDefault();
     if (text === printed) return;
     const parsed = parseDesign(text);
-    if (isMistake(parsed)) setDraft({ design, text, error: settings.mistake(parsed.line, parsed.message) });
+    if (isMistake(parsed))
+      setDraft({ design, text, error: settings.mistake(Math.max(1, parsed.line), parsed.message) });
     else if (parsed.hasActions) setDraft({ design, text, error: settings.ignoresActions });
-    else onChange(parsed.design);
+    else {
+      setDraft(null);
+      onChange(parsed.design);
+    }
   }
   return (
     <form className="design-text" onSubmit={apply}>

@@ -86,10 +86,15 @@ function LevelHeader({ isScoring, ...props }: PageProps & { readonly isScoring: 
 function Goals({ lines }: { readonly lines: readonly GoalLine[] }) {
   const learn = learnTextsOf(useWords());
   const texts = useLevelTexts();
+  const newest = lines.findLast(({ fault }) => fault !== null)?.fault;
   return (
     <ul className="level-goals" aria-label={learn.goal} aria-busy={lines.some(({ holds }) => holds === null)}>
       {lines.map(({ fault, limits, holds }) => (
-        <li key={fault ?? ''} data-holds={holds ?? 'unknown'}>
+        <li
+          key={fault ?? ''}
+          data-holds={holds ?? 'unknown'}
+          data-earlier={fault !== null && fault !== newest}
+        >
           {fault && `${texts.faults[fault]}: `}
           {limits.map(({ count, max }) => texts.limits[count](max)).join(', ')}{' '}
           {holds !== null && <span className="unseen">{holds ? learn.holds : learn.notYet}</span>}
@@ -127,7 +132,12 @@ function Level(props: PageProps & LevelProps & { readonly steps: readonly Locate
     <div className="design level" data-sides="1" data-step={place.step}>
       <LevelHeader {...{ lesson, place, menu }} isScoring={play.scorecard.status === 'running'} />
       <main className="design-main" inert={!isAdmitted}>
-        <Workbench {...board} scorecard={play.scorecard} headline={play.isMet ? texts.met : undefined} />
+        <Workbench
+          {...board}
+          scorecard={play.scorecard}
+          worst={play.worst?.box}
+          headline={play.isMet ? texts.met : undefined}
+        />
       </main>
       <aside className="design-panel" aria-label={learn.goal}>
         <div className="design-panel-body">

@@ -7,6 +7,7 @@ import type { Limit } from '../../../design/goal.ts';
 import { useScorecard } from '../../../design/page/useScorecard.ts';
 import type { Scorecard } from '../../../design/page/useScorecard.ts';
 import { failingBeforeFault } from '../../../design/scorecard.ts';
+import { groupBy } from '../../../runs/lists.ts';
 import type { Level } from '../../lesson.ts';
 import { solutionOf, startOf } from '../../play/levelDesigns.ts';
 import type { StepProps } from '../navigation/lessons.ts';
@@ -39,7 +40,7 @@ function goalLinesOf(
     if (boxes.length === 0 || failingBeforeFault(health.scored)) return false;
     return health.scored.length > 0 && boxes.every(({ result }) => result) ? true : null;
   }
-  return [...Map.groupBy(goal, ({ fault }) => fault)].map(([fault, limits]) => ({
+  return [...groupBy(goal, ({ fault }) => fault)].map(([fault, limits]) => ({
     fault,
     limits,
     holds: holds(fault, limits),
