@@ -5,15 +5,16 @@ import { startPageWriter } from './articles.mjs';
 import { ensureInstalled } from './install.mjs';
 import { buildPages, dist, offerManual } from './site.mjs';
 
-const USAGE = `usage: npm start [-- --help]
+const USAGE = `usage: npm start [-- --port PORT]
 
 Installs what is missing, builds the playground, and serves it on the first free port from 4173.
 
-  -h, --help  prints this text
+  --port PORT  serves it on this port
+  -h, --help   prints this text`;
 
-To choose the port: npm run build, then node src/node/cli/main.ts open --port PORT`;
-
-const { values } = parseArgs({ strict: false, options: { help: { type: 'boolean', short: 'h' } } });
+const { values } = parseArgs({
+  options: { port: { type: 'string' }, help: { type: 'boolean', short: 'h' } },
+});
 if (values.help) {
   console.log(USAGE);
   process.exit(0);
@@ -22,6 +23,6 @@ if (values.help) {
 ensureInstalled();
 await buildPages();
 offerManual();
-const { serveSite } = await import('../src/node/cli/open.ts');
+const { portIn, serveSite } = await import('../src/node/cli/open.ts');
 const pages = startPageWriter(dist);
-await serveSite({ folder: dist, buildMissing: pages.write }).finally(pages.stop);
+await serveSite({ folder: dist, port: portIn(values.port), buildMissing: pages.write }).finally(pages.stop);

@@ -22,9 +22,11 @@ export function builtSite(): string {
   return site;
 }
 
+export const portIn = (text: string | undefined): number | undefined =>
+  text === undefined ? undefined : parseCount('port', text, { min: 0, max: 65_535 });
+
 export async function open({ values }: Arguments): Promise<number> {
-  const text = values.get('port');
-  const port = text === undefined ? undefined : parseCount('port', text, { min: 0, max: 65_535 });
+  const port = portIn(values.get('port'));
   await serveSite({ folder: builtSite(), port });
   return 0;
 }
