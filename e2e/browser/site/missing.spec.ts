@@ -68,11 +68,12 @@ test.describe('each file that is loaded later may be missing: the page says so, 
       await menuItem(page, 'Legend').click();
     });
     await close(page);
-    await open(button(page, 'Your own …'), () => openCatalogue(page));
-    await open(page.getByLabel('Masters', { exact: true }), async () => {
-      if (!(await page.getByRole('dialog').isVisible())) await openCatalogue(page);
-      await button(page, 'Your own …').click();
-    });
+    await open(button(page, 'Design your own'), () => openCatalogue(page));
+    await open(
+      page.locator('.workbench'),
+      () => button(page, 'Design your own').click(),
+      () => page.mouse.click(3, 3),
+    );
     complaints.splice(0);
   });
 

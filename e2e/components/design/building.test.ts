@@ -130,5 +130,5 @@ test('after Undo, the text is that of the design again', async () => {
   await openUnscored();
   await applyText('cluster seed=7');
   await press('Undo');
-  expect(get<HTMLTextAreaElement>('.design-text textarea').value).toMatch(/^standalone/);
+  expect(get('.design-text textarea')).toHaveDisplayValue(/^standalone/);
 });

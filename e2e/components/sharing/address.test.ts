@@ -2,7 +2,8 @@
 import { screen } from '@testing-library/dom';
 import { expect, test, vi } from 'vitest';
 import { goBack, goForward } from '../browser.ts';
-import { chooseScenario, fill, openCatalogue, openDetailsOf, press, type } from '../controls.ts';
+import { chooseScenario, fill, openDetailsOf, press, type } from '../controls.ts';
+import { add, designStage, holdScorecards, play } from '../design/board.ts';
 import { openPage, reload } from '../page.ts';
 import { expectAddress, expectAttribute, expectCount, expectProcess } from '../waiting.ts';
 import { shareLink } from './shareDialog.ts';
@@ -34,14 +35,17 @@ test('a chosen world has its own address, and another seed changes it without a 
 
 test('a world without a name has a link as its address', async () => {
   await openPage('?scenario=smallest');
-  await openCatalogue();
-  await press(/your own …/i);
-  await fill(await screen.findByLabelText('Masters'), '5');
-  await type('{Enter}');
+  await designStage();
+  await holdScorecards();
+  await add('master', 1);
+  await add('master', 2);
+  await play();
   await expectCount(NODES, 5);
-  await expectAddress('#d1:');
+  await expectAddress(/\/(?:index\.html)?#d1:/);
   await reload();
   await expectCount(NODES, 5);
+  await goBack();
+  await expectCount('.piece', 5);
   await goBack();
   await expectCount(NODES, 3);
 });

@@ -204,7 +204,7 @@ export function withSettingWarnings(
 }
 
 /** Whether these values are Redis's defaults. */
-export const areDefaults = (values: SettingValues, version: Version): boolean =>
+export const areDefaults = (values: SettingValues, version?: Version): boolean =>
   Object.entries(values).every(([parameter, value]) => {
     const usual = defaultOf(parameter, version);
     return usual === value || parseMemorySize(usual ?? '') === parseMemorySize(value);

@@ -118,6 +118,7 @@ describe('the query', () => {
       scenario: 'partition',
       deployment: 'sentinel',
       compare: 'guarded',
+      design: false,
       version: null,
       seed: 7,
       speed: 0.02,
@@ -248,7 +249,12 @@ describe('the query', () => {
         const preset = presetNamed(given.scenario ?? '');
         // A version on which the scenario does not run gets a notice.
         fc.pre([given.version, given.compare].every((one) => !isVersion(one) || runsOn(preset, one)));
-        expect(parseQuery(printQuery(given))).toEqual({ ...given, t: given.t ?? given.from, problems: [] });
+        expect(parseQuery(printQuery(given))).toEqual({
+          ...given,
+          t: given.t ?? given.from,
+          design: false,
+          problems: [],
+        });
       }),
     );
   });

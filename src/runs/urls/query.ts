@@ -261,12 +261,17 @@ function readVersion(
   return nearest;
 }
 
+type Compared = NonNullable<Query['compare']>;
+
+const comparablesOf = (scenario: PresetName | null): readonly Compared[] => [
+  ...comparables.filter((one) => !isVersion(one) || runsOn(presetNamed(scenario ?? ''), one)),
+  SENTINEL_OR_CLUSTER,
+];
+
 /** Parses `compare`. A version is spelled as for `version`. */
-function parseCompared(value: string, others: readonly ComparisonName[]): Query['compare'] {
+function parseCompared(value: string, others: readonly Compared[]): Query['compare'] {
   const release = parseRelease(value);
-  return oneOf([...others, SENTINEL_OR_CLUSTER])(
-    release && isSimulated(release) ? nearestVersion(release) : value,
-  );
+  return oneOf(others)(release && isSimulated(release) ? nearestVersion(release) : value);
 }
 
 /**
@@ -293,17 +298,13 @@ export function parseQuery(search: string, marks: readonly Mark[] = []): Query {
   };
   const marked = (field: string) => markNamed(marks, input.get(field)?.trim() ?? '')?.at;
   const scenario = read('scenario', oneOf(scenarioNames), scenarioNames.join(', '));
-  const others = comparables.filter((one) => !isVersion(one) || runsOn(presetNamed(scenario ?? ''), one));
+  const others = comparablesOf(scenario);
   const from = marked('from') ?? parseStart(input.get('from')?.trim() ?? '');
   return {
     scenario,
     deployment: read('deployment', oneOf(deployments), deployments.join(', ')),
     version: readVersion(input.get('version'), scenario, problems),
-    compare: read(
-      'compare',
-      (value) => parseCompared(value, others),
-      [...others, SENTINEL_OR_CLUSTER].join(', '),
-    ),
+    compare: read('compare', (value) => parseCompared(value, others), others.join(', ')),
     seed: read('seed', upTo(MAX_SEED), `0 to ${MAX_SEED}`),
     preload: read('preload', upTo(MAX_PRELOAD), `0 to ${MAX_PRELOAD}`),
     'key-names': read('key-names', oneOf(keyNamings), keyNamings.join(', ')),

@@ -65,9 +65,7 @@ test('a link leads to the published file, or shows the path of a file that is no
 
 test('the Markdown of the gallery stands for its page, and for the editor', () => {
   expect(page('first')).toContain('<a href="../editor/gallery/index.html">the gallery</a>');
-  expect(page('first')).toContain(
-    '<a href="../../figures/page/editor/?example=ask&amp;lang=ko">a figure</a>',
-  );
+  expect(page('first')).toContain('<a href="../editor/?example=ask&amp;lang=ko">a figure</a>');
   expect([...files.keys()].filter((path) => path.includes('gallery'))).toEqual([]);
 });
 

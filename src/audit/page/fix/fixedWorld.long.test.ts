@@ -66,7 +66,7 @@ test.each<object>([
 });
 
 test('a fix that leaves the verdict as it is shows what it gains, with the stage’s names of zones', async () => {
-  const { model } = await staged(lopsided as Config);
+  const { model } = await staged(lopsided);
   const audit = auditOf(model);
   const after = auditOf(planFix(model).after);
   const effect = effectOfFix(audit, after, (audit.verdict as { loss: Loss }).loss);

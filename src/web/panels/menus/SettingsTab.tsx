@@ -2,7 +2,6 @@
 // all servers, it can also be opened in a second world beside it.
 import { useEffect, useId, useRef } from 'react';
 import { ALL_SERVERS } from '../../../engine/names.ts';
-import { DEFAULT_VERSION } from '../../../engine/versions/index.ts';
 import type { ServerSettings } from '../../../engine/index.ts';
 import type { SettingName, SettingValues } from '../../../i18n/texts/stage/menus.ts';
 import { settingsTabTextsOf } from '../../../i18n/lazy/settingsTab.ts';
@@ -161,6 +160,9 @@ function SettingRow({ name, target, isDisabled, settings, context }: SettingRowP
     if (isObsolete) setPendingSetting(owner, name, null);
   }, [isObsolete, owner, name]);
   const numeric = name === 'speed' ? SPEEDS : numericSettings[parameters[0] ?? ''];
+  const label = words.menus.settings.names[name];
+  const isDefault = (values: SettingValues) => areDefaults(values, context.config?.version);
+  const type = (typed: number): void => choose(withTypedValue(name, shown, typed));
   function apply(values: SettingValues): void {
     if (context.compared) return replayWithSettings(stores === beside ? 1 : 0, [{ name, values }]);
     controls.perform(...settingActions(name, values, context, target));
@@ -170,22 +172,11 @@ function SettingRow({ name, target, isDisabled, settings, context }: SettingRowP
   }
   return (
     <li className="setting" data-setting={name}>
-      <span id={`${id}-name`}>{words.menus.settings.names[name]}</span>
+      <span id={`${id}-name`}>{label}</span>
       {name !== 'speed' && <code>{parameters.join(', ')}</code>}
       <div className="setting-values">
-        <SettingOptions
-          {...{ id, options, isDisabled }}
-          shown={textOf(shown)}
-          isDefault={(values) => areDefaults(values, context.config?.version ?? DEFAULT_VERSION)}
-          onChoose={choose}
-        />
-        {numeric && !isDisabled && (
-          <TypedSetting
-            setting={numeric}
-            label={words.menus.settings.names[name]}
-            onChange={(typed) => choose(withTypedValue(name, shown, typed))}
-          />
-        )}
+        <SettingOptions {...{ id, options, isDisabled, isDefault }} shown={textOf(shown)} onChoose={choose} />
+        {numeric && !isDisabled && <TypedSetting setting={numeric} label={label} onChange={type} />}
       </div>
       {name === 'memory' && shown['maxmemory'] !== '0' && hasShortValues(context) && (
         <p>{texts.memoryHint}</p>

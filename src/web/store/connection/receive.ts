@@ -60,6 +60,7 @@ export function receiveMessage(
     case 'printed':
     case 'studied':
     case 'compared':
+    case 'ordersCounted':
     case 'charted':
     case 'traced':
     case 'answer':
