@@ -50,7 +50,8 @@ function obstacleIn(design: Design, zone: string | null): Cause | null {
 
 /** Returns why a master that is cut off in a zone goes on confirming orders. */
 function causeOfCutOffWrites(design: Design, zone: string | null): Cause {
-  if (design.config.deployment === 'cluster') return 'cutOffMasterInCluster';
+  if (design.config.deployment === 'cluster')
+    return writesOnlyWithReplica(design) ? 'other' : 'cutOffMasterInCluster';
   if (!writesOnlyWithReplica(design)) return 'cutOffMaster';
   const beside = piecesWith(design, 'replica').filter((replica) => replica.zone === zone).length;
   return beside >= Number(valueIn(design, 'min-replicas-to-write')) ? 'cutOffWithReplica' : 'lateRefusal';
@@ -71,9 +72,10 @@ function causeOfLoss(
 function causeOfFailures(design: Design, { fault, zone, result: { outage, promotions } }: ScoredBox): Cause {
   const isCluster = design.config.deployment === 'cluster';
   const isGone = fault === 'power' || (fault === 'split' && isCluster);
-  const obstacle = isGone && obstacleIn(design, zone);
-  if (obstacle) return obstacle;
   if (outage === 'noReplicas') return isCluster ? 'tooFewReplicasInCluster' : 'tooFewReplicas';
+  // In a split, the zone may have the majority, and replace the masters outside.
+  const obstacle = isGone && (fault === 'power' || promotions === 0) && obstacleIn(design, zone);
+  if (obstacle) return obstacle;
   const isBusy = (outage === null || outage === 'overloaded') && design.config['order-lists'] === 'each';
   if (fault === 'rush') return isBusy ? 'overloaded' : 'other';
   return isGone && promotions > 0 ? 'slowFailover' : 'other';

@@ -71,7 +71,7 @@ function runOf(
 const withoutPassword = ({ requirepass: _, masterauth: _auth, ...others }: Config['parameters']) => others;
 
 /** The simulated shop cannot log in. So a password is left out of the runs, if all servers have it and know it. */
-function withoutSharedPassword(config: Config): Config {
+export function withoutSharedPassword(config: Config): Config {
   const { parameters, servers } = config;
   const listed = servers.filter(({ name }) => !isSentinelName(name));
   const lines =

@@ -20,17 +20,22 @@ export function totalOf(boxes: readonly ScoredBox[], fault: Fault): Total {
   return { failed: all('failed'), lost: all('lost'), atRisk: all('atRisk'), doubled: all('doubled') };
 }
 
-const othersOf = ({ failed, doubled }: Total): number => failed + doubled;
+/** A customer can repeat a failed order, but never hears of a lost one. So it weighs as much as this many. */
+const LOSS_WEIGHT = 10;
+
+const harmOf = ({ result }: ScoredBox): number =>
+  LOSS_WEIGHT * lossOf(result) + result.failed + result.doubled;
 
 /**
- * Returns the first box that loses most, or else fails most. A customer can repeat a failed order, but never hears
- * of a lost one. Null if all orders are served.
+ * Returns the first box with the most harm, or null if all orders are served. The rush has slowed servers and
+ * twelve times the orders, so its failures count only if no box loses any.
  */
-export const worstOf = (boxes: readonly ScoredBox[]): ScoredBox | null =>
-  boxes
-    .filter(({ result }) => lossOf(result) + othersOf(result) > 0)
-    .toSorted(({ result: a }, { result: b }) => lossOf(b) - lossOf(a) || othersOf(b) - othersOf(a))[0] ??
-  null;
+export function worstOf(boxes: readonly ScoredBox[]): ScoredBox | null {
+  const hasLoss = boxes.some(({ result }) => lossOf(result) > 0);
+  const counts = (box: ScoredBox): boolean =>
+    box.fault === 'rush' && hasLoss ? lossOf(box.result) > 0 : harmOf(box) > 0;
+  return boxes.filter(counts).toSorted((a, b) => harmOf(b) - harmOf(a))[0] ?? null;
+}
 
 /** Returns a box in which orders fail before the fault, or null. The rush does not count, since it slows the servers. */
 export const failingBeforeFault = (boxes: readonly ScoredBox[]): ScoredBox | null =>

@@ -59,7 +59,7 @@ export const pieces = (): string[] => all('.piece').map((each) => each.getAttrib
 
 export async function add(role: Role, zone: number): Promise<void> {
   await click(get(`[data-zone="z${zone}"] .zone-add`));
-  await choose(`Add a ${role}`);
+  await choose(new RegExp(`^Add a ${role}`));
 }
 
 export async function chooseFor(name: string, entry: string): Promise<void> {

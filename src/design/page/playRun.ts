@@ -1,7 +1,7 @@
 // Opens a design, or the run behind one of its boxes, in the playground.
 import { controls, useStore } from '../../web/store/index.ts';
 import type { Design } from '../design.ts';
-import { FAULT_AT_S } from '../faults.ts';
+import { FAULT_AT_S, withoutSharedPassword } from '../faults.ts';
 import type { Box } from '../faults.ts';
 import { worldOf } from '../world.ts';
 
@@ -17,7 +17,8 @@ export function playDesign(design: Design): void {
   const world = worldOf(design);
   if (!world) return;
   resetPlayback();
-  const opening = { ...world, timeline: [], from: 0, preset: null, design: 'run' } as const;
+  const config = world.config.rate > 0 ? withoutSharedPassword(world.config) : world.config;
+  const opening = { ...world, config, timeline: [], from: 0, preset: null, design: 'run' } as const;
   controls.openWithPlayback({ playing: true, speed: 1, director: true }, opening);
 }
 

@@ -65,6 +65,11 @@ export const en: DesignTexts = {
     newPieces: { master: 'a master', replica: 'a replica', sentinel: 'a sentinel' },
     add: { master: 'Add a master', replica: 'Add a replica', sentinel: 'Add a sentinel' },
     sentinelsLeft: 'A cluster needs no sentinels.',
+    purposes: {
+      master: 'takes orders',
+      replica: 'keeps a copy of them',
+      sentinel: 'promotes a replica if the master fails',
+    },
     noSentinelsInCluster: 'A cluster needs none',
     addTo: (zone) => `Add to ${lower(zone)}`,
     replicaOf: (master) => ['replica', `of ${master}`],
@@ -143,7 +148,7 @@ export const en: DesignTexts = {
     usualChoice: {
       title: 'Which is the usual choice?',
       sentinel:
-        'Sentinel, while the data and the traffic fit on one master. It needs fewer servers, and every command works.',
+        'Sentinel, while the data and the traffic fit on one master. Fewer servers hold data, and every command works.',
       cluster:
         'Cluster, when one master is too small or too slow. The keys of one command must then share a hash slot, and a single busy key gains nothing.',
     },
@@ -205,7 +210,7 @@ export const en: DesignTexts = {
       'Add replicas until the master has one after any fault, or turn that setting off.',
     ],
     tooFewReplicasInCluster: [
-      '“Write only with a replica” does harm here: after a failover, the new master has no replica and refuses orders.',
+      '“Write only with a replica” does harm here: after a fault, some master has no replica left, and refuses orders.',
       'Turn it off. In a cluster, a cut-off master stops by itself after the timeout.',
     ],
     noReplica: [
@@ -241,7 +246,7 @@ export const en: DesignTexts = {
       'A cluster spreads the orders over its masters. Use three, each with a replica in another zone.',
     ],
     password: [
-      'The servers ask for a password that they do not all know.',
+      'The simulated shop cannot log in, and a password is left out of the runs only if all servers know it.',
       'Give all of them the same requirepass and masterauth.',
     ],
     other: [

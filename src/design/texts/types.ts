@@ -39,6 +39,7 @@ export interface DesignTexts {
     readonly newPieces: Readonly<Record<Role, string>>;
     readonly add: Readonly<Record<Role, string>>;
     readonly sentinelsLeft: string;
+    readonly purposes: Readonly<Record<Role, string>>;
     readonly noSentinelsInCluster: string;
     addTo(zone: string): string;
     /** The two lines of the caption of a replica in a cluster. */

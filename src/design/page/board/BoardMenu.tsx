@@ -40,18 +40,23 @@ function PieceEntries({ design, piece, onChange }: Omit<Props, 'subject'> & { re
 
 export function BoardMenu({ design, subject, onChange }: Props) {
   const texts = useDesignTexts();
-  const adding = (role: Role, zone: string, label: string) => (
+  const noteOn = (role: Role, usual?: string) =>
+    canAdd(design, role) ? usual : texts.board.noSentinelsInCluster;
+  const adding = (role: Role, zone: string, label: string, note = noteOn(role)) => (
     <MenuItem
       key={label}
       onChoose={canAdd(design, role) ? () => onChange(addPiece(design, role, zone)) : null}
     >
-      {label} {!canAdd(design, role) && <small>{texts.board.noSentinelsInCluster}</small>}
+      {label} {note && <small>{note}</small>}
     </MenuItem>
   );
   return (
     <Menu>
       {'piece' in subject && <PieceEntries design={design} piece={subject.piece} onChange={onChange} />}
-      {'zone' in subject && roles.map((role) => adding(role, subject.zone, texts.board.add[role]))}
+      {'zone' in subject &&
+        roles.map((role) =>
+          adding(role, subject.zone, texts.board.add[role], noteOn(role, texts.board.purposes[role])),
+        )}
       {'role' in subject &&
         design.zones.map((zone) => adding(subject.role, zone, texts.board.addTo(texts.zone(zone))))}
     </Menu>

@@ -58,7 +58,7 @@ function useHelp(props: Props) {
   return { shown, label: learn.showOneWay, act: () => showSolution(props) };
 }
 
-function Explanation({ located, play, later }: Props) {
+function Explanation({ located, place, play, later }: Props) {
   const learn = learnTextsOf(useWords());
   const texts = useLevelTexts();
   const { notTested } = useDesignTexts().scorecard;
@@ -68,7 +68,7 @@ function Explanation({ located, play, later }: Props) {
     <>
       <p className="level-result">
         {!play.isSolution && <SuccessBadge />}
-        {play.isSolution ? learn.played : texts.solved}
+        {play.isSolution ? learn.played : isEnd && place.step > 1 ? texts.allSolved : texts.solved}
       </p>
       <Prose text={located.step.because} />
       {isEnd && lost > 0 && <p>{texts.stillLost(lost)}</p>}

@@ -129,7 +129,7 @@ function Level(props: PageProps & LevelProps & { readonly steps: readonly Locate
   const play = useLevel(props);
   const board = { design: play.design, onChange: play.change };
   return (
-    <div className="design level" data-sides="1" data-step={place.step}>
+    <div className="design level" data-sides="1" data-step={place.step} data-begun={play.undo !== null}>
       <LevelHeader {...{ lesson, place, menu }} isScoring={play.scorecard.status === 'running'} />
       <main className="design-main" inert={!isAdmitted}>
         <Workbench

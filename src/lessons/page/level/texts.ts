@@ -15,6 +15,7 @@ interface LevelTexts {
   /** The headline of a design that meets the goal. */
   readonly met: string;
   readonly solved: string;
+  readonly allSolved: string;
   stillLost(orders: number): string;
   readonly next: string;
   readonly share: string;
@@ -25,7 +26,7 @@ const atMost = (max: number, one: string, many: string): string =>
 
 const en: LevelTexts = {
   title: (level, title) => `Level ${level}: ${title}`,
-  faults: { crash: 'Crashes', power: 'Power cuts', split: 'Splits', rush: 'The rush' },
+  faults: { crash: 'All crashes', power: 'All power cuts', split: 'All splits', rush: 'The rush' },
   limits: {
     failed: (max) => atMost(max, 'fails', 'fail'),
     lost: (max) => atMost(max, 'lost', 'lost'),
@@ -36,6 +37,7 @@ const en: LevelTexts = {
   moreHelp: 'Another hint',
   met: 'Your shop stays open',
   solved: 'Solved!',
+  allSolved: 'The last level is solved!',
   stillLost: (orders) => `${count(orders, 'order was', 'orders were')} still lost. Can you do better?`,
   next: 'Next level',
   share: 'Share my design',
@@ -46,7 +48,7 @@ const upTo = (what: string) => (max: number) =>
 
 const ko: LevelTexts = {
   title: (level, title) => `레벨 ${level}: ${title}`,
-  faults: { crash: '비정상 종료', power: '정전', split: '존 단절', rush: '주문 폭주' },
+  faults: { crash: '비정상 종료 합계', power: '정전 합계', split: '존 단절 합계', rush: '주문 폭주' },
   limits: {
     failed: upTo('실패'),
     lost: upTo('유실'),
@@ -57,6 +59,7 @@ const ko: LevelTexts = {
   moreHelp: '힌트 더 보기',
   met: '가게가 계속 열려 있습니다',
   solved: '성공!',
+  allSolved: '마지막 레벨 성공!',
   stillLost: (orders) => `그래도 주문 ${number(orders)}건이 유실됐습니다. 더 줄일 수 있을까요?`,
   next: '다음 레벨',
   share: '내 설계 공유',
