@@ -111,7 +111,10 @@ describe('from a cold core, the hash is that of the whole engine', () => {
 
   test.each([...builtInLessons('en')])('lesson %s, as a transcript and as a run', async (_, { parts }) => {
     for (const part of parts) {
-      const script = scriptOf(part, { steps: part.steps.length, solved: true });
+      // A level's world has no lines that let time pass.
+      const lines = [...part.world.lines, ...(part.steps.some(({ level }) => level) ? ['run for=1s'] : [])];
+      const world = { ...part.world, lines };
+      const script = scriptOf({ ...part, world }, { steps: part.steps.length, solved: true });
       const whole = isMistake(script) ? script : runTranscript(script);
       if (isMistake(script) || isMistake(whole)) throw new Error('the lesson has a mistake');
       expect(await engineOver(slowWorker().worker).carryOut(script)).toMatchObject({ hash: whole.hash });

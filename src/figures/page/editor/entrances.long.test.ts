@@ -195,7 +195,9 @@ test('a link that names no rules is migrated from rules 6', async () => {
 test.each(['figure.link.txt', 'editor.link.txt', 'figure-block.md'])(
   'the %s of rules 6 is drawn with its choices',
   async (name) => {
-    const { svg } = await draw(join(import.meta.dirname, `../../node/cli/testdata/released/rules-6-${name}`));
+    const { svg } = await draw(
+      join(import.meta.dirname, `../../../node/cli/testdata/released/rules-6-${name}`),
+    );
     expect(svg).toMatch(/width="560".*<title>spare has both keys.*fill="#0f1318"/);
   },
 );
