@@ -41,13 +41,13 @@ const built = [
 const exists = (path: string): boolean =>
   files.has(path) || built.includes(path) || existsSync(join(root, 'public', path));
 
-test('each lesson but the tour and the puzzles is a page in each language, and the table of contents leads to all', () => {
+test('each lesson but the tour, the shop and the puzzles is a page in each language, and the table of contents leads to all', () => {
   for (const [language, folder] of [
     ['en', 'learn/'],
     ['ko', 'learn/ko/'],
   ] as const)
     for (const name of sources[language].keys()) {
-      const isPage = !/^(?:tour|puzzle-)/.test(name);
+      const isPage = !/^(?:tour|shop|puzzle-)/.test(name);
       expect(files.has(`${folder}${name}/index.html`)).toBe(isPage);
       expect(files.get(`${folder}index.html`)).toContain(isPage ? `href="${name}/"` : `?lesson=${name}`);
     }
