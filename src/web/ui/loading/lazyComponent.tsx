@@ -57,7 +57,7 @@ export function lazyComponent<P extends object = object>(
   Fallback?: BoundaryProps['Fallback'],
 ): FunctionComponent<P> {
   let cached: ComponentType<P> | null = null;
-  const remember = () => load().then((loaded) => (cached = loaded));
+  const remember = () => load().then((loaded) => (cached ??= loaded)); // another one would remount it
   return function LazyComponent(props: P) {
     const { value, isMissing } = useLazyImport(remember, cached);
     return (
