@@ -124,6 +124,7 @@ test('after the end, all parts open, and the copy is the same run', async ({ pag
   await expect(page.locator('.programs li')).toHaveText(['mail 1 connection']);
   await served.end();
   other.disconnect();
+  await expect(page.locator('.play')).toHaveAttribute('aria-label', 'Play'); // it has stopped at the end
   await expect(page.locator('.programs li')).toHaveText(['mail, ioredis disconnected']);
   const notice = page.locator('.notice', { hasText: 'The servers have ended.' });
   await expect(notice).toBeVisible();

@@ -32,7 +32,10 @@ const MAX_LISTED_PROGRAMS = 50;
 function usePrograms(): readonly ProgramView[] {
   const all = useRunLive(({ clients }) => clients.find((client) => client.programs)?.programs) ?? [];
   const hasEnded = useServedConnection(({ over }) => over === 'ended' || over === 'missed');
-  const isAtEnd = useStore(({ isLive }) => isLive);
+  const served = useStore(({ opened }) => opened?.world.served);
+  const isLive = useStore((state) => state.isLive);
+  // Playback is no longer live once it has arrived at the end.
+  const isAtEnd = useRunLive(({ at }) => at >= (served?.until ?? Infinity)) || isLive;
   const areGone = useIsServed() && hasEnded && isAtEnd;
   return sortPrograms(areGone ? all.map((program) => ({ ...program, connections: 0 })) : all);
 }
