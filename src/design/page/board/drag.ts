@@ -4,10 +4,12 @@ import type { PointerEvent as ReactPointerEvent } from 'react';
 /** A shorter way is a press, px. */
 const MIN_DRAG_PX = 6;
 
-/** Keeps the click that follows a drag from opening a menu. */
+/** Keeps the click that follows a drag from opening a menu. On a busy page, the next press can come before a timer. */
 function swallowClick(): void {
   const swallowing = new AbortController();
-  addEventListener('click', (event) => event.stopPropagation(), { capture: true, signal: swallowing.signal });
+  const options = { capture: true, signal: swallowing.signal };
+  addEventListener('click', (event) => event.stopPropagation(), options);
+  for (const type of ['pointerdown', 'keydown']) addEventListener(type, () => swallowing.abort(), options);
   setTimeout(() => swallowing.abort());
 }
 
