@@ -11,7 +11,7 @@ import { useDesignTexts } from '../useTexts.ts';
 import { BoardMenu } from './BoardMenu.tsx';
 import type { MenuSubject } from './BoardMenu.tsx';
 import { Counters } from './Counters.tsx';
-import { startDrag } from './drag.ts';
+import { preventFling, startDrag } from './drag.ts';
 import { PieceIcon } from './PieceIcon.tsx';
 import { ReplicationLines } from './ReplicationLines.tsx';
 
@@ -44,6 +44,7 @@ function PieceButton({ design, onChange, opens, piece }: PartProps & { readonly 
       className="piece"
       data-name={name}
       aria-label={texts.board.piece(name, role, texts.zone(zone), master)}
+      ref={preventFling}
       onPointerDown={(event) => startDrag(event, (target) => onChange(movePiece(design, name, target)))}
       onKeyDown={onKeyDown}
       {...opens({ piece })}
@@ -69,6 +70,7 @@ function NewPieces({ design, onChange, opens }: PartProps) {
           aria-label={board.add[role]}
           data-off={!canAdd(design, role)}
           title={canAdd(design, role) ? undefined : board.sentinelsLeft}
+          ref={preventFling}
           onPointerDown={(event) =>
             canAdd(design, role) && startDrag(event, (zone) => onChange(addPiece(design, role, zone)))
           }

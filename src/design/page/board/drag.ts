@@ -13,6 +13,18 @@ function swallowClick(): void {
   setTimeout(() => swallowing.abort());
 }
 
+/**
+ * The `ref` of what can be dragged. Chromium takes a quick drag for a fling, in spite of `touch-action: none`, and
+ * the next tap then only stops the fling. React's own listener is passive, and cannot prevent that.
+ */
+export function preventFling(source: HTMLElement | null): () => void {
+  const onMove = (event: TouchEvent): void => {
+    if (source?.hasAttribute('data-dragged')) event.preventDefault();
+  };
+  source?.addEventListener('touchmove', onMove, { passive: false });
+  return () => source?.removeEventListener('touchmove', onMove);
+}
+
 function createGhost(source: HTMLElement, board: Element): HTMLElement {
   const ghost = Object.assign(document.createElement('div'), { className: 'piece-ghost' });
   ghost.append(source.querySelector('svg')?.cloneNode(true) ?? '');
