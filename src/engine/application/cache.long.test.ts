@@ -58,6 +58,16 @@ describe('[Y3] when Redis is away for a while', () => {
   });
 });
 
+test('[Y8] visitors count as turned away only once the database has been overloaded', () => {
+  const run = world(inMemory).play(2, workload({ rate: 100 }), 3);
+  expect(run.app()).toMatchObject({ turnedAway: 0 });
+  run.play(workload({ rate: 200 }), 5, kill('n1'), 10);
+  expect(run.app()).toMatchObject({ turnedAway: 0 });
+  run.play(restart('n1'), workload({ rate: 80 }), 30);
+  expect(run.app()).toMatchObject({ turnedAway: 0.6, database: { overload: { isOver: true } } });
+  expect(run.play(workload({ rate: 300 }), 31).app()).toMatchObject({ turnedAway: 0 });
+});
+
 test('[Y3] the example of Bronson et al.: a load that was fine stays down, and recovers below the rate of the database', () => {
   const keys = { keys: 15_000, preload: 15_000 };
   const run = world({ ...inMemory, ...keys, rate: 3000, 'database-rate': 300 }).play(10);

@@ -7,7 +7,7 @@ import { addedSince } from '../client/openExchanges.ts';
 import { listenerAt } from '../kernel/state.ts';
 import type { RunState } from '../kernel/state.ts';
 import type { OrderFates } from '../survey/application.ts';
-import { ledgerOf, reportedOrdersOf, sinceActionOf } from '../survey/observers.ts';
+import { ledgerOf, overloadOf, reportedOrdersOf, sinceActionOf } from '../survey/observers.ts';
 import type { AppTotals, ApplicationView, DatabaseView, OrdersView, TroubleView } from '../survey/view.ts';
 import { QUEUED_TIMEOUTS } from './cache.ts';
 import { orderFatesIn } from './orderFates.ts';
@@ -53,6 +53,9 @@ export function fatesIn(run: RunState): OrderFates {
 /** Y7. Notes the orders that have been lost or doubled since the last sample. */
 export function sample(run: RunState, say: NoteEmitter): void {
   const client = clientIn(run);
+  const overload = overloadOf(run);
+  if (client.application.database.overload?.isOver === false)
+    overload.rate = Math.max(overload.rate, client.workload.rate);
   if (client.application.orders.placed === 0) return;
   const reported = reportedOrdersOf(run);
   const now = ordersIn(run, client);
@@ -154,6 +157,7 @@ export function viewIn(run: RunState): ApplicationView {
     ...common,
     pagesFailed: client.application.failed - client.application.orders.failed.length,
     database: databaseIn(client, past, run.now),
+    turnedAway: Math.max(0, 1 - client.workload.rate / overloadOf(run).rate) || 0,
     lookups: lookupsIn(run, client, past),
   };
 }

@@ -108,6 +108,8 @@ interface ObserverState {
   readonly strains: Strains;
   readonly elections: Elections;
   readonly orders: ReportedOrders;
+  /** The workload's highest rate while the application's database was overloaded, or 0. */
+  readonly overload: { rate: number };
   /**
    * The instant of the last action, µs, and the promotion since the last one that was no command. `changedAt`
    * leaves out commands and lines in a terminal. `healed` is the network before that action, if it has healed all cuts.
@@ -155,6 +157,7 @@ function createObserved(run: RunState, config: Config, checks: PromiseChecks | n
     strains: createStrains(),
     elections: new Map(),
     orders: createReportedOrders(),
+    overload: { rate: 0 },
     sinceAction: { at: 0, changedAt: 0, promotion: null, healed: null },
   };
 }
@@ -310,6 +313,8 @@ export const focusOf = (run: RunState): Focus => stateOf(run).focus;
 export const meterOf = (run: RunState): Meter => stateOf(run).meter;
 export const strainsOf = (run: RunState): Strains => stateOf(run).strains;
 export const electionsOf = (run: RunState): Elections => stateOf(run).elections;
+export const overloadOf = (run: RunState): { rate: number } => stateOf(run).overload;
+
 export const reportedOrdersOf = (run: RunState): ReportedOrders => stateOf(run).orders;
 export const rowsOf = (run: RunState): Rows => stateOf(run).rows;
 export const shardOf = (run: RunState, index: number): number => stateOf(run).shards.get(index) ?? 0;

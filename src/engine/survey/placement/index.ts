@@ -70,6 +70,7 @@ export function createPlacementReader(): PlacementReader {
       hasMigrated: trails.migrations.length > 0,
       plannedKeys: planned,
       peakKeys: Math.max(peak, ...shown.map(({ count }) => count)),
+      peaks: Object.fromEntries(servers.map((name) => [name, counts.peaks[name] ?? 0])),
       memoryRange: memoryRangeOf(wanted, counts),
       ...tracesOf(run),
       keysEvicted: keysEvictedIn(run),

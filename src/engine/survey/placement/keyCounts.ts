@@ -15,6 +15,8 @@ export interface KeyCounts {
   readonly planned: number;
   /** The largest number of keys that one server has had in any sample. */
   peak: number;
+  /** The largest number of keys that each server has had in any sample, by its name. */
+  readonly peaks: Record<string, number>;
   /** The first `maxmemory` that each server has had in a sample, by its name, the earliest first. */
   readonly firstLimits: Map<string, number>;
   /** The largest `bytesToShow` of any sample since a server has had a limit. */
@@ -27,6 +29,7 @@ export function createKeyCounts({ preload, rate, reads, keys, app, deployment, m
   return {
     planned: Math.max(preload, written) / (deployment === 'cluster' ? Math.max(1, masters) : 1),
     peak: 0,
+    peaks: {},
     firstLimits: new Map(),
     peakBytes: 0,
   };
@@ -45,7 +48,9 @@ export function sampleKeyCounts(counts: KeyCounts, { processes }: RunState): voi
     if (!isServer(process.kind) || process.status === 'dead') continue;
     const server = serverOf(process);
     const { maxmemory } = server.parameters;
-    counts.peak = Math.max(counts.peak, keyCount(server));
+    const keys = keyCount(server);
+    counts.peak = Math.max(counts.peak, keys);
+    counts.peaks[process.name] = Math.max(counts.peaks[process.name] ?? 0, keys);
     if (maxmemory > 0 && !firstLimits.has(process.name)) firstLimits.set(process.name, maxmemory);
     if (firstLimits.size > 0) counts.peakBytes = Math.max(counts.peakBytes, bytesToShow(server));
   }

@@ -76,6 +76,18 @@ test.each(['redis-8.8', 'valkey-9.1'] as const)(
   },
 );
 
+test('[V6] each server keeps the most keys that it has had, also when it is dead', () => {
+  const { simulation, wait, say } = world({ replicas: 0 });
+  say('c1', 'MSET {foo}1 a {foo}2 b {foo}3 c');
+  say('c1', 'SET bar 1');
+  wait(300);
+  say('n1', 'FLUSHALL');
+  simulation.act({ type: 'kill', id: 'n3' });
+  wait(300);
+  const { peaks } = createPlacementReader()(simulation.state, { servers: ['n1', 'n2', 'n3'], followed: [] });
+  expect(peaks).toEqual({ n1: 1, n2: 0, n3: 3 });
+});
+
 test('[V7] a promotion changes no row, and a server that joins takes the lowest free one', () => {
   const { wait, node, say } = world({ replicas: 2 });
   const rows = (...names: string[]) => names.map(node).map(({ row, rows: all }) => `${row}/${all}`);

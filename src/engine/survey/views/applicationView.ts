@@ -74,6 +74,8 @@ export type ApplicationView = UsersView &
         /** The pages that have failed in the run, without the orders of an earlier job. */
         readonly pagesFailed: number;
         readonly database: DatabaseView;
+        /** The share of the traffic that has been taken away since the database was last overloaded, 0…1. */
+        readonly turnedAway: number;
         /** By server name: the GETs that it has answered in the last two seconds, and those that found a value. */
         readonly lookups: Readonly<Record<string, { readonly reads: number; readonly hits: number }>>;
       }

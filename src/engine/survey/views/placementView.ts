@@ -92,6 +92,8 @@ export interface PlacementView {
   readonly plannedKeys: number;
   /** The largest number of keys that one server has had so far. */
   readonly peakKeys: number;
+  /** That number for each of the wanted servers, by its name. */
+  readonly peaks: Readonly<Record<string, number>>;
   /** The run's first `maxmemory`, and about the most bytes that a limit or a server has reached. Null before any limit. */
   readonly memoryRange: { readonly firstLimit: number; readonly peak: number } | null;
   /** What has moved since the last action. */
