@@ -82,7 +82,17 @@ export interface Drawing {
     readonly box: Box;
     readonly label: Box | null;
     readonly card: Box | null;
+    /** Around the node with its crown, arcs and ballots. */
+    readonly outline: Box;
   }[];
+  /** The lines without words. One that names a single node has a source at its other end. */
+  readonly lines: readonly {
+    readonly name: string;
+    readonly nodes: readonly string[];
+    readonly tips: readonly Box[];
+  }[];
+  /** The other ports: the clients' cards, the slot bar, the outline that a replica has left, and the ring's cuts. */
+  readonly sources: readonly Box[];
   readonly arrows: readonly {
     readonly from: string;
     readonly to: string;
@@ -102,7 +112,16 @@ export interface Contents {
   readonly rows: readonly { readonly server: string; readonly box: Box }[];
 }
 
+/** How much of its stage a picture takes. */
+export interface Extent {
+  readonly stage: Box;
+  readonly drawn: Box;
+  /** The font size of its labels. */
+  readonly fontPx: number;
+}
+
 export interface Geometry {
+  readonly extents: readonly Extent[];
   readonly drawings: readonly Drawing[];
   readonly contents: readonly Contents[];
   readonly subjects: readonly SubjectItem[];

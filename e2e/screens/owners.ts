@@ -1,5 +1,5 @@
-// Whether each label stands at its owner, and each arrow runs between its two nodes. Pure.
-import { TOLERANCE_PX, intersection, isSameBox, widthOf } from './geometry.ts';
+// Whether each label stands at its owner, and each line runs between its two ports. Pure.
+import { TOLERANCE_PX, heightOf, intersection, isSameBox, widthOf } from './geometry.ts';
 import type { Box, Drawing, Point } from './geometry.ts';
 
 interface Fault {
@@ -70,7 +70,30 @@ function* judgeArrow(arrow: Arrow, drawing: Drawing): Generator<Fault> {
     yield { kind: 'label', what: `the words of ${what} are nearer to another arrow`, box: words };
 }
 
+/** A line may stop this far from the edge that it meets. */
+const PORT_PX = 8;
+
+function judgeLine(
+  { name, nodes: names, tips }: Drawing['lines'][number],
+  { nodes, sources }: Drawing,
+): Fault[] {
+  const touches = (box: Box, tip: Box): boolean =>
+    Math.min(widthOf(intersection(box, tip)), heightOf(intersection(box, tip))) >= -PORT_PX;
+  const ports = nodes
+    .filter((node) => names.includes(node.name))
+    .map(({ card, outline }) => [card ?? outline, outline]);
+  const loose = tips.find(
+    (tip) => ![...ports.flat(), ...(names.length === 1 ? sources : [])].some((box) => touches(box, tip)),
+  );
+  // The two tips must not both be at one end.
+  const isJoined =
+    names.length === 1 || ports.every((boxes) => boxes.some((box) => tips.some((tip) => touches(box, tip))));
+  const tip = loose ?? (isJoined ? undefined : tips[0]);
+  return tip ? [{ kind: 'arrow', what: `${name} does not end on its port`, box: tip }] : [];
+}
+
 export const judgeOwners = (drawing: Drawing): Fault[] => [
   ...drawing.nodes.flatMap((node) => judgeLabel(node, drawing)),
+  ...drawing.lines.flatMap((line) => judgeLine(line, drawing)),
   ...drawing.arrows.flatMap((arrow) => [...judgeArrow(arrow, drawing)]),
 ];

@@ -49,6 +49,7 @@ const found = (screen: Partial<Geometry>, circumstances?: Circumstances, device:
       subjects: [],
       missing: [],
       drawings: [],
+      extents: [],
       contents: [],
       picture: box(0, 0, 640, 300),
       ...screen,
@@ -115,15 +116,38 @@ test('the main button must be in sight, also in a pane that may scroll', () => {
   expect(found({ needed: [text({ covers: [cover({ isSticky: true })] })] })).toBe('needs-scrolling');
 });
 
-const n1 = { name: 'n1', box: box(0, 0, 40, 40), label: null, card: null };
-const n2 = { ...n1, name: 'n2', box: box(300, 0, 40, 40) };
+const n1 = { name: 'n1', box: box(0, 0, 40, 40), label: null, card: null, outline: box(0, 0, 40, 40) };
+const n2 = { ...n1, name: 'n2', box: box(300, 0, 40, 40), outline: box(300, 0, 40, 40) };
+const drawing = { nodes: [n1, n2], arrows: [], lines: [], sources: [box(100, 200)] };
 
 test('a label is nearest to its own node, or in its card', () => {
   const withLabel = (label: Box, card: Box | null = null) =>
-    found({ drawings: [{ nodes: [{ ...n1, label, card }, n2], arrows: [] }] });
+    found({ drawings: [{ ...drawing, nodes: [{ ...n1, label, card }, n2] }] });
   expect(withLabel(box(50, 14))).toBe('');
   expect(withLabel(box(190, 14))).toBe('label inside');
   expect(withLabel(box(190, 14), box(0, 0, 295, 40))).toBe('');
+});
+
+test('a line ends on its ports: at two nodes, or at a node and a source', () => {
+  const withLine = (nodes: string[], ...tips: [number, number][]) =>
+    found({
+      drawings: [
+        { ...drawing, lines: [{ name: 'a line', nodes, tips: tips.map(([x, y]) => box(x, y, 0, 0)) }] },
+      ],
+    });
+  expect(withLine(['n1', 'n2'], [43, 20], [297, 20])).toBe('');
+  expect(withLine(['n1', 'n2'], [43, 20], [280, 20])).toBe('arrow inside');
+  expect(withLine(['n1', 'n2'], [43, 20], [20, 43])).toBe('arrow inside');
+  expect(withLine(['n1'], [150, 200], [43, 20])).toBe('');
+  expect(withLine(['n1'], [150, 180], [43, 20])).toBe('arrow inside');
+});
+
+test('a picture spans 70 % of its stage in one direction, unless it has its largest scale', () => {
+  const withExtent = (drawn: Box, fontPx: number) =>
+    found({ extents: [{ stage: box(0, 0, 1000, 500), drawn, fontPx }] });
+  expect(withExtent(box(0, 0, 600, 300), 14)).toBe('small-picture inside');
+  expect(withExtent(box(0, 0, 600, 350), 14)).toBe('');
+  expect(withExtent(box(0, 0, 600, 300), 21.6)).toBe('');
 });
 
 test('an arrow runs from its sender to its receiver, through its own words', () => {
@@ -134,7 +158,7 @@ test('an arrow runs from its sender to its receiver, through its own words', () 
   ];
   const vote = { from: 'n1', to: 'n2', points: through(20), words: box(120, 14) };
   const withArrows = (...arrows: Geometry['drawings'][number]['arrows']) =>
-    found({ drawings: [{ nodes: [n1, n2], arrows }] });
+    found({ drawings: [{ ...drawing, arrows }] });
   expect(withArrows(vote)).toBe('');
   expect(withArrows({ ...vote, points: through(20).slice(1) })).toBe('arrow inside');
   expect(withArrows({ ...vote, from: 'n2', to: 'n1' })).toContain('arrow inside');

@@ -11,7 +11,7 @@ import {
   union,
   widthOf,
 } from './geometry.ts';
-import type { Box, Clip, Geometry, Item, SubjectItem, TextItem } from './geometry.ts';
+import type { Box, Clip, Extent, Geometry, Item, SubjectItem, TextItem } from './geometry.ts';
 import { judgeOwners } from './owners.ts';
 
 export const kinds = [
@@ -21,6 +21,7 @@ export const kinds = [
   'covered',
   'small',
   'narrow-picture',
+  'small-picture',
   'moving-picture',
   'needs-scrolling',
   'subject',
@@ -159,6 +160,22 @@ function judgeWidth(picture: Box | null, { width, height }: Device): Finding[] {
   return [{ kind: 'narrow-picture', what, box: picture ?? screen, isInPicture: false }];
 }
 
+/** The share of its stage that a picture spans in one direction, unless its labels have their largest size. */
+const MIN_SPAN = 0.7;
+
+function judgeExtent({ stage, drawn, fontPx }: Extent, { largestFontPx }: Device): Finding[] {
+  const span = Math.max(widthOf(drawn) / widthOf(stage), heightOf(drawn) / heightOf(stage));
+  if (span >= MIN_SPAN || fontPx >= largestFontPx - FONT_TOLERANCE_PX) return [];
+  return [
+    {
+      kind: 'small-picture',
+      what: `${Math.round(span * 100)} % at ${fontPx.toFixed(1)} px`,
+      box: drawn,
+      isInPicture: true,
+    },
+  ];
+}
+
 function judgeTrail([first, ...later]: readonly Box[]): Finding[] {
   const box = first && later.find((each) => !isSameBox(first, each));
   if (!box) return [];
@@ -175,11 +192,12 @@ export interface Circumstances {
 }
 
 export const judge = (
-  { texts, needed, picture, subjects, missing, drawings, contents }: Geometry,
+  { texts, needed, picture, subjects, missing, drawings, contents, extents }: Geometry,
   device: Device,
   { isTextOnly, trail = [] }: Circumstances = {},
 ): Finding[] => [
   ...(isTextOnly ? [] : judgeWidth(picture, device)),
+  ...extents.flatMap((extent) => judgeExtent(extent, device)),
   ...judgeTrail(trail),
   ...needed.flatMap(judgeNeeded),
   ...(picture ? subjects.flatMap((subject) => judgeSubject(subject, picture)) : []),

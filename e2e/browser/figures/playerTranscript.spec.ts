@@ -63,7 +63,7 @@ test.describe('on a wide page', () => {
       `<hashslot-player follow="a b" width="480" t="end" autoplay="no" transcript="${TWO}"></hashslot-player>`,
     );
     const frame = player(page).locator('iframe');
-    await expect(scene(page).locator('.hs-pin-head')).toHaveCount(2);
+    await expect(scene(page).locator('.hs-pin > path')).toHaveCount(2);
     expect(await frame.boundingBox()).toMatchObject({ x: 310, width: 480 });
     await set(page, { view: 'sequence', from: 'set', width: '100%' });
     await expect(scene(page).locator('.sequence')).toContainText('GET b');

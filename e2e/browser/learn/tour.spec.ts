@@ -53,12 +53,12 @@ for (const reducedMotion of ['no-preference', 'reduce'] as const)
       const bends: boolean[] = [];
       new MutationObserver(() => {
         if (document.querySelector('[data-view="ring"] .hs-segment'))
-          bends.push(document.querySelector('.tour-bend') !== null);
+          bends.push(document.querySelector('.hs-bend') !== null);
       }).observe(document.body, { subtree: true, childList: true, attributes: true });
       return bends;
     });
     await mainButton(page).click();
     await expect(page.locator('[data-view="ring"] .hs-segment').first()).toBeAttached();
-    await expect(page.locator('.hs-picture')).toHaveCSS('opacity', '1');
+    await expect(page.locator('.hs-layer-segments')).toHaveCSS('opacity', '1');
     await expect.poll(() => seen.evaluate((bends) => bends.includes(true))).toBe(reducedMotion !== 'reduce');
   });

@@ -124,7 +124,10 @@ test('two worlds fit a laptop and a tablet', async ({ page }) => {
   await openPage(page, '?scenario=sentinel&compare=three-masters&autoplay=no');
   await test.step('two worlds on a laptop both have labels', async () => {
     await page.setViewportSize({ width: 1366, height: 768 });
-    await expect(page.locator('.hs-label')).toHaveCount(12);
+    for (const stage of [0, 1].map((at) => page.locator('.hs-stage').nth(at))) {
+      await expect(stage.locator('.hs-strip').nth(1)).toBeAttached();
+      await expect(stage.locator('.hs-label')).toHaveCount(await stage.locator('.hs-strip').count());
+    }
   });
   await test.step('two worlds on a laptop or a tablet show their whole sentences', async () => {
     await expect(page.locator('.sentence > .quiet')).toHaveCount(2);

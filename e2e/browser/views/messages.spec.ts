@@ -13,8 +13,8 @@ function streamsWithCanvasDots(streams: Element[]): string[] {
     const { x, y, width, height } = lane.getBBox();
     if (width < 1 || height < 1) return false; // not laid out yet
     const { data } = pen.getImageData(x, y, width, height);
-    const { fill } = getComputedStyle(lane);
-    return data.some((_, at) => at % 4 === 0 && `rgb(${data.subarray(at, at + 3).join(', ')})` === fill);
+    const { stroke } = getComputedStyle(lane);
+    return data.some((_, at) => at % 4 === 0 && `rgb(${data.subarray(at, at + 3).join(', ')})` === stroke);
   };
   return streams
     .flatMap((stream) => (hasDots(stream) && stream.getAttribute('data-stream')) || [])
@@ -51,7 +51,7 @@ test('ASK looks different from MOVED, and a click on a redirect shows the raw re
   const pill = page.locator('.hs-pill');
   await openPage(page, '?scenario=reshard&view=ring&t=3.2s&autoplay=no');
   await expect(pill).toHaveText('ASK n2');
-  const line = page.locator('.hs-ray-ask line').first();
+  const line = page.locator('.hs-ray-ask .hs-shaft').first();
   const dashes = await line.evaluate((each) => getComputedStyle(each).strokeDasharray);
   expect(dashes.split(',')).toHaveLength(4); // MOVED has two
   await pill.click();

@@ -41,7 +41,7 @@ test('a failover that was played fast and paused looks the same from its link', 
   await expect(node(page, 'n4')).toHaveAttribute('data-role', 'master');
   await button(page, 'Pause').click();
   await expect(button(page, 'Play')).toBeVisible();
-  await expect(page.locator('.hs-ray-answer[data-server="n1"]')).toHaveCount(0);
+  await expect(page.locator('.hs-ray-again[data-server="n1"]')).toHaveCount(0);
 
   await button(page, 'Share').click();
   const field = page.getByRole('textbox', { name: 'Link to this run' });

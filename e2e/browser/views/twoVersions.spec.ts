@@ -37,8 +37,8 @@ test('on a phone, "Why?" opens in sight', async ({ page }) => {
 
 test('half a phone has no room for a number of keys beside the ring', async ({ page }) => {
   await page.setViewportSize(phone);
-  await openPage(page, `${compared.replace('t=14s', 't=9s')}&lang=ko`);
-  await expect(page.locator('.other-pane .stage')).toContainText('단절');
+  await openPage(page, `${compared.replace('t=14s', 't=9s')}&view=ring&lang=ko`);
+  await expect(page.locator('.other-pane .stage')).toContainText('유실 위험');
   await expect(page.locator('.other-pane .hs-label').filter({ hasText: /키 \d+개/ })).toHaveCount(0);
 });
 

@@ -1,7 +1,7 @@
 // The Traffic slider: on the page, and in a figure.
 import { fireEvent, screen, waitFor } from '@testing-library/dom';
 import { expect, test } from 'vitest';
-import { all, get, node, type } from '../controls.ts';
+import { all, find, get, node, press, type } from '../controls.ts';
 import { openPage } from '../page.ts';
 import { expectText, expectToContain } from '../waiting.ts';
 import { isPlaying } from './steps.ts';
@@ -50,3 +50,13 @@ test.each([
     expect(all('.traffic-row')).toHaveLength(count);
   },
 );
+
+test('the slider keeps a mark at the rate that has overloaded the database', async () => {
+  await openPage('?scenario=cache&speed=10');
+  const slider = await screen.findByRole('slider', { name: 'Traffic' });
+  await press(/^Kill n1/);
+  await expectToContain('.sentence', 'Your site is down');
+  expect(all('.traffic-former')).toEqual([]);
+  fireEvent.input(slider, { target: { value: 80 } });
+  expect(await find('.traffic-former')).toHaveAttribute('data-rate', '200');
+});

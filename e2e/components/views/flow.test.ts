@@ -11,10 +11,10 @@ const writesIn = (state: string): number =>
 
 const expectView = (view: string) => expect(get('.stage .hs-stage')).toHaveAttribute('data-view', view);
 
-test('a split brain is two islands, and its tiles are the writes that Heal loses', async () => {
+test('a split brain is one line between two sides, and its tiles are the writes that Heal loses', async () => {
   await openPage('?scenario=split-brain&t=13s&autoplay=no&speed=20');
   await expectToContain('.headline', 'masters at once');
-  expect(all('.hs-island')).toHaveLength(2);
+  expect(all('.hs-wall').map(({ textContent }) => textContent)).toEqual(['network cut']);
   await find('[data-write-state="at-risk"]');
   await waitFor(() =>
     expect(get('.sentence')).toHaveTextContent(`. ${writesIn('at-risk')} acknowledged writes are at risk`),
@@ -23,7 +23,7 @@ test('a split brain is two islands, and its tiles are the writes that Heal loses
   expect(await linkInShare()).toMatch(/view=flow/);
   await type('{Escape}');
   await press(/^Heal/);
-  expect(all('.hs-island')).toEqual([]);
+  expect(all('.hs-wall').map(({ textContent }) => textContent)).not.toContain('network cut');
   await play();
   await expectNode('n1', 'data-role', 'replica');
   await waitFor(() => expect(writesIn('lost')).toBeGreaterThan(400));

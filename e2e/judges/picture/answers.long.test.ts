@@ -54,7 +54,7 @@ test('a refusal in the terminal is red, is counted, and stays at its server unti
   page.act(type('redis-cli -p 7001 SET foo bar'));
   page.play(1, { ticks: 80 });
   const { scene, notes } = page.picture();
-  expect(scene.rays.filter(({ isRefusal }) => isRefusal)).toMatchObject([{ server: 'n2' }]);
+  expect(scene.rays.filter(({ kind }) => kind === 'error')).toMatchObject([{ server: 'n2' }]);
   expect([page.tones(), terminalErrorCount(notes)]).toEqual([['failed'], 1]);
   page.act({ type: 'workload', rate: 20 });
   page.wait(500_000);

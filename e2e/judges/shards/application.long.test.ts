@@ -3,13 +3,14 @@ import { expect, test } from 'vitest';
 import { create, requestsIn } from '../../../src/engine/index.ts';
 import type { Simulation } from '../../../src/engine/index.ts';
 import type { Instant } from '../../../src/engine/kernel/time.ts';
+import { lettersOf } from '../../../src/figures/picture/testdata/shards.ts';
 import { catalogue as english } from '../../../src/i18n/en/index.ts';
 import { catalogue as korean } from '../../../src/i18n/ko/index.ts';
 import { isMistake, parseTranscript, runTranscript } from '../../../src/runs/transcript/index.ts';
-import { estimateTextWidth, fontSizesFor } from '../../../src/scene/diagram/fontSizes.ts';
-import { overlaps } from '../../../src/scene/diagram/geometry.ts';
+import { estimateTextWidth } from '../../../src/scene/diagram/fontSizes.ts';
+import { centreOf, overlaps } from '../../../src/scene/diagram/geometry.ts';
 import type { Box } from '../../../src/scene/diagram/geometry.ts';
-import { textBox } from '../../../src/scene/diagram/textBounds.ts';
+import { pillBox, textBox } from '../../../src/scene/diagram/textBounds.ts';
 import { ring } from '../../../src/scene/ring/index.ts';
 import { shards } from '../../../src/scene/shards/index.ts';
 import { DATABASE } from '../../../src/scene/shards/database.ts';
@@ -45,7 +46,7 @@ const runs: readonly (readonly [string, Readonly<Record<number, string>>, readon
   [
     `standalone ${CACHE} save=""`,
     { 2: 'kill n1', 6: 'restart n1', 12: 'workload rate=60' },
-    ['failed', 'queue'],
+    ['failed', 'queue', 'away'],
   ],
   [`cluster masters=3 replicas=1 ${CACHE}`, { 2: 'kill n1' }, ['served']],
   [
@@ -81,14 +82,18 @@ function draw(simulation: Simulation, { theme, ...size }: Stage, words = english
 }
 
 function expectFit(simulation: Simulation, stage: Stage, words: typeof english): void {
-  const { app, layout, texts, clients, cards, queues } = draw(simulation, stage, words);
-  const letters = { type: fontSizesFor(stage.width, stage.theme), measure: estimateTextWidth };
-  const own = texts.filter(({ key }) => ['people', 'READONLY'].includes(key) || key.startsWith(DATABASE));
+  const scene = draw(simulation, stage, words);
+  const { app, layout, texts, clients, cards, queues } = scene;
+  const letters = lettersOf(scene);
+  // The sentinels of a group share a card.
+  const distinct = cards.filter((card) => card === cards.find(({ box }) => box === card.box));
+  const own = texts.filter(({ key }) => key === 'people' || key.startsWith(DATABASE));
   const boxes = Object.entries<Box | undefined>({
     people: layout.app?.people,
     database: app?.database?.box,
     queue: queues.find(({ server, dots }) => server === DATABASE && dots.length > 0)?.box,
-    ...Object.fromEntries([...clients, ...cards].map(({ name, box }) => [name, box])),
+    ...Object.fromEntries([...clients, ...distinct].map(({ name, box }) => [name, box])),
+    ...Object.fromEntries(scene.pills.map((pill) => [pill.key, pillBox(pill)])),
     ...Object.fromEntries(own.map((text) => [`"${text.text}"`, textBox(text, letters)])),
   }).flatMap(([name, box]) => (box ? { name, box } : []));
   const faults = boxes.flatMap(({ name, box }, at) => [
@@ -112,7 +117,11 @@ test.for(runs)('the signs match the engine: %s', ([world, actions, expectedSigns
     const before = history.at(-RECENT_QUARTERS) ?? { failed: 0, refused: 0 };
     history.push(now);
     const scene = draw(simulation, stages[quarter % stages.length] ?? stages[0]);
-    const states = scene.app?.people.map(({ state }) => state) ?? [];
+    const people = scene.app?.people.map(({ state }) => state) ?? [];
+    const states = people.filter((state) => state !== 'away');
+    const away = people.length - states.length;
+    expect(away).toBe(Math.ceil(people.length * (app.job === 'cache' ? app.turnedAway : 0)));
+    if (away > 0) seen.add('away');
     const requests = {
       failed: now.failed - before.failed,
       waiting: app.waiting,
@@ -125,7 +134,7 @@ test.for(runs)('the signs match the engine: %s', ([world, actions, expectedSigns
       expect(Math.abs(drawn - (states.length * count) / Math.max(1, total))).toBeLessThan(2);
       if (drawn > 0) seen.add(state);
     }
-    if (scene.texts.some(({ text }) => text === 'READONLY')) {
+    if (scene.pills.some(({ lines }) => lines[0] === 'READONLY')) {
       expect(now.refused).toBeGreaterThan(before.refused);
       seen.add('READONLY');
     }
@@ -158,8 +167,9 @@ test.for(['sentinel replicas=2 down-after-milliseconds=3000', 'cluster'])(
       [680, 205],
       [390, 120],
     ] as const) {
-      const { cards, nodes, texts } = draw(simulation, { width, height, theme: 'light' });
-      const letters = { type: fontSizesFor(width, 'light'), measure: estimateTextWidth };
+      const scene = draw(simulation, { width, height, theme: 'light' });
+      const { cards, nodes, texts } = scene;
+      const letters = lettersOf(scene);
       const captions = texts.filter(({ key }) => key === 'caption').map((text) => textBox(text, letters));
       const [dead, successor] = cards.toSorted((a, b) => a.box.left - b.box.left);
       expect(dead?.look).toBe('dead');
@@ -177,14 +187,17 @@ test.for(['sentinel replicas=2 down-after-milliseconds=3000', 'cluster'])(
   },
 );
 
-test('on a stage that is too low for the clients, requests fall straight onto their master', () => {
+test('on a low stage too, requests run from the clients to their master', () => {
   const simulation = start('sentinel replicas=2 rate=100 preload=1000');
   simulation.runUntil(2_000_000 as Instant);
   const scene = draw(simulation, { width: 550, height: 155, theme: 'light' });
-  const letters = { type: fontSizesFor(550, 'light'), measure: estimateTextWidth };
-  const course = shards.streamTo('n1', scene, letters);
-  expect(scene.clients).toEqual([]);
-  expect(course?.at(0, 0).x).toBeCloseTo(course?.at(1, 0).x ?? NaN);
+  const { points = [] } = shards.streamTo('n1', scene, lettersOf(scene))?.path ?? {};
+  const [source, master] = [scene.clients[0]?.box, scene.cards[0]?.box];
+  if (!source || !master) throw new Error('the clients or the master are missing');
+  expect([points[0], points.at(-1)]).toEqual([
+    { x: centreOf(source).x, y: source.bottom },
+    { x: centreOf(master).x, y: master.top },
+  ]);
 });
 
 test('the ring names the box of a workload with a job "my app"', () => {

@@ -66,6 +66,7 @@ function createEye(
     const elapsedMs = oneOf(chance, [100, 100, undefined]);
     const placement = read(simulation.state, { servers, followed: [FOLLOWED], elapsedMs });
     const memories = memoriesOf(simulation);
+    const isCache = simulation.survey().clients.some(({ app }) => app?.job === 'cache');
     const draw = drawerOf(simulation, placement);
     const scenes = (turn ? sizes : [oneOf(chance, sizes)]).map(draw);
     const cards = scenes.flatMap((scene) => scene.cards);
@@ -84,7 +85,7 @@ function createEye(
       keys: [...placement.servers, ...cards].flatMap((shown) => wrongKeys(shown, memories)),
       choice: wrongChoice(placement, memories, simulation),
       squares: scenes.flatMap((scene) => wrongSquares(scene, memories, simulation)),
-      traces: scenes.flatMap((scene) => wrongTraces(scene, notes)),
+      traces: scenes.flatMap((scene) => wrongTraces(scene, notes, isCache ? placement.peaks : {})),
       numbers: scenes.flatMap(wrongNumbers),
       bar: scenes.flatMap((scene) => wrongBar(scene, simulation)),
       places,

@@ -2,6 +2,8 @@
 // Boundary: where the tables differ, any of them may be drawn.
 import type { Note, Simulation } from '../../../src/engine/index.ts';
 import { ownerOf } from '../../../src/engine/cluster/slots.ts';
+import { isSentinelName } from '../../../src/engine/names.ts';
+import type { Box } from '../../../src/scene/diagram/geometry.ts';
 import type { ShardsScene } from '../../../src/scene/shards/shapes.ts';
 import { truthOf } from '../claims/labels/truth.ts';
 import { reorderedBoxes } from './reordered.ts';
@@ -77,10 +79,22 @@ function changesRows(before: ShardsScene, now: ShardsScene, migrant: string): bo
   return rowsOf(before) !== rowsOf(now) && !takesFreeRow;
 }
 
+/** Returns a box with its sides in em from the middle of the stage, where they stay when the picture is scaled for another row. */
+const unscaled = ({ left, right, top, bottom }: Box, { layout: { width, em } }: ShardsScene): Box => ({
+  left: (left - width / 2) / em,
+  right: (right - width / 2) / em,
+  top,
+  bottom,
+});
+
 /** With another number of rows, the other servers keep their columns and their order. */
 function wrongOrder(before: ShardsScene, now: ShardsScene, migrant: string): string[] {
-  const othersIn = ({ cards }: ShardsScene) =>
-    new Map(cards.flatMap(({ name, box }) => (name === migrant ? [] : [[name, box] as const])));
+  const othersIn = (scene: ShardsScene) =>
+    new Map(
+      scene.cards.flatMap(({ name, box }) =>
+        name === migrant ? [] : [[name, unscaled(box, scene)] as const],
+      ),
+    );
   const gap = before.cards.find(({ name }) => name === migrant)?.box;
   const below = before.cards.filter(({ box }) => box.left === gap?.left && box.top > gap.top);
   return reorderedBoxes(
@@ -89,6 +103,9 @@ function wrongOrder(before: ShardsScene, now: ShardsScene, migrant: string): str
     below.map(({ name }) => name),
   );
 }
+
+const labelledIn = ({ layout }: ShardsScene): string =>
+  [...layout.labels.keys()].filter(isSentinelName).join();
 
 export function wrongPlaces(before: ShardsScene, now: ShardsScene, note: Note): string[] {
   const boxIn = ({ cards }: ShardsScene, of: string) => cards.find(({ name }) => name === of)?.box;
@@ -102,7 +119,10 @@ export function wrongPlaces(before: ShardsScene, now: ShardsScene, note: Note): 
       return box.left === boxIn(now, note.master)?.left
         ? []
         : `${name} is not in the column of ${note.master}`;
+    if (hasOtherRows) return [];
     const old = boxIn(before, name);
+    // A group of sentinels widens for their labels, within its row.
+    if (isSentinelName(name) && labelledIn(before) !== labelledIn(now) && old?.top === box.top) return [];
     // Without zones, a new owner changes places with the top of its column.
     const isSwapped =
       now.layout.zones.length === 0 &&
@@ -121,7 +141,7 @@ export function wrongPlaces(before: ShardsScene, now: ShardsScene, note: Note): 
       now.cards.some((card) => card.box.top < box.top)
     )
       return `${name} is not at the top after its promotion`;
-    return old?.left === box.left && (hasOtherRows || isSwapped || old.top === box.top)
+    return old?.left === box.left && (isSwapped || old.top === box.top)
       ? []
       : `${name} moves at ${note.type} of ${note.process}`;
   });

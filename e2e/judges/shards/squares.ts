@@ -1,6 +1,6 @@
 // Compares the squares, vessels and outlines with the servers' memories, and with the run's notes.
 // Boundary: it reads the scale from the caption, as a person does.
-import type { Note, Simulation } from '../../../src/engine/index.ts';
+import type { Note, PlacementView, Simulation } from '../../../src/engine/index.ts';
 import { memoryUse } from '../../../src/engine/server/index.ts';
 import type { ShardsScene, SquaresShape } from '../../../src/scene/shards/shapes.ts';
 import { truthOf } from '../claims/labels/truth.ts';
@@ -57,7 +57,8 @@ export function wrongSquares(scene: ShardsScene, memories: Memories, simulation:
     new Set(squares.map(({ unit, pitch, columns }) => `${unit} ${pitch} ${columns}`)).size <= 1;
   const wrong = squares.flatMap((shape) => {
     const { server, base, count, outlines, columns, pitch, x, y } = shape;
-    const keys = memories.get(server)?.keys.length ?? NaN;
+    // A dead cache has only outlines.
+    const keys = memories.get(server)?.keys.length ?? (outlines > 0 ? 0 : NaN);
     const { right = 0, top = 0, bottom = 0 } = cards.find(({ name }) => name === server)?.box ?? {};
     const level = y - Math.ceil((base + count + outlines) / columns) * pitch;
     return [
@@ -70,8 +71,15 @@ export function wrongSquares(scene: ShardsScene, memories: Memories, simulation:
   return isOneScale ? wrong : [...wrong, 'the servers have different squares'];
 }
 
-/** Only a server that has given keys away has outlines, and only a server that has changed masters an old place. */
-export function wrongTraces({ squares, texts }: ShardsScene, notes: readonly Note[]): string[] {
+/**
+ * Only a server that has given keys away has outlines, or a cache up to the most keys that it had: `cachePeaks`.
+ * Only a server that has changed masters has an old place.
+ */
+export function wrongTraces(
+  { squares, texts }: ShardsScene,
+  notes: readonly Note[],
+  cachePeaks: PlacementView['peaks'],
+): string[] {
   const hasGivenKeys = (name: string): boolean =>
     notes.some((note) =>
       note.type === 'slotsTakenOver'
@@ -80,8 +88,10 @@ export function wrongTraces({ squares, texts }: ShardsScene, notes: readonly Not
     );
   const hasMoved = (name: string): boolean => notes.some((note) => note.process === name && 'master' in note);
   return [
-    ...squares.flatMap(({ server, outlines }) =>
-      outlines > 0 && !hasGivenKeys(server) ? `no key has left ${server}` : [],
+    ...squares.flatMap(({ server, count, outlines, unit }) =>
+      outlines > 0 && !hasGivenKeys(server) && count + outlines > Math.ceil((cachePeaks[server] ?? 0) / unit)
+        ? `no key has left ${server}`
+        : [],
     ),
     ...texts.flatMap(({ text }) => {
       const name = /^(\S+) was here$/.exec(text)?.[1];

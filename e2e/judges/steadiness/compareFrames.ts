@@ -1,7 +1,6 @@
 // Compares two consecutive frames of a view, and lists what has moved or changed its scale without a reason.
 // Boundary: knows no view. Each view reduces its scene to a `FrameGeometry`.
 import type { Box } from '../../../src/scene/diagram/geometry.ts';
-import { reorderedBoxes } from '../shards/reordered.ts';
 
 /** The marks, such as squares or tiles, with which one server shows an amount. */
 export interface AmountMarks {
@@ -18,8 +17,10 @@ export interface FrameGeometry {
   readonly marks: ReadonlyMap<string, AmountMarks>;
   /** The amount that each running server in the picture holds. */
   readonly amounts: ReadonlyMap<string, number>;
-  /** The most lines that a box has for the names of keys. Absent in a view without such lines. */
-  readonly nameLines?: number;
+  /** For each sentinel in a group, the sentinels that have labels. A group widens for them, within its row. */
+  readonly openSentinels?: ReadonlyMap<string, string>;
+  /** The servers that are only discs in a narrow column. */
+  readonly narrow?: readonly string[];
 }
 
 export interface JudgedFrame extends FrameGeometry {
@@ -32,8 +33,6 @@ export interface JudgedFrame extends FrameGeometry {
    * shards, the cuts and the followed keys.
    */
   readonly layoutReasons: string;
-  /** Whether keys were typed and slots have begun to move, which is a moment after the action that moves them. */
-  readonly mayNameTypedKeys: boolean;
   /** The role of each server. A server whose role changes may change places with another. */
   readonly roles: string;
 }
@@ -44,27 +43,22 @@ const MIN_MARKS_TO_OUTGROW = 20;
 const boxText = ({ left, top, right, bottom }: Box): string =>
   `${Math.round(right - left)}×${Math.round(bottom - top)} at ${Math.round(left)},${Math.round(top)}`;
 
-/** Whether the boxes have just got a line for typed keys. That changes their heights, and nothing else. */
-const gainsNameLine = (before: JudgedFrame, now: JudgedFrame): boolean =>
-  !before.mayNameTypedKeys && now.mayNameTypedKeys && (now.nameLines ?? 0) > (before.nameLines ?? 0);
-
 function movedBoxes(before: JudgedFrame, now: JudgedFrame): string[] {
-  if (gainsNameLine(before, now) && [...before.boxes.keys()].join() === [...now.boxes.keys()].join())
-    return reorderedBoxes(before.boxes, now.boxes);
   const oldPlaces = [...before.boxes.values()].map(boxText);
   return [...now.boxes].flatMap(([name, box]) => {
     const old = before.boxes.get(name);
     if (old && boxText(old) === boxText(box)) return [];
     const hasSwapped = before.roles !== now.roles && oldPlaces.some((place) => place === boxText(box));
     const hasTakenFreeRow = before.roles !== now.roles && old?.left === box.left;
-    if (hasSwapped || hasTakenFreeRow) return [];
+    const isInItsRow = old?.top === box.top && old.bottom === box.bottom;
+    const hasOpened = isInItsRow && before.openSentinels?.get(name) !== now.openSentinels?.get(name);
+    if (hasSwapped || hasTakenFreeRow || hasOpened) return [];
     return `${name} moves from ${old ? boxText(old) : 'nowhere'} to ${boxText(box)}`;
   });
 }
 
 function changedMarks(before: JudgedFrame, now: JudgedFrame): string[] {
   const hasNewLayout = before.layoutReasons !== now.layoutReasons;
-  const mayResize = hasNewLayout || gainsNameLine(before, now);
   const hasNewSizes = [...now.boxes].some(([name, box]) => {
     const old = before.boxes.get(name);
     return !old || boxText(old).split(' ')[0] !== boxText(box).split(' ')[0];
@@ -75,12 +69,12 @@ function changedMarks(before: JudgedFrame, now: JudgedFrame): string[] {
     const isCrowded = now.peakAmount / old.unit >= MIN_MARKS_TO_OUTGROW;
     const hasOutgrown = isCrowded && now.peakAmount > before.peakAmount;
     const hasOtherRoom =
-      mayResize && hasNewSizes && now.peakAmount / marks.unit >= MIN_MARKS_TO_OUTGROW / 2.5;
+      hasNewLayout && hasNewSizes && now.peakAmount / marks.unit >= MIN_MARKS_TO_OUTGROW / 2.5;
     if (marks.unit !== old.unit)
       return (hasOutgrown && marks.unit > old.unit) || hasOtherRoom
         ? []
         : `a mark of ${name} stands for ${marks.unit} instead of ${old.unit}`;
-    return marks.placement === old.placement || mayResize || hasOutgrown
+    return marks.placement === old.placement || hasNewLayout || hasOutgrown
       ? []
       : `the marks of ${name} move from ${old.placement} to ${marks.placement}`;
   });

@@ -68,12 +68,13 @@ const actionsAndFaultsOf = ({ at, nodes, deployment, cuts, key }: StageInput, { 
 const isMigrating = (node: NodeView): boolean =>
   isServer(node) && Boolean(node.isResharded || node.movesSlotsTo || node.migrations?.length);
 
-const mayNameTypedKeys = ({ nodes, data }: StageInput): boolean =>
-  data?.placement?.hasTypedKeys === true && (data.placement.hasMigrated || nodes.some(isMigrating));
-
-function layoutReasonsOf(input: StageInput, { boxes }: FrameGeometry, { timeline }: Triple): string {
+function layoutReasonsOf(
+  input: StageInput,
+  { boxes, narrow = [] }: FrameGeometry,
+  { timeline }: Triple,
+): string {
   const { at, nodes, deployment, cuts, key, data } = input;
-  const isFolded = boxes.size < nodes.length;
+  const isFolded = boxes.size - narrow.length < nodes.length;
   return JSON.stringify([
     timeline.filter((action) => action.at <= at).length,
     deployment,
@@ -81,7 +82,7 @@ function layoutReasonsOf(input: StageInput, { boxes }: FrameGeometry, { timeline
     [...nonMemberNames(nodes, deployment)],
     cuts,
     key?.names ?? key?.name,
-    // A picture without room for all nodes keeps in sight the faulty ones, those with a loss, and those that an
+    // A picture without room for all cards keeps in sight the faulty ones, those with a loss, and those that an
     // action is about.
     isFolded && [
       key?.master,
@@ -194,7 +195,6 @@ export function playFrames<L extends Layout, S extends Scene<L>>(
         hasMemoryLimit,
         peakAmount: Math.max(before?.peakAmount ?? 0, ...geometry.amounts.values()),
         layoutReasons: layoutReasonsOf(input, geometry, triple),
-        mayNameTypedKeys: mayNameTypedKeys(input),
         actionsAndFaults: actionsAndFaultsOf(input, triple),
         outsiders: [...nonMemberNames(input.nodes, input.deployment)],
         losses: input.data?.lost.map(({ name }) => name) ?? [],

@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { sweep } from '../../../scripts/seeds.ts';
 import { centredBox } from '../../../src/scene/diagram/geometry.ts';
 import { shards } from '../../../src/scene/shards/index.ts';
+import { isInNarrowColumn } from '../../../src/scene/shards/routes.ts';
 import type { ShardsScene } from '../../../src/scene/shards/shapes.ts';
 import type { FrameGeometry } from './compareFrames.ts';
 import { playFrames } from './playFrames.ts';
@@ -10,15 +11,23 @@ import type { RecordedFrame, RunToPlay, StageRecording } from './playFrames.ts';
 import { SECOND, findingsIn as unsteadyFindingsIn, randomRunToPlay, scenario } from './runs.ts';
 
 function geometryOf({ cards, squares, layout }: ShardsScene): FrameGeometry {
-  const boxes = new Map(cards.map(({ name, box }) => [name, box]));
+  // A dead server's card ends with its header, but keeps its cell.
+  const boxes = new Map(layout.cards.map(({ name, box, cell, isGrouped }) => [name, isGrouped ? box : cell]));
   const marks = squares.map(({ server, unit, x, y, columns, pitch }) => {
     const { left = 0, bottom = 0 } = boxes.get(server) ?? {};
     const placement = `${columns} columns of ${pitch.toFixed(1)} px at ${Math.round(x - left)},${Math.round(y - bottom)}`;
     return [server, { unit, placement }] as const;
   });
   const amounts = cards.flatMap(({ name, count }) => (count === null ? [] : [[name, count] as const]));
-  const nameLines = Math.max(0, ...layout.cards.map(({ lines }) => lines));
-  return { boxes, marks: new Map(marks), amounts: new Map(amounts), nameLines };
+  const sentinels = layout.groups?.flatMap(({ names }) => names) ?? [];
+  const labelled = sentinels.filter((name) => layout.labels.has(name)).join();
+  return {
+    boxes,
+    marks: new Map(marks),
+    amounts: new Map(amounts),
+    openSentinels: new Map(sentinels.map((name) => [name, labelled])),
+    narrow: [...boxes.keys()].filter((name) => isInNarrowColumn(name, layout)),
+  };
 }
 
 const play = (run: RunToPlay): StageRecording[] => playFrames(run, { view: shards, geometryOf });
@@ -52,6 +61,10 @@ const findingsIn = (recordings: readonly StageRecording[]): string[] => [
     ),
   ),
 ];
+
+/** Returns the number of servers that have a card of their own in the last frame. */
+const cardsAtEnd = (frames: readonly RecordedFrame[]): number =>
+  (frames.at(-1)?.boxes.size ?? NaN) - (frames.at(-1)?.narrow?.length ?? NaN);
 
 const failover = scenario('three-masters', 11, [1, 'kill n1']);
 const runs: Record<string, RunToPlay> = {
@@ -137,11 +150,11 @@ test('a cluster with too many nodes for the stage is folded anew only by an acti
   const recordings = play(scenario('six-masters-two-replicas', 13, [1, 'kill n5']));
   expect(findingsIn(recordings)).toEqual([]);
   const phone = recordings.find(({ stage }) => stage === 'phone')?.frames ?? [];
-  expect(phone.at(-1)?.boxes.size).toBeLessThan(18);
+  expect(cardsAtEnd(phone)).toBeLessThan(18);
   expect(phone.at(-1)?.boxes.has('n5')).toBe(true);
 });
 
-/** Returns a run of nine masters, which no stage has room for. */
+/** Returns a run of nine masters, for whose cards no stage has room. */
 function nineMasters(
   config: Partial<RunToPlay['config']>,
   ...rest: [number, ...[number, string][]]
@@ -178,7 +191,7 @@ test.for(Object.entries(foldedRuns))('the fold stays while %s', ([, [run, shownA
   expect(findingsIn(recordings)).toEqual([]);
   for (const { stage, frames } of recordings) {
     const shown = [...(frames.at(-1)?.boxes.keys() ?? [])];
-    expect(shown.length, stage).toBeLessThan(run.config.masters * (1 + run.config.replicas));
+    expect(cardsAtEnd(frames), stage).toBeLessThan(run.config.masters * (1 + run.config.replicas));
     expect(shown, stage).toEqual(expect.arrayContaining([...shownAtEnd]));
   }
 });

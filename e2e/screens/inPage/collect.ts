@@ -4,7 +4,7 @@ import { ALWAYS_LABELLED_COUNT } from '../../../src/scene/diagram/bystanders.ts'
 import { clipped, hasArea, intersection, union } from '../geometry.ts';
 import type { Box, Clip, Cover, Geometry, Item, Landmarks, SubjectItem, TextItem } from '../geometry.ts';
 import { contentsOf } from './contents.ts';
-import { drawingOf } from './drawings.ts';
+import { drawingOf, extentOf } from './drawings.ts';
 import { signsOf } from './signs.ts';
 
 const plain = ({ left, top, right, bottom }: Box): Box => ({ left, top, right, bottom });
@@ -292,6 +292,7 @@ export function collect(marks: Landmarks): Geometry {
     texts: measured.map(textOf),
     needed: rendered(marks.needed).map((element) => itemOf(element, nameOf(element), [boxOf(element)])),
     picture: pictureBox(marks),
+    extents: rendered('.hs-stage').flatMap(extentOf),
     drawings: rendered('.hs-stage').map(drawingOf),
     contents: rendered('.hs-stage').map((stage) => contentsOf(stage, measured)),
     missing: missingSigns(marks),

@@ -6,7 +6,7 @@ import type { Box, Contents, Point } from '../geometry.ts';
 const STEP_PX = 2;
 
 /** The shafts of messages, requests, replication links and watch lines. */
-const LINES = ':is([data-arrow], .hs-link, .hs-watch) .hs-shaft, .hs-ray :is(line, .hs-rest)';
+const LINES = ':is([data-arrow], .hs-link, .hs-watch, .hs-ray) .hs-shaft';
 
 /** A text of the picture, with a box around the letters of each of its lines. */
 export interface MeasuredText {

@@ -1,14 +1,52 @@
 // Measures the nodes, labels and arrows of a picture. Boundary: judges nothing.
-import { hasArea } from '../geometry.ts';
-import type { Box, Drawing, Point } from '../geometry.ts';
+import { hasArea, intersection, isSameBox, union } from '../geometry.ts';
+import type { Box, Drawing, Extent, Point } from '../geometry.ts';
 
 const STEP_PX = 3;
 
-function boxIn(parent: Element, selector: string): Box | null {
-  const rect = parent.querySelector(selector)?.getBoundingClientRect();
-  return rect && hasArea(rect)
-    ? { left: rect.left, top: rect.top, right: rect.right, bottom: rect.bottom }
-    : null;
+function boxOf(element: Element): Box {
+  const { left, top, right, bottom } = element.getBoundingClientRect();
+  return { left, top, right, bottom };
+}
+
+const boxesIn = (parent: Element, selector: string): Box[] =>
+  [...parent.querySelectorAll(selector)].map(boxOf).filter(hasArea);
+
+const boxIn = (parent: Element, selector: string): Box | null => boxesIn(parent, selector)[0] ?? null;
+
+/** Returns where a line begins, and where it ends: at its head, if it has one. */
+function tipsOf(line: Element): Box[] {
+  const [shaft, head] = ['.hs-shaft, .hs-request-lane', '.hs-head'].map((selector) => {
+    const path = line.querySelector<SVGPathElement>(selector);
+    return path?.getAttribute('d') ? path : null;
+  });
+  const matrix = shaft?.getScreenCTM();
+  if (!shaft || !matrix) return [];
+  const tipAt = (path: SVGPathElement, length: number): Box => {
+    const { x, y } = path.getPointAtLength(length).matrixTransform(matrix);
+    return { left: x, right: x, top: y, bottom: y };
+  };
+  const first = line.querySelector<SVGPathElement>('.hs-copied[d^="M"]') ?? shaft;
+  return [tipAt(first, 0), head ? boxOf(head) : tipAt(shaft, shaft.getTotalLength())];
+}
+
+const linesOf = (stage: Element): Drawing['lines'] =>
+  [...stage.querySelectorAll<SVGElement>(':is(.hs-link, .hs-watch, .hs-ray, .hs-stream)[data-ends]')].flatMap(
+    (line) => {
+      const { ends = '', server } = line.dataset;
+      const nodes = (server ?? ends)
+        .split(' ')
+        .filter((name) => stage.querySelector(`[data-node="${name}"]`));
+      const tips = tipsOf(line);
+      return nodes.length > 0 && tips.length > 0 ? { name: `${line.classList[0]} ${ends}`, nodes, tips } : [];
+    },
+  );
+
+export function extentOf(stage: Element): Extent[] {
+  const drawn = boxesIn(stage, 'g[class^="hs-layer-"]');
+  const label = stage.querySelector<SVGTextElement>('[data-label] text');
+  const fontPx = label ? parseFloat(getComputedStyle(label).fontSize) * (label.getScreenCTM()?.a ?? 1) : 0;
+  return drawn.length > 0 ? [{ stage: boxOf(stage), drawn: union(drawn), fontPx }] : [];
 }
 
 function pointsOf(arrow: Element): Point[] {
@@ -36,10 +74,18 @@ export const drawingOf = (stage: Element): Drawing => ({
           name,
           box,
           label: isNamed ? null : boxIn(stage, selector),
-          card: boxIn(stage, `[data-card="${name}"]`),
+          card: boxesIn(stage, '[data-card]').find((card) => isSameBox(box, intersection(box, card))) ?? null,
+          outline: boxOf(node),
         }
       : [];
   }),
+  lines: linesOf(stage),
+  sources: boxesIn(
+    stage,
+    stage.matches('[data-view="ring"]')
+      ? '.hs-client, .hs-wall'
+      : '.hs-client, .hs-segment, .hs-area-vacated',
+  ),
   arrows: [...stage.querySelectorAll<SVGElement>('[data-arrow]')].map((arrow) => ({
     from: arrow.dataset['from'] ?? '',
     to: arrow.dataset['to'] ?? '',

@@ -246,8 +246,9 @@ test('an info string is read or refused, with a column inside it', async () => {
 
 test('a block whose moving picture is over its budget stays live, with a warning', () => {
   const warn = vi.spyOn(console, 'warn').mockImplementation(() => undefined);
-  const busy = 'cluster masters=3 replicas=0 command-time=10ms connections=4 rate=330\nworkload rate=340';
-  const text = page('view=shards', `${busy}\nrun for=12s`);
+  const busy =
+    'replication replicas=3 reads=100% read-from=any command-time=10ms connections=4 rate=350\nworkload rate=360';
+  const text = page('view=shards', `${busy}\nrun for=25s`);
   expect(parsers.remark(text, { animate: true }).includes('keyframes')).toBe(false);
   expect(warn).toHaveBeenCalledExactlyOnceWith(expect.stringContaining('more than 150 kB with gzip'));
   warn.mockRestore();

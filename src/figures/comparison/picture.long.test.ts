@@ -88,9 +88,11 @@ test('a loss stands beside the strip, and Flow draws both losses to one scale', 
   const described = { result: lossy, text: describeResult(lossy, both, ['A', 'B'], words) };
   const options = { words, names: ['A', 'B'], view: 'flow', described } as const;
   const worlds = await worldStills(both, options, carryOut);
-  const [a, b] = worlds.map(({ svg }) => /1 tile = up to \d+/.exec(svg)?.[0]);
+  const [a, b] = worlds.map(({ svg }) =>
+    Math.max(...[...svg.matchAll(/>×(\d+)</g)].map(([, count]) => Number(count))),
+  );
   expect(worlds[0].ownScale).toBeGreaterThan(worlds[1].ownScale ?? Infinity);
-  expect(b).toBe(a);
+  expect([a, b]).toEqual([worlds[0].ownScale, worlds[0].ownScale]);
   const { svg } = comparisonPicture(worlds, 0, options);
   for (const { costs } of lossy.sides)
     expect(svg).toContain(`>${costs.ordersLost.toLocaleString('en')} lost, `);

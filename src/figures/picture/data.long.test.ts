@@ -68,10 +68,11 @@ describe('squares', () => {
       expect(scene.squares.map(({ outlines, unit }) => Math.round((outlines * unit) / 50))).toEqual([
         1, 1, 1, 0,
       ]);
-      expect([scene.arrows.length, new Set(scene.arrows.map(({ head }) => head)).size]).toEqual([3, 1]);
+      const heads = new Set(scene.lines.map(({ path }) => JSON.stringify(path.points.at(-1))));
+      expect([scene.lines.length, heads.size]).toEqual([3, 1]);
       expect(scene.nodes[3]?.label?.lines[0]?.text).toBe('new master');
       const later = after([...lines, 'node n1 PING']).scene;
-      expect([later.arrows, later.squares.filter(({ outlines }) => outlines > 0)]).toEqual([[], []]);
+      expect([later.lines, later.squares.filter(({ outlines }) => outlines > 0)]).toEqual([[], []]);
       expect(later.nodes[3]?.label?.lines[0]?.text).toBe('master');
     }
   });

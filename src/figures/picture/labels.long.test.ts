@@ -98,7 +98,7 @@ test('the word "promoted" does not stand beside a dead sentinel', () => {
   const kills = ['client c1 SET owner Ada', 'run until=3s', 'kill s1', 'kill s2', 'run for=1s', 'kill n1'];
   const lines = [...world, ...kills, 'run for=10s', 'restart s1', 'run until=+switch-master within=60s'];
   for (const height of [180, 200, 215, 230]) {
-    const { scene } = pausedIn(
+    const { scene, arrows } = pausedIn(
       flow,
       [...lines, 'run for=2s'],
       null,
@@ -106,8 +106,8 @@ test('the word "promoted" does not stand beside a dead sentinel', () => {
       { texts: ko.slotless.stage },
     );
     const { x = 0, y = 0, r = 0 } = scene.nodes.find(({ name }) => name === 's2') ?? {};
-    const beside = scene.promotion
-      .flatMap(({ words }) => words?.box ?? [])
+    const beside = arrows
+      .flatMap(({ kind, words }) => (kind === 'promoted' && words ? words.box : []))
       .filter(({ top, bottom, right }) => top < y + r && bottom > y - r && right > x - 3 * r);
     expect(beside).toEqual([]);
   }

@@ -37,7 +37,10 @@ test.for(viewNames)('%s shows a named client by its name', (view) => {
 test.for(['flow', 'sequence'] as const)('%s shortens a long name only where it has no room', (view) => {
   const long = ['replication replicas=2', 'client checkout-service-eu SET cart book', 'run for=1s'];
   expect(stillAfter(long, { view }).svg).toContain('>checkout-service-eu</text>');
-  expect(stillAfter(long, { view, width: 320 }).svg).toMatch(/>che[\w-]*…[\w-]*<\/text>/);
+  const two = [...long, 'client checkout-service-us SET cart pen', 'run for=1s'];
+  expect(stillAfter(view === 'flow' ? two : long, { view, width: 320 }).svg).toMatch(
+    />che[\w-]*…[\w-]*<\/text>/,
+  );
 });
 
 test.for(['flow', 'sequence'] as const)('%s keeps the ends of long names, where they differ', (view) => {

@@ -53,12 +53,11 @@ describe('several followed keys', () => {
     expect(pinsIn(tags.still({ follow, at: tags.at('before') }))).toEqual(follow.split(' '));
   });
 
-  test('each have an arrow to their slot', () => {
-    const headsIn = ({ svg }: { svg: string }) => svg.match(/<path d="M[^"]*Z"/gi)?.length ?? 0;
+  test('each have a line to their slot', () => {
+    const linesIn = ({ svg }: { svg: string }) => svg.match(/<path d="M[^"Z]*"/gi)?.length ?? 0;
     const options = { view: 'shards', at: tags.at('before') } as const;
-    expect(
-      headsIn(tags.still({ ...options, follow })) - headsIn(tags.still({ ...options, follow: 'a' })),
-    ).toBe(2);
+    const [two, one] = [follow, 'a'].map((keys) => linesIn(tags.still({ ...options, follow: keys })));
+    expect(two).toBe((one ?? 0) + 1);
   });
 
   test('keep the numbers of their slots where their names are close', () => {

@@ -3,7 +3,8 @@ import { describe, expect, test } from 'vitest';
 import { catalogue as en } from '../../i18n/en/index.ts';
 import { catalogue as ko } from '../../i18n/ko/index.ts';
 import { labelLineBoxes, pillBox, textBox } from '../../scene/diagram/textBounds.ts';
-import { boxAround, padBox, overlaps } from '../../scene/diagram/geometry.ts';
+import { pointAt } from '../../scene/diagram/paths.ts';
+import { boxAround, centreOf, padBox, overlaps } from '../../scene/diagram/geometry.ts';
 import { boxAt, sceneObstacles } from '../../scene/diagram/boxPlacement.ts';
 import { placePrompt } from '../../scene/diagram/promptPlacement.ts';
 import type { StageInput } from '../../scene/diagram/input.ts';
@@ -13,7 +14,7 @@ import type { VirtualSvgElement } from '../../scene/draw/virtualSvg.ts';
 import { drawVirtualSvg } from '../../scene/stage/still.ts';
 import { shards } from '../../scene/shards/index.ts';
 import type { ShardsScene } from '../../scene/shards/shapes.ts';
-import { after, afterFollowing, drawn, stages, textsOf } from './testdata/shards.ts';
+import { after, afterFollowing, drawn, lettersOf, stages, textsOf } from './testdata/shards.ts';
 
 const keysIn = (element: VirtualSvgElement): string[] => [
   ...(element.getAttribute('data-key') === null
@@ -21,12 +22,16 @@ const keysIn = (element: VirtualSvgElement): string[] => [
     : [`${element.getAttribute('data-key')} on ${element.getAttribute('data-on')}`]),
   ...element.children.flatMap(keysIn),
 ];
-/** The heights at which the pieces of all rays begin and end. */
+/** The heights of the points of each piece of all rays. */
 const shaftsIn = (element: VirtualSvgElement): number[][] =>
   element.getAttribute('class')?.startsWith('hs-ray ')
     ? element.children
-        .filter(({ name }) => name === 'line')
-        .map((line) => ['y1', 'y2'].map((end) => Number(line.getAttribute(end))))
+        .flatMap((part) =>
+          part.getAttribute('class') === 'hs-shaft'
+            ? (part.getAttribute('d')?.split('M').slice(1) ?? [])
+            : [],
+        )
+        .map((piece) => piece.split('L').map((point) => Number(point.split(/[, ]/)[1])))
     : element.children.flatMap(shaftsIn);
 const namesOf = ({ nodes }: ShardsScene): string => nodes.map(({ name }) => name).join(' ');
 
@@ -114,16 +119,21 @@ describe.each(['laptop', 'phone', 'projector'] as const)('on a %s', (stage) => {
     const { top = 0, bottom = Infinity } = scene.layout.bar ?? {};
     expect(scene.rays.map(({ kind }) => kind)).toEqual(['request', 'moved']);
     expect(shaftsIn(root)).not.toEqual([]);
-    expect(shaftsIn(root).filter((ys) => Math.min(...ys) < bottom && Math.max(...ys) > top)).toEqual([]);
+    expect(
+      shaftsIn(root).filter((ys) => !(Math.min(...ys) > bottom - 1 || Math.max(...ys) < top + 1)),
+    ).toEqual([]);
   });
 
   test('a request through the pin of its key goes on below the bar, and the pin keeps clear of the client', () => {
     const { rays, pins, clients, layout } = drawn(typed, stage).scene;
     const [pin] = pins;
     if (!pin?.box || !layout.bar) throw new Error('the pin or the bar is missing');
-    expect(rays.map(({ from }) => from)).toEqual([{ x: pin.x, y: layout.bar.bottom + 2 }]);
-    expect(pin.clientBottom).toBe(clients[0]?.box.bottom);
-    expect(pin.box.top - (pin.clientBottom ?? Infinity)).toBeGreaterThan(3);
+    const near = (x: number, y: number): unknown => ({ x: expect.closeTo(x, 0), y: expect.closeTo(y, 0) });
+    expect(rays.map(({ path, gap }) => gap?.map((share) => pointAt(path, share)))).toEqual([
+      [near(centreOf(pin.box).x, pin.box.top), near(pin.x, layout.bar.bottom)],
+    ]);
+    expect(rays[0]?.path.points[0]?.y).toBeCloseTo(clients[0]?.box.bottom ?? NaN);
+    expect(pin.box.top - (clients[0]?.box.bottom ?? Infinity)).toBeGreaterThan(3);
   });
 
   test('a command has a pin for each key', () => {
@@ -156,12 +166,17 @@ describe.each(['laptop', 'phone', 'projector'] as const)('on a %s', (stage) => {
     expect(scene.pins.map(({ parts }) => parts.join(''))).toEqual(['user:1']);
   });
 
-  test('no cross lies on a queue, and a server that keeps up has none', () => {
+  test('no cross lies on a queue, a text or the bar, and a server that keeps up has none', () => {
     const { scene, streams } = drawn(hotKey, stage);
     const piles = scene.queues.filter(({ dots }) => dots.length > 0);
     expect(piles.map(({ server }) => server)).toEqual(['n2']);
     const crosses = streams.flatMap((stream) => stream.crosses).map((at) => boxAround({ ...at, r: 3 }));
-    expect(crosses.filter((cross) => piles.some(({ box }) => overlaps(box, cross)))).toEqual([]);
+    const taken = [
+      ...[...piles, ...scene.bar].map(({ box }) => box),
+      ...scene.texts.map((text) => textBox(text, lettersOf(scene))),
+    ];
+    expect(crosses).not.toEqual([]);
+    expect(crosses.filter((cross) => taken.some((box) => overlaps(box, cross)))).toEqual([]);
   });
 
   test('requests stay in the picture on their way to a replica', () => {
@@ -179,25 +194,28 @@ describe.each(['laptop', 'phone', 'projector'] as const)('on a %s', (stage) => {
     expect(keysIn(root)).toEqual([]);
   });
 
-  test('zones are named rows, and a lost one is dark', () => {
+  test('zones are named rows, and a lost one is dark and comes last', () => {
     const { scene } = drawn(lostZone, stage);
-    expect(textsOf(scene).join(' ')).toMatch(/zone 1 (is )?down zone 2 zone 3/);
-    expect(scene.areas.slice(0, 3).map(({ kind }) => kind)).toEqual(['lost-zone', 'zone', 'zone']);
+    expect(textsOf(scene).join(' ')).toMatch(/zone 2 zone 3 zone 1 (is )?down/);
+    expect(scene.areas.slice(0, 3).map(({ kind }) => kind)).toEqual(['zone', 'zone', 'lost-zone']);
   });
 
   test('a large cluster has the whole bar and the shard of the subject', () => {
     const { scene } = drawn(large, stage);
     expect(scene.bar).toHaveLength(9);
-    expect(namesOf(scene)).toBe(stage === 'phone' ? 'n1 n2 n3 n9' : 'n1 n2 n3 n4 n5 n9');
-    expect(textsOf(scene)).toContain(`+${stage === 'phone' ? 5 : 3} nodes`);
+    expect(namesOf(scene)).toBe(stage === 'phone' ? 'n1 n2 n3 n4 n5 n9' : 'n1 n2 n3 n4 n5 n6 n7 n8 n9');
+    expect(scene.cards.flatMap(({ name, look }) => (look === 'group' ? [] : name))).toEqual(['n9']);
+    expect(textsOf(scene).filter((text) => text.endsWith('nodes'))).toEqual(
+      stage === 'phone' ? ['+3 nodes'] : [],
+    );
   });
 
   test.each([en, ko])('no words overlap or leave the stage: $language', ({ stage: texts }) => {
-    const { width, height, theme } = stages[stage];
-    const letters = { type: fontSizesFor(width, theme), measure: estimateTextWidth };
+    const { width, height } = stages[stage];
     const typing = { ...crossSlot, draftKeys: ['a', 'a-rather-long-key', '{b}c', 'b', 'session:1234', 'z'] };
     for (const input of [halfMoved, crossSlot, lostZone, large, typing, hotKey, full]) {
       const { scene } = drawn({ ...input, texts }, stage);
+      const letters = lettersOf(scene);
       const boxes = [
         ...scene.nodes.flatMap(({ label }) => (label ? labelLineBoxes(label, letters) : [])),
         ...[...scene.pins, ...scene.clients, ...scene.cards.flatMap(({ keys }) => keys)].flatMap(
@@ -225,12 +243,12 @@ test('keys with one hash tag share a slot while they are typed', () => {
   expect(textsOf(scene)).toEqual(['CRC16(user:7) mod 16384 = slot 2780 → n1']);
 });
 
-test('without slots there is one column and no bar', () => {
+test('without slots the servers stand side by side, and there is no bar', () => {
   const { root, scene } = drawn(
     after('replication replicas=1', 'run until=8s', 'client c1 SET 이름 Ada', 'run for=1s'),
   );
   expect(scene.bar).toEqual([]);
-  expect(scene.layout.cards.map(({ column }) => column)).toEqual([0, 0]);
+  expect(scene.layout.cards.map(({ column }) => column)).toEqual([0, 1]);
   expect(keysIn(root)).toEqual(['이름 on n1', '이름 on n2']);
 });
 
@@ -275,10 +293,11 @@ test.each(['n1', '*'])(
   },
 );
 
-test('a single server is enlarged with its text on the page, and a cluster is not', () => {
+test('a picture is enlarged with its text, and a small one most', () => {
   const emOf = (input: StageInput): number => drawn(input).scene.layout.em;
-  expect(emOf(after('standalone', 'client c1 SET pet cat'))).toBeGreaterThan(1.2 * emOf(crossSlot));
-  expect(drawn(crossSlot).scene.layout.type).toBeUndefined();
+  expect(emOf(after('standalone', 'client c1 SET pet cat'))).toBeGreaterThan(1.2 * emOf(lostZone));
+  expect(drawn(crossSlot).scene.layout.type?.facts).toBe(emOf(crossSlot));
+  expect(emOf(crossSlot)).toBeGreaterThan(fontSizesFor(stages.laptop.width, 'auto').facts);
 });
 
 test.each([560, 670])('under heavy traffic, a stage %i px high names a key on the replica too', (height) => {
@@ -297,7 +316,7 @@ test.each([560, 670])('under heavy traffic, a stage %i px high names a key on th
 
 test('on a phone, a suggested button touches the card of its node, and no label', () => {
   const { scene } = drawn(after('cluster rate=100 preload=1000', 'run until=1s'), 'phone');
-  const shown = sceneObstacles(scene, { type: fontSizesFor(390, 'auto'), measure: estimateTextWidth });
+  const shown = sceneObstacles(scene, lettersOf(scene));
   const size = { width: 72, height: 32 };
   const button = boxAt(placePrompt({ ...scene.layout, shown }, 'n1', size) ?? expect.unreachable(), size);
   expect(scene.cards.find(({ box }) => overlaps(padBox(box, 3), button))?.name).toBe('n1');
@@ -316,7 +335,7 @@ test.each([
     isPlayground: true,
   };
   const { scene } = drawVirtualSvg(createStageState({ width, height }, estimateTextWidth, shards), input);
-  const shown = sceneObstacles(scene, { type: fontSizesFor(width, 'auto'), measure: estimateTextWidth });
+  const shown = sceneObstacles(scene, lettersOf(scene));
   const size = { width: 84, height: 36 };
   const button = boxAt(placePrompt({ ...scene.layout, shown }, 'n1', size) ?? expect.unreachable(), size);
   const areas = scene.layout.cards.flatMap(({ squares }) => squares ?? []);

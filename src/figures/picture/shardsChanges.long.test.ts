@@ -1,10 +1,10 @@
-// What Shards draws while a deployment grows: its funnels, its bar, a moved replica, and a card with many own keys.
+// What Shards draws while a deployment grows: its ribbons, its bar, a moved replica, and a card with many own keys.
 import { describe, expect, test } from 'vitest';
 import { boxAt, sceneObstacles } from '../../scene/diagram/boxPlacement.ts';
-import { estimateTextWidth, fontSizesFor } from '../../scene/diagram/fontSizes.ts';
 import { overlaps } from '../../scene/diagram/geometry.ts';
+import { pointAt } from '../../scene/diagram/paths.ts';
 import { placePrompt } from '../../scene/diagram/promptPlacement.ts';
-import { after, afterFollowing, drawn, stages, textsOf } from './testdata/shards.ts';
+import { after, afterFollowing, drawn, lettersOf, textsOf } from './testdata/shards.ts';
 
 const SLOWED = 'version=redis-8.8 command-time=10ms connections=4';
 const three = [`cluster replicas=0 ${SLOWED} rate=30 preload=1000`, 'run until=1s'];
@@ -54,23 +54,24 @@ const untouched = [`standalone ${SLOWED} rate=30 preload=1000`, 'cluster rate=30
 );
 
 describe.each(['laptop', 'phone', 'projector'] as const)('on a %s', (stage) => {
-  test('a new master makes no square larger, and only the range above it has a funnel', () => {
+  test('a new master makes no square larger, and each of its ranges has a ribbon', () => {
     const [old, now] = [before, scaledOut].map((input) => drawn(input, stage).scene);
     expect(now?.squares[0]?.pitch).toBeLessThanOrEqual(old?.squares[0]?.pitch ?? 0);
-    expect(now?.bar.filter(({ shard }) => shard === 3).length).toBeGreaterThan(1);
-    expect(
-      now?.areas.find(({ kind, shard }) => kind === 'funnel' && shard === 3)?.path.match(/Z/g),
-    ).toHaveLength(1);
+    const ranges = now?.bar.filter(({ shard }) => shard === 3).length ?? 0;
+    expect(ranges).toBeGreaterThan(1);
+    expect(now?.areas.filter(({ kind, shard }) => kind === 'ribbon' && shard === 3)).toHaveLength(ranges);
     expect(now?.vessels).toEqual([]);
   });
 
-  test('the request that follows ASK does not start under the slots of a third master', () => {
-    const { rays, layout } = drawn(asked, stage).scene;
+  test('the request that follows ASK leaves the bar at the slot of its key', () => {
+    const { rays, pins } = drawn(asked, stage).scene;
     const toTarget = rays.filter(({ server }) => server === 'n4');
-    expect(toTarget.filter(({ from }) => from.y > (layout.bar?.top ?? 0))).toEqual([]);
+    expect(toTarget.map(({ path, gap }) => gap && pointAt(path, gap[1]).x)).toEqual([
+      expect.closeTo(pins[0]?.x ?? NaN, 0),
+    ]);
   });
 
-  test('each master tells the keys that it gave or got, and its requests stay out of other funnels', () => {
+  test('each master tells the keys that it gave or got, and its requests stay out of other ribbons', () => {
     const { scene, streams } = drawn(relieved, stage);
     const states = scene.nodes.map(({ label }) => label?.lines.at(-1)?.text.split(' ')[0]);
     expect(states).toEqual(['gave', 'gave', 'gave', 'got']);
@@ -97,15 +98,14 @@ describe.each(['laptop', 'phone', 'projector'] as const)('on a %s', (stage) => {
     const { scene } = drawn(migrated, stage);
     expect(textsOf(scene)).toContain('n7 was here');
     expect(scene.areas.filter(({ kind }) => kind === 'vacated')).toHaveLength(1);
-    expect(scene.arrows.map(({ kind }) => kind)).toEqual(['replica']);
+    expect(scene.lines.map(({ kind }) => kind)).toEqual(['replica']);
   });
 
   test('a card counts the keys that it has no room to name, and a suggested button covers no name', () => {
     const { scene } = drawn(typed, stage);
     const keys = scene.cards.flatMap((card) => card.keys);
     expect(textsOf(scene).some((text) => text.startsWith('+'))).toBe(keys.length < names.length);
-    const type = scene.layout.type ?? fontSizesFor(stages[stage].width, stages[stage].theme);
-    const shown = sceneObstacles(scene, { type, measure: estimateTextWidth });
+    const shown = sceneObstacles(scene, lettersOf(scene));
     const size = { width: 80, height: 36 };
     const button = boxAt(placePrompt({ ...scene.layout, shown }, 'n1', size) ?? expect.unreachable(), size);
     expect(keys.filter(({ box }) => overlaps(box, button))).toEqual([]);
@@ -116,13 +116,13 @@ test('the outline of a replica ends with the next action', () => {
   expect(textsOf(drawn(after(...withSpare, 'restart n5')).scene)).not.toContain('n7 was here');
 });
 
-test('scattered slots without an owner are one piece of the bar, without funnels', () => {
+test('scattered slots without an owner are one piece of the bar, without ribbons', () => {
   const slots = Array.from({ length: 40 }, (_, at) => at * 100).join(' ');
   const { bar, areas } = drawn(
     after('cluster masters=1 replicas=0', `node n1 CLUSTER DELSLOTS ${slots}`),
   ).scene;
   expect(bar.map(({ title }) => title?.text)).toEqual(['not all slots are assigned']);
-  expect(areas.filter(({ kind, path }) => kind === 'funnel' && path)).toEqual([]);
+  expect(areas.filter(({ kind }) => kind === 'ribbon')).toEqual([]);
 });
 
 test('among many keys, those that a reshard moves have no names', () => {

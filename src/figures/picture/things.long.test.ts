@@ -1,5 +1,8 @@
 // Flow draws things: large tiles, lost values with their captions, and traces that last until the next action.
 import { expect, test } from 'vitest';
+import { padBox } from '../../scene/diagram/geometry.ts';
+import { crossesBox } from '../../scene/diagram/paths.ts';
+import { pillBox } from '../../scene/diagram/textBounds.ts';
 import { flow } from '../../scene/flow/index.ts';
 import type { FlowScene, TileShape } from '../../scene/flow/shapes.ts';
 import { pausedIn } from './testdata/paused.ts';
@@ -113,9 +116,10 @@ test('a tile of initial keys counts them', () => {
 });
 
 test('a narrow tile has the value under its key', () => {
-  const lines = ['sentinel replicas=1', 'node n1 SET owner Ada', 'run for=1s', 'cut n1 | n2'];
-  const scene = sceneAfter([...lines, 'node n1 SET owner Grace', 'run for=1s'], phone, 'owner');
-  expect(scene.strips[0]?.tiles.map(({ text }) => text)).toEqual(['owner\nAda', 'owner\nGrace']);
+  const key = 'owner:of:cart';
+  const lines = ['sentinel replicas=1', `node n1 SET ${key} Ada`, 'run for=1s', 'cut n1 | n2'];
+  const scene = sceneAfter([...lines, `node n1 SET ${key} Grace`, 'run for=1s'], phone, key);
+  expect(scene.strips[0]?.tiles.map(({ text }) => text)).toEqual([`${key}\nAda`, `${key}\nGrace`]);
 });
 
 test.for([letters, 'rate=50 reads=0%'])(
@@ -151,23 +155,28 @@ test('[W17] what a resync has sent stays in a bracket, and the backlog in its fr
   ]);
 });
 
-test.for([desktop, phone])('[W17] the leader keeps its arrow until the next action: $width px', (size) => {
+test('[W17] the leader keeps its arrow until the next action; on a phone, the line of its group does', () => {
   const killed = ['sentinel replicas=2 down-after-milliseconds=1000', 'run for=3s', 'kill n1'];
   const lines = [...killed, 'run for=30s'];
   const leader = sceneAfter([...killed, 'run until=+elected-leader']).nodes.find(
     ({ look }) => look === 'leader',
   );
-  const { nodes, promotion } = sceneAfter(lines, size);
+  const promotionAfter = (...more: string[]) =>
+    pausedIn(flow, [...lines, ...more], null, desktop).arrows.filter(({ kind }) => kind === 'promoted');
+  const { nodes, lines: watching } = sceneAfter(lines, phone);
   const master = nodes.find(({ crowned }) => crowned);
-  expect(promotion).toMatchObject([{ from: leader?.name, to: master?.name, words: { text: 'promoted' } }]);
+  expect(promotionAfter()).toMatchObject([
+    { from: leader?.name, to: master?.name, words: { text: `promoted by ${leader?.name}` } },
+  ]);
+  expect(watching?.map(({ ends }) => ends.at(-1))).toEqual([master?.name]);
   expect(master?.described).toContain(`promoted by ${leader?.name}`);
   const write = ['client c1 SET x 1', 'run for=1s'];
-  expect(sceneAfter([...lines, ...write], size).promotion, 'c1 asks a sentinel').toEqual([]);
-  expect(sceneAfter([...lines, ...write, ...write], size).promotion).toHaveLength(1);
-  expect(sceneAfter([...lines, 'restart n1'], size).promotion).toEqual([]);
+  expect(promotionAfter(...write), 'c1 asks a sentinel').toEqual([]);
+  expect(promotionAfter(...write, ...write)).toHaveLength(1);
+  expect(promotionAfter('restart n1')).toEqual([]);
 });
 
-test('the label of a redirect is at the card at which its arrow ends', () => {
+test('the label of a redirect is at its arrow', () => {
   const lines = [
     'cluster',
     'client app SET foo 1',
@@ -175,9 +184,10 @@ test('the label of a redirect is at the card at which its arrow ends', () => {
     'run for=2s',
     'client app GET foo',
   ];
-  const { pills, clients } = sceneAfter(lines, { width: 760, height: 570 });
+  const { pills, rays } = sceneAfter(lines, { width: 760, height: 570 });
   expect(pills[0]?.lines.join(' ')).toBe('MOVED to n6');
-  expect(Math.abs((pills[0]?.y ?? 0) - (clients[0]?.box.top ?? Infinity))).toBeLessThan(25);
+  const around = padBox(pillBox(pills[0] ?? expect.unreachable()), 15);
+  expect(rays.filter(({ kind, path }) => kind === 'moved' && crossesBox(path, around))).toHaveLength(1);
 });
 
 test('a server that is named after its role has the word once', () => {

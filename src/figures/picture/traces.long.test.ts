@@ -1,5 +1,8 @@
 // The last picture of a topic keeps a trace of what has happened, until the next action.
 import { expect, test } from 'vitest';
+import { cutBounds } from '../../scene/diagram/cutBounds.ts';
+import { estimateTextWidth, fontSizesFor } from '../../scene/diagram/fontSizes.ts';
+import { crossesBox } from '../../scene/diagram/paths.ts';
 import { flow } from '../../scene/flow/index.ts';
 import { pausedIn } from './testdata/paused.ts';
 import { after, drawn, textsOf } from './testdata/shards.ts';
@@ -16,12 +19,16 @@ test('the people and the database tell of an outage that is over', () => {
   const recovery = [...outage, 'workload rate=60', 'run for=15s'];
   const tracesAfter = (...lines: string[]) =>
     textsOf(drawn(after(...lines)).scene).filter((text) => /had failed|was overloaded/.test(text));
-  const { app } = after(...recovery).data ?? {};
-  expect(tracesAfter(...recovery)).toEqual([
+  expect(textsOf(drawn(after(...recovery)).scene)).toEqual(
+    expect.arrayContaining([expect.stringMatching(/^70 % .*turned away$/), 'was overloaded']),
+  );
+  const reopened = [...outage, 'workload database-rate=1000', 'run for=15s'];
+  const { app } = after(...reopened).data ?? {};
+  expect(tracesAfter(...reopened)).toEqual([
     `all pages load again · ${app?.job === 'cache' && app.pagesFailed.toLocaleString('en')} had failed`,
     'was overloaded',
   ]);
-  expect(textsOf(drawn({ ...after(...recovery), isCompared: true }).scene)).toContain('all pages load');
+  expect(textsOf(drawn({ ...after(...reopened), isCompared: true }).scene)).toContain('all pages load');
   for (const lines of [site, outage, [...recovery, 'workload rate=50']])
     expect(tracesAfter(...lines)).toEqual([]);
 });
@@ -57,8 +64,13 @@ test.for([desktop, phone])('lost replies have scissors: $width px', (size) => {
   expect(flowAfter([...lines, 'kill n1'], size).walls).toEqual([]);
 });
 
-test('a healed cut has no words where the line of the sentinels would cross them', () => {
+test('the line of the sentinels does not cross the words of a healed cut', () => {
   const healed = [watched, 'run for=3s', 'cut n1 w1 | n2 s1 s2 s3', 'run for=10s', 'heal', 'run for=20s'];
-  const { walls } = flowAfter(healed, { width: 683, height: 250 });
-  expect(walls).toMatchObject([{ kind: 'healed', words: { text: '' } }]);
+  const { walls, lines = [], layout } = flowAfter(healed, { width: 683, height: 250 });
+  expect(walls).toMatchObject([{ kind: 'healed' }]);
+  expect(lines).not.toEqual([]);
+  const letters = { type: layout.type ?? fontSizesFor(layout.width, 'auto'), measure: estimateTextWidth };
+  expect(cutBounds(walls, letters).filter((box) => lines.some(({ path }) => crossesBox(path, box)))).toEqual(
+    [],
+  );
 });

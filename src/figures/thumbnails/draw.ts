@@ -8,20 +8,18 @@ import { createStageState } from '../../scene/stage/stageState.ts';
 import type { StageState } from '../../scene/stage/stageState.ts';
 import { drawVirtualSvg, stagePrinter } from '../../scene/stage/still.ts';
 import { stageViews } from '../../scene/views.ts';
+import { hasConnectionPool } from '../../story/state/run.ts';
 import { drawnBounds } from '../picture/drawnBounds.ts';
 import { inputFrom } from '../picture/moment.ts';
-import type { Moment } from '../picture/watch.ts';
 import type { Work } from '../picture/work.ts';
+import { SIZE, boundsOfNodes, cropTo } from './crop.ts';
 import type { PlayedScenario } from './ending.ts';
 
-export const SIZE = { width: 560, height: 340 } as const;
-/** The stage on which Flow is laid out. On a wider one, the labels would leave a gap between servers and tiles. */
-const NARROW_STAGE = { width: 440, height: 300 } as const;
-const MARGIN_PX = 14;
-const MAX_ZOOM = 1.8;
+/** The stage on which Flow and a cache are laid out. On a wider one, the missing labels would leave gaps. */
+const NARROW_STAGE = { width: 420, height: 260 } as const;
 
 /** The layers that mean nothing without their words. */
-const wordyLayers = ['client', 'rays', 'pills', 'tags', 'arrows'];
+const wordyLayers = ['rays', 'pills', 'tags', 'arrows'];
 
 export interface Thumbnail {
   readonly svg: string;
@@ -31,30 +29,25 @@ export interface Thumbnail {
   readonly place: (box: Box) => Box;
 }
 
-/** Returns the transform that centres a drawing in the picture, and enlarges it to fill that. */
-function fitToPicture({ left, right, top, bottom }: Box): { x: number; y: number; zoom: number } {
-  const largest = Math.min(
-    MAX_ZOOM,
-    (SIZE.width - 2 * MARGIN_PX) / (right - left),
-    (SIZE.height - 2 * MARGIN_PX) / (bottom - top),
-  );
-  const zoom = Math.round(largest * 100) / 100;
-  return {
-    x: Math.round((SIZE.width - zoom * (left + right)) / 2),
-    y: Math.round((SIZE.height - zoom * (top + bottom)) / 2),
-    zoom,
-  };
-}
-
-/** Draws one of the pauses of a scenario. Requests are left out, unless `hasRequests` is set. */
+/**
+ * Draws a scenario at an instant (µs). A topic's `card` is cropped to the headline's subject, and has requests
+ * only if they are its topic. The `legend` gets the whole picture.
+ */
 export function* drawThumbnail(
   { watcher, view: viewName }: PlayedScenario,
-  { at }: Moment,
-  hasRequests: boolean,
+  at: number,
+  purpose: 'card' | 'legend',
 ): Work<Thumbnail> {
   const view = stageViews[viewName];
-  const staging = createStageState(viewName === 'flow' ? NARROW_STAGE : SIZE, estimateTextWidth, view);
-  const given = inputFrom(yield* watcher.momentAt(at), catalogue);
+  const moment = yield* watcher.momentAt(at);
+  const { config } = moment.facts.run;
+  const isCache = config.app === 'cache'; // the app's box joins the visitors, the cache and the database
+  const staging = createStageState(
+    viewName === 'flow' || isCache ? NARROW_STAGE : SIZE,
+    estimateTextWidth,
+    view,
+  );
+  const given = inputFrom(moment, catalogue);
   // The line of a network cut leaves no gap for words that are not drawn.
   const texts = { ...given.texts, flow: { ...given.texts.flow, cut: () => '' } };
   const input = { ...given, texts, exchanges: [], isStill: true };
@@ -66,7 +59,8 @@ export function* drawThumbnail(
   // These lead to a text, or surround one.
   for (const selector of ['.hs-leader', '.hs-arrow > rect'])
     for (const element of root.querySelectorAll(selector)) element.setAttribute('opacity', 0);
-  const omitted = hasRequests ? wordyLayers : [...wordyLayers, 'traffic'];
+  const hasRequests = purpose === 'legend' || isCache || hasConnectionPool(config);
+  const omitted = [...wordyLayers, ...(isCache ? [] : ['client']), ...(hasRequests ? [] : ['traffic'])];
   const printer = stagePrinter('target');
   const shapes = root.children
     .filter((layer) => {
@@ -78,7 +72,8 @@ export function* drawThumbnail(
     .replaceAll(/<text\b.*?<\/text>/gs, '');
   const bounds = drawnBounds(shapes);
   if (!bounds) throw new Error('a thumbnail is empty');
-  const { x, y, zoom } = fitToPicture(bounds);
+  const subject = purpose === 'card' ? boundsOfNodes(given.subject?.nodes ?? [], scene) : null;
+  const { x, y, zoom } = cropTo(subject ?? bounds, bounds);
   const body = `<g transform="translate(${x},${y}) scale(${zoom})">${shapes}</g>`;
   const place = ({ left, right, top, bottom }: Box): Box => ({
     left: x + zoom * left,

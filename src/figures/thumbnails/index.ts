@@ -4,10 +4,10 @@ import type { Sign } from '../../i18n/texts/panels/topics.ts';
 import { scenarioNames, scenarios } from '../../runs/scenarios/index.ts';
 import type { PresetName } from '../../runs/scenarios/index.ts';
 import { topics } from '../../runs/scenarios/topics.ts';
-import { hasConnectionPool } from '../../story/state/run.ts';
 import { carryOut } from '../picture/work.ts';
 import type { Work } from '../picture/work.ts';
-import { SIZE, drawThumbnail } from './draw.ts';
+import { SIZE } from './crop.ts';
+import { drawThumbnail } from './draw.ts';
 import type { Thumbnail } from './draw.ts';
 import { playScenario } from './ending.ts';
 import { legendPictures, signPlaces } from './signs.ts';
@@ -27,12 +27,13 @@ function* drawPicturesOf(scenario: PresetName): Work<[string, Thumbnail][]> {
   if (!topic && forLegend.length === 0) return [];
   const played = yield* playScenario(scenario);
   const { ending, pauses } = played;
-  const isAboutLoad = hasConnectionPool(ending.facts.run.config);
   const pictures: [string, Thumbnail][] = [];
-  const onCard = (scenarios[scenario].showsProblemOnCard && pauses.at(-2)) || ending;
-  if (topic) pictures.push([topic.name, yield* drawThumbnail(played, onCard, isAboutLoad)]);
+  // The next press acts at the instant of the pause, so its picture is that of a microsecond before.
+  const pauseAt = (index: number): number => (pauses.at(index) ?? ending).at - 1;
+  const onCard = scenarios[scenario].showsProblemOnCard ? pauseAt(-2) : ending.at;
+  if (topic) pictures.push([topic.name, yield* drawThumbnail(played, onCard, 'card')]);
   for (const [name, [, pause]] of forLegend)
-    pictures.push([name, yield* drawThumbnail(played, pauses.at(pause) ?? ending, true)]);
+    pictures.push([name, yield* drawThumbnail(played, pauseAt(pause), 'legend')]);
   return pictures;
 }
 
@@ -41,8 +42,9 @@ export function drawThumbnails(): Thumbnails {
   const signs = Object.entries(signPlaces).map(([sign, [picture, find]]) => {
     const thumbnail = drawn.get(picture);
     const found = thumbnail && find(thumbnail.scene, thumbnail.streams);
-    if (!found) throw new Error(`the picture ${picture} has no ${sign}`);
-    const box = thumbnail.place(found);
+    const box = found && thumbnail.place(found);
+    if (!box || Math.min(box.left, box.top, SIZE.width - box.right, SIZE.height - box.bottom) < 0)
+      throw new Error(`the picture ${picture} has no ${sign}`);
     const viewBox = [box.left, box.top, box.right - box.left, box.bottom - box.top].map(Math.round).join(' ');
     return [sign, { picture, viewBox }] as const;
   });

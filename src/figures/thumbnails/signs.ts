@@ -80,20 +80,20 @@ const tile =
   };
 
 export const signPlaces: Readonly<Record<Sign, readonly [PictureName, SceneBoxFinder]>> = {
-  master: ['gap', node('n1', 0.7)],
-  replica: ['failover', node('n5')],
+  master: ['partition', node('n1', 0.7)],
+  replica: ['outage', node('n5')],
   dead: ['loss', node('n1')],
   sentinel: ['sentinel', node('s1')],
   replication: [
-    'failover',
+    'outage',
     (scene) => around(between(position(scene, 'n2'), position(scene, 'n5'), 0.5), 56, 30),
   ],
   requests: ['outage', towards('n2', 0.5, 36)],
   failures: ['overload', (_, streams) => around(streams[0]?.crosses[0], 16)],
-  cut: ['partition', ({ walls }) => around(walls.flatMap(({ signs }) => signs)[0], 22)],
-  arc: ['failover', arc(0.92)],
+  cut: ['partition', ({ walls }) => around(walls.flatMap(({ signs }) => signs)[0], 20)],
+  arc: ['outage', arc(0.92)],
   unserved: ['outage', arc(0.26)],
-  bar: ['slots', (scene) => shardsOf(scene).bar[0]?.box],
+  bar: ['growth', (scene) => shardsOf(scene).bar[0]?.box],
   squares: [
     'load',
     (scene) =>

@@ -71,11 +71,14 @@ function news(of: AppNews, roleNoun: RoleNoun): HeadlineText {
         headline: `Orders go to the old ${roleNoun.master}`,
         line: `${of.heir} has replaced ${of.node}, and does not get them.`,
       };
-    case 'recovered':
+    case 'recovered': {
+      const line = `${count(of.failed, noun, `${noun}s`)} failed${of.lasted > 0 ? ` in ${length(of.lasted)}` : ''}.`;
+      if (!of.lowered) return { headline: isCache ? 'Pages load again' : 'Orders go through again', line };
       return {
-        headline: isCache ? 'Pages load again' : 'Orders go through again',
-        line: `${count(of.failed, noun, `${noun}s`)} failed${of.lasted > 0 ? ` in ${length(of.lasted)}` : ''}.`,
+        headline: 'With fewer visitors, pages load again',
+        line: `The traffic was lowered from ${number(of.lowered.from)} to ${number(of.lowered.to)} a second. ${line}`,
       };
+    }
   }
 }
 

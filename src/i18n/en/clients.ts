@@ -7,6 +7,7 @@ export const clients: ClientTexts = {
   unnamed: 'client',
   from: (reply, server) => `${reply} from ${server}`,
   gets: (message) => `gets ${message}`,
+  holdsLock: 'holds the lock',
   table: 'its slot table',
   stale: (server) => `${server}: old`,
   streams: { reads: 'reads', writes: 'writes', both: 'reads, writes' },

@@ -78,6 +78,7 @@ export const shards: ShardsTexts = {
       `${count(n, 'page', 'pages')} had failed`,
       `${number(n)} had failed`,
     ],
+    turnedAway: (share) => [`${share} of the visitors are turned away`, `${share} turned away`],
     ordersRecovered: ['orders go through again', 'confirmed again'],
     waiting: (job, n) => count(n, `${requestNouns[job]} waits`, `${requestNouns[job]}s wait`),
     failing: (job, share, percentage) => [
@@ -91,6 +92,7 @@ export const shards: ShardsTexts = {
       `${failed} of ${n} failed`,
     ],
   },
+  cache: 'Redis cache',
   database: 'database',
   queries: (rate) => [`${number(rate)} a second`, `${number(rate)}/s`],
   hits: (share) => `${percent(share)} hits`,

@@ -317,6 +317,12 @@ export const stage = (roleNoun: RoleNoun): StageTexts => ({
           `needs ${count(need, 'vote', 'votes')}, can get ${have}`,
           'too few votes',
         ],
+  unfit(why) {
+    const reason = { dataTooOld: 'data too old', neverSynced: 'never synced', forbidden: 'failover is off' }[
+      why
+    ];
+    return [`${reason}: asks for no votes`, reason];
+  },
   arrowTo: (receiver, words) => `arrow to ${receiver}: ${words}`,
   rank: (rank) => `rank ${rank}`,
   epoch: (epoch) => `epoch ${epoch}`,

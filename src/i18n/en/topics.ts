@@ -19,6 +19,13 @@ export const topics = (roleNoun: RoleNoun): TopicTexts => ({
     sentinel: 'What does Sentinel do?',
     operations: 'What keeps a cluster running?',
   },
+  answers: {
+    load: 'A faster server keeps up again',
+    growth: `A new ${roleNoun.master} took its share of the slots`,
+    replication: (heir) => `The replica ${heir} had a copy, and took over`,
+    sentinel: (heir) => `The sentinels made ${heir} the new ${roleNoun.master}`,
+    operations: (replica, master) => `The spare replica ${replica} now protects ${master}`,
+  },
   next: (question) => `Next: ${question}`,
   nextQuestion: 'Next question',
   lastQuestion: 'That was the last question',

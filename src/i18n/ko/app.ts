@@ -76,11 +76,15 @@ function news(of: AppNews, roleNoun: RoleNoun): HeadlineText {
         headline: `주문이 이전 ${roleNoun.master}로 갑니다`,
         line: `${josa(of.node, '을/를')} 대신하는 ${of.heir}에는 전달되지 않습니다.`,
       };
-    case 'recovered':
+    case 'recovered': {
+      const line = `${of.lasted > 0 ? `${length(of.lasted)} 동안 ` : ''}${noun} ${number(of.failed)}건이 실패했습니다.`;
+      if (!of.lowered)
+        return { headline: isCache ? '페이지가 다시 열립니다' : '주문이 다시 처리됩니다', line };
       return {
-        headline: isCache ? '페이지가 다시 열립니다' : '주문이 다시 처리됩니다',
-        line: `${of.lasted > 0 ? `${length(of.lasted)} 동안 ` : ''}${noun} ${number(of.failed)}건이 실패했습니다.`,
+        headline: '방문자를 줄이자 페이지가 다시 열립니다',
+        line: `트래픽을 초당 ${number(of.lowered.from)}건에서 ${number(of.lowered.to)}건으로 줄였습니다. ${line}`,
       };
+    }
   }
 }
 

@@ -68,6 +68,7 @@ export const shards: ShardsTexts = {
     idle: '요청 없음',
     served: { cache: ['페이지 요청 모두 성공', '모두 성공'], orders: ['실패한 주문 없음', '실패 없음'] },
     recovered: (n) => [`지금은 모두 성공 · 앞서 페이지 요청 ${number(n)}건 실패`, `앞서 ${number(n)}건 실패`],
+    turnedAway: (share) => [`방문자의 ${share} 받지 않음`, `${share} 받지 않음`],
     ordersRecovered: ['주문 접수 재개'],
     waiting: (job, n) => `${requestNouns[job]} ${number(n)}건 대기`,
     failing: (job, share, percentage) => [
@@ -79,6 +80,7 @@ export const shards: ShardsTexts = {
       `${n}건 중 ${failed}건 실패`,
     ],
   },
+  cache: 'Redis 캐시',
   database: '데이터베이스',
   queries: (rate) => [`초당 ${number(rate)}건`, `${number(rate)}/초`],
   hits: (share) => `히트율 ${percent(share)}`,

@@ -310,6 +310,14 @@ export const stage = (roleNoun: RoleNoun): StageTexts => ({
           '과반수와 끊김',
         ]
       : [`${need}표 필요, ${have === 0 ? '받을 표 없음' : `${have}표만 가능`}`, `${need - have}표 부족`],
+  unfit(why) {
+    const reason = {
+      dataTooOld: '데이터가 오래됨',
+      neverSynced: '동기화한 적 없음',
+      forbidden: '페일오버 꺼짐',
+    }[why];
+    return [`${reason} · 투표 요청 안 함`, reason];
+  },
   arrowTo: (receiver, words) => `${receiver} 방향 화살표: ${words}`,
   rank: (rank) => `순위 ${rank}`,
   epoch: (epoch) => `epoch ${epoch}`,

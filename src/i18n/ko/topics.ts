@@ -1,4 +1,5 @@
 // The catalogue, in Korean.
+import { josa } from '../formatting/josa.ts';
 import type { TopicTexts } from '../texts/panels/topics.ts';
 import type { RoleNoun } from './roleNoun.ts';
 
@@ -17,6 +18,14 @@ export const topics = (roleNoun: RoleNoun): TopicTexts => ({
     replication: '레플리카는 왜 필요할까?',
     sentinel: '센티널은 무슨 일을 할까?',
     operations: '클러스터를 멈추지 않고 운영하려면?',
+  },
+  answers: {
+    load: '서버 성능을 높여 과부하가 풀렸습니다',
+    growth: `새 ${roleNoun.master}가 슬롯을 나눠 맡았습니다`,
+    replication: (heir) => `데이터를 복제해 둔 ${josa(heir, '이/가')} 승격됐습니다`,
+    sentinel: (heir) => `센티널이 ${josa(heir, '을/를')} 새 ${roleNoun.master}로 승격했습니다`,
+    operations: (replica, master) =>
+      `예비 레플리카 ${josa(replica, '이/가')} ${josa(master, '을/를')} 보호합니다`,
   },
   next: (question) => `다음: ${question}`,
   nextQuestion: '다음 질문',

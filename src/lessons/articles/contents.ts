@@ -1,5 +1,5 @@
 // Renders the index page of learn/: the catalogue of topics, and below it all lessons in order. Pure.
-import { SIZE } from '../../figures/thumbnails/draw.ts';
+import { SIZE } from '../../figures/thumbnails/crop.ts';
 import { contentsOf } from '../../i18n/formatting/topicContents.ts';
 import { blocksHtml } from '../format/markupHtml.ts';
 import { articlePath, topics, type Topic } from '../../runs/scenarios/topics.ts';

@@ -48,13 +48,23 @@ const outcomes: Readonly<Record<PresetName, Outcome>> = {
   'split-brain-limited': { chapter: 'refused', headlines: [/n1 refuses writes/, /writes are lost/] },
   'too-few-sentinels': { chapter: 'told', headlines: [/cannot replace n1/, /new master/] },
   'sentinel-zones': { chapter: 'told', headlines: [/Zone 1 is down/, ...failover] },
-  'lost-writes': { chapter: 'lost', headlines: [/n1 is dead.*at risk/, /new master.* writes were lost/] },
+  'lost-writes': {
+    chapter: 'lost',
+    headlines: [/n1 is dead.*at risk/, /2 writes are lost.*n2 is the new master/],
+  },
   snapshot: { chapter: 'loaded', headlines: [/RDB file.* writes were lost/] },
   'promote-replica': {
     chapter: 'master',
-    headlines: [/No replica takes over/, /still use the address/, /n2 is the new master.*No acknowledged/],
+    headlines: [
+      /No replica takes over/,
+      /still use the address/,
+      /n2 had a copy, and took over.*No acknowledged/,
+    ],
   },
-  'sentinel-failover': { chapter: 'told', headlines: failover },
+  'sentinel-failover': {
+    chapter: 'told',
+    headlines: [/does not answer/, /agree/, /sentinels made n3 the new master.* without service/],
+  },
   'three-masters': {
     chapter: 'promoted',
     headlines: [/does not answer/, /agree/, /asks for votes.*\n.*new master.* without service/],
@@ -64,7 +74,7 @@ const outcomes: Readonly<Record<PresetName, Outcome>> = {
   'lagging-replica': { chapter: 'lost', headlines: [/new master.* writes were lost/] },
   partition: { chapter: 'promoted', headlines: [/cut off/, /new master.*at risk/] },
   zones: { chapter: 'followed', headlines: [/Zone 1 is down/, ...failover] },
-  'spare-replica': { chapter: 'follows', headlines: [/n7 is a replica of n2/] },
+  'spare-replica': { chapter: 'follows', headlines: [/spare replica n7 now protects n2/] },
   upgrade: {
     chapter: 'copied',
     headlines: [/told to take over/, /cannot read the full copy/, /n1 now runs Valkey 9\.1/],
@@ -72,9 +82,9 @@ const outcomes: Readonly<Record<PresetName, Outcome>> = {
   'hash-tags': { chapter: 'asked', headlines: [/CROSSSLOT/, /MGET works/] },
   reshard: { chapter: 'moved', headlines: [/with ASK/, /TRYAGAIN/, /Wrong server/] },
   'atomic-migration': { chapter: 'migration', headlines: [/no ASK/, /Wrong server/] },
-  'too-busy': { chapter: 'remedy', headlines: [/cannot keep up/, /drained/] },
+  'too-busy': { chapter: 'remedy', headlines: [/cannot keep up/, /A faster server.*drained/] },
   'too-big': { chapter: 'remedy', headlines: [/evicts/, /room for new keys/] },
-  'scale-out': { chapter: 'remedy', headlines: [/cannot keep up/, /Four masters share/] },
+  'scale-out': { chapter: 'remedy', headlines: [/cannot keep up/, /A new master took its share/] },
   'hot-key': { chapter: 'remedy', headlines: [/One hot key/, /replicas share the load.*drained/] },
   grow: {
     chapter: 'loaded',
@@ -82,7 +92,11 @@ const outcomes: Readonly<Record<PresetName, Outcome>> = {
   },
   cache: {
     chapter: 'app',
-    headlines: [/Your site is down/, /Redis is back, but your site is still down/, /Pages load again/],
+    headlines: [
+      /Your site is down/,
+      /Redis is back, but your site is still down/,
+      /With fewer visitors.*from 200 to 80/,
+    ],
   },
   'cache-sentinel': {
     chapter: 'told',

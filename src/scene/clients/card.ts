@@ -43,7 +43,15 @@ export interface ClientCard {
 }
 
 /** The card's spacings, in em of the monospaced font. */
-const spacing = { line: 1.3, table: 1.7, gap: 0.75, side: 0.8, above: 0.35, cell: 0.6 } as const;
+const spacing = {
+  line: 1.3,
+  table: 1.7,
+  gap: 0.75,
+  side: 0.8,
+  above: 0.35,
+  cell: 0.6,
+  padlock: 1.4,
+} as const;
 const facesByKind = { name: 'strong', command: 'mono', reply: 'mono', detail: 'plain' } as const;
 
 const cardTexts = (kind: CardText['kind'], tone: Tone, ...texts: readonly string[]): CardText[] =>
@@ -55,6 +63,17 @@ const rowWidth = (row: readonly CardItem[], em: number): number =>
   sum(row.map(({ width }) => width)) + (row.length - 1) * spacing.gap * em;
 const rowHeight = (row: readonly CardItem[], em: number): number =>
   em * (row.some(({ kind }) => kind === 'table') ? spacing.table : spacing.line);
+
+/**
+ * Returns the colour of a client's padlock, or null if its last command holds no lock. It is red while another
+ * client holds the same lock.
+ */
+function padlockToneOf(client: string | null, { clientDetails = [], at }: StageInput): Tone | null {
+  const holders = clientDetails.filter(({ last }) => at < (last?.lockedUntil ?? 0));
+  const key = holders.find(({ name }) => name === client)?.last?.key;
+  if (key === undefined) return null;
+  return holders.filter(({ last }) => last?.key === key).length > 1 ? 'failed' : 'agreed';
+}
 
 /**
  * Returns the alternative texts for a command's outcome (a reply, a failure or a delivered message), the
@@ -146,7 +165,10 @@ export function fitCard(content: ClientContent, room: CardLimits, request: CardR
     width: widthOf(rows),
     height: Math.min(room.height, Math.max(em * 2.3, heightOf(rows) + 2 * spacing.above * em)),
   });
-  const names = content.labels.map((lines) => itemsOf(cardTexts('name', 'ink', ...lines)));
+  const indent = padlockToneOf(content.name, input) ? spacing.padlock * em : 0;
+  const names = content.labels.map((lines) =>
+    itemsOf(cardTexts('name', 'ink', ...lines)).map((item) => ({ ...item, width: item.width + indent })),
+  );
   const name = names.find((items) => fits(items.map((item) => [item]))) ?? [];
   const table: CardItem = {
     kind: 'table',
@@ -202,6 +224,8 @@ export function placeCard(
   const { texts, selection, playing, data } = request.input;
   const { name } = content;
   const em = request.type.mono;
+  const tone = padlockToneOf(name, request.input);
+  let padlock: ClientShape['padlock'];
   const lines: ClientLine[] = [];
   const table: ClientShape['table'][number][] = [];
   let top = middle.y - sum(rows.map((row) => rowHeight(row, em))) / 2;
@@ -220,13 +244,17 @@ export function placeCard(
             request,
           ),
         );
-      else lines.push({ ...item, x: left + itemWidth / 2, y });
+      else if (item.kind === 'name' && tone) {
+        padlock ??= { x: left + em / 2, y, tone };
+        lines.push({ ...item, x: left + (itemWidth + spacing.padlock * em) / 2, y });
+      } else lines.push({ ...item, x: left + itemWidth / 2, y });
       left += itemWidth + spacing.gap * em;
     }
     top += rowHeight(row, em);
   }
   const spokenTexts = [
     ...lines.map(({ text }) => text),
+    ...(padlock ? [texts.clients.holdsLock] : []),
     ...table.map(({ first, last, text }) => `${first}–${last} ${text}`),
   ];
   return {
@@ -238,5 +266,6 @@ export function placeCard(
     box: centredBox(middle, width, height),
     lines,
     table,
+    ...(padlock && { padlock }),
   };
 }

@@ -3,13 +3,13 @@
 import { isTrafficName } from '../../engine/names.ts';
 import {
   answeredHop,
-  isOutgoingRay,
-  requestRays,
+  lineOfKind,
   masterLookupPattern,
   replyWordings,
   requestDetailOf,
+  requestRays,
 } from '../diagram/requestRays.ts';
-import type { Point } from '../diagram/geometry.ts';
+import type { RayLine } from '../diagram/requestRays.ts';
 import type { ClientShape, RayKind, RayShape } from '../diagram/shapes.ts';
 import type { Exchange, Hop, StageInput } from '../diagram/input.ts';
 import type { ClientContent } from './chooseClients.ts';
@@ -22,13 +22,12 @@ import { commandWordings, masterNamedInReply } from './commandWordings.ts';
 export function clientRays(
   { name, isSender, lookup, delivery }: ClientContent,
   exchange: Exchange | null,
-  lineTo: (server: string) => readonly [Point, Point] | undefined,
+  lineTo: (server: string) => RayLine | undefined,
 ): RayShape[] {
   const singleRay = (kind: RayKind, server: string): RayShape[] => {
     const line = lineTo(server);
-    if (!line) return [];
-    const [from, to] = isOutgoingRay(kind) ? line : [line[1], line[0]];
-    return [{ key: `${name} ${kind} ${server} ${exchange?.number}`, kind, server, from, to, past: false }];
+    const key = `${name} ${kind} ${server} ${exchange?.number}`;
+    return line ? [{ key, kind, client: name ?? '', server, past: false, ...lineOfKind(kind, line) }] : [];
   };
   return [
     ...(lookup ? singleRay('lookup', lookup.to) : []),

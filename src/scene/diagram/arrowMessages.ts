@@ -4,7 +4,7 @@ import { MAX_NODES_WITH_MESSAGES } from '../../engine/config.ts';
 import { createCutTest, networkPartitionOf } from '../../story/state/cuts.ts';
 import { isSuccessfulPublish } from './requestRays.ts';
 import type { FlightRecord } from './flights.ts';
-import type { ArrowKind, Exchange, StageInput, StageTexts } from './input.ts';
+import type { ArrowKind, Exchange, NodeView, StageInput, StageTexts } from './input.ts';
 import { displayName } from './abbreviations.ts';
 import { votesOf } from './status.ts';
 
@@ -17,10 +17,17 @@ export interface ArrowMessage {
   readonly isBlocked?: boolean;
 }
 
-export const arrowWordings = (
-  { kind, about, isBlocked }: ArrowMessage,
+export function arrowWordings(
+  { kind, from, about, isBlocked }: ArrowMessage,
   texts: StageTexts,
-): readonly string[] => (isBlocked ? texts.missingVote : texts.says(kind, about && displayName(about)));
+): readonly string[] {
+  if (isBlocked) return texts.missingVote;
+  // This arrow begins at the group, so its words name the sender.
+  return [
+    ...(kind === 'promoted' ? [texts.flow.promoted(from)] : []),
+    ...texts.says(kind, about && displayName(about)),
+  ];
+}
 
 /**
  * The number of message arrows above which some are dropped: first the failure reports, and then the "no
@@ -33,11 +40,17 @@ function limitArrows(all: readonly ArrowMessage[]): readonly ArrowMessage[] {
   return fewer.length > MAX_MESSAGE_ARROWS + 2 ? fewer.filter(({ kind }) => kind !== 'noAnswer') : fewer;
 }
 
+/** A forecast promises nothing while a command or a shell script is still to act, so the replicas are looked at too. */
+const mayBeReplaced = (master: NodeView, nodes: readonly NodeView[]): boolean =>
+  master.role !== 'sentinel' &&
+  master.forecast?.outcome !== 'none' &&
+  nodes.some((node) => node.role === 'replica' && node.master === master.name && node.process === 'up');
+
 /**
  * Whether a "no answer" or failure report arrow is out of date, because the cut has healed or a replica was
  * promoted. Pings stay pending until the connections are open again, but that does not indicate a failure. A
- * "no answer" is also out of date once the silent node is marked as failed and has no running replica, since
- * no election would ever replace that node. A report is also out of date once a cut blocks its way.
+ * report is also out of date once a cut blocks its way. Both are once the node is marked as failed and no
+ * replica will take over, since no next step would ever replace them.
  */
 function isLeftOver(
   { kind, from, to, about }: ArrowMessage,
@@ -46,10 +59,7 @@ function isLeftOver(
   if (kind !== 'noAnswer' && kind !== 'report') return false;
   const sender = nodes.find(({ name }) => name === from);
   const suspect = nodes.find(({ name }) => name === (about ?? to));
-  const hasReplica = nodes.some(
-    (node) => node.role === 'replica' && node.master === to && node.process === 'up',
-  );
-  if (kind === 'noAnswer' && suspect?.state === 'failed' && !hasReplica) return true;
+  if (suspect?.state === 'failed' && !mayBeReplaced(suspect, nodes)) return true;
   const isCut = createCutTest(cuts);
   if (kind === 'report' && isCut(from, to)) return true;
   if (!sender || suspect?.process !== 'up' || isCut(from, suspect.name) || isCut(suspect.name, from))

@@ -166,3 +166,14 @@ export function pinPath(geometry: RingGeometry, angle: number): string {
 /** Returns the SVG path of a file icon: a sheet with a folded corner. */
 export const fileIconPath = ({ left, right, top, bottom }: Box, fold: number): string =>
   `M${roundToTenth(left)},${roundToTenth(top)}H${roundToTenth(right - fold)}L${roundToTenth(right)},${roundToTenth(top + fold)}V${roundToTenth(bottom)}H${roundToTenth(left)}Z`;
+
+/** Returns the SVG path of a box with round corners. */
+export function roundedBoxPath(box: Box, radius: number): string {
+  const [width, height] = [box.right - box.left, box.bottom - box.top];
+  const r = roundToTenth(Math.min(radius, width / 2, height / 2));
+  const [across, down] = [roundToTenth(width - 2 * r), roundToTenth(height - 2 * r)];
+  const corner = (x: number, y: number): string => `a${r},${r} 0 0 1 ${x},${y}`;
+  return `M${roundToTenth(box.left + r)},${roundToTenth(box.top)}h${across}${corner(r, r)}v${down}${corner(-r, r)}h${-across}${corner(-r, -r)}v${-down}${corner(r, -r)}Z`;
+}
+
+export const clamp = (min: number, value: number, max: number): number => Math.max(min, Math.min(value, max));

@@ -1,9 +1,9 @@
 // The types and helpers that the layouts of all views share: the positions of nodes and labels, and the paths
 // between them.
 import { MAX_NODES_WITH_MESSAGES } from '../../engine/config.ts';
-import type { FontSizes } from './fontSizes.ts';
+import type { FontSizes, Typography } from './fontSizes.ts';
 import type { Box, Circle, RingGeometry } from './geometry.ts';
-import type { StageInput } from './input.ts';
+import type { Exchange, StageInput } from './input.ts';
 import type { LabelPosition } from './labels.ts';
 import type { Path } from './paths.ts';
 
@@ -35,13 +35,23 @@ interface NodeTarget {
   readonly box: Box;
 }
 
+export interface SentinelGroup {
+  readonly names: readonly string[];
+  readonly box: Box;
+  /** The sentinels that have room. */
+  readonly positions: readonly NodePosition[];
+  readonly labels: readonly (readonly [string, LabelPosition])[];
+  /** The room beside the card for its caption. */
+  readonly caption: Box;
+}
+
 export interface Layout {
   readonly width: number;
   readonly height: number;
   readonly positions: ReadonlyMap<string, NodePosition>;
   readonly labels: ReadonlyMap<string, LabelPosition>;
   readonly detail: DetailLevel;
-  /** The font sizes of a small drawing that is enlarged. They replace those for the stage's width. */
+  /** The font sizes of a picture that is scaled up. They replace those for the stage's width. */
   readonly type?: FontSizes;
   /** The length of arrowheads, px. */
   readonly head: number;
@@ -49,8 +59,10 @@ export interface Layout {
   readonly dotScale: number;
   /** Returns the path of a replication link. In views other than the ring, heartbeats take it too. */
   route(from: NodePosition, to: NodePosition, layout: this): Path;
-  /** Returns the path that a message's arrow must take between two nodes, or null if any curve will do. */
-  lane?(from: NodePosition, to: NodePosition, layout: this): Path | null;
+  /** Returns the lines that a message's arrow may take between two nodes, the best first. */
+  arrowLines(from: NodePosition, to: NodePosition, layout: this): readonly Path[];
+  /** The groups of sentinels, in a view that does not show them one by one. */
+  readonly groups?: readonly SentinelGroup[];
   readonly track?: Track;
   /** The boxes, other than nodes and labels, that buttons and message arrows must not cover. */
   readonly taken?: readonly Box[];
@@ -64,6 +76,22 @@ export interface Layout {
   readonly nodeTargets?: readonly NodeTarget[];
   /** Whether the view draws no heartbeats, because it has no lines for them to follow. */
   readonly hidesHeartbeats?: boolean;
+}
+
+export interface ViewLayoutRequest extends Typography {
+  readonly input: StageInput;
+  readonly size: { readonly width: number; readonly height: number };
+  /** The middle part of the stage that the picture keeps to. The default is the whole stage. */
+  readonly frame?: ViewLayoutRequest['size'];
+}
+
+export interface SceneRequest<L extends Layout> extends Typography {
+  readonly input: StageInput;
+  readonly layout: L;
+  /** The featured client request, as far as it is revealed. */
+  readonly exchange: Exchange | null;
+  /** Whether the request's rays are hidden. */
+  readonly quiet: boolean;
 }
 
 /** The cuts, each with the names of its nodes and the angles at which it crosses the track. */

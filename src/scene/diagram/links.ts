@@ -106,7 +106,7 @@ export function linkShapes(
         spoken: texts.link(master, name),
         selected: selection === selectionName || selection === linkName(name, master),
         recedes: state === 'follows' && isBystander(name, input) && isBystander(master, input),
-        way: pathThrough(path.points),
+        path,
         shaft:
           gap > 0
             ? subpathData(path, 0, share - gap) + subpathData(path, share + gap, shaftEnd)

@@ -1,7 +1,6 @@
 // Animates messages as dots that travel between nodes. Only messages that were really on the wire are drawn,
 // and each is slowed down enough to be seen.
 // Boundary: no DOM; the caller passes in the elapsed wall time.
-import { curvesBetween } from './curves.ts';
 import { mayJoinInMesh, meshPath } from './mesh.ts';
 import {
   messageGroupOf,
@@ -103,16 +102,17 @@ export function messagePath(from: string, to: string, kind: MessageDotKind, layo
   if (!a || !b) return null;
   if (messageGroupOf(kind) === 'data') return layout.route(a, b, layout);
   if (track) return track.path(a, b, layout);
-  if (messageGroupOf(kind) === 'weight') return curvesBetween(a, b, layout)[0]?.path ?? null;
+  if (messageGroupOf(kind) === 'weight') return layout.arrowLines(a, b, layout)[0] ?? null;
   return layout.geometry ? meshPath(a, b, layout) : layout.route(a, b, layout);
 }
 
 /**
  * Makes each bus message's dot follow the arrow between the same two nodes, if there is one. While there are
- * arrows, the other bus messages are hidden, because their dots would be mistaken for the arrows.
+ * arrows, the other bus messages are hidden, because their dots would be mistaken for the arrows. Among cards
+ * and rows they always are, since they would follow no line.
  */
 export function followArrows(
-  { movers }: MessageAnimation,
+  { movers, layout }: MessageAnimation,
   arrows: readonly Pick<MessageDot, 'from' | 'to' | 'path'>[],
 ): void {
   for (const mover of movers) {
@@ -121,7 +121,7 @@ export function followArrows(
     if (arrow && isBus) mover.path = arrow.path;
     mover.isArrow = isBus && arrow !== undefined;
     mover.hasMetArrows ||= arrows.length > 0;
-    mover.isHidden = isBus && !arrow && mover.hasMetArrows;
+    mover.isHidden = isBus && !arrow && (mover.hasMetArrows || layout?.hidesHeartbeats === true);
   }
 }
 

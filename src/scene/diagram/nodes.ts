@@ -2,20 +2,14 @@
 // label.
 // Boundary: pure; reads the survey's view of each node, and takes all text from StageTexts.
 import { versionName } from '../../engine/versions/index.ts';
-import { isBystander, isAlwaysLabelled } from './bystanders.ts';
+import { conditionOf, isPromoted, isServer, shardOf } from '../../story/state/servers.ts';
+import { abbreviateNames, displayName, isLongName, radiusForMark } from './abbreviations.ts';
+import { arrowMessagesIn } from './arrowMessages.ts';
+import { isAlwaysLabelled, isBystander } from './bystanders.ts';
 import { describeNodeData } from './dataTexts.ts';
+import type { FontSizes } from './fontSizes.ts';
 import type { Box } from './geometry.ts';
 import { bandHue } from './hues.ts';
-import { keyCountOf } from './keyCounts.ts';
-import type { KeyCount } from './keyCounts.ts';
-import { MIN_NODES_FOR_DOTS } from './layout.ts';
-import type { Layout, NodePosition } from './layout.ts';
-import { isLongName, abbreviateNames, radiusForMark, displayName } from './abbreviations.ts';
-import { metricsOf, usageOf } from './metrics.ts';
-import { failingRequestsAt } from './requests.ts';
-import { hasLostAsMaster, isPromotedByHand, masterStanding, migrationRoleText } from './roleLabels.ts';
-import { conditionOf, isPromoted, isServer, shardOf } from '../../story/state/servers.ts';
-import type { NodeShape } from './shapes.ts';
 import type {
   NodeView,
   Range,
@@ -26,22 +20,29 @@ import type {
   Status,
   WatchStatus,
 } from './input.ts';
+import { keyCountOf } from './keyCounts.ts';
+import type { KeyCount } from './keyCounts.ts';
+import { MIN_NODES_FOR_DOTS, isCrowdedStage } from './layout.ts';
+import type { Layout, NodePosition } from './layout.ts';
+import { metricsOf, usageOf } from './metrics.ts';
+import { failingRequestsAt } from './requests.ts';
+import { hasLostAsMaster, isPromotedByHand, masterStanding, migrationRoleText } from './roleLabels.ts';
+import type { NodeShape } from './shapes.ts';
+import { describeNodeSigns } from './spokenSigns.ts';
 import {
   copiesAnotherThanMaster,
-  suspicionCountOf,
+  countdownOf,
   isFailoverCandidate,
   isUsualStatus,
   nodeLookOf,
-  standingOf,
-  serverStatusOf,
-  countdownOf,
-  votesOf,
   sentinelStatusOf,
+  serverStatusOf,
+  standingOf,
+  suspicionCountOf,
+  votesOf,
 } from './status.ts';
 import type { StatusContext } from './status.ts';
-import type { FontSizes } from './fontSizes.ts';
 import { rolesWithVersion } from './versionLabels.ts';
-import { describeNodeSigns } from './spokenSigns.ts';
 
 export const rangesText = (ranges: readonly Range[]) =>
   ranges.map(([first, last]) => (first === last ? `${first}` : `${first}-${last}`)).join(' ');
@@ -214,7 +215,7 @@ function withVersion(text: LabelText, node: NodeView, { labels, height }: Layout
   };
 }
 
-/** Completes a node's label and its accessible name with a missing majority and with its version. */
+/** Completes a node's label and its accessible name with what keeps it from taking over, and with its version. */
 function completeTexts(
   node: NodeView,
   [fields, labelText]: [RoleSpecificFields, () => LabelText],
@@ -223,9 +224,10 @@ function completeTexts(
 ): { text: LabelText; spoken: string } {
   const plain = labelText();
   const shortage = shortages.get(node.name);
-  const state = shortage ? input.texts.voteShortage(shortage, node.role) : plain.state;
-  const text = shortage ? { ...plain, state, status: { ...plain.status, shortage } } : plain;
-  const spoken = [fields.spoken, shortage && state[0], isMixed && versionName(node.version)];
+  const unfit = input.subject?.unfit?.node === node.name ? input.subject.unfit.why : undefined;
+  const state = shortage ? input.texts.voteShortage(shortage, node.role) : unfit && input.texts.unfit(unfit);
+  const text = state ? { ...plain, state, status: { ...plain.status, shortage, unfit } } : plain;
+  const spoken = [fields.spoken, state?.[0], isMixed && versionName(node.version)];
   return {
     text: isMixed ? withVersion(text, node, layout) : text,
     spoken: spoken.filter(Boolean).join(', '),
@@ -244,6 +246,9 @@ function ballotSideOf(
   return isBlockedBelow ? -1 : 1;
 }
 
+const sendsArrow = ({ name, sent }: NodeView, input: StageInput): boolean =>
+  sent !== undefined && arrowMessagesIn(input, []).some(({ from }) => from === name);
+
 function nodeWithTexts(
   node: NodeView,
   position: NodePosition,
@@ -259,6 +264,7 @@ function nodeWithTexts(
   const shard = shardOf(node);
   const lost = input.whatIf?.names.includes(name) ?? false;
   const seats = context.shortages.get(name);
+  const elected = isCrowdedStage(layout) ? undefined : input.subject?.elected?.[name];
   const { text, spoken } = completeTexts(node, [fields, labelText], context, request);
   const caption = captionOf(position, request);
   const minRadius =
@@ -282,7 +288,7 @@ function nodeWithTexts(
     r: Math.max(position.r, caption ? radiusForMark(caption, request.type.least) : minRadius),
     shard: layout.detail === 'bands' ? bandHue(shard) : shard,
     suspectedBy: suspectedBy.length,
-    votes: votesOf(node),
+    votes: elected && !seats ? { have: elected, need: elected } : votesOf(node),
     ...(seats && { seats }),
     failing: failingRequestsAt(node, input),
     timer: countdownOf(node, context),
@@ -292,10 +298,10 @@ function nodeWithTexts(
     cutOff,
     isPromoted: layout.detail !== 'bands' && isPromoted(node, input.nodes),
     selected: input.selection === name,
-    highlighted: input.highlight.includes(name),
+    highlighted: input.highlight.includes(name) || text.status.unfit !== undefined,
     ...(input.only?.includes(name) === false && { isDimmed: true }),
     disputed: input.disputed.includes(name),
-    recedes: isUsualStatus(text.status) && isBystander(name, input) && !node.sent,
+    recedes: isUsualStatus(text.status) && isBystander(name, input) && !sendsArrow(node, input),
     caption,
     label: null,
   };
@@ -367,6 +373,6 @@ export function ballotBoxes({ ballots, x, y, r, ...shape }: NodeShape): Box[] {
       },
     ];
   const half = Math.min(4, votes.need) * r * 0.45;
-  const middle = y + ballots * r * 1.67;
+  const middle = y + ballots * r * (shape.crowned && ballots < 0 ? 2.07 : 1.67);
   return [{ left: x - half, right: x + half, top: middle - r * 0.35, bottom: middle + r * 0.35 }];
 }

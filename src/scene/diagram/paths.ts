@@ -1,7 +1,7 @@
 // Polylines with measured lengths, along which messages run and arrows point.
 // Boundary: points only; messageAnimation.ts and the scene know who sends what.
-import { pointBetween, distance, roundToTenth, pointTowards } from './geometry.ts';
-import type { Circle, Point } from './geometry.ts';
+import { distance, pathThrough, pointBetween, pointTowards, roundToTenth } from './geometry.ts';
+import type { Box, Circle, Point } from './geometry.ts';
 
 export interface Path {
   readonly points: readonly Point[];
@@ -30,15 +30,36 @@ export function pathBetween(from: Circle, points: readonly Point[], to: Circle):
   return measurePath([pointTowards(from, first, from.r), ...outside, pointTowards(to, last, to.r)]);
 }
 
-/** Returns a straight path between two points, shifted `aside` px to the right of the direction of travel. */
-export function straightPath(from: Point, to: Point, aside = 0): Path {
+/** Returns the unit vector that points to the right of the way from one point to another. */
+export function normalOf(from: Point, to: Point): Point {
   const length = distance(from, to) || 1;
-  const dx = (-(to.y - from.y) / length) * aside;
-  const dy = ((to.x - from.x) / length) * aside;
-  return measurePath([
-    { x: from.x + dx, y: from.y + dy },
-    { x: to.x + dx, y: to.y + dy },
-  ]);
+  return { x: (from.y - to.y) / length, y: (to.x - from.x) / length };
+}
+
+/** Returns a path that runs parallel to another, `aside` px to the right of the direction of travel. */
+export const parallelPath = ({ points }: Path, aside: number): Path =>
+  measurePath(
+    points.map((point, at) => {
+      const { x, y } = normalOf(points[at - 1] ?? point, points[at + 1] ?? point);
+      return { x: point.x + x * aside, y: point.y + y * aside };
+    }),
+  );
+
+export const reversedPath = ({ points }: Path): Path => measurePath(points.toReversed());
+
+/** Whether a polyline passes through a box. */
+export function crossesBox({ points }: Pick<Path, 'points'>, { left, right, top, bottom }: Box): boolean {
+  return points.some((from, at) => {
+    const to = points[at + 1];
+    if (!to || Math.max(from.x, to.x) < left || Math.min(from.x, to.x) > right) return false;
+    if (Math.max(from.y, to.y) < top || Math.min(from.y, to.y) > bottom) return false;
+    // The segment's line meets the box unless all four corners lie on one side of it.
+    const sideOf = (x: number, y: number): number =>
+      Math.sign((to.x - from.x) * (y - from.y) - (to.y - from.y) * (x - from.x));
+    return (
+      Math.abs(sideOf(left, top) + sideOf(right, top) + sideOf(left, bottom) + sideOf(right, bottom)) < 4
+    );
+  });
 }
 
 export function pathLength({ lengths }: Path): number {
@@ -84,19 +105,21 @@ export function arrowHead(tip: Point, before: Point, size: number): string {
   return `M${corners.map(({ x, y }) => `${roundToTenth(x)},${roundToTenth(y)}`).join('L')}Z`;
 }
 
-/**
- * Returns a function that maps positions to points on a band of `width` px along the path. `share` is 0…1
- * along the band, and `lane` is -0.5…0.5 across it.
- */
-export const bandAlong =
-  (path: Path, width: number) =>
-  (share: number, lane: number): Point => {
-    const { x, y } = pointAt(path, share);
-    const before = pointAt(path, share - 0.02);
-    const after = pointAt(path, share + 0.02);
-    const aside = (lane * width) / (distance(before, after) || 1);
-    return { x: x - (after.y - before.y) * aside, y: y + (after.x - before.x) * aside };
+/** Returns the point `aside` px to the right of a path, at a fraction of its length. */
+export function pointBeside(path: Path, share: number, aside: number): Point {
+  const { x, y } = pointAt(path, share);
+  const normal = normalOf(pointAt(path, share - 0.01), pointAt(path, share + 0.01));
+  return { x: x + normal.x * aside, y: y + normal.y * aside };
+}
+
+/** Returns the SVG paths of an arrow along a path up to the fraction `share`, with a head of `size` px. */
+export function arrowAlong(path: Path, size: number, share = 1): { shaft: string; head: string } {
+  const neck = Math.max(0, share - (size * 0.8) / (pathLength(path) || 1));
+  return {
+    shaft: pathThrough(subpathPoints(path, 0, neck)),
+    head: size > 0 ? arrowHead(pointAt(path, share), pointAt(path, neck), size) : '',
   };
+}
 
 /** Returns `steps + 1` points along a quadratic Bézier curve. */
 export const quadraticCurvePoints = (from: Point, control: Point, to: Point, steps = 20): Point[] =>

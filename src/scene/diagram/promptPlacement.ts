@@ -63,10 +63,10 @@ function placeOnCard(places: PlacementLayout, card: Box, name: string, size: Siz
     left: clampLeft(left, addButton.x - addButton.r),
     top: height - size.height - 1,
   }));
-  const acrossEdge = [2, -2, -6, -10, -14].map((down) => ({
-    left: clampLeft(middle, width),
-    top: card.bottom + down,
-  }));
+  // Lines meet a card in the middle of its edge.
+  const acrossEdge = [Math.max(middle, card.right - size.width - 2 * GRID_STEP_PX), middle].flatMap((left) =>
+    [2, -2, -6, -10, -14].map((down) => ({ left: clampLeft(left, width), top: card.bottom + down })),
+  );
   const avoids = (boxes: readonly Box[]) => (at: BoxPosition) =>
     at.top + size.height < height && !boxes.some((box) => overlaps(padBox(boxAt(at, size), 2), box));
   // Covering the end of the card's data is better than seeming to belong to the node below it.

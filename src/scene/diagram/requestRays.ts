@@ -1,12 +1,11 @@
-// Turns a client's request (an exchange) into rays, which are straight arrows: one to the node that is asked,
+// Turns a client's request (an exchange) into rays, which are arrows: one to the node that is asked,
 // and one back if the reply is a redirect, an error or a stale value. Also words the reply.
 // Boundary: pure; featuredRequest.ts decides how much of the request is shown.
 import { isClientName, isTrafficName, isWorkloadName } from '../../engine/names.ts';
 import { WHOLE_WORLD_SUBJECT } from '../../story/subjects/subject.ts';
 import type { Subject } from '../../story/subjects/subject.ts';
-import type { Point } from './geometry.ts';
 import { displayName } from './abbreviations.ts';
-import { straightPath } from './paths.ts';
+import { parallelPath, pathLength, reversedPath } from './paths.ts';
 import type { RayKind, RayShape, Tone } from './shapes.ts';
 import type { Exchange, Hop, StageInput, StageTexts } from './input.ts';
 
@@ -55,7 +54,7 @@ export const isRedirectHop = (hop: Hop | undefined) => hop?.how === 'moved' || h
 export const isRedirectRay = ({ kind }: RayShape) => kind === 'moved' || kind === 'ask';
 
 /** How far the outgoing and the returning ray each lie from the middle line, px. */
-const RAY_OFFSET_PX = 5;
+const RAY_OFFSET_PX = 4;
 
 /** Returns the hops to draw: the last one, and the one before it if that was a redirect. */
 const shownHops = ({ hops }: Exchange) => (isRedirectHop(hops.at(-2)) ? hops.slice(-2) : hops.slice(-1));
@@ -67,35 +66,41 @@ const shownHops = ({ hops }: Exchange) => (isRedirectHop(hops.at(-2)) ? hops.sli
 export const answeredHop = (exchange: Exchange): Hop | undefined =>
   shownHops(exchange).findLast(isRedirectHop) ?? shownHops(exchange).findLast(({ answer }) => answer !== '');
 
+/** The line from a client to a server. */
+export type RayLine = Pick<RayShape, 'path' | 'gap'>;
+
+/** Returns a line in the direction of a ray of this kind, `aside` px to its right. */
+export function lineOfKind(kind: RayKind, { path, gap }: RayLine, aside = 0): RayLine {
+  const isOutgoing = isOutgoingRay(kind);
+  const beside = parallelPath(path, isOutgoing ? aside : -aside);
+  // A parallel line is longer or shorter in the bends, so the gap keeps its points and not its shares.
+  const moved = (share: number): number =>
+    (beside.lengths[path.lengths.findIndex((each) => each > share * pathLength(path) - 0.01)] ?? 0) /
+    pathLength(beside);
+  if (isOutgoing) return { path: beside, gap: gap && [moved(gap[0]), moved(gap[1])] };
+  return { path: reversedPath(beside), gap: gap && [1 - moved(gap[1]), 1 - moved(gap[0])] };
+}
+
 /**
  * Returns the rays of a request's latest hop. Of a redirect that led to it, only the reply stays, as a faint ray.
  * `lineTo` gives the line from the client to a server, or undefined if that server is not drawn.
  */
-export function requestRays(
-  exchange: Exchange,
-  lineTo: (server: string) => readonly [Point, Point] | undefined,
-): RayShape[] {
+export function requestRays(exchange: Exchange, lineTo: (server: string) => RayLine | undefined): RayShape[] {
+  const { client, number } = exchange;
   const shown = shownHops(exchange);
   return shown.flatMap((hop, index) => {
     const line = lineTo(hop.to);
     if (!line) return [];
     const past = index < shown.length - 1;
     const legs = isSuccessfulShutdown(exchange) ? (['request'] as const) : rayKindsOf(hop, index > 0);
-    const kinds = past ? legs.slice(1) : legs;
-    return kinds.map((kind) => {
-      const [start, end] = isOutgoingRay(kind) ? line : [line[1], line[0]];
-      const [from = start, to = end] = straightPath(start, end, legs.length > 1 ? RAY_OFFSET_PX : 0).points;
-      const key = `${exchange.client}#${exchange.number} ${hop.to} ${hop.askedAt} ${isOutgoingRay(kind) ? 'there' : 'back'}`;
-      return {
-        key,
-        kind,
-        server: hop.to,
-        past,
-        from,
-        to,
-        ...(kind === 'error' && !isTrafficName(exchange.client) && { isRefusal: true as const }),
-      };
-    });
+    return (past ? legs.slice(1) : legs).map((kind) => ({
+      key: `${client}#${number} ${hop.to} ${hop.askedAt} ${isOutgoingRay(kind) ? 'there' : 'back'}`,
+      kind,
+      client,
+      server: hop.to,
+      past,
+      ...lineOfKind(kind, line, legs.length > 1 ? RAY_OFFSET_PX : 0),
+    }));
   });
 }
 

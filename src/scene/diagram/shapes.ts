@@ -5,6 +5,7 @@ import type { Box, Point } from './geometry.ts';
 import type { TextAnchor } from './labels.ts';
 import type { Layout } from './layout.ts';
 import type { Doubt, NodeView, Timer, VoteShortage } from './input.ts';
+import type { Path } from './paths.ts';
 
 /** A semantic colour. Each tone has one meaning in the whole picture. */
 export type Tone =
@@ -156,8 +157,8 @@ export interface LinkShape {
   readonly isCut: boolean;
   /** Whether the line has a gap with scissors, a bar or a clock. */
   readonly hasIcon: boolean;
-  /** The SVG path data of the whole line from master to replica. */
-  readonly way: string;
+  /** The whole line from master to replica. */
+  readonly path: Path;
   /** The SVG path data of the line's dotted part. */
   readonly shaft: string;
   /** The SVG path data of the line's solid part, which shows the progress of a resync. */
@@ -216,22 +217,35 @@ export type RayKind =
   | 'error'
   | 'lost';
 
-/** A ray: the straight arrow of a request or a reply between a client and a server. */
+/** A ray: the arrow of a request or a reply between a client and a server. */
 export interface RayShape {
   readonly key: string;
   readonly kind: RayKind;
-  /** The name of the server at the ray's outer end. */
+  readonly client: string;
   readonly server: string;
-  readonly from: Point;
-  readonly to: Point;
-  /** The points by which the ray continues from its outer end to the server, around obstacles. */
-  readonly rest?: readonly Point[];
-  /** The fractions of its length between which the ray is hidden behind something. */
+  /** The line from its sender to its receiver. */
+  readonly path: Path;
+  /** The fractions of its length between which the ray is hidden, because a pin or the slot bar takes its place. */
   readonly gap?: readonly [number, number];
   /** Whether the ray is drawn faint, behind something more important. */
   readonly past: boolean;
-  /** Set on the reply by which a server refuses a person's command. A cross marks the server's end. */
-  readonly isRefusal?: true;
+}
+
+/** An arrow without words: a sentinel's line to its master, or the way that keys or a replica have moved. */
+export interface LineShape {
+  readonly kind: 'answered' | 'unanswered' | 'keys' | 'replica';
+  readonly tone: Tone;
+  /** The names of the processes at its ends. It points at the last one. */
+  readonly ends: readonly string[];
+  readonly path: Path;
+}
+
+/** The card of a node. The nodes of a group have the same box. */
+export interface CardShape {
+  readonly name: string;
+  readonly box: Box;
+  readonly shard: number;
+  readonly look: 'plain' | 'group' | 'apart' | 'dead' | 'owner' | 'strained';
 }
 
 /** A pill: the rounded box that holds a reply's text. `x` and `y` are its centre. */
@@ -291,6 +305,8 @@ export interface Scene<L extends Layout = Layout> {
   readonly clients: readonly ClientShape[];
   /** The application's users and its database, as buttons that open the clients' menu. */
   readonly appButtons?: readonly ClientButton[];
+  readonly cards?: readonly CardShape[];
+  readonly lines?: readonly LineShape[];
   readonly mesh?: readonly MeshLine[];
   readonly walls: readonly CutShape[];
   readonly rays: readonly RayShape[];
@@ -354,5 +370,7 @@ export interface ClientShape {
   /** The card's text, for a screen reader. */
   readonly described: string;
   readonly lines: readonly ClientLine[];
+  /** The sign before the name of a client that holds a lock. */
+  readonly padlock?: Point & { readonly tone: Tone };
   readonly table: readonly (SlotTableCell & { readonly box: Box })[];
 }

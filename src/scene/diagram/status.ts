@@ -367,6 +367,7 @@ const stateTones: readonly (readonly [Tone, readonly AnyStateKind[]])[] = [
 export const isUsualStatus = (status: Status | WatchStatus): boolean =>
   !('timer' in status && status.timer) &&
   !status.shortage &&
+  !status.unfit &&
   (usualStateKinds.includes(status.kind) ||
     (status.kind === 'blocked' && status.blocker?.cause === 'clusterDown'));
 
@@ -374,7 +375,7 @@ export const timerTone = ({ kind }: Timer): Tone =>
   kind === 'election' || kind === 'retry' ? 'asking' : 'suspected';
 
 export function statusToneOf(status: Status | WatchStatus): Tone {
-  if (status.shortage) return 'failed';
+  if (status.shortage || status.unfit) return 'failed';
   if ('timer' in status && status.timer) return timerTone(status.timer);
   return isUsualStatus(status)
     ? 'quiet'

@@ -2,7 +2,7 @@
 import { pathThrough, touchesCircle, centredBox } from './geometry.ts';
 import type { Box, Point } from './geometry.ts';
 import type { NodeLabel, PillShape, TextShape } from './shapes.ts';
-import type { Typography } from './fontSizes.ts';
+import type { FontSizes, Typography } from './fontSizes.ts';
 import { anchorShares } from './labels.ts';
 
 /** Returns the bounding box of each line of a label, measured from its current text. */
@@ -44,3 +44,14 @@ export function textBox(
   const left = x - width * anchorShares[anchor];
   return { left, right: left + width, top: y - size * 0.45, bottom: y + size * 0.45 };
 }
+
+export const quietText = (key: string, text: string, { x, y }: Point, type: FontSizes): TextShape => ({
+  key,
+  text,
+  x,
+  y,
+  tone: 'quiet',
+  anchor: 'start',
+  size: type.facts,
+  isStrong: false,
+});

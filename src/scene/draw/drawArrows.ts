@@ -1,6 +1,6 @@
 // Draws messages as labelled arrows in SVG. A new arrow grows from its sender.
-import { centreOf, pathThrough } from '../diagram/geometry.ts';
-import { arrowHead, pathLength, pointAt, subpathPoints } from '../diagram/paths.ts';
+import { centreOf } from '../diagram/geometry.ts';
+import { arrowAlong } from '../diagram/paths.ts';
 import type { Tone } from '../diagram/shapes.ts';
 import type { ArrowKind } from '../diagram/input.ts';
 import { arrowKey } from '../signs/messageArrows.ts';
@@ -26,11 +26,9 @@ const growTiming = { duration: 450, ease: easeOut };
 const LABEL_FROM_SHARE = 0.6;
 
 function drawArrowUpTo(group: Element, { path }: ArrowShape, share: number, headSize: number): void {
-  const shaftEnd = Math.max(0, share - (headSize * 0.8) / pathLength(path));
-  const line = pathThrough(subpathPoints(path, 0, shaftEnd));
-  setAttribute(group.querySelector('.hs-casing'), 'd', line);
-  setAttribute(group.querySelector('.hs-shaft'), 'd', line);
-  const head = arrowHead(pointAt(path, share), pointAt(path, shaftEnd), headSize);
+  const { shaft, head } = arrowAlong(path, headSize, share);
+  setAttribute(group.querySelector('.hs-casing'), 'd', shaft);
+  setAttribute(group.querySelector('.hs-shaft'), 'd', shaft);
   setAttribute(group.querySelector('.hs-head'), 'd', head);
   for (const part of ['rect', 'text'])
     setAttribute(group.querySelector(part), 'opacity', share < LABEL_FROM_SHARE ? '0' : null);
@@ -61,6 +59,7 @@ export function drawArrows(
         'data-arrow': name,
         'data-from': from,
         'data-to': to,
+        'data-ends': `${from} ${to}`,
       });
       setAttributes(group.append('path').node(), { class: 'hs-casing', 'stroke-width': em * 0.45 });
       setAttributes(group.append('path').node(), { class: 'hs-shaft', 'stroke-width': em * 0.18 });

@@ -9,6 +9,10 @@ import type { Layers } from './layers.ts';
 
 type Cell = ClientShape['table'][number];
 
+/** A padlock that is 10 units wide, around its centre. */
+const PADLOCK_PATH =
+  'M-5,-1.5H-3.8V-3A3.8,3.8 0 0 1 3.8,-3V-1.5H5V6H-5ZM-2.1,-1.5H2.1V-3A2.1,2.1 0 0 0 -2.1,-3Z';
+
 function placeCell(element: SVGGElement, { shard, state, text, box }: Cell, size: number): void {
   const [rect = null, label = null] = element.children;
   setAttributes(element, {
@@ -40,7 +44,7 @@ export function drawClients(
   redrawChanged(
     groups,
     (client) => `${mono} ${JSON.stringify(client)}`,
-    (group, { name, names, box, lines, table }) => {
+    (group, { name, names, box, lines, table, padlock }) => {
       group.attr('data-client', name ?? '').attr('data-clients', names.join(' '));
       setAttributes(group.select<SVGRectElement>('rect').node(), rectAttributes(box, corner));
       group
@@ -57,6 +61,13 @@ export function drawClients(
           });
           setTextContent(this, text);
         });
+      group
+        .selectAll('path')
+        .data(padlock ? [padlock] : [])
+        .join('path')
+        .attr('class', ({ tone }) => `hs-padlock hs-tone-${tone}`)
+        .attr('d', PADLOCK_PATH)
+        .attr('transform', ({ x, y }) => `translate(${x},${y}) scale(${mono / 10})`);
       group
         .selectAll<SVGGElement, Cell>('g')
         .data(table)

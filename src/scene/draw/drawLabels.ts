@@ -88,19 +88,20 @@ export function drawLinks(layer: Layer, { links, thread, nodes }: Scene): void {
         group.append('path').attr('class', `hs-${part}`);
       return group;
     })
+    .attr('data-ends', ({ master, key }) => `${master} ${key}`)
     .attr('data-recedes', ({ recedes }) => recedes || null)
     .attr('data-dimmed', ({ key }) => dimmed.has(key) || null);
   redrawChanged(
     groups,
     (link) => JSON.stringify(link),
-    (group, { name, shard, state, isCut, hasIcon, spoken, selected, way, shaft, copied, head, middle }) => {
+    (group, { name, shard, state, isCut, hasIcon, spoken, selected, path, shaft, copied, head, middle }) => {
       group
         .attr('class', `hs-link ${hueClass(shard)}`)
         .attr('data-link', name)
         .attr('data-state', state)
         .attr('aria-label', spoken)
         .attr('aria-pressed', `${selected}`);
-      group.select('.hs-near').attr('d', way);
+      group.select('.hs-near').attr('d', pathThrough(path.points));
       group.select('.hs-shaft').attr('d', shaft);
       group.select('.hs-copied').attr('d', copied);
       group.select('.hs-head').attr('d', head);

@@ -1,11 +1,11 @@
 // Draws streams of requests as SVG. For speed, all dots of a stream are one path. So are its crosses for
 // failures.
-import { distance, pathThrough, pointBetween, roundToTenth, pointTowards } from '../diagram/geometry.ts';
+import { pathThrough, roundToTenth } from '../diagram/geometry.ts';
 import type { Point } from '../diagram/geometry.ts';
 import { hueClass } from '../diagram/hues.ts';
-import { CROSS_EM, REQUEST_DOT_EM } from '../signs/traffic.ts';
-import type { StreamCourse, StreamShape } from '../signs/traffic.ts';
-import { setAttributes, setAttribute, setTextContent } from './drawHelpers.ts';
+import { CROSS_EM, REQUEST_DOT_EM, pointAcross } from '../signs/traffic.ts';
+import type { StreamShape } from '../signs/traffic.ts';
+import { setAttribute, setAttributes, setTextContent } from './drawHelpers.ts';
 import type { DrawOptions, Layer } from './drawHelpers.ts';
 
 /**
@@ -13,9 +13,6 @@ import type { DrawOptions, Layer } from './drawHelpers.ts';
  * one.
  */
 const MAX_SEPARATE_STREAMS = 12;
-/** How many straight pieces make each side of a lane. */
-const LANE_STEPS = 20;
-
 /** Returns SVG path data that draws a dot at each point, as a line of zero length with a round cap. */
 export const dotsPath = (dots: readonly Point[]): string =>
   dots.map(({ x, y }) => `M${roundToTenth(x)} ${roundToTenth(y)}h0`).join('');
@@ -31,40 +28,8 @@ function crossesPath(crosses: readonly Point[], em: number): string {
 }
 
 /** Returns the path of the bar at which a blocked stream ends: across the stream, and a little wider. */
-function barPath({ course: { at, stop } }: StreamShape, em: number): string {
-  const middle = at(stop, 0);
-  return pathThrough([-0.5, 0.5].map((lane) => pointTowards(at(stop, lane), middle, -em * 0.3)));
-}
-
-/** Whether a point of a line lies halfway between its neighbours, so that the line is the same without it. */
-function isRedundant(point: Point, index: number, line: readonly Point[]): boolean {
-  const before = line[index - 1];
-  const after = line[index + 1];
-  return !!before && !!after && distance(point, pointBetween(before, after, 0.5)) < 0.01;
-}
-
-/** Returns the outline of a stream's lane, up to its server or to the bar that blocks it. */
-function lanePath({ course: { at, stop, laneFrom = 0 }, isStopped }: StreamShape): string {
-  const length = (isStopped ? stop : 1) - laneFrom;
-  if (length <= 0) return '';
-  const side = (lane: number): Point[] =>
-    Array.from({ length: LANE_STEPS + 1 }, (_, step) =>
-      at(laneFrom + (length * step) / LANE_STEPS, lane),
-    ).filter((point, index, line) => !isRedundant(point, index, line));
-  return `${pathThrough([...side(-0.5), ...side(0.5).toReversed()])}Z`;
-}
-
-const laneCache = new WeakMap<StreamCourse, { readonly isStopped: boolean; readonly path: string }>();
-
-/** Returns a stream's `lanePath`, which stays the same for many frames. */
-function cachedLanePath(stream: StreamShape): string {
-  const { course, isStopped } = stream;
-  const cached = laneCache.get(course);
-  if (cached?.isStopped === isStopped) return cached.path;
-  const path = lanePath(stream);
-  laneCache.set(course, { isStopped, path });
-  return path;
-}
+const barPath = ({ course }: StreamShape, em: number): string =>
+  pathThrough([-1, 1].map((side) => pointAcross(course, course.stop, side * (course.width / 2 + em * 0.3))));
 
 function drawStreamLabels(layer: Layer, streams: readonly StreamShape[], em: number): void {
   const labelled = streams.flatMap(({ label }) => label ?? []);
@@ -106,7 +71,12 @@ export function drawTraffic(
       const barred = groupStreams.filter((stream) => stream.isStopped && stream.crosses.length === 0);
       setAttribute(this, 'class', `hs-stream ${hueClass(groupStreams[0]?.shard ?? 0)}`);
       setAttribute(this, 'data-stream', mergesByColour ? null : key);
-      setAttribute(lane, 'd', mergesByColour ? '' : groupStreams.map(cachedLanePath).join(''));
+      setAttribute(this, 'data-ends', mergesByColour ? null : key);
+      const course = mergesByColour ? undefined : groupStreams[0]?.course;
+      setAttributes(lane, {
+        d: pathThrough(course?.path.points ?? []),
+        'stroke-width': course?.width ?? null,
+      });
       setAttributes(casing, { d: dotsPath(overSlots), 'stroke-width': em * REQUEST_DOT_EM });
       setAttributes(requests, { d: dotsPath(coloured), 'stroke-width': em * REQUEST_DOT_EM });
       setAttributes(stop, {

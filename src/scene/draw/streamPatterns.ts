@@ -2,7 +2,7 @@
 // requests. Single dots would need a keyframe for each move.
 import { pathThrough } from '../diagram/geometry.ts';
 import { pathLength, measurePath } from '../diagram/paths.ts';
-import { REQUEST_DOT_EM, dotRows } from '../signs/traffic.ts';
+import { REQUEST_DOT_EM, dotRows, pointOn } from '../signs/traffic.ts';
 import type { StreamShape } from '../signs/traffic.ts';
 import { setAttributes } from './drawHelpers.ts';
 import type { DrawOptions, Layer } from './drawHelpers.ts';
@@ -20,7 +20,9 @@ export const PATTERN_CSS =
 function patternOf({ course, dots, isStopped }: StreamShape): { d: string; gap: number } {
   const end = isStopped ? course.stop : 1;
   const rows = (dots.length > 6 ? dotRows : [0]).map((lane, row) =>
-    Array.from({ length: STEPS + 1 }, (_, step) => course.at((end * (step || row * 0.4)) / STEPS, lane)),
+    Array.from({ length: STEPS + 1 }, (_, step) =>
+      pointOn(course, (end * (step || row * 0.4)) / STEPS, lane),
+    ),
   );
   const idealGap = rows.reduce((sum, row) => sum + pathLength(measurePath(row)), 0) / dots.length;
   return {

@@ -4,6 +4,7 @@ import { zoneName } from '../../i18n/texts/stage/stage.ts';
 import { displayName } from '../diagram/abbreviations.ts';
 import { arrowMessagesIn } from '../diagram/arrowMessages.ts';
 import type { LabelLine, TextShape } from '../diagram/shapes.ts';
+import { quietText } from '../diagram/textBounds.ts';
 import type { FlowSceneRequest } from './clients.ts';
 import type { PlacedRow } from './layoutTypes.ts';
 import type { StrokeShape } from './shapes.ts';
@@ -46,10 +47,10 @@ function sharedRowLines({ names, label }: PlacedRow, request: FlowSceneRequest):
 }
 
 export function sharedRowLabel(row: PlacedRow, request: FlowSceneRequest): FlowAnnotations {
-  const { layout, type, measure } = request;
+  const { type, measure } = request;
   const { left, right, top, bottom } = row.label;
   const lines = sharedRowLines(row, request)
-    .slice(0, layout.sizes.lines)
+    .slice(0, 2)
     .filter(
       ({ text, tone }) =>
         (tone === 'ink' ? measure(text, 'strong', type.title) : measure(text, 'plain', type.facts)) <=
@@ -72,31 +73,19 @@ export function sharedRowLabel(row: PlacedRow, request: FlowSceneRequest): FlowA
   return { texts, strokes: [] };
 }
 
-/**
- * Returns the texts that point out what is not drawn: "+n" for sentinels that have no room, and "no clients"
- * for a master that a partition has cut off from all clients.
- */
+/** Returns "no clients" for a master that a partition has cut off from all clients, where their card would be. */
 export function absenceNotes({ input, layout, type }: FlowSceneRequest): TextShape[] {
-  const { left, client, node, master } = layout.sizes;
-  const style = { tone: 'quiet', isStrong: false, size: type.facts, anchor: 'middle' } as const;
+  const { left, client, isWide } = layout.sizes;
   const hasNoClients = ({ kind, names: [name = ''] }: PlacedRow): boolean =>
     kind === 'server' &&
     input.nodes.some((each) => each.name === name && each.role === 'master' && each.process === 'up') &&
     layout.clients.every(({ nodes }) => !nodes.includes(name));
-  const hasRoom = layout.islands.length > 1 && client > type.facts * 4;
-  const rowsWithoutClients = hasRoom
-    ? layout.islands.flatMap(({ rows }) => rows.find(hasNoClients) ?? [])
-    : [];
-  return [
-    ...layout.more.map(({ x, y, count }, at) => ({ ...style, key: `more ${at}`, text: `+${count}`, x, y })),
-    ...rowsWithoutClients.flatMap(({ names, y }) =>
-      input.texts.flow.noClients.map((text, at) => ({
-        ...style,
-        key: `clients ${names[0]} ${at}`,
-        text,
-        x: Math.max(left + client / 2, (left + node - master * 1.6) / 2),
-        y: y + (at - 0.5) * type.line,
-      })),
-    ),
-  ];
+  return (isWide && layout.islands.length > 1 ? layout.islands : [])
+    .flatMap(({ rows }) => rows.find(hasNoClients) ?? [])
+    .flatMap(({ names, y }) =>
+      input.texts.flow.noClients.map((text, at): TextShape => {
+        const place = { x: left + client / 2, y: y + (at - 0.5) * type.line };
+        return { ...quietText(`clients ${names[0]} ${at}`, text, place, type), anchor: 'middle' };
+      }),
+    );
 }

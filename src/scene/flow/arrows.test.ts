@@ -4,7 +4,7 @@ import { catalogue as en } from '../../i18n/en/index.ts';
 import { catalogue as ko } from '../../i18n/ko/index.ts';
 import { estimateTextWidth } from '../diagram/fontSizes.ts';
 import { padBox, touchesCircle } from '../diagram/geometry.ts';
-import { pointAt } from '../diagram/paths.ts';
+import { crossesBox, pointAt } from '../diagram/paths.ts';
 import type { ArrowShape } from '../signs/messageArrows.ts';
 import { createStageState, updateStageState } from '../stage/stageState.ts';
 import { inputAfter } from '../testdata/afterTranscript.ts';
@@ -42,12 +42,10 @@ test('no replication arrow runs through the words of a message', () => {
   const input = { ...inputAfter(...lines, 'run until=12s'), texts: en.stage };
   for (let height = 180; height <= 400; height += 10) {
     const staging = createStageState({ width: 195, height }, estimateTextWidth, flow);
-    const points = updateStageState(staging, input, 1)
-      .scene.links.flatMap(({ way }) => [...way.matchAll(/([\d.]+),([\d.]+)/g)])
-      .map(([, x, y]) => ({ x: Number(x), y: Number(y), r: 0.1 }));
+    const { links } = updateStageState(staging, input, 1).scene;
     const labels = staging.arrows.flatMap(({ words }) => words ?? []);
-    const crossed = labels.filter(({ box }) => points.some((point) => touchesCircle(padBox(box, -2), point)));
+    const crossed = labels.filter(({ box }) => links.some(({ path }) => crossesBox(path, padBox(box, -2))));
     expect(crossed, `${height} px`).toEqual([]);
-    expect(points).not.toEqual([]);
+    expect(links).not.toEqual([]);
   }
 });

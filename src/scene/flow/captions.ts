@@ -1,11 +1,11 @@
-// Computes the captions of Flow's strips, such as "3 writes lost", and the legend of their scale. Pure.
+// Computes the captions of Flow's strips, such as "3 writes lost". Pure.
 // Boundary: placeCaptions.ts finds their places.
+import type { WriteState } from '../../story/state/run.ts';
+import { isServer } from '../../story/state/servers.ts';
 import { shortestLossWording, writePilesIn } from '../diagram/dataTexts.ts';
 import { roundToTenth } from '../diagram/geometry.ts';
 import type { StageInput } from '../diagram/input.ts';
-import { isServer } from '../../story/state/servers.ts';
-import type { TextShape, Tone } from '../diagram/shapes.ts';
-import type { WriteState } from '../../story/state/run.ts';
+import type { Tone } from '../diagram/shapes.ts';
 import type { FlowSceneRequest } from './clients.ts';
 import { fateCaptions, lostOrdersCaption } from './orders.ts';
 import type { Caption, StripShape, TileShape } from './shapes.ts';
@@ -129,24 +129,8 @@ export function captionsOf(strip: StripShape, request: FlowSceneRequest): Captio
   return [...slowLink, ...backlog, ...counts.slice(0, 1)];
 }
 
-/** Returns the legend above the strips, which says how many writes a tile stands for. */
-export function scaleLegend(strips: readonly StripShape[], request: FlowSceneRequest): TextShape[] {
-  const { input, layout, type, measure } = request;
-  const [island] = layout.islands;
-  const writesPerTile = strips.find(({ tiles }) => tiles.some(({ place }) => place >= 0))?.writesPerTile ?? 1;
-  // Without a legend, the number on a head could be taken for keys.
-  const countsFolded = strips.some(({ tiles }) =>
-    tiles.some(({ place, text }) => place < 0 && text.startsWith('+')),
-  );
-  if (!island || (writesPerTile === 1 && !countsFolded)) return [];
-  const { isWide, strip, right, label, tile } = layout.sizes;
-  const text = input.texts.flow.scale(writesPerTile);
-  const width = measure(text, 'plain', type.mono);
-  if (width > right - (layout.disk ? label : 0)) return [];
-  const isBoxed = layout.islands.length > 1 || layout.zones.length > 0 || layout.disk !== undefined;
-  const isOpenAbove = isWide && !isBoxed && island.sentinels.length === 0;
-  const above = isOpenAbove ? (island.rows[0]?.y ?? 0) - tile / 2 - 6 : island.box.top - 3;
-  const x = Math.min(layout.disk ? Infinity : strip, right - width);
-  const y = above - type.line / 2;
-  return [{ key: 'scale', text, tone: 'quiet', isStrong: false, size: type.mono, anchor: 'start', x, y }];
-}
+/** Returns the caption that says what the number on a tile of many writes counts. One strip has it for all. */
+export const unitCaption = ({ tiles, writesPerTile }: StripShape, { input }: FlowSceneRequest): Caption[] =>
+  tiles.some(({ text }) => text.startsWith('×'))
+    ? [{ tone: 'quiet', tiles: [], wordings: [input.texts.flow.scale(writesPerTile)] }]
+    : [];

@@ -1,117 +1,36 @@
-// Computes Flow's clients: one box on each island (side of a partition) that has some, with a steady arrow to
-// each master that they write to. A single request is drawn only if it says more than that arrow: a person's
+// Computes Flow's clients: cards on each island (side of a partition) that has some, with a ribbon or a steady
+// arrow to each master that they write to. A single request is drawn only if it says more than that: a person's
 // command, a redirect, an error, or a read from a replica. Pure.
-import { CLIENTS, isClientName, isTrafficName, shownName } from '../../engine/names.ts';
-import { rayCalloutOf, clientRays } from '../clients/clientRays.ts';
+import { CLIENTS, isSentinelName, isTrafficName, shownName } from '../../engine/names.ts';
+import { sum } from '../../runs/lists.ts';
+import { createCutTest } from '../../story/state/cuts.ts';
+import { isServer } from '../../story/state/servers.ts';
 import { fitCard, placeCard } from '../clients/card.ts';
 import { MAX_CLIENT_CARDS, chooseClients, isPlainOk, sharedClientCard } from '../clients/chooseClients.ts';
 import type { ClientContent } from '../clients/chooseClients.ts';
-import { createCutTest } from '../../story/state/cuts.ts';
-import { isRedirectRay, isRequestMuted } from '../diagram/requestRays.ts';
-import { distance, pointTowards } from '../diagram/geometry.ts';
-import type { Box, Point } from '../diagram/geometry.ts';
-import type { NodePosition } from '../diagram/layout.ts';
-import { isServer } from '../../story/state/servers.ts';
-import type { RayKind, RayShape } from '../diagram/shapes.ts';
-import type { Exchange, ServerView, StageInput } from '../diagram/input.ts';
-import type { StreamCourse } from '../signs/traffic.ts';
-import type { ViewLayoutRequest, SceneRequest } from '../stage/view.ts';
-import type { FlowLayout, PlacedClients, PlacedIsland, PlacedRow } from './layoutTypes.ts';
-import { calloutPill } from './callout.ts';
-import type { FlowSizes } from './sizes.ts';
-import { bandAlong, straightPath } from '../diagram/paths.ts';
-import type { Typography } from '../diagram/fontSizes.ts';
+import { clientRays, rayCalloutOf } from '../clients/clientRays.ts';
 import { arrowMessagesIn } from '../diagram/arrowMessages.ts';
+import type { Typography } from '../diagram/fontSizes.ts';
+import { centreOf, clamp } from '../diagram/geometry.ts';
+import type { Exchange, ServerView, StageInput } from '../diagram/input.ts';
+import type { SceneRequest } from '../diagram/layout.ts';
+import type { Path } from '../diagram/paths.ts';
+import { isRedirectRay, isRequestMuted } from '../diagram/requestRays.ts';
 import { requestsByServer } from '../diagram/requests.ts';
+import type { ClientShape, RayKind, RayShape } from '../diagram/shapes.ts';
+import { hasStream, receivesWrites, ribbonAlong } from '../signs/traffic.ts';
+import type { StreamCourse } from '../signs/traffic.ts';
+import type { FlowLayout, PlacedClients } from './layoutTypes.ts';
+import { RIBBON_PITCH_EM, lineFromClient, signShareOn } from './routes.ts';
+import type { FlowScene } from './shapes.ts';
 
 export type FlowSceneRequest = SceneRequest<FlowLayout>;
 
-const MAX_ARROW_SLOPE = 2;
-
-const steadyRayKey = (server: string): string => `to ${server}`;
+/** The largest number of requests a second that are drawn for each master. */
+const MAX_DRAWN_RATE = 24;
 
 const boxTitle = ({ data, texts }: StageInput): string =>
   data?.app ? texts.clients.app : texts.flow.clients;
-
-const receivesWrites = ({ relations: { writers } }: ServerView): boolean =>
-  writers === 'all' || writers === 'some';
-
-/**
- * Returns the servers at which the clients' arrows point: those that get writes. If none does, it returns the
- * replica that refuses the clients, or the servers that should get writes.
- */
-function writeTargets(servers: readonly ServerView[], { deployment, ring }: StageInput): ServerView[] {
-  if (deployment === 'cluster')
-    return servers.filter(
-      ({ slots, claims, process }) => slots.length > 0 || (claims?.length && process === 'up'),
-    );
-  const choices = [
-    servers.filter(receivesWrites),
-    servers.filter(({ name }) => ring.some(({ blocker }) => blocker?.node === name)),
-    servers.filter(({ slots }) => slots.length > 0),
-    servers.filter(({ role, process }) => role === 'master' && process === 'up'),
-  ];
-  return choices.find(({ length }) => length > 0) ?? [];
-}
-
-/**
- * Returns a box for the clients of each island that has some. It is level with the first row, or in a cluster
- * midway between the first rows of the shards, so that a promotion does not move it.
- */
-export function placeClientBoxes(
-  islands: readonly PlacedIsland[],
-  sizes: FlowSizes,
-  { input, type }: ViewLayoutRequest,
-): PlacedClients[] {
-  const isCut = createCutTest(input.cuts);
-  const all = input.processes.filter((name) => isTrafficName(name) || isClientName(name));
-  const height = Math.min(type.line * 2.4, Math.max(type.line * 2, sizes.master * 1.5));
-  return islands.flatMap(({ rows, sentinels, box }) => {
-    const nodes = [...rows.flatMap((row) => row.names), ...sentinels];
-    const names = all.filter(
-      (name) => islands.length === 1 || nodes.some((node) => !isCut(name, node) && !isCut(node, name)),
-    );
-    const serverRows = rows.filter(({ kind }) => kind === 'server');
-    const servers = input.nodes
-      .filter(isServer)
-      .filter(({ name }) => serverRows.some((row) => row.names[0] === name));
-    const masters = writeTargets(servers, input).map(({ name }) => name);
-    const assumesClients = all.length === 0 && (masters.length > 0 || input.subject?.message === 'request');
-    if (names.length === 0 && !assumesClients) return [];
-    if (
-      masters.length === 0 &&
-      islands.length > 1 &&
-      input.deployment !== 'cluster' &&
-      serverRows.length === 0
-    )
-      return [];
-    const shardOf = ({ names: [name] }: PlacedRow) =>
-      input.deployment === 'cluster' ? servers.find((node) => node.name === name)?.shard : 0;
-    const levels = serverRows
-      .filter((row) => row === serverRows.find((each) => shardOf(each) === shardOf(row)))
-      .map(({ y }) => y);
-    const first = levels[0] ?? rows[0]?.y ?? (box.top + box.bottom) / 2;
-    const last = levels.at(-1) ?? first;
-    const top = (first + last - height) / 2;
-    return {
-      names,
-      masters,
-      nodes,
-      box: { left: sizes.left, right: sizes.left + sizes.client, top, bottom: top + height },
-    };
-  });
-}
-
-/** Returns the two ends of the arrow from the clients' box to the left edge of a node. */
-export function clientArrowEnds(
-  { right, top, bottom }: Box,
-  position: NodePosition,
-): readonly [Point, Point] {
-  const from = { x: right + 5, y: Math.max(top + 6, Math.min(bottom - 6, position.y)) };
-  const isLevel = position.y > top && position.y < bottom;
-  const edge = { x: position.x - position.r * 1.25 - 2, y: position.y };
-  return isLevel ? [{ ...from, y: position.y }, edge] : [from, pointTowards(edge, from, 2)];
-}
 
 function steadyRayKind(
   node: ServerView,
@@ -152,126 +71,65 @@ function isRoutine(exchange: Exchange, { input, layout }: FlowSceneRequest): boo
   );
 }
 
-export function arrowToServer(
+/** Returns the line from the first card of an island, by default the server's own, at which ribbons and steady arrows begin. */
+export function lineFromClients(
   server: string,
-  { box }: Pick<PlacedClients, 'box'>,
-  { positions, sizes, clients }: FlowLayout,
-) {
-  const position = positions.get(server);
-  if (!position || position.shard < 0) return undefined;
-  if (position.x === sizes.node) {
-    const [from, to] = clientArrowEnds(box, position);
-    // A steep arrow would run along the replication arrows, so it begins below the box if no other card is there.
-    const isSteep = to.y - from.y > MAX_ARROW_SLOPE * (to.x - from.x);
-    const isOnlyCard = clients.every(({ names }) => names.length <= 1);
-    return [isSteep && isOnlyCard ? { x: (box.left + box.right) / 2, y: box.bottom + 6 } : from, to] as const;
-  }
-  return [
-    clientArrowEnds(box, position)[0],
-    { x: position.x - position.r * 0.6, y: position.y - position.r * 1.2 },
-  ] as const; // above the others in its row
+  { layout, clients }: Pick<FlowScene, 'layout' | 'clients'>,
+  from = layout.clients.find(({ nodes }) => nodes.includes(server)),
+): Path | undefined {
+  const room = from?.box;
+  const island = layout.islands.findLast(({ box }) => room && box.top <= centreOf(room).y)?.box;
+  const card = clients.find(
+    ({ box }) => island && centreOf(box).y >= island.top && centreOf(box).y <= island.bottom,
+  );
+  return card && lineFromClient(card.box, server, layout);
 }
 
 /**
- * Returns the course of the animated requests to a server, along the arrow from the clients of its island.
- * Null if the island has no workload clients.
+ * Returns the ribbon to a server. The servers of a shared row are bystanders, and get none. Beside wide rows, that
+ * from clients beyond a partition stops there.
  */
 export function flowStreamTo(
   server: string,
-  { layout, rays }: { readonly layout: FlowLayout; readonly rays: readonly RayShape[] },
-  { type }: Typography,
+  scene: FlowScene,
+  { type: { facts: em } }: Typography,
 ): StreamCourse | null {
-  const placed = layout.clients.find(
-    ({ nodes, names }) => nodes.includes(server) && names.some(isTrafficName),
-  );
-  // The servers of a shared row are bystanders, and get no stream.
-  const line = placed && layout.labels.has(server) && arrowToServer(server, placed, layout);
-  if (!line) return null;
-  const length = distance(...line);
-  const at = bandAlong(straightPath(...line), type.facts * 1.3);
-  const stop = Math.max(0.4, 1 - (2 * type.facts) / length);
-  const hasArrow = rays.some(({ key, kind }) => key === steadyRayKey(server) && kind === 'again');
-  return {
-    at,
-    stop,
-    // A steady arrow takes the place of the lane, and the dots run on it.
-    ...(hasArrow && { at: (share: number) => at(share, 0), laneFrom: 1 }),
-    failures: (share, lane) => at(stop + (share + 0.1) * (1 - stop), lane * 1.3),
-    mostRate:
-      (Math.max(1, placed.masters.length) * (layout.sizes.node - placed.box.right)) / (type.facts * 0.55),
-  };
+  const { layout } = scene;
+  const workloads = layout.clients.filter(({ names }) => names.some(isTrafficName));
+  const near = workloads.find(({ nodes }) => nodes.includes(server));
+  const placed = near ?? (layout.sizes.isWide ? workloads[0] : undefined);
+  const path = placed && layout.labels.has(server) && lineFromClients(server, scene, placed);
+  if (!path) return null;
+  const width = em * (layout.sizes.isWide ? 1.1 : RIBBON_PITCH_EM);
+  const course = ribbonAlong(path, width, em, MAX_DRAWN_RATE * Math.max(1, placed.masters.length));
+  return near ? course : { ...course, stop: signShareOn(path, layout) };
 }
 
+/** Returns the arrows to the masters that have no ribbon. */
 function steadyRays(
   placed: PlacedClients,
+  card: ClientShape,
   rays: readonly RayShape[],
   { input, layout }: FlowSceneRequest,
 ): RayShape[] {
   if (rays.some(isRedirectRay)) return []; // they would pass for steps of the redirect
   if (input.deployment === 'cluster' && arrowMessagesIn(input, []).length > 0) return []; // the servers' arrows need the room
-  const requests = requestsByServer(input);
+  const hasWorkload = placed.names.some(isTrafficName);
+  const isInUse = requestsByServer(input).size > 0;
   return input.nodes.filter(isServer).flatMap((node) => {
     const server = node.name;
-    const line =
-      placed.masters.includes(server) &&
-      rays.every((ray) => ray.server !== server) &&
-      arrowToServer(server, placed, layout);
+    const isWanted = placed.masters.includes(server) && rays.every((ray) => ray.server !== server);
     // The workload has left a master that was replaced.
-    const isAbandoned =
-      node.relations.replaced && requests.size > 0 && !requests.has(node.index) && !receivesWrites(node);
-    if (!line || isAbandoned) return [];
+    const isAbandoned = node.relations.replaced && isInUse && !receivesWrites(node);
+    const path =
+      isWanted &&
+      !isAbandoned &&
+      !(hasWorkload && hasStream(node, input)) &&
+      lineFromClient(card.box, server, layout);
     const kind = steadyRayKind(node, placed, input);
-    // The lane of a stream takes the place of the arrow. Its crosses show the requests that fail.
-    // With few writes the lane is mostly empty, and would not join the clients to their master.
-    const isSparse = kind === 'again' && input.data?.tiles?.pace === 'few';
-    if (requests.has(node.index) && placed.names.some(isTrafficName) && !isSparse) return [];
-    return {
-      key: steadyRayKey(server),
-      kind,
-      server,
-      from: line[0],
-      to: line[1],
-      past: rays.length > 0,
-    };
-  });
-}
-
-/**
- * Returns the points of a client's arrow to a sentinel, or none for any other node. Sentinels are to the
- * right of the rows, so the arrow passes above them.
- */
-function pathToSentinel(name: string, box: Box, { layout, type }: FlowSceneRequest): Point[] {
-  const position = layout.positions.get(name);
-  const island = layout.islands.find(({ sentinels }) => sentinels.includes(name));
-  if (!position || !island) return [];
-  const x = (box.left + box.right) / 2;
-  const laneBottom = island === layout.islands[0] ? island.box.top : island.box.top + type.line + 4;
-  const y = Math.max(type.line / 2 + 1.5, Math.min(laneBottom, box.top) - type.line / 2);
-  const turn = {
-    x: Math.min(layout.sizes.watch.left, position.x - position.r - type.line),
-    y: Math.max(y, position.y - position.r * 1.4),
-  };
-  return [
-    { x, y: box.top - 2 },
-    { x, y },
-    { x: turn.x, y },
-    turn,
-    pointTowards(position, turn, position.r + 3),
-  ];
-}
-
-function raysFrom(
-  box: Box,
-  content: ClientContent,
-  exchange: Exchange | null,
-  request: FlowSceneRequest,
-): RayShape[] {
-  return clientRays(content, exchange, (server) => {
-    const [from, to] = content.command ? pathToSentinel(server, box, request) : [];
-    return from && to ? [from, to] : arrowToServer(server, { box }, request.layout);
-  }).map((ray) => {
-    const rest = pathToSentinel(ray.server, box, request).slice(2);
-    return rest.length > 0 ? { ...ray, rest } : ray;
+    return path
+      ? { key: `to ${server}`, kind, client: card.name ?? '', server, path, past: rays.length > 0 }
+      : [];
   });
 }
 
@@ -314,83 +172,79 @@ function contentsOn(
 }
 
 /**
- * Places the client cards of one island. The first card is where the request streams begin, and the others go
- * below it.
+ * Places the cards of one island: one below the other beside wide rows, or else side by side. The ribbons begin
+ * at the first.
  */
 function cardsOn(placed: PlacedClients, exchange: Exchange | null, request: FlowSceneRequest) {
   const { layout, type } = request;
+  const { isWide, lanes } = layout.sizes;
   const { left, right, top, bottom } = placed.box;
-  const island = layout.islands.find(({ box }) => box.bottom > top)?.box ?? placed.box;
-  const floor = layout.disk?.top ?? island.bottom;
   const level = (top + bottom) / 2;
+  const island = layout.islands.findLast(({ box }) => box.top <= level)?.box ?? placed.box;
   const gap = type.mono / 2;
-  const maxCards = Math.max(
-    1,
-    Math.min(MAX_CLIENT_CARDS, Math.floor((floor - level) / (type.mono * 3.5) + 0.5)),
-  );
+  const length = isWide ? island.bottom - island.top : right - left;
+  const maxCards = clamp(1, Math.floor(length / type.mono / (isWide ? 4 : 8)), MAX_CLIENT_CARDS);
   const isTraffic = ({ name }: ClientContent): number => Number(isTrafficName(name ?? ''));
   const contents = contentsOn(placed, exchange, maxCards, request).toSorted(
     (a, b) => isTraffic(b) - isTraffic(a),
   );
-  const free = Math.min(
-    2 * (level - island.top),
-    (floor - level) / (contents.length - 0.5) - gap,
-    type.mono * 7.6,
-  );
-  let next: number | null = null;
-  return contents.map((content) => {
-    const spare = content.table.length > 0 ? Math.max(0, layout.sizes.node - right - type.facts * 8) : 0;
-    const room = {
-      width: right - left + spare,
-      height: Math.max(bottom - top, type.mono * 2.8, free),
-      omitsSlot: true,
-      growsForMargin: layout.sizes.node - right > type.facts * 7,
-    };
-    const card = fitCard(content, room, request);
-    const width = Math.max(right - left, card.width);
-    const y = next === null ? level : next + card.height / 2;
-    next = y + card.height / 2 + gap;
-    const shape = placeCard({ ...card, width }, { x: left + width / 2, y }, request);
-    return { content, shape: contents.length > 1 ? shape : { ...shape, names: placed.names } };
+  const share = (length + gap) / contents.length - gap;
+  const cards = contents.map((content) => {
+    const widest = content.table.length > 0 ? Math.max(right, lanes.outer - type.facts) : right;
+    const room = isWide
+      ? { width: widest - left, height: clamp(bottom - top, share, type.mono * 7.6), growsForMargin: true }
+      : { width: share, height: bottom - top, isInline: true };
+    const card = fitCard(content, { ...room, omitsSlot: true }, request);
+    return { ...card, width: Math.max(card.width, isWide ? right - left : Math.min(share, 5 * type.facts)) };
+  });
+  const height = sum(cards.map((card) => card.height + gap)) - gap;
+  let next = isWide
+    ? Math.max(island.top, Math.min(level - (cards[0]?.height ?? 0) / 2, island.bottom - height))
+    : left - 0.35 * type.facts;
+  return cards.map((card) => {
+    const middle = isWide
+      ? { x: left + card.width / 2, y: next + card.height / 2 }
+      : { x: next + card.width / 2, y: bottom - card.height / 2 };
+    next += (isWide ? card.height : card.width) + gap;
+    const shape = placeCard(card, middle, request);
+    return { content: card.content, shape: cards.length > 1 ? shape : { ...shape, names: placed.names } };
   });
 }
 
 /**
- * Returns the cards, arrows and reply pills of all clients. `asked` in the result names the node that got the
- * shown request.
+ * Returns the cards and arrows of all clients, and the replies that need a pill. `asked` in the result names the
+ * node that got the shown request.
  */
 export function flowClientShapes(request: FlowSceneRequest) {
   const { input, layout, exchange, quiet } = request;
   const asked = exchange?.hops.findLast(({ to }) => layout.positions.has(to))?.to ?? '';
   const sender = layout.clients.find(({ nodes }) => nodes.includes(asked));
-  const perIsland = layout.clients.map((placed) => {
+  const perIsland = layout.clients.flatMap((placed) => {
     const shown = exchange && placed === sender && !quiet && !isRoutine(exchange, request) ? exchange : null;
+    if (placed.names.length + placed.masters.length === 0 && !shown) return [];
     const showsRequest = shown !== null && !isRequestMuted(shown, input);
     const cards = cardsOn(placed, shown, request).map(({ content, shape }) => {
-      const cardRays = raysFrom(shape.box, content, shown, request);
-      return {
-        shape,
-        cardRays,
-        callout: showsRequest ? rayCalloutOf(content, shape, cardRays, input) : null,
-      };
+      const rays = clientRays(content, shown, (server) => {
+        const path = lineFromClient(shape.box, server, layout);
+        return path && { path };
+      });
+      return { shape, rays, callout: showsRequest ? rayCalloutOf(content, shape, rays, input) : null };
     });
-    const rays = cards.flatMap(({ cardRays }) => cardRays);
-    const clients = cards.map(({ shape }) => shape);
-    const box = clients[0]?.box ?? placed.box;
-    const boxes = clients.map((each) => each.box);
-    const pills = cards.flatMap(({ callout, shape }) =>
-      callout ? calloutPill(callout, { card: shape.box, cards: boxes }, request) : [],
-    );
+    const rays = cards.flatMap((card) => card.rays);
+    const first = cards[0]?.shape;
     // If the card shows one person's client, the steady arrows would be mistaken for its requests.
-    const isPersonal = (showsRequest || cards.length > 1) && !isTrafficName(clients[0]?.name ?? '');
+    const isPersonal = (showsRequest || cards.length > 1) && !isTrafficName(first?.name ?? '');
     const steady =
-      isPersonal || rays.some(({ rest }) => rest) ? [] : steadyRays({ ...placed, box }, rays, request);
-    return { clients, showsRequest, rays: [...steady, ...rays], pills };
+      !first || isPersonal || rays.some(({ server }) => isSentinelName(server))
+        ? []
+        : steadyRays(placed, first, rays, request);
+    return { cards, showsRequest, rays: [...steady, ...rays] };
   });
+  const cards = perIsland.flatMap((island) => island.cards);
   return {
-    clients: perIsland.flatMap(({ clients }) => clients),
+    clients: cards.map(({ shape }) => shape),
     rays: perIsland.flatMap(({ rays }) => rays),
-    pills: perIsland.flatMap(({ pills }) => pills),
+    callouts: cards.flatMap(({ callout, shape }) => (callout ? { callout, card: shape.box } : [])),
     asked: perIsland.some(({ showsRequest }) => showsRequest) ? asked : null,
   };
 }

@@ -2,35 +2,14 @@
 // crossed line for a cut link that is not a replication arrow. Pure.
 import { isTrafficName } from '../../engine/names.ts';
 import { createCutTest, networkPartitionOf } from '../../story/state/cuts.ts';
-import { isServer } from '../../story/state/servers.ts';
-import { distance, pathThrough, roundToTenth } from '../diagram/geometry.ts';
-import type { NodePosition } from '../diagram/layout.ts';
-import { bandAlong, pathLength, pointAt, straightPath } from '../diagram/paths.ts';
-import type { Path } from '../diagram/paths.ts';
-import type { LinkShape, CutShape } from '../diagram/shapes.ts';
-import { arrowToServer } from './clients.ts';
-import type { FlowSceneRequest } from './clients.ts';
-import type { FlowLayout } from './layoutTypes.ts';
-import { branchToSentinel, routeCutLink, rowEntryPoint } from './routes.ts';
-import { isPartition } from './rows.ts';
-import type { WatchLine } from './shapes.ts';
+import { distance, roundToTenth } from '../diagram/geometry.ts';
+import { parallelPath, pathLength, reversedPath } from '../diagram/paths.ts';
+import type { ClientShape, CutShape, LinkShape } from '../diagram/shapes.ts';
 import { MAX_CUT_LINKS, cutLinkShape, cutLinksOf, cutShapeDefaults } from '../signs/cuts.ts';
-
-/**
- * Returns the place of the scissors or the clock on a replication arrow, as a share of its path. The sign is on
- * the line of a partition that the arrow crosses, or else in the gap between the replica's row and the next.
- */
-export function linkSignShare(path: Path, { islands, sizes }: FlowLayout): number {
-  const from = pointAt(path, 0).y;
-  const to = pointAt(path, 1).y;
-  const crossing = islands
-    .slice(1)
-    .map(({ box }, at) => (((islands[at]?.box.bottom ?? 0) + box.top) / 2 - from) / (to - from))
-    .find((share) => share > 0 && share < 1);
-  if (crossing === undefined) return Math.max(0.5, 1 - sizes.rowHeight / 2 / pathLength(path));
-  // A curved end makes the path longer than its height.
-  return crossing + (from + crossing * (to - from) - pointAt(path, crossing).y) / (to - from);
-}
+import { lineFromClients } from './clients.ts';
+import type { FlowSceneRequest } from './clients.ts';
+import { borderLevel, cutLinkBetween, signShareOn } from './routes.ts';
+import { isPartition } from './rows.ts';
 
 /** How far a partition's line stays from the middle of an arrow's scissors, in px. */
 const SCISSORS_CLEARANCE_PX = 13;
@@ -52,15 +31,13 @@ function partitionLines(
   { input, layout, type, measure }: FlowSceneRequest,
   arrows: readonly LinkShape[],
 ): CutShape[] {
-  const { left } = layout.sizes;
-  const right = layout.width - left;
-  return layout.islands.flatMap(({ box, border }, at) => {
-    const above = layout.islands[at - 1];
-    if (!border || !above) return [];
+  const { left, right } = layout.sizes;
+  return layout.islands.flatMap(({ border }, at) => {
+    if (!border) return [];
     const text = input.texts.flow.cut(border.letsIn || border.letsOut);
     const half = text ? measure(text, 'strong', type.facts) / 2 + type.facts : 0;
     const x = Math.max((layout.sizes.label + layout.sizes.right) / 2, left + half);
-    const y = roundToTenth((above.box.bottom + box.top) / 2);
+    const y = borderLevel(layout, at);
     const scissors = arrows
       .filter(({ isCut, middle }) => isCut && Math.abs(middle.y - y) < SCISSORS_CLEARANCE_PX)
       .map(({ middle }): Span => [middle.x - SCISSORS_CLEARANCE_PX, middle.x + SCISSORS_CLEARANCE_PX]);
@@ -87,55 +64,36 @@ function healedLines({ input, layout, type, measure }: FlowSceneRequest): CutSha
   const top = Math.max(...[above.label, above.strip, above.caption].map((box) => box?.bottom ?? 0));
   const bottom = Math.min(below.label.top, below.strip?.top ?? Infinity);
   if (bottom - top < type.line) return [];
-  const { left, label, right } = layout.sizes;
+  const { label, right } = layout.sizes;
   const x = (label + right) / 2;
-  // The sentinels' line runs just above the lower row.
-  const y = roundToTenth(Math.max(top + type.line / 2, (top + bottom - type.line * 1.5) / 2));
-  const isCrossed = below.names
-    .flatMap((name) => layout.positions.get(name) ?? [])
-    .some((server) => Math.abs(rowEntryPoint(server, layout).y - y) < type.facts * 0.55);
-  const text = isCrossed && !input.nodes.every(isServer) ? '' : input.texts.flow.wasCut;
-  const half = text ? measure(text, 'strong', type.facts) / 2 + type.facts : 0;
-  const path = lineWithGaps([left, right], y, [[x - half, x + half]]);
+  const y = roundToTenth((top + bottom) / 2);
+  const text = input.texts.flow.wasCut;
+  const half = measure(text, 'strong', type.facts) / 2 + type.facts;
+  const path = lineWithGaps([label, right], y, [[x - half, x + half]]);
   const signs = [{ x: x - half, y, kind: 'cut', turn: 0 } as const];
   return [{ ...cutShapeDefaults, kind: 'healed', names: border.inside, path, signs, words: { x, y, text } }];
 }
 
 /** Returns a cut line beside the workload's arrow to each master whose replies are lost. */
-function lostReplyLines({ input, layout, type }: FlowSceneRequest): CutShape[] {
+function lostReplyLines(
+  { input, layout, type }: FlowSceneRequest,
+  clients: readonly ClientShape[],
+): CutShape[] {
   const isCut = createCutTest(input.cuts);
-  return layout.clients.flatMap(({ names, masters, box }) => {
+  return layout.clients.flatMap(({ names, masters }) => {
     const client = names.findLast(isTrafficName) ?? '';
     return masters.flatMap((server) => {
       const isUp = input.nodes.some(({ name, process }) => name === server && process !== 'dead');
-      const arrow =
-        isUp && isCut(server, client) && !isCut(client, server) && arrowToServer(server, { box }, layout);
-      if (!arrow) return [];
-      const beside = bandAlong(straightPath(...arrow), type.facts * 1.4);
-      return cutLinkShape([server, client], straightPath(beside(1, 1), beside(0, 1)), 0.5, input.cuts);
+      const line =
+        isUp &&
+        isCut(server, client) &&
+        !isCut(client, server) &&
+        lineFromClients(server, { layout, clients });
+      return line
+        ? cutLinkShape([server, client], parallelPath(reversedPath(line), type.facts), 0.5, input.cuts)
+        : [];
     });
   });
-}
-
-/**
- * Returns the place of a cut link's sign, as a share of its path. The sign is beside the sentinel at one end,
- * above the server in a shared row, or in the gap above the lower of two rows.
- */
-function signShareOn(
-  path: Path,
-  from: NodePosition,
-  to: NodePosition,
-  { layout, type }: FlowSceneRequest,
-): number {
-  const near = (end: NodePosition, px: number): number => {
-    const share = Math.min(0.5, px / pathLength(path));
-    return end === from ? share : 1 - share;
-  };
-  const [sentinel, otherSentinel] = [from, to].filter(({ shard }) => shard < 0);
-  if (sentinel) return otherSentinel ? 0.5 : near(sentinel, type.facts);
-  if (from.y === to.y) return 0.5;
-  if (from.x !== to.x) return near(from.x > to.x ? from : to, type.facts * 1.6);
-  return near(from.y > to.y ? from : to, layout.sizes.rowHeight / 2);
 }
 
 function cutLinkShapes(request: FlowSceneRequest, arrows: readonly LinkShape[]): CutShape[] {
@@ -152,8 +110,12 @@ function cutLinkShapes(request: FlowSceneRequest, arrows: readonly LinkShape[]):
     .flatMap(([a, b]) => {
       const [from, to] = [a, b].map((name) => layout.positions.get(name));
       if (!from || !to || dead.has(a) || dead.has(b)) return [];
-      const path = routeCutLink(from, to, layout);
-      return cutLinkShape([a, b], path, signShareOn(path, from, to, request), input.cuts);
+      const path = cutLinkBetween(from, to, layout);
+      // Lines from several sentinels merge, so each has its sign at its own sentinel.
+      const nearEnd = Math.min(0.5, (0.7 * type.facts) / pathLength(path));
+      const share =
+        from.shard < 0 === to.shard < 0 ? signShareOn(path, layout) : from.shard < 0 ? nearEnd : 1 - nearEnd;
+      return cutLinkShape([a, b], path, share, input.cuts);
     })
     .slice(0, MAX_CUT_LINKS);
   // Lines that merge share one sign.
@@ -166,30 +128,15 @@ function cutLinkShapes(request: FlowSceneRequest, arrows: readonly LinkShape[]):
   });
 }
 
-/** Whether the link between two nodes is drawn as a cut link of its own. */
-export const hasCutLine = (
-  { from, to }: { readonly from: string; readonly to: string },
-  walls: readonly CutShape[],
-): boolean => walls.some(({ kind, names }) => kind === 'link' && names.includes(from) && names.includes(to));
-
-/**
- * Shortens a sentinel's cut link to its own branch where other sentinels' lines lead to the same server. On
- * their track, it would make them look cut too.
- */
-export function withoutSharedTrack(
-  wall: CutShape,
-  watching: readonly WatchLine[],
-  layout: FlowLayout,
-): CutShape {
-  const ends = wall.kind === 'link' ? wall.names.flatMap((name) => layout.positions.get(name) ?? []) : [];
-  const server = ends.find(({ name }) => watching.some(({ to }) => to === name));
-  const sentinel = ends.find(({ shard }) => shard < 0);
-  return server && sentinel
-    ? { ...wall, path: pathThrough(branchToSentinel(server, sentinel, layout, true)) }
-    : wall;
-}
-
-export const flowWallShapes = (request: FlowSceneRequest, arrows: readonly LinkShape[]): CutShape[] =>
+export const flowWallShapes = (
+  request: FlowSceneRequest,
+  arrows: readonly LinkShape[],
+  clients: readonly ClientShape[],
+): CutShape[] =>
   request.input.cuts.length === 0
     ? healedLines(request)
-    : [...partitionLines(request, arrows), ...cutLinkShapes(request, arrows), ...lostReplyLines(request)];
+    : [
+        ...partitionLines(request, arrows),
+        ...cutLinkShapes(request, arrows),
+        ...lostReplyLines(request, clients),
+      ];

@@ -5,11 +5,13 @@ import type { Selection } from 'd3';
 import { padBox, pointBetween, roundToTenth } from '../diagram/geometry.ts';
 import type { Point } from '../diagram/geometry.ts';
 import { hueClass } from '../diagram/hues.ts';
-import { rectAttributes, setAttributes, translateTo, redrawChanged } from '../draw/drawHelpers.ts';
+import { measurePath, pointAt } from '../diagram/paths.ts';
+import type { Path } from '../diagram/paths.ts';
+import { rectAttributes, redrawChanged, setAttributes, translateTo } from '../draw/drawHelpers.ts';
 import type { DrawOptions, Layer } from '../draw/drawHelpers.ts';
 import { easeOut, stopTween, tween } from '../draw/tween.ts';
 import type { StripShape, TileShape } from './shapes.ts';
-import { isLostTile, countWrites } from './tileGrid.ts';
+import { countWrites, isLostTile } from './tileGrid.ts';
 
 /** The duration of a tile's animation, in real milliseconds. */
 const TILE_TRAVEL_MS = 320;
@@ -83,13 +85,13 @@ function animateReplication(element: Element, top: number, tile: TileShape, dela
  * Animates a new write: the tile travels small along the clients' arrow, and then grows in its place. Moving
  * through the label would hide the text.
  */
-function animateWrite(element: Element, [from, to]: readonly [Point, Point], tile: TileShape): void {
+function animateWrite(element: Element, inlet: Path, tile: TileShape): void {
   const around = ({ x, y }: Point, scale: number): void =>
     setTransform(element, { x: x - (tile.width * scale) / 2, y: y - (tile.height * scale) / 2 }, scale);
   const middle = { x: tile.x + tile.width / 2, y: tile.y + tile.height / 2 };
   const draw = (share: number): void =>
     share < AT_NODE_SHARE
-      ? around(pointBetween(from, to, share / AT_NODE_SHARE), TRAVEL_SCALE)
+      ? around(pointAt(inlet, share / AT_NODE_SHARE), TRAVEL_SCALE)
       : around(middle, 1 - (1 - share) * 2);
   draw(0);
   tween(element, 'move', { duration: TILE_TRAVEL_MS, ease: (share) => share }, draw, () =>
@@ -125,7 +127,7 @@ function enterTile(element: Element, tile: TileShape, { strip, strips, fresh }: 
 }
 
 /**
- * Animates a small square travelling to a strip that has grown, one at a time. It replaces the tile animation
+ * Animates a small square travelling to a replica's strip that has grown, one at a time. It replaces the tile animation
  * when there are many writes, since no tile is new for long.
  */
 function sendParcel(
@@ -142,17 +144,12 @@ function sendParcel(
   if (still || !last || last.isSingle || group.hsHeld <= before || group.querySelector('.hs-parcel')) return;
   const side = (strip.box.bottom - strip.box.top) * TRAVEL_SCALE;
   const x = last.x + last.width - side / 2;
-  const path = source
-    ? ([
-        { x, y: source.box.top + side },
-        { x, y: last.y + side },
-      ] as const)
-    : strip.inlet;
+  const path = source && measurePath([source.box.top, last.y].map((y) => ({ x, y: y + side })));
   if (!path) return;
   const parcel = group.appendChild(group.ownerDocument.createElementNS(group.namespaceURI, 'rect'));
   const attributes = { class: 'hs-parcel', x: -side / 2, y: -side / 2, width: side, height: side, rx: 2 };
   for (const [name, value] of Object.entries(attributes)) parcel.setAttribute(name, `${value}`);
-  const draw = (share: number): void => setTransform(parcel, pointBetween(path[0], path[1], share));
+  const draw = (share: number): void => setTransform(parcel, pointAt(path, share));
   draw(0);
   tween(parcel, 'move', { duration: TILE_TRAVEL_MS }, draw, () => parcel.remove());
 }

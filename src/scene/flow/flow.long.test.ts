@@ -2,10 +2,12 @@
 import { expect, test } from 'vitest';
 import { catalogue as en } from '../../i18n/en/index.ts';
 import { catalogue as ko } from '../../i18n/ko/index.ts';
-import { labelLineBoxes } from '../diagram/textBounds.ts';
+import { estimateTextWidth } from '../diagram/fontSizes.ts';
+import { boxAround, distance, overlaps } from '../diagram/geometry.ts';
 import { ballotBoxes } from '../diagram/nodes.ts';
-import { pointBetween, boxAround, distance, overlaps } from '../diagram/geometry.ts';
-import { estimateTextWidth, fontSizesFor } from '../diagram/fontSizes.ts';
+import { pointAt } from '../diagram/paths.ts';
+import { labelLineBoxes } from '../diagram/textBounds.ts';
+import { flow } from './index.ts';
 import type { FlowScene } from './shapes.ts';
 import { after, flowOf } from './testdata/drawn.ts';
 
@@ -45,9 +47,9 @@ const split = after(
 
 test('[W16] a partition is two islands, its tiles add up to the counter, and reading them changes nothing', () => {
   const before = split.checkpoint();
-  const { islands, strips, clients } = flowOf(split);
+  const { layout, strips, clients } = flowOf(split);
   const atRisk = strips.flatMap(({ tiles }) => tiles.filter(({ state }) => state === 'at-risk'));
-  expect([islands.length, clients.map(({ names }) => names)]).toEqual([2, [['w1']]]);
+  expect([layout.islands.length, clients.map(({ names }) => names)]).toEqual([2, [['w1']]]);
   expect(atRisk.length).toBeGreaterThan(1);
   expect(atRisk.reduce((sum, { writes }) => sum + writes, 0)).toBe(split.survey().totals.writesAtRisk);
   expect(split.checkpoint()).toEqual(before);
@@ -86,9 +88,9 @@ test.for([
   [390, 340],
   [760, 440],
 ] as const)('on a stage of %i by %i nothing lies on anything else, or outside', ([width, height]) => {
-  const letters = { type: fontSizesFor(width, 'light'), measure: estimateTextWidth };
   for (const [at, simulation] of [split, large, cluster].entries()) {
-    const { nodes, strips, clients } = flowOf(simulation, { width, height }, at % 2 === 0 ? ko : en);
+    const { nodes, strips, clients, layout } = flowOf(simulation, { width, height }, at % 2 === 0 ? ko : en);
+    const letters = { type: layout.type, measure: estimateTextWidth };
     const boxes = [
       ...nodes.flatMap((node) => [
         boxAround(node),
@@ -124,9 +126,7 @@ test.for(['n1 | n2, n1 | s1, n1 | s2', 'n1 | s2, n1 | s3, n2 | s1, n2 | s3'])(
     for (const size of [{ width: 380, height: 300 }, { width: 390, height: 200 }, undefined]) {
       const { walls, rays } = flowOf(run, size);
       const signs = walls.flatMap((wall) => wall.signs);
-      const arrows = rays.flatMap(({ from, to }) =>
-        [0, 0.3, 0.5, 0.7, 1].map((at) => pointBetween(from, to, at)),
-      );
+      const arrows = rays.flatMap(({ path }) => [0, 0.3, 0.5, 0.7, 1].map((at) => pointAt(path, at)));
       expect(signs.length).toBeGreaterThan(1);
       for (const [at, sign] of signs.entries()) {
         for (const other of signs.slice(at + 1)) expect(distance(sign, other)).toBeGreaterThan(17);
@@ -150,14 +150,25 @@ test('the line of a partition is interrupted at the scissors of each arrow that 
 
 test('a sentinel that is cut off from the master has a cut branch, and the others keep their lines', () => {
   const run = after('sentinel down-after-milliseconds=2000', 'run for=2s', 'cut n1 | s1', 'run for=4s');
-  const { walls, watching, layout } = flowOf(run);
-  expect(watching.map(({ from }) => from)).toEqual(['s2', 's3']);
-  expect(numbersIn(walls[0]?.path)[0]).toBeGreaterThan(layout.sizes.right);
+  const { walls, lines, layout } = flowOf(run);
+  expect(lines?.map(({ ends }) => ends)).toEqual([['s2', 's3', 'n1']]);
+  expect(numbersIn(walls[0]?.path).at(-2)).toBeCloseTo(layout.positions.get('s1')?.x ?? 0, 0);
 });
 
 test('the arrow from a master without a majority begins below its circles', () => {
   const { nodes, links } = flowOf(after('cluster seed=7', 'cut n1 n4 | n2 n3 n5 n6', 'run for=20s'));
   const [circles] = nodes.filter(({ name }) => name === 'n1').flatMap(ballotBoxes);
-  const [, top] = numbersIn(links.find(({ master }) => master === 'n1')?.way);
+  const top = links.find(({ master }) => master === 'n1')?.path.points[0]?.y;
   expect(top).toBeGreaterThan(circles?.bottom ?? Infinity);
+});
+
+test('the ribbon from clients beyond a partition stops on its line', () => {
+  const scene = flowOf(after('replication rate=20', 'run for=2s', 'cut n1 | n2 w1', 'run for=2s'));
+  const course = flow.streamTo('n1', scene, { type: scene.layout.type, measure: estimateTextWidth });
+  expect(course && pointAt(course.path, course.stop).y).toBeCloseTo(scene.walls[0]?.signs[0]?.y ?? 0, -1);
+});
+
+test('one strip says what the number on a tile counts', () => {
+  const { texts } = flowOf(after('replication replicas=2 rate=100 reads=0%', 'run for=2s'));
+  expect(texts.filter(({ text }) => text === '1 tile = up to 50 writes')).toHaveLength(1);
 });

@@ -1,6 +1,7 @@
 // What stays readable when a strip is full, and what Flow leaves out.
-import { expect, test } from 'vitest';
-import { estimateTextWidth, fontSizesFor } from '../diagram/fontSizes.ts';
+import { assert, expect, test } from 'vitest';
+import { estimateTextWidth } from '../diagram/fontSizes.ts';
+import { distance } from '../diagram/geometry.ts';
 import { flow } from './index.ts';
 import { after, flowOf } from './testdata/drawn.ts';
 
@@ -32,11 +33,14 @@ test('the last writes of a killed server stay in sight until the next action', (
   expect(textsAfter('restart n1', 'run for=1s')[1]).toMatch(/^\+\d+( [a-z])+$/);
 });
 
-test('an arrow from the clients has no lane beside it', () => {
-  const scene = flowOf(after('replication rate=1 reads=0%', 'run for=2100ms'));
-  const letters = { type: fontSizesFor(1060, 'light'), measure: estimateTextWidth };
-  expect(scene.rays.map(({ server }) => server)).toEqual(['n1']);
-  expect(flow.streamTo('n1', scene, letters)?.laneFrom).toBe(1);
+test.for(sizes)('a ribbon runs from the edge of the clients’ card to the rim of the master: %o', (size) => {
+  const scene = flowOf(after('replication rate=1 reads=0%', 'run for=2100ms'), size);
+  const { points = [] } =
+    flow.streamTo('n1', scene, { type: scene.layout.type, measure: estimateTextWidth })?.path ?? {};
+  const [start, end, card, master] = [points[0], points.at(-1), scene.clients[0]?.box, scene.nodes[0]];
+  assert(start && end && card && master);
+  expect(size.width > 600 ? start.x - card.right : start.y - card.bottom).toBe(0);
+  expect(distance(end, master)).toBeCloseTo(master.r);
 });
 
 test('a cache has no struck tiles', () => {

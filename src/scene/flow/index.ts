@@ -1,15 +1,14 @@
 // Flow, the view that answers "who has this write?": a row for each server, with its latest writes as tiles.
+import { isSentinel, isServer } from '../../story/state/servers.ts';
 import { zoneTargets } from '../diagram/targets.ts';
 import { nodeGroupsOf } from '../diagram/zones.ts';
-import { isSentinel, isServer } from '../../story/state/servers.ts';
 import type { StageView } from '../stage/view.ts';
-import { flowArrows, flowOccupiedBoxes, rayBoxes } from './arrows.ts';
 import { flowStreamTo } from './clients.ts';
 import { drawFlow } from './draw.ts';
-import { createFlowLayout, replicationLane } from './layout.ts';
+import { createFlowLayout } from './layout.ts';
 import type { FlowLayout } from './layoutTypes.ts';
 import { MAX_SERVER_ROWS } from './rows.ts';
-import { flowScene } from './scene.ts';
+import { flowOccupiedBoxes, flowScene } from './scene.ts';
 import type { FlowScene } from './shapes.ts';
 
 /**
@@ -28,7 +27,6 @@ export const flow: StageView<FlowLayout, FlowScene> = {
   draw: drawFlow,
   // Returns the route of the dots that show the requests to a server.
   streamTo: flowStreamTo,
-  arrows: flowArrows,
   // Returns the hit targets: the zones' labels, the disk, and the keys in memory.
   targets({ texts, storage, nodes }, typography) {
     // A disk is drawn only in a world with a single server, and its target has that server's name.
@@ -41,12 +39,7 @@ export const flow: StageView<FlowLayout, FlowScene> = {
     );
     return [...zoneTargets(texts, typography), ...disks, ...keys];
   },
-  // Returns the boxes that the labels of streams must not overlap.
-  occupied: (scene, letters) => [
-    ...flowOccupiedBoxes(scene, letters),
-    ...rayBoxes(scene),
-    replicationLane(scene.layout),
-  ],
+  occupied: flowOccupiedBoxes,
   placesShown: ({ layout }) => layout.zones.map(({ name }) => name),
   // Returns the height of a bare figure in px, which is the same at every width.
   bareHeight({ nodes, deployment, data, isParted }) {

@@ -1,39 +1,30 @@
 // Builds Flow's node shapes with their labels, choosing the fullest wording that fits the lines of a row or a
 // sentinel. Pure.
-import { labelLineBoxes } from '../diagram/textBounds.ts';
+import { overlaps, padBox } from '../diagram/geometry.ts';
+import type { Box } from '../diagram/geometry.ts';
+import type { LabelPosition } from '../diagram/labels.ts';
 import { labelTexts, labelWordings } from '../diagram/labelWordings.ts';
 import type { LabelWording } from '../diagram/labelWordings.ts';
-import type { LabelPosition } from '../diagram/labels.ts';
 import { nodesWithTexts } from '../diagram/nodes.ts';
 import type { NodeWithTexts } from '../diagram/nodes.ts';
-import type { ChipShape, NodeLabel, NodeShape } from '../diagram/shapes.ts';
+import type { NodeLabel, NodeShape } from '../diagram/shapes.ts';
 import type { StatusContext } from '../diagram/status.ts';
+import { labelLineBoxes } from '../diagram/textBounds.ts';
 import type { FlowSceneRequest } from './clients.ts';
 
 function labelOf(
   worded: NodeWithTexts,
   place: LabelPosition,
-  chip: ChipShape | undefined,
+  taken: readonly Box[],
   request: FlowSceneRequest,
 ): NodeLabel | null {
-  const { layout, type } = request;
-  const { anchor, x, box, extent } = place;
-  const maxLines = worded.shape.watch ? place.lines : layout.sizes.lines;
-  const isBesideNode = worded.shape.watch ? anchor === 'start' : layout.sizes.isWide;
-  const placed = (wording: LabelWording): NodeLabel => {
-    const half = (wording.lines.length * type.line) / 2;
-    return {
-      ...wording,
-      anchor,
-      x,
-      y: isBesideNode ? place.y : worded.shape.watch ? box.top + half : box.bottom - half,
-    };
-  };
+  const { anchor, x, y, extent, lines: maxLines } = place;
+  const placed = (wording: LabelWording): NodeLabel => ({ ...wording, anchor, x, y });
   const fits = (label: NodeLabel): boolean =>
     labelLineBoxes(label, request).every(
-      ({ left, right, top, bottom }) =>
-        right - left <= extent &&
-        !(chip && chip.box.left < right + 4 && chip.box.top < bottom && top + 1 < chip.box.bottom),
+      (box) =>
+        box.right - box.left <= extent &&
+        !taken.some((other) => overlaps(other, { ...padBox(box, -1), right: box.right + 6 })),
     );
   const fitting = labelWordings(worded)
     .filter(({ lines }) => lines.length > 0 && lines.length <= maxLines)
@@ -46,10 +37,11 @@ function labelOf(
   return (isRival ? fitting.find(hasRole) : undefined) ?? fitting[0] ?? null;
 }
 
+/** `taken` are the chips and captions that may share a label's room. */
 export function labelledNodes(
   request: FlowSceneRequest,
   statusContext: StatusContext,
-  chips: readonly ChipShape[],
+  taken: readonly Box[],
 ): NodeShape[] {
   const { input, layout } = request;
   const texts = labelTexts(input.texts, layout.zones);
@@ -58,11 +50,10 @@ export function labelledNodes(
   return nodesWithTexts({ ...request, input: { ...input, texts } }, statusContext).map((worded) => {
     const { shape } = worded;
     const place = layout.labels.get(shape.name);
-    const chip = chips.find(({ node }) => node === shape.name);
     return {
       ...shape,
-      label: place ? labelOf(omitsKeys ? { ...worded, keys: null } : worded, place, chip, request) : null,
-      ballots: place?.anchor === 'middle' ? 0 : 1,
+      label: place ? labelOf(omitsKeys ? { ...worded, keys: null } : worded, place, taken, request) : null,
+      ballots: 1,
     };
   });
 }

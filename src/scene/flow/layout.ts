@@ -1,302 +1,219 @@
-// Computes and caches Flow's layout: the positions of islands (sides of a partition), rows, nodes, labels and
-// strips. Pure.
-import { isClientName, isNamedClient, isTrafficName, shownName } from '../../engine/names.ts';
-import { keyText, truncateInMiddle } from '../../story/commands/text.ts';
+// Turns Flow's plan into pixels, scaled up to fill the stage, and caches the result. Pure.
+import { isTrafficName } from '../../engine/names.ts';
+import { hasSlots, shardOf } from '../../story/state/servers.ts';
+import { scaledUp, stageRoom } from '../diagram/fit.ts';
 import { serversToFoldLast } from '../diagram/foldOrder.ts';
-import type { Box } from '../diagram/geometry.ts';
-import type { LabelPosition } from '../diagram/labels.ts';
-import { addButtonOn, hasAddButton, reuseEqualLayout, arrowAndDotSizes } from '../diagram/layout.ts';
-import type { NodePosition } from '../diagram/layout.ts';
-import { isLongName, radiusForMark } from '../diagram/abbreviations.ts';
-import { hasSlots, isSentinel, shardOf } from '../../story/state/servers.ts';
+import { centreOf } from '../diagram/geometry.ts';
+import type { Box, Circle } from '../diagram/geometry.ts';
 import type { NodeView, StageInput } from '../diagram/input.ts';
-import type { FontSizes } from '../diagram/fontSizes.ts';
-import type { ViewLayoutRequest } from '../stage/view.ts';
-import { placeClientBoxes } from './clients.ts';
-import type { FlowLayout, PlacedIsland, PlacedRow } from './layoutTypes.ts';
-import { routeInFlow } from './routes.ts';
+import type { LabelPosition } from '../diagram/labels.ts';
+import { arrowAndDotSizes, reuseEqualLayout } from '../diagram/layout.ts';
+import type { NodePosition, ViewLayoutRequest } from '../diagram/layout.ts';
+import { placeSentinelGroups } from '../diagram/sentinelGroups.ts';
+import { columnWidths, givenNames, placeColumns } from './columns.ts';
+import type { FlowLayout, FlowSizes, PlacedIsland, PlacedRow } from './layoutTypes.ts';
+import {
+  BRACKET_EM,
+  CROWN_RADII,
+  SHARED_GAP_EM,
+  leastRadius,
+  planFlow,
+  rowHeights,
+  stackOf,
+} from './plan.ts';
+import type { FlowPlan } from './plan.ts';
+import { arrowLinesBetween, linkBetween } from './routes.ts';
 import { mostImportantNodes } from './rows.ts';
 import type { FlowRow } from './rows.ts';
-import { placeSentinels } from './sentinels.ts';
-import { bracketRoom, computeFlowSizes } from './sizes.ts';
-import type { ColumnContents, FlowSizes } from './sizes.ts';
-import { stackRows, relativeRowHeight } from './stack.ts';
-import type { StackedIsland } from './stack.ts';
-import { countWrites } from './tileGrid.ts';
-import { tileWidthFor } from './tileScale.ts';
 
 /** The distance from one node of a shared row to the next, in node radii. */
 const SHARED_ROW_SPACING = 2.4;
 /** The number of keys that a click on a tile lists. */
 const NAMED_KEYS = 3;
-/** A strip is as long as this many square tiles, or this many em if that is more. */
-const MAX_TILES_PER_STRIP = 14;
-const MAX_STRIP_EM = 24;
-const RESERVED_TILES_STEP = 4;
-/** A text as long as the value for which a tile has room while a key is followed. */
-const USUAL_VALUE = ' "value"';
-/** A client's card shows at most this many letters of its name. */
-const MAX_NAME_LETTERS = 20;
-/** The width that the rows keep when the clients' column grows for a long name, in em. */
-const MIN_ROW_EM_BESIDE_NAME = 22;
 
-/**
- * Returns the node radius (px) at which each of these nodes has room for its name. Long names do not count;
- * they go in the label.
- */
-const radiusForNames = (nodes: readonly NodeView[], { facts, least }: FontSizes): number =>
-  Math.max(
-    0,
-    ...nodes.map((node) =>
-      Math.max(
-        facts * (isSentinel(node) ? 0.95 : 1.1),
-        isLongName(node.name) ? 0 : radiusForMark(node.name, least),
-      ),
-    ),
-  );
-
-export const isDrawnAsMaster = (node: NodeView): boolean =>
+const isDrawnAsMaster = (node: NodeView): boolean =>
   hasSlots(node) || (node.role === 'master' && node.process !== 'dead');
 
-/** Positions the nodes of one row. Nodes that share a row leave room for its label on their right. */
-function positionsInRow(
-  row: FlowRow,
-  y: number,
+const positionOf = (node: NodeView, circle: Circle): NodePosition => ({
+  ...circle,
+  name: node.name,
+  shard: shardOf(node),
+  front: isDrawnAsMaster(node),
+  beside: [],
+});
+
+type Span = Pick<Box, 'top' | 'bottom'>;
+
+const spanAround = (y: number, height: number): Span => ({ top: y - height / 2, bottom: y + height / 2 });
+
+/** Places the servers that share a row, and leaves room for their label on their right. */
+function placeSharedRow(row: FlowRow, span: Span, sizes: FlowSizes, request: ViewLayoutRequest) {
+  const { input, type } = request;
+  const r = leastRadius(request) * type.facts;
+  const y = span.top + r * CROWN_RADII + SHARED_GAP_EM * type.facts;
+  const pitch = r * SHARED_ROW_SPACING;
+  const width = sizes.right - sizes.node;
+  const maxCount = Math.max(
+    1,
+    Math.min(3, width / pitch - 1),
+    (width - type.facts * (sizes.isWide ? 13 : 9)) / pitch,
+  );
+  const positions = mostImportantNodes<NodeView>(row.nodes, Math.floor(maxCount), input).map((node, at) =>
+    positionOf(node, { x: sizes.node + at * pitch, y, r }),
+  );
+  const left = sizes.node + (positions.length - 0.5) * pitch + type.facts * 0.6;
+  const label = { ...spanAround(y, 2 * type.line), left, right: sizes.right };
+  return { positions, y, label, strip: null, caption: null };
+}
+
+function placeServerRow(
+  node: NodeView,
+  top: number,
+  plan: FlowPlan,
   sizes: FlowSizes,
   { input, type }: ViewLayoutRequest,
-): Omit<NodePosition, 'beside'>[] {
-  const isShared = row.kind === 'others';
-  const room = sizes.right - sizes.node - type.facts * (sizes.isWide ? 13 : 9);
-  const sharedRadius = Math.min(
-    sizes.replica,
-    Math.max(radiusForNames(row.nodes, type), room / row.nodes.length / SHARED_ROW_SPACING),
-  );
-  const r = (node: NodeView): number =>
-    isShared ? sharedRadius : isDrawnAsMaster(node) ? sizes.master : sizes.replica;
-  const minCount = Math.min(3, (sizes.right - sizes.node) / (sharedRadius * SHARED_ROW_SPACING));
-  const maxCount = Math.floor(Math.max(1, minCount, room / (sharedRadius * SHARED_ROW_SPACING)));
-  return mostImportantNodes(row.nodes, maxCount, input).map((node, at) => ({
-    name: node.name,
-    shard: shardOf(node),
-    front: isDrawnAsMaster(node),
-    x: sizes.node + at * sharedRadius * SHARED_ROW_SPACING,
-    y,
-    r: r(node),
-  }));
-}
-
-function placeRow(row: FlowRow, middle: number, sizes: FlowSizes, request: ViewLayoutRequest) {
-  const { input, type, size } = request;
-  const { isWide, tile, lines, lift } = sizes;
-  const labelHeight = lines * type.line;
-  const isShared = row.kind === 'others';
-  const captionLine = sizes.caption === null ? type.line + bracketRoom(isWide, type) : 0;
-  const y = isWide || isShared ? middle : middle + (labelHeight + lift - captionLine) / 2;
-  const positions = positionsInRow(row, captionLine > 0 ? y : middle, sizes, request);
-  const button = addButtonOn(size);
-  const hasFreeCorner = input.isBare || input.isPlayground;
-  const endAt = (level: number): number =>
-    Math.min(sizes.right, !hasFreeCorner && level > button.y - button.r ? button.x - button.r - 4 : Infinity);
-  const last = positions.at(-1);
-  const left = isShared && last ? last.x + last.r * 1.2 + type.facts : sizes.label;
-  const bottom = isWide || isShared ? y + labelHeight / 2 : y - tile / 2 - lift;
-  const right = isWide && !isShared ? (sizes.chip ?? sizes.strip) - 6 : endAt(bottom);
-  const label: Box = { left, right, top: bottom - labelHeight, bottom };
+) {
+  const em = type.facts;
+  const heights = rowHeights(plan, type.line / em);
+  const { isWide, hasCaptionLine } = sizes;
   const inset = input.data?.disk ? 6 : 0; // from the edge of the memory's box
-  const stripEnd = Math.min(endAt(y + tile / 2) - inset, (sizes.caption ?? Infinity) - type.facts * 0.7);
-  const strip = { left: sizes.strip, right: stripEnd, top: y - tile / 2, bottom: y + tile / 2 };
-  const captionHeight = isWide ? labelHeight : tile + 2 * lift;
-  const captionTop = captionLine > 0 ? strip.bottom + bracketRoom(isWide, type) : y - captionHeight / 2;
-  const captionBottom = captionTop + (captionLine > 0 ? type.line : captionHeight);
-  const caption = {
-    left: sizes.caption ?? sizes.strip,
-    right: endAt(captionBottom) - inset,
-    top: captionTop,
-    bottom: captionBottom,
+  const right = sizes.right - inset;
+  const y = top + heights.node * em;
+  const label = {
+    ...spanAround(top + heights.label * em, sizes.labelLines * type.line),
+    left: sizes.label,
+    right: isWide ? (sizes.chip ?? sizes.strip) - em : right,
   };
-  const names = row.nodes.map(({ name }) => name);
-  const contents = isShared ? { strip: null, caption: null } : { strip, caption };
-  const placed: PlacedRow = { kind: row.kind, names, y, label, ...contents };
-  return { placed, positions };
+  const strip = {
+    ...spanAround(top + heights.strip * em, sizes.tile),
+    left: sizes.strip,
+    right: sizes.stripEnd - inset,
+  };
+  const below = spanAround(strip.bottom + BRACKET_EM * em + type.line / 2, type.line);
+  const caption = hasCaptionLine
+    ? { ...strip, ...below }
+    : { ...label, left: isWide ? strip.right + 0.7 * em : label.left + (right - label.left) * 0.42, right };
+  const r = isDrawnAsMaster(node) ? sizes.master : sizes.replica;
+  return { positions: [positionOf(node, { x: sizes.node, y, r })], y, label, strip, caption };
 }
 
-const placeRows = (bands: StackedIsland['bands'], sizes: FlowSizes, request: ViewLayoutRequest) =>
-  bands.flatMap((band) =>
-    band.rows.flatMap(({ row, y }) => (row.kind === 'disk' ? [] : placeRow(row, y, sizes, request))),
-  );
-
-/**
- * Returns the label area of each server row, by server name. A label has two lines; in a low row, they are
- * joined into one.
- */
-export const rowLabels = (rows: readonly PlacedRow[]): (readonly [string, LabelPosition])[] =>
-  rows
-    .filter(({ kind }) => kind === 'server')
-    .map(({ names: [name = ''], label: box }) => {
-      const x = box.left;
-      const y = (box.top + box.bottom) / 2;
-      return [name, { anchor: 'start', beside: false, x, y, extent: box.right - x, lines: 2, box }];
-    });
-
-/**
- * Returns the length that the strips need, in px. A figure without a workload reserves room only for the
- * writes that its author has made, in steps, so that most writes move nothing.
- */
-function neededStripLength(square: number, request: ViewLayoutRequest): number {
-  const { data, processes, hasField, texts, key } = request.input;
-  const { rows = [], longestKey = '', hasInitialKeys = false } = data?.tiles ?? {};
-  const lengthOf = (text: string): number => Math.max(square, tileWidthFor(text, request) + square / 4);
-  if (hasField || data?.disk || processes.some(isTrafficName))
-    return Math.max(MAX_TILES_PER_STRIP * square, MAX_STRIP_EM * request.type.facts);
-  const writes = Math.max(1, ...rows.map(({ tiles }) => countWrites(tiles)));
-  const head = hasInitialKeys ? 2 * lengthOf(texts.flow.initial[0] ?? '') : 0;
-  const tiles = Math.ceil(writes / RESERVED_TILES_STEP) * RESERVED_TILES_STEP;
-  return head + tiles * lengthOf(keyText(longestKey) + (key ? USUAL_VALUE : '')) + request.type.facts;
-}
-
-/**
- * Returns the boxes that buttons and message texts should not cover: strips with their captions, the labels of
- * shared rows, and the replication arrows.
- */
-function occupiedBoxes(rows: readonly PlacedRow[], { node, master }: FlowSizes): Box[] {
+/** Returns the room for an island's clients. Beside wide rows, it is centred on them, so that a promotion does not move it. */
+function clientRoom(
+  { box, rows, border }: PlacedIsland,
+  plan: FlowPlan,
+  { isWide, left, label, client }: FlowSizes,
+  em: number,
+): Box {
+  // Lines from the island above pass left of the labels.
+  if (!isWide) return { ...box, left: border ? label : left, bottom: box.top + plan.client * em };
   const levels = rows.flatMap(({ kind, y }) => (kind === 'server' ? y : []));
-  return [
-    ...rows.flatMap(({ strip, caption }) => (strip && caption ? [strip, caption] : [])),
-    ...rows.flatMap(({ kind, label }) => (kind === 'server' ? [] : label)),
-    { left: node - master * 1.35 - 12, right: node + 6, top: levels[0] ?? 0, bottom: levels.at(-1) ?? 0 },
-  ];
+  const y = ((levels[0] ?? box.top) + (levels.at(-1) ?? box.bottom)) / 2;
+  return { ...spanAround(y, 2.4 * em), left, right: left + client };
 }
 
-/** Returns the box in which the replication arrows run, left of the nodes. */
-export const replicationLane = ({ sizes: { node, master }, height }: FlowLayout): Box => ({
-  left: node - master * 1.35 - 12,
-  right: node,
-  top: 0,
-  bottom: height,
-});
-
-/**
- * Returns the left and right edges of a zone's box. It begins left of the replication arrows, and leaves out
- * the clients, which are in no zone.
- */
-const zoneEdges = ({ node, master, outer, left, client }: FlowSizes) => ({
-  left: Math.max(left + client + (client > 0 ? 4 : -2), node - master * 1.35 - 20),
-  right: outer[1] - (left - outer[0]) * 0.8,
-});
-
-function diskBox(
-  stacked: readonly StackedIsland[],
-  rowHeight: number,
+function placeIslands(
+  stacked: ReturnType<typeof stackOf>['islands'],
+  inPx: (span: Span) => Span,
+  plan: FlowPlan,
   sizes: FlowSizes,
-  { input, size, type }: ViewLayoutRequest,
-): Box | undefined {
-  const found = stacked
-    .flatMap(({ bands }) => bands.flatMap(({ rows }) => rows))
-    .find(({ row }) => row.kind === 'disk');
-  if (!found) return undefined;
-  const half = (rowHeight * relativeRowHeight(found.row)) / 2;
-  const button = addButtonOn(size);
-  const bottom = Math.min(found.y + half, hasAddButton(input) ? button.y - button.r - 2 : Infinity);
-  const left = sizes.right - sizes.node > type.facts * 30 ? sizes.node - sizes.master * 1.4 : sizes.left;
-  return { left, right: sizes.right, top: found.y - half, bottom };
-}
-
-/** Returns the names that an author has given to clients, in a transcript or with CLIENT SETNAME. */
-const givenNames = ({ processes, clientDetails = [] }: StageInput): string[] =>
-  [
-    ...processes.filter(isNamedClient).map(shownName),
-    ...clientDetails.flatMap(({ name, label }) => (label && isClientName(name) ? label : [])),
-  ].toSorted();
-
-/** Returns the sizes of the columns. The clients' column fits their longest name, if the rows can spare the room. */
-function sizesWithNames(
-  rowHeight: number,
-  contents: ColumnContents,
-  { input, size, type, measure }: ViewLayoutRequest,
-): FlowSizes {
-  const widths = givenNames(input).map((name) =>
-    measure(truncateInMiddle(name, MAX_NAME_LETTERS), 'strong', type.mono),
-  );
-  const word = Math.max(contents.word, ...widths);
-  const sizes = computeFlowSizes(size.width, rowHeight, type, { ...contents, word });
-  return sizes.right - sizes.label >= MIN_ROW_EM_BESIDE_NAME * type.facts
-    ? sizes
-    : computeFlowSizes(size.width, rowHeight, type, contents);
-}
-
-function measureLayout(request: ViewLayoutRequest) {
-  const { input, type, measure } = request;
-  const sentinels = input.nodes.filter(isSentinel).filter(({ name }) => input.only?.includes(name) ?? true);
-  const sentinelRadius = radiusForNames(sentinels, type);
-  const { pitch: rowHeight, stacked, servers } = stackRows(request, sentinelRadius);
-  const contents: ColumnContents = {
-    word: measure(input.texts.flow.clients, 'strong', type.facts),
-    radius: radiusForNames(input.nodes, type),
-    hasSentinels: sentinels.length > 0,
-    hasRedirects: input.deployment === 'cluster',
-    hasFollowedKey: Boolean(input.key),
-    hasLongStreams: input.isPlayground === true,
-    stripLength: (square) => neededStripLength(square, request),
-  };
-  const baseSizes = sizesWithNames(rowHeight, contents, request);
-  // A document's text may count the tiles of a small figure, so a phone must show as many as a laptop.
-  const sizes =
-    input.isBare && !baseSizes.isWide
-      ? { ...baseSizes, tile: Math.min(baseSizes.tile, 20), gap: 3 }
-      : baseSizes;
-  const bands = stacked.flatMap((island) => island.bands);
-  const radii = [sentinelRadius, Math.min(sizes.replica, type.facts * 1.6)] as const;
-  const sentinelColumns = bands.map((band) =>
-    placeSentinels(band.sentinels, { ...sizes.watch, ...band.column, radii }, request),
-  );
-  const zones = bands.flatMap(({ zone, top, bottom }) =>
-    zone ? { ...zone, box: { ...zoneEdges(sizes), top, bottom } } : [],
-  );
-  return { rowHeight, stacked, servers, sizes, sentinelColumns, zones };
-}
-
-export function computeFlowLayout(request: ViewLayoutRequest): FlowLayout {
-  const { size } = request;
-  const { rowHeight, stacked, servers, sizes, sentinelColumns, zones } = measureLayout(request);
-  const rowsByIsland = stacked.map(({ bands }) => placeRows(bands, sizes, request));
-  const disk = diskBox(stacked, rowHeight, sizes, request);
-  const all = rowsByIsland.flat();
-  const rows = all.map(({ placed }) => placed);
-  const neighbours = (at: number): string[] => [at - 1, at + 1].flatMap((i) => rows[i]?.names ?? []);
-  const positions = [
-    ...all.flatMap((row, at) => row.positions.map((position) => ({ ...position, beside: neighbours(at) }))),
-    ...sentinelColumns.flatMap((column) => column.positions),
-  ];
-  const islands = stacked.map(({ top, bottom, border, bands }, at): PlacedIsland => {
-    const islandRows = (rowsByIsland[at] ?? []).map(({ placed }) => placed);
-    const box = { left: sizes.outer[0], right: sizes.outer[1], top, bottom };
-    return {
-      box,
-      border,
-      rows: islandRows,
-      sentinels: bands.flatMap((band) => band.sentinels.map(({ name }) => name)),
-    };
+  request: ViewLayoutRequest,
+) {
+  const positions: NodePosition[] = [];
+  const islands = stacked.map(({ border, bands, ...span }): PlacedIsland => {
+    const rows = bands
+      .flatMap((band) => band.rows)
+      .flatMap(({ row, ...own }) => {
+        if (row.kind === 'disk') return [];
+        const { top, bottom } = inPx(own);
+        const { positions: placed, ...parts } =
+          row.kind === 'others'
+            ? placeSharedRow(row, { top, bottom }, sizes, request)
+            : placeServerRow(row.nodes[0], top, plan, sizes, request);
+        positions.push(...placed);
+        return { ...parts, top, bottom, kind: row.kind, names: row.nodes.map(({ name }) => name) };
+      });
+    return { border, rows, box: { ...inPx(span), left: sizes.left, right: sizes.right } };
   });
-  const clients = sizes.client > 0 ? placeClientBoxes(islands, sizes, request) : [];
-  const strips = rows.flatMap(({ strip }) => strip ?? []);
-  const length = Math.min(sizes.right, ...strips.map(({ right }) => right)) - sizes.strip + sizes.gap;
+  return { islands, positions };
+}
+
+const rowLabels = (rows: readonly PlacedRow[], sizes: FlowSizes) =>
+  rows.flatMap(({ kind, names: [name = ''], label: box }) => {
+    const place: LabelPosition = {
+      anchor: 'start',
+      beside: false,
+      x: box.left,
+      y: centreOf(box).y,
+      extent: box.right - box.left,
+      lines: sizes.labelLines,
+      box,
+    };
+    return kind === 'server' ? [[name, place] as const] : [];
+  });
+
+/** Returns the box of a zone. It leaves out the clients and their ribbons, which are in no zone. */
+const zoneBox = (span: Span, { lanes, right }: FlowSizes, em: number): Box => ({
+  ...span,
+  left: lanes.link - 0.45 * em,
+  right: right + 0.4 * em,
+});
+
+function computeFlowLayout(natural: ViewLayoutRequest): FlowLayout {
+  const { size } = natural;
+  const { stage, room } = stageRoom(natural);
+  const plan = planFlow(room, natural);
+  const stack = stackOf(plan, natural);
+  const widths = columnWidths(plan, room.width, natural);
+  const type = scaledUp({ width: widths.natural, height: stack.height }, natural);
+  const request = { ...natural, type };
+  const em = type.facts;
+  const sizes = placeColumns(plan, widths, stage, em, leastRadius(natural));
+  // On a stage that is too low for the plainest plan, the rows move closer together.
+  const unit = Math.min(em, (stage.bottom - stage.top) / stack.height);
+  const start = stage.top + (stage.bottom - stage.top - stack.height * unit) * 0.45;
+  const inPx = ({ top, bottom }: Span): Span => ({ top: start + top * unit, bottom: start + bottom * unit });
+  const edge = sizes.node - sizes.master;
+  const { islands, positions } = placeIslands(stack.islands, inPx, plan, sizes, request);
+  const bands = stack.islands.flatMap((island) => island.bands);
+  const groups = bands.flatMap(({ sentinels, group }) =>
+    group
+      ? placeSentinelGroups([sentinels], { ...inPx(group), left: edge, right: sizes.right }, 0, request)
+      : [],
+  );
+  positions.push(...groups.flatMap((group) => group.positions));
+  const clients = stack.islands.flatMap(({ clients: own }, at) =>
+    own && islands[at] ? { ...own, box: clientRoom(islands[at], plan, sizes, em) } : [],
+  );
+  const rows = islands.flatMap((island) => island.rows);
+  const diskRow = bands.flatMap((band) => band.rows).find(({ row }) => row.kind === 'disk');
+  const disk = diskRow && { ...inPx(diskRow), left: edge - 0.8 * em, right: sizes.right };
   return {
     ...size,
     ...arrowAndDotSizes(sizes.master),
-    positions: new Map(positions.map((position) => [position.name, position])),
-    labels: new Map([...rowLabels(rows), ...sentinelColumns.flatMap(({ labels }) => labels)]),
-    zones,
-    more: sentinelColumns.flatMap(({ more }) => more),
+    type,
+    positions: new Map(positions.map((each) => [each.name, each])),
+    labels: new Map([...rowLabels(rows, sizes), ...groups.flatMap((group) => group.labels)]),
+    groups,
+    zones: bands.flatMap(({ zone, ...span }) =>
+      zone ? { ...zone, box: zoneBox(inPx(span), sizes, em) } : [],
+    ),
     detail: 'labels',
     hidesHeartbeats: true,
-    route: routeInFlow,
-    taken: [...occupiedBoxes(rows, sizes), ...clients.map(({ box }) => box), ...(disk ? [disk] : [])],
+    route: linkBetween,
+    arrowLines: arrowLinesBetween,
+    taken: [
+      ...rows.flatMap(({ strip, caption, label }) => (strip && caption ? [strip, caption] : label)),
+      ...groups.map(({ box }) => box),
+      { left: sizes.left, right: sizes.node, top: start, bottom: start + stack.height * unit },
+      ...(disk ? [disk] : []),
+    ],
     disk,
-    tiles: { servers, keys: NAMED_KEYS },
+    tiles: { servers: plan.shown, keys: NAMED_KEYS },
     sizes,
     islands,
     clients,
-    stripLength: length,
+    stripLength:
+      Math.min(sizes.stripEnd, ...rows.flatMap(({ strip }) => strip?.right ?? [])) - sizes.strip + sizes.gap,
   };
 }
 

@@ -29,9 +29,8 @@ test.for([undefined, phone])('captions count all marked orders, and one is in si
   const lines = [world('rate=1 client-timeout=60s'), ...sixRepliesLost];
   for (const run of [after(...lines), after(...lines, 'client c1 LRANGE orders 0 -1', 'run for=1s')]) {
     const scene = flowOf(run, size);
-    const count = size ? '' : `${run.survey().totals.app?.ordersDoubled} orders `; // a phone has no room for it
-    expect(captionsIn(scene)).toContain(`${count}placed twice`);
-    expect(rowOf(scene, 'n2')).toMatch(/ (\d+) … \1 .*…$/);
+    expect(captionsIn(scene)).toContain(`${run.survey().totals.app?.ordersDoubled} orders placed twice`);
+    expect(rowOf(scene, 'n2')).toMatch(/ (\d+) (\S+ )+\1 .*…$/);
   }
 });
 
@@ -59,9 +58,9 @@ test('a lost order is named, for longer than a lost write', () => {
 
 test('many orders share a tile, and captions count orders', () => {
   const run = after(world('rate=50'), 'run for=5s', 'cut n1 | n2', 'run for=1s', 'kill n1', 'run for=9s');
-  const captions = captionsIn(flowOf(run)).join();
-  expect(captions).toMatch(/\d+ orders lost/);
-  expect(captions).toContain('1 tile = up to 50 orders');
+  const scene = flowOf(run);
+  expect(captionsIn(scene).join()).toMatch(/\d+ orders lost/);
+  expect(rowOf(scene, 'n1')).toContain('×50 ×50');
 });
 
 test('a world that began with a fast workload numbers slow orders, and counts writes', () => {

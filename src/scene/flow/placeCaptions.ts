@@ -1,5 +1,5 @@
 // Places the captions of a strip in the room that its row reserves for them: on brackets under their tiles, or
-// in a low row to the right of the strip. A caption is shortened to fit. Pure.
+// in a low row to the right of the strip or the label. A caption is shortened to fit. Pure.
 import type { Typography } from '../diagram/fontSizes.ts';
 import { roundToTenth } from '../diagram/geometry.ts';
 import type { Box } from '../diagram/geometry.ts';
@@ -7,8 +7,8 @@ import type { TextShape } from '../diagram/shapes.ts';
 import type { FlowAnnotations } from './annotations.ts';
 import type { FlowSceneRequest } from './clients.ts';
 import type { PlacedRow } from './layoutTypes.ts';
+import { BRACKET_EM } from './plan.ts';
 import type { Caption, StripShape, StrokeShape } from './shapes.ts';
-import { bracketRoom } from './sizes.ts';
 
 type Span = Pick<Box, 'left' | 'right'>;
 
@@ -71,8 +71,8 @@ export function hangCaptions(
   room: Span & Pick<Box, 'bottom'>,
   request: FlowSceneRequest,
 ): FlowAnnotations {
-  const { layout, type } = request;
-  const gap = bracketRoom(layout.sizes.isWide, type);
+  const { type } = request;
+  const gap = BRACKET_EM * type.facts;
   const y = room.bottom + gap + type.line / 2;
   const lines: (CaptionLine & Span)[] = [];
   for (const caption of captions) {
@@ -152,9 +152,15 @@ export function placeCaptions(
 ): FlowAnnotations {
   const { layout, type } = request;
   if (!box) return { texts: [], strokes: [] };
-  if (layout.sizes.caption === null)
+  if (layout.sizes.hasCaptionLine)
     return hangCaptions(captions, strip, { ...box, bottom: strip.box.bottom }, request);
-  const lines = fitCaptions(captions, box, request);
+  const { isWide } = layout.sizes;
+  // Beside a label, a caption ends where its tiles do, if that leaves room for the label.
+  const lines = fitCaptions(captions, box, request).map((line) => {
+    const width = widthOf(line.text, line.caption, request);
+    const end = Math.max(box.left + 3 * type.facts + width, spansOf(line.caption).at(-1)?.right ?? 0);
+    return isWide ? line : { ...line, x: Math.min(box.right, end) - width };
+  });
   const texts = textsOf(lines, strip, request);
   const strokes = [...new Set(lines.flatMap(({ caption }) => caption.outline ?? []))];
   const first = lines[0]?.caption;
@@ -162,8 +168,8 @@ export function placeCaptions(
   if (!first || right === undefined) return { texts, strokes };
   const isLast = strip.tiles.every(({ x }) => x < right);
   if (first.needsBracket || (!isLast && !first.outline && (first.pile === 'lost' || first.tone === 'agreed')))
-    strokes.push(...bracketsOf(first, strip.box.bottom, bracketRoom(false, type)));
-  if (isLast && box.left - right > MIN_LEADER_EM * type.facts) {
+    strokes.push(...bracketsOf(first, strip.box.bottom, 0.4 * type.facts));
+  if (isWide && isLast && box.left - right > MIN_LEADER_EM * type.facts) {
     const y = roundToTenth((box.top + box.bottom) / 2);
     const path = `M${roundToTenth(right + type.facts * 0.7)},${y}H${roundToTenth(box.left - type.facts * 0.6)}`;
     strokes.push({ kind: 'leader', path, tone: first.tone });
@@ -184,8 +190,8 @@ export function captionedStrip(
   const placed = { strip, ...placeCaptions(captions, strip, row, request) };
   const loss = captions.find(({ pile }) => pile === 'lost' || pile === 'atRisk');
   if (!loss || !row.caption || placed.texts.some(({ pile }) => pile === loss.pile)) return placed;
-  const isBesideStrip = request.layout.sizes.caption !== null;
-  const lines = isBesideStrip ? fitCaptions([loss], { ...row.caption, left: strip.box.left }, request) : [];
+  const room = { ...strip.box, right: row.caption.right };
+  const lines = request.layout.sizes.hasCaptionLine ? [] : fitCaptions([loss], room, request);
   if (lines.length > 0)
     return { strip: { ...strip, tiles: [] }, texts: textsOf(lines, strip, request), strokes: [] };
   const wordings = loss.wordings.at(-1)?.match(/\d[\d,+]*/) ?? [];

@@ -2,14 +2,15 @@
 import { expect, test } from 'vitest';
 import { catalogue as en } from '../../i18n/en/index.ts';
 import { catalogue as ko } from '../../i18n/ko/index.ts';
-import { pillBox } from '../diagram/textBounds.ts';
+import { estimateTextWidth, fontSizesFor } from '../diagram/fontSizes.ts';
+import { touches } from '../diagram/freePlace.ts';
 import { boxAround, overlaps, padBox } from '../diagram/geometry.ts';
 import type { Box } from '../diagram/geometry.ts';
 import type { Exchange, StageInput } from '../diagram/input.ts';
+import { pillBox } from '../diagram/textBounds.ts';
 import { inputAfter } from '../testdata/afterTranscript.ts';
-import { estimateTextWidth, fontSizesFor } from '../diagram/fontSizes.ts';
 import { flow } from './index.ts';
-import { flowOccupiedBoxes } from './arrows.ts';
+import { flowOccupiedBoxes } from './scene.ts';
 import type { FlowScene } from './shapes.ts';
 
 const stages = [
@@ -25,10 +26,19 @@ function scenesOf(given: StageInput, exchange: Exchange | null = null): FlowScen
   return stages.flatMap(({ theme, ...size }) =>
     [en, ko].map((words) => {
       const input = { ...given, texts: given.deployment === 'cluster' ? words.stage : words.slotless.stage };
-      const letters = { type: fontSizesFor(size.width, theme), measure: estimateTextWidth };
-      const layout = flow.createLayout()({ input, size, ...letters });
+      const layout = flow.createLayout()({
+        input,
+        size,
+        type: fontSizesFor(size.width, theme),
+        measure: estimateTextWidth,
+      });
+      const letters = { type: layout.type, measure: estimateTextWidth };
       const scene = flow.scene({ input, layout, exchange, quiet: false, ...letters });
-      const boxes = [...flowOccupiedBoxes(scene, letters), ...scene.pills.map(pillBox)].map((box) => ({
+      const boxes = [
+        ...flowOccupiedBoxes(scene, letters),
+        ...scene.clients.map(({ box }) => box),
+        ...scene.pills.map(pillBox),
+      ].map((box) => ({
         ...box,
         bottom: box.bottom - 0.5,
       }));
@@ -43,15 +53,16 @@ function scenesOf(given: StageInput, exchange: Exchange | null = null): FlowScen
 
 const stateOf = ({ nodes }: FlowScene, name: string) =>
   nodes.find((node) => node.name === name)?.label?.lines.at(-1);
-const linesOf = ({ watching }: FlowScene): string[] =>
-  watching.map(({ from, kind, to }) => `${from} ${kind} ${to}`).toSorted();
+const linesOf = ({ lines = [] }: FlowScene): string[] =>
+  lines.map(({ kind, ends }) => `${kind} ${ends.join()}`);
+
 const watched = 'sentinel replicas=2 down-after-milliseconds=2000 seed=7';
 
-test('a line shows what its sentinel knows: it gives way to an arrow only after a ping to a frozen master', () => {
+test('the line shows what the sentinels know: it changes only after a ping to a frozen master', () => {
   const lines = (wait: string) =>
     scenesOf(inputAfter(watched, 'run for=1s', 'kill s3', 'freeze n1', `run for=${wait}`)).map(linesOf);
-  for (const each of lines('1ms')) expect(each).toEqual(['s1 answered n1', 's2 answered n1']);
-  for (const each of lines('1.6s')) expect(each).toEqual([]);
+  for (const each of lines('1ms')) expect(each).toEqual(['answered s1,s2,n1']);
+  for (const each of lines('1.6s')) expect(each).toEqual(['unanswered s1,s2,n1']);
 });
 
 test.for([3, 5, 12])('among %i sentinels, a still shows who asks and who has said yes', (count) => {
@@ -64,13 +75,17 @@ test.for([3, 5, 12])('among %i sentinels, a still shows who asks and who has sai
     [candidate]: { failover },
   };
   const nodes = calm.nodes.map((node) => ({ ...node, ...changes[node.name] }));
-  for (const scene of scenesOf({ ...calm, nodes, subject: { nodes: [candidate, 'n1', 's2'] } })) {
+  const scenes = scenesOf({ ...calm, nodes, subject: { nodes: [candidate, 'n1', 's2'] } });
+  // Half of a phone's stage has room only for the sentinels themselves.
+  for (const scene of scenes.filter(({ layout }) => layout.width > 195)) {
     expect([stateOf(scene, candidate)?.tone, stateOf(scene, 's2')?.tone]).toEqual(['asking', 'agreed']);
   }
 });
 
 test('a zone is a named box around its server and its sentinel, and a lost one says so', () => {
-  const [scene] = scenesOf(inputAfter(`${watched} zones=3`, 'kill z1', 'kill n2', 'run for=1ms'));
+  const scene = scenesOf(inputAfter(`${watched} zones=3`, 'kill z1', 'kill n2', 'run for=1ms')).find(
+    ({ layout }) => layout.width === 1060,
+  );
   const inside = scene?.layout.zones.map(({ box }) =>
     scene.nodes.flatMap((node) => (overlaps(boxAround(node), box) ? node.name : [])).join(' '),
   );
@@ -123,13 +138,17 @@ test('a redirect names its server, unless the headline is about something else',
 test.each([
   ['w1', 'NOREPLICAS', ['replication replicas=1 seed=7']],
   ['c1', 'CLUSTERDOWN', ['cluster masters=3 replicas=1 seed=7', 'cut n1 | n2 n3 n4 n5 n6', 'run for=1s']],
-])('the error of %s, %s, stands at the card where its arrow ends', (client, answer, lines) => {
+])('the error of %s, %s, stands at its arrow or its card', (client, answer, lines) => {
   const hops = [{ to: 'n1', how: 'error', answer, askedAt: 1, answeredAt: 2 }] as const;
   const exchange = { client, number: 1, text: 'SET a 1', key: 'a', slot: null, done: true, hops };
   const subject = { nodes: ['n1'], message: 'request' } as const;
   const scenes = scenesOf({ ...inputAfter(...lines), processes: [client], subject }, exchange);
-  const isAtCard = ({ pills, clients }: FlowScene): boolean =>
-    pills.every((pill) => clients.some(({ box }) => overlaps(padBox(box, 6), pillBox(pill))));
+  const isAtCard = ({ pills, clients, rays }: FlowScene): boolean =>
+    pills.every((pill) =>
+      [...clients.map(({ box }) => box), ...rays.map(({ path }) => path)].some((own) =>
+        touches(padBox(pillBox(pill), pill.height), own),
+      ),
+    );
   expect(scenes[0]?.pills).toHaveLength(1);
   expect(scenes.map(isAtCard)).not.toContain(false);
 });

@@ -1,210 +1,198 @@
-// Computes the paths between two nodes of Flow, for arrows and messages.
-// Boundary: points only.
-import type { Point } from '../diagram/geometry.ts';
+// Chooses the ports of Flow's lines. Lines run in the lanes left of the nodes, so they cross no text and no tile.
+// Boundary: diagram/lines.ts draws the line between two ports.
+import { boxAround, clamp, padBox, roundToTenth } from '../diagram/geometry.ts';
+import type { Box, Circle } from '../diagram/geometry.ts';
 import type { NodePosition } from '../diagram/layout.ts';
-import { quadraticCurvePoints, measurePath, pathBetween } from '../diagram/paths.ts';
+import { gateAt, lineBetween, portOf } from '../diagram/lines.ts';
+import type { Port } from '../diagram/lines.ts';
+import { pointAt, reversedPath } from '../diagram/paths.ts';
 import type { Path } from '../diagram/paths.ts';
+import { SENTINEL_GROUP_EM } from '../diagram/sentinelGroups.ts';
 import type { FlowLayout } from './layoutTypes.ts';
+import { CLIENT_GAP_EM, SHARED_GAP_EM } from './plan.ts';
 
-const CURVE_STEPS = 10;
 /** The length of the shortest arrow that is still readable, in px. */
 const MIN_ARROW_PX = 14;
 /** How far a crown reaches above a node's centre, and its ballots below it, in radii. */
-const REACH_IN_RADII = { crown: 1.7, ballots: 2.1 };
+const REACH_IN_RADII = { crown: 1.6, ballots: 2.1 };
+/** How far above or below a node's centre a line meets it, in radii. The clients' line has the centre. */
+const PORT_SHARES = { link: 0.85, outer: 0.55 };
+/** The distance between the ribbons of a cluster's masters, where they share the room left of narrow rows. */
+export const RIBBON_PITCH_EM = 0.8;
+/** The gap between a node and an arrow, px. */
+const CLEARANCE_PX = 3;
 
-const curve = (from: Point, by: Point, to: Point): Point[] => quadraticCurvePoints(from, by, to, CURVE_STEPS);
+const groupOf = ({ name }: NodePosition, { groups }: FlowLayout): Box | undefined =>
+  groups.find(({ names }) => names.includes(name))?.box;
 
-const isSentinel = ({ shard }: NodePosition): boolean => shard < 0;
-
-/**
- * Returns the point where the lines of sentinels enter a server's row. From there they run above its tiles
- * and its label.
- */
-export function rowEntryPoint({ name, y, r }: NodePosition, { sizes, labels }: FlowLayout): Point {
-  const top = Math.min(labels.get(name)?.box.top ?? y, y - r, y - sizes.tile / 2);
-  const aboveTiles = Math.max(y - sizes.rowHeight / 2, top - sizes.tile * 0.45);
-  return { x: sizes.right + 2, y: sizes.isWide ? aboveTiles : top - sizes.lift };
-}
-
-/** Returns a curve from a server's rim up to the height at which the sentinels' lines enter its row. */
-function curveToRowEntry(position: NodePosition, entry: Point): Point[] {
-  const rim = { x: position.x + position.r * 0.85, y: position.y - position.r * 1.02 };
-  const corner = { x: rim.x + Math.min(position.r * 0.2, rim.y - entry.y), y: entry.y };
-  return curve(rim, corner, { x: corner.x + position.r * 0.5, y: entry.y });
-}
-
-/**
- * Returns an elbow connector with round corners: horizontally from `from`, along the vertical line at `x`,
- * and horizontally to `to`.
- */
-function elbow(from: Point, x: number, to: Point): Point[] {
-  const bend = Math.sign(to.y - from.y) * Math.min(12, Math.abs(to.y - from.y) / 2);
-  const near = (end: Point): Point => ({ x: x + Math.max(-12, Math.min(12, end.x - x)), y: end.y });
-  return [
-    from,
-    ...curve(near(from), { x, y: from.y }, { x, y: from.y + bend }),
-    ...curve({ x, y: to.y - bend }, { x, y: to.y }, near(to)),
-    to,
-  ];
-}
-
-/**
- * Returns the point where lines attach to a sentinel. Sentinels without a label are packed in rows, and share
- * their row's point.
- */
-const sentinelAttachPoint = ({ name, x, y, r }: NodePosition, { labels, sizes }: FlowLayout): Point => ({
-  x: labels.has(name) ? x - r - 4 : sizes.watch.left,
-  y,
+const leftPort = ({ x, y, r }: Circle, share: number, clearance = CLEARANCE_PX): Port => ({
+  x: x - Math.sqrt((r + clearance) ** 2 - (share * r) ** 2),
+  y: y + share * r,
+  dx: -1,
+  dy: 0,
 });
 
-/**
- * Returns the points from the entry of a server's row to a sentinel. All such lines share one vertical trunk;
- * a cut link runs beside it, so that its scissors are on no other line.
- */
-export function branchToSentinel(
-  server: NodePosition,
-  sentinel: NodePosition,
-  layout: FlowLayout,
-  isCut: boolean,
-): Point[] {
-  const entry = rowEntryPoint(server, layout);
-  const edge = sentinelAttachPoint(sentinel, layout);
-  const x = entry.x + (layout.sizes.watch.left - entry.x) * (isCut ? 0 : 0.3);
-  return elbow(entry, x, { ...edge, y: edge.y - (isCut ? sentinel.r * 0.8 : 0) });
+interface LaneEnd {
+  readonly port: Port;
+  /** The point above or below the first node of the row that the line passes, if its port does not face the lane. */
+  readonly gate?: Port;
 }
 
-function routeSentinelToServer(
+/** Returns the end of a line at the top (`side` -1) or bottom (1) of a node that has others on its left. */
+function endAcross(node: NodePosition, side: number, layout: FlowLayout): LaneEnd {
+  const { sizes, type } = layout;
+  const own = { ...padBox(boxAround(node), CLEARANCE_PX), top: node.y - node.r * REACH_IN_RADII.crown };
+  const port = portOf(groupOf(node, layout) ?? own, side < 0 ? 'top' : 'bottom', node.x);
+  const y = port.y + side * (SHARED_GAP_EM - 0.2) * type.facts;
+  return { port, gate: { x: sizes.node - sizes.master, y, dx: -side, dy: 0 } };
+}
+
+function endInLane(node: NodePosition, side: number, lane: number, layout: FlowLayout): LaneEnd {
+  const group = groupOf(node, layout);
+  if (group) return { port: portOf(group, 'left') };
+  if (node.x !== layout.sizes.node) return endAcross(node, side, layout);
+  return { port: leftPort(node, side * PORT_SHARES[lane === layout.sizes.lanes.link ? 'link' : 'outer']) };
+}
+
+function lineInLane(
   from: NodePosition,
   to: NodePosition,
+  lane: number,
   layout: FlowLayout,
-  isCut: boolean,
+  endAt = endInLane,
 ): Path {
-  const [server, sentinel] = isSentinel(to) ? [from, to] : [to, from];
-  const points = [
-    ...curveToRowEntry(server, rowEntryPoint(server, layout)),
-    ...branchToSentinel(server, sentinel, layout, isCut),
-  ];
-  return measurePath(server === from ? points : points.toReversed());
-}
-
-/** Routes a message between two sentinels, clear of their lines to the master. */
-function routeBetweenSentinels(from: NodePosition, to: NodePosition, layout: FlowLayout, track = 0): Point[] {
-  const { watch, right } = layout.sizes;
-  const offset = Math.sign(to.y - from.y) * from.r * (track === 0 ? 0.3 : 0.7);
-  const x = watch.left - (watch.left - right) * (track === 0 ? 0.45 : 0.1);
-  const start = sentinelAttachPoint(from, layout);
-  const end = sentinelAttachPoint(to, layout);
-  return elbow({ ...start, y: from.y + offset }, x, {
-    ...end,
-    y: to.y - offset,
+  if (from.y > to.y) return reversedPath(lineInLane(to, from, lane, layout, endAt));
+  if (from.y === to.y) {
+    const group = groupOf(from, layout);
+    const portAt = (node: NodePosition): Port => endAcross(node, group ? 1 : -1, layout).port;
+    return lineBetween(portAt(from), portAt(to), {
+      reach: layout.type.facts * (group ? SENTINEL_GROUP_EM.lane / 2 : SHARED_GAP_EM / 2),
+    });
+  }
+  const [upper, lower] = [endAt(from, 1, lane, layout), endAt(to, -1, lane, layout)];
+  const via = [upper.gate ?? [], lower.gate ?? []].flat();
+  return lineBetween(upper.port, lower.port, {
+    via,
+    reach: Math.min((upper.gate ?? upper.port).x, (lower.gate ?? lower.port).x) - lane,
   });
 }
 
-export function routeInFlow(from: NodePosition, to: NodePosition, layout: FlowLayout): Path {
-  if (isSentinel(from) && isSentinel(to) && from.y !== to.y)
-    return measurePath(routeBetweenSentinels(from, to, layout));
-  if (isSentinel(from) === isSentinel(to)) return routeBetweenServers(from, to);
-  return routeSentinelToServer(from, to, layout, false);
+/** Returns the direct line between a node and the node or sentinel just below it, if it has room. */
+function lineDown(
+  upper: NodePosition,
+  lower: NodePosition,
+  layout: FlowLayout,
+  withBallots: readonly string[],
+): Path | null {
+  const { sizes, positions } = layout;
+  const group = groupOf(lower, layout);
+  // The line of a closed group is that of all its sentinels.
+  const x = group && !layout.labels.has(lower.name) ? upper.x : lower.x;
+  const isInColumn =
+    upper.x === sizes.node && !groupOf(upper, layout) && x - sizes.node <= (group ? sizes.master : 0);
+  const isBlocked =
+    sizes.form === 'stacked' || [...positions.values()].some(({ y }) => upper.y < y && y < lower.y);
+  const top =
+    upper.y + upper.r * (withBallots.includes(upper.name) ? REACH_IN_RADII.ballots : 1) + CLEARANCE_PX;
+  const bottom = group?.top ?? lower.y - lower.r * (lower.front ? REACH_IN_RADII.crown : 1) - CLEARANCE_PX;
+  if (!isInColumn || isBlocked || bottom - top < MIN_ARROW_PX) return null;
+  return lineBetween(gateAt(upper.x, top), { x, y: bottom, dx: 0, dy: -1 });
 }
 
-/**
- * Returns the points from a server to the lane at `x`, on the way to `other`. They keep to that side of the
- * clients' stream. A server in a shared row is left below its neighbours.
- */
-function stubToLane(
-  position: NodePosition,
-  other: NodePosition,
-  x: number,
-  track: number,
-  { sizes, height }: FlowLayout,
-): Point[] {
-  if (position.x === sizes.node) {
-    const [left, aside] = track === 0 ? [1.05, 0.8] : [1.22, 0.45];
-    return [
-      {
-        x: position.x - position.r * left - 2,
-        y: position.y + Math.sign(other.y - position.y) * aside * position.r,
-      },
-    ];
-  }
-  const y = Math.min(height - 3, position.y + position.r * (track === 0 ? 1.5 : 1.85));
-  return [
-    { x: position.x, y: position.y + position.r + 2 },
-    ...curve({ x: position.x, y: y - 5 }, { x: position.x, y }, { x: Math.max(x, position.x - 5), y }),
-  ];
-}
-
-/**
- * Returns the path of a message's arrow, on `track` 0 or 1 of its lane. An arrow between a sentinel and a
- * server follows the sentinel's watch line.
- */
-export function routeMessage(from: NodePosition, to: NodePosition, layout: FlowLayout, track: number): Path {
-  if (isSentinel(from) !== isSentinel(to) || from.y === to.y) return routeInFlow(from, to, layout);
-  if (isSentinel(from)) return measurePath(routeBetweenSentinels(from, to, layout, track));
-  const { left, client, node, master } = layout.sizes;
-  const laneLeft = left + client;
-  const x = laneLeft + (node - master * 1.25 - laneLeft) * (track === 0 ? 0.5 : 0.1);
-  const start = stubToLane(from, to, x, track, layout);
-  const end = stubToLane(to, from, x, track, layout).toReversed();
-  const turn = elbow(start.at(-1) ?? from, x, end[0] ?? to);
-  return measurePath([...start.slice(0, -1), ...turn, ...end.slice(1)]);
-}
-
-/**
- * Routes an arrow between two servers: straight to the next row, around the left of the nodes to any other
- * row, and in an arc within one row. A straight arrow keeps clear of the ballots of the nodes `withBallots`.
- */
-export function routeBetweenServers(
+/** Returns the line of replication, or of sentinels to a server. It keeps clear of the ballots of the nodes `withBallots`. */
+export function linkBetween(
   from: NodePosition,
   to: NodePosition,
+  layout: FlowLayout,
   withBallots: readonly string[] = [],
 ): Path {
-  function withClearance(position: NodePosition, other: NodePosition): NodePosition {
-    const isCrownInWay = position.front && other.y < position.y;
-    const areBallotsInWay = withBallots.includes(position.name) && other.y > position.y;
-    const reach = isCrownInWay ? REACH_IN_RADII.crown : areBallotsInWay ? REACH_IN_RADII.ballots : 1;
-    return { ...position, r: position.r * reach + Math.min(5, position.r / 4) };
-  }
-  const start = withClearance(from, to);
-  const end = withClearance(to, from);
-  if (from.y === to.y) {
-    const top = { x: (from.x + to.x) / 2, y: from.y - from.r * 2.2 - Math.abs(to.x - from.x) / 8 };
-    return pathBetween(start, curve(from, top, to), end);
-  }
-  const isNext = from.beside.includes(to.name) && Math.abs(to.y - from.y) - start.r - end.r >= MIN_ARROW_PX;
-  if (isNext) return pathBetween(start, [], end);
-  const r = Math.max(from.r, to.r);
-  const down = Math.sign(to.y - from.y);
-  const x = Math.min(from.x, to.x) - r * 1.35 - 6 - (from.shard % 3) * 4; // in zones, the arrows of shards pass each other
-  const bend = Math.min(r * 1.6, Math.abs(to.y - from.y) / 2) * down;
-  const points = [
-    ...curve(from, { x, y: from.y + bend * 0.6 }, { x, y: from.y + bend }),
-    ...curve({ x, y: to.y - bend }, { x, y: to.y }, to),
-  ];
-  return pathBetween({ ...from, r: from.r + 3 }, points, { ...to, r: to.r + 3 });
+  if (from.y > to.y) return reversedPath(linkBetween(to, from, layout, withBallots));
+  const { link, outer } = layout.sizes.lanes;
+  return (
+    lineDown(from, to, layout, withBallots) ??
+    lineInLane(from, to, from.shard < 0 || to.shard < 0 ? outer : link, layout)
+  );
 }
 
+export function arrowLinesBetween(from: NodePosition, to: NodePosition, layout: FlowLayout): Path[] {
+  const { lanes, isWide } = layout.sizes;
+  if (from.shard >= 0 && to.shard >= 0)
+    return lanes.messages.map((lane) => lineInLane(from, to, lane, layout));
+  const line = linkBetween(from, to, layout);
+  // The outer lane of narrow rows has no room for words. The sentinels' own line says as much.
+  return isWide || line.points.every(({ x }) => x > lanes.link) ? [line] : [];
+}
+
+/** Returns the line of a cut link. It ends at its own sentinel, since the line of the group is not cut. */
+export function cutLinkBetween(from: NodePosition, to: NodePosition, layout: FlowLayout): Path {
+  if (from.shard >= 0 && to.shard >= 0) return linkBetween(from, to, layout);
+  const { link, outer } = layout.sizes.lanes;
+  return lineInLane(from, to, (link + outer) / 2, layout, (node, side) =>
+    node.shard < 0 ? endAcross(node, side, layout) : endInLane(node, side, link, layout),
+  );
+}
+
+/** Returns the line from a client's card to a node. It touches the node, so that a ribbon has no gap. */
+export function lineFromClient(card: Box, name: string, layout: FlowLayout): Path | undefined {
+  const { sizes, positions, type, clients } = layout;
+  const node = positions.get(name);
+  if (!node) return undefined;
+  const em = type.facts;
+  // Each shard has its own lane, and the lowest the leftmost, so that none cross.
+  const shardsBelow = new Set(
+    [...positions.values()].flatMap((other) =>
+      other.y > node.y && layout.labels.has(other.name) && other.shard > node.shard ? other.shard : [],
+    ),
+  );
+  const spareLanes = sizes.isWide
+    ? 0
+    : Math.floor((sizes.lanes.link - sizes.lanes.outer) / (RIBBON_PITCH_EM * em)) - 1;
+  const outer = sizes.lanes.outer + clamp(0, shardsBelow.size, spareLanes) * RIBBON_PITCH_EM * em;
+  const group = groupOf(node, layout);
+  const { port, gate }: LaneEnd = group
+    ? { port: portOf(group, 'left', node.y - 0.8 * type.facts) }
+    : node.x === sizes.node
+      ? { port: leftPort(node, 0, 0) }
+      : endAcross(node, -1, layout);
+  // The line is level before it reaches the lanes, so that it does not cross those that end at the same node.
+  if (sizes.isWide)
+    return lineBetween(portOf(card, 'right'), port, { via: [gate ?? { x: outer, y: port.y, dx: 1, dy: 0 }] });
+  const line = clients.findLast(({ box }) => box.top <= card.top + 1)?.box ?? card;
+  const from = portOf(card, 'bottom', Math.max(outer, card.left + 0.9 * em));
+  const rest = gate ? [gate] : [];
+  if (from.x < outer + em)
+    return lineBetween(from, port, { via: [gateAt(outer, line.bottom + CLIENT_GAP_EM * em), ...rest] });
+  // The line of a later card passes well below the others.
+  const turn = { x: outer + em, y: line.bottom + 0.7 * CLIENT_GAP_EM * em, dx: -1, dy: 0 };
+  return lineBetween(from, port, { via: [turn, ...rest], reach: Math.min(turn.x, (gate ?? port).x) - outer });
+}
+
+/** Returns the share of a path at which it first reaches a height, or undefined if it does not. */
+function shareAtLevel({ points, lengths }: Path, y: number): number | undefined {
+  const at = points.findIndex((point, index) => (point.y - y) * ((points[index + 1]?.y ?? point.y) - y) < 0);
+  return at < 0
+    ? undefined
+    : ((lengths[at] ?? 0) + Math.abs(y - (points[at]?.y ?? y))) / (lengths.at(-1) ?? 1);
+}
+
+/** Returns the y of the line between an island and the one above it. */
+export const borderLevel = ({ islands }: FlowLayout, at: number): number =>
+  roundToTenth(((islands[at - 1]?.box.bottom ?? NaN) + (islands[at]?.box.top ?? NaN)) / 2);
+
 /**
- * Routes the line of a cut link. It enters a shared row from above or below, so that it passes through no
- * other node there, and has a stretch of its own.
+ * Returns the place of the scissors or the clock on a line, as a share of its path. The sign is on a partition
+ * that the line crosses, or else between the row at its end and the next.
  */
-export function routeCutLink(from: NodePosition, to: NodePosition, layout: FlowLayout): Path {
-  if (isSentinel(from) !== isSentinel(to)) return routeSentinelToServer(from, to, layout, true);
-  if (from.y === to.y || from.x === to.x || isSentinel(from)) return routeInFlow(from, to, layout);
-  const column = layout.sizes.node;
-  const isOutward = to.x > from.x;
-  const [near, far] = isOutward ? [from, to] : [to, from];
-  const level = far.y - Math.sign(far.y - near.y) * far.r * 1.6;
-  const corner = { x: column - Math.max(near.r, far.r) * 1.35 - 8, y: level };
-  const side = { x: corner.x, y: (near.y + level) / 2 };
-  const bend = Math.min(near.r * 1.6, Math.abs(side.y - near.y)) * Math.sign(level - near.y);
-  const around = [
-    ...curve(near, { ...side, y: near.y + bend * 0.6 }, { ...side, y: near.y + bend }),
-    ...curve({ ...side, y: level - bend / 2 }, corner, { x: column, y: level }),
+export function signShareOn(path: Path, layout: FlowLayout): number {
+  const [from, to] = [pointAt(path, 0).y, pointAt(path, 1).y];
+  const edges = layout.islands
+    .flatMap(({ rows }) => rows.map(({ top }) => top))
+    .filter((y) => (y - from) * (y - to) < 0);
+  const levels = [
+    ...layout.islands.map((_, at) => borderLevel(layout, at)),
+    ...(from < to ? edges.toReversed() : edges),
   ];
-  const points = [
-    ...(near.beside.includes(far.name) ? [] : around),
-    ...curve({ x: far.x - far.r, y: level }, { x: far.x, y: level }, { x: far.x, y: (level + far.y) / 2 }),
-  ];
-  return pathBetween({ ...from, r: from.r + 3 }, isOutward ? points : points.toReversed(), to);
+  return path.points.length === 2 && layout.islands.length === 1
+    ? 0.5
+    : (levels.flatMap((y) => shareAtLevel(path, y) ?? [])[0] ?? 0.5);
 }

@@ -1,7 +1,8 @@
 // Decides which servers get a row in Flow, and groups the rows into bands (zones) and islands (sides of a
 // partition). Servers keep their order, so a promotion moves nothing.
 // Boundary: no pixels.
-import { networkPartitionOf } from '../../story/state/cuts.ts';
+import { isClientName, isTrafficName } from '../../engine/names.ts';
+import { createCutTest, networkPartitionOf } from '../../story/state/cuts.ts';
 import type { PartitionBorder } from '../../story/state/cuts.ts';
 import { conditionOf, isSentinel, isServer } from '../../story/state/servers.ts';
 import { ALWAYS_LABELLED_COUNT } from '../diagram/bystanders.ts';
@@ -9,6 +10,7 @@ import { serversToFoldLast } from '../diagram/foldOrder.ts';
 import type { NodeView, ServerView, StageInput } from '../diagram/input.ts';
 import { isFailoverCandidate } from '../diagram/status.ts';
 import type { NodeGroup } from '../diagram/zones.ts';
+import { receivesWrites } from '../signs/traffic.ts';
 
 /**
  * One row of Flow. A `server` row has a strip of tiles, or a single server's keys; that server also gets a
@@ -31,6 +33,15 @@ export interface Island {
   readonly bands: readonly FlowBand[];
   /** The partition between this island and the one above, or null for the first. */
   readonly border: PartitionBorder | null;
+}
+
+/** The clients on one island (side of a partition). */
+export interface IslandClients {
+  readonly names: readonly string[];
+  /** The names of the servers that these clients write to. */
+  readonly masters: readonly string[];
+  /** The names of all nodes on the island. */
+  readonly nodes: readonly string[];
 }
 
 export const MAX_SERVER_ROWS = 8;
@@ -186,4 +197,41 @@ export function groupIntoIslands(
       border: at === 0 ? null : (side ?? sides[at - 1] ?? null),
     };
   });
+}
+
+/**
+ * Returns the servers at which the clients' arrows point: those that get writes. If none does, it returns the
+ * replica that refuses the clients, or the servers that should get writes.
+ */
+function writeTargets(servers: readonly ServerView[], { deployment, ring }: StageInput): ServerView[] {
+  if (deployment === 'cluster')
+    return servers.filter(
+      ({ slots, claims, process }) => slots.length > 0 || (claims?.length && process === 'up'),
+    );
+  const choices = [
+    servers.filter(receivesWrites),
+    servers.filter(({ name }) => ring.some(({ blocker }) => blocker?.node === name)),
+    servers.filter(({ slots }) => slots.length > 0),
+    servers.filter(({ role, process }) => role === 'master' && process === 'up'),
+  ];
+  return choices.find(({ length }) => length > 0) ?? [];
+}
+
+/** Returns the clients that reach an island, or null if none does. A world without any is drawn with some. */
+export function clientsOn({ bands }: Island, islandCount: number, input: StageInput): IslandClients | null {
+  const isCut = createCutTest(input.cuts);
+  const all = input.processes.filter((name) => isTrafficName(name) || isClientName(name));
+  const rows = bands.flatMap((band) => band.rows);
+  const members = [
+    ...rows.flatMap((row): readonly NodeView[] => row.nodes),
+    ...bands.flatMap((band) => band.sentinels),
+  ];
+  const nodes = members.map(({ name }) => name);
+  const names = all.filter(
+    (name) => islandCount === 1 || nodes.some((node) => !isCut(name, node) && !isCut(node, name)),
+  );
+  const servers = rows.flatMap((row) => (row.kind === 'server' ? row.nodes : []));
+  const hasServers = input.deployment === 'cluster' || islandCount === 1 || servers.length > 0;
+  if (!hasServers || (names.length === 0 && all.length > 0)) return null;
+  return { names, nodes, masters: writeTargets(servers, input).map(({ name }) => name) };
 }

@@ -1,37 +1,40 @@
 // Builds Flow's scene: all shapes of one instant as plain data, with nodes, arrows and chips in rows, and
 // strips of tiles. Pure.
 import { keyText } from '../../story/commands/text.ts';
+import { replyPill } from '../clients/replyPill.ts';
+import { boxAt } from '../diagram/boxPlacement.ts';
 import { sharedWordingIndex } from '../diagram/chipWordings.ts';
-import { textBox } from '../diagram/textBounds.ts';
-import { distance, roundToTenth } from '../diagram/geometry.ts';
+import { truncateToWidth } from '../diagram/fontSizes.ts';
+import type { Typography } from '../diagram/fontSizes.ts';
+import type { Obstacle } from '../diagram/freePlace.ts';
+import { distance, overlaps, pathThrough } from '../diagram/geometry.ts';
+import type { Box } from '../diagram/geometry.ts';
 import { linkShapes, selectedLinkPoints } from '../diagram/links.ts';
 import { ballotBoxes, withSpokenChips } from '../diagram/nodes.ts';
+import { sharedObstacles } from '../diagram/obstacles.ts';
+import { sentinelCaptions, watchLines } from '../diagram/sentinelGroups.ts';
 import type { ChipShape, LinkShape, NodeShape } from '../diagram/shapes.ts';
 import { statusContextOf } from '../diagram/status.ts';
-import { truncateToWidth } from '../diagram/fontSizes.ts';
-import { captionsOf, isResyncShown, scaleLegend } from './captions.ts';
-import { flowClientShapes } from './clients.ts';
+import { textBox } from '../diagram/textBounds.ts';
+import { absenceNotes, sharedRowLabel } from './annotations.ts';
+import type { FlowAnnotations } from './annotations.ts';
+import { captionsOf, isResyncShown, unitCaption } from './captions.ts';
+import { flowClientShapes, lineFromClients } from './clients.ts';
 import type { FlowSceneRequest } from './clients.ts';
-import { flowWallShapes, linkSignShare, withoutSharedTrack } from './cuts.ts';
+import { flowWallShapes } from './cuts.ts';
 import { labelledNodes } from './labels.ts';
 import type { PlacedRow } from './layoutTypes.ts';
 import { withOrderWords } from './orders.ts';
 import { captionedStrip } from './placeCaptions.ts';
-import { withPromotion } from './promotion.ts';
-import { routeBetweenServers } from './routes.ts';
+import { linkBetween, signShareOn } from './routes.ts';
 import type { FlowScene, StrokeShape } from './shapes.ts';
 import { storageShapes } from './storage.ts';
 import type { StorageShapes } from './storage.ts';
 import { storageAsTiles } from './storageTiles.ts';
-import { tileTooltip, stripShape } from './strips.ts';
+import { stripShape, tileTooltip } from './strips.ts';
 import { isLostTile } from './tileGrid.ts';
 import { tileScaleOf } from './tileScale.ts';
-import { watchLines } from './watchLines.ts';
-import { absenceNotes, sharedRowLabel } from './annotations.ts';
 import { flowZoneShapes } from './zones.ts';
-
-/** The least distance between a separator and the label below it, in px. */
-const CLEARANCE_PX = 4;
 
 /**
  * Returns the chip with the followed key's value for a row, if it has one. It goes below the label, before the
@@ -39,22 +42,22 @@ const CLEARANCE_PX = 4;
  */
 function valueChipOf(
   { kind, names: [node = ''], label, strip, y }: PlacedRow,
+  captions: readonly Box[],
   request: FlowSceneRequest,
 ): ChipShape[] {
   const { input, layout, type, measure } = request;
   const chip = kind === 'server' && input.key?.chips.find((each) => each.node === node);
   if (!chip || !strip) return [];
   const pad = type.mono * 1.1;
-  const { isWide, chip: column, right } = layout.sizes;
-  const clearance = isWide ? 0 : CLEARANCE_PX / 2; // from the label's second line
-  const height = type.mono * 1.6 - clearance;
-  const afterLabel = Math.max(type.mono * 7, (right - label.left) / 2);
+  const { isWide, chip: column } = layout.sizes;
+  const height = isWide ? type.mono * 1.6 : type.line + 2;
+  const end = Math.min(label.right, ...captions.flatMap((box) => (overlaps(box, label) ? box.left - 6 : [])));
   const [from, to, middle] =
     column !== null
       ? [column, strip.left - 8, y]
       : isWide
         ? [label.left, label.right, label.bottom + 3 + height / 2]
-        : [label.right - afterLabel, label.right, label.top + type.line - clearance - height / 2];
+        : [end - Math.max(type.mono * 4, (end - label.left) / 2), end, label.top + height / 2 - 2];
   const room = to - from - pad;
   const fits = (text: string): boolean => measure(text, 'mono', type.mono) <= room;
   const wording =
@@ -89,26 +92,17 @@ function isToldByTiles(
   return named.length > 0 || boxes.some((box) => box.kind === 'lost' && namesKey(box));
 }
 
-/** Returns the hairlines that separate the shards of a cluster, and the shared row of the other masters, where there is room. */
+/** Returns the hairlines that separate the shards of a cluster. */
 function shardSeparators({ input, layout }: FlowSceneRequest): StrokeShape[] {
   if (input.deployment !== 'cluster' || layout.zones.length > 0) return [];
-  const { label, right, isWide, rowHeight } = layout.sizes;
+  const { label, right } = layout.sizes;
   const shardOf = ({ names: [name = ''] }: PlacedRow) => layout.positions.get(name)?.shard;
   return layout.islands.flatMap(({ rows }) =>
     rows.flatMap((row, at): StrokeShape[] => {
       const above = rows[at - 1];
       if (!above || shardOf(above) === shardOf(row)) return [];
-      const y = isWide
-        ? above.y + rowHeight / 2
-        : Math.max(above.caption?.bottom ?? 0, above.strip?.bottom ?? 0) + 2;
-      if (!isWide && row.label.top - y < CLEARANCE_PX) return [];
-      return [
-        {
-          kind: 'rule',
-          path: `M${roundToTenth(label)},${roundToTenth(y)}H${roundToTenth(right)}`,
-          tone: 'quiet',
-        },
-      ];
+      const path = pathThrough([label, right].map((x) => ({ x, y: row.top - 1 })));
+      return [{ kind: 'rule', path, tone: 'quiet' }];
     }),
   );
 }
@@ -143,14 +137,20 @@ function dataShapes(rows: readonly PlacedRow[], request: FlowSceneRequest) {
       ? { ...asTiles, ownScale: scale?.ownScale }
       : { ...storageShapes(request), strips: [], ownScale: undefined };
   }
-  const parts = rows.flatMap((row) => {
+  const bare = rows.flatMap((row) => {
     const strip = scale && stripShape(row, scale, request);
-    return strip ? captionedStrip(captionsOf(strip, request), strip, row, request) : [];
+    return strip ? { row, strip, captions: captionsOf(strip, request) } : [];
   });
+  const explained = bare.findLast(
+    ({ strip, captions }) => captions.length === 0 && unitCaption(strip, request).length > 0,
+  );
+  const parts = bare.map(({ row, strip, captions }) =>
+    captionedStrip(strip === explained?.strip ? unitCaption(strip, request) : captions, strip, row, request),
+  );
   return {
     strips: parts.map(({ strip, texts }) => ({
       ...strip,
-      hasCaptionBelow: texts.length > 0 && request.layout.sizes.caption === null,
+      hasCaptionBelow: texts.length > 0 && request.layout.sizes.hasCaptionLine,
     })),
     texts: parts.flatMap(({ texts }) => texts),
     strokes: parts.flatMap(({ strokes }) => strokes),
@@ -164,60 +164,100 @@ function replicationArrows(nodes: readonly NodeShape[], { input, layout }: FlowS
   const withBallots = nodes.filter((node) => ballotBoxes(node).length > 0).map(({ name }) => name);
   return linkShapes(
     input,
-    { ...layout, route: (from, to) => routeBetweenServers(from, to, withBallots) },
-    (path) => linkSignShare(path, layout),
+    { ...layout, route: (from, to) => linkBetween(from, to, layout, withBallots) },
+    (path) => signShareOn(path, layout),
   ).map(({ file, ...link }) =>
-    file && (link.state === 'copying' || isResyncShown(link.key, input)) ? { ...link, file } : link,
+    // The lane beside stacked tiles is narrower than a file's icon.
+    file && layout.sizes.form !== 'stacked' && (link.state === 'copying' || isResyncShown(link.key, input))
+      ? { ...link, file }
+      : link,
   );
 }
+
+/** Returns the boxes of Flow's texts and tiles. */
+export const flowOccupiedBoxes = (
+  { texts, strips }: Pick<FlowScene, 'texts' | 'strips'>,
+  letters: Typography,
+): Box[] => [
+  ...texts.map((text) => textBox(text, letters)),
+  ...strips.flatMap(({ tiles }) => tiles.map((tile) => boxAt({ left: tile.x, top: tile.y }, tile))),
+];
+
+function annotationsOf(
+  rows: readonly PlacedRow[],
+  captions: FlowAnnotations,
+  request: FlowSceneRequest,
+): FlowAnnotations {
+  const shared = rows.flatMap((row) => (row.kind === 'server' ? [] : sharedRowLabel(row, request)));
+  const parts = [...flowZoneShapes(request), captions, ...shared];
+  return {
+    texts: [...absenceNotes(request), ...sentinelCaptions(request), ...parts.flatMap(({ texts }) => texts)],
+    strokes: [...shardSeparators(request), ...parts.flatMap(({ strokes }) => strokes)],
+  };
+}
+
+const obstaclesAmong = (
+  shapes: Omit<FlowScene, 'thread' | 'pills' | 'tilesTravel' | 'strokes'>,
+  letters: Typography,
+): Obstacle[] => [
+  ...sharedObstacles(shapes, letters),
+  ...flowOccupiedBoxes(shapes, letters),
+  ...[...shapes.layout.groups, ...shapes.storage].map(({ box }) => box),
+  ...[...shapes.rays, ...shapes.links, ...(shapes.lines ?? [])].map(({ path }) => path),
+];
 
 export function flowScene(given: FlowSceneRequest): FlowScene {
   const request = { ...given, input: withOrderWords(given.input) };
   const { input, layout } = request;
   const rows = layout.islands.flatMap((island) => island.rows);
-  const statusContext = statusContextOf(input, input.deployment);
   const data = dataShapes(rows, request);
+  const captions = data.texts.map((text) => textBox(text, request));
   const chips = rows
-    .flatMap((row) => valueChipOf(row, request))
+    .flatMap((row) => valueChipOf(row, captions, request))
     .filter(({ node }) => !isToldByTiles(node, data, request));
-  const nodes = withSpokenChips(labelledNodes(request, statusContext, chips), input.key).map((node) =>
-    withSpokenContents(withCrown(node, request), input.playing ? [] : data.spoken),
-  );
+  const { clients, rays, callouts, asked } = flowClientShapes(request);
+  const labelled = labelledNodes(request, statusContextOf(input, input.deployment), [
+    ...captions,
+    ...chips.map(({ box }) => box),
+  ]);
+  const nodes = withSpokenChips(labelled, input.key)
+    .map((node) => withSpokenContents(withCrown(node, request), input.playing ? [] : data.spoken))
+    .map((node) => (node.watch && node.name === asked ? { ...node, highlighted: true } : node));
   const links = replicationArrows(nodes, request);
-  const titles = flowZoneShapes(request);
-  const annotations = [
-    ...titles,
-    data,
-    ...rows.flatMap((row) => (row.kind === 'server' ? [] : sharedRowLabel(row, request))),
-  ];
-  const { clients, rays, pills, asked } = flowClientShapes(request);
-  const walls = flowWallShapes(request, links);
-  const watching = watchLines(request, walls);
-  // A callout, and a client's arrow to a sentinel, use the line of the legend.
-  const isTopLineTaken = pills.length > 0 || rays.some(({ rest }) => rest);
-  const texts = annotations
-    .flatMap((each) => each.texts)
-    .filter(({ y }) => pills.length === 0 || y >= (layout.islands[0]?.box.top ?? 0));
-  const scene: FlowScene = {
+  const walls = flowWallShapes(request, links, clients);
+  const { texts, strokes } = annotationsOf(rows, data, request);
+  const strips = data.strips.map((strip) =>
+    strip.source === null && strip.key === strip.server
+      ? { ...strip, inlet: lineFromClients(strip.server, { layout, clients }) }
+      : strip,
+  );
+  const lines = watchLines(request);
+  const shapes = {
     layout,
-    nodes: nodes.map((node) => (node.watch && node.name === asked ? { ...node, highlighted: true } : node)),
+    nodes,
     links,
-    thread: selectedLinkPoints(input, layout),
-    walls: walls.map((wall) => withoutSharedTrack(wall, watching, layout)),
+    walls,
     chips,
-    watching,
-    promotion: [],
+    lines,
     rays,
-    pills: [...pills, ...tileTooltip(request)],
     clients,
-    islands: layout.islands.length > 1 ? layout.islands.map(({ box }) => box) : [],
-    strips: data.strips,
-    ownScale: data.ownScale,
+    strips,
+    texts,
     storage: data.boxes,
-    tilesTravel: input.playing || input.data?.tiles?.pace === 'few',
-    texts: [...absenceNotes(request), ...texts, ...(isTopLineTaken ? [] : scaleLegend(data.strips, request))],
-    strokes: [...shardSeparators(request), ...annotations.flatMap(({ strokes }) => strokes)],
-    taken: texts.map((text) => textBox(text, request)),
   };
-  return withPromotion(scene, request);
+  return {
+    ...shapes,
+    thread: selectedLinkPoints(input, layout),
+    cards: layout.groups.map(({ names, box }) => ({ name: names[0] ?? '', box, shard: -1, look: 'group' })),
+    pills: [
+      ...callouts.flatMap(({ callout, card }) =>
+        replyPill(callout, card, obstaclesAmong(shapes, request), request, !layout.sizes.isWide),
+      ),
+      ...tileTooltip(request),
+    ],
+    ownScale: data.ownScale,
+    tilesTravel: input.playing || input.data?.tiles?.pace === 'few',
+    strokes,
+    taken: [...texts.map((text) => textBox(text, request)), ...clients.map(({ box }) => box)],
+  };
 }

@@ -1,10 +1,9 @@
 // The types of Flow's scene, beyond the shapes that it shares with the ring.
 // Boundary: types only.
-import type { Box, Point } from '../diagram/geometry.ts';
-import type { Scene, TextShape, Tone } from '../diagram/shapes.ts';
-import type { SentinelTie } from '../diagram/sentinelTies.ts';
 import type { TileRow, WriteState } from '../../story/state/run.ts';
-import type { ArrowShape } from '../signs/messageArrows.ts';
+import type { Box, Point } from '../diagram/geometry.ts';
+import type { Path } from '../diagram/paths.ts';
+import type { Scene, TextShape, Tone } from '../diagram/shapes.ts';
 import type { FlowLayout } from './layoutTypes.ts';
 
 /** A rectangle in a strip, which shows one write or a share of many. */
@@ -64,8 +63,8 @@ export interface StripShape {
   readonly source: string | null;
   /** Whether a caption is below the tiles, so that none may travel down from there. */
   readonly hasCaptionBelow?: boolean;
-  /** The two ends of the arrow from the clients, along which a master's new tiles come. */
-  readonly inlet: readonly [Point, Point] | null;
+  /** The line from the clients, along which a master's new tiles come. */
+  readonly inlet?: Path | undefined;
 }
 
 /**
@@ -87,13 +86,6 @@ export interface Caption extends Pick<TextShape, 'tone' | 'pile'> {
   readonly outline?: StrokeShape;
   /** Whether its tiles look like any others, so that only a bracket shows which are meant. */
   readonly needsBracket?: true;
-}
-
-/** The line from a sentinel to a server that it watches. */
-export interface WatchLine extends SentinelTie {
-  readonly tone: Tone;
-  readonly path: string;
-  readonly head: string;
 }
 
 /**
@@ -120,8 +112,6 @@ export interface StorageBox {
 }
 
 export interface FlowScene extends Scene<FlowLayout> {
-  /** The background box of each side of a network partition. Empty if there is no partition. */
-  readonly islands: readonly Box[];
   readonly strips: readonly StripShape[];
   /**
    * Whether new tiles are animated. A paused run animates a person's own writes, but not the bundles that a
@@ -130,8 +120,5 @@ export interface FlowScene extends Scene<FlowLayout> {
   readonly tilesTravel: boolean;
   readonly texts: readonly TextShape[];
   readonly strokes: readonly StrokeShape[];
-  readonly watching: readonly WatchLine[];
-  /** The arrow from a sentinel to the server that it has promoted since the last action, if any. */
-  readonly promotion: readonly ArrowShape[];
   readonly storage: readonly StorageBox[];
 }

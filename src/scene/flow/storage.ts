@@ -1,19 +1,19 @@
 // Lays out a single server's storage in Flow: its memory with keys, and below it the disk with the RDB
 // snapshot and the append-only log. Pure.
-import { memoryShareOf } from '../diagram/metrics.ts';
-import { isServer } from '../../story/state/servers.ts';
 import type { StorageView } from '../../engine/survey/view.ts';
-import { writePilesIn, storageSummariesIn } from '../diagram/dataTexts.ts';
+import { isServer } from '../../story/state/servers.ts';
+import { storageSummariesIn, writePilesIn } from '../diagram/dataTexts.ts';
 import { roundToTenth } from '../diagram/geometry.ts';
 import type { Box } from '../diagram/geometry.ts';
+import { memoryShareOf } from '../diagram/metrics.ts';
 import { pileCaptions } from './captions.ts';
 import type { FlowSceneRequest } from './clients.ts';
 import type { FlowLayout } from './layoutTypes.ts';
 import { hangCaptions } from './placeCaptions.ts';
+import { BRACKET_EM } from './plan.ts';
 import type { StrokeShape } from './shapes.ts';
-import { bracketRoom } from './sizes.ts';
 import { aofShapes, rdbShapes } from './storageFiles.ts';
-import { keyValueText, keyChips, fittedLine } from './storageTextsAndChips.ts';
+import { fittedLine, keyChips, keyValueText } from './storageTextsAndChips.ts';
 import type { BoxesAndTexts } from './storageTextsAndChips.ts';
 
 type StorageFile = 'rdb' | 'aof';
@@ -35,10 +35,9 @@ function lostTexts({ input: { data, key: followed } }: FlowSceneRequest): string
 }
 
 /** Returns the box around a single server and its memory, or undefined if the picture has no disk. */
-export function memoryBoxOf({ disk, sizes, islands }: FlowLayout): Box | undefined {
-  const island = islands.find(({ rows }) => rows.length > 0);
-  const left = sizes.node - sizes.master * 1.4;
-  return disk && island && { left, right: disk.right, top: island.box.top, bottom: disk.top };
+export function memoryBoxOf({ disk, islands, type }: FlowLayout): Box | undefined {
+  const row = islands.flatMap(({ rows }) => rows)[0];
+  return disk && row && { ...disk, top: row.top - 0.3 * type.facts, bottom: disk.top };
 }
 
 /**
@@ -90,7 +89,7 @@ function memoryContents(
   chipHeight: number,
   request: FlowSceneRequest,
 ) {
-  const { input, layout, type } = request;
+  const { input, type } = request;
   const hasPlainValue = input.key?.chips.some(({ ttl }) => ttl === undefined) ?? false;
   const named = view.memory.keys.map((entry) => ({
     kind: 'key' as const,
@@ -102,7 +101,7 @@ function memoryContents(
     },
   }));
   const lost = lostTexts(request).map((text) => ({ kind: 'lost' as const, text }));
-  const captionHeight = lost.length > 0 ? bracketRoom(layout.sizes.isWide, type) + type.line : 0;
+  const captionHeight = lost.length > 0 ? BRACKET_EM * type.facts + type.line : 0;
   const bottom = Math.max(room.top + chipHeight, room.bottom - captionHeight);
   const contents = { kind: 'key', named, count: view.memory.count, lost } as const;
   const chips = keyChips(contents, { ...room, bottom, chipHeight }, request);

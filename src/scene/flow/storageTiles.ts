@@ -1,6 +1,7 @@
 // Shows a single server's memory and disk as two strips of tiles, when a workload writes to it.
 // The writes that are not on disk are amber, and struck out once they are lost. Pure.
 import type { StorageView } from '../../engine/survey/view.ts';
+import { centreOf } from '../diagram/geometry.ts';
 import type { Box } from '../diagram/geometry.ts';
 import { pileCaptions } from './captions.ts';
 import type { FlowSceneRequest } from './clients.ts';
@@ -120,14 +121,19 @@ export function storageAsTiles(
   // While a loss is shown, amber tiles would compete with it.
   const memory = data.lost.length > 0 ? inMemory : withUnsavedMarks(inMemory);
   const file = data.disk?.file ?? null;
-  const gap = { left: sizes.strip, right: disk.right, top: memoryBox.bottom, bottom: diskBox.top };
+  const gap = {
+    left: Math.max(sizes.strip, sizes.label + 2 * type.facts),
+    right: disk.right,
+    top: memoryBox.bottom,
+    bottom: diskBox.top,
+  };
   const storage = withLastLoad(data.storage);
   const parts = [
     placeCaptions(memoryCaptions(memory, storage, request), memory, row, request),
     placeCaptions(diskCaptions(storage, file, request), onDisk, diskRow, request),
     fileArrow(file ?? 'rdb', storage, gap, request),
   ];
-  const fileY = sizes.isWide ? diskRow.y : diskRow.label.bottom - type.line / 2 - 2;
+  const fileY = centreOf(diskRow.label).y;
   const fileTitles = file ? texts.flow.storage.titles[file] : [];
   return {
     strips: [memory, onDisk],
@@ -140,7 +146,13 @@ export function storageAsTiles(
     texts: [
       ...titleAbove('memory', memoryBox, request),
       ...titleAbove('disk', diskBox, request),
-      ...fittedLine('file', fileTitles, 'ink', { ...diskRow.label, y: fileY, face: 'strong' }, request),
+      ...fittedLine(
+        'file',
+        fileTitles,
+        'ink',
+        { ...diskRow.label, left: sizes.node - sizes.master, y: fileY, face: 'strong' },
+        request,
+      ),
       ...parts.flatMap((part) => part.texts),
     ],
     strokes: parts.flatMap(({ strokes }) => strokes),

@@ -24,7 +24,7 @@ test('a tile keeps its number of writes while a full strip folds, and equal copi
 
 test.for([
   ['latency=2s', 'link delay 2.0 s'],
-  ['loss=50%', 'link drops'],
+  ['loss=50%', '50% packet loss'],
 ] as const)('a replica behind a link with %s has a caption that says so', ([setting, caption]) => {
   const { texts } = flowOf(after('replication replicas=2', `link n1 n3 ${setting}`, 'run for=1s'));
   const said = texts.map(({ captionOf, text }) => `${captionOf}: ${text}`).join();
@@ -127,15 +127,28 @@ test('after a restart from a snapshot, the lost writes stand between the loaded 
   expect(disk.map(({ x }) => x)).toEqual(memory.flatMap(({ x, state }) => (state === 'copied' ? x : [])));
 });
 
-test('a number of folded writes comes with a legend, so that it is not taken for keys', () => {
-  const { texts } = flowOf(after('replication rate=1 reads=0% keys=5', 'run for=20s'), phone);
-  expect(texts.map(({ text }) => text)).toContain('1 tile = 1 write');
+test('a tile of many writes shows their number, and is at least 28 px on a phone', () => {
+  const { strips } = flowOf(
+    after('replication rate=100 reads=0%', 'run for=2s', 'workload rate=0', 'run for=1s'),
+    phone,
+  );
+  const tiles = strips[0]?.tiles ?? [];
+  expect(tiles.map(({ text }) => text)).toEqual(tiles.map(({ writes }) => `×${writes}`));
+  expect(tiles[0]?.text).toBe('×50');
+  expect(Math.min(...tiles.flatMap(({ width, height }) => [width, height]))).toBeGreaterThanOrEqual(28);
+  expect(tiles[0]?.x).toBeLessThan(phone.width * 0.15);
 });
 
-test('folded writes that differ from the oldest have a tile of their own, with an ellipsis', () => {
+test('no tile reads like the name of a server', () => {
+  const letters = after('replication rate=1 reads=0% distribution=alphabet keys=1000', 'run for=40.5s');
+  expect(told(flowOf(letters, phone))[0]).toContain('m·2 copied, n·2 copied');
+  expect(told(flowOf(after('replication', 'client c1 SET n2 1', 'run for=1s')))[0]).toBe('"n2" copied');
+});
+
+test('folded writes that differ from the oldest have a tile of their own, which counts them', () => {
   const run = after('replication preload=100 rate=100 reads=0%', 'run for=1s', 'kill n2', 'run for=20s');
   const scene = flowOf(run, phone);
-  expect(told(scene)[0]).toMatch(/^\S+ copied, … only-here,  only-here/);
+  expect(told(scene)[0]).toMatch(/^100 keys copied, (\+\d+|…) only-here, ×50 only-here/);
   expect(new Set(scene.strips[0]?.tiles.slice(1).map(({ width }) => Math.round(width))).size).toBe(1);
 });
 

@@ -1,22 +1,21 @@
 // Builds Flow's strips: each server's writes from the ledger as a row of tiles, with an outline around those
 // in the replication backlog. Pure.
 import { keyText } from '../../story/commands/text.ts';
+import type { Tile, TileRow, TilesView } from '../../story/state/run.ts';
 import { isServer } from '../../story/state/servers.ts';
 import { truncateToWidth } from '../diagram/fontSizes.ts';
 import type { Box } from '../diagram/geometry.ts';
 import { keyCountFromMetrics } from '../diagram/metrics.ts';
 import type { PillShape } from '../diagram/shapes.ts';
-import type { Tile, TileRow, TilesView } from '../../story/state/run.ts';
-import { clientArrowEnds } from './clients.ts';
 import type { FlowSceneRequest } from './clients.ts';
 import type { PlacedRow } from './layoutTypes.ts';
 import { withOrderMarks, withSpokenOrders } from './orders.ts';
 import type { StripShape, TileShape } from './shapes.ts';
 import { cellsFor, foldNewest, foldOldest, isLostTile, mergeByState, wasSentByResync } from './tileGrid.ts';
 import type { GridRow, TileRun } from './tileGrid.ts';
-import { fontSizeOn, tileWidthFor } from './tileScale.ts';
+import { fontSizeOn, longestKeyText, tileKeyText, tileWidthFor } from './tileScale.ts';
 import type { TileScale } from './tileScale.ts';
-import { valueTiles } from './valueTiles.ts';
+import { TWO_LINES_EM, valueTiles } from './valueTiles.ts';
 
 /** The minimum share of the first tile's width for the writes of one state, when it has several. */
 const MIN_STATE_SHARE = 0.4;
@@ -113,7 +112,7 @@ function foldedShapes(
   );
   return sideBySide(parts, { ...box, right: box.right - gap + HEAD_GAP_PX }).map(([tile, part]) => {
     // Beside numbered orders, a count would pass for one of them.
-    const isCounted = (scale.writesPerTile > 1 && end === 'head') || (view.pace === 'few' && !view.orders);
+    const isCounted = scale.writesPerTile > 1 || (view.pace === 'few' && !view.orders);
     const counts = isCounted ? [`+${tile.writes}`, '…'] : ['…'];
     const wordings = end === 'head' && view.hasInitialKeys ? initialWordings(tile, context) : counts;
     const cell = { ...part, right: part.right + gap - HEAD_GAP_PX };
@@ -133,6 +132,11 @@ function foldedShapes(
   });
 }
 
+/** Returns the texts of a tile of many writes: their number, with the sign of their state below it if there is room. */
+const countTexts = (writes: number, [sign]: readonly string[], { strip, type }: StripContext): string[] => [
+  [`×${writes}`, sign ?? []].flat().join(strip.bottom - strip.top >= TWO_LINES_EM * type.mono ? '\n' : ' '),
+];
+
 const MIN_TILE_SHARE = 0.2;
 
 function runShapes({ tile, cell }: TileRun, context: StripContext): TileShape[] {
@@ -142,7 +146,7 @@ function runShapes({ tile, cell }: TileRun, context: StripContext): TileShape[] 
   const count = cellsFor(tile, writesPerTile);
   // Squeezed tiles lose their names together.
   const hasNames =
-    writesPerTile === 1 && tileWidthFor(keyText(view.longestKey), context) <= pitch - layout.sizes.gap;
+    writesPerTile === 1 && tileWidthFor(longestKeyText(view, context), context) <= pitch - layout.sizes.gap;
   const values = hasNames && count === 1 ? valueTiles(context) : null;
   const value = values?.textAt(row.name, tile);
   const isOverwritten =
@@ -151,15 +155,17 @@ function runShapes({ tile, cell }: TileRun, context: StripContext): TileShape[] 
   return Array.from({ length: count }, (_, at) => {
     const left = strip.left + head + (cell + at) * pitch;
     const key = hasNames ? keys.at(at - count) : undefined;
-    const wordings = [value ?? [], key === undefined ? [] : keyText(key), signs].flat();
-    const shape = tileShape(tile, { ...strip, left, right: left + pitch }, wordings, context);
     const held = Math.min(writesPerTile, writes - at * writesPerTile);
+    const counts = writesPerTile > 1 ? countTexts(held, signs, context) : [];
+    const wordings = [value ?? [], key === undefined ? [] : tileKeyText(key, context), counts, signs].flat();
+    const shape = tileShape(tile, { ...strip, left, right: left + pitch }, wordings, context);
     // Compared losses are to scale, so that a few writes do not look like a tile full.
     const share = context.input.isCompared && isLostTile(tile) ? held / writesPerTile : 1;
     return {
       ...shape,
       key: `${shape.bundle} ${at}`,
       writes: held,
+      ...(share < 1 && { text: '' }),
       width: shape.width * Math.max(MIN_TILE_SHARE, share),
       ...(isOverwritten && { isOverwritten }),
       ...(values?.places.get(row.name) === place &&
@@ -171,7 +177,7 @@ function runShapes({ tile, cell }: TileRun, context: StripContext): TileShape[] 
 
 /**
  * Returns the tiles of a strip. Many folded writes that differ from the oldest go into the first visible tile
- * of their own state, which then shows an ellipsis too.
+ * of their own state, which then counts them too.
  */
 function stripTiles(gridRow: GridRow, grid: TileScale['grids'][number], context: StripContext): TileShape[] {
   const { row, strip, scale, isDead } = context;
@@ -188,7 +194,8 @@ function stripTiles(gridRow: GridRow, grid: TileScale['grids'][number], context:
     if (first && scale.writesPerTile > 1 && differs(tile)) {
       const writes = tile.writes + first.writes;
       const told = tooltipLines({ ...tile, writes }, context.view.isPartial, context);
-      visible[at] = { ...first, writes, told, place: -1, text: '…' };
+      const text = tileWidthFor(`+${writes}`, context) <= first.width ? `+${writes}` : '…';
+      visible[at] = { ...first, writes, told, place: -1, text, fontSize: context.type.mono };
     } else inHead.push(tile);
   }
   const tail = strip.left + scale.head + grid.tailCell * scale.pitch;
@@ -240,7 +247,7 @@ export function stripShape(
   request: FlowSceneRequest,
   isDisk = false,
 ): StripShape | null {
-  const { input, layout } = request;
+  const { input } = request;
   const servers = input.nodes.filter(isServer);
   const view = input.data?.tiles;
   const node = servers.find(({ name }) => name === server);
@@ -251,8 +258,6 @@ export function stripShape(
   const { row } = gridRow;
   const isDead = node.process === 'dead' && !isDisk;
   const context = { ...request, row, strip: tileArea(box, scale, request), view, scale, isDead };
-  const clients = layout.clients.find(({ masters }) => masters.includes(server));
-  const position = layout.positions.get(server);
   const key = isDisk ? `${server} disk` : server;
   const picked = input.pickedTile?.strip === key ? input.pickedTile.told : [];
   const xOfCell = (cell: number): number => box.left + scale.head + cell * scale.pitch;
@@ -270,10 +275,6 @@ export function stripShape(
     backlog: backlogOutline(grid, context),
     catchUp: row.catchUp?.kind ?? null,
     source: isDisk ? null : node.master,
-    inlet:
-      clients && position && node.role === 'master' && !isDisk
-        ? clientArrowEnds(clients.box, position)
-        : null,
   };
   return withSpokenOrders(strip, request);
 }

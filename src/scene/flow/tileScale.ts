@@ -4,10 +4,12 @@
 // Their number does not fall, so neither does the scale. Pure.
 import { isTrafficName } from '../../engine/names.ts';
 import { keyText } from '../../story/commands/text.ts';
-import { isServer } from '../../story/state/servers.ts';
 import type { TileRow, TilesView } from '../../story/state/run.ts';
+import { isServer } from '../../story/state/servers.ts';
 import type { Typography } from '../diagram/fontSizes.ts';
+import { clamp } from '../diagram/geometry.ts';
 import type { FlowSceneRequest } from './clients.ts';
+import { MIN_TILE_PX } from './plan.ts';
 import { countCells, countWrites, foldMiddle, isLostTile, tileGridOf } from './tileGrid.ts';
 import type { TileGrid } from './tileGrid.ts';
 import { tileTextWidth, valueTiles } from './valueTiles.ts';
@@ -37,11 +39,10 @@ const SCALE_STEPS = Array.from({ length: 9 }, (_, power) => [1, 2, 5].map((n) =>
 /** The number of tiles that should fit in a strip. A short strip narrows its tiles to reach it. */
 const TILES_PER_STRIP = { named: 7, bundled: 9 };
 /** The largest share of a strip that the initial keys take, for each pace of writes. */
-const MAX_INITIAL_SHARE = { few: 0.45, surge: 0.2, many: 0.2 };
-const MIN_PITCH_PX = 11;
+const MAX_INITIAL_SHARE = { few: 0.45, surge: 0.3, many: 0.3 };
 /**
  * The largest share of a strip's cells that writes with `isPinned` (lost, or about to be) may fill. The rest
- * keeps other writes visible.
+ * keeps other writes visible. Single writes leave only one cell, since they would lose their names.
  */
 const MAX_PINNED_SHARE = 0.75;
 /** The padding around a tile's text, in px. */
@@ -74,11 +75,30 @@ function rowsByShard({ rows }: TilesView, { input, layout }: FlowSceneRequest): 
   return [...new Set(shown.map(shardOf))].map((shard) => shown.filter((row) => shardOf(row) === shard));
 }
 
+/**
+ * Returns a key as a tile shows it. It must not read like a server's name, so the workload's letters have their
+ * round set apart (n·2), and a person's key is quoted.
+ */
+export function tileKeyText(key: string, { input: { data, nodes } }: FlowSceneRequest): string {
+  if (data?.tiles?.hasWorkload && /^[a-z]\d+$/.test(key)) return `${key[0]}·${key.slice(1)}`;
+  return nodes.some(({ name }) => name === key) ? `"${key}"` : keyText(key);
+}
+
+export function longestKeyText(
+  { longestKey, rows, hasWorkload }: TilesView,
+  request: FlowSceneRequest,
+): string {
+  const keys = hasWorkload ? [] : rows.flatMap(({ tiles }) => tiles.flatMap((tile) => tile.keys));
+  return [longestKey, ...keys]
+    .map((key) => tileKeyText(key, request))
+    .reduce((a, b) => (b.length > a.length ? b : a));
+}
+
 const longestText = (view: TilesView, request: FlowSceneRequest): string =>
-  valueTiles(request)?.longest ?? keyText(view.longestKey);
+  valueTiles(request)?.longest ?? longestKeyText(view, request);
 
 /**
- * Returns four tile lengths in px: of a single write with its key (`named`), of a tile of many writes
+ * Returns tile lengths in px: the `least`, of a single write with its key (`named`), of a tile of many writes
  * (`bundled`), and of a strip's first tile when it holds the initial keys (`initial`) or only older writes
  * (`fold`).
  */
@@ -86,7 +106,8 @@ function tileLengths(view: TilesView, request: FlowSceneRequest) {
   const { stripLength, sizes } = request.layout;
   const lengthOf = (text: string): number => tileWidthFor(text, request) + sizes.gap + 2;
   const square = sizes.tile + sizes.gap;
-  const bundled = Math.min(square, Math.max(lengthOf('!'), stripLength / TILES_PER_STRIP.bundled));
+  const least = Math.min(sizes.tile, MIN_TILE_PX) + sizes.gap;
+  const bundled = clamp(least, stripLength / TILES_PER_STRIP.bundled, square);
   const initial =
     request.input.texts.flow.initial
       .map(lengthOf)
@@ -99,8 +120,9 @@ function tileLengths(view: TilesView, request: FlowSceneRequest) {
   const named = Math.max(
     isReserved ? square : Math.min(square, stripLength / TILES_PER_STRIP.named),
     lengthOf(longestText(view, request)),
+    least,
   );
-  return { named, bundled, initial, fold };
+  return { least, named, bundled, initial, fold };
 }
 
 /** Returns the largest number of writes, and of cells, that have `isPinned` in any one row. */
@@ -204,14 +226,15 @@ export function tileScaleOf(view: TilesView, request: FlowSceneRequest): TileSca
   const { input, layout } = request;
   const lengths = tileLengths(view, request);
   const shards = rowsByShard(view, request);
-  const roomBeside = (head: number): number => Math.max(MIN_PITCH_PX, layout.stripLength - head);
+  const roomBeside = (head: number): number => Math.max(lengths.least, layout.stripLength - head);
   function scaleWith(writesPerTile: number) {
     const grids = shards.map((rows) => tileGridOf(rows, writesPerTile, input));
     const extents = grids.map((grid) => extentOf(grid, request));
     const length = Math.max(1, ...extents.map((extent) => extent.length));
     const pinned = pinnedAmounts(grids, writesPerTile);
     const isSingle = writesPerTile === 1;
-    const usualPitch = isSingle ? lengths.named : lengths.bundled;
+    const counted = tileWidthFor(`×${writesPerTile}`, request) + layout.sizes.gap;
+    const usualPitch = isSingle ? lengths.named : Math.max(lengths.bundled, counted);
     // Single writes get narrower, so that those in which the copies differ stay in sight.
     const squeezed = isSingle ? Math.max(1, pinned.cells, ...extents.map(({ recent }) => recent)) : 1;
     // The count of the writes after held cells is not squeezed with them. Orders show no count.
@@ -219,7 +242,7 @@ export function tileScaleOf(view: TilesView, request: FlowSceneRequest): TileSca
     const minTail = hasCount ? lengths.fold : 0;
     const pitchIn = (room: number): number =>
       Math.max(
-        MIN_PITCH_PX,
+        lengths.least,
         Math.min(usualPitch, room / squeezed, (room - minTail) / Math.max(1, squeezed - 1)),
       );
     const wholePitch = pitchIn(layout.stripLength);
@@ -230,14 +253,19 @@ export function tileScaleOf(view: TilesView, request: FlowSceneRequest): TileSca
     const capacity = Math.max(1, Math.floor((roomBeside(head) - tail) / pitch + 1.001));
     const roomWhenFull = roomBeside(view.hasInitialKeys ? lengths.initial : lengths.fold);
     const maxPinnedCells = Math.floor(
-      (roomWhenFull / (isSingle ? MIN_PITCH_PX : usualPitch)) * MAX_PINNED_SHARE,
+      isSingle ? roomWhenFull / lengths.least - 1 : (roomWhenFull / usualPitch) * MAX_PINNED_SHARE,
     );
     const fits =
       pinned.writes <= Math.max(1, maxPinnedCells) * writesPerTile &&
       (pinned.cells <= capacity || pinned.writes <= writesPerTile);
     const width = pitch - layout.sizes.gap;
     const maxFontSize = Math.min(width, layout.sizes.tile) * MAX_FONT_SHARE;
-    const fontSize = fontSizeOn(isSingle ? longestText(view, request) : '!', width, maxFontSize, request);
+    const fontSize = fontSizeOn(
+      isSingle ? longestText(view, request) : `×${writesPerTile}`,
+      width,
+      maxFontSize,
+      request,
+    );
     const visible = grids.map((grid) =>
       withVisibleCells(isSingle ? withBothCopies(grid, capacity) : grid, capacity, request),
     );

@@ -27,7 +27,7 @@ interface PlacedValue {
 }
 
 /** The height of a tile that has room for two lines, in em. */
-const TWO_LINES_EM = 2.3;
+export const TWO_LINES_EM = 2.3;
 
 /** Returns the width of a tile's text in the usual font size, in px. */
 export const tileTextWidth = (text: string, { type, measure }: Typography): number =>

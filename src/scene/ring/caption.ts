@@ -1,11 +1,12 @@
 // Places the caption that says what the ring is. It stands inside the ring, between the lanes of the requests,
 // and only while the headline is about the whole cluster. Pure.
+import { touches } from '../diagram/freePlace.ts';
 import { TURN, overlaps, padBox, polarPoint, centredBox } from '../diagram/geometry.ts';
 import type { Box } from '../diagram/geometry.ts';
 import type { StageInput } from '../diagram/input.ts';
+import { crossesBox } from '../diagram/paths.ts';
 import { hasWorkload } from '../diagram/requests.ts';
 import { pillBox } from '../diagram/textBounds.ts';
-import { crossesBox } from './replyPill.ts';
 import type { RingContext } from './replyPill.ts';
 import type { RingCaption, RingNodePosition, RingScene } from './shapes.ts';
 
@@ -62,9 +63,9 @@ export function ringCaptionOf(
   const lines = context.texts.ringCaption;
   const { geometry, positions } = context.layout;
   const masters = [...positions.values()].filter(({ front }) => front);
-  const lanes = hasWorkload(input) ? masters.map((to) => ({ from: geometry, to })) : [];
+  const lanes = hasWorkload(input) ? masters.map((to) => ({ points: [geometry, to] })) : [];
   const box = captionBoxes(lines, masters, context).find(
-    (each) => !lanes.some((lane) => crossesBox(lane, each)),
+    (each) => !lanes.some((lane) => crossesBox(lane, padBox(each, 3))),
   );
   const isCovered =
     !box ||
@@ -75,6 +76,6 @@ export function ringCaptionOf(
     ]
       .flat()
       .some((other) => overlaps(box, other)) ||
-    rays.some((ray) => crossesBox(ray, box));
+    rays.some(({ path }) => touches(box, path));
   return isCovered ? null : { lines, box };
 }

@@ -7,7 +7,8 @@ import { fitCard, placeCard } from '../clients/card.ts';
 import { MAX_CLIENT_CARDS, chooseClients } from '../clients/chooseClients.ts';
 import type { ClientContent } from '../clients/chooseClients.ts';
 import { createCutTest, isCutFromClients } from '../../story/state/cuts.ts';
-import { isRequestMuted, isOutgoingRay, isRedirectHop } from '../diagram/requestRays.ts';
+import { measurePath } from '../diagram/paths.ts';
+import { isRequestMuted, isRedirectHop } from '../diagram/requestRays.ts';
 import {
   pointBetween,
   fenceRadius,
@@ -20,7 +21,7 @@ import type { Box, Point } from '../diagram/geometry.ts';
 import type { RayShape } from '../diagram/shapes.ts';
 import type { Exchange, StageInput } from '../diagram/input.ts';
 import { reachTowards } from './crowns.ts';
-import { PILL_CLEARANCE_PX, placeReplyPill } from './replyPill.ts';
+import { PILL_CLEARANCE_PX, ringReplyPill } from './replyPill.ts';
 import type { RingContext } from './replyPill.ts';
 import type { RingScene } from './shapes.ts';
 
@@ -98,8 +99,7 @@ export function ringClientShapes(
   }
   const pills = perCard.flatMap(({ card, callout, taken }) => {
     if (!callout) return [];
-    const surroundings = { card, ray: callout.ray, rays: allRays };
-    return placeReplyPill(callout.wordings, surroundings, { ...context, taken }) ?? [];
+    return ringReplyPill(callout, card, allRays, { ...context, taken });
   });
   return { clients, rays, pills, mark: slotMarkOf(exchange, input) };
 }
@@ -136,11 +136,11 @@ function boxExitPoint({ left, right, top, bottom }: Box, to: Point): Point {
  * side instead.
  */
 function arrowStart(card: Box, cards: readonly Box[], to: Point): Point {
-  const exit = boxExitPoint(padBox(card, 5), to);
+  const exit = boxExitPoint(card, to);
   const isHidden = cards.some((other) => other !== card && touchesCircle(other, { ...exit, r: CARD_GAP_PX }));
   if (!isHidden) return exit;
   const isRight = to.x > (card.left + card.right) / 2;
-  return { x: isRight ? card.right + 5 : card.left - 5, y: (card.top + card.bottom) / 2 };
+  return { x: isRight ? card.right : card.left, y: (card.top + card.bottom) / 2 };
 }
 
 function raysFrom(
@@ -158,10 +158,10 @@ function raysFrom(
     const position = positions.get(server);
     if (!position) return undefined;
     const start = startTowards(position);
-    return [start, pointTowards(position, start, reachTowards(position, start) + 5)];
-  }).map((ray, at, all) =>
-    unreachableNode && at === all.length - 1 && isOutgoingRay(ray.kind)
-      ? { ...ray, to: pointTowards(geometry, unreachableNode, fenceRadius(geometry) - 3) }
-      : ray,
-  );
+    const end =
+      position === unreachableNode
+        ? pointTowards(geometry, position, fenceRadius(geometry) - 3)
+        : pointTowards(position, start, reachTowards(position, start) + 2);
+    return { path: measurePath([start, end]) };
+  });
 }

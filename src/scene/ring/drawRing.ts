@@ -223,6 +223,7 @@ export function drawSpokes(layer: Layer, { spokes, layout }: RingScene, brush: D
         .attr('y2', ({ from }) => from.y),
     )
     .attr('class', ({ kind, shard }) => `hs-${kind} ${hueClass(shard)}`)
+    .attr('data-ends', ({ key }) => key)
     .attr('stroke-width', ({ kind }) => (kind === 'spoke' ? masterRadius * 0.42 : null))
     .call(animateAttributes, brush, ({ from, to }) => ({ x1: from.x, y1: from.y, x2: to.x, y2: to.y }));
 }

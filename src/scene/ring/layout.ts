@@ -3,6 +3,7 @@
 // promotion, a failure or a selection changes the size of one node only, and moves nothing.
 import { MAX_NODES_WITH_MESSAGES } from '../../engine/config.ts';
 import { isLabName } from '../../engine/names.ts';
+import { curvesBetween } from './curves.ts';
 import { boxAround, overlaps, padBox, polarPoint, touchesCircle } from '../diagram/geometry.ts';
 import type { RingGeometry } from '../diagram/geometry.ts';
 import { addButtonOn, MIN_NODES_FOR_FEW_LABELS, MIN_ROOMY_STAGE_PX } from '../diagram/layout.ts';
@@ -265,6 +266,7 @@ export function computeRingLayout(
     head: Math.min(13, Math.max(6.5, geometry.ring * (nodes.length > MAX_NODES_WITH_MESSAGES ? 0.06 : 0.11))),
     dotScale: geometry.ring / 220,
     route: routeOnRing,
+    arrowLines: curvesBetween,
     ...(hasTrack(request) && { track: ringTrack }),
     arrows: arrowDots([...places.positions.values()], geometry),
     ...places,

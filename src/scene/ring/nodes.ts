@@ -2,18 +2,18 @@
 // Boundary: pure; layout.ts reserves the rooms, and labelParts.ts has what a label may say.
 import { isServer } from '../../story/state/servers.ts';
 import { sharedWordingIndex } from '../diagram/chipWordings.ts';
+import type { StageInput } from '../diagram/input.ts';
+import { isCrowdedStage } from '../diagram/layout.ts';
+import type { SceneRequest } from '../diagram/layout.ts';
 import { nodesWithTexts } from '../diagram/nodes.ts';
 import type { NodeWithTexts } from '../diagram/nodes.ts';
 import type { ChipShape, LossShape, NodeLabel, NodeShape } from '../diagram/shapes.ts';
-import type { StageInput } from '../diagram/input.ts';
 import { statusContextOf } from '../diagram/status.ts';
-import type { SceneRequest } from '../stage/view.ts';
+import { CROWN_TOP, withCrownInSight } from './crowns.ts';
 import { chipWidth, fitLabelContent } from './labelContent.ts';
 import type { LabelContent, LabelPart } from './labelContent.ts';
 import { labelPartsIn, votersIn } from './labelParts.ts';
-import { isCrowdedStage } from '../diagram/layout.ts';
 import type { RingLayout } from './shapes.ts';
-import { CROWN_TOP, withCrownInSight } from './crowns.ts';
 
 type RingNodesRequest = Omit<SceneRequest<RingLayout>, 'exchange' | 'quiet'>;
 

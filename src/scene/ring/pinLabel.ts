@@ -1,12 +1,13 @@
 // Places the text that says which slot the pin marks: at the pin's head outside the ring, or else at its foot.
 // Pure.
+import { touches } from '../diagram/freePlace.ts';
 import { overlaps, padBox, polarPoint, touchesCircle } from '../diagram/geometry.ts';
 import type { Box } from '../diagram/geometry.ts';
 import type { StageInput } from '../diagram/input.ts';
 import { nodeFootprint } from '../diagram/layout.ts';
+import { crossesBox } from '../diagram/paths.ts';
 import { pillBox } from '../diagram/textBounds.ts';
 import { pinnedSlot } from './pin.ts';
-import { crossesBox } from './replyPill.ts';
 import type { RingContext } from './replyPill.ts';
 import type { RingCaption, RingScene } from './shapes.ts';
 
@@ -62,8 +63,8 @@ export function pinLabelOf(
     box.right < layout.width &&
     !boxes.some((other) => overlaps(box, other)) &&
     !circles.some((circle) => touchesCircle(box, circle)) &&
-    !rays.some((ray) => crossesBox(ray, box)) &&
-    !masters.some((to) => crossesBox({ from: layout.geometry, to }, padBox(box, to.r * 0.3)));
+    !rays.some(({ path }) => touches(box, path)) &&
+    !masters.some((to) => crossesBox({ points: [layout.geometry, to] }, padBox(box, to.r * 0.3 + 3)));
   for (const text of [texts.slot(slot), `${slot}`]) {
     const width = measure(text, 'plain', type.facts);
     const places = boxesAtPin(pin, width, !layout.track && zones.length === 0, context);

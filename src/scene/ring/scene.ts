@@ -1,23 +1,24 @@
 // Builds the ring's scene: all shapes of one instant, as plain data. Pure, so that it can be tested as text.
 // Boundary: no DOM and no time; messageAnimation.ts animates between two scenes.
-import { senderNameOf } from '../diagram/requestRays.ts';
+import { isServer, nonMemberNames, shardOf } from '../../story/state/servers.ts';
+import { estimateTextWidth } from '../diagram/fontSizes.ts';
 import { normalizeAngle, polarPoint, slotAngle, turnTo } from '../diagram/geometry.ts';
+import type { ServerView, StageInput } from '../diagram/input.ts';
 import { MIN_NODES_FOR_DOTS } from '../diagram/layout.ts';
+import type { SceneRequest } from '../diagram/layout.ts';
 import { linkShapes, selectedLinkPoints } from '../diagram/links.ts';
 import { meshLines } from '../diagram/mesh.ts';
-import { isServer, nonMemberNames, shardOf } from '../../story/state/servers.ts';
-import type { ServerView, StageInput } from '../diagram/input.ts';
+import { senderNameOf } from '../diagram/requestRays.ts';
+import { migrationShapes, segmentShapes } from '../diagram/segments.ts';
 import { withSymptomTexts } from '../diagram/symptomTexts.ts';
-import { estimateTextWidth } from '../diagram/fontSizes.ts';
-import type { SceneRequest } from '../stage/view.ts';
+import { hasStream } from '../signs/traffic.ts';
+import { annotationShapes } from './annotations.ts';
 import { ringCaptionOf } from './caption.ts';
+import { ringClientShapes } from './client.ts';
 import { pinLabelOf } from './pinLabel.ts';
 import type { RingContext } from './replyPill.ts';
-import { ringClientShapes } from './client.ts';
-import { migrationShapes, segmentShapes } from '../diagram/segments.ts';
-import type { RingLayout, RingScene, RingNodePosition, SpokeShape } from './shapes.ts';
+import type { RingLayout, RingNodePosition, RingScene, SpokeShape } from './shapes.ts';
 import { whatIfShape } from './whatIf.ts';
-import { annotationShapes } from './annotations.ts';
 
 type RingSceneRequest = SceneRequest<RingLayout>;
 
@@ -33,10 +34,8 @@ function footAngle(position: RingNodePosition, { slots }: ServerView): number {
   return normalizeAngle(middle + Math.max(-half, Math.min(half, turnTo(middle, position.angle))));
 }
 
-function spokeShapes(
-  { nodes, deployment }: StageInput,
-  { geometry, positions, detail, track }: RingLayout,
-): SpokeShape[] {
+function spokeShapes(input: StageInput, { geometry, positions, detail, track }: RingLayout): SpokeShape[] {
+  const { nodes, deployment, subject } = input;
   if (detail === 'bands') return [];
   const outsiders = nonMemberNames(nodes, deployment);
   return nodes.flatMap((node): SpokeShape[] => {
@@ -46,7 +45,15 @@ function spokeShapes(
     const shard = shardOf(node);
     const end = (away: number) => polarPoint(geometry, position.angle, geometry.nodes - away);
     if (isServer(node) && node.slots.length > 0 && node.process !== 'dead') {
-      const foot = polarPoint(geometry, footAngle(position, node), geometry.ring - 1);
+      const angle = footAngle(position, node);
+      // The band of its requests takes the spoke's place, except while a single request is shown instead.
+      if (
+        Math.abs(turnTo(angle, position.angle)) < 0.01 &&
+        subject?.message !== 'request' &&
+        hasStream(node, input)
+      )
+        return [];
+      const foot = polarPoint(geometry, angle, geometry.ring - 1);
       return [{ key, kind: 'spoke', shard, from: foot, to: end(position.r * 0.97) }];
     }
     const foot = polarPoint(geometry, position.angle, geometry.road + geometry.lane);

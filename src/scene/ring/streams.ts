@@ -1,29 +1,29 @@
 // Computes the course of the animated stream of requests in the ring: from the clients in the middle, across
 // the slots, to a server. Pure.
-import { distance, fenceRadius, pointTowards } from '../diagram/geometry.ts';
-import { bandAlong, straightPath } from '../diagram/paths.ts';
+import { isTrafficName } from '../../engine/names.ts';
+import { centreOf, distance, fenceRadius, pointTowards } from '../diagram/geometry.ts';
+import { measurePath, pathLength } from '../diagram/paths.ts';
 import type { StreamCourse } from '../signs/traffic.ts';
-import { reachTowards } from './crowns.ts';
 import type { RingScene } from './shapes.ts';
 
 /** Returns the course of the requests to a server, or null if that server is not shown. */
-export function ringStreamTo(server: string, { layout, walls }: RingScene): StreamCourse | null {
+export function ringStreamTo(server: string, { layout, walls, clients }: RingScene): StreamCourse | null {
   const { geometry, positions } = layout;
   const position = positions.get(server);
   if (!position) return null;
-  const { client, ring, ringInner, masterRadius } = geometry;
-  const start = client * 0.35;
-  const end = distance(geometry, position) - Math.max(masterRadius * 1.25, reachTowards(position, geometry));
-  const at = bandAlong(
-    straightPath(pointTowards(geometry, position, start), pointTowards(geometry, position, end)),
-    masterRadius * 0.9,
-  );
-  const shareAt = (radius: number): number => (radius - start) / (end - start);
+  const { ring, ringInner, masterRadius } = geometry;
+  const card = clients.find(({ names }) => names.some(isTrafficName))?.box;
+  // The band is straight, so it begins under the clients' card.
+  const start = card ? centreOf(card) : geometry;
+  const path = measurePath([start, pointTowards(position, start, position.r)]);
+  const shareAt = (radius: number): number =>
+    1 - (distance(geometry, position) - position.r - radius) / pathLength(path);
   const isFenced = walls.some(({ kind, names }) => kind === 'fence' && names.includes(server));
   return {
-    at,
+    path,
+    width: masterRadius * 0.9,
     stop: shareAt(isFenced ? fenceRadius(geometry) - masterRadius * 0.4 : 0.9 * ringInner),
-    failures: (share, lane) => at(shareAt(ring + share * (end - ring)), lane * 1.15),
+    failsAt: (shareAt(ring) + 1) / 2,
     mostRate: ring * 0.7,
     overSlots: [shareAt(ringInner), shareAt(ring)],
   };

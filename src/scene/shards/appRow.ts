@@ -1,13 +1,15 @@
 // Lays out the application's row in the Shards view, from left to right: people, the application's box and, with
 // the cache, the database. Pure.
+import type { Size } from '../diagram/boxPlacement.ts';
 import { centreOf } from '../diagram/geometry.ts';
 import type { Box } from '../diagram/geometry.ts';
-import type { ViewLayoutRequest } from '../stage/view.ts';
+import type { StageInput } from '../diagram/input.ts';
+import type { ViewLayoutRequest } from '../diagram/layout.ts';
 import { appOf } from './contents.ts';
 import type { AppRow, DatabasePlace } from './shapes.ts';
 
-/** Widths in em: the least that has room for texts beside the database, and the preferred one. */
-const WIDTH_EM = { wide: 48, preferred: 54, gauge: 6.5 } as const;
+/** Widths in em: of the row with a database, of one without, and of the database's gauge. */
+const WIDTH_EM = { cache: 48, orders: 36, gauge: 6.5 } as const;
 /** The least height of a stage with three rows of people, in em. */
 const TALL_STAGE_EM = 27;
 /** The least height for the clients' line, the slot bar and one row of cards, in em. */
@@ -20,21 +22,26 @@ const rowSizes = {
   narrow: { above: 2.7, below: 0.6, columns: 6, rows: 2, pitch: 1.4, cylinder: 2.7 },
 } as const;
 
-type RowSize = (typeof rowSizes)[keyof typeof rowSizes];
+export type AppRowSize = (typeof rowSizes)[keyof typeof rowSizes] & {
+  readonly width: number;
+  readonly isNarrow: boolean;
+};
 
-/** Returns the size of the row on this stage, or null without a job or without room. */
-export function appRowSize(stage: Box, { input, type: { facts: em } }: ViewLayoutRequest): RowSize | null {
-  if (!appOf(input)) return null;
-  const height = (stage.bottom - stage.top) / em;
-  const wide = height < TALL_STAGE_EM ? rowSizes.low : rowSizes.large;
-  const size = stage.right - stage.left < WIDTH_EM.wide * em ? rowSizes.narrow : wide;
-  return height - size.above - size.below < MIN_REST_EM ? null : size;
+/** Returns the size of the row in a room of this size in em, or null without a job or without room. */
+export function appRowSize({ width, height }: Size, input: StageInput): AppRowSize | null {
+  const job = appOf(input)?.job;
+  if (!job) return null;
+  const isNarrow = width < WIDTH_EM[job];
+  const size = rowSizes[isNarrow ? 'narrow' : height < TALL_STAGE_EM ? 'low' : 'large'];
+  return height - size.above - size.below < MIN_REST_EM
+    ? null
+    : { ...size, isNarrow, width: Math.min(width, WIDTH_EM[job]) };
 }
 
-function databasePlace(row: Box, cards: Box, size: RowSize, em: number): DatabasePlace {
+function databasePlace(row: Box, cards: Box, size: AppRowSize, em: number): DatabasePlace {
   const { y } = centreOf(cards);
   const side = size.cylinder * em;
-  const isGaugeBeside = size !== rowSizes.narrow;
+  const isGaugeBeside = !size.isNarrow;
   const gauge = isGaugeBeside
     ? { left: row.right - WIDTH_EM.gauge * em, right: row.right, top: y - 1.7 * em, bottom: y + 1.7 * em }
     : { left: cards.right + em / 2, right: row.right, top: row.top, bottom: row.top + 2 * em };
@@ -43,18 +50,16 @@ function databasePlace(row: Box, cards: Box, size: RowSize, em: number): Databas
   return { cylinder, gauge, isGaugeBeside };
 }
 
-/** Places the row around the clients' `line`. It is as wide as the `grid` of cards, or wider if it needs to be. */
+/** Places the row around the clients' `line`. */
 export function placeAppRow(
   line: Box,
-  grid: Pick<Box, 'left' | 'right'>,
-  size: RowSize,
+  size: AppRowSize,
   { input, type, measure }: ViewLayoutRequest,
 ): AppRow {
   const em = type.facts;
   const { columns, rows, pitch, above, below } = size;
-  const x = (grid.left + grid.right) / 2;
-  const { y } = centreOf(line);
-  const half = Math.max(x - grid.left, (WIDTH_EM.preferred * em) / 2);
+  const { x, y } = centreOf(line);
+  const half = (size.width * em) / 2;
   const box = {
     left: Math.max(line.left, x - half),
     right: Math.min(line.right, x + half),
@@ -66,7 +71,7 @@ export function placeAppRow(
   const halfBlock = (rows * step) / 2;
   const people = { ...box, right: box.left + columns * step, top: y - halfBlock, bottom: y + halfBlock };
   const cards = { ...line, left: people.right + em / 2, right: x + halfCard };
-  const captionY = size === rowSizes.large ? people.bottom + 0.85 * em : people.top - 0.8 * em;
+  const captionY = rows === rowSizes.large.rows ? people.bottom + 0.85 * em : people.top - 0.8 * em;
   return {
     box,
     people,

@@ -1,16 +1,25 @@
-// Computes the slot bar of the Shards view: its pieces (one for each slot range), the funnels from the pieces
+// Computes the slot bar of the Shards view: its pieces (one for each slot range), the ribbons from the pieces
 // to their shards, and the ranges that migrate atomically. Pure.
 import { isTrafficName } from '../../engine/names.ts';
 import { shardsTextsOf } from '../../i18n/lazy/shards.ts';
-import { SLOTS, TURN, pathThrough } from '../diagram/geometry.ts';
+import { SLOTS, TURN, centreOf, pathThrough } from '../diagram/geometry.ts';
 import type { Box } from '../diagram/geometry.ts';
+import { portOf } from '../diagram/lines.ts';
+import type { Path } from '../diagram/paths.ts';
 import { migrationShapes, segmentShapes } from '../diagram/segments.ts';
 import type { ClientShape } from '../diagram/shapes.ts';
-import type { AreaShape, BarPieceShape, ShardsLayout, ShardsSceneRequest } from './shapes.ts';
+import { gapLeftOf, lineToCard } from './routes.ts';
+import type {
+  AreaShape,
+  BarPieceShape,
+  NodeCard,
+  PinShape,
+  ShardsLayout,
+  ShardsSceneRequest,
+} from './shapes.ts';
 import { segmentAt, slotX } from './slots.ts';
 import { slotsName } from '../../story/state/selectionNames.ts';
 import { displayName } from '../diagram/abbreviations.ts';
-import { pathToCard } from './client.ts';
 import { cardOf } from './cards.ts';
 
 /** The largest number of pieces in the bar. With more ranges, the bar samples them at even steps. */
@@ -20,13 +29,14 @@ const MAX_UNOWNED_PIECES = 16;
 /** The minimum width of a piece in px, so that a single slot is visible. */
 const MIN_PIECE_WIDTH_PX = 3;
 
-/** The width in px of the channel that leads to a card in a lower row. It must match shards.css. */
-const CHANNEL_WIDTH_PX = 6;
+/** The most pieces of the bar that all get a ribbon. With more, only one piece of each shard has one. */
+const MAX_RIBBONS = 16;
 
 const slotAt = (angle: number): number => Math.round((angle / TURN) * SLOTS);
 
 function pieceTitle(
   { first, last, shard, service, box }: Omit<BarPieceShape, 'title'>,
+  pins: readonly Pick<PinShape, 'x'>[],
   { input: { texts, ring }, type, measure }: ShardsSceneRequest,
 ): BarPieceShape['title'] {
   const range = `${first}–${last}`;
@@ -39,13 +49,16 @@ function pieceTitle(
           ? texts.partly[service]
           : shardsTextsOf(texts)[service === 'slow' ? 'slow' : 'unserved'];
   const owner = displayName(segmentAt(ring, first)?.owner ?? '');
-  // Once a shard has several pieces, some have no funnel, so the title names the owner too.
+  // Once a shard has several pieces, some ribbons are long, so the title names the owner too.
   const isScattered = new Set(ring.map((segment) => segment.owner)).size < ring.length;
   const healthyTitles = isScattered ? [`${owner} · ${range}`, owner] : [range, owner];
   for (const text of trouble ? [`${range} · ${trouble}`, trouble] : healthyTitles) {
     const width = measure(text, 'strong', type.facts);
     const pad = Math.min(type.facts * 0.45, (box.right - box.left - width) / 2);
-    if (pad >= 2) return { text, left: box.left + pad, right: box.left + pad + width };
+    const left = [box.left + pad, box.right - pad - width].find((start) =>
+      pins.every(({ x }) => x < start - 3 || x > start + width + 3),
+    );
+    if (pad >= 2 && left !== undefined) return { text, left, right: left + width };
   }
   return null;
 }
@@ -74,7 +87,7 @@ function unassignedBar(box: Box, { input, type, measure }: ShardsSceneRequest): 
   };
 }
 
-export function barPieces(bar: Box, request: ShardsSceneRequest): BarPieceShape[] {
+export function barPieces(bar: Box, pins: readonly PinShape[], request: ShardsSceneRequest): BarPieceShape[] {
   const all = segmentShapes(request.input, false);
   if (all.filter(({ shard }) => shard < 0).length > MAX_UNOWNED_PIECES) return [unassignedBar(bar, request)];
   const step = all.length > MAX_BAR_PIECES ? SLOTS / MAX_BAR_PIECES : 1;
@@ -89,7 +102,7 @@ export function barPieces(bar: Box, request: ShardsSceneRequest): BarPieceShape[
       const piece = { ...segment, first: slotAt(from), last: slotAt(to) - 1, box };
       return {
         ...piece,
-        title: right - left < request.type.facts * 1.5 ? null : pieceTitle(piece, request),
+        title: right - left < request.type.facts * 1.5 ? null : pieceTitle(piece, pins, request),
       };
     });
 }
@@ -107,49 +120,52 @@ const trapezoidPath = (upper: Span, top: number, lower: Span, bottom: number): s
   ])}Z`;
 
 /**
- * Returns the pieces of a server's shard that have a funnel, each with the span at which that ends: on top of the
- * server's card, or at the channel that leads to a card in a lower row. Only a piece that lies above the card
- * has a funnel, so that no two cross.
+ * Returns the ribbons from the pieces of a server's shard to its card. The first one carries the requests: it is
+ * the shortest of those from large pieces, and so crosses the fewest others.
  */
-export function funnelsTo(server: string, pieces: readonly BarPieceShape[], layout: ShardsLayout) {
-  const column = cardOf(server, layout)?.box;
-  if (!column) return [];
-  const [entry, ...rest] = pathToCard(server, layout);
-  const channelStart = rest.length > 0 ? entry : undefined;
-  const shardPieces = pieces.filter(
-    ({ shard, box }) =>
-      shard === layout.positions.get(server)?.shard && box.left < column.right && column.left < box.right,
-  );
-  const totalWidth = shardPieces.reduce((sum, { box }) => sum + widthOf(box), 0);
-  const scale = Math.min(
-    4,
-    (channelStart ? CHANNEL_WIDTH_PX : widthOf(column) - layout.em * 1.4) / totalWidth,
-  );
-  let right = (channelStart?.x ?? (column.left + column.right) / 2) - (totalWidth * scale) / 2;
-  return shardPieces.map((piece) => ({
-    piece,
-    mouth: { left: right, right: (right += widthOf(piece.box) * scale) },
-  }));
+export function ribbonsTo(server: string, pieces: readonly BarPieceShape[], layout: ShardsLayout) {
+  const card = cardOf(server, layout);
+  if (!card) return [];
+  const own = pieces.flatMap(({ shard, box }) => (shard === layout.positions.get(server)?.shard ? box : []));
+  const large = Math.max(...own.map(widthOf)) / 3;
+  const rankOf = (box: Box): number =>
+    Math.abs(centreOf(box).x - centreOf(card.box).x) + (widthOf(box) < large ? layout.width : 0);
+  return own
+    .toSorted((a, b) => rankOf(a) - rankOf(b))
+    .slice(0, pieces.length > MAX_RIBBONS ? 1 : Infinity)
+    .map((box, at) => {
+      const path = lineToCard(portOf(box, 'bottom'), card, layout);
+      // Only the first has dots. The others cross other shards' ribbons, and so are thin.
+      return {
+        path,
+        width: Math.min(widthOf(box), at > 0 ? layout.em / 4 : ribbonWidth(path, card, layout)),
+      };
+    });
 }
 
-/** Returns the funnels and channels that join each shard's pieces of the bar to its owner's card. */
-export function funnelAreas(
+/** Returns the width of a ribbon. That of a single server has room for more dots, and one beside a card is narrow. */
+export function ribbonWidth(path: Path, { box }: NodeCard, layout: ShardsLayout): number {
+  const { em, isHeavy, bar, app, cards } = layout;
+  if ((path.points.at(-1)?.y ?? 0) > box.top + 1) return Math.min(gapLeftOf(box.left, layout) / 2, 0.9 * em);
+  const isAlone = !bar && !app && cards.length === 1;
+  return Math.min(widthOf(box) / 3, em * (!isAlone ? 1.3 : isHeavy ? 3.4 : 2.6));
+}
+
+/** Returns the ribbons that join each shard's pieces of the bar to its owner's card, with or without traffic. */
+export function ribbonAreas(
   pieces: readonly BarPieceShape[],
   { input, layout }: ShardsSceneRequest,
 ): AreaShape[] {
-  const bottom = layout.zones[0]?.box.top ?? layout.grid.top;
   const owners = new Map(input.ring.flatMap(({ shard, owner }) => (owner ? [[shard, owner]] : [])));
-  return [...owners].flatMap(([shard, owner]): AreaShape[] => {
-    const [entry, ...rest] = pathToCard(owner, layout);
-    if (!entry) return [];
-    const paths = funnelsTo(owner, pieces, layout).map(({ piece: { box }, mouth }) =>
-      trapezoidPath(box, box.bottom, mouth, bottom),
-    );
-    const funnel = { kind: 'funnel', shard, path: paths.join('') } as const;
-    return rest.length > 0
-      ? [funnel, { kind: 'channel', shard, path: pathThrough([{ ...entry, y: bottom }, ...rest]) }]
-      : [funnel];
-  });
+  return [...owners].flatMap(([shard, owner]) =>
+    ribbonsTo(owner, pieces, layout).map(({ path, width }) => ({
+      kind: 'ribbon',
+      shard,
+      width,
+      server: owner,
+      path: pathThrough(path.points),
+    })),
+  );
 }
 
 /** Returns the fan that joins the card of the workload's clients to the whole bar, or none without that card. */

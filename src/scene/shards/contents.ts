@@ -39,10 +39,19 @@ export function hasOutgrownFirstLimit({ data }: StageInput): boolean {
 /** Whether keys are too many to name. Until the worker has counted them, a workload is taken to have many. */
 const hasManyKeys = (input: StageInput): boolean => input.data?.placement?.hasManyKeys ?? hasWorkload(input);
 
-export const hasSquares = (input: StageInput): boolean => hasManyKeys(input) || hasVessels(input);
+/** Whether the only keys are lists of orders, whose number says nothing. */
+const hasOnlyLists = (input: StageInput): boolean =>
+  appOf(input)?.job === 'orders' && !input.data?.placement?.plannedKeys;
 
-/** Whether slots are moving or have moved, or a master has several ranges. */
-const hasMovedSlots = ({ ring, nodes, data }: StageInput): boolean =>
+export const hasSquares = (input: StageInput): boolean =>
+  (hasManyKeys(input) && !hasOnlyLists(input)) || hasVessels(input);
+
+/**
+ * Whether slots are moving or have moved, or a master has several ranges. An operator counts from the action that
+ * starts it, so that the cards do not grow a moment later.
+ */
+const hasMovedSlots = ({ ring, nodes, data, processes }: StageInput): boolean =>
+  processes.includes('op') ||
   data?.placement?.hasMigrated === true ||
   nodes.some(isMigrating) ||
   new Set(ring.map(({ shard }) => shard)).size < ring.length;

@@ -3,11 +3,12 @@ import type { DatabaseView } from '../../engine/survey/view.ts';
 import { shardsTextsOf } from '../../i18n/lazy/shards.ts';
 import { centreOf } from '../diagram/geometry.ts';
 import type { StageInput } from '../diagram/input.ts';
+import { lineBetween, portOf } from '../diagram/lines.ts';
 import type { TextShape } from '../diagram/shapes.ts';
-import { REQUEST_DOT_EM, REQUEST_DOT_TRAVEL_US, laneGridOf } from '../signs/traffic.ts';
+import { quietText } from '../diagram/textBounds.ts';
+import { REQUEST_DOT_EM, REQUEST_DOT_TRAVEL_US, laneGridOf, pointOn, ribbonAlong } from '../signs/traffic.ts';
 import type { StreamCourse, StreamShape } from '../signs/traffic.ts';
 import { barPlaces, gaugeTexts } from './gauges.ts';
-import { quietText } from './notes.ts';
 import { MIN_QUEUE_LENGTH, QUEUE_DOT_SPACING_EM, pileCells } from './queues.ts';
 import type {
   AppRow,
@@ -97,9 +98,9 @@ function textsOf(
     );
   }
   const load = `${shards.load(0).at(-1)} ${shards.percent(database.load)}`;
-  // The rate stays in the part of the stream that the queue never takes.
-  const x = cards.right + ((1 - QUEUE_ROOM.share) * (cylinder.left - cards.right)) / 2;
-  const y = centreOf(cards).y - (LANE_WIDTH_EM / 2 + 0.85) * em;
+  // The rate ends before the longest queue, and is above the application's box, which it may reach.
+  const x = cylinder.left - QUEUE_ROOM.share * (cylinder.left - cards.right) - em / 2;
+  const y = cards.top - 0.65 * em;
   return [
     {
       ...quietText(DATABASE, shards.database, { x: box.left, y: box.top + em / 2 }, type),
@@ -110,7 +111,7 @@ function textsOf(
       ...quietText(`${DATABASE} value`, load, { x: box.left, y: box.bottom - em / 2 }, type),
       ...(isAtLimit && { tone: 'failed', isStrong: true }),
     },
-    { ...quietText(`${DATABASE} rate`, rates[0] ?? '', { x, y }, type), anchor: 'middle' },
+    { ...quietText(`${DATABASE} rate`, rates[0] ?? '', { x, y }, type), anchor: 'end' },
   ];
 }
 
@@ -159,15 +160,8 @@ export function databaseShapes(
 
 export function courseToDatabase({ app, em }: ShardsLayout): StreamCourse | null {
   if (!app?.database) return null;
-  const left = app.cards.right + em / 4;
-  const length = app.database.cylinder.left - em / 4 - left;
-  const { y } = centreOf(app.cards);
-  return {
-    at: (share, lane) => ({ x: left + share * length, y: y + lane * LANE_WIDTH_EM * em }),
-    stop: 1,
-    isUnlabelled: true,
-    mostRate: Infinity,
-  };
+  const path = lineBetween(portOf(app.cards, 'right'), portOf(app.database.cylinder, 'left'));
+  return ribbonAlong(path, LANE_WIDTH_EM * em, em, Infinity);
 }
 
 /**
@@ -189,7 +183,7 @@ export function databaseStreams(
   const end = (queues.find(({ server }) => server === DATABASE)?.box.left ?? 0) - REQUEST_DOT_EM * em;
   const dots = Array.from({ length: count }, (_, age) => Math.floor(present) - age)
     .filter((turn) => turn >= 0 && (turn * GOLDEN_RATIO) % 1 < density)
-    .map((turn) => course.at((present - turn) / count, rows[turn % rows.length] ?? 0))
+    .map((turn) => pointOn(course, (present - turn) / count, rows[turn % rows.length] ?? 0))
     .filter(({ x }) => x < end);
   return [{ server: DATABASE, shard: -1, course, dots, crosses: [], isStopped: false }];
 }

@@ -4,23 +4,23 @@ import { pathThrough } from '../diagram/geometry.ts';
 import type { Point } from '../diagram/geometry.ts';
 import { hueClass } from '../diagram/hues.ts';
 import type { NodeShape } from '../diagram/shapes.ts';
+import { drawCards } from '../draw/drawCards.ts';
+import { drawChips } from '../draw/drawChips.ts';
+import { drawClients } from '../draw/drawClients.ts';
+import { drawCuts } from '../draw/drawCuts.ts';
+import { THICK_LINES_FROM_PX, drawPills, drawRays } from '../draw/drawExchange.ts';
 import {
-  redrawChanged,
   MOVE_DURATION_MS,
   rectAttributes,
-  setAttributes,
+  redrawChanged,
   setAttribute,
-  animateAttributes,
+  setAttributes,
   setTextContent,
 } from '../draw/drawHelpers.ts';
 import type { DrawOptions, Layer } from '../draw/drawHelpers.ts';
-import { drawChips } from '../draw/drawChips.ts';
-import { THICK_LINES_FROM_PX, drawPills, drawRays } from '../draw/drawExchange.ts';
 import { drawLabels, drawLinks } from '../draw/drawLabels.ts';
 import { drawNodes } from '../draw/drawNodes.ts';
-import { drawClients } from '../draw/drawClients.ts';
 import { drawTexts } from '../draw/drawTexts.ts';
-import { drawCuts } from '../draw/drawCuts.ts';
 import type { Layers } from '../draw/layers.ts';
 import { tween } from '../draw/tween.ts';
 import { drawApplication } from './drawApplication.ts';
@@ -28,15 +28,20 @@ import { drawKeys, drawPins } from './drawKeys.ts';
 import { drawGauges } from './drawLoad.ts';
 import { drawSquares } from './drawSquares.ts';
 import { drawEvicted, drawVessels } from './drawVessels.ts';
-import type { AreaShape, CardArrowShape, CardShape, BarPieceShape, ShardsScene } from './shapes.ts';
+import type { AreaShape, BarPieceShape, ShardsScene } from './shapes.ts';
 
 function drawAreas(layer: Layer, { areas }: ShardsScene): void {
   layer
     .selectAll<SVGPathElement, AreaShape>('path')
     .data(areas)
     .join('path')
-    .each(function place({ kind, shard, path }) {
-      setAttributes(this, { class: `hs-area-${kind} ${hueClass(shard)}`, d: path });
+    .each(function place({ kind, shard, path, width, server }) {
+      setAttributes(this, {
+        class: `hs-area-${kind} ${hueClass(shard)}`,
+        d: path,
+        'stroke-width': width ?? null,
+        'data-ends': server ?? null,
+      });
     });
 }
 
@@ -98,36 +103,6 @@ function drawBar(layer: Layer, { bar }: ShardsScene, { type }: DrawOptions): voi
   );
 }
 
-function drawCards(layer: Layer, { cards }: ShardsScene, brush: DrawOptions): void {
-  layer
-    .selectAll<SVGRectElement, CardShape>('rect')
-    .data(cards, ({ name }) => name)
-    .join('rect')
-    .each(function mark({ name, look, shard }) {
-      setAttribute(this, 'data-card', name);
-      setAttribute(this, 'class', `hs-card hs-card-${look} ${hueClass(shard)}`);
-    })
-    .call(animateAttributes, brush, ({ box }: CardShape) => rectAttributes(box, brush.type.facts * 0.7));
-}
-
-function drawCardArrows(layer: Layer, { arrows }: ShardsScene, { type }: DrawOptions): void {
-  const groups = layer.selectAll<SVGGElement, CardArrowShape>('g').data(arrows).join('g');
-  redrawChanged(
-    groups,
-    (arrow) => JSON.stringify(arrow),
-    (group, { kind, tone, path, head }) => {
-      group.text('').attr('class', `hs-watch hs-tone-${tone}`).attr('data-watch', kind);
-      group
-        .append('path')
-        .attr('class', 'hs-shaft')
-        .attr('d', path)
-        .attr('stroke-width', type.facts * (kind === 'answered' ? 0.09 : 0.16))
-        .attr('stroke-dasharray', kind === 'unanswered' ? '2 4' : null);
-      if (head) group.append('path').attr('class', 'hs-head').attr('d', head);
-    },
-  );
-}
-
 const lastLabelPositions = new WeakMap<Element, Point>();
 
 /** Animates each label from its previous position, so that it moves with its card. */
@@ -153,7 +128,6 @@ export function drawShards(layers: Layers, scene: ShardsScene, brush: DrawOption
   drawBar(layers.segments, scene, brush);
   drawCards(layers.cards, scene, brush);
   drawGauges(layers, scene, brush);
-  drawCardArrows(layers.watching, scene, brush);
   layers.links.attr('data-large', brush.type.facts >= THICK_LINES_FROM_PX || null);
   drawLinks(layers.links, scene);
   drawCuts(layers.walls, scene, brush);

@@ -39,7 +39,7 @@ function pathsOf({ people, link, database }: AppShape): (readonly [string, strin
   const tone = database?.isAtLimit ? 'failed' : 'quiet';
   return [
     ['hs-users-link', pathThrough(link)],
-    ...(['served', 'idle', 'waiting', 'failed'] as const).map(
+    ...(['served', 'idle', 'waiting', 'failed', 'away'] as const).map(
       (state) => [`hs-people hs-people-${state}`, inState(state).map(personPath).join('')] as const,
     ),
     ['hs-struck', inState('failed').map(strikePath).join('')],

@@ -1,8 +1,9 @@
 // Draws keys as SVG: as chips in their servers' cards, and as pins on the slot bar. A key that has just
 // migrated is animated from its old place.
-import { centredBox, centreOf, pathThrough } from '../diagram/geometry.ts';
-import type { Box, Point } from '../diagram/geometry.ts';
+import { centreOf, centredBox, clamp, pathThrough } from '../diagram/geometry.ts';
+import type { Box } from '../diagram/geometry.ts';
 import { hueClass } from '../diagram/hues.ts';
+import { lineBetween, portOf } from '../diagram/lines.ts';
 import {
   translateTo,
   redrawChanged,
@@ -13,7 +14,6 @@ import {
 } from '../draw/drawHelpers.ts';
 import type { DrawOptions, Layer } from '../draw/drawHelpers.ts';
 import { wholeKeyText } from '../../story/commands/text.ts';
-import { arrowAlong } from './routes.ts';
 import type { KeyShape, PinShape, ShardsScene } from './shapes.ts';
 
 const translateToCentre = (box: Box): string => translateTo(centreOf(box));
@@ -69,77 +69,26 @@ export function drawKeys(layer: Layer, { cards }: ShardsScene, brush: DrawOption
   groups.call(animateAttributes, brush, ({ box }: KeyShape) => ({ transform: translateToCentre(box) }));
 }
 
-/**
- * Returns the arrow from a key's name to its slot. It starts away from the ends of the name, so that
- * neighbouring arrowheads stay apart.
- */
-function arrowToSlot(box: Box, slot: Point, em: number) {
-  const inset = Math.min(2.5 * em, (box.right - box.left) / 2);
-  const x = Math.max(box.left + inset, Math.min(box.right - inset, slot.x));
-  const offset = Math.max(-0.3 * em, Math.min(0.3 * em, (x - slot.x) / 8));
-  return arrowAlong(
-    [
-      { x, y: box.bottom + 3 },
-      { x: slot.x + offset, y: slot.y },
-    ],
-    0.7 * em,
-  );
-}
-
-/** Returns the points from a key's name to just above its slot. A name beside the slot gets a bracket. */
-function footOf(name: Box, slot: Point, em: number): Point[] {
-  const isAbove = name.left + em / 3 < slot.x && slot.x < name.right - em / 3;
-  const x = isAbove ? slot.x : (name.left + name.right) / 2;
-  const y = (name.bottom + slot.y) / 2;
-  return [
-    { x, y: name.bottom },
-    { x, y },
-    { x: slot.x, y },
-  ];
-}
-
-export function drawPins(
-  layer: Layer,
-  { pins, bar: pieces, layout: { bar } }: ShardsScene,
-  { type }: DrawOptions,
-): void {
-  /** Whether a pin at `x` must end at the top of the bar, because it would hide a title or a narrow piece. */
-  const isShort = (x: number): boolean =>
-    pieces.some(({ title, box }) => {
-      const keepVisible = box.right - box.left < type.facts ? box : title;
-      return keepVisible && keepVisible.left - 2 < x && x < keepVisible.right + 2;
-    });
+export function drawPins(layer: Layer, { pins, layout: { bar } }: ShardsScene, { type }: DrawOptions): void {
   const groups = layer.selectAll<SVGGElement, PinShape>('g.hs-pin').data(pins).join('g');
   redrawChanged(
     groups,
-    (pin) => JSON.stringify([pin, bar, isShort(pin.x)]),
-    (group, { slot, shard, parts, box, x, clientBottom }) => {
+    (pin) => JSON.stringify([pin, bar]),
+    (group, { slot, shard, parts, box, x }) => {
       group
         .text('')
         .attr('class', `hs-pin ${hueClass(shard)}`)
         .attr('data-slot', slot);
       if (!bar) return;
-      const arrow =
-        box && bar.top - box.bottom > 2 * type.facts && arrowToSlot(box, { x, y: bar.top - 5 }, type.facts);
-      if (arrow) {
-        group.append('path').attr('d', arrow.path);
-        group.append('path').attr('class', 'hs-pin-head').attr('d', arrow.head);
-      }
-      const foot = box && !arrow ? footOf(box, { x, y: bar.top }, type.facts) : [];
-      group
-        .append('path')
-        .attr(
-          'd',
-          pathThrough([
-            ...(foot.length > 0 ? foot : [{ x, y: bar.top - 3 }]),
-            { x, y: isShort(x) ? bar.top + type.facts * 0.25 : bar.bottom + 1 },
-          ]),
-        );
+      const em = type.facts;
+      const foot = box
+        ? lineBetween(
+            portOf(box, 'bottom', clamp(box.left + em / 2, x, box.right - em / 2)),
+            portOf(bar, 'top', x),
+          ).points
+        : [{ x, y: bar.top - 3 }];
+      group.append('path').attr('d', pathThrough([...foot, { x, y: bar.bottom }]));
       if (!box) return;
-      if (clientBottom !== undefined) {
-        const ends = [clientBottom, box.top].map((y) => ({ x: (box.left + box.right) / 2, y }));
-        group.append('path').attr('d', pathThrough(ends));
-      }
       const name = group.append('g').attr('transform', translateToCentre(box));
       setAttributes(name.append('rect').node(), centredRect(box, type.facts));
       const text = name.append('text').attr('class', 'hs-mono').attr('font-size', type.facts);

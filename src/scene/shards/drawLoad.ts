@@ -40,7 +40,7 @@ function drawGrowth(group: SVGGElement, { box, oldLimitX, growthArrow }: GaugeSh
   setAttributes(group.querySelector('.hs-gauge-added'), { d: frame, 'stroke-width': em * 0.14 });
   setAttributes(group.querySelector('.hs-gauge-old-limit'), { d: mark, 'stroke-width': em * 0.16 });
   setAttributes(group.querySelector('.hs-gauge-growth'), {
-    d: growthArrow?.path ?? '',
+    d: growthArrow?.shaft ?? '',
     'stroke-width': em * 0.24,
   });
   setAttributes(group.querySelector('.hs-gauge-growth-head'), { d: growthArrow?.head ?? '' });

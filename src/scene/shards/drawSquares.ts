@@ -12,8 +12,8 @@ import {
 } from '../draw/drawHelpers.ts';
 import type { DrawOptions, Layer } from '../draw/drawHelpers.ts';
 import { tween } from '../draw/tween.ts';
+import { SQUARE_SIDE_SHARE } from './cardSize.ts';
 import type { ShardsScene, SquaresShape } from './shapes.ts';
-import { SQUARE_SIDE_SHARE } from './squareRoom.ts';
 
 /** Returns the distance between squares as it is drawn, so that rounding errors do not add up along a row. */
 const stepOf = (pitch: number): number => Math.floor(10 * pitch) / 10;

@@ -1,7 +1,7 @@
 // Computes the animation of evicted keys, which is driven by the run's virtual time. Pure.
 import { centredBox } from '../diagram/geometry.ts';
+import { SQUARE_SIDE_SHARE } from './cardSize.ts';
 import { cardOf } from './cards.ts';
-import { SQUARE_SIDE_SHARE } from './squareRoom.ts';
 import type { EvictedShape, ShardsScene, ShardsSceneRequest } from './shapes.ts';
 
 const SECOND = 1_000_000;

@@ -2,15 +2,16 @@
 import { shardsTextsOf } from '../../i18n/lazy/shards.ts';
 import { isServer } from '../../story/state/servers.ts';
 import { loadOf } from '../diagram/metrics.ts';
+import { arrowAlong, measurePath } from '../diagram/paths.ts';
 import type { TextShape } from '../diagram/shapes.ts';
 import type { ServerView } from '../diagram/input.ts';
 import type { Box } from '../diagram/geometry.ts';
-import { quietText } from './notes.ts';
-import { arrowAlong } from './routes.ts';
+import { quietText } from '../diagram/textBounds.ts';
 import type { NodeCard, GaugeShape, GaugeSize, ShardsSceneRequest } from './shapes.ts';
 
 /** The distance from the top of a gauge's box to its bar, and the height of the bar, in em. */
 export const barPlaces: Readonly<Record<GaugeSize, { readonly top: number; readonly height: number }>> = {
+  grown: { top: 1.3, height: 1.1 },
   large: { top: 1.3, height: 1.1 },
   full: { top: 1.25, height: 0.55 },
   thin: { top: 0, height: 0.55 },
@@ -94,7 +95,7 @@ function growthLine(key: string, bar: Box, oldLimitX: number, { input, type, mea
   };
   const ends = [oldLimitX, bar.right].map((x) => ({ x, y }));
   return {
-    arrow: bar.right - oldLimitX > em ? arrowAlong(ends, em * 0.8) : null,
+    arrow: bar.right - oldLimitX > em ? arrowAlong(measurePath(ends), em * 0.8) : null,
     texts: measure(oldLimit, 'plain', em) <= right - bar.left ? [name] : [],
   };
 }
@@ -120,7 +121,7 @@ export function gaugeShapes(
   const top = room.top + barPlaces[size].top * em;
   const bar = { ...room, right, top, bottom: top + barPlaces[size].height * em };
   const key = `load ${server}`;
-  const growth = size === 'large' && oldLimitX !== null ? growthLine(key, bar, oldLimitX, request) : null;
+  const growth = size === 'grown' && oldLimitX !== null ? growthLine(key, bar, oldLimitX, request) : null;
   const place = { box, oldLimitX: growth ? null : oldLimitX };
   return {
     server,

@@ -1,35 +1,50 @@
 // Assigns each node a column and a row in the Shards view, with one column for each shard, and decides which
 // nodes are left out.
 // Boundary: no pixels.
+import { isWorkloadName } from '../../engine/names.ts';
 import { keySlot } from '../../engine/server/keyspace/slot.ts';
-import { hasSlots, isServer, nonMemberNames } from '../../story/state/servers.ts';
+import { groupBy } from '../../runs/lists.ts';
+import { createCutTest, networkPartitionOf } from '../../story/state/cuts.ts';
+import { hasSlots, isSentinel, isServer, nonMemberNames } from '../../story/state/servers.ts';
 import { isDeadMaster, serversToFoldLast } from '../diagram/foldOrder.ts';
+import { clamp } from '../diagram/geometry.ts';
 import type { NodeView, StageInput } from '../diagram/input.ts';
 import { nodeGroupsOf } from '../diagram/zones.ts';
 import type { NodeGroup } from '../diagram/zones.ts';
-import type { GridCell } from './shapes.ts';
 import { segmentAt } from './slots.ts';
 
+export interface GridCell {
+  readonly name: string;
+  readonly column: number;
+  readonly row: number;
+}
+
 export interface ShardColumn {
-  readonly isApart: boolean;
+  /** Whether the shard is quiet, and shows only the discs of its servers. */
+  readonly isNarrow: boolean;
   readonly members: readonly NodeView[];
 }
 
 export interface ShardGrid {
   readonly cells: readonly GridCell[];
+  /** The number of rows of cards. Without zones, narrow columns have rows of their own. */
   readonly rows: number;
-  /** Whether the second row has only sentinels, below a pair of servers. */
-  readonly hasSentinelsBelow?: true;
-  readonly zones: readonly (NodeGroup & { readonly first: number; readonly last: number })[];
+  readonly zones: readonly (NodeGroup & {
+    readonly first: number;
+    readonly last: number;
+    readonly isLost: boolean;
+  })[];
 }
 
 /**
- * The largest number of shards that are shown. Heavy traffic allows more, since the top of the traffic slider
+ * The largest number of shards that all get cards. Heavy traffic allows more, since the top of the traffic slider
  * needs seven masters.
  */
-const MAX_SHOWN_SHARDS = { usual: 6, heavy: 8 } as const;
-/** The sort key that puts the sentinels' column after those of all shards. */
-const SENTINEL_GROUP = 1e6;
+const MAX_WIDE_SHARDS = { usual: 6, heavy: 8 } as const;
+/** The widths of a column with its gap, in em: the least, the least under heavy traffic, and the least among narrow ones. */
+const COLUMN_EM = { usual: 7.4, heavy: 5.6, amongNarrow: 10.5 } as const;
+/** The most servers that stand side by side in a deployment without shards. */
+const MAX_SERVERS_IN_ROW = 5;
 /** The sort key that puts servers outside the deployment last. */
 const OUTSIDER_GROUP = 2e6;
 
@@ -69,13 +84,6 @@ function takePreferred<T>(all: readonly T[], maxCount: number, preferred: readon
 
 const rowOf = (node: NodeView): number => (isServer(node) ? (node.row ?? 0) : 0);
 
-/**
- * Whether the picture has an application with one master and one replica. They stand side by side and keep their
- * places, so that its stream shows which of them it uses.
- */
-const isAppWithPair = ({ data, deployment, nodes, only }: StageInput): boolean =>
-  data?.app !== undefined && deployment !== 'cluster' && !only && nodes.filter(isServer).length === 2;
-
 /** Returns the servers that need a column of their own, since a single row has no room for all of a column. */
 export function serversToDetach(
   columns: readonly ShardColumn[],
@@ -86,57 +94,103 @@ export function serversToDetach(
   return [...serversToFoldLast(input), ...input.nodes.filter(isDeadMaster).map(({ name }) => name)];
 }
 
+export const wantedNodes = ({ nodes, only }: StageInput): NodeView[] =>
+  nodes.filter(({ name }) => only?.includes(name) ?? true);
+
+/** Returns the sentinels on each side of a cut. */
+export const sentinelGroupsOf = (
+  nodes: readonly NodeView[],
+  { cuts, nodes: all }: StageInput,
+): NodeView[][] => {
+  const { borders } = networkPartitionOf(cuts, all);
+  const sideOf = ({ name }: NodeView): number => borders.findIndex(({ inside }) => inside.includes(name));
+  // A group stands on the side of the picture where its servers are.
+  const placeOf = ([first]: readonly NodeView[]): number => {
+    const at = all.findIndex(
+      (node) => isServer(node) && first !== undefined && sideOf(node) === sideOf(first),
+    );
+    return at < 0 ? Infinity : at;
+  };
+  return [...groupBy(nodes.filter(isSentinel), sideOf).values()].toSorted(
+    (a, b) => placeOf(a) - placeOf(b) || 0,
+  );
+};
+
 /**
- * Returns the columns that fit. Each of the `detached` servers gets a column of its own, left of its shard's, so
- * that a single row shows both it and its successor.
+ * Returns the columns of a cluster in a width of `room` em. If not all shards have room for cards, the quiet ones
+ * get `narrow` em each, and only beyond that some are left out. Each of the `detached` servers gets a column of
+ * its own, left of its shard's, so that a single row shows both it and its successor.
  */
 export function shardColumns(
   input: StageInput,
-  maxColumns: number,
+  room: number,
+  narrow: number,
   detached: readonly string[],
 ): ShardColumn[] {
-  const { nodes, deployment, only } = input;
-  const isSlotted = deployment === 'cluster';
-  const outsiders = nonMemberNames(nodes, deployment);
-  const isPair = isAppWithPair(input) && maxColumns >= 3;
-  const homes = new Map(
-    nodes
-      .filter(({ name }) => only?.includes(name) ?? true)
-      .map((node) => [
-        node.name,
-        !isServer(node)
-          ? SENTINEL_GROUP
-          : outsiders.has(node.name)
-            ? OUTSIDER_GROUP
-            : isSlotted
-              ? node.shard
-              : isPair
-                ? node.index
-                : 0,
-      ]),
-  );
+  const nodes = wantedNodes(input).filter(isServer);
+  const outsiders = nonMemberNames(input.nodes, input.deployment);
+  const homes = new Map(nodes.map(({ name, shard }) => [name, outsiders.has(name) ? OUTSIDER_GROUP : shard]));
   const groups = new Map(
     [...homes].map(([name, home], at) => [
       name,
-      detached.includes(name) && home < SENTINEL_GROUP ? home - 1 / (at + 2) : home,
+      detached.includes(name) && home < OUTSIDER_GROUP ? home - 1 / (at + 2) : home,
     ]),
   );
   const all = [...new Set(groups.values())].toSorted((a, b) => a - b);
-  // The last column has the sentinels, or the server that was added last.
-  const preferred = [
-    ...nodesToKeepVisible(input).flatMap((name) => groups.get(name) ?? []),
-    ...detached.flatMap((name) => homes.get(name) ?? []),
-    ...all.slice(-1),
-  ].filter((group) => all.includes(group));
-  const maxShards = MAX_SHOWN_SHARDS[input.data?.isHeavy ? 'heavy' : 'usual'];
-  return takePreferred(all, Math.min(maxColumns, maxShards + (outsiders.size > 0 ? 1 : 0)), preferred).map(
+  const columnsOf = (names: readonly string[]): number[] =>
+    [
+      ...new Set([...names.map((name) => groups.get(name)), ...detached.map((name) => homes.get(name))]),
+    ].flatMap((group) => (group !== undefined && all.includes(group) ? group : []));
+  const load = input.data?.isHeavy ? 'heavy' : 'usual';
+  const maxWide = Math.max(
+    2,
+    Math.min(MAX_WIDE_SHARDS[load] + Math.sign(outsiders.size), Math.floor(room / COLUMN_EM[load])),
+  );
+  const notable = columnsOf([...nodesToKeepVisible(input), ...outsiders]);
+  const besideAll = Math.floor((room - all.length * narrow) / (COLUMN_EM.amongNarrow - narrow));
+  const wideCount = Math.min(maxWide, Math.max(1, besideAll, columnsOf(serversToFoldLast(input)).length));
+  const wide = all.length <= maxWide ? all : notable.slice(0, wideCount);
+  const narrowCount = Math.max(0, Math.floor((room - wide.length * COLUMN_EM.amongNarrow) / narrow));
+  // The last column has the server that was added last.
+  return takePreferred(all, wide.length + narrowCount, [...wide, ...notable, ...all.slice(-1)]).map(
     (group) => ({
-      isApart: group === OUTSIDER_GROUP,
+      isNarrow: !wide.includes(group),
       members: nodes
         .filter(({ name }) => groups.get(name) === group)
-        .toSorted((a, b) => (isSlotted && group !== OUTSIDER_GROUP ? rowOf(a) - rowOf(b) : 0)),
+        .toSorted((a, b) => (group === OUTSIDER_GROUP ? 0 : rowOf(a) - rowOf(b))),
     }),
   );
+}
+
+/** Returns how many servers of a deployment without shards stand side by side in a width of `room` em. */
+export const serversInRow = (input: StageInput, room: number): number =>
+  Math.min(
+    wantedNodes(input).filter(isServer).length,
+    clamp(2, Math.floor(room / (COLUMN_EM.usual + 1)), MAX_SERVERS_IN_ROW),
+  );
+
+/** Deals the servers of a deployment without shards to columns. They keep their places when their roles change. */
+export function serverColumns(input: StageInput, count: number, maxRows: number): ShardColumn[] {
+  const servers = wantedNodes(input).filter(isServer);
+  const shown = mostNeeded(servers, count * maxRows, input);
+  return Array.from({ length: count }, (_, column) => ({
+    isNarrow: false,
+    members: shown.filter((_node, at) => at % count === column),
+  }));
+}
+
+/** Returns the `maxCount` servers that the picture needs most, in their order. */
+function mostNeeded(members: readonly NodeView[], maxCount: number, input: StageInput): NodeView[] {
+  const foldedLast = serversToFoldLast(input);
+  const named = nodesToKeepVisible(input).flatMap((name) => members.filter((node) => node.name === name));
+  // Without its owner, a column would show the slots at a replica.
+  const owners = members.filter(hasSlots);
+  const masters = members.filter(({ role }) => role === 'master');
+  const first = [owners.filter(({ process }) => process !== 'dead'), named].flatMap(([node]) => node ?? []);
+  const kept = named.some(({ name }) => foldedLast.includes(name))
+    ? named.filter(({ name }) => name === input.selection || foldedLast.includes(name))
+    : [];
+  return takePreferred(members, maxCount, [...kept, ...first, ...owners, ...named, ...masters]);
 }
 
 const packCells = (columns: readonly (readonly NodeView[])[], first = 0): GridCell[] =>
@@ -145,26 +199,34 @@ const packCells = (columns: readonly (readonly NodeView[])[], first = 0): GridCe
 const rowsIn = (cells: readonly GridCell[]): number => Math.max(0, ...cells.map(({ row }) => row + 1));
 
 /**
- * Returns a grid whose rows are grouped by zone, or null if there are no zones. A zone has as many rows as it
- * has servers of one shard. Nodes without a zone come last.
+ * Returns a grid whose rows are grouped by zone. A zone has as many rows as it
+ * has servers of one shard. Nodes without a zone follow. Lost zones come last, so that no traffic crosses them.
  */
-function gridByZone(columns: readonly ShardColumn[], input: StageInput): ShardGrid | null {
+export function gridByZone(columns: readonly ShardColumn[], input: StageInput): ShardGrid {
+  const wanted = wantedNodes(input);
+  const groups = nodeGroupsOf(input).filter(({ kind }) => kind !== 'outside');
+  const isLost = ({ members }: NodeGroup): boolean =>
+    input.nodes.every(({ name, process }) => process === 'dead' || !members.includes(name));
   const cells: GridCell[] = [];
-  const add = (belongs: (node: NodeView) => boolean): void =>
-    void cells.push(
-      ...packCells(
-        columns.map(({ members }) => members.filter(belongs)),
-        rowsIn(cells),
-      ),
-    );
-  const zones = nodeGroupsOf(input).flatMap((zone) => {
-    const { kind, name } = zone;
-    const first = rowsIn(cells);
-    if (kind !== 'outside') add((node) => node[kind] === name);
-    return rowsIn(cells) > first ? { ...zone, first, last: rowsIn(cells) - 1 } : [];
-  });
-  add((node) => cells.every(({ name }) => name !== node.name));
-  return zones.length > 0 ? { cells, zones, rows: rowsIn(cells) } : null;
+  let rows = 0;
+  const zones = [...groups.filter((zone) => !isLost(zone)), null, ...groups.filter(isLost)].flatMap(
+    (zone) => {
+      const belongs = ({ name }: NodeView): boolean =>
+        (groups.find(({ members }) => members.includes(name)) ?? null) === zone;
+      const first = rows;
+      cells.push(
+        ...packCells(
+          columns.map(({ members }) => members.filter(belongs)),
+          first,
+        ),
+      );
+      const sentinels = wanted.filter(isSentinel).filter(belongs);
+      cells.push(...sentinels.map(({ name }) => ({ name, column: columns.length, row: first })));
+      rows = rowsIn(cells);
+      return zone && rows > first ? { ...zone, first, last: rows - 1, isLost: isLost(zone) } : [];
+    },
+  );
+  return { cells, zones, rows };
 }
 
 /**
@@ -172,8 +234,8 @@ function gridByZone(columns: readonly ShardColumn[], input: StageInput): ShardGr
  * full column, a row is kept free for it.
  */
 function gridWithFixedRows(columns: readonly ShardColumn[], maxRows: number): ShardGrid {
-  const cells = columns.flatMap(({ members, isApart }, column) =>
-    members.map((node, at) => ({ name: node.name, column, row: isApart ? at : Math.max(at, rowOf(node)) })),
+  const cells = columns.flatMap(({ members }, column) =>
+    members.map((node, at) => ({ name: node.name, column, row: Math.max(at, rowOf(node)) })),
   );
   const servers = columns.flatMap(({ members }) => members.filter(isServer));
   const used = rowsIn(cells);
@@ -183,65 +245,53 @@ function gridWithFixedRows(columns: readonly ShardColumn[], maxRows: number): Sh
 }
 
 /**
- * Moves each shard's slot owner to the top of its column, where the slots arrive. So a promoted replica
- * changes places with the server there.
+ * Moves the master that the clients reach to the top of each column, where their requests arrive. So a promoted
+ * replica changes places with the server there, unless a cut keeps the clients with the old master.
  */
-function withOwnersOnTop(cells: readonly GridCell[], columns: readonly ShardColumn[]): GridCell[] {
-  const owners = columns.map(({ members, isApart }) => (isApart ? undefined : members.find(hasSlots)?.name));
+function withMastersOnTop(
+  cells: readonly GridCell[],
+  columns: readonly ShardColumn[],
+  input: StageInput,
+): GridCell[] {
+  const isCut = createCutTest(input.cuts);
+  const client = input.processes.findLast(isWorkloadName) ?? '';
+  const tops = columns.map(({ members }) => {
+    const owner = members.find(hasSlots);
+    const isOld = (node: NodeView): boolean =>
+      node.role === 'master' && node.process === 'up' && !isCut(client, node.name);
+    return ((owner && isCut(client, owner.name) ? members.find(isOld) : undefined) ?? owner)?.name;
+  });
   return cells.map((cell) => {
-    const owner = cells.find(({ name }) => name === owners[cell.column]);
-    return cell === owner
+    const top = cells.find(({ name }) => name === tops[cell.column]);
+    return cell === top
       ? { ...cell, row: 0 }
-      : owner && cell.row === 0
-        ? { ...cell, row: owner.row }
+      : top && cell.row === 0 && cell.column === top.column
+        ? { ...cell, row: top.row }
         : cell;
   });
 }
 
-/** Returns a grid with a pair of servers in the upper corners and three sentinels below, or null for other columns. */
-function gridWithSentinelsBelow(columns: readonly ShardColumn[]): ShardGrid | null {
-  const [left, right, sentinels = []] = columns.map(({ members }) => members);
-  const servers = [...(left ?? []), ...(right ?? [])];
-  if (columns.length !== 3 || servers.length !== 2 || sentinels.length !== 3 || sentinels.some(isServer))
-    return null;
-  const cells = [
-    ...servers.map(({ name }, at) => ({ name, column: 2 * at, row: 0 })),
-    ...sentinels.map(({ name }, column) => ({ name, column, row: 1 })),
-  ];
-  return { cells, zones: [], rows: 2, hasSentinelsBelow: true };
-}
-
 /**
- * Returns the grid that fits: grouped by zone, or with fixed rows, or packed with some nodes left out.
- * `maxRows` has the limits with zones and without.
+ * Returns the grid without zones: with fixed rows if they fit, or else packed with some servers left out.
+ * `maxRows` has the limits for cards and for narrow columns.
  */
-export function chooseGrid(
+export function plainGrid(
   columns: readonly ShardColumn[],
   input: StageInput,
-  maxRows: { readonly zoned: number; readonly plain: number },
+  maxRows: { readonly cards: number; readonly narrow: number },
 ): ShardGrid {
-  const zoned = gridByZone(columns, input);
-  if (zoned && zoned.rows <= maxRows.zoned) return zoned;
-  const pair = isAppWithPair(input) && maxRows.plain >= 2 && gridWithSentinelsBelow(columns);
-  if (pair) return pair;
-  const fixed = input.deployment === 'cluster' && !input.only && gridWithFixedRows(columns, maxRows.plain);
-  if (fixed && fixed.rows <= maxRows.plain) return { ...fixed, cells: withOwnersOnTop(fixed.cells, columns) };
-  const names = nodesToKeepVisible(input);
-  const foldedLast = serversToFoldLast(input);
-  const cells = packCells(
-    columns.map(({ members }) => {
-      const named = names.flatMap((name) => members.filter((node) => node.name === name));
-      // Without its owner, a column would show the slots at a replica.
-      const owners = members.filter(hasSlots);
-      const masters = members.filter(({ role }) => role === 'master');
-      const first = [owners.filter(({ process }) => process !== 'dead'), named].flatMap(
-        ([node]) => node ?? [],
-      );
-      const kept = named.some(({ name }) => foldedLast.includes(name))
-        ? named.filter(({ name }) => name === input.selection || foldedLast.includes(name))
-        : [];
-      return takePreferred(members, maxRows.plain, [...kept, ...first, ...owners, ...named, ...masters]);
-    }),
-  );
-  return { cells: withOwnersOnTop(cells, columns), zones: [], rows: Math.max(1, rowsIn(cells)) };
+  const wide = columns.map((column) => (column.isNarrow ? { ...column, members: [] } : column));
+  const packed = (isNarrow: boolean, count: number): GridCell[] =>
+    packCells(
+      columns.map((column) => (column.isNarrow === isNarrow ? mostNeeded(column.members, count, input) : [])),
+    );
+  const fixed = input.deployment === 'cluster' && !input.only && gridWithFixedRows(wide, maxRows.cards);
+  const cards = packed(false, maxRows.cards);
+  const { cells, rows } =
+    fixed && fixed.rows <= maxRows.cards ? fixed : { cells: cards, rows: rowsIn(cards) };
+  return {
+    cells: withMastersOnTop([...cells, ...packed(true, maxRows.narrow)], columns, input),
+    zones: [],
+    rows,
+  };
 }

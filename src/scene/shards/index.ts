@@ -5,7 +5,6 @@ import { DATABASE, courseToDatabase, databaseStreams } from './database.ts';
 import { drawShards } from './draw.ts';
 import { drawEvicted } from './drawVessels.ts';
 import { createShardsLayout } from './layout.ts';
-import { shardsMessageArrows } from './messageArrows.ts';
 import { shardsScene } from './scene.ts';
 import type { ShardsLayout, ShardsScene } from './shapes.ts';
 import { evictedShapes } from './evictions.ts';
@@ -24,9 +23,8 @@ export const shards: StageView<ShardsLayout, ShardsScene> = {
   createLayout: createShardsLayout,
   scene: shardsScene,
   draw: drawShards,
-  arrows: shardsMessageArrows,
-  streamTo: (name, scene, letters) =>
-    name === DATABASE ? courseToDatabase(scene.layout) : shardsStreamTo(name, scene, letters),
+  streamTo: (name, scene) =>
+    name === DATABASE ? courseToDatabase(scene.layout) : shardsStreamTo(name, scene),
   ownStreams: databaseStreams,
   targets: ({ texts, cards, pins }, letters) => [
     ...zoneTargets(texts, letters),

@@ -11,21 +11,12 @@ import type { Typography } from '../diagram/fontSizes.ts';
 import { keyTextWithin } from '../../story/commands/text.ts';
 import type { PlacedKey } from '../../story/state/run.ts';
 import { isServer } from '../../story/state/servers.ts';
+import { quietText } from '../diagram/textBounds.ts';
+import { KEY_HEIGHT_EM, KEY_LINE_EM, MAX_CARD_KEY_CHARS, isOwnKey, keyChipWidth } from './cardSize.ts';
 import { cardOf } from './cards.ts';
 import { isOrderList } from '../diagram/keyCounts.ts';
-import { KEY_HEIGHT_EM, KEY_LINE_EM } from './heights.ts';
-import { quietText } from './notes.ts';
 import type { NodeCard, KeyShape, ShardsSceneRequest } from './shapes.ts';
 import { shardAt } from './slots.ts';
-
-export const keyChipWidth = (text: string, { type, measure }: Typography): number =>
-  measure(text, 'mono', type.facts) + type.facts * 0.7;
-
-/**
- * The longest key name that a card shows, in characters. It is more than a sentence shows, because keys with
- * a hash tag differ only at their ends.
- */
-const MAX_CARD_KEY_CHARS = 40;
 
 interface CardItem {
   readonly text: string;
@@ -185,9 +176,6 @@ export interface CardContents {
   readonly chips: ChipShape[];
   readonly texts: TextShape[];
 }
-
-/** Whether a person or a script has named a key, which has this reason to be shown. */
-export const isOwnKey = (reason: PlacedKey['reason']): boolean => reason === 'typed' || reason === 'followed';
 
 /** Returns the keys that a card lists by name. If there are many keys, these are only the person's own. */
 function namedKeys(serverKeys: ServerKeys, { input }: ShardsSceneRequest): readonly PlacedKey[] {

@@ -94,6 +94,14 @@ function readReplicaTitles(
     : [];
 }
 
+/** Returns the title that tells a cache's master from the database beside it. */
+function cacheTitles({ shape, titles }: NodeWithTexts, { input }: ShardsSceneRequest): string[] {
+  if (appOf(input)?.job !== 'cache' || shape.look !== 'master' || shape.isPromoted || isLongName(shape.name))
+    return [];
+  const { cache } = shardsTextsOf(input.texts);
+  return input.nodes.length === 1 ? [cache] : titles.map((title) => `${cache} · ${title}`);
+}
+
 /** Returns the title of a master that has got its first keys since the last action. */
 function newMasterTitles({ shape, titles }: NodeWithTexts, request: ShardsSceneRequest): string[] {
   const node = request.input.nodes.filter(isServer).find(({ name }) => name === shape.name);
@@ -140,6 +148,7 @@ function withShardsWording(worded: NodeWithTexts, request: ShardsSceneRequest): 
     keys: null,
     titles: [
       ...migrationTitles(shape.name, request),
+      ...cacheTitles(worded, request),
       ...newMasterTitles(worded, request),
       ...readReplicaTitles(worded, request),
       ...jobAsides.flatMap((aside) => titles.map((title) => `${title} · ${aside}`)),
@@ -193,7 +202,7 @@ export function labelledCardNodes(request: ShardsSceneRequest, statusContext: St
     return {
       ...worded.shape,
       label: place ? labelOf(worded, { ...place, lines: place.lines - lossLines }, request) : null,
-      ballots: place?.beside ? -1 : 0,
+      ballots: place && !place.beside ? 0 : -1,
     };
   });
 }

@@ -1,15 +1,21 @@
-// Computes and caches the pixel layout of the Shards view, from top to bottom: clients, pins, slot bar, and a
-// card for each node. Pure.
-import { MAX_NODES_WITH_MESSAGES } from '../../engine/config.ts';
-import { isServer } from '../../story/state/servers.ts';
+// Turns the plan of the Shards view into pixels, scaled up to fill the stage, and caches the result. From top to
+// bottom it has the clients, the pins, the slot bar, and a card for each node. Pure.
+import { groupBy } from '../../runs/lists.ts';
+import { isSentinel, isServer, nonMemberNames } from '../../story/state/servers.ts';
+import type { Size } from '../diagram/boxPlacement.ts';
+import { scaledUp, stageRoom } from '../diagram/fit.ts';
 import { serversToFoldLast } from '../diagram/foldOrder.ts';
+import { centreOf } from '../diagram/geometry.ts';
 import type { Box } from '../diagram/geometry.ts';
-import { addButtonOn, hasAddButton, reuseEqualLayout, arrowAndDotSizes } from '../diagram/layout.ts';
+import type { NodeView, StageInput } from '../diagram/input.ts';
+import type { LabelPosition } from '../diagram/labels.ts';
+import { arrowAndDotSizes, reuseEqualLayout } from '../diagram/layout.ts';
+import type { NodePosition, ViewLayoutRequest } from '../diagram/layout.ts';
 import { hasWorkload } from '../diagram/requests.ts';
-import type { StageInput } from '../diagram/input.ts';
-import type { ViewLayoutRequest } from '../stage/view.ts';
-import { appRowSize, placeAppRow } from './appRow.ts';
-import { cardInterior, labelIn, nodePositionIn } from './cardInterior.ts';
+import { notableSentinels, placeSentinelGroups } from '../diagram/sentinelGroups.ts';
+import { placeAppRow } from './appRow.ts';
+import { cardInterior, headerIn, nodePositionAt } from './cardInterior.ts';
+import { KEY_HEIGHT_EM, KEY_LINE_EM, firstKeyLines, gaugeHeights, headerHeight } from './cardSize.ts';
 import {
   appOf,
   hasGauges,
@@ -19,310 +25,303 @@ import {
   hasVessels,
   isHeavy,
 } from './contents.ts';
-import { enlargedIfSmall } from './enlargement.ts';
-import { shardColumns, chooseGrid, nodesToKeepVisible, serversToDetach } from './grid.ts';
-import type { ShardGrid } from './grid.ts';
+import { nodesToKeepVisible, sentinelGroupsOf, wantedNodes } from './grid.ts';
 import {
-  KEY_HEIGHT_EM,
-  KEY_LINE_EM,
-  LABEL_LINE_EM,
-  CARD_PADDING_EM,
+  BAR_EM,
+  NARROW_ROW_EM,
+  PIN_LINE_EM,
+  SENTINEL_GAP_EM,
   ZONE_NAME_EM,
-  gaugeHeights,
-  cardHeaderHeight,
-  chooseHeights,
-  maxCardRows,
-} from './heights.ts';
-import type { ShardsHeights } from './heights.ts';
-import { LANE_EM } from './lanes.ts';
-import { routeBetweenCards, routeInLane } from './routes.ts';
+  columnSpans,
+  gridHeight,
+  narrowHeight,
+  planShards,
+  rowSpans,
+} from './plan.ts';
+import type { Heights, ShardsPlan } from './plan.ts';
+import { arrowLinesBetween, linkBetween } from './routes.ts';
 import type { NodeCard, ShardsLayout } from './shapes.ts';
-import { withSpareRows } from './squareRoom.ts';
-import { cardCapacity, sufficientCardWidth } from './stillContents.ts';
 
 /**
- * Widths in em. `least` is the narrowest column with its gap, and `heavy` the same under heavy traffic,
- * without keys. `card` is the widest card among several; `single` is the widest
- * card in a single column. `zones` is for zone names at the left, and `channel` for requests there if the
- * names are above.
+ * Lowers the cards by what they need only later, so that their growth moves nothing else. A large gauge gets its
+ * arrow once its server is faster. A single row of vessels grows upwards once a server has more memory.
  */
-const widthsInEm = {
-  least: 7,
-  heavy: 5,
-  card: 25,
-  single: 34,
-  zones: 6.5,
-  channel: 0.7,
-} as const;
-
-/**
- * The height below the last row for a lane and the caption, in em. A low stage, such as one of two on a phone,
- * has room for the caption alone. A figure without controls has a mere margin.
- */
-const FOOT_EM = { withCaption: 2.9, onLowStage: 1.8, margin: 1.3 };
-const LOW_STAGE_EM = 18;
-
-/** Returns the part of the stage that is left for the drawing, above the caption and a figure's "+" button. */
-function stageBox({ size, input, type: { facts: em } }: ViewLayoutRequest): Box {
-  const side = em * (size.width < 45 * em ? 0.9 : 1.6);
-  // Reads from a replica pass its master on the right, and need a margin there.
-  const hasChannels = isHeavy(input) && input.nodes.some((node) => isServer(node) && (node.rows ?? 0) > 1);
-  const add = addButtonOn(size);
-  const pageFoot = size.height < LOW_STAGE_EM * em ? FOOT_EM.onLowStage : FOOT_EM.withCaption;
-  const foot = em * (input.hasField ? pageFoot : FOOT_EM.margin);
+function withRoomToGrow({ heights, grid }: ShardsPlan, input: StageInput): Heights {
+  const { squares, ribbon, gauges } = heights;
+  const initial = input.data?.initialCommandTime ?? 0;
+  if (
+    gauges[0] === 'grown' &&
+    input.nodes.filter(isServer).every(({ commandTime }) => commandTime >= initial)
+  )
+    return { ...heights, gauges: ['large', 'large'] };
+  if (!squares || grid.rows > 1 || !hasVessels(input) || hasOutgrownFirstLimit(input)) return heights;
+  const rows = squares.rows / 2;
   return {
-    left: side,
-    right: size.width - Math.max(side, hasChannels ? 1.5 * em : 0),
-    top: 3,
-    bottom: hasAddButton(input) ? add.y - add.r - 2 : size.height - foot,
+    ...heights,
+    squares: { ...squares, rows },
+    ribbon: ribbon + (input.isStill ? 0 : rows * squares.pitch),
   };
 }
 
-function horizontalLayout(stage: Box, columns: number, hasZones: boolean, request: ViewLayoutRequest) {
-  const em = request.type.facts;
-  const stageWidth = stage.right - stage.left;
-  const hasNamesBeside = hasZones && stageWidth >= (widthsInEm.zones + 13 * columns) * em;
-  const zoneMargin = hasZones ? (hasNamesBeside ? widthsInEm.zones : widthsInEm.channel) * em : 0;
-  const columnEm = (stageWidth - zoneMargin) / columns / em;
-  const gap = em * (columnEm < widthsInEm.least ? 0.4 : columnEm < 14 ? 0.9 : 1.7);
-  const card = Math.min(
-    (columns > 1 ? widthsInEm.card : Math.min(widthsInEm.single, sufficientCardWidth(request))) * em,
-    (stageWidth - zoneMargin + gap) / columns - gap,
-  );
-  const width = columns * (card + gap) - gap;
-  const left = stage.left + (stageWidth + zoneMargin - width) / 2;
-  return { zoneMargin, hasNamesBeside, gap, card, left, right: left + width };
+/** Returns the size in em that a picture is scaled and centred for. The playground keeps some room for a first key. */
+function sizeToKeep({ natural, card, columns, grid, heights }: ShardsPlan, input: StageInput): Size {
+  const isKept = input.isPlayground && columns.every(({ isNarrow }) => !isNarrow);
+  const lines = isKept ? Math.max(0, firstKeyLines(card) - heights.keyLines[1]) : 0;
+  return { ...natural, height: natural.height + Math.min(2, grid.rows * lines) * KEY_LINE_EM };
 }
 
-/**
- * Lowers a single row of cards with vessels, until a server gets more memory. The cards then grow upwards with
- * their rims, and the squares stay where they are.
- */
-function withRoomToGrow(heights: ShardsHeights, input: StageInput): ShardsHeights {
-  if (heights.keyLines.length > 1 || !hasVessels(input) || hasOutgrownFirstLimit(input)) return heights;
-  const squares = withSpareRows(heights.squares);
-  const free = input.isStill ? 'unused' : 'funnel';
-  return { ...heights, squares, [free]: heights[free] + squares.spareRows * squares.pitch };
+/** A picture of natural size with less spare height, in em, stands at the top, where a plainer plan does not move it. */
+const MIN_SPARE_EM = 2.5;
+
+const noRows = { gauge: null, lines: 0, squares: null, isStacked: false, isApart: false } as const;
+
+interface PlacedNode {
+  readonly card: NodeCard;
+  readonly position: NodePosition;
+  readonly label?: LabelPosition | undefined;
 }
 
-/** Chooses the grid of cards, and the widths and heights that suit it. */
-function planGrid(request: ViewLayoutRequest, stage: Box, withNames: boolean, detached: readonly string[]) {
+/** Returns the box of a column between two heights in em. */
+function columnBox(
+  plan: ShardsPlan,
+  { left, top }: Box,
+  column: number,
+  span: Pick<Box, 'top' | 'bottom'>,
+  em: number,
+): Box {
+  const sides = columnSpans(plan)[column] ?? { left: 0, right: 0 };
+  return {
+    left: left + sides.left * em,
+    right: left + sides.right * em,
+    top: top + span.top * em,
+    bottom: top + span.bottom * em,
+  };
+}
+
+function placeServers(plan: ShardsPlan, servers: Box, request: ViewLayoutRequest): PlacedNode[] {
   const { input, type } = request;
   const em = type.facts;
-  const minColumnEm = isHeavy(input) ? widthsInEm.heavy : widthsInEm.least;
-  const maxColumns = Math.max(2, Math.floor((stage.right - stage.left) / em / minColumnEm));
-  const columns = shardColumns(input, maxColumns, detached);
-  const shown = columns.flatMap(({ members }) => members).length;
-  const wanted = input.nodes.filter(({ name }) => input.only?.includes(name) ?? true).length;
-  const isSingleRow = shown === columns.length;
-  const hasCaption = !input.hasField && (shown < wanted || hasSquares(input));
-  // Without a key field, the stage already ends with a margin of one line.
-  const laneBelow = isSingleRow && shown > 1 ? LANE_EM.narrow - (input.hasField ? 0 : LABEL_LINE_EM) : 0;
-  const captionHeight = !hasCaption ? 0 : isSingleRow || shown < wanted ? LABEL_LINE_EM : 0.3;
-  const appSize = appRowSize(stage, request);
-  const appHeight = appSize ? appSize.above + appSize.below : 0;
-  const roomWith = (hasZones: boolean) => {
-    const x = horizontalLayout(stage, Math.max(1, columns.length), hasZones, request);
-    const height = (stage.bottom - stage.top) / em - captionHeight - laneBelow - appHeight;
-    const isSlotted = input.deployment === 'cluster';
-    const hasArrows = (input.key?.names?.length ?? 0) > 1;
-    return {
-      x,
-      hasZones,
-      hasZoneNamesAbove: hasZones && !x.hasNamesBeside,
-      hasLanes: columns.length > 1 && input.nodes.length <= MAX_NODES_WITH_MESSAGES,
-      height,
-      cardWidth: x.card / em,
-      isSlotted,
-      hasArrows,
-      isHeavy: isHeavy(input),
-      isSingleServer: shown === 1,
-      hasWorkload: hasWorkload(input),
-      hasJob: appSize !== null,
-      hasSquares: hasSquares(input),
-      hasNames: withNames,
-      hasGauges: hasGauges(input),
-      hasVessels: hasVessels(input),
-      ...cardCapacity(x.card, request),
+  const { grid, heights, columns, hasZones } = plan;
+  const rows = rowSpans(plan, grid, heights, input);
+  const outsiders = nonMemberNames(input.nodes, input.deployment);
+  const cells = new Map(grid.cells.map((cell) => [cell.name, cell]));
+  return input.nodes.filter(isServer).flatMap((node): PlacedNode | [] => {
+    const place = cells.get(node.name);
+    if (!place) return [];
+    const { column, row } = place;
+    const span = rows[row] ?? { top: 0, bottom: 0, isHeaderOnly: true };
+    if (columns[column]?.isNarrow) {
+      const discs = hasZones ? 1 : grid.cells.filter((cell) => cell.column === column).length;
+      const top = hasZones ? span.top : 0;
+      const bottom = Math.min(hasZones ? span.bottom : Infinity, top + narrowHeight(discs, input));
+      const box = columnBox(plan, servers, column, { top, bottom }, em);
+      const above =
+        hasZones || row === 0 ? 0 : row * NARROW_ROW_EM.pitch + (hasGauges(input) ? gaugeHeights.thin : 0);
+      const y = box.top + (NARROW_ROW_EM.crown + NARROW_ROW_EM.pitch / 2 + above - (hasZones ? 0.3 : 0)) * em;
+      const cell = { ...box, top: y - 1.3 * em, bottom: y + 1.3 * em };
+      const bar = {
+        left: box.left + em * 0.4,
+        right: box.right - em * 0.4,
+        top: cell.bottom + em / 8,
+        bottom: cell.bottom + em,
+      };
+      const gauge = hasGauges(input) && row === 0 && !hasZones ? ({ box: bar, size: 'thin' } as const) : null;
+      const card = { ...place, ...noRows, gauge, box, cell, keys: box, isGrouped: true };
+      return { card, position: nodePositionAt(centreOf(cell), node, plan.disc * em, em) };
+    }
+    const cell = columnBox(plan, servers, column, span, em);
+    // A dead server has nothing below its header, except the outlines of a cache's keys.
+    const isHeaderOnly = span.isHeaderOnly || (node.process === 'dead' && appOf(input)?.job !== 'cache');
+    const box = isHeaderOnly ? { ...cell, bottom: cell.top + headerHeight(heights.head) * em } : cell;
+    const { middle, label } = headerIn(cell, heights.head, em);
+    const interior = isHeaderOnly
+      ? { ...noRows, keys: box }
+      : cardInterior(cell, heights, row === 0 && !hasZones ? 0 : 1, request);
+    const card = {
+      ...place,
+      ...interior,
+      box,
+      cell,
+      isStacked: heights.head.isStacked,
+      isApart: outsiders.has(node.name),
+      isGrouped: false,
     };
-  };
-  const grid = chooseGrid(columns, input, {
-    zoned: maxCardRows(roomWith(true)),
-    plain: maxCardRows(roomWith(false)),
+    return { card, label, position: nodePositionAt(middle, node, heights.head.r * em, em) };
   });
-  const room = roomWith(grid.zones.length > 0);
-  const heights = withRoomToGrow(chooseHeights(room, grid.rows), input);
-  // The margin above the clients is the same with names as without, so a typed key does not move them.
-  const { unused } = input.isStill ? heights : chooseHeights({ ...room, hasNames: true }, grid.rows);
-  return {
-    columns,
-    grid,
-    x: room.x,
-    heights: { ...heights, unused: Math.min(unused, heights.unused) },
-    hidden: wanted - grid.cells.length,
-  };
 }
 
-function verticalLayout(stage: Box, heights: ShardsHeights, request: ViewLayoutRequest) {
-  const em = request.type.facts;
-  const isGauged = hasGauges(request.input);
-  const { above = 0, below = 0 } = appRowSize(stage, request) ?? {};
-  const { unused, pins, bar, funnel, head, gap, keyLines, squares } = heights;
-  const fixedHeight = cardHeaderHeight(head) + squares.height + gap;
-  const clientTop = stage.top + unused * em * 0.45 + above * em;
-  const top = clientTop + below * em;
-  const barBottom = top + (pins + bar) * em;
-  const gaugeIn = (row: number): number => (isGauged ? gaugeHeights[heights.gauges[row === 0 ? 0 : 1]] : 0);
-  const rowTop = (row: number): number =>
-    barBottom +
-    em *
-      keyLines
-        .slice(0, row)
-        .reduce((y, lines, at) => y + fixedHeight + gaugeIn(at) + lines * KEY_LINE_EM, funnel);
-  const heightForPins = pins - KEY_HEIGHT_EM - heights.arrows;
-  const stem = heights.client > 0 ? Math.min(0.8, (heightForPins - heights.client) * 0.55) : 0.8;
-  const pinsTop = top + (heightForPins - stem) * em;
-  return {
-    top: clientTop - above * em,
-    pins: { top: pinsTop, bottom: pinsTop + KEY_HEIGHT_EM * em },
-    bar: { top: top + pins * em, bottom: barBottom },
-    client: { top: clientTop, bottom: clientTop + heights.client * em },
-    rows: (first: number, last: number) => ({
-      top: rowTop(first),
-      bottom: rowTop(last + 1) - gap * em,
-    }),
-  };
+/** Places the sentinels: below the servers, beside them, or beside those of their zone. */
+function placeSentinels(plan: ShardsPlan, servers: Box, stage: Box, request: ViewLayoutRequest) {
+  const { input, type } = request;
+  const em = type.facts;
+  const { grid, heights, hasZones, hasSentinelsBelow } = plan;
+  const rows = rowSpans(plan, grid, heights, input);
+  const rowOf = ({ name }: NodeView): number =>
+    hasZones ? (grid.cells.find((cell) => cell.name === name)?.row ?? 0) : 0;
+  return [...groupBy(wantedNodes(input).filter(isSentinel), rowOf)].flatMap(([row, nodes]) => {
+    const left = servers.right + SENTINEL_GAP_EM * em;
+    const area = hasSentinelsBelow
+      ? { ...stage, top: servers.bottom + heights.gap * em }
+      : { left, right: left + plan.sentinels * em, top: servers.top + (rows[row]?.top ?? 0) * em };
+    return placeSentinelGroups(
+      sentinelGroupsOf(nodes, input),
+      area,
+      hasSentinelsBelow ? 0.5 : 0,
+      request,
+    ).map((group, at) => ({
+      group,
+      row: hasSentinelsBelow ? grid.rows : row,
+      column: plan.columns.length + at,
+    }));
+  });
 }
 
-/** Returns the lanes for arrows. A lane is the gap below a row, less the line for the next zone's name. */
-function lanesOf(
-  { rows }: ReturnType<typeof verticalLayout>,
-  { gap, keyLines }: ShardsHeights,
-  hasZoneNamesAbove: boolean,
-  em: number,
+/** Places what is above the cards, from `top` down: the clients with their row, the pins and the slot bar. */
+function placeHead(
+  { heights, app }: ShardsPlan,
+  top: number,
+  columns: Pick<Box, 'left' | 'right'>,
+  stage: Box,
+  request: ViewLayoutRequest,
 ) {
-  const laneHeight =
-    (keyLines.length === 1 ? LANE_EM.narrow : gap - (hasZoneNamesAbove ? ZONE_NAME_EM : 0)) * em;
-  const laneMiddles = keyLines.map((_, row) => rows(row, row).bottom + laneHeight / 2);
-  return { em, laneHeight, laneMiddles, hasZoneNamesAbove };
+  const em = request.type.facts;
+  const clientTop = top + (app?.above ?? 0) * em;
+  const client =
+    heights.client > 0 ? { ...stage, top: clientTop, bottom: clientTop + heights.client * em } : null;
+  const rowBottom = clientTop + (heights.client + (app?.below ?? 0)) * em;
+  const barTop = rowBottom + heights.pins * em;
+  const bar =
+    request.input.deployment === 'cluster'
+      ? { ...columns, top: barTop, bottom: barTop + BAR_EM * em }
+      : undefined;
+  const pinsBottom = barTop - Math.min(0.8, heights.pins - PIN_LINE_EM + 0.5) * em;
+  return {
+    client,
+    app: client && app && placeAppRow(client, app, request),
+    pins:
+      bar && heights.pins >= PIN_LINE_EM
+        ? { ...stage, top: pinsBottom - KEY_HEIGHT_EM * em, bottom: pinsBottom }
+        : null,
+    bar,
+    taken: bar ? [{ ...bar, top }] : [],
+    entry: (bar?.bottom ?? rowBottom) + heights.ribbon * em,
+  };
 }
 
-/** Returns the zones with their boxes, which enclose their rows and names, and leave the lanes to labels. */
-function zoneBoxes(
-  zones: ShardGrid['zones'],
-  { left, right, zoneMargin, hasNamesBeside }: ReturnType<typeof horizontalLayout>,
-  { rows }: ReturnType<typeof verticalLayout>,
-  em: number,
-): ShardsLayout['zones'] {
-  const margin = CARD_PADDING_EM * em;
-  return zones.map(({ first, last, ...zone }) => ({
+function placeZones(
+  plan: ShardsPlan,
+  { left, top }: Box,
+  { input, size, type: { facts: em } }: ViewLayoutRequest,
+) {
+  const rows = rowSpans(plan, plan.grid, plan.heights, input);
+  return plan.grid.zones.map((zone) => ({
     ...zone,
     box: {
-      left: left - zoneMargin - margin,
-      right: right + margin,
-      top: rows(first, last).top - (hasNamesBeside ? margin / 2 : 1.45 * em),
-      bottom: rows(first, last).bottom + margin / 2,
+      left: Math.max(2, left - (plan.margin + 0.45) * em),
+      right: Math.min(size.width - 2, left + (plan.width - plan.margin + 0.7) * em),
+      top: top + ((rows[zone.first]?.top ?? 0) - 0.35 - (plan.hasZoneNamesAbove ? ZONE_NAME_EM : 0)) * em,
+      bottom: top + ((rows[zone.last]?.bottom ?? 0) + 0.35) * em,
     },
   }));
 }
 
-function cardsOf(
-  { columns, grid, x, heights }: ReturnType<typeof planGrid>,
-  y: ReturnType<typeof verticalLayout>,
-  { input, type: { facts: em } }: ViewLayoutRequest,
-): NodeCard[] {
-  const { head, keyLines } = heights;
-  return grid.cells.map((cell): NodeCard => {
-    const left = x.left + cell.column * (x.card + x.gap);
-    const box = { left, right: left + x.card, ...y.rows(cell.row, cell.row) };
-    const isLow = grid.hasSentinelsBelow && cell.row > 0;
-    const gaugeSize = hasGauges(input) ? heights.gauges[cell.row === 0 ? 0 : 1] : null;
-    return {
-      ...cell,
-      ...cardInterior(box, heights, { gaugeSize, hasVessel: hasVessels(input) }, em),
-      box: isLow ? { ...box, bottom: box.top + cardHeaderHeight(head) * em } : box,
-      lines: keyLines[cell.row] ?? 0,
-      isStacked: head.isStacked,
-      isApart: columns[cell.column]?.isApart ?? false,
-    };
-  });
+/** Places the servers in their box, and the sentinels. */
+function placeNodes(plan: ShardsPlan, servers: Box, stage: Box, request: ViewLayoutRequest) {
+  const groups = placeSentinels(plan, servers, stage, request);
+  const ofServers = placeServers(plan, servers, request);
+  const placed = [
+    ...ofServers,
+    ...groups.flatMap(({ group: { box, positions, labels }, row, column }) =>
+      positions.map((position): PlacedNode => ({
+        card: { ...noRows, name: position.name, row, column, box, cell: box, keys: box, isGrouped: true },
+        position,
+        label: labels.find(([name]) => name === position.name)?.[1],
+      })),
+    ),
+  ];
+  const cards = placed.map(({ card }) => card);
+  return {
+    positions: new Map(placed.map(({ position }) => [position.name, position])),
+    labels: new Map(placed.flatMap(({ card, label }) => (label ? [[card.name, label]] : []))),
+    cards,
+    groups: groups.map(({ group }) => group),
+    nodeTargets: cards.flatMap(({ name, box, isGrouped }) => (isGrouped ? [] : { name, box })),
+    hidden: wantedNodes(request.input).filter(isServer).length - ofServers.length,
+  };
 }
 
-function computeShardsLayout(request: ViewLayoutRequest, withNames = hasNames(request.input)): ShardsLayout {
-  const { input, size, type } = request;
+function computeShardsLayout(natural: ViewLayoutRequest): ShardsLayout {
+  const { input, size } = natural;
+  const { stage, room } = stageRoom(natural);
+  const planned = planShards(room, natural);
+  const kept = sizeToKeep(planned, input);
+  const type = scaledUp(kept, natural);
+  const request = { ...natural, type };
   const em = type.facts;
-  const stage = stageBox(request);
-  const usual = planGrid(request, stage, withNames, []);
-  const detached = serversToDetach(usual.columns, usual.grid, input);
-  const plan = detached.length > 0 ? planGrid(request, stage, withNames, detached) : usual;
-  const { grid, x, heights, hidden } = plan;
-  const { head } = heights;
-  const y = verticalLayout(stage, heights, request);
-  const cards = cardsOf(plan, y, request);
-  const positioned = input.nodes.flatMap((node) =>
-    cards.flatMap((card) =>
-      card.name === node.name ? { card, position: nodePositionIn(card, node, head, em) } : [],
-    ),
-  );
-  const span = { left: x.left, right: x.right };
-  const hasZoneNamesAbove = grid.zones.length > 0 && !x.hasNamesBeside;
-  const bar = heights.bar > 0 ? { ...span, ...y.bar } : undefined;
-  const client = heights.client > 0 ? { ...stage, ...y.client } : null;
-  const appSize = appRowSize(stage, request);
+  const plan = { ...planned, heights: withRoomToGrow(planned, input) };
+  const { grid, heights, hasZoneNamesAbove } = plan;
+
+  const height = (kept.height + (em === natural.type.facts ? MIN_SPARE_EM : 0)) * em;
+  const top = stage.top + Math.max(0, stage.bottom - stage.top - height) / 2;
+  const left = (stage.left + stage.right - plan.width * em) / 2 + plan.margin * em;
+  const columns = { left, right: left + (columnSpans(plan).at(-1)?.right ?? 0) * em };
+  const head = placeHead(plan, top, columns, stage, request);
+  const zoneEdge = plan.hasZones ? 0.35 : 0;
+  const gridTop = head.entry + (heights.queue + (hasZoneNamesAbove ? ZONE_NAME_EM : 0) + zoneEdge) * em;
+  const servers = { ...columns, top: gridTop, bottom: gridTop + gridHeight(plan, grid, heights, input) * em };
+  const nodes = placeNodes(plan, servers, stage, request);
+  const bottom = Math.max(servers.bottom, ...nodes.groups.map(({ box }) => box.bottom));
   return {
     ...size,
-    ...arrowAndDotSizes(Math.max(22, head.r * em * 1.2)),
+    ...arrowAndDotSizes(Math.max(22, heights.head.r * em * 1.2)),
+    ...head,
+    ...nodes,
+    type,
+    em,
     detail: 'labels',
-    route: routeBetweenCards,
-    lane: routeInLane,
-    ...lanesOf(y, heights, hasZoneNamesAbove, em),
-    positions: new Map(positioned.map(({ position }) => [position.name, position])),
-    labels: new Map(
-      positioned.map(({ card, position }) => [position.name, labelIn(card, position, head, em)]),
-    ),
-    cards,
-    nodeTargets: cards.map(({ name, box }) => ({ name, box })),
+    route: linkBetween,
+    arrowLines: arrowLinesBetween,
     hidesHeartbeats: true,
-    hidden,
     modulo: input.showsModulo ? input.nodes.filter(({ role }) => role === 'master').length : 0,
-    bar,
-    taken: bar ? [{ ...bar, top: y.top }] : [],
-    squareRoom: heights.squares,
+    squarePitch: heights.squares?.pitch ?? 0,
     hasVessels: hasVessels(input),
     isHeavy: isHeavy(input),
-    grid: {
-      ...span,
-      ...y.rows(0, grid.rows - 1),
-      ...(grid.hasSentinelsBelow && { bottom: cards.at(-1)?.box.bottom ?? 0 }),
-    },
-    gap: { x: x.gap, y: heights.gap * em },
-    pins: bar && heights.pins - heights.client > KEY_HEIGHT_EM ? { ...stage, ...y.pins } : null,
-    client,
-    hasSentinelsBelow: grid.hasSentinelsBelow === true,
-    app: client && appSize && placeAppRow(client, span, appSize, request),
-    zones: zoneBoxes(grid.zones, x, y, em),
+    hasZoneNamesAbove,
+    hasSentinelsBelow: plan.hasSentinelsBelow,
+    grid: servers,
+    gap: { x: plan.gutter * em, y: heights.gap * em },
+    lane: heights.lane * em,
+    captionY: heights.caption > 0 ? bottom + (heights.lane + heights.caption - 0.55 + zoneEdge) * em : null,
+    zones: placeZones(plan, servers, request),
   };
 }
 
 /** Returns every value that the layout depends on, as the key of its cache. */
-function layoutDependencies({ input, size, type }: ViewLayoutRequest): readonly unknown[] {
-  const { nodes, key, only, hasField } = input;
+function layoutDependencies(request: ViewLayoutRequest): readonly unknown[] {
+  const { input, size, type } = request;
+  const { nodes, cuts, only, hasField, data } = input;
   return [
     size.width,
     size.height,
     type.facts,
     nodes,
-    nodesToKeepVisible(input).join(),
-    serversToFoldLast(input).join(),
-    key?.names?.length,
+    cuts,
     only,
     hasField,
+    input.processes.join(),
+    nodesToKeepVisible(input).join(),
+    serversToFoldLast(input).join(),
+    notableSentinels(input).join(),
     input.isPlayground,
     input.showsModulo,
-    input.isStill && input.data?.placement,
+    data?.placement?.hasManyKeys && !hasNames(input) && !input.isStill
+      ? data.placement.plannedKeys
+      : data?.placement,
+    input.key && JSON.stringify(input.key),
+    input.exchanges.length > 0 && !hasWorkload(input),
     hasSquares(input),
-    hasNames(input),
     isHeavy(input),
+    Boolean(data?.hot),
     hasWorkload(input),
     appOf(input)?.job,
     input.texts.clients.app,
@@ -337,10 +336,7 @@ export function createShardsLayout(): (request: ViewLayoutRequest) => ShardsLayo
   return (request) => {
     const inputs = layoutDependencies(request);
     if (!last?.inputs.every((before, at) => before === inputs[at]))
-      last = {
-        inputs,
-        layout: reuseEqualLayout(last?.layout ?? null, enlargedIfSmall(request, computeShardsLayout)),
-      };
+      last = { inputs, layout: reuseEqualLayout(last?.layout ?? null, computeShardsLayout(request)) };
     return last.layout;
   };
 }

@@ -1,26 +1,14 @@
 // Computes the texts of the Shards view that belong to no node: the names of zones and hosts, and the
 // caption. Pure.
 import { shardsTextsOf } from '../../i18n/lazy/shards.ts';
-import type { Point } from '../diagram/geometry.ts';
+import { roundedBoxPath } from '../diagram/geometry.ts';
 import { addButtonOn, hasAddButton } from '../diagram/layout.ts';
 import type { TextShape } from '../diagram/shapes.ts';
 import { truncateToWidth } from '../diagram/fontSizes.ts';
-import type { FontSizes } from '../diagram/fontSizes.ts';
+import { quietText } from '../diagram/textBounds.ts';
 import { wrapText } from '../diagram/wrap.ts';
 import { nodeGroupTitle } from '../diagram/zones.ts';
-import { roundedBoxPath } from './routes.ts';
 import type { AreaShape, ShardsSceneRequest } from './shapes.ts';
-
-export const quietText = (key: string, text: string, { x, y }: Point, type: FontSizes): TextShape => ({
-  key,
-  text,
-  x,
-  y,
-  tone: 'quiet',
-  anchor: 'start',
-  size: type.facts,
-  isStrong: false,
-});
 
 /**
  * Returns the background and the name of each zone. The name goes left of its rows, or above them on a narrow
@@ -32,15 +20,13 @@ export function shardsZoneShapes({
   type,
   measure,
 }: ShardsSceneRequest): { area: AreaShape; texts: TextShape[] }[] {
-  const { texts, nodes } = input;
+  const { texts } = input;
   const em = type.facts;
-  const dead = new Set(nodes.flatMap(({ name, process }) => (process === 'dead' ? name : [])));
   return layout.zones.map((zone) => {
-    const { box, members, name } = zone;
-    const isLost = members.every((member) => dead.has(member));
+    const { box, name, isLost } = zone;
     const title = nodeGroupTitle(zone, texts);
     const x = layout.hasZoneNamesAbove ? layout.grid.left + em * 0.25 : box.left + em * 0.7;
-    const room = layout.grid.left - x - em * 0.8;
+    const room = layout.grid.left - x - em * 1.1;
     const isBeside = room > em;
     const lines = isBeside
       ? [
@@ -48,12 +34,12 @@ export function shardsZoneShapes({
           ...(isLost ? [shardsTextsOf(texts).down] : []),
         ].slice(-3)
       : [truncateToWidth(isLost ? texts.flow.lostPlace(title) : title, box.right - x, 'strong', em, measure)];
-    const top = isBeside ? (box.top + box.bottom - (lines.length - 1) * type.line) / 2 : box.top + em * 0.75;
+    const top = isBeside ? (box.top + box.bottom - (lines.length - 1) * type.line) / 2 : box.top + em * 0.85;
     return {
       area: {
         kind: isLost ? 'lost-zone' : 'zone',
         shard: -1,
-        path: roundedBoxPath(box),
+        path: roundedBoxPath(box, em * 0.7),
       },
       texts: lines.map((text, at) => ({
         ...quietText(`zone ${name} ${at}`, text, { x, y: top + at * type.line }, type),
@@ -74,7 +60,7 @@ export function shardsCaption(
   request: ShardsSceneRequest,
 ): TextShape[] {
   const { input, layout, type, measure } = request;
-  const { hidden, grid, width, height } = layout;
+  const { hidden, grid, width, captionY: y } = layout;
   const shards = shardsTextsOf(input.texts);
   const { keysEvicted = 0, missRatio = 0, servers = [] } = input.data?.placement ?? {};
   const moved = servers
@@ -87,7 +73,7 @@ export function shardsCaption(
     ...(keysMoved > 0 ? [shards.moved(keysMoved)] : []),
     ...(scale ? [scale] : []),
   ];
-  if (parts.length === 0) return [];
+  if (parts.length === 0 || y === null) return [];
   const add = addButtonOn(layout);
   const right = hasAddButton(input) ? add.x - add.r : width;
   const wordings = [0, 1, 2].map((at) => parts.map((part) => part[at] ?? part.at(-1)).join(' · '));
@@ -95,7 +81,5 @@ export function shardsCaption(
   const text = wordings.find((each) => widthOf(each) <= right) ?? wordings.at(-1) ?? '';
   const half = widthOf(text) / 2;
   const x = Math.min(right - half, Math.max(half, (grid.left + grid.right) / 2));
-  const y = Math.min(grid.bottom + type.facts * 2.6, height - type.facts * 0.7);
-  if (y - type.facts * 0.6 < grid.bottom) return [];
   return [{ ...quietText('caption', text, { x, y }, type), anchor: 'middle' }];
 }

@@ -4,7 +4,7 @@ import type { ApplicationView } from '../../engine/survey/view.ts';
 import { shardsTextsOf } from '../../i18n/lazy/shards.ts';
 import type { TextShape, Tone } from '../diagram/shapes.ts';
 import type { StageInput } from '../diagram/input.ts';
-import { quietText } from './notes.ts';
+import { quietText } from '../diagram/textBounds.ts';
 import type { AppRow, PersonShape, ShardsSceneRequest } from './shapes.ts';
 import { isSinceAction } from './traces.ts';
 
@@ -34,13 +34,16 @@ function statesOf({ recent, waiting }: ApplicationView, count: number): PersonSh
   });
 }
 
-function captionOf(
-  { job, recent: { failed, succeeded }, waiting, failing }: ApplicationView,
-  input: StageInput,
-): { wordings: readonly string[]; tone: Tone } {
+const turnedAway = (app: ApplicationView): number => (app.job === 'cache' ? app.turnedAway : 0);
+
+function captionOf(app: ApplicationView, input: StageInput): { wordings: readonly string[]; tone: Tone } {
+  const { job, recent, waiting, failing } = app;
+  const { failed, succeeded } = recent;
   const { users, percent } = shardsTextsOf(input.texts);
   const ended = failed + succeeded;
   if (failed === 0 && waiting > 0) return { wordings: [users.waiting(job, waiting)], tone: 'suspected' };
+  if (failed === 0 && turnedAway(app) > 0)
+    return { wordings: users.turnedAway(percent(turnedAway(app))), tone: 'ink' };
   const hasRecovered = failed === 0 && ended > 0 && failing;
   if (job === 'cache' && hasRecovered && !input.isCompared && isSinceAction(failing, input))
     return { wordings: users.recovered(failing.count), tone: 'ink' };
@@ -59,20 +62,26 @@ export function peopleShapes(
   { input, type, measure }: ShardsSceneRequest,
 ): { people: PersonShape[]; caption: TextShape; spoken: string } {
   const size = (box.right - box.left) / columns;
+  const count = columns * rows;
+  const away = Math.min(count - 3, Math.ceil(count * turnedAway(app)));
   const { wordings, tone } = captionOf(app, input);
+  const isStrong = tone !== 'quiet' && tone !== 'ink';
   const text =
-    wordings.find((each) => measure(each, 'strong', type.facts) <= caption.width) ?? wordings.at(-1);
+    wordings.find((each) => measure(each, isStrong ? 'strong' : 'plain', type.facts) <= caption.width) ??
+    wordings.at(-1);
   return {
-    people: statesOf(app, columns * rows).map((state, at) => ({
-      state,
-      size,
-      x: box.left + (Math.floor(at / rows) + 0.5) * size,
-      y: box.top + ((at % rows) + 0.5) * size,
-    })),
+    people: [...statesOf(app, count - away), ...Array.from({ length: away }, () => 'away' as const)].map(
+      (state, at) => ({
+        state,
+        size,
+        x: box.left + (Math.floor(at / rows) + 0.5) * size,
+        y: box.top + ((at % rows) + 0.5) * size,
+      }),
+    ),
     caption: {
       ...quietText('people', text ?? '', caption, type),
       tone,
-      isStrong: tone !== 'quiet' && tone !== 'ink',
+      isStrong,
       isOutlined: true,
     },
     spoken: wordings[0] ?? '',

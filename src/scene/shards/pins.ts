@@ -5,13 +5,12 @@ import { hashedRange, keySlot } from '../../engine/server/keyspace/slot.ts';
 import { shardsTextsOf } from '../../i18n/lazy/shards.ts';
 import { quotable } from '../../runs/rediscli/printable.ts';
 import type { Box } from '../diagram/geometry.ts';
-import { isRequestMuted } from '../diagram/requestRays.ts';
 import { displayName } from '../diagram/abbreviations.ts';
 import type { TextShape } from '../diagram/shapes.ts';
 import { truncateWithEllipsis, keyText } from '../../story/commands/text.ts';
-import { keyChipWidth } from './keys.ts';
-import { quietText } from './notes.ts';
-import type { PinShape, ShardsScene, ShardsSceneRequest } from './shapes.ts';
+import { quietText } from '../diagram/textBounds.ts';
+import { keyChipWidth } from './cardSize.ts';
+import type { PinShape, ShardsSceneRequest } from './shapes.ts';
 import { segmentAt, shardAt, slotX } from './slots.ts';
 
 /**
@@ -34,28 +33,6 @@ export function pinnedKeys({ input, layout, exchange }: ShardsSceneRequest): rea
   ];
   return userKeys.length === 0 && layout.isHeavy && data?.hot ? [data.hot.key] : userKeys;
 }
-
-/** Joins each name to the client's card above it, if that client's arrow goes on below the bar. */
-export function withClientLinks(
-  pins: readonly PinShape[],
-  { clients, rays }: Pick<ShardsScene, 'clients' | 'rays'>,
-  { exchange, layout }: ShardsSceneRequest,
-): readonly PinShape[] {
-  const sender = clients.find(({ names }) => exchange !== null && names.includes(exchange.client))?.box;
-  const barBottom = layout.bar?.bottom ?? Infinity;
-  if (!sender || !rays.some(({ from, to }) => Math.min(from.y, to.y) > barBottom - layout.em / 2))
-    return pins;
-  const slots = exchange?.keys?.map(keySlot) ?? [];
-  return pins.map((pin) => {
-    const middle = pin.box ? (pin.box.left + pin.box.right) / 2 : -Infinity;
-    const isBelowSender = sender.left + layout.em * 0.7 < middle && middle < sender.right - layout.em * 0.7;
-    return isBelowSender && slots.includes(pin.slot) ? { ...pin, clientBottom: sender.bottom } : pin;
-  });
-}
-
-/** Whether the clients' line holds a redirect, whose card and arrows need the room of the bar's title. */
-const showsRedirect = ({ exchange, input, layout }: ShardsSceneRequest): boolean =>
-  layout.client !== null && exchange !== null && exchange.hops.length > 1 && !isRequestMuted(exchange, input);
 
 function splitAtHashTag(key: string): PinShape['parts'] {
   const [from, to] = hashedRange(key);
@@ -104,7 +81,7 @@ type Span = Pick<Box, 'left' | 'right'>;
  * Places items in a line, each as near to its preferred middle as the others allow. Returns null if they do
  * not fit.
  */
-function spreadInLine(
+export function spreadInLine(
   items: readonly { middle: number; width: number }[],
   line: Span,
   gap: number,
@@ -238,7 +215,7 @@ export function pinShapes(
       { x: bar.left + 2, y: bar.top - type.facts * 0.85 },
       type,
     );
-    return { pins: [], texts: layout.isHeavy || layout.app || showsRedirect(request) ? [] : [title] };
+    return { pins: [], texts: layout.isHeavy || layout.app ? [] : [title] };
   }
   const pins = groups.flatMap(({ slot, names }, at) => {
     let left = spans[at]?.left ?? 0;

@@ -2,14 +2,14 @@
 // waiting and failing requests. A queue that has drained since the last action leaves an outline. Pure.
 import { shardsTextsOf } from '../../i18n/lazy/shards.ts';
 import type { Box } from '../diagram/geometry.ts';
+import { roundedBoxPath } from '../diagram/geometry.ts';
 import { loadOf } from '../diagram/metrics.ts';
 import type { TextShape } from '../diagram/shapes.ts';
 import type { ServerView } from '../diagram/input.ts';
+import { quietText } from '../diagram/textBounds.ts';
 import { isOverloaded } from './gauges.ts';
-import { quietText } from './notes.ts';
-import { cardOf, isClearTo } from './cards.ts';
-import { roundedBoxPath } from './routes.ts';
-import type { AreaShape, NodeCard, QueueShape, ShardsSceneRequest } from './shapes.ts';
+import { cardOf } from './cards.ts';
+import type { AreaShape, NodeCard, QueueShape, ShardsLayout, ShardsSceneRequest } from './shapes.ts';
 
 /** The distance from one dot to the next, in em. */
 export const QUEUE_DOT_SPACING_EM = 0.58;
@@ -29,22 +29,22 @@ export const pileCells = (count: number, perLine: number): { across: number; up:
   });
 
 /**
- * Returns the area above a card for its queue: up to the bar, or in a lower row the gap beside the arrow from
+ * Returns the area above a card for its queue: up to where the ribbons bend, or in a lower row the gap beside the arrow from
  * its master.
  */
 function roomAbove(card: NodeCard, { layout, type }: ShardsSceneRequest): Box {
   const { box, row } = card;
   const bottom = box.top - 2;
-  if (row > 0 || !isClearTo(card, -1, layout)) {
+  if (row > 0) {
     const x = layout.positions.get(card.name)?.x ?? box.left;
     return { left: x + type.facts, right: box.right, top: box.top - layout.gap.y + 2, bottom };
   }
-  return {
-    ...box,
-    top: (layout.bar?.bottom ?? ((layout.app?.box ?? layout.client)?.bottom ?? 0) + type.facts) + 3,
-    bottom,
-  };
+  return { ...box, top: layout.entry, bottom };
 }
+
+/** Returns the x up to which the text beside a pile may reach. The next pile is far beyond the card's edge. */
+const textEndOf = ({ right }: Box, { em, width }: ShardsLayout): number =>
+  Math.min(right + 2.5 * em, width - 2);
 
 /**
  * Returns the outline of the queue that a server had at the last action, with its length beside it. `pileOf` gives
@@ -64,10 +64,10 @@ function drainedQueue(
   const place = { x: box.right + em * 0.4, y: box.bottom - em * 0.8 };
   const text = shardsTextsOf(input.texts)
     .wereWaiting(waiting)
-    .find((each) => place.x + measure(each, 'plain', em) <= room.right);
+    .find((each) => place.x + measure(each, 'plain', em) <= textEndOf(room, layout));
   if (!text) return { texts: [] };
   return {
-    area: { kind: 'drained', shard, path: roundedBoxPath(box) },
+    area: { kind: 'drained', shard, path: roundedBoxPath(box, em / 2) },
     texts: [{ ...quietText(`queue ${name} before`, text, place, type), tone: 'ink' }],
   };
 }
@@ -77,7 +77,7 @@ export function queueShapes(
   node: ServerView,
   request: ShardsSceneRequest,
 ): { queue: QueueShape; area?: AreaShape; texts: TextShape[] } {
-  const { input, type, measure } = request;
+  const { input, layout, type, measure } = request;
   const em = type.facts;
   const room = roomAbove(card, request);
   const { name: server, shard } = node;
@@ -89,26 +89,24 @@ export function queueShapes(
   const textHeightAbove = !isWide && height >= 2.4 * em ? 1.25 * em : 0;
   const lines = Math.max(1, Math.min(10, Math.floor((height - textHeightAbove) / pitch)));
   const columns = Math.min(
-    Math.floor(((isWide ? 0.4 : 0.9) * width) / pitch),
+    Math.floor(((!isWide ? 0.9 : lines < 3 ? 0.4 : 0.3) * width) / pitch),
     Math.ceil(MAX_QUEUE_DOTS / lines),
   );
   const count = isOverloaded(node) || waiting >= MIN_QUEUE_LENGTH ? Math.min(waiting, columns * lines) : 0;
   const middle = isWide && card.row > 0 ? room.left + (columns * pitch) / 2 : (room.left + room.right) / 2;
-  const center =
-    isWide && card.row === 0 ? Math.min(middle, room.right - 9.5 * em - (columns * pitch) / 2) : middle;
   const dots = pileCells(count, columns).map(({ across, up }) => ({
-    x: center + across * pitch,
+    x: middle + across * pitch,
     y: room.bottom - up * pitch,
   }));
   const half = (columns * pitch) / 2;
   const topOf = (length: number): number =>
     room.bottom - Math.min(lines, Math.ceil(length / columns)) * pitch;
-  const box = { ...room, left: center - half, right: center + half, top: topOf(count) };
+  const box = { ...room, left: middle - half, right: middle + half, top: topOf(count) };
   const queue = { server, shard, dots, box };
   if (count === 0 && node.process === 'up' && !isOverloaded(node))
     return { queue, ...drainedQueue(node, room, (length) => ({ ...box, top: topOf(length) }), request) };
   if (!isOverloaded(node) || height < 1.1 * em || !(isWide || textHeightAbove)) return { queue, texts: [] };
-  const left = isWide ? room.right - box.right - em * 0.4 : width;
+  const left = isWide ? textEndOf(room, layout) - box.right - em * 0.4 : width;
   const lineTexts = [
     shardsTextsOf(input.texts).waiting(waiting),
     ...(isWide && failed >= 1 && height >= 2.4 * em ? [input.texts.failing(Math.round(failed))] : []),

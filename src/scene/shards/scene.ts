@@ -1,8 +1,10 @@
 // Builds the scene of the Shards view: all shapes of one instant, as plain data. Pure.
-import { keySlot } from '../../engine/server/keyspace/slot.ts';
 import { shardsTextsOf } from '../../i18n/lazy/shards.ts';
+import { touches } from '../diagram/freePlace.ts';
+import { sentinelCaptions } from '../diagram/sentinelGroups.ts';
 import { pillBox, textBox } from '../diagram/textBounds.ts';
 import { touchesCircle } from '../diagram/geometry.ts';
+import type { Box } from '../diagram/geometry.ts';
 import { linkShapes, selectedLinkPoints } from '../diagram/links.ts';
 import { withSpokenChips } from '../diagram/nodes.ts';
 import { isServer } from '../../story/state/servers.ts';
@@ -10,20 +12,23 @@ import type { LinkShape, NodeShape, PillShape, TextShape } from '../diagram/shap
 import type { StageInput } from '../diagram/input.ts';
 import { statusContextOf } from '../diagram/status.ts';
 import { applicationShapes } from './application.ts';
-import { fanAreas, migrationAreas, funnelAreas, barPieces } from './bar.ts';
+import { barPieces, fanAreas, migrationAreas, ribbonAreas } from './bar.ts';
 import { shardsClientShapes } from './client.ts';
+import { shardsWallShapes } from './cuts.ts';
 import { gaugeShapes } from './gauges.ts';
 import { cardContents } from './keys.ts';
 import type { CardContents } from './keys.ts';
 import { labelledCardNodes, lossShapes } from './labels.ts';
-import { cardArrows, shardsWallShapes } from './lines.ts';
+import { shardsLines } from './lines.ts';
 import { shardsCaption, shardsZoneShapes } from './notes.ts';
-import { pinShapes, pinnedKeys, withClientLinks } from './pins.ts';
+import { pinShapes, pinnedKeys } from './pins.ts';
 import { queueShapes } from './queues.ts';
 import { cardOf } from './cards.ts';
-import type { NodeCard, CardShape, ShardsSceneRequest, ShardsScene } from './shapes.ts';
+import { isInNarrowColumn } from './routes.ts';
+import type { NodeCard, ServerCardShape, ShardsScene, ShardsSceneRequest } from './shapes.ts';
 import { segmentAt } from './slots.ts';
 import { squareScale, squareShapes } from './squares.ts';
+import { wrongServerPills } from './streams.ts';
 import { keyMovesShown, replicaTraces } from './traces.ts';
 import { vesselShapes } from './vessels.ts';
 import { evictedShapes } from './evictions.ts';
@@ -56,9 +61,6 @@ function withSpokenContents(
   };
 }
 
-/** Gives a text an outline, so that it stays readable as requests pass behind it. */
-const outlined = (text: TextShape): TextShape => ({ ...text, isOutlined: true });
-
 /** Returns the gauge and the queue of each server that has a card with a gauge. */
 function loadShapes(request: ShardsSceneRequest) {
   const gauged = request.input.nodes.filter(isServer).flatMap((node) => {
@@ -78,7 +80,7 @@ function dataShapes(request: ShardsSceneRequest) {
   const hasOutlines = squares.some(({ outlines }) => outlines > 0);
   const caption = shardsCaption(
     {
-      scale: scale && squares.some(({ count }) => count > 0) ? scale.wordings : null,
+      scale: scale && squares.some(({ count, outlines }) => count + outlines > 0) ? scale.wordings : null,
       keysMoved: hasOutlines ? keyMovesShown(request).reduce((sum, { keys }) => sum + keys, 0) : 0,
     },
     request,
@@ -92,9 +94,9 @@ function cardShapes(
   contents: readonly (CardContents & { readonly node: NodeShape; readonly card: NodeCard })[],
   gauges: ShardsScene['gauges'],
   owners: readonly (string | null | undefined)[],
-): CardShape[] {
+): ServerCardShape[] {
   return contents.map(
-    ({ node: { name, shard, process }, card: { box, isApart }, count, keys }): CardShape => {
+    ({ node: { name, shard, process }, card: { box, isApart, isGrouped }, count, keys }): ServerCardShape => {
       const isStrained = gauges.some(({ server, isAtLimit }) => server === name && isAtLimit);
       const lookIfAlive = isApart
         ? 'apart'
@@ -103,18 +105,16 @@ function cardShapes(
           : owners.includes(name)
             ? 'owner'
             : 'plain';
-      return { name, shard, box, look: process === 'dead' ? 'dead' : lookIfAlive, count, keys };
+      return {
+        name,
+        shard,
+        box,
+        look: isGrouped ? 'group' : process === 'dead' ? 'dead' : lookIfAlive,
+        count,
+        keys,
+      };
     },
   );
-}
-
-/** Returns the pins of the featured request's keys, and the boxes of all names and texts above the slot bar. */
-function pinLineOf(pins: ShardsScene['pins'], texts: readonly TextShape[], request: ShardsSceneRequest) {
-  const slots = request.exchange?.keys?.map(keySlot) ?? [];
-  return {
-    pins: pins.filter(({ slot }) => slots.includes(slot)),
-    boxes: [...pins.flatMap(({ box }) => box ?? []), ...texts.map((text) => textBox(text, request))],
-  };
 }
 
 /** Whether a reply's pill covers the arrow of a healthy link, which is then left out while the pill shows. */
@@ -124,7 +124,7 @@ const isUnderPill = ({ state, middle }: LinkShape, pills: readonly PillShape[]):
 function barAreas(pieces: ShardsScene['bar'], clients: ShardsScene['clients'], request: ShardsSceneRequest) {
   const { bar } = request.layout;
   return bar
-    ? [...fanAreas(bar, clients), ...funnelAreas(pieces, request), ...migrationAreas(bar, request)]
+    ? [...fanAreas(bar, clients), ...ribbonAreas(pieces, request), ...migrationAreas(bar, request)]
     : [];
 }
 
@@ -137,34 +137,78 @@ function contentsOfCards(request: ShardsSceneRequest, pinned: ReturnType<typeof 
   });
 }
 
+/** Returns the clients with their rays and pills, and those texts of the pins that they leave free. */
+function clientsAbove(
+  { bar, pins, cards, queues }: Pick<ShardsScene, 'bar' | 'pins' | 'cards' | 'queues'>,
+  { pinTexts, fixed }: Record<'pinTexts' | 'fixed', readonly TextShape[]>,
+  request: ShardsSceneRequest,
+) {
+  const { layout } = request;
+  const underPills = [
+    ...[...cards, ...bar, ...pins].flatMap(({ box }) => box ?? []),
+    ...layout.cards.map(({ cell }) => cell), // below a dead server, a reply would seem to be its own
+    ...queues.flatMap(({ box, dots }) => (dots.length > 0 ? box : [])),
+    ...[...fixed, ...pinTexts.filter(({ key }) => key !== 'bar')].map((text) => textBox(text, request)),
+    ...[layout.app?.people, layout.app?.database?.cylinder].flatMap((box) => box ?? []),
+  ];
+  const client = shardsClientShapes(request, pins, underPills);
+  const pills = [...client.pills, ...wrongServerPills({ ...client, layout, bar }, underPills, request)];
+  const inWay = [...client.rays.map(({ path }) => path), ...pills.map(pillBox)];
+  const isFree = (text: TextShape): boolean => !inWay.some((each) => touches(textBox(text, request), each));
+  return { ...client, pills, pinTexts: pinTexts.filter(isFree) };
+}
+
+const linksBetweenCards = ({ input, layout }: ShardsSceneRequest): LinkShape[] =>
+  linkShapes(input, layout).filter(
+    ({ key, master }) => !isInNarrowColumn(key, layout) && !isInNarrowColumn(master, layout),
+  );
+
+const takenBoxes = (
+  { clients, cards, squares }: Pick<ShardsScene, 'clients' | 'cards' | 'squares'>,
+  notes: readonly TextShape[],
+  { layout, type, measure }: ShardsSceneRequest,
+): Box[] => [
+  ...(layout.client && clients.length > 0 ? [layout.app?.box ?? layout.client] : []),
+  ...cards.flatMap(({ keys }) => keys.map(({ box }) => box)),
+  ...layout.cards.flatMap((card) => card.gauge?.box ?? []),
+  ...squares.flatMap(({ server }) => cardOf(server, layout)?.squares ?? []),
+  ...notes.map((text) => textBox(text, { type, measure })),
+];
+
 export function shardsScene(request: ShardsSceneRequest): ShardsScene {
   const { input, layout } = request;
   const pinned = pinnedKeys(request);
-  const { pins, texts: pinTexts } = layout.bar
-    ? pinShapes(pinned, layout.bar, request)
-    : { pins: [], texts: [] };
+  const { pins = [], texts: pinTexts = [] } = (layout.bar && pinShapes(pinned, layout.bar, request)) ?? {};
   const owners = pinned.length > 0 ? pins.map(({ slot }) => segmentAt(input.ring, slot)?.owner) : [];
   const contents = contentsOfCards(request, pinned);
   const { gauges: loads, piles } = loadShapes(request);
   const gauges = loads.map(({ gauge }) => gauge);
   const cards = cardShapes(contents, gauges, owners);
   const queues = piles.map(({ queue }) => queue);
-  const bar = layout.bar ? barPieces(layout.bar, request) : [];
-  const links = linkShapes(input, layout);
+  const bar = layout.bar ? barPieces(layout.bar, pins, request) : [];
+  const links = linksBetweenCards(request);
   const zones = shardsZoneShapes(request);
-  const client = shardsClientShapes(request, pinLineOf(pins, pinTexts, request), queues);
-  const application = applicationShapes(request, client);
+  const { pinTexts: freeTexts, ...client } = clientsAbove(
+    { bar, pins, cards, queues },
+    { pinTexts, fixed: [...zones, ...piles].flatMap(({ texts }) => texts) },
+    request,
+  );
+  const application = applicationShapes(request, client.clients);
   const { squares, limits, caption, ownScale } = dataShapes(request);
   const vessels = limits.map(({ vessel }) => vessel);
   const traces = replicaTraces(request);
-  const notes = [...[...zones, ...contents, ...limits, ...traces].flatMap(({ texts }) => texts), ...caption];
+  const notes = [
+    ...[...zones, ...contents, ...limits, ...traces].flatMap(({ texts }) => texts),
+    ...caption,
+    ...sentinelCaptions(request),
+  ];
   const areas = [...zones, ...traces, ...piles].flatMap(({ area }) => area ?? []);
   return {
     ...client,
     ...application,
     layout,
     bar,
-    pins: withClientLinks(pins, client, request),
+    pins,
     cards,
     squares,
     ownScale,
@@ -179,18 +223,8 @@ export function shardsScene(request: ShardsSceneRequest): ShardsScene {
     thread: selectedLinkPoints(input, layout),
     walls: shardsWallShapes(request, links, client.clients),
     areas: [...areas, ...barAreas(bar, client.clients, request)],
-    arrows: [...cardArrows(request), ...traces.map(({ arrow }) => arrow)],
-    texts: [
-      ...(layout.isHeavy || layout.app ? pinTexts.map(outlined) : pinTexts),
-      ...notes,
-      ...[...loads, ...piles, application].flatMap(({ texts }) => texts),
-    ],
-    taken: [
-      ...(layout.client && client.clients.length > 0 ? [layout.app?.box ?? layout.client] : []),
-      ...cards.flatMap(({ keys }) => keys.map(({ box }) => box)),
-      ...layout.cards.flatMap((card) => card.gauge?.box ?? []),
-      ...squares.flatMap(({ server }) => cardOf(server, layout)?.squares ?? []),
-      ...notes.map((text) => textBox(text, request)),
-    ],
+    lines: [...shardsLines(request), ...traces.map(({ line }) => line)],
+    texts: [...freeTexts, ...notes, ...[...loads, ...piles, application].flatMap(({ texts }) => texts)],
+    taken: takenBoxes({ ...client, cards, squares }, notes, request),
   };
 }

@@ -1,26 +1,22 @@
 // The types of the layout and the scene of the Shards view.
 // Boundary: types only.
-import type { Box, Point } from '../diagram/geometry.ts';
-import type { Layout } from '../diagram/layout.ts';
-import type { SegmentShape } from '../diagram/segments.ts';
-import type { ClientShape, Scene, TextShape, Tone } from '../diagram/shapes.ts';
-import type { SentinelTie } from '../diagram/sentinelTies.ts';
-import type { SceneRequest } from '../stage/view.ts';
-import type { NodeGroup } from '../diagram/zones.ts';
 import type { PlacedKey } from '../../story/state/run.ts';
-import type { SquareRoom } from './squareRoom.ts';
+import type { Box, Point } from '../diagram/geometry.ts';
+import type { Layout, SceneRequest } from '../diagram/layout.ts';
+import type { arrowAlong } from '../diagram/paths.ts';
+import type { SegmentShape } from '../diagram/segments.ts';
+import type { CardShape, ClientShape, LineShape, Scene, TextShape } from '../diagram/shapes.ts';
+import type { GridCell, ShardGrid } from './grid.ts';
 
-export interface GridCell {
-  readonly name: string;
-  readonly column: number;
-  readonly row: number;
-}
-
-export type GaugeSize = 'large' | 'full' | 'thin';
+export type GaugeSize = 'grown' | 'large' | 'full' | 'thin';
 
 /** The card of one node in the layout: its cell in the grid, and the boxes inside it. */
 export interface NodeCard extends GridCell {
   readonly box: Box;
+  /** The card's place in the grid. A dead server's card is lower than that. */
+  readonly cell: Box;
+  /** Whether it shares its box: in a narrow column, or in a group of sentinels. */
+  readonly isGrouped: boolean;
   /** The box of the load gauge, under heavy traffic. A thin gauge has only its bar, and no text. */
   readonly gauge: { readonly box: Box; readonly size: GaugeSize } | null;
   /** The area that its squares fill from the bottom. Null if keys are few, or if there is no room. */
@@ -60,16 +56,18 @@ export interface DatabasePlace {
 
 export interface ShardsLayout extends Layout {
   readonly cards: readonly NodeCard[];
-  readonly zones: readonly (NodeGroup & { readonly box: Box })[];
-  /** The bounding box of all cards. */
+  readonly zones: readonly (ShardGrid['zones'][number] & { readonly box: Box })[];
+  /** The bounding box of the servers' cards. */
   readonly grid: Box;
   /** The gaps between two columns (`x`) and between two rows (`y`), in px. Lines run there. */
   readonly gap: Point;
   /** The font size of labels in px, by which all lengths are scaled. */
   readonly em: number;
-  /** The y of the middle of the lane for arrows below each row, and the height of every lane, in px. */
-  readonly laneMiddles: readonly number[];
-  readonly laneHeight: number;
+  /** The y at which the lines from above enter the grid. */
+  readonly entry: number;
+  /** The height of the room for lines below the last row, px. */
+  readonly lane: number;
+  readonly captionY: number | null;
   /** Whether the names of zones are above their first column, because there is no room at the left. */
   readonly hasZoneNamesAbove: boolean;
   /** The box for the pins, the key names above the slot bar. Null on a low stage. */
@@ -79,8 +77,8 @@ export interface ShardsLayout extends Layout {
   /** The row around the clients' cards. Null without a job. */
   readonly app: AppRow | null;
   readonly hasSentinelsBelow: boolean;
-  /** The room for squares, which is the same in every card. */
-  readonly squareRoom: SquareRoom;
+  /** The largest distance between two squares, in em. */
+  readonly squarePitch: number;
   /** Whether a server has a memory limit, so that squares stand for bytes, and not for keys. */
   readonly hasVessels: boolean;
   /** Whether traffic is heavy, so that servers show queues. */
@@ -125,7 +123,7 @@ export interface SquaresShape extends Point {
   readonly unit: number;
   /** How many of the last squares are drawn hollow, because sharding by a modulo would move their keys. */
   readonly hollow: number;
-  /** The number of empty outlines, for the keys that have moved away since the last action. */
+  /** The number of empty outlines, for the keys that have moved away since the last action, or that a cache had. */
   readonly outlines: number;
   readonly columns: number;
   readonly pitch: number;
@@ -140,9 +138,7 @@ export interface VesselShape {
   readonly oldLimitY: number | null;
 }
 
-export interface CardShape extends Pick<NodeCard, 'name' | 'box'> {
-  readonly look: 'plain' | 'apart' | 'dead' | 'owner' | 'strained';
-  readonly shard: number;
+export interface ServerCardShape extends CardShape {
   /** The number of all keys on the server. Null for a sentinel or a dead server. */
   readonly count: number | null;
   readonly keys: readonly KeyShape[];
@@ -157,23 +153,17 @@ export interface BarPieceShape extends Omit<SegmentShape, 'from' | 'to'> {
 }
 
 /**
- * A background shape. A `fan` leads from the clients to the slots, a `funnel` from slots to their shard, and a
- * `channel` on to an owner in a lower row. An atomic migration is a `range` under the bar that fills with `copied`.
- * `vacated` is the place that a replica has left, and `drained` that of a queue which is gone.
+ * A background shape. A `fan` leads from the clients to the slots, and a `ribbon` from slots to their owner. An
+ * atomic migration is a `range` under the bar that fills with `copied`. `vacated` is the place that a replica has
+ * left, and `drained` that of a queue which is gone.
  */
 export interface AreaShape {
-  readonly kind:
-    | 'fan'
-    | 'funnel'
-    | 'channel'
-    | 'range'
-    | 'copied'
-    | 'zone'
-    | 'lost-zone'
-    | 'vacated'
-    | 'drained';
+  readonly kind: 'fan' | 'ribbon' | 'range' | 'copied' | 'zone' | 'lost-zone' | 'vacated' | 'drained';
   readonly shard: number;
   readonly path: string;
+  /** A ribbon's width, and the server at its end. */
+  readonly width?: number;
+  readonly server?: string;
 }
 
 /**
@@ -190,16 +180,6 @@ export interface PinShape {
   readonly box: Box | null;
   /** The x at which the pin crosses the bar. */
   readonly x: number;
-  /** The bottom of the client's card above the name, if that client has sent the key. A line joins the two. */
-  readonly clientBottom?: number;
-}
-
-/** An arrow between two cards: a sentinel's line to a server, or the way that keys or a replica have moved. */
-export interface CardArrowShape {
-  readonly kind: SentinelTie['kind'] | 'keys' | 'replica';
-  readonly tone: Tone;
-  readonly path: string;
-  readonly head: string;
 }
 
 export interface GaugeShape {
@@ -212,7 +192,7 @@ export interface GaugeShape {
   /** The x at which the gauge ended before the server was made faster, or null. */
   readonly oldLimitX: number | null;
   /** The arrow below a large gauge, from its old limit to its end. Null if the capacity has not grown. */
-  readonly growthArrow: Pick<CardArrowShape, 'path' | 'head'> | null;
+  readonly growthArrow: ReturnType<typeof arrowAlong> | null;
   readonly box: Box;
 }
 
@@ -230,9 +210,9 @@ export interface EvictedShape extends Pick<KeyShape, 'server' | 'shard' | 'box'>
   readonly opacity: number;
 }
 
-/** One of the application's users, in a square of this `size`. All are `idle` while there are no requests. */
+/** One of the application's users, in a square of this `size`. All are `idle` without requests, and some are `away` if they are turned away. */
 export interface PersonShape extends Point {
-  readonly state: 'served' | 'waiting' | 'failed' | 'idle';
+  readonly state: 'served' | 'waiting' | 'failed' | 'idle' | 'away';
   readonly size: number;
 }
 
@@ -248,10 +228,10 @@ export interface ShardsScene extends Scene<ShardsLayout> {
   readonly bar: readonly BarPieceShape[];
   readonly areas: readonly AreaShape[];
   readonly pins: readonly PinShape[];
-  readonly cards: readonly CardShape[];
+  readonly cards: readonly ServerCardShape[];
   readonly squares: readonly SquaresShape[];
   readonly vessels: readonly VesselShape[];
-  readonly arrows: readonly CardArrowShape[];
+  readonly lines: readonly LineShape[];
   readonly gauges: readonly GaugeShape[];
   readonly queues: readonly QueueShape[];
   readonly evicted: readonly EvictedShape[];

@@ -5,15 +5,14 @@ import type { PlacementView, ServerKeys } from '../../engine/survey/view.ts';
 import { shardsTextsOf } from '../../i18n/lazy/shards.ts';
 import type { Box } from '../diagram/geometry.ts';
 import { isServer } from '../../story/state/servers.ts';
+import { HEADROOM, SQUARE_PITCH_EM, largestCount, plannedKeysEach, roundUpToNiceNumber } from './cardSize.ts';
 import { cardOf } from './cards.ts';
 import { isOrderList } from '../diagram/keyCounts.ts';
+import { appOf } from './contents.ts';
 import type { ShardsSceneRequest, SquaresShape } from './shapes.ts';
-import { SQUARE_PITCH_EM, USUAL_SQUARE_COUNT } from './squareRoom.ts';
 import { keyMovesShown } from './traces.ts';
 
 const MAX_SQUARES = 250;
-/** The factor by which a master's keys may exceed the planned number, since slots hold unequal shares. */
-const HEADROOM = 1.05;
 
 export interface SquareScale {
   /** The number of keys or bytes that a square stands for. */
@@ -31,19 +30,6 @@ const squaresAlong = (length: number, pitch: number): number => Math.floor(lengt
 const squareCapacity = ({ left, right, top, bottom }: Box, pitch: number): number =>
   Math.min(MAX_SQUARES, squaresAlong(right - left, pitch) * squaresAlong(bottom - top, pitch));
 
-/** Rounds up to the next of 1, 2, 5, 10, 20, 50 … */
-function roundUpToNiceNumber(value: number): number {
-  let power = 1;
-  while (5 * power < value) power *= 10;
-  return power * ([1, 2].find((step) => step * power >= value) ?? 5);
-}
-
-export const plannedKeysEach = ({ plannedKeys }: PlacementView): number =>
-  roundUpToNiceNumber(plannedKeys / USUAL_SQUARE_COUNT);
-
-export const largestCount = ({ servers }: PlacementView): number =>
-  Math.max(0, ...servers.map(({ count }) => count));
-
 /**
  * Returns the number of keys for each square, and the distance between squares in px. The planned keys decide
  * the number, unless the area is too small for the fullest server even with the smallest squares.
@@ -58,7 +44,7 @@ function keyScaleFor(area: Box, placement: PlacementView, { input, layout, type 
   const ownScale = roundUpToNiceNumber(Math.max(plannedKeysEach(placement), maxKeys / capacityWith(tiny)));
   const unit = Math.max(ownScale, input.leastScale ?? 0);
   const pitch = Object.values(SQUARE_PITCH_EM).find(
-    (each) => each <= layout.squareRoom.pitch && maxKeys <= unit * capacityWith(each),
+    (each) => each <= layout.squarePitch && maxKeys <= unit * capacityWith(each),
   );
   return { unit, ownScale, pitch: (pitch ?? tiny) * em };
 }
@@ -79,11 +65,11 @@ export function squareScale(request: ShardsSceneRequest): SquareScale | null {
   const { input, layout, type } = request;
   const placement = input.data?.placement;
   // The areas of all cards have the same size.
-  const area = layout.cards[0]?.squares;
+  const area = layout.cards.find(({ squares }) => squares)?.squares;
   if (!placement || !area) return null;
   if (layout.hasVessels) {
     if (!placement.memoryRange) return null;
-    const pitch = layout.squareRoom.pitch * type.facts;
+    const pitch = layout.squarePitch * type.facts;
     const unit = bytesPerSquare(area, pitch, placement.memoryRange);
     return { unit, pitch, wordings: shardsTextsOf(input.texts).byteScale(unit) };
   }
@@ -116,15 +102,18 @@ function levelOf({ count: keys, memory }: ServerKeys, unit: number, cells: numbe
 
 export function squareShapes({ unit, pitch }: SquareScale, request: ShardsSceneRequest): SquaresShape[] {
   const { input, layout } = request;
-  return input.nodes.filter(isServer).flatMap(({ name, shard, process }) => {
+  return input.nodes.filter(isServer).flatMap(({ name, shard }) => {
     const area = cardOf(name, layout)?.squares;
     const held = input.data?.placement?.servers.find((server) => server.name === name);
-    if (!area || !held || process === 'dead') return [];
+    // A cache shows the keys that it had.
+    const had =
+      appOf(input)?.job === 'cache' && !layout.hasVessels ? (input.data?.placement?.peaks[name] ?? 0) : 0;
+    if (!area || (!held && had === 0)) return [];
     const columns = squaresAlong(area.right - area.left, pitch);
     const cells = columns * squaresAlong(area.bottom - area.top, pitch);
-    const { base, count } = levelOf(held, unit, cells, layout.hasVessels);
+    const { base, count } = held ? levelOf(held, unit, cells, layout.hasVessels) : { base: 0, count: 0 };
     // Keys that have left are taken to be as large as those that have stayed.
-    const keysEach = layout.hasVessels ? held.count / Math.max(1, count) || Infinity : unit;
+    const keysEach = layout.hasVessels ? (held?.count ?? 0) / Math.max(1, count) || Infinity : unit;
     const left = keyMovesShown(request).reduce((sum, { from, keys }) => sum + (from === name ? keys : 0), 0);
     return {
       server: name,
@@ -133,8 +122,11 @@ export function squareShapes({ unit, pitch }: SquareScale, request: ShardsSceneR
       base,
       count,
       unit,
-      hollow: layout.modulo && Math.round((held.movedByModulo ?? 0) / keysEach),
-      outlines: Math.max(0, Math.min(cells - base - count, Math.ceil(left / keysEach))),
+      hollow: layout.modulo && Math.round((held?.movedByModulo ?? 0) / keysEach),
+      outlines: Math.max(
+        0,
+        Math.min(cells - base - count, Math.max(Math.ceil(left / keysEach), Math.ceil(had / unit) - count)),
+      ),
       columns,
       pitch,
       x: layout.hasVessels ? (area.left + area.right - columns * pitch) / 2 : area.left,

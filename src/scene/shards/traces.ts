@@ -4,18 +4,13 @@ import type { KeyMove, ReplicaMove, TroubleView } from '../../engine/survey/view
 import { shardsTextsOf } from '../../i18n/lazy/shards.ts';
 import { shardOf } from '../../story/state/servers.ts';
 import { displayName } from '../diagram/abbreviations.ts';
-import { centreOf } from '../diagram/geometry.ts';
-import type { Point } from '../diagram/geometry.ts';
+import { centreOf, roundedBoxPath } from '../diagram/geometry.ts';
 import type { StageInput } from '../diagram/input.ts';
-import type { TextShape } from '../diagram/shapes.ts';
+import type { LineShape, TextShape } from '../diagram/shapes.ts';
+import { quietText } from '../diagram/textBounds.ts';
 import { cardOf } from './cards.ts';
-import { laneRoute } from './lanes.ts';
-import { quietText } from './notes.ts';
-import { arrowAlong, roundedBoxPath, withRoundCorners } from './routes.ts';
-import type { AreaShape, CardArrowShape, NodeCard, ShardsLayout, ShardsSceneRequest } from './shapes.ts';
-
-/** The share of a card's width that an outline leaves to the arrow beside it. */
-const ARROW_SHARE = 0.2;
+import { lineBetweenCards } from './routes.ts';
+import type { AreaShape, NodeCard, ShardsSceneRequest } from './shapes.ts';
 
 /** Returns the moves of keys between running masters. Beside the hollow squares of a modulo, none is shown. */
 export function keyMovesShown({ input, layout }: ShardsSceneRequest): readonly KeyMove[] {
@@ -45,43 +40,46 @@ function vacatedCard(
   const { column } = oldColumn;
   // A replica stays in its zone.
   const row = zones.length > 0 ? card.row : move.row;
-  const above = cards.find((each) => each.row === row - 1)?.box;
-  const top = cards.find((each) => each.row === row)?.box.top ?? (above && above.bottom + gap.y);
-  if (top === undefined || cards.some((each) => each.column === column && each.row === row)) return null;
+  const above = cards.find((each) => each.row === row - 1 && !each.isGrouped)?.cell;
+  const top =
+    cards.find((each) => each.row === row && !each.isGrouped)?.box.top ?? (above && above.bottom + gap.y);
+  if (
+    top === undefined ||
+    oldColumn.isGrouped ||
+    cards.some((each) => each.column === column && each.row === row)
+  )
+    return null;
   const box = { ...oldColumn.box, top, bottom: top + card.box.bottom - card.box.top };
-  return box.bottom > grid.bottom + 1 ? null : { ...card, name: `${card.name} before`, column, row, box };
-}
-
-/** Returns the outline's box and the arrow's corners. Between neighbours in a row, the arrow is straight. */
-function outlineAndWay(old: NodeCard, card: NodeCard, layout: ShardsLayout) {
-  const side = card.column - old.column;
-  if (old.row !== card.row || Math.abs(side) > 1) {
-    const route = laneRoute(old.name, card.name, { ...layout, cards: [...layout.cards, old] });
-    return { box: old.box, way: withRoundCorners(route?.points ?? []) };
-  }
-  const [near, far] = side > 0 ? (['right', 'left'] as const) : (['left', 'right'] as const);
-  const box = { ...old.box, [near]: old.box[near] - side * ARROW_SHARE * (old.box.right - old.box.left) };
-  // The arrow from the replica's master may arrive at the same side, further up.
-  const y = Math.max(centreOf(box).y, Math.min(box.top + 4.5 * layout.em, box.bottom - layout.em / 2));
-  return { box, way: [box[near], card.box[far] - side * 2].map((x): Point => ({ x, y })) };
+  return box.bottom > grid.bottom + 1
+    ? null
+    : { ...card, name: `${card.name} before`, column, row, box, cell: box };
 }
 
 export function replicaTraces(
   request: ShardsSceneRequest,
-): { area: AreaShape; arrow: CardArrowShape; texts: TextShape[] }[] {
+): { area: AreaShape; line: LineShape; texts: TextShape[] }[] {
   const { input, layout, type, measure } = request;
   const moves = input.hidesConditions || layout.hidden > 0 ? [] : (input.data?.placement?.replicaMoves ?? []);
   return moves.flatMap((move) => {
     const card = cardOf(move.name, layout);
     const old = card && vacatedCard(move, card, request);
     if (!card || !old) return [];
-    const { box, way } = outlineAndWay(old, card, layout);
+    const { box } = old;
+    const [from, to] = [
+      { ...old, ...centreOf(box) },
+      { ...card, ...centreOf(card.box) },
+    ];
     const text = shardsTextsOf(input.texts)
       .wasHere(displayName(move.name))
       .find((each) => measure(each, 'plain', type.facts) < box.right - box.left - 4);
     return {
-      area: { kind: 'vacated', shard: move.shard, path: roundedBoxPath(box) },
-      arrow: { kind: 'replica', tone: 'ink', ...arrowAlong(way, layout.head) },
+      area: { kind: 'vacated', shard: move.shard, path: roundedBoxPath(box, 0.7 * layout.em) },
+      line: {
+        kind: 'replica',
+        tone: 'ink',
+        ends: [move.name],
+        path: lineBetweenCards(from, to, false, layout),
+      },
       texts: text ? [{ ...quietText(old.name, text, centreOf(box), type), anchor: 'middle' }] : [],
     };
   });

@@ -3,10 +3,10 @@
 import { shardsTextsOf } from '../../i18n/lazy/shards.ts';
 import { isServer } from '../../story/state/servers.ts';
 import type { TextShape } from '../diagram/shapes.ts';
+import { quietText } from '../diagram/textBounds.ts';
+import { VESSEL_TITLE_EM } from './cardSize.ts';
 import { cardOf } from './cards.ts';
-import { quietText } from './notes.ts';
 import type { ShardsSceneRequest, SquaresShape, VesselShape } from './shapes.ts';
-import { VESSEL_TITLE_EM } from './squareRoom.ts';
 
 /**
  * The share of maxmemory from which a server counts as full. It is needed for a replica, which does not evict
@@ -39,7 +39,7 @@ export function vesselShapes(
   const title = titles.find((text) => measure(text, look, em) <= card.right - card.left - em / 2);
   const titleY = Math.min(box.top, yAbove(base + count)) - (VESSEL_TITLE_EM * em) / 2;
   const texts: TextShape[] = [];
-  if (title && layout.squareRoom.place === 'band')
+  if (title)
     texts.push({
       ...quietText(`memory ${server}`, title, { x: (box.left + box.right) / 2, y: titleY }, type),
       anchor: 'middle',
@@ -47,8 +47,7 @@ export function vesselShapes(
       tone: isFull ? 'failed' : 'quiet',
     });
   const markX = box.left - em * 0.6;
-  const hasRoomAtLeft =
-    layout.squareRoom.place === 'band' && measure(shards.oldLimit, 'plain', em) < markX - card.left;
+  const hasRoomAtLeft = measure(shards.oldLimit, 'plain', em) < markX - card.left;
   if (oldLimitY !== null && hasRoomAtLeft)
     texts.push({
       ...quietText(`memory ${server} old limit`, shards.oldLimit, { x: markX, y: oldLimitY }, type),

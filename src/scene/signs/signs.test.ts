@@ -119,12 +119,12 @@ test('[V11] a vote that a cut prevents is seen to be missing', () => {
 });
 
 test('a failure report is not drawn across a cut', () => {
-  const reported = `${killed.replace('replicas=1', 'replicas=0')}; run until=fail`;
+  const reported = `${killed}; run until=fail`;
   const reportsAfter = (transcript: string) =>
     drawn(transcript).arrows.filter((one) => one.includes('report'));
   expect(reportsAfter(reported)).not.toEqual([]);
   for (const name of ['n2', 'n3'])
-    expect(reportsAfter(`${reported}; cut ${name} | *; run for=1s`)).toEqual([]);
+    expect(reportsAfter(`${reported}; cut ${name} | *; run for=100ms`)).toEqual([]);
 });
 
 test('[V11] a master that refuses sends nothing, and its label says why', () => {
@@ -189,7 +189,8 @@ test('"no answer" does not stay at a failed master that has no replica', () => {
 });
 
 test('two masters that report a failure to each other share one arrow in the ring', () => {
-  const { arrows } = drawn(`${calm}; kill n5; kill n2; run for=8s`);
+  const { arrows, paths } = drawn(`${killed}; run until=fail; run for=400ms`);
+  expect(paths).toHaveLength(4);
   expect(arrows.filter((arrow) => arrow.includes('report'))).toHaveLength(1);
 });
 

@@ -1,7 +1,8 @@
 // Labels the streams of requests with "reads" and "writes", while replicas serve reads. Pure.
-import { labelLineBoxes, pillBox } from '../diagram/textBounds.ts';
-import { boxAround, overlaps, centredBox, touchesCircle } from '../diagram/geometry.ts';
+import { freePlace, placesAlong } from '../diagram/freePlace.ts';
+import { centreOf, touchesCircle } from '../diagram/geometry.ts';
 import type { Box } from '../diagram/geometry.ts';
+import { sharedObstacles } from '../diagram/obstacles.ts';
 import { requestsByServer } from '../diagram/requests.ts';
 import type { Scene } from '../diagram/shapes.ts';
 import type { StageInput } from '../diagram/input.ts';
@@ -17,9 +18,6 @@ interface StreamLabelRequest extends Typography {
 }
 
 const MAX_LABELLED_STREAMS = 6;
-/** The positions along a stream that are tried for its label, as fractions of its length. */
-const labelPositions = [0.6, 0.5, 0.7, 0.8, 0.4, 0.9, 0.3];
-
 const withoutLabel = ({ label: _, ...stream }: StreamShape): StreamShape => stream;
 
 /**
@@ -45,28 +43,24 @@ export function withStreamLabels(original: StreamShape[], request: StreamLabelRe
     return streams;
   const taken = [
     ...request.occupied(),
-    ...scene.pills.map(pillBox),
-    ...scene.chips.map(({ box }) => box),
-    ...scene.nodes.flatMap((node) => [
-      boxAround(node),
-      ...(node.label ? labelLineBoxes(node.label, request) : []),
-    ]),
+    ...sharedObstacles(scene, request),
+    ...(scene.cards ?? []).map(({ box }) => box),
+    ...[...scene.links, ...scene.rays, ...(scene.lines ?? [])].map(({ path }) => path),
   ];
   return classified.map(({ stream, kind }) => {
     const text = input.texts.clients.streams[kind];
-    const width = measure(text, 'plain', type.facts) + 2;
-    for (const share of stream.isStopped || stream.course.isUnlabelled ? [] : labelPositions) {
-      const { x, y: streamY } = stream.course.at(share, 0);
-      const isHorizontal = Math.abs(stream.course.at(0, 0).y - streamY) < 1;
-      const y = isHorizontal ? streamY - type.line : streamY;
-      const box = centredBox({ x, y }, width, type.line);
-      if (box.left < 0 || box.right > scene.layout.width || taken.some((other) => overlaps(box, other)))
-        continue;
-      taken.push(box);
-      const r = (REQUEST_DOT_EM * type.facts) / 2;
-      const dots = stream.dots.filter((dot) => !touchesCircle(box, { ...dot, r }));
-      return { ...stream, dots, label: { text, x, y, box } };
-    }
-    return stream;
+    const size = { width: measure(text, 'plain', type.facts) + 2, height: type.line };
+    const { path, width } = stream.course;
+    const aside = 1.15 + width / 2 / size.height;
+    const ribbons = streams.map(({ course }) => course.path);
+    const box =
+      !stream.isStopped &&
+      (freePlace(placesAlong(path, size, [aside, -aside]), [...taken, ...ribbons], scene.layout) ??
+        freePlace(placesAlong(path, size, [0]), taken, scene.layout));
+    if (!box) return stream;
+    taken.push(box);
+    const r = (REQUEST_DOT_EM * type.facts) / 2;
+    const dots = stream.dots.filter((dot) => !touchesCircle(box, { ...dot, r }));
+    return { ...stream, dots, label: { text, ...centreOf(box), box } };
   });
 }

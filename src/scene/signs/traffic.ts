@@ -1,40 +1,44 @@
-// Computes the streams that show the workload: a lane to each server with dots for sampled requests, and
+// Computes the streams that show the workload: a ribbon to each server with dots for sampled requests, and
 // crosses for failures at the server that causes them. Pure.
 // Boundary: a view says where a stream runs. A dot starts with its request, but travels far longer than the
 // real one.
 import { isWorkloadName } from '../../engine/names.ts';
 import type { TracedRequest } from '../../engine/survey/view.ts';
 import { createCutTest } from '../../story/state/cuts.ts';
-import { measurePath, pathLength } from '../diagram/paths.ts';
-import { distance, pointTowards } from '../diagram/geometry.ts';
-import type { Box, Point } from '../diagram/geometry.ts';
-import { requestsByServer } from '../diagram/requests.ts';
 import { isServer } from '../../story/state/servers.ts';
+import type { Box, Point } from '../diagram/geometry.ts';
 import type { ServerView, StageInput } from '../diagram/input.ts';
+import { normalOf, pathLength, pointAt, pointBeside } from '../diagram/paths.ts';
+import type { Path } from '../diagram/paths.ts';
+import { requestsByServer } from '../diagram/requests.ts';
 
-/** The route along which the requests for one server are drawn. */
+/** The ribbon along which the requests for one server are drawn. It touches both its ends. */
 export interface StreamCourse {
-  /**
-   * Returns a request's position after the fraction `share` of its way. `lane` is -0.5…0.5, across the
-   * stream.
-   */
-  readonly at: (share: number, lane: number, slot?: number) => Point;
+  readonly path: Path;
+  readonly width: number;
   /** The fraction of the way at which a request stops if it does not get through. */
   readonly stop: number;
-  /**
-   * Returns a position in the small area where the crosses for failures are drawn. The arguments are as for
-   * `at`. Absent if there is no room for crosses.
-   */
-  readonly failures?: (share: number, lane: number) => Point;
-  /** The fraction of the way from which the lane is drawn. Before it, the view's own shapes are the lane. */
-  readonly laneFrom?: number;
-  /** Whether there is no room for the text "reads" or "writes" on the stream. */
-  readonly isUnlabelled?: boolean;
+  /** The fraction of the way at which the other requests end, if they join a queue. */
+  readonly queueAt?: number;
+  /** The fraction of the way at which crosses show the failures of a server that still answers. The default is `stop`. */
+  readonly failsAt?: number;
   /** The fractions of the way between which the dots pass over slots of their own colour, and so turn white. */
   readonly overSlots?: readonly [from: number, to: number];
   /** The maximum number of requests a second that all streams together show. */
   readonly mostRate: number;
 }
+
+/** Returns a request's position after the fraction `share` of its way. `lane` is -0.5…0.5, across the ribbon. */
+export const pointOn = ({ path, width }: StreamCourse, share: number, lane: number): Point =>
+  pointBeside(path, share, lane * width);
+
+/** Returns a ribbon whose requests stop, and fail, just before its end. */
+export const ribbonAlong = (path: Path, width: number, em: number, mostRate: number): StreamCourse => ({
+  path,
+  width,
+  mostRate,
+  stop: Math.max(0.4, 1 - (0.6 * em) / pathLength(path)),
+});
 
 export interface StreamShape {
   readonly server: string;
@@ -61,39 +65,19 @@ export const dotRows = [-0.32, 0, 0.32] as const;
 const DOT_PITCH_EM = 0.96;
 /** The distance that dots keep from the crosses, in places of a row. */
 const CROSS_CLEARANCE = 0.6;
-const LENGTH_SAMPLES = 8;
-
 /** Returns the offsets of a lane's rows, in the order in which dots take them. A wide lane has more rows. */
-function rowsOn({ at }: StreamCourse, em: number): readonly number[] {
-  const width = Math.min(...[0.5, 0.9].map((share) => distance(at(share, -0.5), at(share, 0.5))));
+function rowsOn({ width }: StreamCourse, em: number): readonly number[] {
   const rowsEachSide = Math.floor(width / (2 * REQUEST_DOT_EM * em));
   if (rowsEachSide < 3) return dotRows;
   const count = 2 * rowsEachSide + 1;
   return Array.from({ length: count }, (_, turn) => (((turn * rowsEachSide) % count) + 0.5) / count - 0.5);
 }
 
-/** Returns how many dots fit in a row. It is rounded, so that the dots stay when the length changes a little. */
-function placesInRow({ at }: StreamCourse, em: number): number {
-  const points = Array.from({ length: LENGTH_SAMPLES + 1 }, (_, step) => at(step / LENGTH_SAMPLES, 0));
-  return 2 * Math.max(1, Math.round(pathLength(measurePath(points)) / (2 * DOT_PITCH_EM * em)));
-}
-
-interface LaneGrid {
-  readonly em: number;
-  readonly rows: readonly number[];
-  readonly places: number;
-}
-
-const gridCache = new WeakMap<StreamCourse, LaneGrid>();
-
-/** Returns a lane's rows and its places in each row, which stay the same for many frames. */
-export function laneGridOf(course: StreamCourse, em: number): LaneGrid {
-  const cached = gridCache.get(course);
-  if (cached?.em === em) return cached;
-  const grid = { em, rows: rowsOn(course, em), places: placesInRow(course, em) };
-  gridCache.set(course, grid);
-  return grid;
-}
+/** Returns a lane's rows, and how many dots fit in each. That is rounded, so that the dots stay when the length changes a little. */
+export const laneGridOf = (course: StreamCourse, em: number) => ({
+  rows: rowsOn(course, em),
+  places: 2 * Math.max(1, Math.round(pathLength(course.path) / (2 * DOT_PITCH_EM * em))),
+});
 
 interface DotOptions {
   readonly now: number;
@@ -119,12 +103,15 @@ function dotsOf(
     if (request.rank < course.mostRate && request.dueAt < (byInterval.get(interval)?.dueAt ?? Infinity))
       byInterval.set(interval, request);
   }
-  return [...byInterval].flatMap(([interval, { failedAt, slot }]) => {
+  return [...byInterval].flatMap(([interval, { failedAt }]) => {
     const share = (now - interval * intervalUs) / REQUEST_DOT_TRAVEL_US;
-    if (share >= (isStopped || failedAt >= 0 ? course.stop - CROSS_CLEARANCE / places : 1)) return [];
+    if (
+      share >= (isStopped || failedAt >= 0 ? course.stop - CROSS_CLEARANCE / places : (course.queueAt ?? 1))
+    )
+      return [];
     const row = rows[interval % rows.length] ?? 0;
     const isOverSlots = course.overSlots && share > course.overSlots[0] && share < course.overSlots[1];
-    const point = course.at(share, row, slot);
+    const point = pointOn(course, share, row);
     return isOverSlots ? { ...point, isOverSlots } : point;
   });
 }
@@ -144,13 +131,18 @@ function countCrosses(requests: readonly TracedRequest[], now: number): number {
   return Math.min(MAX_CROSSES, failed, Math.ceil(FAILURE_EMPHASIS * MAX_CROSSES * share));
 }
 
+/** Returns the point `aside` px to the right of a ribbon, parallel to the edge at which the ribbon ends. */
+export function pointAcross({ path }: StreamCourse, share: number, aside: number): Point {
+  const middle = pointAt(path, share);
+  const { x, y } = normalOf(path.points.at(-2) ?? middle, path.points.at(-1) ?? middle);
+  return { x: middle.x + x * aside, y: middle.y + y * aside };
+}
+
 /** Returns the positions of a row of crosses. They stand across the end of a stream that is stopped. */
 function crossesOf(course: StreamCourse, count: number, isStopped: boolean, em: number): Point[] {
-  const middle = isStopped ? course.at(course.stop, 0) : course.failures?.(0.5, 0);
-  const side = isStopped ? course.at(course.stop, 0.5) : course.failures?.(0.5, 0.5);
-  if (!middle || !side) return [];
+  const share = isStopped ? course.stop : (course.failsAt ?? course.stop);
   return Array.from({ length: count }, (_, index) =>
-    pointTowards(middle, side, (index - (count - 1) / 2) * CROSS_PITCH_EM * em),
+    pointAcross(course, share, (index - (count - 1) / 2) * CROSS_PITCH_EM * em),
   );
 }
 
@@ -173,28 +165,37 @@ function isServerUnavailable(node: ServerView, { ring, cuts, processes }: StageI
   );
 }
 
-/**
- * Returns a stream for each server that has requests. `courseTo` gives its route, or null for no stream. The
- * masters of a cluster keep their lanes between two requests. Once an outage has ended, its failures and the
- * stream to the master that was lost are no longer shown.
- */
+export const receivesWrites = ({ relations: { writers } }: ServerView): boolean =>
+  writers === 'all' || writers === 'some';
+
+/** A range of slots has a `blocker` while writes to it fail. */
+const hasOutage = ({ ring }: StageInput): boolean => ring.some(({ blocker }) => blocker);
+
+/** Returns the requests to a server. Once an outage has ended, its failures are no longer shown. */
+const requestsTo = ({ index }: ServerView, input: StageInput): readonly TracedRequest[] =>
+  requestsByServer(input)
+    .get(index)
+    ?.filter(({ isOver }) => !isOver || hasOutage(input)) ?? [];
+
+/** Whether a server has a ribbon. The masters keep theirs between two requests, and a lost one until its outage ends. */
+export function hasStream(node: ServerView, input: StageInput): boolean {
+  if (!input.requests || input.hidesConditions) return false;
+  const isOwner = input.deployment === 'cluster' && node.slots.length > 0 && requestsByServer(input).size > 0;
+  const isAbandoned = node.role === 'master' && isServerUnavailable(node, input) && !hasOutage(input);
+  return !isAbandoned && (isOwner || receivesWrites(node) || requestsTo(node, input).length > 0);
+}
+
+/** Returns the streams to the servers. `courseTo` gives a route, or null for no stream. */
 export function streamShapes(
   input: StageInput,
   em: number,
   courseTo: (server: string) => StreamCourse | null,
 ): StreamShape[] {
-  const byServer = requestsByServer(input);
-  if (byServer.size === 0) return [];
-  // A range of slots has a `blocker` while writes to it fail.
-  const hasOutage = input.ring.some(({ blocker }) => blocker);
-  const owners = new Set(input.deployment === 'cluster' ? input.ring.map(({ owner }) => owner) : []);
   return input.nodes.flatMap((node) => {
-    const requests = byServer.get(node.index)?.filter(({ isOver }) => !isOver || hasOutage) ?? [];
-    if (!isServer(node) || (requests.length === 0 && !owners.has(node.name))) return [];
-    const isStopped = isServerUnavailable(node, input);
-    const isAbandoned = isStopped && !hasOutage && node.role === 'master';
-    const course = !isAbandoned && courseTo(node.name);
+    const course = isServer(node) && hasStream(node, input) && courseTo(node.name);
     if (!course) return [];
+    const requests = requestsTo(node, input);
+    const isStopped = isServerUnavailable(node, input);
     const dots = dotsOf(requests, course, { now: input.at, em, isStopped });
     const crosses = crossesOf(course, countCrosses(requests, input.at), isStopped, em);
     return { server: node.name, shard: node.shard, course, dots, crosses, isStopped };

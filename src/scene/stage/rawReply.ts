@@ -1,9 +1,8 @@
 // Shows a redirect as the server sent it, in place of the short text in its pill. That happens after a click
 // on the pill, or while its client is selected. Pure.
+import type { Layout, SceneRequest } from '../diagram/layout.ts';
 import { answeredHop } from '../diagram/requestRays.ts';
-import type { Layout } from '../diagram/layout.ts';
 import type { PillShape, Scene } from '../diagram/shapes.ts';
-import type { SceneRequest } from './view.ts';
 
 export function withRawReply<S extends Scene>(
   scene: S,

@@ -2,33 +2,35 @@
 // messages and the last scene. Each update recomputes only what is out of date. While the run is paused, all
 // of it follows from the input alone.
 // Boundary: no DOM; the caller passes in wall time.
-import { isTrafficName } from '../../engine/names.ts';
+import { isSentinelName, isTrafficName } from '../../engine/names.ts';
+import { arrowMessagesIn, publishArrowsIn } from '../diagram/arrowMessages.ts';
+import type { ArrowMessage } from '../diagram/arrowMessages.ts';
+import {
+  advanceFeaturedRequest,
+  hasOnlyErrors,
+  haveRaysTimedOut,
+  isUserRefusal,
+  noFeaturedRequest,
+} from '../diagram/featuredRequest.ts';
+import type { FeaturedRequest } from '../diagram/featuredRequest.ts';
+import { isVoting } from '../diagram/flights.ts';
+import { fontSizesFor } from '../diagram/fontSizes.ts';
+import type { MeasureText } from '../diagram/fontSizes.ts';
+import type { StageInput } from '../diagram/input.ts';
+import { MIN_NODES_FOR_FEW_LABELS } from '../diagram/layout.ts';
+import type { Layout, SceneRequest, ViewLayoutRequest } from '../diagram/layout.ts';
+import { createMessageAnimation, followArrows, updateMessageAnimation } from '../diagram/messageAnimation.ts';
+import type { MessageAnimation } from '../diagram/messageAnimation.ts';
+import { promotionArrowsIn } from '../diagram/promotion.ts';
+import { isRedirectTheSubject, requestToDraw } from '../diagram/requestRays.ts';
+import type { Scene } from '../diagram/shapes.ts';
 import { arrowShapes } from '../signs/messageArrows.ts';
 import type { ArrowShape } from '../signs/messageArrows.ts';
-import { arrowMessagesIn, publishArrowsIn } from '../diagram/arrowMessages.ts';
 import { withStreamLabels } from '../signs/streamLabels.ts';
 import { freezeStreams, streamShapes } from '../signs/traffic.ts';
 import type { StreamCourse, StreamShape } from '../signs/traffic.ts';
-import { isRedirectTheSubject, requestToDraw } from '../diagram/requestRays.ts';
-import { isVoting } from '../diagram/flights.ts';
-import { MIN_NODES_FOR_FEW_LABELS } from '../diagram/layout.ts';
-import type { Layout } from '../diagram/layout.ts';
-import { createMessageAnimation, followArrows, updateMessageAnimation } from '../diagram/messageAnimation.ts';
-import type { MessageAnimation } from '../diagram/messageAnimation.ts';
 import { withRawReply } from './rawReply.ts';
-import type { Scene } from '../diagram/shapes.ts';
-import {
-  advanceFeaturedRequest,
-  noFeaturedRequest,
-  haveRaysTimedOut,
-  hasOnlyErrors,
-  isUserRefusal,
-} from '../diagram/featuredRequest.ts';
-import type { FeaturedRequest } from '../diagram/featuredRequest.ts';
-import type { StageInput } from '../diagram/input.ts';
-import { fontSizesFor } from '../diagram/fontSizes.ts';
-import type { MeasureText } from '../diagram/fontSizes.ts';
-import type { ViewLayoutRequest, SceneRequest, StageView } from './view.ts';
+import type { StageView } from './view.ts';
 
 export interface StageState<L extends Layout = Layout, S extends Scene<L> = Scene<L>> {
   readonly view: StageView<L, S>;
@@ -197,6 +199,18 @@ export function updateStageState<L extends Layout, S extends Scene<L>>(
   return update;
 }
 
+/** Whether the line of a cut link already says that no answer comes. Among cards and rows, both would take one lane. */
+const isToldByCut = ({ kind, from, to }: ArrowMessage, { layout, walls }: Scene): boolean =>
+  kind === 'noAnswer' &&
+  !layout.geometry &&
+  walls.some(({ kind: wall, names }) => wall === 'link' && names.includes(from) && names.includes(to));
+
+/** Whether the sentinels are one group and all run, so that the arrow begins at no dead one, and no client asks them. */
+const hasRoomForPromotion = ({ layout, rays, nodes }: Scene): boolean =>
+  layout.groups?.length === 1 &&
+  nodes.every(({ watch, process }) => !watch || process === 'up') &&
+  !rays.some(({ server }) => isSentinelName(server));
+
 /**
  * Updates the streams of request dots and the arrows of messages. `continuesLast` says that playback has gone
  * on from the previous picture with the same layout, so that dots and arrows may keep their positions.
@@ -226,14 +240,15 @@ function placeSigns<L extends Layout, S extends Scene<L>>(
   const messages = [
     ...arrowMessagesIn(input, motion.movers),
     ...publishArrowsIn(input, quiet ? null : exchange),
-  ].filter(({ from, to }) => positions.has(from) && positions.has(to));
+    ...(hasRoomForPromotion(scene) ? promotionArrowsIn(input) : []),
+  ].filter(
+    (message) => positions.has(message.from) && positions.has(message.to) && !isToldByCut(message, scene),
+  );
   if (messages.length === 0) staging.arrows = [];
   else if (changed !== 'nothing' || messages.length !== staging.arrows.length) {
     const occupied = view.occupied(scene, letters);
     const before = continuesLast ? staging.arrows : [];
-    staging.arrows =
-      view.arrows?.(messages, scene, input, letters) ??
-      arrowShapes(messages, { scene, texts: input.texts, type, measure, occupied, before });
+    staging.arrows = arrowShapes(messages, { scene, texts: input.texts, type, measure, occupied, before });
   }
   followArrows(motion, staging.arrows);
 }

@@ -1,33 +1,17 @@
 // The interface that each view of the stage implements, generic in its layout and its scene.
 // Boundary: types only; scene/views.ts lists the views.
 import type { StageViewName } from '../../runs/urls/query.ts';
+import type { DataSubscription } from '../../story/state/run.ts';
+import type { Typography } from '../diagram/fontSizes.ts';
+import type { Box, Point } from '../diagram/geometry.ts';
+import type { StageInput } from '../diagram/input.ts';
+import type { Layout, SceneRequest, ViewLayoutRequest } from '../diagram/layout.ts';
+import type { Scene } from '../diagram/shapes.ts';
+import type { HitTarget } from '../diagram/targets.ts';
 import type { DrawOptions } from '../draw/drawHelpers.ts';
 import type { Layers } from '../draw/layers.ts';
 import type { Palette } from '../draw/palette.ts';
-import type { DataSubscription } from '../../story/state/run.ts';
-import type { Box, Point } from '../diagram/geometry.ts';
-import type { Layout } from '../diagram/layout.ts';
-import type { Scene } from '../diagram/shapes.ts';
-import type { Exchange, StageInput } from '../diagram/input.ts';
-import type { HitTarget } from '../diagram/targets.ts';
-import type { Typography } from '../diagram/fontSizes.ts';
-import type { ArrowMessage } from '../diagram/arrowMessages.ts';
-import type { ArrowShape } from '../signs/messageArrows.ts';
 import type { StreamCourse, StreamShape } from '../signs/traffic.ts';
-
-export interface ViewLayoutRequest extends Typography {
-  readonly input: StageInput;
-  readonly size: { readonly width: number; readonly height: number };
-}
-
-export interface SceneRequest<L extends Layout> extends Typography {
-  readonly input: StageInput;
-  readonly layout: L;
-  /** The featured client request, as far as it is revealed. */
-  readonly exchange: Exchange | null;
-  /** Whether the request's rays are hidden. */
-  readonly quiet: boolean;
-}
 
 /** What a view paints on a canvas behind the picture, for shapes that are too many for SVG. */
 export interface Backdrop<S extends Scene = Scene> {
@@ -59,11 +43,6 @@ export interface StageView<L extends Layout = Layout, S extends Scene<L> = Scene
   streamTo(server: string, scene: S, letters: Typography): StreamCourse | null;
   /** Returns the view's streams that lead to no server. `courseTo` caches the results of `streamTo`. */
   ownStreams?(scene: S, input: StageInput, courseTo: (name: string) => StreamCourse | null): StreamShape[];
-  /**
-   * Returns the arrows of messages, in a view that has lanes for them. In other views, signs/messageArrows.ts
-   * chooses their curves.
-   */
-  arrows?(messages: readonly ArrowMessage[], scene: S, input: StageInput, letters: Typography): ArrowShape[];
   /**
    * Returns the boxes of the view's texts and shapes besides nodes, labels, chips and replies. The labels of
    * arrows avoid them.

@@ -53,6 +53,7 @@ export const plainTexts: StageTexts = {
   voteShortage: ({ have, need }) => [`${have} of ${need} voters`],
   replaces: (master) => `replaces ${master}`,
   missingVote: ['no vote'],
+  unfit: (why) => [why],
   arrowTo: (receiver, words) => `to ${receiver}: ${words}`,
   rank: (rank) => `rank ${rank}`,
   epoch: (epoch) => `epoch ${epoch}`,

@@ -10,8 +10,7 @@ import { firstPresets, preloaded, presetFor } from '../../runs/scenarios/presets
 import { TOUR, parseQuery } from '../../runs/urls/query.ts';
 import { isMistake, runTranscript } from '../../runs/transcript/index.ts';
 import type { StageView } from '../../scene/stage/view.ts';
-import { plainFlow } from '../../scene/plain/index.ts';
-import { PLAIN_SIZE } from '../../scene/plain/layout.ts';
+import { PLAIN_SIZE, plainFlow } from '../../scene/plain/index.ts';
 import { ring } from '../../scene/ring/index.ts';
 import type { UrlRule } from '../../web/firstScreen/boot.ts';
 

@@ -89,14 +89,22 @@ export const findAppTrouble: FactFinder<'app'> = (facts) => {
   return data ? { data, role: 'either' } : null;
 };
 
+/** Finds that the traffic was lowered since requests began to fail. */
+function loweredTrafficOf({ notes, formerRate: from, rate: to = 0, failingFrom = 0 }: RunFacts) {
+  const change = notes.findLast((note) => note.type === 'workloadChanged' && note.rate !== undefined);
+  return from !== undefined && change && change.at >= failingFrom ? { lowered: { from, to } } : null;
+}
+
 /** Finds how the latest trouble has ended for the users, until the next action. */
 export const findAppResult: FactFinder<'app'> = (facts) => {
   const { notes, users, failedAt = -1, failingFrom = 0, failedRequests: failed = 0 } = facts;
   const job = jobOf(facts);
   if (job && facts.isAtOrderLimit) return { data: { type: 'atLimit', job }, role: 'either' };
   if (!job || users !== 'served' || !isAllServed(facts)) return null;
-  if (failedAt >= (historyOf(notes).actions.at(-1)?.at ?? 0))
-    return { data: { type: 'recovered', job, failed, lasted: failedAt - failingFrom }, role: 'either' };
+  if (failedAt >= (historyOf(notes).actions.at(-1)?.at ?? 0)) {
+    const lasted = failedAt - failingFrom;
+    return { data: { type: 'recovered', job, failed, lasted, ...loweredTrafficOf(facts) }, role: 'either' };
+  }
   const isUnharmed = situationOf(facts).reportsCost && failedAt < 0 && orderNewsOf(facts).length === 0;
   return isUnharmed && !facts.isDatabaseBusy ? { data: { type: 'unharmed', job }, role: 'detail' } : null;
 };

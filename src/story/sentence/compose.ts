@@ -1,6 +1,6 @@
 // Composes the sentence above the picture as data: one fact leads, and up to two follow as details. A loss is
 // always the lead or a detail. Pure.
-import type { Fact, FactData, Mode } from '../facts/fact.ts';
+import type { Fact, FactData } from '../facts/fact.ts';
 import type { RankedFact } from '../facts/table.ts';
 
 export interface Composition {
@@ -53,12 +53,14 @@ function addsTo(others: readonly Fact[], { kind, data, role }: RankedFact): bool
   return role !== 'lead';
 }
 
-/** `facts` are those that hold, with the most important first. One of them is the situation, which can lead. */
-export function compose(facts: readonly RankedFact[], mode: Mode): Composition {
+/**
+ * `facts` are those that hold, with the most important first. One of them is the situation, which can lead. A
+ * new loss leads instead of a fact that `yieldsToLoss`.
+ */
+export function compose(facts: readonly RankedFact[], yieldsToLoss: (lead?: Fact) => boolean): Composition {
   const leads = facts.filter(({ role }) => role === 'lead' || role === 'either');
-  // A comparison may show nothing but the headline.
   const newLoss = leads.find(({ kind, data }) => kind === 'loss' && data.lost + data.keysLost > 0);
-  const lead = (mode === 'comparison' && leads[0]?.kind !== 'limit' && newLoss) || leads[0];
+  const lead = (yieldsToLoss(leads[0]) && newLoss) || leads[0];
   if (!lead) throw new Error('No fact can lead the sentence.');
   const told: RankedFact[] = [lead];
   for (const fact of facts)

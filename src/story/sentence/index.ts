@@ -10,6 +10,7 @@ import type { Headline } from '../subjects/shared.ts';
 import type { Subject } from '../subjects/subject.ts';
 import { compose, isAboutLoss } from './compose.ts';
 import type { Composition } from './compose.ts';
+import { isAnsweredByLoss, topicAnswerOf } from './topicAnswer.ts';
 import { describeFact } from './words.ts';
 import type { FactWords } from './words.ts';
 
@@ -63,7 +64,10 @@ function joinSubjects(lead: Subject, others: readonly Subject[]): Subject {
 
 export function sentenceOf(facts: RunFacts, words: Catalogue, options: SentenceOptions): Sentence {
   const describe = (fact: Fact): FactWords => describeFact(fact, facts, words, options);
-  const composition = compose(rankFacts(facts, options), options.mode);
+  // A comparison may show nothing but the headline.
+  const composition = compose(rankFacts(facts, options), (first) =>
+    options.mode === 'comparison' ? first?.kind !== 'limit' : isAnsweredByLoss(first, facts),
+  );
   const lead = describe(composition.lead);
   const details = composition.details.map((fact) => ({ ...fact, ...describe(fact) }));
   const essential = details.filter(isEssential);
@@ -72,7 +76,7 @@ export function sentenceOf(facts: RunFacts, words: Catalogue, options: SentenceO
   const shown = command ? [describe({ kind: 'command', data: command.data }), ...details] : details;
   return {
     ...composition,
-    headline: lead.headline,
+    headline: topicAnswerOf(composition.lead, facts, words.topics.answers) ?? lead.headline,
     line: lineOf(lead, details),
     tone: lead.tone === 'agreed' && details.some(isAboutLoss) ? 'failed' : lead.tone,
     subject: joinSubjects(

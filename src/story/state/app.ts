@@ -21,6 +21,8 @@ export type AppMetrics = {
   readonly isDatabaseBusy?: boolean;
   /** Whether Redis has answered reads lately, and none has found its key. */
   readonly isCacheEmpty?: boolean;
+  /** The requests a second that have overloaded the database, while the traffic is lower than that. */
+  readonly formerRate?: number;
   readonly isAtOrderLimit?: boolean;
 } & { readonly [F in OrderNews['fate'] as `${F}Orders` | `${F}Latest`]?: number | undefined };
 
@@ -52,11 +54,13 @@ export function appMetricsOf(clients: readonly ClientView[]): AppMetrics {
     const isCacheEmpty =
       lookups.some(({ reads }) => reads >= MIN_MISSES) && lookups.every(({ hits }) => !hits);
     const { load, wait } = app.database;
+    const rate = clients.find((client) => client.app)?.workload?.rate ?? 0;
     return {
       ...common,
       isDatabaseBehind: load > 1,
       isDatabaseBusy: load > 1 || wait > MAX_CALM_WAIT_US,
       isCacheEmpty,
+      ...(app.turnedAway > 0 && rate > 0 && { formerRate: Math.round(rate / (1 - app.turnedAway)) }),
     };
   }
   const { lost, doubled, placedAnyway, isAtLimit } = app.orders;

@@ -1,47 +1,37 @@
-// Animates the slot bar bending into the ring, when a tour goes from Shards to the ring.
-// Boundary: scene/plain/bend.ts has the shapes.
-import { select } from 'd3';
-import { hueClass } from '../../scene/diagram/hues.ts';
-import type { Layout } from '../../scene/diagram/layout.ts';
-import { segmentShapes } from '../../scene/diagram/segments.ts';
-import type { StageInput } from '../../scene/diagram/input.ts';
-import { pathThrough } from '../../scene/diagram/geometry.ts';
-import { tween } from '../../scene/draw/tween.ts';
-import { bentSegmentOutline } from '../../scene/plain/bend.ts';
+// Computes the shapes between the slot bar and the ring, for a change of view. The bar's ends curl down until
+// they meet, while slot 0 turns to the top. Pure.
+import { TURN, polarPoint } from '../../scene/diagram/geometry.ts';
+import type { Box, RingGeometry, Point } from '../../scene/diagram/geometry.ts';
 
-const BEND_TIMING = { duration: 1400 };
+const POINTS_PER_TURN = 144;
+
+export type Ring = Pick<RingGeometry, 'x' | 'y' | 'ring' | 'ringInner'>;
 
 /**
- * Returns a listener to call with each new layout of the stage in `container`. It plays the animation when a
- * layout with a ring follows one with a bar.
+ * Returns the outline of a slot segment, given by its angles on the ring, part way through the bend. `share`
+ * is 0 for the straight bar, and 1 for the ring.
  */
-export function createBendAnimation(): (
-  container: HTMLElement | null,
-  layout: Layout,
-  input: StageInput,
-) => void {
-  let latestLayout: Layout | undefined;
-  return (container, layout, input) => {
-    const bar = latestLayout?.bar;
-    const { geometry } = layout;
-    latestLayout = layout;
-    if (!bar || !geometry || input.settings.reducedMotion) return;
-    const overlay = select(container).select('.hs-stage').insert('svg', ':first-child');
-    const pieces = overlay
-      .attr('class', 'tour-bend')
-      .attr('aria-hidden', true)
-      .selectAll('path')
-      .data(segmentShapes(input, false))
-      .join('path')
-      .attr('class', ({ shard }) => hueClass(shard));
-    // The ring may still change its size, when the tour's next world arrives.
-    const draw = (share: number): void =>
-      void pieces.attr(
-        'd',
-        (piece) =>
-          `${pathThrough(bentSegmentOutline(piece, bar, latestLayout?.geometry ?? geometry, share))}Z`,
-      );
-    draw(0);
-    for (const element of overlay) tween(element, 'bend', BEND_TIMING, draw, () => element.remove());
-  };
+export function bentSegmentOutline(
+  { from, to }: { readonly from: number; readonly to: number },
+  bar: Box,
+  ring: Ring,
+  share: number,
+): Point[] {
+  const lerp = (a: number, b: number, amount = share): number => a + (b - a) * amount;
+  const sweep = TURN * Math.max(share, 1e-6);
+  const radius = lerp(bar.right - bar.left, (TURN * (ring.ring + ring.ringInner)) / 2, share ** 2) / sweep;
+  const halfThickness = lerp(bar.bottom - bar.top, ring.ring - ring.ringInner) / 2;
+  // The shape rotates around its centre of gravity, and only late, when it is round enough to stay on the
+  // stage.
+  const turn = (TURN / 2) * share ** 4;
+  const centroidOffset = (radius * Math.sin(sweep / 2)) / (sweep / 2);
+  const x = lerp((bar.left + bar.right) / 2, ring.x) - Math.sin(turn) * centroidOffset;
+  const y = lerp((bar.top + bar.bottom) / 2, ring.y) + Math.cos(turn) * centroidOffset;
+  const steps = Math.ceil(((to - from) / TURN) * POINTS_PER_TURN);
+  const edge = (offset: number): Point[] =>
+    Array.from({ length: steps + 1 }, (_, i) => {
+      const along = (from + ((to - from) * i) / steps) / TURN;
+      return polarPoint({ x, y }, turn + (along - 0.5) * sweep, radius + offset);
+    });
+  return [...edge(halfThickness), ...edge(-halfThickness).toReversed()];
 }

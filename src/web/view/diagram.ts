@@ -34,6 +34,8 @@ import type { StageState } from '../../scene/stage/stageState.ts';
 import { createStageElements } from './stageElements.ts';
 import type { StageElements } from './stageElements.ts';
 import { tileAt } from './tiles.ts';
+import { lightPointedServer } from './pointing.ts';
+import { createViewChange } from './viewChange.ts';
 import { textFaces, fontSizesFor } from '../../scene/diagram/fontSizes.ts';
 import type { DataSubscription } from '../../story/state/run.ts';
 
@@ -57,6 +59,8 @@ interface DiagramOptions {
   readonly onLayout?: (layout: Layout & Pick<PlacementLayout, 'shown'>, input: StageInput) => void;
   /** Called when the scene's `ownScale` has changed. */
   readonly onScale?: (scale: number) => void;
+  /** How long the ring takes to unroll, or the bar to roll up, when this view follows another one. */
+  readonly bendMs?: number;
   readonly onWanted: (wanted: DataSubscription | null) => void;
 }
 
@@ -70,6 +74,8 @@ interface DiagramState extends StageState {
   readonly options: DiagramOptions;
   readonly dots: DotsCanvas;
   readonly bands: BackdropCanvas;
+  /** Applies a change of view and the pointer's light to what has just been drawn. */
+  readonly onDrawn: (layout: Layout, input: StageInput) => void;
   input: StageInput | null;
   pickedTile: PickedTile | null;
   showsRawReply: boolean;
@@ -209,6 +215,7 @@ function update(state: DiagramState, next: StageInput): void {
   state.showsRawReply &&= state.scene?.pills.some(({ tone }) => tone === 'redirected') ?? false;
   state.input = { ...next, pickedTile: state.pickedTile, showsRawReply: state.showsRawReply };
   draw(state, state.input);
+  if (state.scene) state.onDrawn(state.scene.layout, state.input);
   state.areDotsStale = true;
   if (hadDots || hasCanvasDots(state)) requestAnimation(state);
 }
@@ -303,14 +310,24 @@ function onStageKey(state: DiagramState, target: Element): void {
 const selectableNameOf = ({ options }: DiagramState, target: Element): string | null =>
   isNodeElement(target) || options.onMessage ? elementNameOf(target) : null;
 
-function createDiagramState(container: HTMLElement, options: DiagramOptions): DiagramState {
+function createDiagramState(
+  container: HTMLElement,
+  options: DiagramOptions,
+  signal: AbortSignal,
+): DiagramState {
   const surface = createStageElements(container);
+  const followViewChange = createViewChange(container, surface, { ...options, signal });
+  const light = lightPointedServer(surface.root, signal);
   return {
     surface,
     options,
     ...createStageState({ width: 0, height: 0 }, canvasMeasure(surface.root), options.view),
     dots: createDotsCanvas(surface.dots),
     bands: createBackdropCanvas(surface.bands, options.view.backdrop),
+    onDrawn(layout, input) {
+      followViewChange(layout, input);
+      light();
+    },
     input: null,
     pickedTile: null,
     showsRawReply: false,
@@ -335,7 +352,9 @@ function warmUp(state: DiagramState): void {
 
 /** Mounts a live diagram in `container`. Call `update` with each new input, and `destroy` to remove it. */
 export function createDiagram(container: HTMLElement, options: DiagramOptions): Diagram {
-  const state = createDiagramState(container, options);
+  const listening = new AbortController();
+  const { signal } = listening;
+  const state = createDiagramState(container, options, signal);
   const { surface } = state;
   const warmUpTimer = setTimeout(warmUp, 0, state);
   surface.root.toggleAttribute('data-looks', options.onMessage !== undefined);
@@ -349,8 +368,6 @@ export function createDiagram(container: HTMLElement, options: DiagramOptions): 
     if (state.scene) state.bands.paint(state.scene, paletteOf(state));
     paintCanvasDots(state);
   };
-  const listening = new AbortController();
-  const { signal } = listening;
   scheme.addEventListener('change', recolor, { signal });
   window.addEventListener('beforeprint', () => setPrinting(state, true), { signal });
   window.addEventListener('afterprint', () => setPrinting(state, false), { signal });

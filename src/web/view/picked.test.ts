@@ -1,9 +1,9 @@
 // What can be selected besides a process, and which of several messages a click selects.
 import { expect, test } from 'vitest';
+import { measurePath } from '../../scene/diagram/paths.ts';
 import { messageDotAt } from '../../scene/draw/paintDots.ts';
 import { createMessageAnimation } from '../../scene/diagram/messageAnimation.ts';
 import type { MessageDot } from '../../scene/diagram/messageAnimation.ts';
-import { straightPath } from '../../scene/diagram/paths.ts';
 import { linkName, messageName, parseLinkOrMessage } from '../../story/state/selectionNames.ts';
 
 test('a selection is a process, a link or a message, and nothing else', () => {
@@ -27,7 +27,10 @@ test('the name of a listed server may have a dash or a dot, and is no link', () 
 const mover = (key: string, x: number, progress: number): MessageDot =>
   ({
     key,
-    path: straightPath({ x, y: 0 }, { x, y: 100 }),
+    path: measurePath([
+      { x, y: 0 },
+      { x, y: 100 },
+    ]),
     progress,
     lead: null,
     gone: progress === 1,

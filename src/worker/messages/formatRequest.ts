@@ -20,6 +20,8 @@ export interface Exchange extends Pick<
   /** The distinct keys of a user's command, as byte strings. */
   readonly keys?: readonly string[];
   readonly hops: readonly Hop[];
+  /** Set if the command has taken a lock: the instant (µs) until which its client counts on holding it. */
+  readonly lockedUntil?: number;
 }
 
 export interface Hop extends Omit<RequestHop, 'reply'> {
@@ -36,6 +38,15 @@ const isScript = ([command = '']: readonly string[]): boolean => /^eval(?:sha)?(
 /** Shortens EVAL and EVALSHA to the command's name and first key. Other commands are returned unchanged. */
 const withoutScript = (argv: readonly string[], key: string | null): readonly string[] =>
   isScript(argv) ? [...argv.slice(0, 1), ...(key === null ? [] : [key])] : argv;
+
+/** Finds the usual lock: a SET with NX and a time to live, which has got OK. Its time counts from the request. */
+function lockOf([command = '', , , ...options]: readonly string[], hop: RequestHop | undefined) {
+  const words = options.join(' ');
+  const [, unit, ttl] = /\b([EP])X (\d+)/i.exec(words) ?? [];
+  const isLock = /^SET$/i.test(command) && /\bNX\b/i.test(words) && unit !== undefined;
+  if (!isLock || hop?.reply?.type !== 'simple') return null;
+  return { lockedUntil: hop.askedAt + Number(ttl) * (/E/i.test(unit) ? 1_000_000 : 1000) };
+}
 
 export const formatRequest = ({
   client,
@@ -62,6 +73,7 @@ export const formatRequest = ({
     ...(reply?.type === 'error' && isScript(argv) && hasScriptRun(reply.text) && { isScriptError: true }),
   })),
   done,
+  ...lockOf(argv, hops.at(-1)),
   ...(changedAt !== undefined && { changedAt }),
 });
 

@@ -47,7 +47,10 @@ test.each<[string, string[]]>([
     back,
   ],
   ['/ The database can keep up now', [...back, 'workload rate=80', 'run for=2s']],
-  ['Pages load again / ', [...back, 'workload rate=80', 'run for=12s']],
+  [
+    'With fewer visitors, pages load again / The traffic was lowered from 200 to 80 a second.',
+    [...back, 'workload rate=80', 'run for=12s'],
+  ],
   ['Pages fail / Too many reads miss', [`standalone ${cache}`, 'workload rate=400 keys=2000', 'run for=5s']],
   [
     '/ Redis refuses to refill the cache',

@@ -97,9 +97,15 @@ const claims: { readonly [K in AppNews['type']]: (said: AppNews & { type: K }, s
         .survey()
         .clients.some(({ app, master }) => app && master === node),
     }),
-    recovered({ failed, lasted }, screen) {
+    recovered({ failed, lasted, lowered }, screen) {
       const { failing } = appOf(screen).application;
+      const earlierRates = [
+        screen.run.simulation.config.rate,
+        ...screen.run.notes.map((note) => (note.type === 'workloadChanged' ? note.rate : undefined)),
+      ];
       return {
+        'the traffic was lowered so far':
+          !lowered || (lowered.to === appOf(screen).workload.rate && earlierRates.includes(lowered.from)),
         'requests succeed': hasNoFailure(screen) && lately(screen, RECENT_S).succeeded > 0,
         'so many failed in that time': failing?.count === failed && failing.lastAt - failing.from === lasted,
       };

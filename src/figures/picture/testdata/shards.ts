@@ -6,7 +6,8 @@ import {
   parseTranscript,
   runTranscript,
 } from '../../../runs/transcript/index.ts';
-import { estimateTextWidth } from '../../../scene/diagram/fontSizes.ts';
+import { estimateTextWidth, fontSizesFor } from '../../../scene/diagram/fontSizes.ts';
+import type { Typography } from '../../../scene/diagram/fontSizes.ts';
 import type { StageInput } from '../../../scene/diagram/input.ts';
 import { shards } from '../../../scene/shards/index.ts';
 import type { ShardsScene } from '../../../scene/shards/shapes.ts';
@@ -52,5 +53,11 @@ export function drawn(input: StageInput, stage: keyof typeof stages = 'laptop') 
   });
   return { ...sheet, streams: staging.streams };
 }
+
+/** Returns the fonts of a scene, which is scaled with its text. */
+export const lettersOf = ({ layout }: ShardsScene): Typography => ({
+  type: layout.type ?? fontSizesFor(layout.width, 'auto'),
+  measure: estimateTextWidth,
+});
 
 export const textsOf = ({ texts }: ShardsScene): string[] => texts.map(({ text }) => text);

@@ -52,6 +52,7 @@ export type SketchedSign =
   | 'request'
   | 'command'
   | 'refusal'
+  | 'lock'
   | 'redirect'
   | 'slotTable'
   | 'pin'
@@ -63,7 +64,7 @@ export type SketchedSign =
   | 'lostKey'
   | 'evicted'
   | 'oldRim'
-  | 'funnel'
+  | 'ribbon'
   | 'oldPlace'
   | 'clients'
   | 'people'
@@ -97,6 +98,7 @@ export type SketchedSign =
 export interface TopicTexts {
   readonly title: string;
   readonly questions: Readonly<Record<TopicName, string>>;
+  readonly answers: TopicAnswers;
   readonly next: (question: string) => string;
   readonly nextQuestion: string;
   readonly lastQuestion: string;
@@ -108,6 +110,15 @@ export interface TopicTexts {
   readonly counts: Readonly<Record<'lessons' | 'puzzles' | 'variants', (count: number) => string>>;
   readonly puzzle: string;
   readonly article: string;
+}
+
+/** The last headline of each topic whose usual one would not answer its question. */
+export interface TopicAnswers {
+  readonly load: string;
+  readonly growth: string;
+  replication(heir: string): string;
+  sentinel(heir: string): string;
+  operations(replica: string, master: string): string;
 }
 
 /** The texts of the legend. */

@@ -8,6 +8,8 @@ export interface ClientTexts {
   readonly cli: string;
   from(reply: string, server: string): string;
   gets(message: string): string;
+  /** What the padlock on a card means, for a screen reader. */
+  readonly holdsLock: string;
   readonly table: string;
   /** The label of a range in the client's slot table that names the wrong server. */
   stale(server: string): string;

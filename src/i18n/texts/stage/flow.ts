@@ -29,7 +29,7 @@ export interface FlowTexts {
   cut(oneWay: boolean): string;
   /** The words on the trace of a healed partition. */
   readonly wasCut: string;
-  /** The legend above the servers' rows of tiles: "1 tile = up to 50 writes". */
+  /** The caption that explains the number on a tile: "1 tile = up to 50 writes". */
   scale(writesPerTile: number): string;
   /** The caption of a replica whose link from its master is slow, the longest wording first. */
   delay(us: number): readonly string[];
@@ -60,6 +60,8 @@ export interface FlowTexts {
    */
   bundle(writes: number, initialKeys: number, isOpen: boolean): string;
   readonly states: Readonly<Record<WriteState, string>>;
+  /** The caption of a group of sentinels. */
+  sentinels(count: number): string;
   /** The state label of a sentinel that gets its answers: "watches n1". */
   watches(master: string): string;
   /** The title of the box of a zone or host in which nothing runs. */

@@ -11,6 +11,8 @@ interface UsersTexts {
   readonly served: Readonly<Record<Job, readonly string[]>>;
   /** All pages load again, after so many have failed. */
   recovered(failed: number): readonly string[];
+  /** So many of the visitors are turned away, since the traffic was lowered in an overload. */
+  turnedAway(percent: string): readonly string[];
   readonly ordersRecovered: readonly string[];
   waiting(job: Job, requests: number): string;
   failing(job: Job, share: FailedShare, percent: string): readonly string[];
@@ -73,6 +75,8 @@ export interface ShardsTexts {
   readonly down: string;
   hidden(nodes: number): string;
   readonly users: UsersTexts;
+  /** The title of a master that is the application's cache. */
+  readonly cache: string;
   readonly database: string;
   /** The label of the stream to the database. */
   queries(rate: number): readonly string[];

@@ -99,6 +99,9 @@ export type WatchKind =
   | 'idle'
   | 'watches';
 
+/** Why a replica does not ask for votes although its master has failed. */
+export type UnfitReason = 'dataTooOld' | 'neverSynced' | 'forbidden';
+
 export interface WatchStatus {
   readonly kind: WatchKind;
   /**
@@ -108,6 +111,8 @@ export interface WatchStatus {
   readonly others: readonly string[];
   /** Set if the label says that a majority is missing, in place of the state. */
   readonly shortage?: VoteShortage;
+  /** Set if the label says why this replica does not take over, in place of the state. */
+  readonly unfit?: UnfitReason;
 }
 
 export interface Status extends NodeMetrics, StatedLag, Omit<WatchStatus, 'kind'> {
@@ -247,6 +252,8 @@ export interface StageTexts {
   readonly missingVote: readonly string[];
   /** The state of a node that reaches too few voters for a majority, the longest wording first. */
   voteShortage(shortage: VoteShortage, role: NodeView['role']): readonly string[];
+  /** The state of a replica that does not take over, the longest wording first. */
+  unfit(why: UnfitReason): readonly string[];
   arrowTo(receiver: string, words: string): string;
   /** The label of a replica's rank, which decides between two replicas: "rank 1". */
   rank(rank: number): string;

@@ -44,8 +44,14 @@ export type AppNews = { readonly job: AppJob } & (
     }
   /** `node` still takes the application's orders, although `heir` has replaced it. */
   | { readonly type: 'oldMaster'; readonly node: string; readonly heir: string }
-  /** `lasted` is the time from the first failure to the last, µs. */
-  | { readonly type: 'recovered'; readonly failed: number; readonly lasted: number }
+  | {
+      readonly type: 'recovered';
+      readonly failed: number;
+      /** The time from the first failure to the last, µs. */
+      readonly lasted: number;
+      /** The requests a second before and after, if the traffic was lowered while requests failed. */
+      readonly lowered?: { readonly from: number; readonly to: number };
+    }
 );
 
 export const orderFates = ['lost', 'doubled', 'placedAnyway'] as const;

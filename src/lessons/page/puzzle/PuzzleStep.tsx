@@ -8,6 +8,7 @@ import { standingOf } from '../../play/standing.ts';
 import { useStore } from '../../../web/store/index.ts';
 import { useQuery } from '../../../web/ui/run/useQuery.ts';
 import { useWords } from '../../../web/ui/words.tsx';
+import { ServerMentions } from '../../../web/panels/story/ServerMentions.tsx';
 import { useHeadline } from '../../../web/panels/story/Sentence.tsx';
 import { possibleMovesAt, tapBehaviorOf } from './puzzleBoard.ts';
 import { TaskTabs } from '../task/TaskTabs.tsx';
@@ -86,7 +87,7 @@ function MoveOutcome({ located, state: { phase, moves } }: Props) {
   const sentence = isOver ? headline.replace(/[^.!?]$/, '$&.') : hasMoved ? '' : headline;
   return (
     <p className="puzzle-outcome" data-begun={moves.length > 0} role="status" aria-busy={phase === 'playing'}>
-      {isOver && remark ? <InlineMarkdown text={remark} /> : sentence}
+      {isOver && remark ? <InlineMarkdown text={remark} /> : <ServerMentions text={sentence} />}
       {isOver && !remark && <UnmetGoalText located={located} headline={sentence} />}
     </p>
   );

@@ -3,7 +3,7 @@
 import { useLayoutEffect, useRef } from 'react';
 import { useStore as useZustand } from 'zustand';
 import type { Config } from '../../../engine/config.ts';
-import { PLAIN_SIZE } from '../../../scene/plain/layout.ts';
+import { PLAIN_SIZE } from '../../../scene/plain/index.ts';
 import { front, useStore } from '../../../web/store/index.ts';
 import { useLessonStepDisplay } from '../../../web/store/stage/lessonStepDisplay.ts';
 import { useAuthorOptions } from '../../../web/store/figure/authorOptions.ts';

@@ -6,6 +6,7 @@ import { plainText } from '../../format/markdown.ts';
 import { front, useStore } from '../../../web/store/index.ts';
 import { usePublishSubject } from '../../../web/panels/story/subjects.ts';
 import { useHeadline } from '../../../web/panels/story/Sentence.tsx';
+import { ServerMentions } from '../../../web/panels/story/ServerMentions.tsx';
 import { hasActed } from '../../../web/panels/time/hasActed.ts';
 import { hidesStory } from '../navigation/lessons.ts';
 import type { StepProps } from '../navigation/lessons.ts';
@@ -52,7 +53,7 @@ export function StepTitle({ located, place, state }: StepProps) {
   return (
     <div className="lesson-title">
       <h1 ref={heading} tabIndex={-1} aria-live={located.isTour && 'polite'}>
-        {text}
+        {located.isTour ? text : <ServerMentions text={text} />}
       </h1>
     </div>
   );

@@ -1,5 +1,5 @@
 // The picture of a tour: Flow, Shards or the ring with fewer labels. It is not interactive.
-import { useEffect, useMemo, useRef, useState } from 'react';
+import { useEffect, useMemo, useRef } from 'react';
 import { configAtStart } from '../../../engine/config.ts';
 import { stageKeyOf } from '../../../scene/diagram/stageKey.ts';
 import { plainFlow } from '../../../scene/plain/index.ts';
@@ -18,8 +18,10 @@ import { isMotionReduced } from '../../../web/ui/browser/reducedMotion.ts';
 import { useHasBeenIdle } from '../../../web/ui/loading/useHasBeenIdle.ts';
 import { LoadError } from '../../../web/ui/loading/LoadError.tsx';
 import type { StageViewName } from '../../../runs/urls/query.ts';
-import { createBendAnimation } from '../../../web/view/bend.ts';
 import { useAuthorOptions } from '../../../web/store/figure/authorOptions.ts';
+
+/** The bar rolls up more slowly than elsewhere, since that is what the tour's step is about. */
+const BEND_MS = 1400;
 
 interface Props {
   readonly deployment: string;
@@ -59,13 +61,12 @@ export function TourStage({ deployment, view: name }: Props) {
   const { view, isMissing } = useTourView(name);
   const words = useWords();
   const texts = usePlainWords();
-  const [bend] = useState(createBendAnimation);
   const container = useRef<HTMLDivElement>(null);
   useEffect(() => {
     if (!container.current || !view) return;
     const diagram = createDiagram(container.current, {
       view,
-      onLayout: (layout, input) => bend(container.current, layout, input),
+      bendMs: BEND_MS,
       onSelect: () => undefined,
       onWanted: (wanted) => requestViewData(front, wanted),
     });
@@ -108,7 +109,7 @@ export function TourStage({ deployment, view: name }: Props) {
       diagram.destroy();
       still?.remove();
     };
-  }, [deployment, view, bend, texts, words]);
+  }, [deployment, view, texts, words]);
   useEffect(() => () => requestViewData(front, null), []);
   return !view && isMissing ? <LoadError /> : <div ref={container} className="stage" />;
 }

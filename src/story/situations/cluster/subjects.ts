@@ -1,10 +1,12 @@
 // The subject of each headline of a cluster: the nodes, link and kind of message that the picture emphasises.
 // The nodes that the headline names come first. Pure.
 import type { Situation } from '../../../i18n/index.ts';
+import type { UnfitReason } from '../../../i18n/texts/stage/stage.ts';
 import { isUp, namesOf } from '../../state/run.ts';
 import type { Subject } from '../../subjects/subject.ts';
 import { isSlotOwner, findServerByName } from '../anyDeployment/nodes.ts';
 import { replacedMasterOf } from './outcome.ts';
+import { latestNoteBy } from '../../state/facts.ts';
 import type { RunFacts } from '../../state/facts.ts';
 import {
   nodesSubject,
@@ -23,9 +25,27 @@ const votingMasters = ({ nodes }: RunFacts) =>
 const replicasOf = (masters: readonly string[], { nodes }: RunFacts) =>
   namesOf(nodes.filter(({ master }) => masters.includes(master ?? '')));
 
-/** Returns a subject with new masters and the masters that they replaced. */
-const promotionSubject = (nodes: readonly string[], facts: RunFacts): Subject =>
-  nodesSubject(nodes, ...nodes.map((name) => replacedMasterOf(name, facts)));
+/** Returns a subject with new masters, the masters that they replaced, and the votes that have elected them. */
+function promotionSubject(nodes: readonly string[], facts: RunFacts): Subject {
+  const elected = nodes.flatMap((name) => {
+    // A TAKEOVER needs no votes, and its note comes after those of any earlier election.
+    const last = latestNoteBy(facts.notes, name, 'voteCounted', 'manualFailoverStarted');
+    return last?.type === 'voteCounted' && last.votes >= last.needed ? [[name, last.needed] as const] : [];
+  });
+  return {
+    ...nodesSubject(nodes, ...nodes.map((name) => replacedMasterOf(name, facts))),
+    ...(elected.length > 0 && { elected: Object.fromEntries(elected) }),
+  };
+}
+
+/**
+ * Returns the subject for a replica that may not take over. Its reason is shown only once the master is marked
+ * as failed, since no replica asks for votes before that.
+ */
+const unfitSubject = (replica: string, master: string, why: UnfitReason, facts: RunFacts): Subject => ({
+  ...nodesSubject(replica, master),
+  ...(findServerByName(facts, master)?.failed && { unfit: { node: replica, why } }),
+});
 
 const gossipSubject: typeof nodesSubject = (...names) => ({ ...nodesSubject(...names), message: 'gossip' });
 
@@ -70,6 +90,9 @@ export const clusterSubjects: SubjectTable<Situation> = {
   retry: ({ replica, node }, facts) => voteSubject(replica, node, votingMasters(facts)),
   noQuorum: ({ nodes }, facts) => nodesSubject(nodes, votingMasters(facts)),
   noReplica: ({ nodes }, facts) => nodesSubject(nodes, replicasOf(nodes, facts)),
+  dataTooOld: ({ replica, node, never }, facts) =>
+    unfitSubject(replica, node, never ? 'neverSynced' : 'dataTooOld', facts),
+  forbidden: ({ replica, node }, facts) => unfitSubject(replica, node, 'forbidden', facts),
   switchover: ({ nodes }, facts) => promotionSubject(nodes, facts),
   promoted: ({ nodes }, facts) => promotionSubject(nodes, facts),
   rejoined: replicationLinkSubject,

@@ -6,7 +6,8 @@ import { drawnBounds } from '../../../figures/picture/drawnBounds.ts';
 import { saidAt } from '../../../figures/picture/moment.ts';
 import type { Moment } from '../../../figures/picture/watch.ts';
 import { carryOut } from '../../../figures/picture/work.ts';
-import { SIZE, drawThumbnail } from '../../../figures/thumbnails/draw.ts';
+import { SIZE, boundsOfNodes } from '../../../figures/thumbnails/crop.ts';
+import { drawThumbnail } from '../../../figures/thumbnails/draw.ts';
 import { playScenario } from '../../../figures/thumbnails/ending.ts';
 import { english } from '../../../i18n/index.ts';
 import { presetFor } from '../../../runs/scenarios/presets.ts';
@@ -40,7 +41,7 @@ const answers: Readonly<Record<TopicName, Partial<ReturnType<typeof factsOf>>>> 
 
 function* drawEnding({ scenario }: (typeof topics)[number]) {
   const played = yield* playScenario(scenario);
-  return { ...played, card: yield* drawThumbnail(played, played.ending, false) };
+  return { ...played, card: yield* drawThumbnail(played, played.ending.at, 'card') };
 }
 
 describe.each(topics)('$name', (topic) => {
@@ -60,11 +61,15 @@ describe.each(topics)('$name', (topic) => {
     expect(view).toBe(shownView({ run, opened: null, view: null }));
   });
 
-  test('has a card without words, whose drawing is centred and fills it', () => {
+  test('has a card without words, which its drawing fills, and which has all of its subject', () => {
     expect(card.svg).not.toContain('<text');
     const drawing = card.svg.slice(card.svg.indexOf('<g transform'));
     const { left = 0, right = 0, top = 0, bottom = 0 } = drawnBounds(drawing) ?? {};
-    expect(Math.abs(left + right - SIZE.width) + Math.abs(top + bottom - SIZE.height)).toBeLessThan(4);
     expect(Math.max((right - left) / SIZE.width, (bottom - top) / SIZE.height)).toBeGreaterThan(0.8);
+    const subject = boundsOfNodes(saidAt(ending, english, false).subject.nodes, card.scene);
+    const box = subject ? card.place(subject) : { left, right, top, bottom };
+    expect(Math.min(box.left, box.top, SIZE.width - box.right, SIZE.height - box.bottom)).toBeGreaterThan(-8);
+    const share = Math.max((box.right - box.left) / SIZE.width, (box.bottom - box.top) / SIZE.height);
+    expect(share).toBeGreaterThan(0.55);
   });
 });

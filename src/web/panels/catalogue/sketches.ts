@@ -239,7 +239,11 @@ export const sketches: Readonly<Record<SketchedSign, Sketch>> = {
   },
   request: { views, strokes: arrow('quiet') },
   command: { views, strokes: arrow('agreed') },
-  refusal: { views, strokes: [...arrow('failed', '1.5 4'), line('M6,13l10,10m0,-10l-10,10', 'failed')] },
+  refusal: { views, strokes: arrow('failed', '1.5 4') },
+  lock: {
+    views,
+    strokes: [line('M23,16v-4a5,5 0 0 1 10,0v4', 'agreed'), solid('M20,16h16v13h-16z', 'agreed')],
+  },
   redirect: { views, deployments: cluster, strokes: arrow('redirected', '7 5') },
   slotTable: {
     views,
@@ -291,12 +295,12 @@ export const sketches: Readonly<Record<SketchedSign, Sketch>> = {
     ],
   },
   oldRim: { views: ['shards'], strokes: [line('M13,3V33H43V3', 'ink'), line('M13,18H43', 'ink', '4 3')] },
-  funnel: {
+  ribbon: {
     views: ['shards'],
     deployments: cluster,
     strokes: [
       solid('M4,3h48v6h-48z', 'shard-1'),
-      { d: 'M3,10h50l-12,16h-26z', fill: color('shard-1'), fillOpacity: 0.2 },
+      { d: 'M24,9h8v17h-8z', fill: color('shard-1'), fillOpacity: 0.2 },
       line('M15,35v-9h26v9', 'road-edge'),
     ],
   },
@@ -344,7 +348,7 @@ export const sketches: Readonly<Record<SketchedSign, Sketch>> = {
   doubledOrder: { views: ['flow'], jobs: ['orders'], strokes: bracket('failed') },
   placedAnyway: { views: ['flow'], jobs: ['orders'], strokes: bracket('suspected') },
   watch: { views: ['flow', 'shards'], deployments: ['sentinel'], strokes: arrow('heartbeat') },
-  watchDown: { views: ['flow'], deployments: ['sentinel'], strokes: arrow('suspected', '2 4') },
+  watchDown: { views: ['flow', 'shards'], deployments: ['sentinel'], strokes: arrow('suspected', '2 4') },
   healedCut: { views: ['flow'], deployments: withReplicas, strokes: [line('M3,18H53', 'quiet', '6 6')] },
-  promotion: { views: ['flow'], deployments: ['sentinel'], strokes: labelledArrow('agreed') },
+  promotion: { views: ['flow', 'shards'], deployments: ['sentinel'], strokes: labelledArrow('agreed') },
 };

@@ -162,15 +162,26 @@ const selectMessage: typeof pauseAtMessage = (message) => {
   pauseAtMessage(message);
 };
 
-/** Creates the diagram of one view in a <div>, and keeps it up to date until it unmounts. */
-function DiagramHost({
-  view,
-  looks,
-  hasField,
-  hasMenus,
-  onLayout,
-  onPress,
-}: Props & { readonly view: StageView }) {
+/**
+ * Returns the named view. Those other than the ring load lazily: meanwhile a run that was on the ring stays
+ * there, and another has no view. If they cannot be loaded, it says so and returns the ring.
+ */
+function useLoadedView(name: StageViewName): StageView | null {
+  const isRing = name === ring.name;
+  const run = useRunState((state) => state.run?.number);
+  const [runOnRing, setRunOnRing] = useState<typeof run>();
+  if (isRing && run !== runOnRing) setRunOnRing(run);
+  const keepsRing = run !== undefined && run === runOnRing;
+  const { value, isMissing } = useStageViews(!isRing);
+  useEffect(() => {
+    if (isMissing) reportLoadFailure();
+  }, [isMissing]);
+  return isRing ? ring : (value?.[name] ?? (keepsRing || isMissing ? ring : null));
+}
+
+/** Draws the run live in the named view. All views share one <div>, so that each can begin where the last one was. */
+export function Stage({ name, looks, hasField, hasMenus, onLayout, onPress }: Props) {
+  const view = useLoadedView(name);
   const field = useRef(hasField);
   useEffect(() => void (field.current = hasField));
   const words = useWords();
@@ -181,13 +192,13 @@ function DiagramHost({
   const texts = useMemo(() => (isStoryHidden ? withoutDiagnosis(all) : all), [all, isStoryHidden]);
   const place = useRef<HTMLDivElement>(null);
   useEffect(() => {
-    if (!place.current) return;
+    if (!place.current || !view) return;
     const diagram = createDiagram(place.current, {
       view,
-      onSelect: (name) => {
+      onSelect: (selected) => {
         closeMenu();
-        controls.select(name);
-        onPress(name);
+        controls.select(selected);
+        onPress(selected);
       },
       onWanted: (wanted) => requestViewData(stores, wanted),
       onScale: (scale) => setStageFit(stores, { squares: { view: view.name, scale } }),
@@ -213,23 +224,6 @@ function DiagramHost({
       diagram.destroy();
     };
   }, [view, words, texts, stores, looks, hasMenus, onLayout, onPress]);
-  return <div ref={place} className="stage" />;
-}
-
-/**
- * Lazy loads the views other than the ring, and then draws the named one. If they cannot be loaded, it says
- * so and draws the ring.
- */
-function LazyViewHost(props: Props) {
-  const stores = useRunStores();
-  const { value, isMissing } = useStageViews();
-  useEffect(() => {
-    if (isMissing) reportLoadFailure();
-  }, [isMissing]);
   useEffect(() => () => requestViewData(stores, null), [stores]);
-  return value || isMissing ? <DiagramHost {...props} view={value?.[props.name] ?? ring} /> : null;
+  return view && <div ref={place} className="stage" />;
 }
-
-/** Draws the run live in the named view. */
-export const Stage = (props: Props) =>
-  props.name === ring.name ? <DiagramHost {...props} view={ring} /> : <LazyViewHost {...props} />;

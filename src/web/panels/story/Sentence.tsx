@@ -17,6 +17,7 @@ import type { Mode } from '../../../story/facts/fact.ts';
 import { hasActed } from '../time/hasActed.ts';
 import { front, useStore } from '../../store/index.ts';
 import { useIsComparing } from '../../store/runs/openRuns.ts';
+import { ServerMentions } from './ServerMentions.tsx';
 import { useHeadlineInput } from './useHeadlineInput.ts';
 
 interface SentenceProps {
@@ -88,7 +89,7 @@ export function Sentence(props: SentenceProps) {
   return (
     <div className="sentence" data-essential={sentence?.essential}>
       <p className="headline" {...subjectAttributes(subject)}>
-        {sentence?.headline ?? labels.page.loading}
+        <ServerMentions text={sentence?.headline ?? labels.page.loading} />
       </p>{' '}
       <p className="quiet">{sentence?.line}</p>
     </div>

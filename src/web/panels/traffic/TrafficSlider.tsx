@@ -4,6 +4,7 @@
 import { useId } from 'react';
 import type { CSSProperties } from 'react';
 import { ratesIn } from '../../../runs/scenarios/traffic.ts';
+import { appMetricsOf } from '../../../story/state/app.ts';
 import { isServer } from '../../../story/state/servers.ts';
 import { controls, useLive, useStore } from '../../store/index.ts';
 import { useWords } from '../../ui/words.tsx';
@@ -52,11 +53,12 @@ function CapacityNote({ id }: { readonly id: string }) {
 }
 
 export function TrafficSlider({ onRate = setRateAndPlay, leastCommandTime = 0 }: TrafficSliderProps) {
-  const { traffic } = useWords();
+  const { traffic, number } = useWords();
   const id = useId();
   const config = useStore(({ run }) => run?.config);
   const branches = useStore((state) => state.branches.all); // a drag in the past must not change the range
   const [rate, choose] = useThrottledRate(onRate);
+  const formerRate = useLive(({ clients }) => appMetricsOf(clients).formerRate);
   if (!config) return null;
   const rates = [config.rate, rate, ...ratesIn(branches.flatMap(({ own }) => own))];
   const queryTime = config.app === 'cache' ? 1_000_000 / config['database-rate'] : 0;
@@ -79,6 +81,14 @@ export function TrafficSlider({ onRate = setRateAndPlay, leastCommandTime = 0 }:
         onPointerDown={() => hasFutureRateChange() && choose(rate)} // choosing a rate drops the future change
         onChange={({ target }) => choose(target.valueAsNumber)}
       />
+      {formerRate !== undefined && (
+        <span
+          className="traffic-former"
+          aria-hidden="true"
+          data-rate={number(formerRate)}
+          style={{ '--at': formerRate / max } as CSSProperties}
+        />
+      )}
       <span className="traffic-rate" aria-hidden="true" data-longest={traffic.rate(max)}>
         {traffic.rate(rate)}
       </span>

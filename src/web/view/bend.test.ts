@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { TURN } from '../diagram/geometry.ts';
+import { TURN } from '../../scene/diagram/geometry.ts';
 import { bentSegmentOutline } from './bend.ts';
 
 const bar = { left: 10, right: 410, top: 20, bottom: 40 };
