@@ -209,6 +209,7 @@ test('the scale grows when the data outgrows it, and stays when the fullest serv
   }
 });
 
-test.for(sweep(40, 3))('a random run holds still: seed %i', (seed) => {
+// In the last seed, a role changes under heavy traffic.
+test.for([...sweep(40, 3), 270_110_014])('a random run holds still: seed %i', (seed) => {
   expect(findingsIn(play(randomRunToPlay(seed)))).toEqual([]);
 });

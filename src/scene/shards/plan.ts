@@ -287,7 +287,8 @@ function frameOf(
   const hasNamesBeside =
     hasZones && room.width >= ZONE_NAMES_BESIDE_EM + sentinels + 13 * (isSlotted ? shards : 1);
   // Ribbons reach the lower rows left of a column, and replication passes a card on its right.
-  const hasRibbonsBeside = hasZones || (isHeavy(input) && nodes.some((node) => node.role === 'replica'));
+  const hasRibbonsBeside =
+    hasZones || (isHeavy(input) && nodes.filter(isServer).length > (isSlotted ? shards : 1));
   const margin = hasNamesBeside ? ZONE_NAMES_BESIDE_EM : hasRibbonsBeside ? 1 : 0;
   const width = room.width - margin - (sentinels && sentinels + SENTINEL_GAP_EM);
   const disc = Math.max(1.1, ...nodes.map(({ name }) => leastRadius(name)));
