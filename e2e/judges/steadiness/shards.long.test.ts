@@ -3,7 +3,6 @@ import { expect, test } from 'vitest';
 import { sweep } from '../../../scripts/seeds.ts';
 import { centredBox } from '../../../src/scene/diagram/geometry.ts';
 import { shards } from '../../../src/scene/shards/index.ts';
-import { isInNarrowColumn } from '../../../src/scene/shards/routes.ts';
 import type { ShardsScene } from '../../../src/scene/shards/shapes.ts';
 import type { FrameGeometry } from './compareFrames.ts';
 import { playFrames } from './playFrames.ts';
@@ -26,7 +25,7 @@ function geometryOf({ cards, squares, layout }: ShardsScene): FrameGeometry {
     marks: new Map(marks),
     amounts: new Map(amounts),
     openSentinels: new Map(sentinels.map((name) => [name, labelled])),
-    narrow: [...boxes.keys()].filter((name) => isInNarrowColumn(name, layout)),
+    narrow: [...boxes.keys()].filter((name) => !sentinels.includes(name) && !layout.labels.has(name)),
   };
 }
 
