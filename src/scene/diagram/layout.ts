@@ -74,7 +74,7 @@ export interface Layout {
   readonly bar?: Box;
   /** The hit targets of nodes that are drawn as boxes. A node without one is hit at its circle. */
   readonly nodeTargets?: readonly NodeTarget[];
-  /** Whether the view draws no heartbeats, because it has no lines for them to follow. */
+  /** Whether the view has no lines for bus messages. It then draws no heartbeats, and other messages only on arrows. */
   readonly hidesHeartbeats?: boolean;
 }
 

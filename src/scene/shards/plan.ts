@@ -91,7 +91,7 @@ export interface ShardsPlan extends Frame {
 /** The gap between the servers and the sentinels beside them. */
 export const SENTINEL_GAP_EM = 2.4;
 export const BAR_EM = 1.8;
-export const NARROW_GAP_EM = 0.45;
+const NARROW_GAP_EM = 0.45;
 /** The height that a zone's name takes above its first row. */
 export const ZONE_NAME_EM = 1.3;
 /** The least distance from the clients to the bar that has room for pins. */
@@ -103,7 +103,7 @@ const CAPTION_EM = 1.7;
 const ZONE_NAMES_BESIDE_EM = 6.5;
 
 /** Returns the height of a card with all its rows. */
-export function cardHeight(
+function cardHeight(
   { head, gauges, keyLines, squares }: Heights,
   row: number,
   width: number,
