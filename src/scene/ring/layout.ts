@@ -3,7 +3,6 @@
 // promotion, a failure or a selection changes the size of one node only, and moves nothing.
 import { MAX_NODES_WITH_MESSAGES } from '../../engine/config.ts';
 import { isLabName } from '../../engine/names.ts';
-import { curvesBetween } from './curves.ts';
 import { boxAround, overlaps, padBox, polarPoint, touchesCircle } from '../diagram/geometry.ts';
 import type { RingGeometry } from '../diagram/geometry.ts';
 import { addButtonOn, MIN_NODES_FOR_FEW_LABELS, MIN_ROOMY_STAGE_PX } from '../diagram/layout.ts';
@@ -11,7 +10,7 @@ import { nonMemberNames } from '../../story/state/servers.ts';
 import { growRooms, roomBeside } from './labelRooms.ts';
 import type { RoomSize, RoomSurroundings } from './labelRooms.ts';
 import { arrowDots, hasTrack, labelSurroundingsOf, withoutArrows } from './labelSurroundings.ts';
-import { routeOnRing, ringTrack } from './routes.ts';
+import { arrowLinesBetween, routeOnRing, ringTrack } from './routes.ts';
 import { ringNodePositions } from './nodePositions.ts';
 import type { LabelRoom, LabelRooms, RingLayout, RingNodePosition } from './shapes.ts';
 import { geometryOf, limitRingRadius, uprightGeometryOf } from './ringGeometry.ts';
@@ -266,7 +265,7 @@ export function computeRingLayout(
     head: Math.min(13, Math.max(6.5, geometry.ring * (nodes.length > MAX_NODES_WITH_MESSAGES ? 0.06 : 0.11))),
     dotScale: geometry.ring / 220,
     route: routeOnRing,
-    arrowLines: curvesBetween,
+    arrowLines: arrowLinesBetween,
     ...(hasTrack(request) && { track: ringTrack }),
     arrows: arrowDots([...places.positions.values()], geometry),
     ...places,

@@ -5,9 +5,7 @@ import type { RayCallout } from '../clients/clientRays.ts';
 import { fitPill, placesAround } from '../clients/replyPill.ts';
 import type { Size } from '../diagram/boxPlacement.ts';
 import { touches } from '../diagram/freePlace.ts';
-import { pointAt } from '../diagram/paths.ts';
 import { rayTones } from '../diagram/requestRays.ts';
-import { centreOf, distance } from '../diagram/geometry.ts';
 import type { Box, RingGeometry } from '../diagram/geometry.ts';
 import type { PillShape, RayShape } from '../diagram/shapes.ts';
 import type { StageTexts } from '../diagram/input.ts';
@@ -25,17 +23,11 @@ export interface RingContext {
   readonly covered?: Box | null;
 }
 
-/** Returns how far a box reaches over the ring's inner edge, in px. */
-function outsideOf({ left, right, top, bottom }: Box, { x, y, ringInner }: RingGeometry): number {
-  const corner = Math.hypot(Math.max(x - left, right - x), Math.max(y - top, bottom - y));
-  return Math.max(0, corner - ringInner + 2);
-}
+const isInside = ({ left, right, top, bottom }: Box, { x, y, ringInner }: RingGeometry): boolean =>
+  Math.hypot(Math.max(x - left, right - x), Math.max(y - top, bottom - y)) < ringInner;
 
 /** The gap between the pill and the client, px. */
 export const PILL_CLEARANCE_PX = 5;
-
-/** The penalties for a place of the pill. A penalty of 1 equals 1 px of overlap with the ring. */
-const costs = { onOtherRay: 60, onOwnRay: 30, perPxFromRay: 0.05 };
 
 /** Returns the pill of a reply. It prefers a place that is inside the ring and clear of the request's arrows. */
 export function ringReplyPill(
@@ -50,20 +42,12 @@ export function ringReplyPill(
   const isRedirect = tone === 'redirected' || ray.kind === 'lookup';
   // In a ring this small, one line covers the slots. Only a redirect is worth that.
   if (!isRedirect && geometry.ringInner - geometry.client < type.mono * 1.65 + PILL_CLEARANCE_PX) return [];
-  function costOf(box: Box): number {
-    const at = centreOf(box);
-    const crossed = rays.filter(({ path }) => touches(box, path));
-    return (
-      outsideOf(box, geometry) +
-      (crossed.some(({ server }) => server !== ray.server) ? costs.onOtherRay : 0) +
-      (crossed.length > 0 ? costs.onOwnRay : 0) +
-      (Math.abs(at.x - geometry.x) + distance(at, pointAt(ray.path, 0.5)) / 2) * costs.perPxFromRay
-    );
+  function placesFor(size: Size): Box[] {
+    if (size.width - type.mono * 1.3 > geometry.ringInner * (isRedirect ? 2.2 : 1.8)) return [];
+    const places = placesAround(card, size);
+    const clear = places.filter((box) => !rays.some(({ path }) => touches(box, path)));
+    return [...clear.filter((box) => isInside(box, geometry)), ...clear, ...places];
   }
-  const placesFor = (size: Size): Box[] =>
-    size.width - type.mono * 1.3 > geometry.ringInner * (isRedirect ? 2.2 : 1.8)
-      ? []
-      : placesAround(card, size).toSorted((a, b) => costOf(a) - costOf(b));
   const obstacles = [...taken, ...(covered ? [covered] : []), ...positions.values()];
   return fitPill({ key: ray.key, tone, wordings }, placesFor, obstacles, context);
 }
