@@ -17,6 +17,8 @@ import { actionOf, randomRun, transcriptOf } from '../runs/randomRun.ts';
 import { deploymentOf, oneOf } from '../runs/randomWorld.ts';
 import { memoriesOf, wrongChoice, wrongKeys } from './keys.ts';
 import { FOLLOWED, drawMoves } from './moves.ts';
+import { countPeaks } from './peaks.ts';
+import type { Peaks } from './peaks.ts';
 import { isComparable, wrongBar, wrongNumbers, wrongPlaces } from './scene.ts';
 import { wrongSquares, wrongTraces } from './squares.ts';
 
@@ -53,6 +55,7 @@ function drawerOf(simulation: Simulation, placement: PlacementView): Draw {
 function createEye(
   simulation: Simulation,
   notes: readonly Note[],
+  cachePeaks: Peaks,
   chance: Chance,
   reached: Map<string, number>,
 ) {
@@ -66,7 +69,6 @@ function createEye(
     const elapsedMs = oneOf(chance, [100, 100, undefined]);
     const placement = read(simulation.state, { servers, followed: [FOLLOWED], elapsedMs });
     const memories = memoriesOf(simulation);
-    const isCache = simulation.survey().clients.some(({ app }) => app?.job === 'cache');
     const draw = drawerOf(simulation, placement);
     const scenes = (turn ? sizes : [oneOf(chance, sizes)]).map(draw);
     const cards = scenes.flatMap((scene) => scene.cards);
@@ -85,7 +87,7 @@ function createEye(
       keys: [...placement.servers, ...cards].flatMap((shown) => wrongKeys(shown, memories)),
       choice: wrongChoice(placement, memories, simulation),
       squares: scenes.flatMap((scene) => wrongSquares(scene, memories, simulation)),
-      traces: scenes.flatMap((scene) => wrongTraces(scene, notes, isCache ? placement.peaks : {})),
+      traces: scenes.flatMap((scene) => wrongTraces(scene, notes, cachePeaks)),
       numbers: scenes.flatMap(wrongNumbers),
       bar: scenes.flatMap((scene) => wrongBar(scene, simulation)),
       places,
@@ -99,7 +101,8 @@ export function checkShards(seed: number, profile: ProfileName, reached: Map<str
   const config: Partial<Config> = hasSpares ? { replicas: 2 } : {};
   const run = randomRun(seed, { profile, config });
   const { simulation, notes } = run;
-  const look = createEye(simulation, notes, chance, reached);
+  const cachePeaks = new Map<string, number>();
+  const look = createEye(simulation, notes, cachePeaks, chance, reached);
   const sent = [] as TimedAction[];
   // One server gets a limit of its own, so that vessels stand beside other vessels, or beside none.
   const lines = profile === 'load' ? [`node n1 CONFIG SET maxmemory ${oneOf(chance, [3, 8, 20])}mb`] : [];
@@ -115,6 +118,7 @@ export function checkShards(seed: number, profile: ProfileName, reached: Map<str
     }
   }
   for (let next = EVERY, heard = 0; run.step(next);) {
+    if (simulation.config.app === 'cache') countPeaks(cachePeaks, simulation);
     const news = notes.slice(heard);
     heard = notes.length;
     if (news.some(({ type }) => watched.has(type) || (type === 'keyMigrated' && chance(8) === 0)))

@@ -2,11 +2,12 @@
 // Boundary: where the tables differ, any of them may be drawn.
 import type { Note, Simulation } from '../../../src/engine/index.ts';
 import { ownerOf } from '../../../src/engine/cluster/slots.ts';
-import { isSentinelName } from '../../../src/engine/names.ts';
 import type { Box } from '../../../src/scene/diagram/geometry.ts';
 import type { ShardsScene } from '../../../src/scene/shards/shapes.ts';
 import { truthOf } from '../claims/labels/truth.ts';
 import { reorderedBoxes } from './reordered.ts';
+import { hasFittedLabels } from './sentinelRow.ts';
+import type { LabelledBoxes } from './sentinelRow.ts';
 
 const SLOTS = 16_384;
 /** The gap between two pieces, px. */
@@ -79,20 +80,25 @@ function changesRows(before: ShardsScene, now: ShardsScene, migrant: string): bo
   return rowsOf(before) !== rowsOf(now) && !takesFreeRow;
 }
 
-/** Returns a box with its sides in em from the middle of the stage, where they stay when the picture is scaled for another row. */
-const unscaled = ({ left, right, top, bottom }: Box, { layout: { width, em } }: ShardsScene): Box => ({
-  left: (left - width / 2) / em,
-  right: (right - width / 2) / em,
-  top,
-  bottom,
+/** Returns a box with its sides scaled about the middle of the stage. */
+const scaled = (box: Box, factor: number, middle: number): Box => ({
+  ...box,
+  left: middle + (box.left - middle) * factor,
+  right: middle + (box.right - middle) * factor,
 });
 
-/** With another number of rows, the other servers keep their columns and their order. */
+/**
+ * With another number of rows, the other servers keep their columns and their order. The whole picture may shrink
+ * for more rows, or grow for fewer.
+ */
 function wrongOrder(before: ShardsScene, now: ShardsScene, migrant: string): string[] {
-  const othersIn = (scene: ShardsScene) =>
+  const { em, width } = now.layout;
+  if ((em - before.layout.em) * (rowsOf(now) - rowsOf(before)) > 0)
+    return ['the scale changes in the same direction as the rows'];
+  const othersIn = ({ cards, layout }: ShardsScene) =>
     new Map(
-      scene.cards.flatMap(({ name, box }) =>
-        name === migrant ? [] : [[name, unscaled(box, scene)] as const],
+      cards.flatMap(({ name, box }) =>
+        name === migrant ? [] : [[name, scaled(box, em / layout.em, width / 2)] as const],
       ),
     );
   const gap = before.cards.find(({ name }) => name === migrant)?.box;
@@ -104,8 +110,10 @@ function wrongOrder(before: ShardsScene, now: ShardsScene, migrant: string): str
   );
 }
 
-const labelledIn = ({ layout }: ShardsScene): string =>
-  [...layout.labels.keys()].filter(isSentinelName).join();
+const labelledBoxesOf = ({ cards, layout }: ShardsScene): LabelledBoxes => ({
+  boxes: new Map(cards.map(({ name, box }) => [name, box])),
+  labelled: [...layout.labels.keys()],
+});
 
 export function wrongPlaces(before: ShardsScene, now: ShardsScene, note: Note): string[] {
   const boxIn = ({ cards }: ShardsScene, of: string) => cards.find(({ name }) => name === of)?.box;
@@ -121,8 +129,7 @@ export function wrongPlaces(before: ShardsScene, now: ShardsScene, note: Note): 
         : `${name} is not in the column of ${note.master}`;
     if (hasOtherRows) return [];
     const old = boxIn(before, name);
-    // A group of sentinels widens for their labels, within its row.
-    if (isSentinelName(name) && labelledIn(before) !== labelledIn(now) && old?.top === box.top) return [];
+    if (hasFittedLabels(name, labelledBoxesOf(before), labelledBoxesOf(now))) return [];
     // Without zones, a new owner changes places with the top of its column.
     const isSwapped =
       now.layout.zones.length === 0 &&
@@ -141,7 +148,11 @@ export function wrongPlaces(before: ShardsScene, now: ShardsScene, note: Note): 
       now.cards.some((card) => card.box.top < box.top)
     )
       return `${name} is not at the top after its promotion`;
-    return old?.left === box.left && (isSwapped || old.top === box.top)
+    const hasTakenPlace = before.cards.some(
+      (card) =>
+        card.box.left === box.left && card.box.top === box.top && boxIn(now, card.name)?.top !== box.top,
+    );
+    return old?.left === box.left && (old.top === box.top || (isSwapped && hasTakenPlace))
       ? []
       : `${name} moves at ${note.type} of ${note.process}`;
   });

@@ -1,10 +1,11 @@
 // Compares the squares, vessels and outlines with the servers' memories, and with the run's notes.
 // Boundary: it reads the scale from the caption, as a person does.
-import type { Note, PlacementView, Simulation } from '../../../src/engine/index.ts';
+import type { Note, Simulation } from '../../../src/engine/index.ts';
 import { memoryUse } from '../../../src/engine/server/index.ts';
 import type { ShardsScene, SquaresShape } from '../../../src/scene/shards/shapes.ts';
 import { truthOf } from '../claims/labels/truth.ts';
 import type { Memories } from './keys.ts';
+import type { Peaks } from './peaks.ts';
 
 const BYTES: Readonly<Record<string, number>> = { KB: 2 ** 10, MB: 2 ** 20 };
 /** The caption states two digits of a size. */
@@ -78,7 +79,7 @@ export function wrongSquares(scene: ShardsScene, memories: Memories, simulation:
 export function wrongTraces(
   { squares, texts }: ShardsScene,
   notes: readonly Note[],
-  cachePeaks: PlacementView['peaks'],
+  cachePeaks: Peaks,
 ): string[] {
   const hasGivenKeys = (name: string): boolean =>
     notes.some((note) =>
@@ -89,7 +90,9 @@ export function wrongTraces(
   const hasMoved = (name: string): boolean => notes.some((note) => note.process === name && 'master' in note);
   return [
     ...squares.flatMap(({ server, count, outlines, unit }) =>
-      outlines > 0 && !hasGivenKeys(server) && count + outlines > Math.ceil((cachePeaks[server] ?? 0) / unit)
+      outlines > 0 &&
+      !hasGivenKeys(server) &&
+      count + outlines > Math.ceil((cachePeaks.get(server) ?? 0) / unit)
         ? `no key has left ${server}`
         : [],
     ),

@@ -1,6 +1,7 @@
 // Compares two consecutive frames of a view, and lists what has moved or changed its scale without a reason.
 // Boundary: knows no view. Each view reduces its scene to a `FrameGeometry`.
 import type { Box } from '../../../src/scene/diagram/geometry.ts';
+import { hasFittedLabels } from '../shards/sentinelRow.ts';
 
 /** The marks, such as squares or tiles, with which one server shows an amount. */
 export interface AmountMarks {
@@ -8,6 +9,8 @@ export interface AmountMarks {
   readonly unit: number;
   /** The position and size of the marks within their server's box, as a text to compare. */
   readonly placement: string;
+  /** The most marks that the server's box has room for. */
+  readonly capacity?: number;
 }
 
 export interface FrameGeometry {
@@ -17,10 +20,16 @@ export interface FrameGeometry {
   readonly marks: ReadonlyMap<string, AmountMarks>;
   /** The amount that each running server in the picture holds. */
   readonly amounts: ReadonlyMap<string, number>;
-  /** For each sentinel in a group, the sentinels that have labels. A group widens for them, within its row. */
-  readonly openSentinels?: ReadonlyMap<string, string>;
-  /** The servers that are only discs in a narrow column. */
-  readonly narrow?: readonly string[];
+  /** The nodes that have a label. A server without one is only a disc in a narrow column. */
+  readonly labelled?: readonly string[];
+}
+
+export interface ServerFacts {
+  readonly shard: number;
+  /** Its role, and whether it owns slots, as a text to compare. */
+  readonly role: string;
+  /** Why a picture without room for all cards keeps it in sight, as a text to compare. */
+  readonly reasonsToShow: string;
 }
 
 export interface JudgedFrame extends FrameGeometry {
@@ -33,45 +42,64 @@ export interface JudgedFrame extends FrameGeometry {
    * shards, the cuts and the followed keys.
    */
   readonly layoutReasons: string;
-  /** The role of each server. A server whose role changes may change places with another. */
-  readonly roles: string;
+  readonly servers: ReadonlyMap<string, ServerFacts>;
 }
 
 /** A server's marks have outgrown their scale only if there are at least this many. */
 const MIN_MARKS_TO_OUTGROW = 20;
+/** One step of the scale is a factor of at most 2.5. */
+const MIN_MARKS_AFTER_RESCALE = MIN_MARKS_TO_OUTGROW / 2.5;
 
 const boxText = ({ left, top, right, bottom }: Box): string =>
   `${Math.round(right - left)}×${Math.round(bottom - top)} at ${Math.round(left)},${Math.round(top)}`;
 
+/** Returns the servers of each shard in which a fact about some server has changed. */
+export function shardsWithNew(fact: keyof ServerFacts, before: JudgedFrame, now: JudgedFrame): string[] {
+  const shards = [...now.servers].flatMap(([name, facts]) =>
+    before.servers.get(name)?.[fact] === facts[fact] ? [] : facts.shard,
+  );
+  return [...now.servers].flatMap(([name, { shard }]) => (shards.includes(shard) ? name : []));
+}
+
+/** Whether a shard has got or given up a card because of its own fault, loss or followed key. */
+const isRefolded = (before: JudgedFrame, now: JudgedFrame): boolean =>
+  shardsWithNew('reasonsToShow', before, now).some(
+    (name) =>
+      before.boxes.has(name) !== now.boxes.has(name) ||
+      before.labelled?.includes(name) !== now.labelled?.includes(name),
+  );
+
 function movedBoxes(before: JudgedFrame, now: JudgedFrame): string[] {
-  const oldPlaces = [...before.boxes.values()].map(boxText);
+  // The master is at the top of its column, so the servers of a shard with a new role may exchange places there.
+  const mayExchange = shardsWithNew('role', before, now);
+  const vacated = mayExchange.flatMap((name) => {
+    const [old, box] = [before.boxes.get(name), now.boxes.get(name)];
+    return old && (!box || boxText(old) !== boxText(box)) ? boxText(old) : [];
+  });
   return [...now.boxes].flatMap(([name, box]) => {
     const old = before.boxes.get(name);
     if (old && boxText(old) === boxText(box)) return [];
-    const hasSwapped = before.roles !== now.roles && oldPlaces.some((place) => place === boxText(box));
-    const hasTakenFreeRow = before.roles !== now.roles && old?.left === box.left;
-    const isInItsRow = old?.top === box.top && old.bottom === box.bottom;
-    const hasOpened = isInItsRow && before.openSentinels?.get(name) !== now.openSentinels?.get(name);
-    if (hasSwapped || hasTakenFreeRow || hasOpened) return [];
+    const isInItsColumn = (old ?? box).left === box.left;
+    if (mayExchange.includes(name) && isInItsColumn && vacated.includes(boxText(box))) return [];
+    if (hasFittedLabels(name, before, now)) return [];
     return `${name} moves from ${old ? boxText(old) : 'nowhere'} to ${boxText(box)}`;
   });
 }
 
-function changedMarks(before: JudgedFrame, now: JudgedFrame): string[] {
-  const hasNewLayout = before.layoutReasons !== now.layoutReasons;
-  const hasNewSizes = [...now.boxes].some(([name, box]) => {
-    const old = before.boxes.get(name);
-    return !old || boxText(old).split(' ')[0] !== boxText(box).split(' ')[0];
-  });
+/** Whether a mark stands for more in a room that has shrunk, or for less in one that has grown. */
+const followsRoom = (old: AmountMarks, now: AmountMarks): boolean =>
+  ((now.capacity ?? NaN) - (old.capacity ?? NaN)) * (old.unit - now.unit) > 0;
+
+function changedMarks(before: JudgedFrame, now: JudgedFrame, hasNewLayout: boolean): string[] {
   return [...before.marks].flatMap(([name, old]) => {
     const marks = now.marks.get(name);
     if (!marks) return now.amounts.has(name) && !hasNewLayout ? `${name} loses its marks` : [];
     const isCrowded = now.peakAmount / old.unit >= MIN_MARKS_TO_OUTGROW;
     const hasOutgrown = isCrowded && now.peakAmount > before.peakAmount;
-    const hasOtherRoom =
-      hasNewLayout && hasNewSizes && now.peakAmount / marks.unit >= MIN_MARKS_TO_OUTGROW / 2.5;
+    const fitsNewRoom =
+      hasNewLayout && followsRoom(old, marks) && now.peakAmount / marks.unit >= MIN_MARKS_AFTER_RESCALE;
     if (marks.unit !== old.unit)
-      return (hasOutgrown && marks.unit > old.unit) || hasOtherRoom
+      return (hasOutgrown && marks.unit > old.unit) || fitsNewRoom
         ? []
         : `a mark of ${name} stands for ${marks.unit} instead of ${old.unit}`;
     return marks.placement === old.placement || hasNewLayout || hasOutgrown
@@ -81,7 +109,10 @@ function changedMarks(before: JudgedFrame, now: JudgedFrame): string[] {
 }
 
 /** Returns a sentence for each change between two consecutive frames that has no reason. */
-export const unexplainedChanges = (before: JudgedFrame, now: JudgedFrame): string[] => [
-  ...(before.layoutReasons === now.layoutReasons ? movedBoxes(before, now) : []),
-  ...(before.hasMemoryLimit === now.hasMemoryLimit ? changedMarks(before, now) : []),
-];
+export function unexplainedChanges(before: JudgedFrame, now: JudgedFrame): string[] {
+  const hasNewLayout = before.layoutReasons !== now.layoutReasons || isRefolded(before, now);
+  return [
+    ...(hasNewLayout ? [] : movedBoxes(before, now)),
+    ...(before.hasMemoryLimit === now.hasMemoryLimit ? changedMarks(before, now, hasNewLayout) : []),
+  ];
+}

@@ -33,23 +33,26 @@ function geometryOf({ layout, strips, storage }: FlowScene): FrameGeometry {
 
 function changesBetween(before: RecordedFrame, now: RecordedFrame): string[] {
   const rowsOf = ({ boxes }: RecordedFrame) => [...boxes.keys()].filter((name) => !name.startsWith(CLIENTS));
-  // A server that was folded needs a row once it is the master, or has lost writes.
+  // A server that was folded needs a row once it is the master, or has lost writes. Only its shard opens for that.
   const hasJoined = (list: 'masters' | 'losses', name: string): boolean =>
     now[list].includes(name) && !before[list].includes(name);
-  const mustUnfold = rowsOf(now).some(
-    (name) => !before.boxes.has(name) && (hasJoined('masters', name) || hasJoined('losses', name)),
+  const shardOf = (name: string) => now.servers.get(name)?.shard;
+  const unfolded = rowsOf(now).filter((name) => !before.boxes.has(name));
+  const due = unfolded.filter((name) => hasJoined('masters', name) || hasJoined('losses', name));
+  if (before.actionsAndFaults !== now.actionsAndFaults) return [];
+  const finer = [...now.marks].flatMap(([name, { unit }]) =>
+    unit < (before.marks.get(name)?.unit ?? 0) ? `a tile of ${name} returns to ${unit} writes` : [],
   );
-  if (before.actionsAndFaults !== now.actionsAndFaults || mustUnfold) return [];
+  if (due.length > 0) {
+    const strangers = unfolded.filter((name) => !due.map(shardOf).includes(shardOf(name)));
+    return [...strangers.map((name) => `${name} is unfolded with ${due.join()}`), ...finer];
+  }
   if (rowsOf(before).join() !== rowsOf(now).join())
     return [`the rows ${rowsOf(before).join()} become ${rowsOf(now).join()}`];
   const moved = [...now.boxes].filter(
     ([name, box]) => JSON.stringify(before.boxes.get(name) ?? box) !== JSON.stringify(box),
   );
-  const finer = [...now.marks].filter(([name, { unit }]) => unit < (before.marks.get(name)?.unit ?? 0));
-  return [
-    ...moved.map(([name]) => `${name} moves`),
-    ...finer.map(([name, { unit }]) => `a tile of ${name} returns to ${unit} writes`),
-  ];
+  return [...moved.map(([name]) => `${name} moves`), ...finer];
 }
 
 function findingsIn(run: RunToPlay): string[] {

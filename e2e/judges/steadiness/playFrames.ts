@@ -1,7 +1,7 @@
 // Plays a run on a page without a browser, and records the geometry of each frame of a view on three stages.
 import { catalogue } from '../../../src/i18n/en/index.ts';
 import { estimateTextWidth, fontSizesFor } from '../../../src/scene/diagram/fontSizes.ts';
-import type { NodeView, StageInput } from '../../../src/scene/diagram/input.ts';
+import type { StageInput } from '../../../src/scene/diagram/input.ts';
 import type { Layout } from '../../../src/scene/diagram/layout.ts';
 import type { Scene } from '../../../src/scene/diagram/shapes.ts';
 import { stageKeyOf } from '../../../src/scene/diagram/stageKey.ts';
@@ -18,7 +18,7 @@ import type { RunStores } from '../../../src/web/store/stores.ts';
 import { createHost } from '../../../src/worker/host.ts';
 import type { FromWorker } from '../../../src/worker/protocol.ts';
 import type { Triple } from '../picture/page.ts';
-import type { FrameGeometry, JudgedFrame } from './compareFrames.ts';
+import type { FrameGeometry, JudgedFrame, ServerFacts } from './compareFrames.ts';
 
 const stages = [
   { name: 'desktop', width: 1060, height: 670, theme: 'auto', hasField: true },
@@ -31,12 +31,14 @@ const MAX_EVENT_STEPS = 8;
 
 export interface JudgedView<L extends Layout, S extends Scene<L>> {
   readonly view: StageView<L, S>;
-  geometryOf(scene: S): FrameGeometry;
+  geometryOf(scene: S, input: StageInput): FrameGeometry;
 }
 
 export interface RunToPlay extends Triple {
   /** The instant at which the run ends, in µs. */
   readonly end: number;
+  /** The key that the page follows from the start. */
+  readonly followed?: string;
 }
 
 export interface StageRecording {
@@ -65,16 +67,7 @@ const actionsAndFaultsOf = ({ at, nodes, deployment, cuts, key }: StageInput, { 
     key?.names ?? key?.name,
   ]);
 
-const isMigrating = (node: NodeView): boolean =>
-  isServer(node) && Boolean(node.isResharded || node.movesSlotsTo || node.migrations?.length);
-
-function layoutReasonsOf(
-  input: StageInput,
-  { boxes, narrow = [] }: FrameGeometry,
-  { timeline }: Triple,
-): string {
-  const { at, nodes, deployment, cuts, key, data } = input;
-  const isFolded = boxes.size - narrow.length < nodes.length;
+function layoutReasonsOf({ at, nodes, deployment, cuts, key }: StageInput, { timeline }: Triple): string {
   return JSON.stringify([
     timeline.filter((action) => action.at <= at).length,
     deployment,
@@ -82,16 +75,20 @@ function layoutReasonsOf(
     [...nonMemberNames(nodes, deployment)],
     cuts,
     key?.names ?? key?.name,
-    // A picture without room for all cards keeps in sight the faulty ones, those with a loss, and those that an
-    // action is about.
-    isFolded && [
-      key?.master,
-      data?.hot?.key,
-      data?.lostSinceFault,
-      nodes.map((node) => [node.state === 'up', isMigrating(node)]),
-    ],
   ]);
 }
+
+const serversOf = ({ nodes, deployment, ring, key, data }: StageInput): Map<string, ServerFacts> =>
+  new Map(
+    nodes.filter(isServer).map(({ name, shard, role, process }) => [
+      name,
+      {
+        shard: deployment === 'cluster' ? shard : 0,
+        role: [role, ring.some(({ owner }) => owner === name)].join(),
+        reasonsToShow: [process, data?.lostSinceFault?.includes(name), key?.master === name].join(),
+      },
+    ]),
+  );
 
 /** Opens a run in the page's real worker and store. Each function returns once its frame has arrived. */
 export function openRun(triple: Triple) {
@@ -151,10 +148,11 @@ export function inputOf(stores: RunStores): StageInput {
 
 /** Goes through a run at steady intervals, and from event to event during a failover, so that votes are seen. */
 export function playFrames<L extends Layout, S extends Scene<L>>(
-  { end, ...triple }: RunToPlay,
+  { end, followed, ...triple }: RunToPlay,
   { view, geometryOf }: JudgedView<L, S>,
 ): StageRecording[] {
   const { stores, send } = openRun(triple);
+  if (followed) send({ type: 'follow', run: 1, key: followed });
   const recorders = stages.map(({ name, theme, hasField, ...size }) => {
     const layoutOf = view.createLayout();
     const typography = { type: fontSizesFor(size.width, theme), measure: estimateTextWidth };
@@ -183,7 +181,8 @@ export function playFrames<L extends Layout, S extends Scene<L>>(
       send({ type: 'subscribe', run: 1, wanted });
       continue;
     }
-    scenes.map(geometryOf).forEach((geometry, index) => {
+    scenes.forEach((scene, index) => {
+      const geometry = geometryOf(scene, input);
       const frames = recorders[index]?.recording.frames ?? [];
       const hasMemoryLimit = input.nodes.some((node) => isServer(node) && node.maxmemory > 0);
       const before = frames.at(-1)?.hasMemoryLimit === hasMemoryLimit ? frames.at(-1) : undefined;
@@ -194,12 +193,12 @@ export function playFrames<L extends Layout, S extends Scene<L>>(
         hasKeys: input.nodes.some((node) => isServer(node) && node.keys > 0),
         hasMemoryLimit,
         peakAmount: Math.max(before?.peakAmount ?? 0, ...geometry.amounts.values()),
-        layoutReasons: layoutReasonsOf(input, geometry, triple),
+        layoutReasons: layoutReasonsOf(input, triple),
         actionsAndFaults: actionsAndFaultsOf(input, triple),
         outsiders: [...nonMemberNames(input.nodes, input.deployment)],
         losses: input.data?.lost.map(({ name }) => name) ?? [],
         masters: input.nodes.flatMap(({ name, role }) => (role === 'master' ? name : [])),
-        roles: JSON.stringify([input.ring.map(({ owner }) => owner), input.nodes.map(({ role }) => role)]),
+        servers: serversOf(input),
       });
     });
     if (isFailingOver(input) && eventSteps++ < MAX_EVENT_STEPS)

@@ -54,7 +54,7 @@ const findingsIn = (run: RunToPlay): string[] =>
   playFrames(run, { view: playingRing, geometryOf }).flatMap(({ stage, frames }) =>
     frames
       .flatMap((frame, at) =>
-        unexplainedChanges({ ...(frames[at - 1] ?? frame), roles: frame.roles }, frame)
+        unexplainedChanges({ ...(frames[at - 1] ?? frame), servers: frame.servers }, frame)
           .filter((change) => !/^the label .* from nowhere/.test(change))
           .map((change) => `${stage}, ${frame.at / SECOND} s: ${change}`),
       )

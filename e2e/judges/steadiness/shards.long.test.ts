@@ -2,49 +2,62 @@
 import { expect, test } from 'vitest';
 import { sweep } from '../../../scripts/seeds.ts';
 import { centredBox } from '../../../src/scene/diagram/geometry.ts';
+import type { StageInput } from '../../../src/scene/diagram/input.ts';
+import { SQUARE_PITCH_EM } from '../../../src/scene/shards/cardSize.ts';
 import { shards } from '../../../src/scene/shards/index.ts';
 import type { ShardsScene } from '../../../src/scene/shards/shapes.ts';
+import { shardsWithNew } from './compareFrames.ts';
 import type { FrameGeometry } from './compareFrames.ts';
 import { playFrames } from './playFrames.ts';
 import type { RecordedFrame, RunToPlay, StageRecording } from './playFrames.ts';
 import { SECOND, findingsIn as unsteadyFindingsIn, randomRunToPlay, scenario } from './runs.ts';
 
-function geometryOf({ cards, squares, layout }: ShardsScene): FrameGeometry {
-  // A dead server's card ends with its header, but keeps its cell.
-  const boxes = new Map(layout.cards.map(({ name, box, cell, isGrouped }) => [name, isGrouped ? box : cell]));
+function geometryOf({ cards, squares, layout }: ShardsScene, { nodes }: StageInput): FrameGeometry {
+  const labelled = [...layout.labels.keys()];
+  const placeOf = (name: string) => layout.cards.find((card) => card.name === name);
+  const boxes = new Map(
+    cards.map(({ name, box }) => {
+      const { role, process } = nodes.find((node) => node.name === name) ?? {};
+      const cell = placeOf(name)?.cell ?? box;
+      if (role === 'sentinel') return [name, box];
+      // The discs of a narrow column share its card, and each has a row in it.
+      if (!labelled.includes(name)) return [name, { ...box, top: cell.top, bottom: cell.bottom }];
+      // A dead server's card ends with its header, and the rest of its cell stays free.
+      return [name, process === 'dead' ? { ...box, bottom: cell.bottom } : box];
+    }),
+  );
   const marks = squares.map(({ server, unit, x, y, columns, pitch }) => {
     const { left = 0, bottom = 0 } = boxes.get(server) ?? {};
     const placement = `${columns} columns of ${pitch.toFixed(1)} px at ${Math.round(x - left)},${Math.round(y - bottom)}`;
-    return [server, { unit, placement }] as const;
+    const area = placeOf(server)?.squares ?? centredBox({ x, y }, 0, 0);
+    // A vessel's squares keep their size, and those of keys may shrink.
+    const leastPitch = layout.hasVessels ? pitch : SQUARE_PITCH_EM.tiny * layout.em;
+    const along = (length: number): number => Math.floor(length / leastPitch + 0.01);
+    const capacity = along(area.right - area.left) * along(area.bottom - area.top);
+    return [server, { unit, placement, capacity }] as const;
   });
   const amounts = cards.flatMap(({ name, count }) => (count === null ? [] : [[name, count] as const]));
-  const sentinels = layout.groups?.flatMap(({ names }) => names) ?? [];
-  const labelled = sentinels.filter((name) => layout.labels.has(name)).join();
-  return {
-    boxes,
-    marks: new Map(marks),
-    amounts: new Map(amounts),
-    openSentinels: new Map(sentinels.map((name) => [name, labelled])),
-    narrow: [...boxes.keys()].filter((name) => !sentinels.includes(name) && !layout.labels.has(name)),
-  };
+  return { boxes, marks: new Map(marks), amounts: new Map(amounts), labelled };
 }
 
 const play = (run: RunToPlay): StageRecording[] => playFrames(run, { view: shards, geometryOf });
 
 /**
- * Returns the servers that appear without an action, a fault or a new member. After a promotion, one may appear
- * in its column. A server that has lost writes may appear, with its column.
+ * Returns the servers that appear without an action, a fault or a new member. After a promotion, one of that
+ * shard may appear in a column that was there. A server that has lost writes may appear, with its column.
  */
 function unfoldedServers(before: RecordedFrame, now: RecordedFrame): string[] {
   const hasNewMembers = before.outsiders.join() !== now.outsiders.join();
   if (before.actionsAndFaults !== now.actionsAndFaults || hasNewMembers) return [];
-  const hasNewMaster = before.masters.join() !== now.masters.join();
+  const withNewRoles = shardsWithNew('role', before, now);
   const keptColumns = [...now.boxes].flatMap(([name, { left }]) => (before.boxes.has(name) ? left : []));
   const lossColumns = now.losses.flatMap((name) =>
     before.losses.includes(name) || before.boxes.has(name) ? [] : (now.boxes.get(name)?.left ?? []),
   );
   return [...now.boxes].flatMap(([name, { left }]) =>
-    before.boxes.has(name) || (hasNewMaster && keptColumns.includes(left)) || lossColumns.includes(left)
+    before.boxes.has(name) ||
+    (withNewRoles.includes(name) && keptColumns.includes(left)) ||
+    lossColumns.includes(left)
       ? []
       : name,
   );
@@ -62,18 +75,15 @@ const findingsIn = (recordings: readonly StageRecording[]): string[] => [
 ];
 
 /** Returns the number of servers that have a card of their own in the last frame. */
-const cardsAtEnd = (frames: readonly RecordedFrame[]): number =>
-  (frames.at(-1)?.boxes.size ?? NaN) - (frames.at(-1)?.narrow?.length ?? NaN);
+const cardsAtEnd = (frames: readonly RecordedFrame[]): number => frames.at(-1)?.labelled?.length ?? NaN;
 
 const failover = scenario('three-masters', 11, [1, 'kill n1']);
 const runs: Record<string, RunToPlay> = {
   'a failover': failover,
-  'a failover with a followed key': scenario(
-    'three-masters',
-    11,
-    [0.5, 'client c1 SET pet cat'],
-    [1, 'kill n1'],
-  ),
+  'a failover with a followed key': {
+    ...scenario('three-masters', 11, [0.5, 'client c1 SET pet cat'], [1, 'kill n1']),
+    followed: 'pet',
+  },
   'a cluster that fills': {
     ...failover,
     config: { ...failover.config, preload: 0, rate: 100 },
@@ -122,8 +132,8 @@ const runsWithJobs: Record<string, RunToPlay> = {
 };
 
 /** Adds the boxes of the application's signs, which may not move either. */
-function geometryWithApp(scene: ShardsScene): FrameGeometry {
-  const geometry = geometryOf(scene);
+function geometryWithApp(scene: ShardsScene, input: StageInput): FrameGeometry {
+  const geometry = geometryOf(scene, input);
   const { app, clients } = scene;
   const signs = [
     ...clients.map(({ name, box }) => [`${name}`, box] as const),
