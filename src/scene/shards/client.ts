@@ -22,35 +22,45 @@ import type { PillShape, RayShape } from '../diagram/shapes.ts';
 import type { Exchange } from '../diagram/input.ts';
 import { cardOf } from './cards.ts';
 import { spreadInLine } from './pins.ts';
-import { lineToCard } from './routes.ts';
+import { lineToCard, xBeside } from './routes.ts';
 import type { PinShape, ShardsSceneRequest, ShardsScene } from './shapes.ts';
 import { segmentAt, slotX } from './slots.ts';
 
 const middleOf = ({ left, right }: Box): number => (left + right) / 2;
 
+/** What lies between the clients and the cards. */
+interface InWay {
+  readonly pins: readonly PinShape[];
+  readonly queueTexts: readonly Box[];
+}
+
 /**
  * Returns the line from a client's card to a server's. In a cluster it runs through the pin of its key, which
- * takes its place down to the lower edge of the bar.
+ * takes its place down to the lower edge of the bar. It passes beside other pins, and beside a queue's texts.
  */
 function lineToServer(
   server: string,
   client: Box,
   pins: readonly PinShape[],
+  inWay: InWay,
   { input, layout }: ShardsSceneRequest,
 ): RayLine | undefined {
   const { bar, em } = layout;
   const card = cardOf(server, layout);
   if (!card) return undefined;
-  if (!bar) return { path: lineToCard(portOf(client, 'bottom'), card, layout) };
+  const textsAbove = inWay.queueTexts.filter(({ top }) => top < card.box.top);
+  const landing = xBeside(textsAbove, middleOf(card.box), card.box, em / 2);
+  if (!bar) return { path: lineToCard(portOf(client, 'bottom'), card, layout, landing) };
   const pin = pins.find(({ slot }) => segmentAt(input.ring, slot)?.owner === server) ?? pins[0];
-  const x = pin?.x ?? middleOf(card.box);
+  const names = inWay.pins.flatMap(({ box }) => box ?? []);
+  const x = pin?.box ? pin.x : xBeside(names, pin?.x ?? landing, bar, em / 2);
   const entry = pin?.box ? portOf(pin.box, 'top') : portOf(bar, 'top', x);
   const under = clamp(client.left + em, entry.x, client.right - em);
   // There is no height for a curve to a pin that is far aside. The application has its own lines at its sides.
   const isAside = Math.abs(entry.x - under) > 1.5 * em && !layout.app;
   const exit = isAside ? portOf(client, entry.x < under ? 'left' : 'right') : portOf(client, 'bottom', under);
   const upper = lineBetween(exit, entry);
-  const lower = lineToCard(portOf(bar, 'bottom', x), card, layout);
+  const lower = lineToCard(portOf(bar, 'bottom', x), card, layout, landing);
   const path = measurePath([...upper.points, ...lower.points]);
   return { path, gap: [pathLength(upper) / pathLength(path), 1 - pathLength(lower) / pathLength(path)] };
 }
@@ -128,10 +138,10 @@ function pillAboveCard(
   return beside.length > 0 ? beside : clearOf(heads);
 }
 
-/** Returns the clients with their rays. `pins` are all pins, and `taken` is what a reply's pill must not cover. */
+/** Returns the clients with their rays. `taken` is what a reply's pill must not cover. */
 export function shardsClientShapes(
   request: ShardsSceneRequest,
-  pins: readonly PinShape[],
+  inWay: InWay,
   taken: readonly Obstacle[],
 ): Pick<ShardsScene, 'clients' | 'rays' | 'pills'> {
   const { input, layout } = request;
@@ -142,13 +152,13 @@ export function shardsClientShapes(
   if (!line || input.whatIf || (!exchange && senderNameOf(input.processes, null) === null))
     return { clients: [], rays: [], pills: [] };
   const slots = exchange?.keys?.map(keySlot) ?? [];
-  const ownPins = pins
+  const ownPins = inWay.pins
     .filter(({ slot }) => slots.includes(slot))
     .toSorted((a, b) => Number(b.key === exchange?.key) - Number(a.key === exchange?.key));
   // The pins of the keys that are being typed take the place of the last command's.
   const isOutdated = input.draftKeys?.some((key) => !exchange?.keys?.includes(key));
   const cards = placeClientCards(line, exchange, request).map(({ content, shape }) => {
-    const lineTo = (server: string) => lineToServer(server, shape.box, ownPins, request);
+    const lineTo = (server: string) => lineToServer(server, shape.box, ownPins, inWay, request);
     const rays =
       exchange && (isOutdated || isRequestMuted(exchange, input))
         ? []

@@ -1,7 +1,7 @@
 // Chooses the ports of the lines in the Shards view. Lines run in the gaps between cards, so they cross no text:
 // ribbons left of a column, and replication right of it.
 // Boundary: diagram/lines.ts draws the line between two ports.
-import { centreOf, overlaps, unionBox } from '../diagram/geometry.ts';
+import { centreOf, overlaps, padBox, unionBox } from '../diagram/geometry.ts';
 import type { Box, Point } from '../diagram/geometry.ts';
 import type { NodePosition } from '../diagram/layout.ts';
 import { gateAt, lineBetween, portOf } from '../diagram/lines.ts';
@@ -19,12 +19,24 @@ const isTaken = (area: Box, own: readonly NodeCard[], { cards }: ShardsLayout): 
 /** Returns the width of the gap left of a card. That of the first column ends at the stage's edge. */
 export const gapLeftOf = (left: number, { gap }: ShardsLayout): number => Math.min(gap.x, left);
 
-/** Returns the line from a port above the cards down to a card: to its top if nothing is in the way, or else to its side. */
-export function lineToCard(from: Port, card: NodeCard, layout: ShardsLayout): Path {
+/** Returns the x nearest to `x` at which a line can come down to an edge and pass these boxes, or else `x`. */
+export function xBeside(boxes: readonly Box[], x: number, edge: Box, clearance: number): number {
+  const spans = boxes.map((box) => padBox(box, clearance));
+  const isFree = (at: number): boolean =>
+    at > edge.left && at < edge.right && spans.every(({ left, right }) => at <= left || at >= right);
+  const candidates = [x, ...spans.flatMap(({ left, right }) => [left, right])];
+  return candidates.toSorted((a, b) => Math.abs(a - x) - Math.abs(b - x)).find(isFree) ?? x;
+}
+
+/**
+ * Returns the line from a port above the cards down to a card: to its top, at `x` or in the middle, if nothing is
+ * in the way, or else to its side.
+ */
+export function lineToCard(from: Port, card: NodeCard, layout: ShardsLayout, x?: number): Path {
   const { entry, em, zones, hasZoneNamesAbove } = layout;
   const { box } = card;
   const meetsName = hasZoneNamesAbove && card.column === 0;
-  const top = portOf(box, 'top', meetsName && !card.isGrouped ? box.right - 1.6 * em : undefined);
+  const top = portOf(box, 'top', meetsName && !card.isGrouped ? box.right - 1.6 * em : x);
   const above = { left: top.x - em / 2, right: top.x + em / 2, top: entry, bottom: box.top };
   if (box.top - entry < 1) return lineBetween(from, top);
   const passesName = meetsName && card.row > (zones[0]?.last ?? 0);

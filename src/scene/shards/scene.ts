@@ -137,25 +137,26 @@ function contentsOfCards(request: ShardsSceneRequest, pinned: ReturnType<typeof 
   });
 }
 
-/** Returns the clients with their rays and pills, and those texts of the pins that they leave free. */
+/** Returns the clients with their rays and pills, and those texts of the pins and queues that they leave free. */
 function clientsAbove(
   { bar, pins, cards, queues }: Pick<ShardsScene, 'bar' | 'pins' | 'cards' | 'queues'>,
-  { pinTexts, fixed }: Record<'pinTexts' | 'fixed', readonly TextShape[]>,
+  { pinTexts, queueTexts, zoneTexts }: Record<'pinTexts' | 'queueTexts' | 'zoneTexts', readonly TextShape[]>,
   request: ShardsSceneRequest,
 ) {
   const { layout } = request;
+  const boxOf = (text: TextShape): Box => textBox(text, request);
   const underPills = [
     ...[...cards, ...bar, ...pins].flatMap(({ box }) => box ?? []),
     ...layout.cards.map(({ cell }) => cell), // below a dead server, a reply would seem to be its own
     ...queues.flatMap(({ box, dots }) => (dots.length > 0 ? box : [])),
-    ...[...fixed, ...pinTexts.filter(({ key }) => key !== 'bar')].map((text) => textBox(text, request)),
+    ...[...zoneTexts, ...queueTexts, ...pinTexts.filter(({ key }) => key !== 'bar')].map(boxOf),
     ...[layout.app?.people, layout.app?.database?.cylinder].flatMap((box) => box ?? []),
   ];
-  const client = shardsClientShapes(request, pins, underPills);
+  const client = shardsClientShapes(request, { pins, queueTexts: queueTexts.map(boxOf) }, underPills);
   const pills = [...client.pills, ...wrongServerPills({ ...client, layout, bar }, underPills, request)];
   const inWay = [...client.rays.map(({ path }) => path), ...pills.map(pillBox)];
-  const isFree = (text: TextShape): boolean => !inWay.some((each) => touches(textBox(text, request), each));
-  return { ...client, pills, pinTexts: pinTexts.filter(isFree) };
+  const isFree = (text: TextShape): boolean => !inWay.some((each) => touches(boxOf(text), each));
+  return { ...client, pills, freeTexts: [...pinTexts, ...queueTexts].filter(isFree) };
 }
 
 const linksBetweenCards = ({ input, layout }: ShardsSceneRequest): LinkShape[] =>
@@ -188,9 +189,13 @@ export function shardsScene(request: ShardsSceneRequest): ShardsScene {
   const bar = layout.bar ? barPieces(layout.bar, pins, request) : [];
   const links = linksBetweenCards(request);
   const zones = shardsZoneShapes(request);
-  const { pinTexts: freeTexts, ...client } = clientsAbove(
+  const { freeTexts, ...client } = clientsAbove(
     { bar, pins, cards, queues },
-    { pinTexts, fixed: [...zones, ...piles].flatMap(({ texts }) => texts) },
+    {
+      pinTexts,
+      queueTexts: piles.flatMap(({ texts }) => texts),
+      zoneTexts: zones.flatMap(({ texts }) => texts),
+    },
     request,
   );
   const application = applicationShapes(request, client.clients);
@@ -224,7 +229,7 @@ export function shardsScene(request: ShardsSceneRequest): ShardsScene {
     walls: shardsWallShapes(request, links, client.clients),
     areas: [...areas, ...barAreas(bar, client.clients, request)],
     lines: [...shardsLines(request), ...traces.map(({ line }) => line)],
-    texts: [...freeTexts, ...notes, ...[...loads, ...piles, application].flatMap(({ texts }) => texts)],
+    texts: [...freeTexts, ...notes, ...[...loads, application].flatMap(({ texts }) => texts)],
     taken: takenBoxes({ ...client, cards, squares }, notes, request),
   };
 }
