@@ -346,12 +346,14 @@ function planFor(
   const { input } = request;
   const full = frameOf(arrangement, room, detached, request);
   const plainest = plainestHeights(full, input);
-  const forRows = room.height - heightAround(full, plainest, input) - (hasSquares(input) ? CAPTION_EM : 0);
-  const cards = Math.floor(
-    (forRows + plainest.gap) / (cardHeight(plainest, 0, full.card, input) + plainest.gap),
-  );
+  const free = room.height - heightAround(full, plainest, input);
+  const forRows = free - (hasSquares(input) ? CAPTION_EM : 0);
+  const cardsIn = (height: number): number =>
+    Math.floor((height + plainest.gap) / (cardHeight(plainest, 0, full.card, input) + plainest.gap));
+  // The last row of servers matters more than a caption, which would only count them.
+  const deepest = Math.max(...full.columns.map(({ members }) => members.length));
   const maxRows = {
-    cards: Math.max(1, cards),
+    cards: Math.max(1, cardsIn(cardsIn(free) === deepest ? free : forRows)),
     narrow: Math.max(1, Math.floor((forRows - narrowHeight(1, input)) / NARROW_ROW_EM.pitch) + 1),
   };
   const isDealt = input.deployment !== 'cluster' && !full.hasZones;
