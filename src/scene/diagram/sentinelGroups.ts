@@ -101,10 +101,11 @@ export function placeSentinelGroups(
     }
     const box = { left, right: x + padding, top, bottom };
     x = box.right + gap;
+    // The last caption may reach into the margin around the area.
     const caption = {
       ...box,
-      left: box.right + em * 0.6,
-      right: at === groups.length - 1 ? area.right : box.right,
+      left: box.right + em * 0.4,
+      right: at === groups.length - 1 ? area.right + em * 0.3 : box.right,
     };
     return positions.length > 0
       ? { names: nodes.map(({ name }) => name), box, positions, labels, caption }

@@ -8,6 +8,7 @@ import { boxAround, overlaps, padBox } from '../diagram/geometry.ts';
 import type { Box } from '../diagram/geometry.ts';
 import type { Exchange, StageInput } from '../diagram/input.ts';
 import { pillBox } from '../diagram/textBounds.ts';
+import { createStageState, updateStageState } from '../stage/stageState.ts';
 import { inputAfter } from '../testdata/afterTranscript.ts';
 import { flow } from './index.ts';
 import { flowOccupiedBoxes } from './scene.ts';
@@ -80,6 +81,14 @@ test.for([3, 5, 12])('among %i sentinels, a still shows who asks and who has sai
   for (const scene of scenes.filter(({ layout }) => layout.width > 195)) {
     expect([stateOf(scene, candidate)?.tone, stateOf(scene, 's2')?.tone]).toEqual(['asking', 'agreed']);
   }
+});
+
+test.for([190, 195])('sentinels without room for labels keep their caption on a stage of %i px', (width) => {
+  const input = { ...inputAfter(watched), texts: en.slotless.stage };
+  // The estimate is too generous for this word. In a wide font, its letters have half an em.
+  const staging = createStageState({ width, height: 380 }, (text, _, px) => (text.length * px) / 2, flow);
+  const { texts } = updateStageState(staging, input, 1).scene;
+  expect(texts.map(({ labelOf }) => labelOf?.join())).toContain('s1,s2,s3');
 });
 
 test('a zone is a named box around its server and its sentinel, and a lost one says so', () => {
