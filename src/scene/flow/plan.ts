@@ -91,6 +91,8 @@ export function stackOf(plan: FlowPlan, request: ViewLayoutRequest) {
   const { input, type } = request;
   const line = type.line / type.facts;
   const { height: rowHeight } = rowHeights(plan, line);
+  // The title of a single server's memory keeps the clients at a distance already.
+  const clientGap = input.data?.disk ? 0.2 : CLIENT_GAP_EM;
   let y = 0;
   const take = (above: number, height: number) => ({ top: (y += above), bottom: (y += height) });
   function placeRow(row: FlowRow) {
@@ -111,7 +113,7 @@ export function stackOf(plan: FlowPlan, request: ViewLayoutRequest) {
   const islands = plan.islands.map((island, at) => {
     const { top } = take(at > 0 ? PARTITION_EM : 0, 0);
     const clients = plan.client > 0 ? clientsOn(island, plan.islands.length, input) : null;
-    if (clients && plan.form !== 'wide') take(plan.client, CLIENT_GAP_EM);
+    if (clients && plan.form !== 'wide') take(plan.client, clientGap);
     return { ...island, clients, bands: island.bands.map(placeBand), top, bottom: y };
   });
   return { islands, height: y };
