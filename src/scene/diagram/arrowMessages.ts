@@ -46,6 +46,13 @@ const mayBeReplaced = (master: NodeView, nodes: readonly NodeView[]): boolean =>
   master.forecast?.outcome !== 'none' &&
   nodes.some((node) => node.role === 'replica' && node.master === master.name && node.process === 'up');
 
+/** Whether a vote has elected a leader that has no replica to promote, so that no next step would replace it. */
+function isSpentVote({ kind, to }: ArrowMessage, nodes: readonly NodeView[]): boolean {
+  const leader = nodes.find(({ name }) => name === to);
+  if (kind !== 'vote' || leader?.role !== 'sentinel' || votesOf(leader)) return false;
+  return nodes.some((node) => node.name === leader.follows && !mayBeReplaced(node, nodes));
+}
+
 /**
  * Whether a "no answer" or failure report arrow is out of date, because the cut has healed or a replica was
  * promoted. Pings stay pending until the connections are open again, but that does not indicate a failure. A
@@ -132,7 +139,7 @@ export function arrowMessagesIn(
   );
   const isolated = sent.length > 0 && cuts.length > 0 ? networkPartitionOf(cuts, nodes).walled : null;
   const messages = sent
-    .filter((message) => !isLeftOver(message, { nodes, cuts }))
+    .filter((message) => !isLeftOver(message, { nodes, cuts }) && !isSpentVote(message, nodes))
     .filter(
       ({ kind, from, to, about }) =>
         kind.startsWith('vote') || !isolated?.has(from) || isolated.has(about ?? to),

@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest';
 import { catalogue as en } from '../../i18n/en/index.ts';
 import { catalogue as ko } from '../../i18n/ko/index.ts';
+import { arrowMessagesIn } from '../diagram/arrowMessages.ts';
 import { estimateTextWidth } from '../diagram/fontSizes.ts';
 import { padBox, touchesCircle } from '../diagram/geometry.ts';
 import { crossesBox, pointAt } from '../diagram/paths.ts';
@@ -35,6 +36,20 @@ test.for([en, ko])('each vote that is drawn has words on it: $language', ({ slot
     return drawn;
   });
   expect(votes).not.toEqual([]);
+});
+
+test.for([
+  { killed: ['n1'], hasVotes: true },
+  { killed: ['n1', 'n2'], hasVotes: false },
+])('the votes for a leader stay only if it has a replica to promote: $killed', ({ killed, hasVotes }) => {
+  const input = inputAfter(
+    'sentinel replicas=1 down-after-milliseconds=1000 seed=2',
+    'run until=2s',
+    ...killed.map((name) => `kill ${name}`),
+    'run until=+elected-leader',
+  );
+  expect(input.nodes.flatMap(({ sent = [] }) => sent).map(({ kind }) => kind)).toContain('vote');
+  expect(arrowMessagesIn(input, []).some(({ kind }) => kind === 'vote')).toBe(hasVotes);
 });
 
 test('no replication arrow runs through the words of a message', () => {
