@@ -8,6 +8,7 @@ export const clients: ClientTexts = {
   from: (reply, server) => `${reply} from ${server}`,
   gets: (message) => `gets ${message}`,
   holdsLock: 'holds the lock',
+  lostLock: (client) => `lost, but ${client} does not know`,
   table: 'its slot table',
   stale: (server) => `${server}: old`,
   streams: { reads: 'reads', writes: 'writes', both: 'reads, writes' },

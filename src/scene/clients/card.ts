@@ -64,12 +64,16 @@ const rowWidth = (row: readonly CardItem[], em: number): number =>
 const rowHeight = (row: readonly CardItem[], em: number): number =>
   em * (row.some(({ kind }) => kind === 'table') ? spacing.table : spacing.line);
 
+/** Returns the clients whose last command took a lock that they still count on. */
+export const lockHoldersIn = ({ clientDetails = [], at }: StageInput) =>
+  clientDetails.filter(({ last }) => at < (last?.lockedUntil ?? 0));
+
 /**
  * Returns the colour of a client's padlock, or null if its last command holds no lock. It is red while another
  * client holds the same lock.
  */
-function padlockToneOf(client: string | null, { clientDetails = [], at }: StageInput): Tone | null {
-  const holders = clientDetails.filter(({ last }) => at < (last?.lockedUntil ?? 0));
+function padlockToneOf(client: string | null, input: StageInput): Tone | null {
+  const holders = lockHoldersIn(input);
   const key = holders.find(({ name }) => name === client)?.last?.key;
   if (key === undefined) return null;
   return holders.filter(({ last }) => last?.key === key).length > 1 ? 'failed' : 'agreed';

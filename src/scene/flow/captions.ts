@@ -36,6 +36,8 @@ export function pileCaptions(
 ): Caption[] {
   const { data, texts } = request.input;
   const lostOrders = lostOrdersCaption(strip, request);
+  const [lost, ...moreLost] = tilesIn(strip, 'lost');
+  const holder = moreLost.length === 0 && lost?.lockHolder;
   const piles = (data ? writePilesIn(data, texts) : [])
     .filter(({ name, kind }) => name === strip.server && !(lostOrders && kind === 'lost'))
     .map(({ kind, wordings, writes, keys }) => ({
@@ -43,6 +45,7 @@ export function pileCaptions(
       tone: pileStyles[kind].tone,
       tiles: tilesIn(strip, pileStyles[kind].state),
       wordings: [
+        ...(kind === 'lost' && holder ? [[texts.clients.lostLock(holder)]] : []),
         ...wordings,
         ...(kind === 'lost' && keys > 0 ? shortestLossWording({ writes, keys }, texts) : []),
       ].map((lines) => lines.join(' ')),

@@ -48,7 +48,8 @@ function renderTile(group: Selection<SVGGElement, TileShape, null, undefined>, t
   const lines = text.split('\n');
   const lineY = (at: number): number => roundToTenth(h / 2 + (at - (lines.length - 1) / 2) * fontSize * 1.1);
   const throughValue = `M${inset},${lineY(lines.length - 1)}H${w - inset}v1.2H${inset}z`;
-  group.select('path').attr('d', isLostTile(tile) ? strike : tile.isOverwritten ? throughValue : null);
+  const isStruck = isLostTile(tile) && !tile.lockHolder;
+  group.select('path').attr('d', isStruck ? strike : tile.isOverwritten ? throughValue : null);
   group
     .selectAll<SVGTextElement, string>('text')
     .data(lines)

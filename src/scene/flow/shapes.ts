@@ -30,6 +30,8 @@ export interface TileShape extends Point {
   readonly valueOn?: string;
   /** Whether a later write has replaced the tile's value on this server. */
   readonly isOverwritten?: true;
+  /** The client that still counts on the lock that this lost write took. The tile is then not struck out. */
+  readonly lockHolder?: string | undefined;
   /** Whether the tile is a single write, which is animated on its own. */
   readonly isSingle: boolean;
   /** Whether a resync has just sent the tile's writes to this server. */

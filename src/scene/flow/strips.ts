@@ -1,8 +1,10 @@
 // Builds Flow's strips: each server's writes from the ledger as a row of tiles, with an outline around those
 // in the replication backlog. Pure.
+import { shownName } from '../../engine/names.ts';
 import { keyText } from '../../story/commands/text.ts';
 import type { Tile, TileRow, TilesView } from '../../story/state/run.ts';
 import { isServer } from '../../story/state/servers.ts';
+import { lockHoldersIn } from '../clients/card.ts';
 import { truncateToWidth } from '../diagram/fontSizes.ts';
 import type { Box } from '../diagram/geometry.ts';
 import { keyCountFromMetrics } from '../diagram/metrics.ts';
@@ -55,6 +57,15 @@ interface StripContext extends FlowSceneRequest {
 
 const isOnServer = ({ state }: Tile): boolean => state === 'copied' || state === 'only-here';
 
+/** Returns the name of the client that got a lock from this server with a write that has since been lost. */
+function holderOfLostLock(tile: Tile, { input, row }: StripContext): string | undefined {
+  if (!isLostTile(tile) || tile.writes > 1) return undefined;
+  const holder = lockHoldersIn(input).find(
+    ({ last }) => last?.key === tile.keys[0] && last?.hops.at(-1)?.to === row.name,
+  );
+  return holder && (holder.label || input.texts.client(shownName(holder.name)));
+}
+
 /** Returns the shape of a tile in the cell `box`, with the first of its `wordings` that fits. */
 function tileShape(tile: Tile, box: Box, wordings: readonly string[], context: StripContext): TileShape {
   const { input, layout, row, view, scale } = context;
@@ -77,6 +88,7 @@ function tileShape(tile: Tile, box: Box, wordings: readonly string[], context: S
     text: state === 'missing' && !context.isDead ? '' : (fitting ?? ''),
     fontSize: fontSizeOn(fitting ?? '', width, scale.fontSize, context),
     isSingle,
+    lockHolder: holderOfLostLock(tile, context),
     isSent: isOnServer(tile) && wasSentByResync(row, Math.max(0, place)),
     isPicked: input.pickedTile?.key === bundle,
     told: tooltipLines(tile, view.isPartial && place < 0, context),

@@ -10,6 +10,8 @@ export interface ClientTexts {
   gets(message: string): string;
   /** What the padlock on a card means, for a screen reader. */
   readonly holdsLock: string;
+  /** The caption of a lost write that took a lock, while its client still counts on the lock. */
+  lostLock(client: string): string;
   readonly table: string;
   /** The label of a range in the client's slot table that names the wrong server. */
   stale(server: string): string;
