@@ -287,6 +287,7 @@ const packages: Readonly<Record<string, readonly string[]>> = {
   react: components,
   'react-dom': components,
   d3: [...scene, 'export', 'figures', 'site', 'web/view'],
+  'lucide-react': ['web', 'design/page', 'lessons/page', 'audit/page', 'figures/page'],
   'virtual:thumbnails': ['web/panels'],
   zustand: ['web/store', 'web/panels', 'design/page', 'lessons/page', 'audit/page'],
   'mdast-util-from-markdown': ['lessons'],

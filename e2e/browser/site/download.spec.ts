@@ -34,6 +34,7 @@ const onPage = [
   'react-dom',
   'scheduler',
   'zustand',
+  'lucide-react',
   'd3-{selection,interpolate,color,ease}',
   'engine/{config,ipAddress,names,rangeCheck,servers,versions}', // the tables and formats that the page shares with it
   'engine/actions/{fields,notes,ranges}',
