@@ -102,6 +102,18 @@ export async function chooseInMenu(name: string): Promise<void> {
   await choose(name);
 }
 
+/** Opens the time bar's menu, and waits for its content. */
+export async function openTimeMenu(): Promise<void> {
+  await click(await find('.time-end > button'));
+  await find('.time-menu');
+}
+
+/** Chooses an entry of the time bar's menu, such as Redo. */
+export async function chooseInTimeMenu(name: RegExp): Promise<void> {
+  await openTimeMenu();
+  await choose(name);
+}
+
 export const openCatalogue = (): Promise<void> => press(/^(Topics|주제): /);
 
 /** Chooses a scenario by the beginning of its name, from the whole list. */

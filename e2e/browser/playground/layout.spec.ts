@@ -156,7 +156,7 @@ test.describe('on a phone', () => {
 
 test('a button below the picture opens the actions on the whole world', async ({ page }) => {
   await openPage(page, '?autoplay=no');
-  await page.locator('.stage-controls').getByRole('button', { name: 'Everything' }).click();
+  await button(page, 'Act on everything').click();
   await expect(page.locator('[data-menu="world"]')).toBeInViewport({ ratio: 1 });
 });
 

@@ -21,7 +21,6 @@ import { expectCount, expectNode, expectText, expectToContain, findWith } from '
 import { button, buttons, choiceOf, chooseSetting, last, send } from './steps.ts';
 
 const DISK = '[data-setting="disk"]';
-const guide = () => screen.getByRole('region', { name: 'Guide' });
 const radioIn = (row: string, name: RegExp) => within(get(row)).getByRole('radio', { name });
 
 test.each(['ring', 'shards', 'flow'])('clients, links and keys have their menus in %s', async (view) => {
@@ -45,7 +44,7 @@ test('"+" does all the steps, and a removed server leaves the picture', async ()
   await choose(/^Add a replica of n2/);
   await expectNode('n7', 'aria-label', /replica of n2/);
   for (const name of ['Remove n7 from the cluster', 'Shut n7 down'])
-    await click(await findWith('.guide button', name));
+    await click(await findWith('.next-steps button', name));
   await expectCount('[data-node="n7"]', 0);
 });
 
@@ -70,11 +69,11 @@ test('a setting changes the running world, one Undo takes it back, and it can be
   await openTab('Settings');
   await chooseSetting(timeout, /^1\s/);
   await press('From now on');
-  await waitFor(() => expect(guide()).toHaveTextContent('cluster-node-timeout 1000 to all servers'));
+  await waitFor(() => expect(button('Undo').title).toContain('cluster-node-timeout 1000'));
   expect(choiceOf(timeout, /^1\s/)).toHaveFocus();
-  await press(/^Undo/, 'button', guide());
+  await press('Undo');
   await waitFor(() => expect(choiceOf(timeout, /^5\s/)).toBeChecked());
-  expect(buttons(/Undo/, guide())).toEqual([]);
+  expect(buttons('Undo')).toEqual([]);
   await chooseSetting('Replicas needed to write', /2/);
   expect(radioIn('[data-setting="maxLag"]', /^10\ss \(default\)/)).toBeChecked();
   await press('Side by side');
@@ -121,11 +120,11 @@ test('with nothing on disk, a later file is named, and a server comes back empty
   await expectText('.headline', 'n1 came back empty');
 });
 
-test('the guide stays below a tool, and Back returns to the run', async () => {
+test('the main button stays beside a tool, and Back returns to the run', async () => {
   await openPage('?speed=10');
   await openTool('Writes');
   await press('Kill n1');
-  expect(guide()).toContainElement(await findWith('.guide button', 'Bring n1 back'));
+  await expectText('.action-bar .primary', 'Bring n1 back');
   await openCatalogue();
   await press('What if the network splits?', 'button', await screen.findByRole('dialog'));
   await waitFor(() => expect(location.href).toMatch(/scenario=two-masters/));

@@ -1,19 +1,18 @@
-// What the controls of a phone's drawer do.
+// What the controls of a phone do.
 import { test } from 'vitest';
 import { resizeWindow } from '../browser.ts';
-import { get, press, type } from '../controls.ts';
+import { chooseInTimeMenu, press } from '../controls.ts';
 import { openPage } from '../page.ts';
 import { expectNode } from '../waiting.ts';
 
-test('Undo in the drawer takes back one action, and Redo repeats it', async () => {
+test('Undo in the time bar takes back one action, and Redo repeats it', async () => {
   resizeWindow({ width: 390, height: 844 });
   await openPage('?scenario=alone');
   await press('Kill n1');
   await press('Bring n1 back');
   await expectNode('n1', 'data-process', 'up');
-  await type('{Enter}', get('.drawer-opener'));
   await press('Undo');
   await expectNode('n1', 'data-process', 'dead');
-  await press('Redo');
+  await chooseInTimeMenu(/^Redo/);
   await expectNode('n1', 'data-process', 'up');
 });

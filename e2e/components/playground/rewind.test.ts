@@ -11,6 +11,7 @@ import {
   get,
   jumpTo,
   node,
+  openTimeMenu,
   openTool,
   press,
   textOf,
@@ -23,7 +24,6 @@ import { expectCount, expectNode, expectText, expectToContain, findWith } from '
 import { buttons, menuItem } from './steps.ts';
 
 const CLOCK = '.transport .clock';
-const openTimeMenu = () => click(get('.time-end > button'));
 const untilMark = (mark: RegExp) =>
   waitFor(() => expect(get('.strip').getAttribute('aria-valuetext')).toMatch(mark));
 
@@ -139,7 +139,7 @@ test('everything is done by keyboard: undo, redo, events and steps both ways, te
   await untilMark(/n1 is suspected/);
   await type('0');
   await expectText(CLOCK, '0:00.0');
-  await press('More');
+  await openTimeMenu();
   await user().selectOptions(screen.getByRole('combobox', { name: 'Step by step' }), 'cron');
   await press('Next tenth of a second');
   await type('{Escape}');
@@ -158,8 +158,7 @@ test('seeing it again, starting over and another seed throw nothing away', async
   await failedOver();
   await type('w');
   await expectNode('n4', 'data-role', 'replica');
-  await openTimeMenu();
-  await choose(/^Start again From/);
+  await press('Start again');
   await expectNode('n1', 'data-process', 'up');
   await find('.time-end[data-of-use="true"]'); // without an action, the menu appears only in a long run
   await expectBranches(2);

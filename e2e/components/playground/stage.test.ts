@@ -2,7 +2,7 @@
 import { screen, waitFor, within } from '@testing-library/dom';
 import { expect, test } from 'vitest';
 import summary from '../../redis/recordings/summary.json' with { type: 'json' };
-import { all, chooseAction, chooseInMenu, get, node, textOf, type } from '../controls.ts';
+import { all, chooseAction, chooseInMenu, get, node, openTimeMenu, textOf, type } from '../controls.ts';
 import { openPage } from '../page.ts';
 import { expectCount, findWith } from '../waiting.ts';
 import { isPlaying, untilRest } from './steps.ts';
@@ -17,6 +17,9 @@ test('time: Space pauses and plays, a step goes on to the next note and stops th
   await chooseAction('n5', 'Kill n5');
   expect(node('n5')).toHaveAttribute('data-process', 'dead');
   expect(textOf(get('.clock')), 'nothing moves on while it is paused').toBe(stopped);
+  await openTimeMenu();
+  await type('{Escape}');
+  get('.stage-frame').focus();
   const exact = () => textOf(get('.time-menu legend span')); // the next note is a few microseconds away
   const before = exact();
   await type('.');

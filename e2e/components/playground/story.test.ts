@@ -1,7 +1,7 @@
 // The story as the page tells it, in the language that was asked for. What it says of other runs is held by src/web/panels/story.
 import { screen, waitFor } from '@testing-library/dom';
 import { expect, test } from 'vitest';
-import { all, click, find, get, openDetailsOf, openTab, press, textOf, texts, type } from '../controls.ts';
+import { all, click, find, get, openDetailsOf, press, textOf, texts, type } from '../controls.ts';
 import { openPage, reload } from '../page.ts';
 import { expectCount, expectToContain } from '../waiting.ts';
 import { addEmptyServer, last } from './steps.ts';
@@ -49,9 +49,6 @@ test('a paused run says how to go on, and Undo does not go past the pause', asyn
   await openPage('?scenario=three-masters&t=2s&autoplay=no');
   await press('Kill n1');
   await expectToContain('#story', 'Paused. Press Play');
-  await openTab('Settings');
-  await expectToContain('.guide-step', 'Paused. Press Play');
-  await openTab('Story');
   await addEmptyServer();
   await find('[data-chapter="added"]');
   await type('{Control>}z{/Control}');

@@ -6,12 +6,14 @@ import { chooseFile, goBack, goForward, saved } from '../browser.ts';
 import {
   all,
   chooseAction,
+  chooseInTimeMenu,
   chooseScenario,
   click,
   drop,
   fill,
   find,
   get,
+  openTimeMenu,
   press,
   texts,
   type,
@@ -34,7 +36,6 @@ const PAUSED = '?scenario=three-masters&seed=7&autoplay=no&t=2s';
 const shownInstant = (): string => get('.strip').getAttribute('aria-valuenow') ?? '';
 const expectInstant = (at: string) => expectAttribute('.strip', 'aria-valuenow', at);
 const expectPaused = () => expectAttribute('.play', 'aria-label', 'Play');
-const openTimeMenu = async () => click(await find('.time-end > button'));
 
 async function kill(id: string): Promise<void> {
   await chooseAction(id, `Kill ${id}`);
@@ -99,7 +100,7 @@ test('Redo is still there', async () => {
   await type('{Control>}z{/Control}');
   await expectProcess('n1', 'up');
   await reload();
-  await press('Redo');
+  await chooseInTimeMenu(/^Redo/);
   await expectProcess('n1', 'dead');
 });
 
@@ -165,5 +166,5 @@ test('the result of a mitigation stays, and "Stop comparing" still leads back', 
   await press('Stop comparing');
   await expectInstant(at);
   await reload();
-  await expectTexts('.guide .primary', 'Kill n1');
+  await expectTexts('.action-bar .primary', 'Kill n1');
 });

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { waitFor, within } from '@testing-library/dom';
 import { expect, test } from 'vitest';
-import { all, click, get, press } from '../controls.ts';
+import { all, get, openTimeMenu, press } from '../controls.ts';
 import { openPage, reload } from '../page.ts';
 import { expectCount, expectToContain, findText } from '../waiting.ts';
 
@@ -25,7 +25,7 @@ test('a run that the first release kept opens whole', async () => {
   await press('Back to your run');
   const dead = () => all('[data-node][data-process="dead"]').map(({ dataset }) => dataset['node']);
   await waitFor(() => expect(new Set(dead())).toEqual(new Set(['n2', 'n6'])));
-  await click(get('.time-end > button'));
+  await openTimeMenu();
   expect(within(get('.time-menu')).getAllByRole('button', { name: /^Compare with/ })).toHaveLength(1);
 });
 

@@ -1,7 +1,7 @@
 // The lab: the picture follows the servers that a person starts.
 import { waitFor } from '@testing-library/dom';
 import { expect, test } from 'vitest';
-import { all, fill, get, headline, type } from '../controls.ts';
+import { all, fill, find, get, headline, openTool, press, type } from '../controls.ts';
 import { enter, line, openLab, untilOutput } from './terminal.ts';
 
 const untilHeadline = (text: string) => waitFor(() => expect(headline()).toBe(text));
@@ -13,8 +13,11 @@ test('the lab begins empty, and follows its servers from one deployment to the n
   await enter('redis-server --save "" &');
   await untilHeadline('6379 has all keys');
   expect(get('.key-field')).toBeVisible();
+  await press('Close', 'button', get('.panel-head'));
   expect(get('.counters')).toHaveTextContent('without service');
   expect(get('.counters')).not.toHaveTextContent('errors');
+  await openTool('Terminal');
+  await find('.terminal-entry input');
   await enter('pkill redis-server; redis-server --port 7000 --cluster-enabled yes &');
   await untilHeadline('7000 runs in cluster mode, without slots');
   expect(get('.hs-stage')).toHaveAttribute('data-deployment', 'cluster');

@@ -12,7 +12,7 @@ async function loseWrites(): Promise<void> {
   await openForResult('?scenario=alone-rdb');
   await press('Kill n1');
   await press('Bring n1 back');
-  await waitFor(() => expect(texts('.guide .primary')).toEqual([REMEDY]));
+  await waitFor(() => expect(texts('.action-bar .primary')).toEqual([REMEDY]));
 }
 
 test('a restart loses writes, the append-only file is tried, and the run is back as it was', async () => {
@@ -37,7 +37,7 @@ test('a restart loses writes, the append-only file is tried, and the run is back
   await waitFor(() => expect(timeNow()).toBe(time));
   expect(lostNow()).toBe(lost);
   expect(node('n1')).toHaveAttribute('data-process', 'up');
-  expect(texts('.guide .primary')).toEqual(['Kill n1']);
+  expect(texts('.action-bar .primary')).toEqual(['Kill n1']);
 });
 
 test('the remedy can be kept', async () => {

@@ -46,6 +46,7 @@ export const time = (roleNoun: RoleNoun): TimeTexts => ({
   redo: 'Redo',
   more: 'More',
   moreOfTime: 'More about time',
+  replayHelp: 'From just before your last action',
   restart: 'Start again',
   restartHelp: 'From the beginning; this run is kept',
   otherChances: 'Another seed',

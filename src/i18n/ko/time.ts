@@ -46,6 +46,7 @@ export const time = (roleNoun: RoleNoun): TimeTexts => ({
   redo: '다시 실행',
   more: '더 보기',
   moreOfTime: '시간 기능 더 보기',
+  replayHelp: '마지막 작업 직전부터 재생합니다',
   restart: '처음부터',
   restartHelp: '처음부터 재생합니다. 원래 진행은 분기로 남습니다',
   otherChances: '다른 시드로',

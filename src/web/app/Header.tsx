@@ -1,7 +1,10 @@
-// The playground's header: the button that opens the catalogue, the Redis version, Present, Tools, Share, and
-// a menu for everything else.
+// The playground's header: the button that opens the catalogue, the Redis version, the view switch, Present,
+// Tools, Share, and a menu for everything else.
+import { Ellipsis } from 'lucide-react';
 import { importBackToDesign } from '../../design/page/lazy.ts';
 import { importLessonPage } from '../../lessons/page/lazy.ts';
+import { ViewSwitch } from '../panels/sequence/ViewSwitch.tsx';
+import { useHasViews } from '../panels/stage/availableControls.ts';
 import { controls, useStore } from '../store/index.ts';
 import { CatalogueButton } from '../ui/controls/CatalogueButton.tsx';
 import { useDialogs } from '../ui/dialogs/dialogs.tsx';
@@ -20,6 +23,8 @@ export function Header() {
   const { open } = useDialogs();
   const isInLesson = useStore(({ opened }) => opened?.world.lesson !== undefined);
   const isFromDesign = useStore(({ opened }) => opened?.world.design === 'run');
+  const hasViews = useHasViews();
+  const presenting = useStore((state) => state.presenting);
   return (
     <header className="header" data-lesson={isInLesson || isFromDesign}>
       <h1 className="logo">
@@ -27,6 +32,7 @@ export function Header() {
       </h1>
       <CatalogueButton className="world-door" />
       <RunVersion />
+      {hasViews && !presenting && <ViewSwitch />}
       <div className="header-end">
         {isInLesson && <BackToLesson />}
         {isFromDesign && <BackToDesign />}
@@ -44,7 +50,7 @@ export function Header() {
         >
           {page.share}
         </button>
-        <PopoverButton name={page.menu} label="•••" className="quiet" isDialog>
+        <PopoverButton name={page.menu} label={<Ellipsis />} className="icon quiet" isDialog>
           <PageMenu />
         </PopoverButton>
       </div>

@@ -12,9 +12,8 @@ import { openDrawer, useDrawerPosition, useShownPanel } from './drawerState.ts';
 import { useHasGuide } from '../store/page/settingsTab.ts';
 import { PhoneBar } from './PhoneBar.tsx';
 import { useHeightAboveKeyboard } from './useKeyboardViewport.ts';
-import { StageControls, useHasViews } from '../panels/stage/StageControls.tsx';
+import { ActionBar } from '../panels/stage/ActionBar.tsx';
 import { TourLink } from '../panels/stage/TourLink.tsx';
-import { ViewSelect } from '../panels/sequence/index.ts';
 import { usePanelWidth } from './PanelSplitter.tsx';
 import { Header } from './Header.tsx';
 import { useLagText, useReplayProgress, useHasRealClients, useIsServed } from '../ui/run/runStatus.ts';
@@ -118,7 +117,6 @@ export function Playground({ fallen }: { readonly fallen: readonly QueryProblem[
   const comparing = useIsComparing();
   const presenting = useStore((state) => state.presenting);
   const drawer = useDrawerPosition();
-  const hasViews = useHasViews();
   const hasTerminalDrawer = useShownPanel() === 'terminal' && drawer !== null && drawer !== 'closed';
   const [isKeyFieldOpen, setKeyFieldOpen] = useState(false);
   usePageKeys();
@@ -132,15 +130,17 @@ export function Playground({ fallen }: { readonly fallen: readonly QueryProblem[
         <Scene fallen={fallen} name={comparing ? <MainWorldHeading /> : <ServedRow />} />
         {comparing && <ComparedScene />}
         <TrafficRow />
-        {drawer === null && !presenting && <StageControls />}
+        {drawer === null && !presenting && (
+          <div className="stage-controls">
+            <ActionBar />
+          </div>
+        )}
         {hasTerminalDrawer && !presenting && <Answer />}
         <TourLink />
       </main>
-      {drawer === 'closed' && !presenting && (
-        <PhoneBar isTyping={isKeyFieldOpen} onTyping={setKeyFieldOpen} />
-      )}
+      {drawer === 'closed' && !presenting && <PhoneBar isOpen={isKeyFieldOpen} setOpen={setKeyFieldOpen} />}
       <SidePanel />
-      <Transport>{drawer !== null && hasViews && !presenting && <ViewSelect />}</Transport>
+      <Transport />
       {/* Last, so that the keyboard reaches the scene and its button first. */}
       <Header />
       <Announcer />

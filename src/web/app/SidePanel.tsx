@@ -1,8 +1,9 @@
 // The side panel beside the scene. It shows the story, the settings, the details of the selection, or a tool.
 // On a phone it is a drawer, which has the terminal among its tabs.
+import { X } from 'lucide-react';
 import { useMenu } from '../store/page/menu.ts';
 import { useEffect, useLayoutEffect, useRef } from 'react';
-import type { KeyboardEvent } from 'react';
+import type { KeyboardEvent, ReactNode } from 'react';
 import { controls, front, useStore } from '../store/index.ts';
 import type { Panel as PanelName } from '../store/index.ts';
 import { parseLinkOrMessage } from '../../story/state/selectionNames.ts';
@@ -21,6 +22,8 @@ import { PendingSettingNotice } from './PendingSettingNotice.tsx';
 import { CurrentTool, PlaygroundTask } from './CurrentTool.tsx';
 import type { ToolPanelName } from './CurrentTool.tsx';
 import { Guide } from '../panels/story/Guide.tsx';
+import { SuggestionSource } from '../panels/story/NextActions.tsx';
+import { IconButton } from '../ui/controls/IconButton.tsx';
 import { Story } from '../panels/story/Story.tsx';
 import { importAuditTool } from '../../audit/page/lazy.ts';
 import { useWords } from '../ui/words.tsx';
@@ -103,16 +106,7 @@ function PanelHeader(props: TabsProps) {
           {shown === 'yours' ? labels.page[shown] : labels.tools[shown]}
         </h2>
       )}
-      {mayClose && (
-        <button
-          type="button"
-          className="quiet"
-          aria-label={labels.page.close}
-          onClick={() => closeDrawer(home)}
-        >
-          ✕
-        </button>
-      )}
+      {mayClose && <IconButton icon={X} name={labels.page.close} onClick={() => closeDrawer(home)} />}
     </header>
   );
 }
@@ -128,7 +122,20 @@ function useOpenDetailsOnSelect(): void {
   }, [picked]);
 }
 
-function PanelContent({ shown, hasGuide }: { readonly shown: PanelName; readonly hasGuide: boolean }) {
+/** What follows the story's rows: the counters or a comparison's note, the suggestions, and a run that was left. */
+function StoryEnd({ isDrawer }: { readonly isDrawer: boolean }) {
+  const inLesson = useStore(({ opened }) => opened?.world.lesson !== undefined);
+  const hasGuide = useHasGuide();
+  return (
+    <div className="story-end">
+      {useIsComparing() ? <ComparisonFoot /> : <Counters />}
+      {hasGuide && <Guide hasMainButton={isDrawer} />}
+      {!inLesson && <KeptRunBanner />}
+    </div>
+  );
+}
+
+function PanelContent({ shown, storyEnd }: { readonly shown: PanelName; readonly storyEnd: ReactNode }) {
   const comparing = useIsComparing();
   const stores = useChosenRun();
   if (isTool(shown))
@@ -144,30 +151,11 @@ function PanelContent({ shown, hasGuide }: { readonly shown: PanelName; readonly
     <>
       {comparing && <ComparedRunSwitch />}
       <RunStoresContext value={stores}>
-        <ErrorBoundary>{shown === 'story' && <Story>{hasGuide && <Guide />}</Story>}</ErrorBoundary>
+        <ErrorBoundary>{shown === 'story' && <Story>{storyEnd}</Story>}</ErrorBoundary>
         {shown === 'settings' && <SettingsTab />}
         {shown === 'details' && <Details />}
       </RunStoresContext>
     </>
-  );
-}
-
-/** The counters and the guide, which stay in sight at the foot of the panel. */
-function PanelFoot({ shown, hasGuide }: { readonly shown: PanelName; readonly hasGuide: boolean }) {
-  const comparing = useIsComparing();
-  const stores = useChosenRun();
-  return (
-    <div className="panel-foot">
-      {shown !== 'yours' && <KeptRunBanner />}
-      {comparing ? <ComparisonFoot /> : shown !== 'yours' && <Counters />}
-      {hasGuide && shown !== 'yours' && (
-        <RunStoresContext value={stores}>
-          <ErrorBoundary>
-            <Guide hasStep={shown !== 'story'} />
-          </ErrorBoundary>
-        </RunStoresContext>
-      )}
-    </div>
   );
 }
 
@@ -178,7 +166,8 @@ export function SidePanel() {
   const comparing = useIsComparing();
   const drawer = useDrawerPosition();
   const isClosed = drawer === 'closed'; // the phone's bar then has the counters and the main button
-  const isGuideAtFoot = useHasGuide() && drawer === null;
+  const hasGuide = useHasGuide();
+  const stores = useChosenRun();
   const header = { shown, home, isDrawer: drawer !== null } as const;
   useOpenDetailsOnSelect();
   const panel = useRef<HTMLDivElement>(null);
@@ -198,10 +187,12 @@ export function SidePanel() {
         role={isTab(header) ? 'tabpanel' : 'region'}
         aria-labelledby={isTab(header) ? `tab-${shown}` : 'tool-name'}
       >
-        <PanelContent shown={shown} hasGuide={!isGuideAtFoot && !isClosed} />
+        <PanelContent shown={shown} storyEnd={!isClosed && <StoryEnd isDrawer={header.isDrawer} />} />
       </div>
       {inLesson && <PlaygroundTask />}
-      {!isClosed && <PanelFoot shown={shown} hasGuide={isGuideAtFoot} />}
+      <RunStoresContext value={stores}>
+        <ErrorBoundary>{hasGuide && <SuggestionSource />}</ErrorBoundary>
+      </RunStoresContext>
     </aside>
   );
 }

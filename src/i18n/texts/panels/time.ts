@@ -14,10 +14,11 @@ export interface TimeTexts {
   readonly unserved: string;
   readonly undo: string;
   readonly redo: string;
-  /** The label of the time bar's button for rare actions: "More". */
+  /** The name of the time bar's button for rare actions: "More". */
   readonly more: string;
   /** The accessible name of the "More" button of the time bar. */
   readonly moreOfTime: string;
+  readonly replayHelp: string;
   readonly restart: string;
   readonly restartHelp: string;
   readonly otherChances: string;

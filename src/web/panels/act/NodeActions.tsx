@@ -66,8 +66,12 @@ export function useStageSuggestion(state: NextActionState, hasStory: boolean): S
   return nextActions(state, { place: 'stage', hasStory, hasOtherGuide: hasOtherGuide || isReplaying });
 }
 
+/** Whether the playground has its red Kill in the action bar. Only a desktop's first one is beside its server. */
+export const useIsKillInBar = ({ notes }: NextActionState): boolean =>
+  useIsPhoneLayout() || notes.some(({ type }) => type === 'killed');
+
 /**
- * Shows the suggested button on the stage, except in a phone's playground. The sequence diagram has no layout,
+ * Shows the suggested button on the stage, unless the action bar has it. The sequence diagram has no layout,
  * so there the button is in a corner.
  */
 export function SuggestedActionButton({
@@ -80,8 +84,8 @@ export function SuggestedActionButton({
   const { offers: texts } = useWords();
   const state = useNextActionState();
   const suggestion = useStageSuggestion(state, hasStory);
-  const isInPhoneBar = useIsPhoneLayout() && hasStory;
-  if (!suggestion || isInPhoneBar) return null;
+  const isInBar = useIsKillInBar(state) && hasStory;
+  if (!suggestion || isInBar) return null;
   const { offer, node, isKill } = suggestion;
   const { context } = state;
   const button = (

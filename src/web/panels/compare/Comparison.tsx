@@ -45,7 +45,7 @@ export function ComparedScene() {
   );
 }
 
-/** The foot of the side panel, in place of the counters of a single world. */
+/** What follows the story, in place of the counters of a single world. */
 export function ComparisonFoot() {
   const { compare } = useWords();
   const isStopInGuide = useReplayedMitigation() !== null;

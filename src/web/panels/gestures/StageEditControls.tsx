@@ -9,7 +9,7 @@ import { focusNextSteps } from '../../ui/keyboard/focus.ts';
 import { performAndFocus } from '../act/performOffer.ts';
 import { DragOverlay } from './DragOverlay.tsx';
 
-export const PlusIcon = () => (
+const PlusIcon = () => (
   <svg viewBox="0 0 32 32" aria-hidden="true">
     <circle cx="16" cy="16" r="15.5" />
     <path d="M10 16h12M16 10v12" />

@@ -13,7 +13,7 @@ import { CatalogueButton } from '../../ui/controls/CatalogueButton.tsx';
 import { ClosedFieldCountdown } from '../key/FieldWaits.tsx';
 import { Answer } from '../key/Answer.tsx';
 import { KeyField } from '../key/KeyField.tsx';
-import { ViewSelect } from '../sequence/index.ts';
+import { ViewSelect } from '../sequence/ViewSwitch.tsx';
 import { NextButton } from './NextButton.tsx';
 import { Totals } from './Totals.tsx';
 

@@ -18,7 +18,7 @@ import { useIsKillPending } from '../../ui/run/earlyKill.ts';
 import { PrerenderedPicture } from './PrerenderedPicture.tsx';
 import { OutputLimitNotice } from './OutputLimitNotice.tsx';
 import { Stage } from './Stage.tsx';
-import { useHasKeyField } from './StageControls.tsx';
+import { useHasKeyField } from './availableControls.ts';
 import { UnsimulatedNotice } from './UnsimulatedNotice.tsx';
 import { ErrorBoundary, lazyComponent } from '../../ui/loading/lazyComponent.tsx';
 import { SequenceView } from '../sequence/index.ts';

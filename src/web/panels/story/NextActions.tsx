@@ -1,6 +1,7 @@
-// The buttons that suggest what to do next. Boundary: `nextActions` decides which there are, and Guide.tsx
-// places them.
-import type { ReactNode } from 'react';
+// The texts and presses of what the page suggests next. Boundary: `nextActions` decides which suggestions there
+// are, and Guide.tsx places them.
+import { useLayoutEffect } from 'react';
+import { create } from 'zustand';
 import { useShallow } from 'zustand/react/shallow';
 import { isUsersFaultOrRepair } from '../../../story/chapters/entries.ts';
 import { hasStoryBegun, isAtRest } from '../../../story/chapters/forecast.ts';
@@ -19,12 +20,11 @@ import { controls, useStore } from '../../store/index.ts';
 import { auditHistoryEntries } from '../../store/saving/auditHistory.ts';
 import { setDrawerOpen } from '../../store/page/drawer.ts';
 import { triedOf, useOpenRuns, useReplayedMitigation } from '../../store/runs/openRuns.ts';
-import { focusNextSteps, focusStage, isKeyboardFocus } from '../../ui/keyboard/focus.ts';
-import { useIsPhoneLayout } from '../../ui/browser/phoneLayout.ts';
+import { focusNextSteps, focusStage } from '../../ui/keyboard/focus.ts';
 import { useRunLive, useRunState, useRunStores } from '../../ui/run/runStores.tsx';
 import { useQuery } from '../../ui/run/useQuery.ts';
 import { useWords } from '../../ui/words.tsx';
-import { useStageSuggestion } from '../act/NodeActions.tsx';
+import { useIsKillInBar, useStageSuggestion } from '../act/NodeActions.tsx';
 import { performOffer, performAndFocus } from '../act/performOffer.ts';
 import { openScenario } from '../act/openScenario.ts';
 import { useNextActionState } from '../act/useNextActionState.ts';
@@ -35,9 +35,10 @@ import { useChapters, useUpcomingSteps } from './useChapters.ts';
 export interface Suggestion {
   readonly id: string;
   readonly text: string;
-  readonly title?: string;
   /** The classes that make it the main button, if it is that. */
   readonly emphasis?: 'primary' | 'primary danger' | undefined;
+  /** Whether it leads on to a comparison or a topic, instead of acting in this run. */
+  readonly isQuestion?: boolean;
   readonly press: () => void;
 }
 
@@ -124,7 +125,7 @@ function suggestionOf(button: StoryButton, { context }: NextActionState, words: 
         press: () => performAndFocus([button.move.action]),
       };
     default:
-      return navigationOf(button, words);
+      return { ...navigationOf(button, words), isQuestion: true };
   }
 }
 
@@ -192,30 +193,47 @@ function useSuggestionsOf(buttons: readonly StoryButton[], state: NextActionStat
   }));
 }
 
+interface Suggestions {
+  /** The main button of the action bar. */
+  readonly main: Suggestion | null;
+  readonly rows: readonly Suggestion[];
+}
+
+const NO_SUGGESTIONS: Suggestions = { main: null, rows: [] };
+const MAX_ROWS = 2;
+
+export const useSuggestions = create<Suggestions>(() => NO_SUGGESTIONS);
+
 /**
- * Returns the suggested actions with the main one first, and the ways to go on. A screen has one main button,
- * so the stage's Kill takes that role from the story. A phone has no button on its stage, so Kill is listed here.
+ * Chooses the rows after the story: a main button that the red Kill has displaced, then questions, then further
+ * actions, which the menus have too.
  */
-export function useSuggestions() {
+function rowsOf(suggestions: readonly Suggestion[]): readonly Suggestion[] {
+  const rank = ({ emphasis, isQuestion }: Suggestion) => (emphasis ? 0 : isQuestion ? 1 : 2);
+  const best = suggestions.toSorted((a, b) => rank(a) - rank(b)).slice(0, MAX_ROWS);
+  return suggestions.filter((each) => best.includes(each));
+}
+
+/**
+ * Keeps `useSuggestions` up to date, once for the bar and the story, since ranking is slow in a large cluster.
+ * A screen has one main button, so the red Kill takes that role, on the stage or in the bar.
+ */
+export function SuggestionSource() {
   const words = useWords();
   const state = useNextActionState();
-  const isPhone = useIsPhoneLayout();
-  const onStage = useStageSuggestion(state, true);
-  const all = useSuggestionsOf(useStoryButtons(state), state);
-  const kill =
-    onStage && suggestionOf({ type: 'offer', offer: onStage.offer, isPrimary: true }, state, words);
-  const mitigationLink = all.find(({ id, emphasis }) => id === 'mitigation' && !emphasis);
-  const offered = all
-    .filter((each) => each !== mitigationLink && !['replay', 'nextTopic', kill?.id].includes(each.id))
-    .toSorted((a, b) => Number(b.emphasis !== undefined) - Number(a.emphasis !== undefined));
-  const actions: Suggestion[] = offered.map((each) => (kill ? { ...each, emphasis: undefined } : each));
-  if (kill && isPhone) actions.unshift({ ...kill, emphasis: 'primary danger' });
-  return {
-    actions,
-    mitigationLink,
-    replay: all.find(({ id }) => id === 'replay'),
-    nextTopic: all.find(({ id }) => id === 'nextTopic'),
-  };
+  const prompt = useStageSuggestion(state, true);
+  const isKillInBar = useIsKillInBar(state);
+  const kill = prompt && suggestionOf({ type: 'offer', offer: prompt.offer, isPrimary: true }, state, words);
+  const all = useSuggestionsOf(useStoryButtons(state), state).filter(
+    ({ id }) => id !== 'replay' && id !== kill?.id,
+  );
+  const redKill = kill && isKillInBar ? ({ ...kill, emphasis: 'primary danger' } as const) : null;
+  const main = kill ? redKill : (all.find(({ emphasis }) => emphasis) ?? null);
+  useLayoutEffect(() => {
+    useSuggestions.setState({ main, rows: rowsOf(all.filter((each) => each !== main)) });
+  });
+  useLayoutEffect(() => () => useSuggestions.setState(NO_SUGGESTIONS), []);
+  return null;
 }
 
 /** Says why no setting is offered after a loss, if none could have prevented it. */
@@ -228,40 +246,5 @@ export function NoMitigationNote() {
     <p className="guide-note">
       {compare.noSettingHelps} {!hasWaitFallenShort(notes) && compare.waitWouldTell}
     </p>
-  );
-}
-
-/** The number of Latin letters that fit into two lines of a phone's main button at its usual size. */
-const MAX_SHORT_TEXT_LENGTH = 28;
-
-/** Whether a text needs the phone's smaller letters. A Hangul syllable is as wide as two Latin letters. */
-const isLongText = (text: string): boolean =>
-  text.replaceAll(/[가-힣]/g, '..').length > MAX_SHORT_TEXT_LENGTH;
-
-export function SuggestionButton({ of, className }: { readonly of: Suggestion; readonly className: string }) {
-  return (
-    <button
-      type="button"
-      className={`${className} ${of.emphasis ?? ''}`}
-      title={of.title}
-      data-length={isLongText(of.text) ? 'long' : undefined}
-      onClick={({ currentTarget }) => {
-        const staysInGroup = isKeyboardFocus() && currentTarget.closest('.next-steps') !== null;
-        of.press();
-        if (staysInGroup) focusNextSteps(); // the next suggestion is one Tab away
-      }}
-    >
-      {of.text}
-    </button>
-  );
-}
-
-/** The group around the suggested actions. It holds the keyboard's focus while one replaces another. */
-export function NextSteps({ children }: { readonly children: ReactNode }) {
-  const { gestures } = useWords();
-  return (
-    <div className="next-steps" role="group" aria-label={gestures.nextSteps} tabIndex={-1}>
-      {children}
-    </div>
   );
 }

@@ -21,13 +21,13 @@ function visibleTop(panel: Element): number {
 }
 
 /**
- * Returns how far to scroll down to show the end of the story, and on a phone the next step after it. The visible
- * area then begins at a chapter's title, and never below the title of the latest chapter.
+ * Returns how far to scroll down to show the end of the story, in a phone's drawer up to the main button. The
+ * visible area then begins at a chapter's title, and never below the title of the latest chapter.
  */
 function distanceToEnd(story: HTMLElement, panel: Element): number {
   const latest = story.querySelector(LATEST_CHAPTER);
   if (!latest) return 0;
-  const end = story.querySelector('.next-steps') ?? story.querySelector('[data-never]') ?? latest;
+  const end = story.querySelector('.guide > .primary') ?? story.querySelector('.story-end') ?? latest;
   const hidden = end.getBoundingClientRect().bottom - panel.getBoundingClientRect().bottom;
   if (hidden <= 0) return hidden;
   const ceiling = visibleTop(panel) + TOP_GAP_PX;

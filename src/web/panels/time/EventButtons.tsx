@@ -1,4 +1,6 @@
 // The time bar's buttons that jump to the previous and the next turning point of the story.
+import { ChevronLeft, ChevronRight } from 'lucide-react';
+import { IconButton } from '../../ui/controls/IconButton.tsx';
 import { beside, useLive, useStateOf, useStore } from '../../store/index.ts';
 import type { State } from '../../store/index.ts';
 import { useIsComparing } from '../../store/runs/openRuns.ts';
@@ -16,23 +18,19 @@ export function EventButtons() {
   const isOver = useLive(({ at }) => at >= last) && !coming;
   return (
     <div className="events" data-of-use={last >= 0 || coming}>
-      <button
-        type="button"
+      <IconButton
+        icon={ChevronLeft}
+        name={transport.previous}
         data-repeats="always"
-        aria-label={transport.previous}
         onClick={() => jumpToEvent(true)}
-      >
-        ‹
-      </button>
-      <button
-        type="button"
+      />
+      <IconButton
+        icon={ChevronRight}
+        name={transport.next}
         data-repeats="always"
-        aria-label={transport.next}
         aria-disabled={isOver}
         onClick={() => isOver || jumpToEvent(false)}
-      >
-        ›
-      </button>
+      />
     </div>
   );
 }

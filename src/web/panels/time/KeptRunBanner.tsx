@@ -1,5 +1,6 @@
 // A banner that offers to reopen the run that the user left, in this visit or the last one. Also the notice
 // that the browser refuses to store runs.
+import { X } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { versionedIn } from '../../../engine/config.ts';
 import { versionNames } from '../../../engine/versions/index.ts';
@@ -43,7 +44,7 @@ function Banner({ onOpen, onDiscard, children }: BannerProps) {
       </button>
       <p>{children}</p>
       <button type="button" className="link" aria-label={texts.discard} onClick={onDiscard}>
-        ✕
+        <X />
       </button>
     </aside>
   );

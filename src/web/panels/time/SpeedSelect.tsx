@@ -1,4 +1,5 @@
 // The time bar's playback speed control. Its first option is the automatic pace, which slows down for events.
+import { ChevronDown } from 'lucide-react';
 import { useCallback } from 'react';
 import { speedText } from '../../../i18n/index.ts';
 import { controls, useStore } from '../../store/index.ts';
@@ -20,7 +21,7 @@ export function SpeedSelect() {
   const speeds = [...new Set([...listedSpeeds, ...(directed ? [] : [chosen])])].toSorted((a, b) => a - b);
   return (
     <span className="speed">
-      <PerFrameText read={read} /> <span aria-hidden="true">▾</span>
+      <PerFrameText read={read} /> <ChevronDown />
       <select
         aria-label={transport.speed}
         value={directed ? '' : String(chosen)}

@@ -1,5 +1,6 @@
-// The content of the time bar's "More" menu: start again, another seed, undo, branches, single steps and
-// zoom. It also holds the controls that do not fit into a narrow bar.
+// The content of the time bar's "More" menu: redo, replay, another seed, branches, single steps and zoom. It
+// also holds the controls that the bar does not show.
+import { ChevronLeft, ChevronRight, Minus, Plus } from 'lucide-react';
 import { useState } from 'react';
 import type { ReactNode } from 'react';
 import { controls, useLive, useStore } from '../../store/index.ts';
@@ -14,7 +15,10 @@ import { EventButtons } from './EventButtons.tsx';
 import { stepTo } from './seeking.ts';
 import { SpeedSelect } from './SpeedSelect.tsx';
 import { useBarSize } from './barSize.ts';
-import { tryAnotherSeed, restart } from './restart.ts';
+import { hasActed } from './hasActed.ts';
+import { tryAnotherSeed, replay, restart } from './restart.ts';
+import { useUndoButtons } from './UndoButtons.tsx';
+import { IconButton } from '../../ui/controls/IconButton.tsx';
 import { isZoomable } from './viewport.ts';
 import { useTrackViewport, zoomTrack } from './viewportStore.ts';
 import { Select } from '../../ui/controls/inputs.tsx';
@@ -33,25 +37,22 @@ const Item = ({ name, help, onChoose }: ItemProps) => (
   </MenuItem>
 );
 
-function UndoItems() {
+function RunItems() {
   const words = useWords();
   const texts = words.time;
   const { undo, redo } = useStore((state) => state.branches);
-  return (
-    <>
-      {undo && <Item name={texts.undo} help={actionText(words, undo.action)} onChoose={controls.undo} />}
-      {redo && <Item name={texts.redo} help={actionText(words, redo.action)} onChoose={controls.redo} />}
-    </>
-  );
-}
-
-function RestartItems() {
-  const texts = useWords().time;
+  const { hasUndo, hasRestart } = useUndoButtons();
   return (
     <Menu>
-      <Item name={texts.restart} help={texts.restartHelp} onChoose={restart} />
+      {undo && !hasUndo && (
+        <Item name={texts.undo} help={actionText(words, undo.action)} onChoose={controls.undo} />
+      )}
+      {redo && <Item name={texts.redo} help={actionText(words, redo.action)} onChoose={controls.redo} />}
+      {useStore(hasActed) && undo && (
+        <Item name={words.chapters.replay} help={texts.replayHelp} onChoose={replay} />
+      )}
+      {!hasRestart && <Item name={texts.restart} help={texts.restartHelp} onChoose={restart} />}
       <Item name={texts.otherChances} help={texts.otherChancesHelp} onChoose={tryAnotherSeed} />
-      <UndoItems />
     </Menu>
   );
 }
@@ -66,18 +67,6 @@ const Row = ({ name, children }: RowProps) => (
     <span>{name}</span>
     {children}
   </div>
-);
-
-interface IconButtonProps {
-  readonly sign: string;
-  readonly label: string;
-  readonly onClick: () => void;
-}
-
-const IconButton = ({ sign, label, onClick }: IconButtonProps) => (
-  <button type="button" data-repeats="always" aria-label={label} onClick={onClick}>
-    {sign}
-  </button>
 );
 
 const units = ['note', 'message', 'cron'] as const satisfies readonly StepUnit[];
@@ -101,8 +90,18 @@ function StepControls() {
           />
         }
       >
-        <IconButton sign="‹" label={texts.previous(unit)} onClick={() => stepTo(unit, true)} />
-        <IconButton sign="›" label={texts.next(unit)} onClick={() => stepTo(unit, false)} />
+        <IconButton
+          icon={ChevronLeft}
+          data-repeats="always"
+          name={texts.previous(unit)}
+          onClick={() => stepTo(unit, true)}
+        />
+        <IconButton
+          icon={ChevronRight}
+          data-repeats="always"
+          name={texts.next(unit)}
+          onClick={() => stepTo(unit, false)}
+        />
       </Row>
     </fieldset>
   );
@@ -116,8 +115,8 @@ function ZoomControls() {
   return (
     <fieldset>
       <Row name={texts.zoom}>
-        <IconButton sign="−" label={texts.zoomOut} onClick={() => zoomTrack(2)} />
-        <IconButton sign="+" label={texts.zoomIn} onClick={() => zoomTrack(0.5)} />
+        <IconButton icon={Minus} data-repeats="always" name={texts.zoomOut} onClick={() => zoomTrack(2)} />
+        <IconButton icon={Plus} data-repeats="always" name={texts.zoomIn} onClick={() => zoomTrack(0.5)} />
       </Row>
     </fieldset>
   );
@@ -140,7 +139,7 @@ export function TimeMenu() {
           <EventButtons />
         </Row>
       )}
-      <RestartItems />
+      <RunItems />
       {versions > 1 && <Versions />}
       <StepControls />
       <ZoomControls />

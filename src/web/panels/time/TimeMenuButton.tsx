@@ -1,5 +1,6 @@
 // The "More" button at the right end of the time bar. It keeps its room even while it is hidden, so that
 // nothing shifts.
+import { Ellipsis } from 'lucide-react';
 import { useLive, useStore } from '../../store/index.ts';
 import { PopoverButton } from '../../ui/menu/PopoverButton.tsx';
 import { hasActed } from './hasActed.ts';
@@ -19,12 +20,14 @@ export function TimeMenuButton() {
   const playing = useStore((state) => state.playing);
   const isLongRun = useLive(({ end }) => isZoomable(end));
   const { whole } = useTrackViewport();
+  const name = branches > 1 ? texts.versions(branches) : texts.more;
   return (
     <div className="time-end" data-of-use={size !== 'wide' || acted || !playing || isLongRun || !whole}>
       <PopoverButton
         isDialog
-        {...(size === 'small' && { name: texts.moreOfTime })}
-        label={branches > 1 && size !== 'small' ? texts.versions(branches) : texts.more}
+        className="icon quiet"
+        name={size === 'small' ? texts.moreOfTime : name}
+        label={<Ellipsis />}
       >
         <TimeMenu />
       </PopoverButton>

@@ -1,5 +1,5 @@
-// The time bar: play, previous and next event, the clock, the track, the speed, and a menu for rare actions.
-import type { ReactNode } from 'react';
+// The time bar: play, previous and next event, the clock, the track, the speed, Undo, Start again, and a menu for
+// rare actions.
 import { useStore } from '../../store/index.ts';
 import type { LatestFrame } from '../../store/index.ts';
 import { PerFrameText } from '../../ui/controls/LiveText.tsx';
@@ -13,6 +13,7 @@ import { SpeedSelect } from './SpeedSelect.tsx';
 import { useBarSize } from './barSize.ts';
 import { TimeMenuButton } from './TimeMenuButton.tsx';
 import { Track } from './Track.tsx';
+import { UndoButtons } from './UndoButtons.tsx';
 
 const LiveButton = lazyComponent(
   () => import('../served/index.tsx').then((module) => module.LiveButton),
@@ -21,8 +22,7 @@ const LiveButton = lazyComponent(
 
 const clockOf = ({ at }: LatestFrame): string => clockText(at);
 
-/** `children` end the bar. On a phone, that is the list of views. */
-export function Transport({ children }: { readonly children?: ReactNode }) {
+export function Transport() {
   const { transport } = useWords().labels;
   const size = useBarSize();
   const isServed = useIsServed();
@@ -35,8 +35,8 @@ export function Transport({ children }: { readonly children?: ReactNode }) {
       <Track />
       {isServed && <LiveButton />}
       {size === 'wide' && <SpeedSelect />}
+      {!isServed && <UndoButtons />}
       <TimeMenuButton />
-      {children}
     </section>
   );
 }

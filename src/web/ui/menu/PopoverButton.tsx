@@ -6,7 +6,7 @@ import { Popover } from './Popover.tsx';
 interface Props {
   /** The accessible name, if the button shows only an icon. */
   readonly name?: string;
-  readonly label: string;
+  readonly label: ReactNode;
   readonly className?: string;
   /** Whether the dropdown holds more than menu entries. */
   readonly isDialog?: boolean;
@@ -37,7 +37,7 @@ export function PopoverButton({ name, label, className, isDialog = false, childr
       <Popover
         id={id}
         className="dropdown"
-        label={name ?? label}
+        label={name ?? (typeof label === 'string' ? label : '')}
         opener={opener}
         anchor={opener}
         isDialog={isDialog}

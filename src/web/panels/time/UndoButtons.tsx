@@ -1,0 +1,54 @@
+// Undo and Start again in the time bar. Each keeps its room while it is not possible, so that nothing shifts.
+import { RotateCcw, Undo2 } from 'lucide-react';
+import { controls, useStore } from '../../store/index.ts';
+import { useHasGuide } from '../../store/page/settingsTab.ts';
+import { useReplayedMitigation } from '../../store/runs/openRuns.ts';
+import { IconButton } from '../../ui/controls/IconButton.tsx';
+import { focusStage } from '../../ui/keyboard/focus.ts';
+import { useIsServed } from '../../ui/run/runStatus.ts';
+import { useWords } from '../../ui/words.tsx';
+import { actionText, filterUserActions } from './actionText.ts';
+import { useBarSize } from './barSize.ts';
+
+/** Tells which of the two buttons the bar shows. The time menu has the others. */
+export function useUndoButtons() {
+  const hasOwn = useStore(({ branches, strip }) => filterUserActions(branches, strip.actions).length > 0);
+  const hasGuide = useHasGuide();
+  const isServed = useIsServed();
+  const isReplaying = useReplayedMitigation() !== null;
+  const hasUndo = hasOwn && hasGuide && !isServed && !isReplaying;
+  return { hasUndo, hasRestart: useBarSize() !== 'small' && hasUndo };
+}
+
+/** The pressed button may disappear, so the stage gets the focus. */
+const thenFocusStage = (press: () => void) => () => {
+  press();
+  focusStage();
+};
+
+export function UndoButtons() {
+  const words = useWords();
+  const { time } = words;
+  const undo = useStore(({ branches }) => branches.undo);
+  const { hasUndo, hasRestart } = useUndoButtons();
+  return (
+    <div className="undo-buttons">
+      {hasUndo && undo && (
+        <IconButton
+          icon={Undo2}
+          name={time.undo}
+          title={`${time.undo}: ${actionText(words, undo.action)}`}
+          onClick={thenFocusStage(controls.undo)}
+        />
+      )}
+      {hasRestart && (
+        <IconButton
+          icon={RotateCcw}
+          className="restart"
+          name={time.restart}
+          onClick={thenFocusStage(controls.startOver)}
+        />
+      )}
+    </div>
+  );
+}
