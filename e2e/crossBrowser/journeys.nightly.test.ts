@@ -176,8 +176,9 @@ describe.for(browsers)('$name', { timeout: 3 * patience.timeout }, (browser) => 
     await page.evaluate(inPage.paste, await page.find('.panel textarea'), nodes.join('\n'));
     await page.click('button', 'Show my cluster');
     await soon(() => page.text('.yours-losses')).toContain('Down until');
-    await page.click('.yours-tabs button', 'Take it home');
-    const report = await fetch(await save('Save the report', 'text/html'));
+    await page.click('button', 'Share');
+    await page.click('dialog label', 'Share the names');
+    const report = await fetch(await save('Download', 'text/html'));
     expect(await report.text()).toContain('cache-2');
   });
 

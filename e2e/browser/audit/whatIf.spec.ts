@@ -12,7 +12,7 @@ import {
 import { limitTrials } from './auditPanel.ts';
 
 const press = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).click();
-const verdict = (page: Page) => page.locator('.yours-stage h3');
+const verdict = (page: Page) => page.locator('.headline');
 
 test.beforeEach(async ({ page }) => {
   await limitTrials(page);

@@ -12,27 +12,31 @@ const loss = (page: Page, name: string | RegExp) =>
 const press = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true }).click();
 
 async function saved(page: Page, name: string): Promise<string> {
-  const [download] = await Promise.all([page.waitForEvent('download'), press(page, name)]);
+  await page.getByLabel('Format').selectOption({ label: name });
+  const [download] = await Promise.all([page.waitForEvent('download'), press(page, 'Download')]);
   return readFile(await download.path(), 'utf8');
 }
 
 const STAYS_DOWN = 'If zone a fails, your cluster stays down';
 
-test('by keyboard, the red row gives a fix and its script; the report can leave out all names @quick', async ({
+test('by keyboard, the red row gives a fix and its script; the report has names only on request @quick', async ({
   page,
 }) => {
   await showCluster(page, nodes);
   await expect(page.locator('#panel')).toBeFocused();
   await byKeyboard(page.getByRole('button', { name: 'Find a fix' }));
-  await expect(loss(page, 'Lose zone a')).toContainText('cache-4 CLUSTER FAILOVER');
+  await expect(loss(page, 'Lose zone a')).toContainText('cache-4 (10.0.3.5:6379) CLUSTER FAILOVER');
   await expect(loss(page, 'Lose zone a')).toContainText('If zone a fails, your cluster recovers by itself.');
-  expect(await saved(page, 'Save the script')).toContain('10.0.3.5:6379');
 
-  await press(page, 'Take it home');
-  expect(await saved(page, 'As Markdown')).toMatch(new RegExp(`^# ${STAYS_DOWN}[^]*cache-4`));
-  await page.getByRole('checkbox', { name: /names and addresses/ }).uncheck();
-  for (const name of ['Save the report', 'As Markdown', 'compose.yaml', 'Save the transcript'])
+  await press(page, 'Share');
+  for (const name of ['Report', 'Report as Markdown', 'compose.yaml', 'Transcript of the first loss'])
     expect(await saved(page, name)).not.toMatch(/cache-|shop|10\.0\.[123]\./);
+  await page.getByLabel('Format').selectOption({ label: 'Script of the fix' });
+  for (const name of ['Copy', 'Download'])
+    await expect(page.getByRole('button', { name, exact: true })).toBeDisabled();
+  await page.getByRole('checkbox', { name: /names and addresses/ }).check();
+  expect(await saved(page, 'Script of the fix')).toContain('10.0.3.5:6379');
+  expect(await saved(page, 'Report as Markdown')).toMatch(new RegExp(`^# ${STAYS_DOWN}[^]*cache-4`));
 });
 
 test('nothing in it keeps people out', async ({ page }) => {

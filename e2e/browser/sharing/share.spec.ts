@@ -26,9 +26,6 @@ async function openShare(page: Page): Promise<void> {
 }
 
 /** The link stands there at once; every other way is folded, and one at a time is open. */
-const unfold = (page: Page, part: string): Promise<void> =>
-  dialog(page).locator('summary', { hasText: part }).click();
-
 const shownHash = async (page: Page): Promise<string> =>
   /Hash ([0-9a-f]{16})/.exec((await dialog(page).textContent()) ?? '')?.[1] ?? '';
 
@@ -140,11 +137,12 @@ test('notes and writes become files, and nothing beside their buttons keeps peop
   await expect(node(page, 'n4')).toHaveAttribute('data-role', 'master');
   await openShare(page);
   const save = async (name: string): Promise<Buffer> => {
-    const [download] = await Promise.all([page.waitForEvent('download'), button(page, name).click()]);
+    await page.getByLabel('Format').selectOption({ label: name });
+    const [download] = await Promise.all([page.waitForEvent('download'), button(page, 'Download').click()]);
     return readFile(await download.path());
   };
-  await unfold(page, 'As text');
-  await expect(button(page, 'Save compose.yaml')).toHaveAccessibleDescription(/The role of n1/);
+  await page.getByLabel('Format').selectOption({ label: 'compose.yaml' });
+  await expect(button(page, 'Download')).toHaveAccessibleDescription(/The role of n1/);
   expect(await seriousViolations(page)).toEqual([]);
   expect((await save('Notes as text')).toString()).toMatch(/^\d+\.\d{3}ms - |^\d+\.\d{3}ms n1 killed$/m);
   const lines = (await save('Notes as JSON')).toString().trim().split('\n');

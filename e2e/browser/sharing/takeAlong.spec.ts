@@ -8,7 +8,7 @@ test.use({ permissions: ['clipboard-read', 'clipboard-write'] });
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).last();
 
 async function copiedPictureWidth(page: Page): Promise<number> {
-  await button(page, 'Copy picture').click();
+  await button(page, 'Copy').click();
   await expect(page.getByText('The picture is on the clipboard.')).toBeVisible();
   return page.evaluate(async () => {
     const [item] = await navigator.clipboard.read();
@@ -39,11 +39,13 @@ test('the result is copied as a picture, and what Share has copied is said in si
     return page.evaluate(() => navigator.clipboard.readText());
   };
   expect(await copy('Copy link', 'The link is on the clipboard.')).toContain('#d1:');
-  expect(await copy('Copy A’s settings', 'The lines of A')).toContain('sentinel monitor mymaster');
-  expect(await copy('Copy B’s settings', 'The lines of B')).toContain('cluster-enabled yes');
+  const format = page.getByLabel('Format');
+  await format.selectOption({ label: 'Settings (side A)' });
+  expect(await copy('Copy', 'The lines of A')).toContain('sentinel monitor mymaster');
   await page.getByRole('dialog').getByRole('radio', { name: /^B · / }).check();
-  await page.getByText('As text (side B)').click();
-  expect(await copy('Copy transcript', 'The transcript is')).toMatch(/^cluster /m);
+  expect(await copy('Copy', 'The lines of B')).toContain('cluster-enabled yes');
+  await format.selectOption({ label: 'Transcript (side B)' });
+  expect(await copy('Copy', 'The text is')).toMatch(/^cluster /m);
 });
 
 test('Share copies the picture of a single world, or saves it, and folds the hash away', async ({ page }) => {
@@ -52,6 +54,6 @@ test('Share copies the picture of a single world, or saves it, and folds the has
   expect(await copiedPictureWidth(page)).toBe(1520);
   await expect(page.getByText(/^Hash /)).toBeHidden();
   await page.evaluate(() => void (navigator.clipboard.write = () => Promise.reject(new Error('refused'))));
-  const [download] = await Promise.all([page.waitForEvent('download'), button(page, 'Copy picture').click()]);
+  const [download] = await Promise.all([page.waitForEvent('download'), button(page, 'Copy').click()]);
   expect(download.suggestedFilename()).toMatch(/\.png$/);
 });

@@ -126,7 +126,7 @@ test.describe('each file that is loaded later may be missing: the page says so, 
     const open = await withoutFiles(page);
     const tools = [
       ['Terminal', page.locator('.terminal-entry input')],
-      ['Writes', button(page, 'Save as CSV')],
+      ['Writes', page.locator('.writes-verdict')],
       ['Compare', button(page, 'No replicas')],
     ] as const;
     for (const [name, there] of tools)

@@ -129,7 +129,7 @@ test('after the end, all parts open, and the copy is the same run', async ({ pag
   const notice = page.locator('.notice', { hasText: 'The servers have ended.' });
   await expect(notice).toBeVisible();
   await openTool(page, 'Writes');
-  await expect(button(page, 'Save as CSV')).toBeVisible();
+  await expect(page.locator('.writes-verdict')).toBeVisible();
   const said = await notice.boundingBox();
   const stage = await page.locator('.stage-frame').boundingBox();
   expect((said?.y ?? NaN) + (said?.height ?? NaN)).toBeLessThanOrEqual(stage?.y ?? NaN);

@@ -8,7 +8,17 @@ import type { SharedRun } from '../../../src/runs/share/run.ts';
 import { saved } from '../browser.ts';
 import { click, find, get, press } from '../controls.ts';
 import { openPage, visit } from '../page.ts';
-import { dialog, findPreview, openShare, shownHash, shownLink, unfold } from '../sharing/shareDialog.ts';
+import {
+  chooseFormat,
+  copied,
+  dialog,
+  downloaded,
+  findPreview,
+  openShare,
+  shownHash,
+  shownLink,
+  unfold,
+} from '../sharing/shareDialog.ts';
 import { expectAddress, expectAttribute, expectToContain } from '../waiting.ts';
 import { limitTrials, openPasteForm, submit } from './auditPanel.ts';
 
@@ -45,11 +55,6 @@ test.each(['13-pods', 'one-machine', 'ipv6', '05-dead'])(
     await find(`[data-node="${sample.model.config.servers[0]?.name}"]`);
     await expectAddress('#d1:');
     const exports: Record<string, string> = { address: await decoded(location.href), title: document.title };
-    await press('Take it home');
-    await click(screen.getByLabelText(/Share the names/));
-    exports['report'] = wordsOf(await savedWithName('Save the report'));
-    for (const name of ['compose.yaml', 'Save the transcript']) exports[name] = await savedWithName(name);
-
     await openShare();
     await click(get('dialog .share-about input')); // a link that plays its loss leaves the instant of its hash at once
     const link = await shownLink();
@@ -57,9 +62,19 @@ test.each(['13-pods', 'one-machine', 'ipv6', '05-dead'])(
     expect(exports['link']).not.toContain('"playing": true');
     await unfold('File');
     exports['file'] = await savedWithName('Save as a file', dialog());
-    await unfold('As text');
-    for (const name of ['Save compose.yaml', 'Notes as text', 'Notes as JSON', 'Writes as CSV'])
-      exports[name] = await savedWithName(name, dialog());
+    const download = async (format: string) => Object.values(await downloaded(format)).join('\n');
+    exports['report'] = wordsOf(await download('Report'));
+    for (const format of [
+      'Report as Markdown',
+      'Transcript of the first loss',
+      'Transcript',
+      'compose.yaml',
+      'Notes as text',
+      'Notes as JSON',
+      'Writes as CSV',
+    ])
+      exports[format] = await download(format);
+    exports['settings'] = await copied('Settings');
     await expectAttribute('.share-editor a', 'href', /#/);
     await visit(get('.share-editor a').getAttribute('href') ?? '');
     await findPreview();
@@ -70,7 +85,7 @@ test.each(['13-pods', 'one-machine', 'ipv6', '05-dead'])(
     exports['block'] = block.value;
 
     for (const [form, text] of Object.entries(exports)) expect(secretsIn(text, sample), form).toEqual([]);
-    for (const name of ['compose.yaml', 'Save compose.yaml']) expect(exports[name]).toContain('# Assumed, ');
+    expect(exports['compose.yaml']).toContain('# Assumed, ');
     expect(exports['svg']).toMatch(/\bn1\b/);
     await openPage(link);
     await find('[data-node="n1"]');
@@ -82,10 +97,10 @@ test.each(['13-pods', 'one-machine', 'ipv6', '05-dead'])(
 test('an export that fails says so, and can be tried again', async () => {
   await openPage('?autoplay=no');
   await openShare();
-  await unfold('As text');
+  await chooseFormat('Notes as text');
   vi.mocked(console.error).mockReturnValue();
   vi.spyOn(URL, 'createObjectURL').mockImplementationOnce(breakOnPurpose);
-  await press('Notes as text');
+  await press('Download');
   await expectToContain('[role="alert"]', 'This did not work');
   expect((await saved('Try again')).name).toContain('-notes.txt');
   expect(screen.queryByRole('alert')).toBeNull();

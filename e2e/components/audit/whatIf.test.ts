@@ -1,6 +1,7 @@
 // Someone who is still designing shapes a deployment, and asks what would stop it.
+import { screen, waitFor } from '@testing-library/dom';
 import { beforeEach, expect, test } from 'vitest';
-import { chooseAction, click, find, get, openTool, press, type } from '../controls.ts';
+import { all, chooseAction, click, find, get, headline, openTool, press, type, user } from '../controls.ts';
 import {
   add,
   chooseFor,
@@ -11,13 +12,21 @@ import {
   play,
   remove,
 } from '../design/board.ts';
-import { openPage } from '../page.ts';
-import { expectAttribute, expectCount, expectProcess, expectTexts, expectToContain } from '../waiting.ts';
+import { openPage, reload } from '../page.ts';
+import { downloaded, offeredFormats, openShare } from '../sharing/shareDialog.ts';
+import {
+  expectAttribute,
+  expectCount,
+  expectProcess,
+  expectTexts,
+  expectToContain,
+  findWith,
+} from '../waiting.ts';
 import { limitTrials } from './auditPanel.ts';
 
 const TAKES_TWO = 'It takes two servers at once to stop your cluster';
 
-const expectVerdict = (text: string | RegExp) => expectTexts('.yours-stage h3', text);
+const expectVerdict = (text: string | RegExp) => expectTexts('.headline', text);
 
 async function openOnBoard(address: string): Promise<void> {
   await openPage(address);
@@ -39,6 +48,62 @@ async function build(address: string, zones: Readonly<Record<string, string>>): 
 
 beforeEach(() => limitTrials(0));
 
+const expectMarked = (...names: string[]) =>
+  waitFor(() =>
+    expect(all('[data-node][aria-label*="what if"]').map(({ dataset }) => dataset['node'])).toEqual(names),
+  );
+
+test('the verdict is the headline and marks its servers, until the tool is closed', async () => {
+  await openPage('?autoplay=no&view=shards');
+  await screen.findByRole('button', { name: 'Kill n1' });
+  const before = headline();
+  await openTool('What if');
+  await expectVerdict(TAKES_TWO);
+  expect(get('.yours-stage')).not.toHaveTextContent(TAKES_TWO);
+  expect(screen.queryByRole('button', { name: 'Kill n1' })).toBeNull();
+  await expectMarked('n1', 'n2');
+
+  const replicas = await findWith('.yours-losses button', 'of 3 replicas');
+  const pointer = user();
+  await pointer.hover(replicas);
+  await expectMarked('n4');
+  await pointer.unhover(replicas);
+  await expectMarked('n1', 'n2');
+  (await findWith('.yours-losses button', 'a master and its replica')).focus();
+  await expectMarked('n1', 'n4');
+
+  await press('Close', 'button', get('.panels'));
+  await expectVerdict(before);
+  await expectMarked();
+  await screen.findByRole('button', { name: 'Kill n1' });
+  expect(location.search).toContain('view=shards');
+});
+
+test('Share offers the report first, and no script for simulated servers', async () => {
+  await openPage('?autoplay=no');
+  await openTool('What if');
+  await chooseAction('n4', /^Kill n4/);
+  await expectVerdict('If n1 fails, your cluster stays down');
+  await openShare();
+  expect((await offeredFormats()).slice(0, 4)).toEqual([
+    'Report',
+    'Report as Markdown',
+    'Transcript of the first loss',
+    'Transcript',
+  ]);
+  expect((await downloaded('Report')).text).toMatch(/If n1 fails, your cluster stays down[^]*<img/);
+});
+
+test('a run survives a reload under its verdict', async () => {
+  await openPage('?autoplay=no');
+  await openTool('What if');
+  await chooseAction('n4', /^Kill n4/);
+  await expectVerdict('If n1 fails, your cluster stays down');
+  expect(all('.next-steps button')).toEqual([]);
+  await reload();
+  await expectProcess('n4', 'dead');
+});
+
 test('“What if” follows the stage, and a watched loss leads back to one’s own run', async () => {
   await openPage('?autoplay=no');
   await openTool('What if');
@@ -49,10 +114,11 @@ test('“What if” follows the stage, and a watched loss leads back to one’s 
   await press('Watch it');
   await expectAttribute('[data-node="n1"]', 'aria-label', /address 10\./);
   await expectProcess('n1', 'dead');
-  await expectVerdict('If n1 fails, your cluster stays down');
+  expect(headline()).not.toMatch(/^If n1 fails/);
   await press(/Back to your run/, 'button', get('.yours-foot'));
   await expectProcess('n1', 'up');
   await expectProcess('n4', 'dead');
+  await expectVerdict('If n1 fails, your cluster stays down');
   await type('{Control>}z{/Control}');
   await expectVerdict(TAKES_TWO);
 });

@@ -3,12 +3,13 @@ import { screen, waitFor, within } from '@testing-library/dom';
 import { expect, test } from 'vitest';
 import { printTranscriptLink } from '../../../src/runs/share/transcriptLink.ts';
 import { unpack } from '../../../src/runs/share/unpack.ts';
-import { chooseFile, saved } from '../browser.ts';
-import { chooseInMenu, fill, get, press } from '../controls.ts';
+import { chooseFile } from '../browser.ts';
+import { pass } from '../clock.ts';
+import { chooseInMenu, fill, get, press, typeInKeyField } from '../controls.ts';
 import { send } from '../learn/student.ts';
 import { openPage, reload, visit } from '../page.ts';
 import { expectAddress, expectCount, expectToContain, findText } from '../waiting.ts';
-import { dialog, openShare, shownLink, unfold } from './shareDialog.ts';
+import { copied, dialog, downloaded, openShare, shownLink } from './shareDialog.ts';
 
 const TRANSCRIPT = 'replication requirepass=tiger masterauth=tiger rate=0\nrun for=1s\n';
 
@@ -27,10 +28,21 @@ test('Share and the address bar replace a password, and compose.yaml and the tab
   const link = await openShare();
   expect(dialog()).toHaveTextContent('Otherwise they are replaced.');
   expect(await contentOf(link)).not.toContain('tiger');
-  await unfold('As text');
-  expect((await saved('Save compose.yaml')).text).toContain('tiger');
+  expect(await copied('Settings')).not.toContain('tiger');
+  expect((await downloaded('compose.yaml')).text).toContain('tiger');
   await press(/Share the passwords/, 'checkbox');
   expect(await contentOf(await shownLink())).toContain('tiger');
+});
+
+test('the copied commands have a password only on request', async () => {
+  await openPage('?scenario=alone');
+  await typeInKeyField('CONFIG SET masterauth tiger');
+  await typeInKeyField('CONFIG GET masterauth');
+  await pass(1000);
+  await openShare();
+  expect(await copied('Commands and replies')).toMatch(/^(?![^]*tiger)[^]*"hidden1"/);
+  await press(/Share the passwords/, 'checkbox');
+  expect(await copied('Commands and replies')).toContain('"tiger"');
 });
 
 test('a draft with a mistake gets a link only when it is asked for as it is', async () => {

@@ -8,7 +8,20 @@ import type { SharedRun } from '../../../src/runs/share/run.ts';
 import { isMistake, parseTranscript, runTranscript } from '../../../src/runs/transcript/index.ts';
 import { addressOf, base } from '../../browser/sharing/sharedRun.ts';
 import { chooseFile, goToFragment, saved } from '../browser.ts';
-import { all, chooseAction, drop, fill, find, get, jumpTo, node, press, texts, type } from '../controls.ts';
+import {
+  all,
+  chooseAction,
+  drop,
+  fill,
+  find,
+  get,
+  jumpTo,
+  node,
+  openTool,
+  press,
+  texts,
+  type,
+} from '../controls.ts';
 import { closeBrowser, openPage, visit } from '../page.ts';
 import {
   allWithText,
@@ -20,7 +33,7 @@ import {
   expectToContain,
   findText,
 } from '../waiting.ts';
-import { dialog, openShare, shownHash, unfold } from './shareDialog.ts';
+import { chooseFormat, copied, offeredFormats, dialog, openShare, shownHash, unfold } from './shareDialog.ts';
 
 const PAUSED = '?scenario=three-masters&seed=7&autoplay=no&t=2s';
 
@@ -149,24 +162,37 @@ test('compose.yaml has the roles on the screen, and the dialog says what it leav
   await jumpTo('n4 becomes master');
   await expectRole('n4', 'master');
   await openShare();
-  await unfold('As text');
-  const save = screen.getByRole('button', { name: 'Save compose.yaml' });
+  await chooseFormat('compose.yaml');
+  const save = screen.getByRole('button', { name: 'Download' });
   await waitFor(() =>
     expect(save).toHaveAccessibleDescription(/The role of n1. It starts as a replica of n4/),
   );
-  const { text } = await saved('Save compose.yaml');
+  const { text } = await saved('Download');
   expect(text).toContain('# - The role of n1.');
   expect(text).toContain('-p 7104 CLUSTER ADDSLOTSRANGE 0 5460');
+});
+
+test.each([
+  ['Writes', 'Writes as CSV'],
+  ['Terminal', 'Transcript'],
+  ['Compare', 'Picture'],
+])('while %s is open, the first format is %s', async (tool, format) => {
+  await openPage(PAUSED);
+  await openTool(tool);
+  await openShare();
+  const formats = await offeredFormats();
+  expect(formats[0]).toBe(format);
+  expect(formats).not.toContain('Report');
+  expect(formats).not.toContain('Commands and replies');
 });
 
 test('a copied transcript is replayed by the command line to the same hash', async () => {
   await failover();
   await openShare();
   const hash = shownHash();
-  await unfold('As text');
-  await press('Copy transcript');
-  await expectTexts('dialog [role="status"]', 'The transcript is on the clipboard.');
-  const script = parseTranscript(await navigator.clipboard.readText());
+  const text = await copied('Transcript');
+  expect((await saved('Download')).text).toBe(text);
+  const script = parseTranscript(text);
   if (isMistake(script)) throw new Error(script.message);
   const finished = runTranscript(script, {
     create: (world, listener) => create(world.config, world.seed, { listener }),

@@ -1,7 +1,8 @@
 // The Share dialog, and the editor to which it leads.
-import { waitFor } from '@testing-library/dom';
+import { screen, waitFor } from '@testing-library/dom';
 import { expect } from 'vitest';
-import { click, get, press, textOf, type } from '../controls.ts';
+import { saved } from '../browser.ts';
+import { click, get, press, textOf, type, user } from '../controls.ts';
 import { findWith } from '../waiting.ts';
 
 export const dialog = (): HTMLElement => get('dialog[open]');
@@ -33,6 +34,29 @@ export function shownHash(): string {
 }
 
 export const unfold = async (part: string): Promise<void> => click(await findWith('dialog summary', part));
+
+const findFormats = () => screen.findByRole<HTMLSelectElement>('combobox', { name: 'Format' });
+
+export const offeredFormats = async (): Promise<string[]> => [...(await findFormats()).options].map(textOf);
+
+export async function chooseFormat(name: string): Promise<void> {
+  await user().selectOptions(await findFormats(), await screen.findByRole('option', { name }));
+}
+
+export async function downloaded(format: string): ReturnType<typeof saved> {
+  await chooseFormat(format);
+  return saved('Download', dialog());
+}
+
+export async function copied(
+  format: string,
+  confirmation = 'The text is on the clipboard.',
+): Promise<string> {
+  await chooseFormat(format);
+  await press('Copy', 'button', dialog());
+  await findWith('dialog [role="status"]', confirmation);
+  return navigator.clipboard.readText();
+}
 
 /** The editor's picture, once it has caught up. */
 export const findPreview = (): Promise<HTMLElement> =>

@@ -9,8 +9,8 @@ import { RULES } from '../../../src/runs/share/rules.ts';
 import { chooseFile, saved } from '../browser.ts';
 import { click, fill, find, get, press } from '../controls.ts';
 import { closeBrowser, openPage, reload } from '../page.ts';
-import { expectAttribute, expectTexts, expectToContain, findText, findWith } from '../waiting.ts';
-import { dialog, openShare, shownLink, unfold } from './shareDialog.ts';
+import { expectAttribute, expectTexts, expectToContain, findWith } from '../waiting.ts';
+import { copied, dialog, downloaded, openShare, shownLink, unfold } from './shareDialog.ts';
 
 // A result card goes on to measure other seeds. That is most of the work, and no test here looks at it.
 const MEASURING = '../../../src/worker/page/comparison.ts';
@@ -23,12 +23,6 @@ afterAll(() => vi.doUnmock(MEASURING));
 const TITLE = '<b>Sentinel</b> or Cluster for "checkout"?';
 
 const released = (name: string): string => readFileSync(`src/runs/share/testdata/released/${name}`, 'utf8');
-
-async function copiedText(name: string, done: string): Promise<string> {
-  await press(name, 'button', dialog());
-  await findWith('[role="status"]', done);
-  return navigator.clipboard.readText();
-}
 
 /** Opens Share from the result of a comparison, and returns the link. */
 async function shareResult(): Promise<string> {
@@ -43,7 +37,9 @@ test('a link opens paused on the result, with its title, and a reload keeps both
   const untitled = await shareResult();
   await fill(screen.getByRole('textbox', { name: /^Your title/ }), TITLE);
   expect(await shownLink()).not.toBe(untitled);
-  const link = await copiedText('Copy link', 'The link is on the clipboard.');
+  await press('Copy link', 'button', dialog());
+  await findWith('[role="status"]', 'The link is on the clipboard.');
+  const link = await navigator.clipboard.readText();
   await reload();
   await expectTexts('.result-title', TITLE);
 
@@ -73,17 +69,16 @@ test('two runs that differ in their traffic are named by it', async () => {
 
 test('each side of the result is copied as settings, and exported alone', async () => {
   await shareResult();
-  expect(await copiedText('Copy A’s settings', 'The lines of A')).toContain('sentinel monitor mymaster');
-  expect(await copiedText('Copy B’s settings', 'The lines of B')).toContain('cluster-enabled yes');
+  expect(await copied('Settings (side A)', 'The lines of A')).toContain('sentinel monitor mymaster');
 
   document.head.append(
     Object.assign(document.createElement('meta'), { name: 'hashslot-editor', content: 'editor/' }),
   );
   await press(/^B · /, 'radio', dialog());
   expect(await screen.findByRole('link', { name: 'Make a figure (side B)' })).toBeVisible();
-  await click(await findText('As text (side B)'));
-  expect(await copiedText('Copy transcript', 'The transcript is')).toMatch(/^cluster /m);
-  expect((await saved('Save compose.yaml', dialog())).text).toMatch(/side B[^]*--cluster-enabled/);
+  expect(await copied('Settings (side B)', 'The lines of B')).toContain('cluster-enabled yes');
+  expect(await copied('Transcript (side B)')).toMatch(/^cluster /m);
+  expect((await downloaded('compose.yaml (side B)')).text).toMatch(/side B[^]*--cluster-enabled/);
 });
 
 interface StoredRun {

@@ -4,7 +4,7 @@
 // Boundary: reads a model, as the verdict does. audit/advice chooses the advice.
 import { cliOf, stepWithCli, defaultCli } from '../verdict/cli.ts';
 import { hasMixedVersions } from '../verdict/syncObstacles.ts';
-import { addressOf, sentinelAddress } from '../verdict/members.ts';
+import { addressFor } from '../verdict/members.ts';
 import type { Model } from '../verdict/model.ts';
 import { failoverInProgressSymptom, lastCopySymptom, manualPromotionSymptom } from '../verdict/symptoms.ts';
 import { knownSentinelVersionsIn } from '../verdict/versions.ts';
@@ -139,7 +139,10 @@ function withVersionsAndAddresses(found: readonly Finding[], facts: RuleFacts): 
     ...(differ && isAttaching(one) && { isMixed: true as const }),
     ...(one.type === 'masterDown' && sentinelsTold !== 'none' && { sentinelsTold }),
     ...(cli !== defaultCli && { cli }),
-    commands: one.commands.map((step) => ({ ...stepWithCli(step, cli), ...addressFor(facts, step.on) })),
+    commands: one.commands.map((step) => ({
+      ...stepWithCli(step, cli),
+      ...addressFor(model.topology, step.on),
+    })),
   }));
 }
 
@@ -166,15 +169,6 @@ const isAttaching = (one: Finding): boolean =>
     (attachingTypes.has(one.type) ||
       (one.type === 'emptyMaster' && one.runs) ||
       ('symptom' in one && one.symptom.kind === 'loneNode')));
-
-function addressFor({ model, reported }: RuleFacts, name: string | null): { readonly address?: string } {
-  if (model.topology.isSimulated) return {};
-  const server = reported.get(name ?? '');
-  if (!server) return sentinelAddress(model.topology, name);
-  const ip = server.ip || server.hostname;
-  const address = ip && server.port !== 0 && addressOf({ ip, port: server.port });
-  return address && address !== name ? { address } : {};
-}
 
 /**
  * The types of finding that are deferred during an outage. Their remedies could remove a server or a setting

@@ -8,6 +8,7 @@ import { judgeLoss, isFatalRuling } from '../verdict/judgeLoss.ts';
 import { directiveOf, deploymentLayoutOf, minReplicasOf } from '../verdict/layout.ts';
 import type { DeploymentLayout } from '../verdict/layout.ts';
 import { singleLossesOf } from '../verdict/losses.ts';
+import { addressFor } from '../verdict/members.ts';
 import type { Model } from '../verdict/model.ts';
 import { clusterPlans } from './cluster.ts';
 import { missingInCluster } from './clusterShortages.ts';
@@ -62,7 +63,8 @@ export function planFix(model: Model): Fix {
   const { steps, after, fatal } = failing.length > 0 ? bestPlan(today, layout, domains, isSafe) : wanted;
   if (fatal.size > wanted.fatal.size)
     return { ...nothing, outcome: 'blocked', fatal: fatalLosses(layout), missing: failing };
-  const done = { ...nothing, steps, after, pausesMigration: mayMigrate(model, steps) };
+  const addressed = steps.map((step) => ({ ...step, ...addressFor(model.topology, step.on) }));
+  const done = { ...nothing, steps: addressed, after, pausesMigration: mayMigrate(model, steps) };
   const left = deploymentLayoutOf(after);
   if (fatal.size === 0) return { ...done, outcome: 'complete', missing: sentinelSpread(left, domains, []) };
   const missing = missingIn(after, left, domains);

@@ -4,7 +4,6 @@
 // Source: SPEC R18, Q9 and Q10 of the engine. Boundary: sentinelPlans.ts chooses the replica and the sentinel.
 import type { PlacedServer } from '../../engine/servers.ts';
 import { directiveOf } from '../verdict/layout.ts';
-import { sentinelAddress } from '../verdict/members.ts';
 import type { Model } from '../verdict/model.ts';
 import { releaseIn } from '../verdict/releases.ts';
 import type { FixStep } from './fix.ts';
@@ -45,7 +44,6 @@ export function switchSteps(
   const follow: FixStep = {
     type: 'sentinelFailover',
     on: sentinel,
-    ...sentinelAddress(topology, sentinel),
     master: on,
     to,
     mayLoseWrites: !canHandOver(model, [on, to]),

@@ -1,9 +1,6 @@
-// A list of commands, each with the server on which to run it, and a button that copies a text to the
-// clipboard.
-import { useState } from 'react';
+// A list of commands, each with the server on which to run it.
 import type { CommandStep } from '../findings/findings.ts';
 import { withoutMadeUpIps } from '../read/simulated.ts';
-import { copyToClipboard } from '../../web/ui/browser/clipboard.ts';
 import { isOfStage, useYourCluster } from './state.ts';
 import { useAuditWords } from './words.ts';
 
@@ -27,24 +24,5 @@ export function CommandList({ steps, notes }: Props) {
         </li>
       ))}
     </ol>
-  );
-}
-
-export function CopyButton({ name, text }: { readonly name: string; readonly text: () => string }) {
-  const texts = useAuditWords().yours;
-  const [isCopied, setCopied] = useState<boolean | null>(null);
-  return (
-    <>
-      <button
-        type="button"
-        onClick={() => void copyToClipboard(text()).then(setCopied)}
-        onBlur={() => setCopied(null)}
-      >
-        {name}
-      </button>
-      <span className="muted yours-small" role="status">
-        {isCopied !== null && (isCopied ? texts.copied : texts.notCopied)}
-      </span>
-    </>
   );
 }

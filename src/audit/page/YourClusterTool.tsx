@@ -1,6 +1,6 @@
 // The root of the audit panel, "What if". It shows what each loss would do and what is wrong, for the world on
-// the stage or for the pasted output of real servers, and exports that.
-// Boundary: controls.ts parses and computes. The verdict on a pasted text is shown on the stage.
+// the stage or for the pasted output of real servers.
+// Boundary: controls.ts parses and computes. The verdict is shown on the stage.
 import { useEffect, useRef } from 'react';
 import type { ReactNode } from 'react';
 import { flawSentences } from '../logs/forms/inputFlaws.ts';
@@ -11,14 +11,13 @@ import { auditHistoryEntries } from '../../web/store/saving/auditHistory.ts';
 import { restoreAudit } from './controls.ts';
 import { followStage, judgeStage } from './stage/followStage.ts';
 import { StageFooter } from './stage/StageFooter.tsx';
-import { StageVerdict } from './stage/StageVerdict.tsx';
+import { StageSource } from './stage/StageSource.tsx';
 import { auditTabs, isOfStage, useYourCluster } from './state.ts';
 import type { AuditTab } from './state.ts';
 import { useAuditWords } from './words.ts';
 import { FindingsList } from './findings/FindingsList.tsx';
 import { AuditFooter } from './AuditFooter.tsx';
 import { PasteForm } from './paste/PasteForm.tsx';
-import { ExportTab } from './export/ExportTab.tsx';
 import { useAuditDrawer } from './useAuditDrawer.ts';
 import { LossesTab } from './losses/LossesTab.tsx';
 import { addStyles } from '../../web/ui/loading/addStyles.ts';
@@ -34,7 +33,6 @@ const tabComponents: Readonly<
 > = {
   losses: LossesTab,
   findings: FindingsList,
-  home: ExportTab,
 };
 
 /** The audit's tab buttons, which take the place of the name in the panel's header. */
@@ -67,11 +65,7 @@ function AuditResult({ audit }: { readonly audit: Audit }) {
   return (
     <>
       <TabContent audit={audit} />
-      {audit.model.topology.isSimulated ? (
-        <StageFooter />
-      ) : (
-        <AuditFooter audit={audit} withReport={activeTab !== 'home'} />
-      )}
+      {audit.model.topology.isSimulated ? <StageFooter /> : <AuditFooter audit={audit} />}
     </>
   );
 }
@@ -79,7 +73,7 @@ function AuditResult({ audit }: { readonly audit: Audit }) {
 /** Announces the verdict to screen readers, since the stage's headline is not a live region. */
 function VerdictAnnouncer() {
   const words = useAuditWords();
-  const stageVerdict = useStore(({ verdict }) => verdict)?.(words);
+  const stageVerdict = useStore(({ verdict }) => verdict)?.say(words);
   return (
     <p className="unseen" role="status">
       {stageVerdict && `${stageVerdict.headline}. ${stageVerdict.line}`}
@@ -137,7 +131,7 @@ export function YourClusterTool() {
       ) : audit ? (
         <AuditResult audit={audit} />
       ) : (
-        <StageVerdict />
+        <StageSource />
       )}
       <VerdictAnnouncer />
     </div>

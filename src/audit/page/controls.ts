@@ -161,6 +161,12 @@ export function changeQuestion(change: Partial<LossQuestion>): void {
 
 export const openRow = (open: string | null): void => useYourCluster.setState({ open });
 
+export const pointAtRow = (pointed: string): void => useYourCluster.setState({ pointed });
+
+export function leaveRow(key: string): void {
+  if (useYourCluster.getState().pointed === key) useYourCluster.setState({ pointed: null });
+}
+
 /** Audits a model, and starts its trials. A pasted one is also stored, and put on the stage with its verdict. */
 function auditModel(model: Model): void {
   const { key, question, text } = useYourCluster.getState();

@@ -5,7 +5,9 @@ import { loadTranslation } from './translations.ts';
 export const importAuditControls = () => importWithTexts(() => import('./controls.ts'), loadTranslation);
 export const importAuditTool = () => importWithTexts(() => import('./YourClusterTool.tsx'), loadTranslation);
 
+export type { AuditExports } from './auditExports.ts';
+
 // Share calls these only while an audit is shown, so the texts are there.
 export const importAuditStage = () => import('./stage/stage.ts');
-export const importAuditExports = () => import('./export/auditExports.ts');
+export const importAuditExports = () => import('./auditExports.ts');
 export const importLogStoryShareDialog = () => import('./logs/LogStoryShareDialog.tsx');

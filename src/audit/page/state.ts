@@ -9,7 +9,7 @@ import { defaultLossQuestion } from '../trials/rows.ts';
 import type { LossQuestion, LossRows, SummariesByTranscript } from '../trials/rows.ts';
 import type { ParsedDeployment, RefusedText } from './paste/pasting.ts';
 
-export const auditTabs = ['losses', 'findings', 'home', 'logs'] as const;
+export const auditTabs = ['losses', 'findings', 'logs'] as const;
 export type AuditTab = (typeof auditTabs)[number];
 
 /** What the latest paste did, with what is needed to undo it or to choose its alternative. */
@@ -53,8 +53,8 @@ export interface YourClusterState {
   readonly summaries: SummariesByTranscript;
   /** The key of the expanded row in the list of losses, or null. */
   readonly open: string | null;
-  /** Whether saved files have the real names and addresses. */
-  readonly hasNames: boolean;
+  /** The key of the row that has the pointer or the focus, or null. */
+  readonly pointed: string | null;
   /** The number of simulated runs that the trials have finished. */
   readonly runsDone: number;
   /** The number of runs that the trials need in all. */
@@ -84,7 +84,7 @@ export const useYourCluster = create<YourClusterState>()(() => ({
   rows: { losses: [], restarts: [], crashes: [] },
   summaries: new Map(),
   open: null,
-  hasNames: true,
+  pointed: null,
   runsDone: 0,
   runsWanted: 0,
   isRunning: false,

@@ -83,6 +83,6 @@ export function composeGuessesOf(
   );
   return {
     settings: assumedSettingsOf(model).filter(isKept),
-    lines: listed.length > 0 ? [words.share.text.assumed, ...listed.map((one) => `- ${sentence(one)}`)] : [],
+    lines: listed.length > 0 ? [words.share.assumed, ...listed.map((one) => `- ${sentence(one)}`)] : [],
   };
 }

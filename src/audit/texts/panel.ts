@@ -20,6 +20,8 @@ export interface AuditPanelTexts extends VerdictTexts, LossTexts, AssumptionText
   /** The texts for the audit of the world on the stage. */
   readonly stage: {
     readonly unjudged: Readonly<Record<NoStageVerdict, string>>;
+    /** The two lines in the middle of the ring while no loss is marked. */
+    readonly present: { readonly title: string; readonly line: string };
     readonly paste: string;
     readonly judge: string;
     readonly back: string;
@@ -49,7 +51,6 @@ export interface AuditPanelTexts extends VerdictTexts, LossTexts, AssumptionText
     readonly name: string;
     readonly losses: string;
     readonly findings: string;
-    readonly home: string;
     readonly logs: string;
   };
 
@@ -74,9 +75,6 @@ export interface AuditPanelTexts extends VerdictTexts, LossTexts, AssumptionText
   readonly failed: (error: string) => string;
   readonly resume: string;
   readonly runs: (count: number) => string;
-  readonly copied: string;
-  readonly notCopied: string;
-  readonly copyScript: string;
   readonly watch: string;
   readonly typical: string;
   readonly worst: string;
@@ -94,19 +92,6 @@ export interface AuditPanelTexts extends VerdictTexts, LossTexts, AssumptionText
   readonly changeHelp: string;
   readonly timeout: (setting: string) => string;
   readonly then: string;
-
-  /** The texts of the tab with the downloads: the report, compose.yaml and the transcript. */
-  readonly home: {
-    readonly report: string;
-    readonly html: string;
-    readonly markdown: string;
-    readonly compose: string;
-    readonly transcript: string;
-    readonly save: string;
-    readonly hidden: string;
-    /** The note beside a save button that the report has real names and addresses. */
-    readonly named: string;
-  };
 
   /** The label before the assumptions that decide the verdict. */
   readonly assumed: string;

@@ -311,3 +311,13 @@ export function sentinelAddress(
   const sentinel = sentinels.find((_, index) => sentinelName(index) === name);
   return sentinel?.ip && !isSimulated ? { address: addressOf(sentinel) } : {};
 }
+
+/** Returns the `address` field for a command on a server or sentinel, or {} if it is unknown, made up, or the name. */
+export function addressFor(topology: Topology, name: string | null): { readonly address?: string } {
+  if (topology.isSimulated) return {};
+  const server = topology.servers.findLast((one) => one.name === name);
+  if (!server) return sentinelAddress(topology, name);
+  const ip = server.ip || server.hostname;
+  const address = ip && server.port !== 0 && addressOf({ ip, port: server.port });
+  return address && address !== name ? { address } : {};
+}

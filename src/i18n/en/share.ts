@@ -67,7 +67,6 @@ export const share: ShareTexts = {
   replaced: 'Otherwise they are replaced. One in a mistyped command may be missed.',
   composeKeeps: 'compose.yaml always has the real passwords.',
   verdict: {
-    report: 'Save the report',
     loss: 'The link plays the loss that stops your cluster. The verdict, the other losses and the fix are only in the report.',
     servers: 'The link has your servers, but not the verdict. That is in the report.',
     opened:
@@ -75,7 +74,6 @@ export const share: ShareTexts = {
   },
   local: 'This address only works on this computer. For others, use a published site.',
   figure: { make: 'Make a figure', hint: 'PNG, GIF, SVG or embed code, with your own headlines.' },
-  editor: { name: 'Figure editor', hint: 'Make a PNG or a GIF from an example' },
   link: {
     heading: 'Link',
     field: 'Link to this run',
@@ -107,17 +105,7 @@ export const share: ShareTexts = {
     drop: 'Drop the file to open its run',
     refused: (name) => `${name || 'The pasted text'} cannot be opened. Your run has not changed.`,
   },
-  text: {
-    heading: 'As text',
-    transcript: 'Copy transcript',
-    transcriptCopied: 'The transcript is on the clipboard.',
-    transcriptHint: 'npx hashslot run FILE replays a transcript to the same hash.',
-    notes: 'Notes as text',
-    notesJson: 'Notes as JSON',
-    compose: 'Save compose.yaml',
-    assumed: 'Assumed, because the pasted text does not say:',
-    ledger: 'Writes as CSV',
-  },
+  assumed: 'Assumed, because the pasted text does not say:',
   copyThis: 'The browser did not allow copying. Here is the text:',
   banner: {
     rules: (made, today) =>

@@ -1,10 +1,30 @@
-// Taking a comparison along, in English.
+// Taking a run or a comparison along, in English.
 import type { TakeAlongTexts } from '../texts/panels/takeAlong.ts';
 import type { RoleNoun } from './roleNoun.ts';
 
 export const takeAlong = (roleNoun: RoleNoun): TakeAlongTexts => ({
+  exports: {
+    format: 'Format',
+    formats: {
+      picture: ['Picture', 'A PNG of what is on the screen.'],
+      report: ['Report', 'The verdict, what each loss would do, the fix and the findings, as a web page.'],
+      markdown: ['Report as Markdown', 'The verdict, what each loss would do, the fix and the findings.'],
+      script: ['Script of the fix', 'It sends the commands to your servers. Read it before you run it.'],
+      loss: ['Transcript of the first loss', 'npx hashslot run FILE plays that loss.'],
+      transcript: ['Transcript', 'npx hashslot run FILE replays it to the same hash.'],
+      settings: ['Settings', 'The lines for redis.conf, and for sentinel.conf if there are sentinels.'],
+      compose: ['compose.yaml', 'The same deployment with real servers, for docker compose.'],
+      commands: ['Commands and replies', 'What you and the buttons have sent, as a terminal shows it.'],
+      ledger: ['Writes as CSV', 'A row for each write, with what became of it.'],
+      notes: ['Notes as text', 'Every event of the run, with its time.'],
+      notesJson: ['Notes as JSON', 'Every event of the run, one JSON object a line.'],
+    },
+    copy: 'Copy',
+    copied: 'The text is on the clipboard.',
+    save: 'Download',
+    needsNames: 'It needs their real addresses, so tick the box above first.',
+  },
   copyPicture: 'Copy picture',
-  pictureHint: 'A PNG of what is on the screen',
   drawing: 'Making the picture …',
   pictureCopied: 'The picture is on the clipboard.',
   pictureSaved: (file) => `This browser does not copy pictures, so it was saved as ${file}.`,

@@ -64,7 +64,6 @@ export const writes: WritesTexts = {
   shown: (shown, all) => `The last ${shown} of ${all}`,
   more: 'Show more',
   lostOnly: 'Lost only',
-  save: 'Save as CSV',
   columns: {
     time: 'time',
     key: 'key',

@@ -62,7 +62,6 @@ export const share: ShareTexts = {
   replaced: '선택하지 않으면 다른 값으로 바꿉니다. 오타가 있는 명령의 비밀번호는 남을 수 있습니다.',
   composeKeeps: 'compose.yaml에는 항상 실제 비밀번호가 들어갑니다.',
   verdict: {
-    report: '보고서 저장',
     loss: '링크를 열면 클러스터를 중단시키는 장애가 재생됩니다. 판정, 다른 장애, 해결 방법은 보고서에만 있습니다.',
     servers: '링크에는 서버 구성만 있고 판정은 없습니다. 판정은 보고서에 있습니다.',
     opened:
@@ -70,7 +69,6 @@ export const share: ShareTexts = {
   },
   local: '이 주소는 이 컴퓨터에서만 열립니다. 다른 사람에게 보내려면 공개된 사이트에서 공유하세요.',
   figure: { make: '그림 만들기', hint: '제목을 직접 붙여 PNG, GIF, SVG나 삽입 코드로 내보냅니다.' },
-  editor: { name: '그림 편집기', hint: '예제로 PNG나 GIF 만들기' },
   link: {
     heading: '링크',
     field: '이 실행의 링크',
@@ -103,17 +101,7 @@ export const share: ShareTexts = {
     refused: (name) =>
       `${name === '' ? '붙여 넣은 텍스트를' : `${name} 파일을`} 열 수 없습니다. 현재 실행은 그대로입니다.`,
   },
-  text: {
-    heading: '텍스트',
-    transcript: '실행 기록 복사',
-    transcriptCopied: '실행 기록을 클립보드에 복사했습니다.',
-    transcriptHint: 'npx hashslot run FILE 명령으로 같은 해시의 실행을 재현할 수 있습니다.',
-    notes: '이벤트 기록(텍스트)',
-    notesJson: '이벤트 기록(JSON)',
-    compose: 'compose.yaml 저장',
-    assumed: '붙여넣은 텍스트에 없어서 가정한 내용:',
-    ledger: '쓰기 내역(CSV)',
-  },
+  assumed: '붙여넣은 텍스트에 없어서 가정한 내용:',
   copyThis: '브라우저에서 복사가 차단됐습니다. 아래 내용을 직접 복사하세요.',
   banner: {
     rules: (made, today) =>

@@ -60,7 +60,6 @@ export const writes: WritesTexts = {
   shown: (shown, all) => `전체 ${all}개 중 최근 ${shown}개`,
   more: '더 보기',
   lostOnly: '유실된 쓰기만',
-  save: 'CSV로 저장',
   columns: {
     time: '시각',
     key: '키',

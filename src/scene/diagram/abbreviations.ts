@@ -26,16 +26,10 @@ function abbreviateByDifference(names: readonly string[]): readonly string[] {
   );
 }
 
-/** Abbreviates each name to its host's number and a letter: 11a for 11-6379, 11b for 11-6380, 12a for 12-6379. */
-function abbreviateByHost(names: readonly string[]): readonly string[] {
-  const counts = new Map<string, number>();
-  return names.map((name) => {
-    const host = numbersOf(name).at(-2);
-    if (host === undefined) return '';
-    const count = counts.get(host) ?? 0;
-    counts.set(host, count + 1);
-    return count < 26 ? host + String.fromCharCode(97 + count) : '';
-  });
+/** Keeps the ends of a host's number and of a port: 11-1 for 11-7001. A letter would read as a second name. */
+function abbreviateAddress(name: string, portDigits: 1 | 2): string {
+  const [host, port] = numbersOf(name).slice(-2);
+  return host && port ? `${host.slice(portDigits - 3)}-${port.slice(-portDigits)}` : '';
 }
 
 /** Returns a name's initials and numbers: M for master, M1 for master1, RM for redis-master. */
@@ -62,7 +56,8 @@ export function abbreviateNames(
     longNames.map((name) => numbersOf(name).at(-1) ?? ''),
     abbreviateByDifference(longNames),
     longNames.map((name) => numbersOf(name).at(-2) ?? ''),
-    abbreviateByHost(longNames),
+    longNames.map((name) => abbreviateAddress(name, 1)),
+    longNames.map((name) => abbreviateAddress(name, 2)),
     initials,
     longNames.map((name) => name.slice(0, 3)),
   ];

@@ -1,4 +1,4 @@
-// Turns the stage's input into the picture of a pasted deployment.
+// Turns the stage's input into the picture of an audited deployment.
 // Boundary: symptomTexts.ts replaces the labels.
 import type { StageInput, WhatIf } from './input.ts';
 

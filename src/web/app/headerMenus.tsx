@@ -6,12 +6,10 @@ import { versionsOfPreset } from '../../runs/scenarios/compared.ts';
 import { languageCodes, languages } from '../../runs/languages.ts';
 import { presetNamed, versioned, withKeyNames } from '../../runs/scenarios/presets.ts';
 import { parseQuery } from '../../runs/urls/query.ts';
-import { EDITOR_META } from '../../runs/urls/siteFiles.ts';
-import { metaContent } from '../offline/register.ts';
 import { controls, lazyImport, loadFailureReporter, tools, useStore } from '../store/index.ts';
 import type { Settings } from '../store/index.ts';
 import { useDialogs } from '../ui/dialogs/dialogs.tsx';
-import { Menu, MenuItem, MenuLink } from '../ui/menu/Menu.tsx';
+import { Menu, MenuItem } from '../ui/menu/Menu.tsx';
 import { usePopover } from '../ui/menu/Popover.tsx';
 import { toggleFullScreen } from '../ui/browser/fullScreen.ts';
 import { OfflineMenu } from './Offline.tsx';
@@ -24,17 +22,6 @@ import { useWords } from '../ui/words.tsx';
 import { parseTypedNumber } from '../ui/controls/parseTypedNumber.ts';
 import type { Language } from '../../i18n/index.ts';
 import { Select } from '../ui/controls/inputs.tsx';
-
-function EditorLink() {
-  const { share, language } = useWords();
-  const address = metaContent(EDITOR_META);
-  if (!address) return null;
-  return (
-    <MenuLink href={`${address}?lang=${language}`} target="_blank">
-      {share.editor.name} <small>{share.editor.hint}</small>
-    </MenuLink>
-  );
-}
 
 /** The menu of tools. `children` come first. */
 export function ToolsMenu({ children }: { readonly children?: ReactNode }) {
@@ -50,7 +37,6 @@ export function ToolsMenu({ children }: { readonly children?: ReactNode }) {
       <MenuItem onChoose={() => controls.showPanel('yours')}>
         {labels.page.yours} <small>{labels.page.yoursHelp}</small>
       </MenuItem>
-      <EditorLink />
     </Menu>
   );
 }

@@ -102,18 +102,19 @@ export type Belief = (
   latest: LatestFrame,
 ) => Pick<LatestFrame, 'nodes' | 'ring' | 'metrics' | 'flights' | 'exchanges'> & Pick<State, 'cuts'>;
 
-/**
- * A function that returns the headline and the marks for the stage while it shows the audit of a pasted
- * deployment. The audit's store sets it.
- */
-export type StageVerdict = (words: Catalogue) => {
-  readonly headline: string;
-  readonly line: string;
-  readonly whatIf: WhatIf | null;
-};
+/** The audit's verdict, which replaces the stage's headline and marks servers. The audit's store sets it. */
+export interface StageVerdict {
+  /** Whether the run only depicts a pasted deployment. Otherwise it is the user's own, and may be changed. */
+  readonly isPasted: boolean;
+  readonly say: (words: Catalogue) => {
+    readonly headline: string;
+    readonly line: string;
+    readonly whatIf: WhatIf;
+  };
+}
 
 export interface State extends RunView {
-  /** The audit's verdict on a pasted deployment. Null once the person plays it, and in every other run. */
+  /** The verdict while What if is open, or on a pasted deployment until the person plays it. */
   readonly verdict: StageVerdict | null;
   /**
    * Returns the text that says what this run leaves out of a pasted cluster. It is set once the person plays

@@ -5,7 +5,6 @@ import { auditOf } from '../../verdict/index.ts';
 import type { Audit, Loss } from '../../verdict/index.ts';
 import { planFix } from '../../fix/index.ts';
 import type { Fix } from '../../fix/index.ts';
-import { fixScript } from '../../fix/script/script.ts';
 import { controls } from '../../../web/store/index.ts';
 import { setDrawerTall } from '../../../web/store/page/drawer.ts';
 import { effectOfFix } from './fixEffect.ts';
@@ -14,8 +13,7 @@ import { openFixedWorld, playFix } from '../stage/followStage.ts';
 import { returnToOwnRun } from '../stage/stage.ts';
 import { useYourCluster } from '../state.ts';
 import { useAuditWords } from '../words.ts';
-import { CommandList, CopyButton } from '../CommandList.tsx';
-import { saveTextFile } from '../export/auditExports.ts';
+import { CommandList } from '../CommandList.tsx';
 
 interface Props {
   readonly audit: Audit;
@@ -33,7 +31,6 @@ function StageButtons({ fix }: { readonly fix: Fix }) {
     returnToOwnRun();
     setDrawerTall(false);
     await controls.whenRunLoaded();
-    document.querySelector('.yours-stage')?.scrollIntoView({ block: 'nearest' }); // the verdict will change
     await action(fix);
   };
   const button = (name: string, action: (fix: Fix) => Promise<void>, className?: string) => (
@@ -59,7 +56,6 @@ function FixDetails({ audit, loss }: Props) {
   const effect = after ? effectOfFix(audit, after, loss) : [];
   const { isSimulated } = audit.model.topology;
   const missing = fix.missing.map(texts.missing);
-  const script = () => fixScript(audit.model, fix, missing);
   return (
     <div className="yours-more">
       <p>{texts.summary(fix)}</p>
@@ -84,14 +80,7 @@ function FixDetails({ audit, loss }: Props) {
         <p key={text}>{text}</p>
       ))}
       {isSimulated && <StageButtons fix={fix} />}
-      {after && !isSimulated && (
-        <div className="control-row">
-          <button type="button" onClick={() => saveTextFile('fix.sh', 'text/x-shellscript', script())}>
-            {texts.script}
-          </button>
-          <CopyButton name={yours.copyScript} text={script} />
-        </div>
-      )}
+      {after && !isSimulated && <p className="muted yours-small">{texts.script}</p>}
     </div>
   );
 }

@@ -18,7 +18,6 @@ import { lastIncidentLength } from '../../logs/lastIncident.ts';
 import { useStore } from '../../../web/store/index.ts';
 import { usePanelSize } from '../../../web/store/page/drawer.ts';
 import { pause } from '../../../web/store/playback/time.ts';
-import { useDialogs } from '../../../web/ui/dialogs/dialogs.tsx';
 import { useWords } from '../../../web/ui/words.tsx';
 import { setPasteMode } from '../controls.ts';
 import { removeLogs } from './logControls.ts';
@@ -121,7 +120,6 @@ function EventTimeline({ story, texts }: Props) {
 }
 
 function LogButtons({ texts }: Pick<Props, 'texts'>) {
-  const dialogs = useDialogs();
   return (
     <div className="control-row">
       <button type="button" onClick={() => setPasteMode('more')}>
@@ -130,9 +128,6 @@ function LogButtons({ texts }: Pick<Props, 'texts'>) {
       <button type="button" onClick={removeLogs}>
         {texts.page.remove}
       </button>
-      <button type="button" aria-haspopup="dialog" onClick={() => dialogs.open('share')}>
-        {texts.page.save}
-      </button>
     </div>
   );
 }
@@ -140,7 +135,7 @@ function LogButtons({ texts }: Pick<Props, 'texts'>) {
 function LogStorySection({ story, texts }: Props) {
   const words = useWords();
   const hasState = useYourCluster(({ audit }) => audit !== null);
-  const stageVerdict = useStore(({ verdict }) => verdict)?.(words);
+  const stageVerdict = useStore(({ verdict }) => (verdict?.isPasted ? verdict : null))?.say(words);
   const [first, ...others] = story.outcomes;
   const sentinels = story.processes.flatMap(({ name, role }) => (role === 'sentinel' ? name : []));
   return (

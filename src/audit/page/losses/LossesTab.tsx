@@ -6,12 +6,13 @@ import { changeQuestion, setPasteMode, resumeTrials, stopTrials } from '../contr
 import { useYourCluster } from '../state.ts';
 import { useAuditWords } from '../words.ts';
 import { Assumptions, DecidingAssumptions } from '../paste/Assumptions.tsx';
+import { rowWithFix } from '../fix/rowWithFix.ts';
 import { CustomLossPicker } from './CustomLossPicker.tsx';
 import { LossItem } from './LossItem.tsx';
 import { CurrentIncident } from './CurrentIncident.tsx';
 import { PasteNotice } from '../paste/PasteNotice.tsx';
 import { RestartItem } from './RestartItem.tsx';
-import { StageVerdict } from '../stage/StageVerdict.tsx';
+import { StageSource } from '../stage/StageSource.tsx';
 import { TryChange } from './TryChange.tsx';
 import { YourVersion } from '../paste/YourVersion.tsx';
 import { Select } from '../../../web/ui/controls/inputs.tsx';
@@ -68,17 +69,16 @@ const countPastedServers = ({ config, topology }: Audit['model']): number =>
 
 export function LossesTab({ audit }: Props) {
   const texts = useAuditWords().yours;
-  const { losses, restarts } = useYourCluster((state) => state.rows);
+  const rows = useYourCluster((state) => state.rows);
+  const { losses, restarts } = rows;
   const { config, topology } = audit.model;
   const isKept = useYourCluster((state) => state.isKept);
   const isDown = isFatalRuling(audit.now);
   const caveat = texts.lossesCaveat(audit);
-  const rowWithFix = losses.find(
-    ({ loss }) => loss.of !== 'pair' && loss.of !== 'chosen' && isFatalRuling(loss.ruling),
-  );
+  const fixed = rowWithFix(audit, rows);
   return (
     <>
-      {topology.isSimulated ? <StageVerdict /> : <PasteNotice />}
+      {topology.isSimulated ? <StageSource /> : <PasteNotice />}
       <CurrentIncident audit={audit} />
       {!topology.isSimulated && (
         <>
@@ -99,12 +99,7 @@ export function LossesTab({ audit }: Props) {
           {!isDown && <FaultSelect />}
           <ul className="yours-losses">
             {losses.map((row) => (
-              <LossItem
-                key={row.key}
-                audit={audit}
-                row={row}
-                hasFix={row === rowWithFix && !topology.managed}
-              />
+              <LossItem key={row.key} audit={audit} row={row} hasFix={row === fixed} />
             ))}
             {restarts.map((row) => (
               <RestartItem key={row.key} audit={audit} row={row} />

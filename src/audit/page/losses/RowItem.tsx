@@ -1,8 +1,9 @@
 // An expandable row of the audit, with a status dot, a name and a result. While it is open, it shows its
-// details and the stage highlights its servers.
+// details. The stage marks its servers then, and while it has the pointer or the focus.
+import { useEffect } from 'react';
 import type { ReactNode } from 'react';
 import type { LossEnd } from '../../trials/result.ts';
-import { openRow } from '../controls.ts';
+import { leaveRow, openRow, pointAtRow } from '../controls.ts';
 import { useYourCluster } from '../state.ts';
 import { useAuditWords } from '../words.ts';
 
@@ -20,9 +21,18 @@ interface Props {
 export function RowItem({ id, end, name, result, details, children }: Props) {
   const { endings } = useAuditWords().yours;
   const isOpen = useYourCluster(({ open }) => open === id);
+  useEffect(() => () => leaveRow(id), [id]); // an element that is removed gets no event
   return (
     <li data-end={end ?? 'unknown'}>
-      <button type="button" aria-expanded={isOpen} onClick={() => openRow(isOpen ? null : id)}>
+      <button
+        type="button"
+        aria-expanded={isOpen}
+        onClick={() => openRow(isOpen ? null : id)}
+        onPointerEnter={() => pointAtRow(id)}
+        onPointerLeave={() => leaveRow(id)}
+        onFocus={() => pointAtRow(id)}
+        onBlur={() => leaveRow(id)}
+      >
         <strong>{name}</strong>
         {end && <span className="unseen">{endings[end]}</span>}
         {result}

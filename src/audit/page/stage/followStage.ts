@@ -13,6 +13,7 @@ import { worldOnStage } from '../../../design/stageWorld.ts';
 import { showStageModel, stopTrials, resumeTrials } from '../controls.ts';
 import { fixedWorld } from '../fix/fixedWorld.ts';
 import { isWatchingTrial } from './stage.ts';
+import { hideOwnVerdict, showOwnVerdict } from './stageVerdict.ts';
 import { isOfStage, reportRunFailure, useYourCluster } from '../state.ts';
 
 const REFRESH_MS = 700;
@@ -21,11 +22,15 @@ const FIX_SPEED = 2;
 /** How long a step of a fix may take before the rest is given up. */
 const MAX_MOVE_US = 120_000_000;
 
-/** Whether the panel is about the stage now. It is not while it shows pasted text, logs or a trial, or plays a fix. */
+/**
+ * Whether the panel is about the stage now. It is not while it shows pasted text, logs or a trial, plays a fix,
+ * or is hidden by a presentation.
+ */
 function isFollowing(): boolean {
   const state = useYourCluster.getState();
-  const world = useStore.getState().opened?.world;
-  if (!world || state.pasting || state.logs || state.progress !== null) return false;
+  const { opened, presenting } = useStore.getState();
+  const world = opened?.world;
+  if (!world || presenting || state.pasting || state.logs || state.progress !== null) return false;
   if (state.playedFix || state.isPreparing || isWatchingTrial()) return false;
   return isOfStage(state) || !auditHistoryEntries.has(world.timeline);
 }
@@ -37,28 +42,33 @@ const fingerprintOf = ({ topology, stuck, emptyReplicas }: Model): string =>
     volatileFields.has(field) ? undefined : value,
   );
 
-async function judgeIfChanged(): Promise<void> {
+async function judgeIfChanged(signal: AbortSignal): Promise<void> {
   const topology = await readSimulated((question) => controls.query(front, question));
-  if (!topology || !isFollowing()) return;
+  if (!topology || signal.aborted || !isFollowing()) return;
   if (typeof topology === 'string') return showStageModel(topology);
   const { audit } = useYourCluster.getState();
   const before = audit?.model.topology.isSimulated ? audit.model : null;
   const model = modelOf(topology, before?.answers);
   if ('why' in model) showStageModel('unsupported');
   else if (!before || fingerprintOf(before) !== fingerprintOf(model)) showStageModel(model);
+  showOwnVerdict();
 }
 
-/** Judges the stage now, and again whenever its world has changed. Returns a function that stops this. */
+/**
+ * Judges the stage now, and again whenever its world has changed, and makes the verdict its headline. Returns a
+ * function that stops this.
+ */
 export function followStage(): () => void {
   let judged: unknown = null;
   let isBusy = false;
+  const control = new AbortController();
   const refresh = (): void => {
     const frame = isFollowing() && controls.hasRunLoaded() ? frames.current() : null;
     if (isBusy || frame === judged) return;
     judged = frame;
-    if (!frame) return;
+    if (!frame) return hideOwnVerdict();
     isBusy = true;
-    void judgeIfChanged()
+    void judgeIfChanged(control.signal)
       .catch(reportRunFailure)
       .finally(() => (isBusy = false));
   };
@@ -67,6 +77,8 @@ export function followStage(): () => void {
   const timer = setInterval(refresh, REFRESH_MS);
   return () => {
     clearInterval(timer);
+    control.abort();
+    hideOwnVerdict();
     if (isOfStage(useYourCluster.getState())) stopTrials();
   };
 }

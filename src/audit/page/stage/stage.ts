@@ -17,7 +17,6 @@ import { runTranscriptInBackground } from '../../../worker/page/backgroundJobs.t
 import * as controls from '../../../web/store/controls.ts';
 import { sendToRun, session } from '../../../web/store/connection/session.ts';
 import type { RunMessage, Opening } from '../../../web/store/connection/session.ts';
-import type { StageVerdict } from '../../../web/store/state.ts';
 import { frames, useStore } from '../../../web/store/stores.ts';
 import { saveAuditAddress, auditHistoryEntries } from '../../../web/store/saving/auditHistory.ts';
 import { captureRun } from '../../../web/store/saving/reloadState.ts';
@@ -25,52 +24,12 @@ import { reopenRun } from '../../../web/store/saving/reopenRun.ts';
 import { isOfStage, reportRunFailure, useYourCluster } from '../state.ts';
 import type { YourClusterState } from '../state.ts';
 import { auditTextsIn } from '../words.ts';
+import { stageVerdictOf } from './stageVerdict.ts';
 
-/**
- * Returns the function that gives the stage the verdict's headline and highlights. It caches its result for
- * each language, since the stage calls it on every frame.
- */
-function stageVerdictOf({ audit, rows, summaries, open }: YourClusterState): StageVerdict | null {
-  if (!audit) return null;
-  const { verdict, summary } = currentVerdict(audit, rows, summaries);
-  const row = rows.losses.find(({ key }) => key === open);
-  const loss = row?.loss ?? (verdict.type === 'fatal' ? verdict.loss : null);
-  const cache = new Map<string, ReturnType<StageVerdict>>();
-  return ({ language }) => {
-    const texts = auditTextsIn(language).yours;
-    const cached = cache.get(language);
-    if (cached) return cached;
-    const { title: headline, line } = texts.verdict(audit, verdict, summary);
-    // Without a loss, the centre needs its own text. It would otherwise show the last command that set up the
-    // pasted state.
-    const centre = loss ? texts.centre(loss, row?.fault ?? 'crash') : texts.present;
-    // These masters are highlighted: the engine cannot imitate every refusal, so they would look healthy.
-    const { now } = audit;
-    const troubled =
-      now.rule === 'refusing' || now.rule === 'unreached' || now.rule === 'cutOff' ? now.masters : [];
-    const whatIf = {
-      names: loss?.cases[0].names ?? troubled,
-      ...centre,
-      symptoms: texts.symptoms,
-      masterless: audit.model.masterless,
-    };
-    cache.set(language, { headline, line, whatIf });
-    return { headline, line, whatIf };
-  };
-}
-
-useYourCluster.subscribe((now, before) => {
-  const isSame = now.open === before.open && now.rows === before.rows;
-  const stuck = ({ summaries }: YourClusterState): boolean =>
-    [...summaries.values()].some((one) => one.stuck > 0);
-  if (useStore.getState().verdict && !(isSame && (now.summaries === before.summaries || !stuck(now))))
-    useStore.setState({ verdict: stageVerdictOf(now) });
-});
-
-// The verdict describes the pasted state, so it is removed when time moves or the user acts.
+// The verdict on a pasted deployment describes its pasted state, so it is removed when time moves or the user acts.
 frames.subscribe(({ run, playing, at }) => {
   const { verdict, strip } = useStore.getState();
-  if (!verdict || run !== session.front?.run) return;
+  if (!verdict?.isPasted || run !== session.front?.run) return;
   const { from, timeline } = session.front.opening;
   if (playing || at > from || strip.actions.length > timeline.length) useStore.setState({ verdict: null });
 });

@@ -70,7 +70,7 @@ export const fix: FixTexts = {
   find: 'Find a fix',
   before: 'Before',
   after: 'After',
-  script: 'Save the script',
+  script: 'Share has these commands as a script.',
   summary: (planned) => say(adviceOnFix(planned)),
   step: (step) => {
     switch (step.type) {

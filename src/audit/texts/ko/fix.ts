@@ -65,7 +65,7 @@ export const fix: FixTexts = {
   find: '해결 방법 찾기',
   before: '적용 전',
   after: '적용 후',
-  script: '스크립트 저장',
+  script: '공유에서 이 명령을 스크립트로 받을 수 있습니다.',
   summary: (planned) => say(adviceOnFix(planned)),
   step: (step) => {
     switch (step.type) {

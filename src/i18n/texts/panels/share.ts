@@ -19,7 +19,6 @@ export interface ShareTexts {
    * a failure, for one with only the servers, and for the person who opens it.
    */
   readonly verdict: {
-    readonly report: string;
     readonly loss: string;
     readonly servers: string;
     readonly opened: string;
@@ -28,8 +27,6 @@ export interface ShareTexts {
   readonly local: string;
   /** The button that opens the editor, and a hint on what one gets there. */
   readonly figure: { readonly make: string; readonly hint: string };
-  /** The name and the hint of the figure editor's entry under Tools, where it opens without the run. */
-  readonly editor: { readonly name: string; readonly hint: string };
   readonly link: {
     readonly heading: string;
     readonly field: string;
@@ -68,19 +65,8 @@ export interface ShareTexts {
     /** Says that a file cannot be opened. `name` is empty when the text was pasted. */
     readonly refused: (name: string) => string;
   };
-  readonly text: {
-    readonly heading: string;
-    readonly transcript: string;
-    readonly transcriptCopied: string;
-    readonly transcriptHint: string;
-    readonly notes: string;
-    readonly notesJson: string;
-    /** The button that saves a compose.yaml for real servers like those of the run. */
-    readonly compose: string;
-    /** The comment in compose.yaml above the assumptions about a pasted deployment. */
-    readonly assumed: string;
-    readonly ledger: string;
-  };
+  /** The comment in compose.yaml above the assumptions about a pasted deployment. */
+  readonly assumed: string;
   /** The message for a browser that did not allow copying, so that the text is in a field instead. */
   readonly copyThis: string;
   readonly banner: {

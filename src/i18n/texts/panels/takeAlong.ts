@@ -1,9 +1,31 @@
-// The shape of a language's texts for taking a comparison along: its picture, link and settings.
+// The shape of a language's texts for taking a run or a comparison along: its picture, settings and other formats.
+
+export type ExportName =
+  | 'picture'
+  | 'report'
+  | 'markdown'
+  | 'script'
+  | 'loss'
+  | 'transcript'
+  | 'settings'
+  | 'compose'
+  | 'commands'
+  | 'ledger'
+  | 'notes'
+  | 'notesJson';
 
 export interface TakeAlongTexts {
+  readonly exports: {
+    /** The accessible name of the choice of a format. */
+    readonly format: string;
+    readonly formats: Readonly<Record<ExportName, readonly [name: string, hint: string]>>;
+    readonly copy: string;
+    readonly copied: string;
+    readonly save: string;
+    /** Says how to get a format that is refused while the servers' names are hidden. */
+    readonly needsNames: string;
+  };
   readonly copyPicture: string;
-  /** Says what the picture of the Share dialog shows. */
-  readonly pictureHint: string;
   readonly drawing: string;
   readonly pictureCopied: string;
   /** Says that the picture was saved, because the browser did not copy it. */

@@ -43,7 +43,6 @@ export interface WritesTexts {
   readonly shown: (shown: string, all: string) => string;
   readonly more: string;
   readonly lostOnly: string;
-  readonly save: string;
   readonly columns: Readonly<Record<'time' | 'key' | 'on' | 'client' | 'by' | 'sentAt' | 'durable', string>>;
   readonly nobody: string;
   readonly acknowledgedBy: (server: string) => string;

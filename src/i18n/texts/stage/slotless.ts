@@ -35,9 +35,6 @@ export interface SlotlessLabels {
     readonly title: string;
     /** The button that interrupts redis-cli --cluster. */
     readonly interrupt: string;
-    readonly copy: string;
-    readonly copied: string;
-    readonly notCopied: string;
     readonly ended: (ok: boolean) => string;
     readonly older: string;
     readonly shortened: string;

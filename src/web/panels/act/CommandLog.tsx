@@ -1,64 +1,25 @@
 // The command log in the Details tab: the commands that buttons have sent, their replies, and the live output
 // of redis-cli --cluster.
 // Boundary: queries the run for these lines, which engine/insight/said.ts makes.
-import { useEffect, useRef, useState } from 'react';
+import { useEffect, useRef } from 'react';
 import type { SlotlessLabels } from '../../../i18n/index.ts';
 import { stamp } from '../../../i18n/index.ts';
-import { OPERATOR, readable } from '../../../i18n/formatting/wire.ts';
-import { formatReply } from '../../../runs/rediscli/index.ts';
-import { echoed } from '../../../runs/rediscli/echo.ts';
-import { withLetters } from '../../../runs/transcript/words.ts';
+import { OPERATOR } from '../../../i18n/formatting/wire.ts';
 import { controls } from '../../store/index.ts';
 import type { SaidLine } from '../../store/index.ts';
-import { copyToClipboard } from '../../ui/browser/clipboard.ts';
 import { useQuery } from '../../ui/run/useQuery.ts';
-import { useRunStores } from '../../ui/run/runStores.tsx';
 import { useWords } from '../../ui/words.tsx';
-import { replySenderLabel, linesAboutServer, truncateLogLine } from './commandLogLines.ts';
+import {
+  formatCommandLogLine,
+  replySenderLabel,
+  linesAboutServer,
+  truncateLogLine,
+} from './commandLogLines.ts';
 
 type Texts = SlotlessLabels['said'];
 
 const MAX_SHOWN_LOG_LINES = 200;
-const MAX_COPIED_LOG_LINES = 1_000_000;
 const LOG_POLL_INTERVAL_MS = 200;
-const COPIED_MS = 2000;
-
-/** Formats a line of the command log as a terminal would show it. */
-function formatCommandLogLine(line: SaidLine, { ended }: Texts): string {
-  switch (line.type) {
-    case 'sent':
-      return line.to === OPERATOR
-        ? `$ ${line.argv.join(' ')}`
-        : `${line.to}> ${readable(line.argv.map(echoed).join(' '))}`;
-    case 'answered':
-      return withLetters(readable(formatReply(line.reply, line.argv)));
-    case 'printed':
-      return line.text;
-    case 'ended':
-      return ended(line.ok);
-  }
-}
-
-function CopyButton({ texts, server }: { readonly texts: Texts; readonly server: string | null }) {
-  const stores = useRunStores();
-  const [copied, setCopied] = useState<boolean | null>(null);
-  const press = async () => {
-    const page = await controls.query(stores, { kind: 'said', count: MAX_COPIED_LOG_LINES });
-    setCopied(
-      await copyToClipboard(
-        linesAboutServer(server, page?.lines ?? [])
-          .map((line) => formatCommandLogLine(line, texts))
-          .join('\n'),
-      ),
-    );
-    setTimeout(() => setCopied(null), COPIED_MS);
-  };
-  return (
-    <button type="button" className="said-copy" onClick={() => void press()}>
-      <span aria-live="polite">{copied === null ? texts.copy : copied ? texts.copied : texts.notCopied}</span>
-    </button>
-  );
-}
 
 /**
  * Keeps a log scrolled to its newest line, unless the user has scrolled up. Returns the ref and the scroll
@@ -113,11 +74,10 @@ export function CommandLog({ server = null }: { readonly server?: string | null 
       <header>
         <h3>{texts.title}</h3>
         {page.busy && (
-          <button type="button" className="said-copy" onClick={() => controls.kill(OPERATOR)}>
+          <button type="button" className="said-interrupt" onClick={() => controls.kill(OPERATOR)}>
             {texts.interrupt} <code>Ctrl-C</code>
           </button>
         )}
-        <CopyButton texts={texts} server={server} />
       </header>
       <div
         className="said-lines"

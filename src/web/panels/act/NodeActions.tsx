@@ -3,6 +3,7 @@
 import { useEffect } from 'react';
 import type { ReactNode } from 'react';
 import { defaultPanelOf, nodeByName, useStore } from '../../store/index.ts';
+import { useIsAskingWhatIf } from '../../store/page/settingsTab.ts';
 import { useReplayedMitigation } from '../../store/runs/openRuns.ts';
 import type { Layout } from '../../../scene/diagram/layout.ts';
 import { nudgeOffLabels, placePrompt } from '../../../scene/diagram/promptPlacement.ts';
@@ -62,8 +63,13 @@ export function useStageSuggestion(state: NextActionState, hasStory: boolean): S
     ({ opened, verdict, presenting }) =>
       defaultPanelOf(opened?.world) === 'lesson' || verdict !== null || presenting,
   );
+  const isAsking = useIsAskingWhatIf();
   const isReplaying = useReplayedMitigation() !== null;
-  return nextActions(state, { place: 'stage', hasStory, hasOtherGuide: hasOtherGuide || isReplaying });
+  return nextActions(state, {
+    place: 'stage',
+    hasStory,
+    hasOtherGuide: hasOtherGuide || isAsking || isReplaying,
+  });
 }
 
 /** Whether the playground has its red Kill in the action bar. Only a desktop's first one is beside its server. */

@@ -1,9 +1,28 @@
-// Filters and shortens the lines of the command log in the Details tab.
-// Boundary: has no texts.
-import { OPERATOR } from '../../../i18n/formatting/wire.ts';
+// Filters, shortens and prints the lines of the command log, for the Details tab and for Share.
+import { OPERATOR, readable } from '../../../i18n/formatting/wire.ts';
+import type { SlotlessLabels } from '../../../i18n/index.ts';
+import { echoed } from '../../../runs/rediscli/echo.ts';
+import { formatReply } from '../../../runs/rediscli/index.ts';
+import { withLetters } from '../../../runs/transcript/words.ts';
 import { headOfCommand, headOfReply } from '../../../runs/rediscli/head.ts';
 import type { Reply } from '../../../runs/rediscli/index.ts';
 import type { SaidLine } from '../../store/index.ts';
+
+/** Formats a line of the command log as a terminal would show it. */
+export function formatCommandLogLine(line: SaidLine, { ended }: SlotlessLabels['said']): string {
+  switch (line.type) {
+    case 'sent':
+      return line.to === OPERATOR
+        ? `$ ${line.argv.join(' ')}`
+        : `${line.to}> ${readable(line.argv.map(echoed).join(' '))}`;
+    case 'answered':
+      return withLetters(readable(formatReply(line.reply, line.argv)));
+    case 'printed':
+      return line.text;
+    case 'ended':
+      return ended(line.ok);
+  }
+}
 
 /**
  * Keeps the commands that `server` was sent or has answered, with their output, and those of redis-cli

@@ -6,7 +6,7 @@ import { useWords } from '../../ui/words.tsx';
 import { queryDeployment } from './runAsText.ts';
 import type { QueryableRun } from './runAsText.ts';
 
-export function ComposeOmissions({ shared, id }: { readonly shared: QueryableRun; readonly id: string }) {
+export function ComposeOmissions({ shared, id }: { readonly shared: QueryableRun; readonly id?: string }) {
   const { language } = useWords();
   const [omissions, setOmissions] = useState<readonly Omission[]>([]);
   useEffect(() => {

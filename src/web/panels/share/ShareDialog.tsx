@@ -1,36 +1,39 @@
-// The Share dialog. It offers the run, as it was when the dialog opened, as a link, a figure, a file or text.
-import { useId, useMemo, useState } from 'react';
+// The Share dialog. It offers the run, as it was when the dialog opened, as a link, a file, a figure, and
+// the formats of exportTable.ts.
+import { useMemo, useState } from 'react';
 import { sideLetters } from '../../../export/comparison/sides.ts';
 import { clock } from '../../../i18n/index.ts';
 import type { ShareTexts } from '../../../i18n/index.ts';
 import { takeAlongTextsOf } from '../../../i18n/lazy/takeAlong.ts';
+import type { ExportName } from '../../../i18n/texts/panels/takeAlong.ts';
 import { hasPrograms } from '../../../runs/privacy/privateNames.ts';
 import type { Hidden } from '../../../runs/privacy/privateNames.ts';
 import { isLessonLink } from '../../../runs/urls/query.ts';
 import type { SharedRun } from '../../../runs/share/run.ts';
 import { titleIn } from '../../../runs/share/sharedView.ts';
 import { withOwnEngine } from '../../../worker/page/ownEngine.ts';
-import { useStore } from '../../store/index.ts';
+import { beside, front, useStore } from '../../store/index.ts';
 import { useComparisonTitle } from '../../store/runs/openRuns.ts';
 import { ModalDialog } from '../../ui/dialogs/ModalDialog.tsx';
 import { useIsServed } from '../../ui/run/runStatus.ts';
 import { useWords } from '../../ui/words.tsx';
 import { CopyFeedback, useCopyState } from '../../ui/controls/copyFeedback.tsx';
 import type { CopyState } from '../../ui/controls/copyFeedback.tsx';
-import { CopySettingsButtons, TitleField } from './ComparisonControls.tsx';
-import { CopyPictureButton, useSideNames } from './CopyPictureButton.tsx';
+import { useComparedWorldName } from '../worlds/comparedWorlds.tsx';
+import { ExportSection } from './ExportSection.tsx';
+import type { FormatChoice } from './ExportSection.tsx';
+import type { ExportSource } from './exportTable.ts';
+import { TitleField } from './TitleField.tsx';
 import { LessonLink } from './LessonLink.tsx';
 import { ShareLinkSection } from './ShareLinkSection.tsx';
 import { openFile } from './openInput.ts';
 import { anonymizeRun } from '../../store/connection/replay.ts';
 import type { Replay } from '../../store/connection/replay.ts';
 import { ShareRadioGroup, ShareSection } from './dialogControls.tsx';
-import { ComposeOmissions } from './ComposeOmissions.tsx';
 import { ShareFigureSection } from './ShareFigureSection.tsx';
 import { ServedCopyWarning } from './ServedCopyWarning.tsx';
-import { saveCompose, saveLedger, saveNotes, saveRun } from './exportRun.ts';
+import { saveRun } from './exportRun.ts';
 import type { ExportedSide, SavedAs } from './exportRun.ts';
-import { sharedRunTranscript } from './runAsText.ts';
 import { queryableRun } from './sides.ts';
 import { useRunToShare } from './useRunToShare.ts';
 import type { Original } from './useRunToShare.ts';
@@ -107,59 +110,6 @@ function FileSection({
   );
 }
 
-function TextSection({
-  shared,
-  forCompose,
-  copying,
-  isNamed,
-}: {
-  readonly shared: ExportedSide;
-  /** Returns the run with its real passwords, since compose.yaml is a person's own copy. */
-  readonly forCompose: () => Promise<ExportedSide>;
-  readonly copying: CopyState;
-  readonly isNamed: boolean;
-}) {
-  const words = useWords();
-  const { text } = words.share;
-  const { run, letter } = shared;
-  const heading = letter ? takeAlongTextsOf(words).ofSide(text.heading, letter) : text.heading;
-  const { attempt } = copying;
-  const [isOpen, setOpen] = useState(false);
-  const omissionsId = useId();
-  return (
-    <ShareSection heading={heading} onOpen={setOpen}>
-      <div className="control-row">
-        <button
-          type="button"
-          onClick={() => attempt(() => copying.copyText(sharedRunTranscript(run), text.transcriptCopied))}
-        >
-          {text.transcript}
-        </button>
-        {!run.config.lab && (
-          <button
-            type="button"
-            aria-describedby={omissionsId}
-            onClick={() => attempt(async () => saveCompose(await forCompose(), words, isNamed))}
-          >
-            {text.compose}
-          </button>
-        )}
-        <button type="button" onClick={() => attempt(() => saveNotes(shared, 'text'))}>
-          {text.notes}
-        </button>
-        <button type="button" onClick={() => attempt(() => saveNotes(shared, 'json'))}>
-          {text.notesJson}
-        </button>
-        <button type="button" onClick={() => attempt(() => saveLedger(shared))}>
-          {text.ledger}
-        </button>
-      </div>
-      <p className="muted">{text.transcriptHint}</p>
-      {isOpen && !run.config.lab && <ComposeOmissions shared={shared} id={omissionsId} />}
-    </ShareSection>
-  );
-}
-
 interface LinkChoice {
   /** Whether the link leads to the lesson instead of the run. */
   readonly isLesson: boolean;
@@ -208,69 +158,65 @@ interface ShareSectionsProps extends SectionProps {
   /** What has been replaced, or null. */
   readonly hidden: Hidden | null;
   readonly original: Original;
-  /** Whether the page shows an audit verdict. */
+  /** Whether the page shows the verdict on a pasted deployment. */
   readonly hasVerdict: boolean;
   readonly isFileFirst: boolean;
   readonly link: LinkChoice;
+  readonly format: FormatChoice;
 }
 
-/** Holds the choice of the side for the exports that have room for only one. */
-function useExportedSide(shared: Replay) {
-  const [side, setSide] = useState<0 | 1>(0);
+/** Gathers what the exports are made from, for one side of a comparison. */
+function useExportSource(props: ShareSectionsProps, side: 0 | 1): ExportSource {
+  const { run, shared, hidden, original, copying } = props;
   const exported = useMemo((): ExportedSide => {
     const other = shared.run.beside;
     return other ? { ...(side === 0 ? shared : queryableRun(other)), letter: sideLetters[side] } : shared;
   }, [shared, side]);
-  return { side, setSide, exported };
-}
-
-function ShareSections({
-  isNamed,
-  hidden,
-  original,
-  hasVerdict,
-  isFileFirst,
-  link,
-  ...sectionProps
-}: ShareSectionsProps) {
-  const { run, shared, copying } = sectionProps;
-  const texts = takeAlongTextsOf(useWords());
-  const names = useSideNames();
-  const { side, setSide, exported } = useExportedSide(shared);
-  async function forCompose(): Promise<ExportedSide> {
+  async function withPasswords(): Promise<ExportedSide> {
     if (!hidden) return exported;
     const kept = { ...original.kept, keepsPasswords: true };
     const own = await withOwnEngine((engine) => anonymizeRun(original.run, async () => engine, kept));
     return { ...queryableRun((side === 1 && own.beside) || own), letter: exported.letter };
   }
+  return {
+    run,
+    side: exported,
+    withPasswords,
+    sideNames: [useComparedWorldName(front), useComparedWorldName(beside)],
+    hidden,
+    audit: original.audit,
+    hasCommands: original.hasCommands,
+    showsVerdict: useStore(({ verdict }) => verdict !== null),
+    words: useWords(),
+    copying,
+  };
+}
+
+function ShareSections(props: ShareSectionsProps) {
+  const { run, shared, texts, copying, isNamed, hasVerdict, isFileFirst, link, format } = props;
+  const sectionProps = { run, shared, texts, copying };
+  const [side, setSide] = useState<0 | 1>(0);
+  const source = useExportSource(props, side);
+  const { side: exported, sideNames, words } = source;
   return (
     <>
       {isFileFirst && <FileSection {...sectionProps} isFirst />}
       {hasVerdict ? (
-        <VerdictLink run={run} isNamed={isNamed} hidesNames={hidden === 'names'} copying={copying} />
+        <VerdictLink run={run} isNamed={isNamed} copying={copying} />
       ) : (
         <LessonOrRunLink {...sectionProps} {...link} />
       )}
-      {!hasVerdict && (
-        <div className="share-part control-row">
-          <CopyPictureButton run={run} hidden={hidden} copying={copying} />
-          {run.beside ? (
-            <CopySettingsButtons runs={[run, run.beside]} isAnonymized={hidden !== null} copying={copying} />
-          ) : (
-            <span className="muted">{texts.pictureHint}</span>
-          )}
-        </div>
-      )}
-      <CopyFeedback copying={copying} />
-      {!isFileFirst && <FileSection {...sectionProps} />}
       {run.beside && (
         <ShareRadioGroup
-          legend={texts.whichSide}
-          options={([0, 1] as const).map((each) => [each, `${sideLetters[each]} · ${names[each]}`])}
+          legend={takeAlongTextsOf(words).whichSide}
+          options={([0, 1] as const).map((each) => [each, `${sideLetters[each]} · ${sideNames[each]}`])}
           value={side}
           onChange={setSide}
         />
       )}
+      <ExportSection source={source} {...format} />
+      <CopyFeedback copying={copying} />
+      {!isFileFirst && <FileSection {...sectionProps} />}
       <ShareFigureSection
         key={side}
         run={exported.run}
@@ -279,7 +225,6 @@ function ShareSections({
         isRecorded={isFileFirst}
         attempt={copying.attempt}
       />
-      <TextSection shared={exported} forCompose={forCompose} copying={copying} isNamed={hidden !== 'names'} />
     </>
   );
 }
@@ -302,8 +247,9 @@ export function ShareDialog() {
   const copying = useCopyState();
   const [isNamed, setNamed] = useState(false);
   const { hidden, original, shared, ...servedProps } = useRunToShare(isNamed);
-  const hasVerdict = useStore(({ verdict }) => verdict !== null);
+  const hasVerdict = useStore(({ verdict }) => verdict?.isPasted === true);
   const link = useLinkChoice();
+  const [chosen, choose] = useState<ExportName | null>(null);
   const isRunLinked = !hasVerdict && !link.isLesson;
   const run = useTitled(shared?.run);
   const isRecorded = isServed || (run !== undefined && hasPrograms(run));
@@ -334,6 +280,7 @@ export function ShareDialog() {
           hasVerdict={hasVerdict}
           isFileFirst={isRecorded}
           link={link}
+          format={{ chosen, choose }}
         />
       )}
       {run && isRunLinked && (

@@ -1,7 +1,7 @@
-// The Share dialog's link and report for an audited deployment. Its servers at rest would look healthy, so
+// The Share dialog's link for a pasted deployment. Its servers at rest would look healthy, so
 // the link plays the failure that stops them.
 import { useEffect, useState } from 'react';
-import { importAuditExports, importAuditStage } from '../../../audit/page/lazy.ts';
+import { importAuditStage } from '../../../audit/page/lazy.ts';
 import type { SharedRun } from '../../../runs/share/run.ts';
 import { setUpIn } from '../../../runs/share/sharedView.ts';
 import { withOwnEngine } from '../../../worker/page/ownEngine.ts';
@@ -15,8 +15,6 @@ interface Props {
   /** The run with the pasted servers, as the page shows it. */
   readonly run: SharedRun;
   readonly isNamed: boolean;
-  /** Whether names are replaced. The report has no passwords in any case. */
-  readonly hidesNames: boolean;
   readonly copying: CopyState;
 }
 
@@ -45,28 +43,16 @@ async function runForVerdictLink(
   return { run: (await withOwnEngine((engine) => replayAnonymized(run, engine))).run, hasLoss: true };
 }
 
-export function VerdictLink({ run, isNamed, hidesNames, copying }: Props) {
-  const words = useWords();
-  const texts = words.share;
+export function VerdictLink({ run, isNamed, copying }: Props) {
+  const texts = useWords().share;
   const { attempt } = copying;
   const [linked, setLinked] = useState<Awaited<ReturnType<typeof runForVerdictLink>> | null>(null);
   useEffect(() => attempt(() => runForVerdictLink(run, isNamed).then(setLinked)), [run, isNamed, attempt]);
-  const save = async () => {
-    const { saveReport } = await lazyImport(importAuditExports, loadFailureReporter('export'));
-    await saveReport('html', words, !hidesNames);
-  };
   if (!linked) return <p>{texts.computing}</p>;
   return (
     <>
       <ShareLinkSection run={linked.run} texts={texts} copying={copying} />
-      <section className="share-part">
-        <p>{linked.hasLoss ? texts.verdict.loss : texts.verdict.servers}</p>
-        <div className="control-row">
-          <button type="button" onClick={() => attempt(save)}>
-            {texts.verdict.report}
-          </button>
-        </div>
-      </section>
+      <p>{linked.hasLoss ? texts.verdict.loss : texts.verdict.servers}</p>
     </>
   );
 }

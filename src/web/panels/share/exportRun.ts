@@ -1,4 +1,4 @@
-// Exports the current run as a link, a run file, compose.yaml, notes or the ledger.
+// Exports the current run as a link, a run file, a transcript, compose.yaml, notes or the ledger.
 // Boundary: it builds and saves them; the Share dialog shows and copies them.
 import { importAuditExports } from '../../../audit/page/lazy.ts';
 import { composeOf } from '../../../export/compose/index.ts';
@@ -22,7 +22,13 @@ import { saveBlob, saveFile } from '../../ui/browser/saveFile.ts';
 import { currentComparisonResult } from '../../store/runs/comparisonResult.ts';
 import { comparedBranch, comparisonTitle } from '../../store/runs/openRuns.ts';
 import { findMatchingPreset } from './matchPreset.ts';
-import { queryDeployment, printLedgerCsv, printRunNotes, transcriptInChunks } from './runAsText.ts';
+import {
+  queryDeployment,
+  printLedgerCsv,
+  printRunNotes,
+  sharedRunTranscript,
+  transcriptInChunks,
+} from './runAsText.ts';
 import type { QueryableRun } from './runAsText.ts';
 import { printKey, printQuery } from '../../../runs/urls/query.ts';
 import { defaultView } from '../../../runs/scenarios/defaultView.ts';
@@ -165,6 +171,9 @@ export async function saveCompose(shared: ExportedSide, words: Catalogue, hasNam
     saveFile('compose.yaml', 'application/yaml', toBytes(compose));
   }
 }
+
+export const saveTranscript = (shared: ExportedSide): void =>
+  saveFile(downloadFileName(shared, '.txt'), 'text/plain', toBytes(sharedRunTranscript(shared.run)));
 
 export async function saveNotes(shared: ExportedSide, format: 'text' | 'json'): Promise<void> {
   const bytes = toBytes(await printRunNotes(shared, format));

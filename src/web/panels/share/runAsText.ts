@@ -1,13 +1,15 @@
-// Turns a run into text: its transcript, notes and ledger, and the deployment for compose.yaml.
+// Turns a run into text: its transcript, notes, commands and ledger, and the deployment for compose.yaml.
 // Boundary: no DOM. The queries go to the run on the page, or to an anonymized replay.
 import type { ExportedDeployment } from '../../../export/compose/deployment.ts';
 import { presentDeployment } from '../../../export/compose/present.ts';
+import type { Catalogue } from '../../../i18n/index.ts';
 import { ledgerCsv } from '../../../runs/csv/ledgerCsv.ts';
 import type { SharedRun } from '../../../runs/share/run.ts';
 import { linesOfRun } from '../../../runs/transcript/copy.ts';
 import { noteToJson, printNote } from '../../../runs/transcript/printNote.ts';
 import { printTime } from '../../../runs/transcript/quantities.ts';
 import type { Replay } from '../../store/connection/replay.ts';
+import { formatCommandLogLine } from '../act/commandLogLines.ts';
 
 export type QueryableRun = Pick<Replay, 'run' | 'query'>;
 
@@ -65,11 +67,17 @@ export async function queryDeployment({ run, query }: QueryableRun): Promise<Exp
   return presentDeployment(answer, past);
 }
 
-/** A row count that is high enough to get the whole ledger. */
-const ALL_LEDGER_ROWS = 1_000_000;
+/** A row count that is high enough to get the whole ledger or command log. */
+const ALL_ROWS = 1_000_000;
 
 export async function printLedgerCsv({ query }: QueryableRun): Promise<string> {
-  const answer = await query({ kind: 'ledger', count: ALL_LEDGER_ROWS, lostOnly: false });
+  const answer = await query({ kind: 'ledger', count: ALL_ROWS, lostOnly: false });
   if (answer?.kind !== 'ledger') throw new Error('the run has not sent its writes');
   return ledgerCsv(answer.rows);
+}
+
+export async function printCommandLog({ query }: QueryableRun, { slotless }: Catalogue): Promise<string> {
+  const answer = await query({ kind: 'said', count: ALL_ROWS });
+  if (answer?.kind !== 'said') throw new Error('the run has not sent its commands');
+  return answer.lines.map((line) => formatCommandLogLine(line, slotless.labels.said)).join('\n');
 }

@@ -1,9 +1,19 @@
 // Provides the run that the Share dialog shares: the one on the page, or an anonymized replay of it.
 import { useEffect, useMemo, useState } from 'react';
+import { importAuditExports } from '../../../audit/page/lazy.ts';
+import type { AuditExports } from '../../../audit/page/lazy.ts';
 import type { Hidden } from '../../../runs/privacy/privateNames.ts';
 import type { SharedRun } from '../../../runs/share/run.ts';
 import { startEngine } from '../../../worker/page/startEngine.ts';
-import { controls, front, useStore } from '../../store/index.ts';
+import {
+  controls,
+  front,
+  lazyImport,
+  loadFailureReporter,
+  openPanelOf,
+  useStore,
+} from '../../store/index.ts';
+import { auditHistoryEntries } from '../../store/saving/auditHistory.ts';
 import { replayAnonymized } from '../../store/connection/replay.ts';
 import type { KeptParts, Replay } from '../../store/connection/replay.ts';
 import { isLiveBehindDialog } from '../../ui/dialogs/usePause.ts';
@@ -11,9 +21,11 @@ import { hiddenIn, keptPartsNow } from './privacy.ts';
 import { seekToServedPresent } from './seekToServedPresent.ts';
 import { snapshotCurrentRun } from './exportRun.ts';
 
-/** The run on the page, and what its anonymized copy keeps. */
+/** The run on the page, what its anonymized copy keeps, and what else there is to export. */
 export interface Original extends Replay {
   readonly kept: KeptParts;
+  readonly audit: AuditExports | null;
+  readonly hasCommands: boolean;
 }
 
 interface RunToShare {
@@ -33,11 +45,21 @@ interface RunToShare {
   readonly catchUp: () => void;
 }
 
+/** Returns the exports of the audit that is about the run on the page, if there is one. */
+async function auditOfRun(): Promise<AuditExports | null> {
+  const { opened, settings } = useStore.getState();
+  const isPasted = opened !== null && auditHistoryEntries.has(opened.world.timeline);
+  if (!isPasted && openPanelOf(settings) !== 'yours') return null;
+  return (await lazyImport(importAuditExports, loadFailureReporter('export'))).exportsOfStage();
+}
+
 const originalOf = async (run: SharedRun): Promise<Original> => ({
   run,
   stores: front,
   query: (question) => controls.query(front, question),
   kept: await keptPartsNow(),
+  audit: await auditOfRun(),
+  hasCommands: Boolean((await controls.query(front, { kind: 'said', count: 0 }))?.all),
 });
 
 /**

@@ -92,7 +92,7 @@ function useView({ view, looks = true }: Props): ReactNode {
 function useStageView({ picture }: Props): StageViewName {
   const chosen = useStore(({ view }) => (view === 'sequence' ? null : view));
   const usual = useStore(usualView);
-  return useRunState((state) => (state.verdict === null ? (picture ?? chosen ?? usual) : 'ring'));
+  return useStore((state) => (state.verdict === null ? (picture ?? chosen ?? usual) : 'ring'));
 }
 
 /**
@@ -106,11 +106,11 @@ function useHasControls(view: StageViewName, isBeside: boolean, acts: Props['act
 
 /**
  * Whether the stage has context menus for things other than nodes. Lessons, embedded figures, the compared
- * world and an audit's verdict have none.
+ * world and a pasted verdict have none.
  */
 function useHasMenus({ acts = true, looks = true }: Props): boolean {
   const isFree = useStore(
-    ({ opened, verdict }) => defaultPanelOf(opened?.world) === 'story' && verdict === null,
+    ({ opened, verdict }) => defaultPanelOf(opened?.world) === 'story' && !verdict?.isPasted,
   );
   return isFree && looks && acts === true;
 }

@@ -48,7 +48,7 @@ function buildStageInput(
   const input: StageInput = isSlideMode()
     ? { ...usual, settings: { ...usual.settings, theme: 'slide' } }
     : usual;
-  if (now.verdict) return withWhatIf(input, now.verdict(words).whatIf);
+  if (now.verdict) return withWhatIf(input, now.verdict.say(words).whatIf);
   const key = stageKeyOf(now.as === null ? now.keyView : null, words);
   const largestRing = otherRingRadius(stores, input.deployment);
   const { only, isBare, hasMesh, showsModulo } = useAuthorOptions.getState();

@@ -22,7 +22,7 @@ const useHasTraffic = (): boolean =>
   useStore(
     ({ opened, verdict, run }) =>
       opened !== null &&
-      verdict === null &&
+      !verdict?.isPasted &&
       ((run?.config.atStart?.connections === 0 && run.config.connections > 0) ||
         isAboutLoad(opened.world.config as Partial<Config>, opened.world.timeline)),
   );

@@ -3,13 +3,13 @@ import { useStore } from '../../store/index.ts';
 import { useLessonStepDisplay } from '../../store/stage/lessonStepDisplay.ts';
 
 /**
- * Whether the key field, in which commands are typed, is shown. It is hidden beside an audit's verdict, and
+ * Whether the key field, in which commands are typed, is shown. It is hidden beside a pasted verdict, and
  * in a lab without a server.
  */
 export const useHasKeyField = (): boolean =>
   useStore(
     ({ verdict, run, nodes }) =>
-      verdict === null && !(run?.config.lab === true && nodes.every(({ role }) => role === 'sentinel')),
+      !verdict?.isPasted && !(run?.config.lab === true && nodes.every(({ role }) => role === 'sentinel')),
   );
 
 /**
@@ -18,6 +18,6 @@ export const useHasKeyField = (): boolean =>
  */
 export function useHasViews(): boolean {
   const isStoryHidden = useLessonStepDisplay((step) => step.isStoryHidden);
-  const showsBeliefs = useStore(({ as }) => as !== null);
-  return useHasKeyField() && !showsBeliefs && !isStoryHidden;
+  const needsRing = useStore(({ as, verdict }) => as !== null || verdict !== null);
+  return useHasKeyField() && !needsRing && !isStoryHidden;
 }

@@ -2,6 +2,7 @@
 import { ChevronRight } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { chapterText } from '../../../story/chapters/text.ts';
+import { useIsAskingWhatIf } from '../../store/page/settingsTab.ts';
 import { useIsKillPending } from '../../ui/run/earlyKill.ts';
 import { focusNextSteps, isKeyboardFocus } from '../../ui/keyboard/focus.ts';
 import { useWords } from '../../ui/words.tsx';
@@ -58,8 +59,10 @@ function SuggestionButton({ of, className, children }: ButtonProps) {
 function MainButton() {
   const { main } = useSuggestions();
   const isKillPending = useIsKillPending();
+  const isAsking = useIsAskingWhatIf();
   return (
     main &&
+    !isAsking &&
     !isKillPending && <SuggestionButton key={main.id} of={main} className={`large ${main.emphasis}`} />
   );
 }

@@ -81,7 +81,7 @@ export function Sentence(props: SentenceProps) {
           headline: isComparing ? served.catchingUp.ofComparison : served.catchingUp.ofCopy,
           line: computed,
         }
-      : (verdict?.(words) ?? happening);
+      : (verdict?.say(words) ?? happening);
   const subject = told && sentence === told ? told.subject : WHOLE_WORLD_SUBJECT;
   usePublishSubject(stores, subject);
   const shown = sentence?.headline ?? '';

@@ -1,16 +1,12 @@
-// The Writes tool, which shows what became of all writes: a summary sentence, totals, counts by location, a
-// list, and a CSV download.
+// The Writes tool, which shows what became of all writes: a summary sentence, totals, counts by location, and
+// a list.
 import { useState } from 'react';
 import type { ReactNode } from 'react';
 import type { WritesTexts } from '../../../i18n/index.ts';
 import { writesTextsOf } from '../../../i18n/lazy/writes.ts';
-import { ledgerCsv } from '../../../runs/csv/ledgerCsv.ts';
-import { controls } from '../../store/index.ts';
-import type { LedgerPage, RunStores } from '../../store/index.ts';
+import type { LedgerPage } from '../../store/index.ts';
 import { FoldableSection } from '../../ui/controls/FoldableSection.tsx';
 import { useQuery } from '../../ui/run/useQuery.ts';
-import { useRunStores } from '../../ui/run/runStores.tsx';
-import { saveFile } from '../../ui/browser/saveFile.ts';
 import { useHasRealClients } from '../../ui/run/runStatus.ts';
 import { useWords } from '../../ui/words.tsx';
 import { LostWriteTallies } from './LostWriteTallies.tsx';
@@ -30,17 +26,10 @@ const ROWS_PER_PAGE = 100;
  */
 const INITIAL_LOST_ROWS = 10;
 const LEDGER_POLL_MS = 500;
-const ALL_LEDGER_ROWS = 1_000_000;
 
 interface Props {
   readonly page: LedgerPage;
   readonly texts: WritesTexts;
-}
-
-async function saveLedgerCsv(stores: RunStores): Promise<void> {
-  const page = await controls.query(stores, { kind: 'ledger', count: ALL_LEDGER_ROWS, lostOnly: false });
-  const seed = stores.state.getState().run?.seed ?? 0;
-  if (page) saveFile(`hashslot-ledger-seed-${seed}.csv`, 'text/csv', ledgerCsv(page.rows));
 }
 
 function WritesSummary({ page, texts }: Props) {
@@ -152,26 +141,11 @@ function SupersededWrites({ page, texts }: Props) {
 }
 
 function WriteListSection({ page, texts }: Props) {
-  const stores = useRunStores();
   const forgotten = page.totals.firstRow - 1;
-  const isOpen = page.totals.lost > 0;
-  const save = (
-    <button type="button" onClick={() => void saveLedgerCsv(stores)}>
-      {texts.save}
-    </button>
-  );
-  // When the list starts open, the button goes inside it. Above it, the button would look like the end of a
-  // phone's drawer.
   return (
     <>
-      {!isOpen && save}
-      <FoldableSection id="writes list" name={texts.list} open={isOpen}>
-        {() => (
-          <>
-            {isOpen && save}
-            <FilterableWriteList page={page} texts={texts} />
-          </>
-        )}
+      <FoldableSection id="writes list" name={texts.list} open={page.totals.lost > 0}>
+        {() => <FilterableWriteList page={page} texts={texts} />}
       </FoldableSection>
       {forgotten > 0 && <p className="muted">{texts.forgotten(forgotten)}</p>}
     </>

@@ -3,15 +3,23 @@
 import { create } from 'zustand';
 import { ALL_SERVERS } from '../../../engine/names.ts';
 import type { SettingName, SettingValues } from '../../../i18n/texts/stage/menus.ts';
-import { defaultPanelOf, useStore } from '../index.ts';
+import { defaultPanelOf, openPanelOf, useStore } from '../index.ts';
+import { auditHistoryEntries } from '../saving/auditHistory.ts';
 import { session } from '../connection/session.ts';
 
 /**
- * Whether the page suggests what to do next. False during a lesson step and while an audit's verdict is
+ * Whether the page suggests what to do next. False during a lesson step and while a pasted verdict is
  * shown, since both lead the user themselves.
  */
 export const useHasGuide = (): boolean =>
-  useStore(({ opened, verdict }) => defaultPanelOf(opened?.world) === 'story' && !verdict);
+  useStore(({ opened, verdict }) => defaultPanelOf(opened?.world) === 'story' && !verdict?.isPasted);
+
+/** Whether What if is open beside the user's own run. The stage then suggests nothing. */
+export const useIsAskingWhatIf = (): boolean =>
+  useStore(
+    ({ opened, settings }) =>
+      openPanelOf(settings) === 'yours' && !(opened && auditHistoryEntries.has(opened.world.timeline)),
+  );
 
 /**
  * Whether the Settings tab is shown. It is hidden where `useHasGuide` is false, and in the lab, whose servers

@@ -130,7 +130,8 @@ function pendingMessages(): readonly PendingMessage[] {
 export function captureRun(): SavedRun | null {
   const { problem, verdict, actedAt } = useStore.getState();
   const { front: first, beside: second } = session;
-  const run = first && !first.opening.served && !verdict && problem?.kind !== 'panic' && toKeptRun(first);
+  const run =
+    first && !first.opening.served && !verdict?.isPasted && problem?.kind !== 'panic' && toKeptRun(first);
   if (!run) return null;
   const tried = triedOf();
   return {

@@ -1,5 +1,4 @@
-// The top of the audit panel for the world on the stage: its verdict or why it has none, and the way to pasting.
-import { currentVerdict } from '../../trials/rows.ts';
+// The top of the audit panel for the world on the stage: what is judged or why nothing is, and the way to pasting.
 import { restoreAudit, setPasteMode } from '../controls.ts';
 import { useYourCluster } from '../state.ts';
 import { useAuditWords } from '../words.ts';
@@ -9,15 +8,13 @@ function startPasting(): void {
   setPasteMode('new');
 }
 
-export function StageVerdict() {
+export function StageSource() {
   const texts = useAuditWords().yours;
-  const { audit, rows, summaries, unjudged } = useYourCluster();
-  const current = audit && currentVerdict(audit, rows, summaries);
-  const said = audit && current && texts.verdict(audit, current.verdict, current.summary);
+  const audit = useYourCluster((state) => state.audit);
+  const unjudged = useYourCluster((state) => state.unjudged);
   return (
     <div className="yours-stage">
-      <h3 aria-live="polite">{said?.title}</h3>
-      <p>{said ? said.line : texts.stage.unjudged[unjudged ?? 'pending']}</p>
+      {!audit && <p>{texts.stage.unjudged[unjudged ?? 'pending']}</p>}
       <p className="muted yours-small">
         {audit && texts.from(audit.model.topology.servers.length, audit.model)}{' '}
         <button type="button" className="term" onClick={startPasting}>
