@@ -1,6 +1,6 @@
 // The tests that Playwright runs, on the last build. No test is retried. The fixtures serve the site on two origins.
 import { defineConfig } from '@playwright/test';
-import { findChromium } from './scripts/chromium.mjs';
+import { findChromium, testBrowserEnv } from './scripts/chromium.mjs';
 import './src/node/fromSources.ts';
 
 const { REPORTS } = process.env;
@@ -32,6 +32,7 @@ export default defineConfig({
     screenshot: 'only-on-failure',
     launchOptions: {
       executablePath,
+      env: testBrowserEnv,
       args: [
         ...(isRoot ? ['--no-sandbox'] : []), // Chromium's own sandbox refuses to start as root
         '--disable-background-networking',

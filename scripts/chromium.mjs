@@ -40,6 +40,12 @@ const shellPackage = 'chromium-headless-shell';
 /** Without a Korean font, pictures show boxes. */
 const fontPackage = 'fonts-noto-cjk';
 
+/** The environment of a browser that judges layouts. Set FONTCONFIG_FILE to see the site in other fonts. */
+export const testBrowserEnv = {
+  FONTCONFIG_FILE: join(import.meta.dirname, 'testFonts.conf'),
+  ...process.env,
+};
+
 export const howToInstall =
   `${process.env.CHROMIUM ? 'the variable CHROMIUM names no file' : 'no Chromium, Chrome or Edge found'}: ` +
   `install one (Debian: apt-get install ${shellPackage} ${fontPackage}; anywhere: ` +

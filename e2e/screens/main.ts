@@ -5,7 +5,7 @@ import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { chromium } from '@playwright/test';
 import type { Browser, Page } from '@playwright/test';
-import { findChromium, howToInstall } from '../../scripts/chromium.mjs';
+import { findChromium, howToInstall, testBrowserEnv } from '../../scripts/chromium.mjs';
 import '../../src/node/fromSources.ts';
 import type { Job } from './jobs.ts';
 import { runJob } from './run.ts';
@@ -71,6 +71,7 @@ async function runAll(jobs: readonly Job[]): Promise<readonly Result[]> {
   const site = await serveSite(resolve(values.site));
   const browser = await chromium.launch({
     executablePath,
+    env: testBrowserEnv,
     args: ['--disable-gpu', '--disable-smooth-scrolling'],
   });
   const queue = [...jobs];

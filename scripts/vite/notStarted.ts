@@ -15,7 +15,8 @@ function watchStart(supported: boolean, texts: Texts[number], page: 'index' | 'e
   var line = document.createElement('p');
   line.lang = texts.language;
   line.setAttribute('role', 'alert');
-  line.style.cssText = 'max-width: 36em; margin: 0 auto; padding: 24px; font: 15px/1.5 system-ui, sans-serif';
+  line.style.cssText =
+    'max-width: 36em; margin: 0 auto; padding: 24px; font: 15px/1.5 -apple-system, BlinkMacSystemFont, Segoe UI, Roboto, Noto Sans, system-ui, sans-serif';
   function show() {
     var place = document.getElementById('root'); // if the page starts after all, React empties it
     if (!place) document.addEventListener('DOMContentLoaded', show);

@@ -32,7 +32,7 @@ export function histogramOf(series: readonly Series[]): string | null {
   const label = (at: number, anchor: string, text: string, colour = colours.quiet): string =>
     `<text x="${at.toFixed(1)}" y="${foot + 18}" text-anchor="${anchor}" fill="${colour}">${text}</text>`;
   return [
-    `<svg xmlns="http://www.w3.org/2000/svg" width="${WIDTH}" height="${foot + AXIS}" viewBox="0 0 ${WIDTH} ${foot + AXIS}" font-family="system-ui, sans-serif" font-size="13">`,
+    `<svg xmlns="http://www.w3.org/2000/svg" width="${WIDTH}" height="${foot + AXIS}" viewBox="0 0 ${WIDTH} ${foot + AXIS}" font-family="-apple-system, BlinkMacSystemFont, Segoe UI, Roboto, Noto Sans, system-ui, sans-serif" font-size="13">`,
     `<text x="0" y="15" font-weight="600" fill="${colours.ink}">Time without service, and how many runs had it</text>`,
     ...series.flatMap((one, i) => rowOf(one, x, floorOf(i + 1))),
     ...x.ticks(TICKS).map((tick) => label(x(tick), tick === 0 ? 'start' : 'middle', `${tick} s`)),

@@ -5,6 +5,7 @@ import { escapeHtml } from '../../runs/escapeHtml.ts';
 import { declarationsFor, parseCssRules, resolveCssValue } from './cascade.ts';
 import type { ElementInTree, CssDeclarations, CssRule } from './cascade.ts';
 import colors from './colors.css?raw';
+import fonts from './fonts.css?raw';
 import { VirtualSvgElement } from './virtualSvg.ts';
 
 /**
@@ -99,7 +100,7 @@ const parsedRules = new Map<string, readonly CssRule[]>();
 function createStyler(
   css: string,
 ): (element: VirtualSvgElement, parent: StyledElement | null) => StyledElement {
-  const rules = parsedRules.get(css) ?? parseCssRules(colors + css);
+  const rules = parsedRules.get(css) ?? parseCssRules(fonts + colors + css);
   parsedRules.set(css, rules);
   const cache = new Map<string, CssDeclarations>();
   return (element, parent) => {

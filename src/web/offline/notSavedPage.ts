@@ -19,6 +19,6 @@ export function notSavedPage(language: Language): Response {
   const html = `<!doctype html><html lang="${language}">
 <meta name="viewport" content="width=device-width, initial-scale=1" /><meta name="color-scheme" content="light dark" />
 <title>${title} · Hashslot</title>
-<main style="font: 1rem/1.5 system-ui, sans-serif; max-width: 40rem; margin: 2rem auto; padding: 0 1rem"><h1>${title}</h1><p>${advice}</p></main>`;
+<main style="font: 1rem/1.5 -apple-system, BlinkMacSystemFont, Segoe UI, Roboto, Noto Sans, system-ui, sans-serif; max-width: 40rem; margin: 2rem auto; padding: 0 1rem"><h1>${title}</h1><p>${advice}</p></main>`;
   return new Response(html, { status: 503, headers: { 'content-type': 'text/html; charset=utf-8' } });
 }

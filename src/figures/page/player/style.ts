@@ -16,7 +16,7 @@ slot.picture:not(.live) ~ iframe, p:not(:empty) ~ iframe { opacity: 0 }
 slot.moving { display: block; padding-bottom: 44px }
 :host(:not([bare])) slot.moving { box-sizing: border-box; height: 100% }
 slot.live { visibility: hidden }
-button { position: absolute; z-index: 1; inset: auto 4px 4px auto; height: 36px; padding: 0; border: 1px solid #fff5; border-radius: 18px; background: #1d2430; color: #fff; font: 600 14px/1 system-ui, sans-serif; cursor: pointer }
+button { position: absolute; z-index: 1; inset: auto 4px 4px auto; height: 36px; padding: 0; border: 1px solid #fff5; border-radius: 18px; background: #1d2430; color: #fff; font: 600 14px/1 -apple-system, BlinkMacSystemFont, Segoe UI, Roboto, Noto Sans, system-ui, sans-serif; cursor: pointer }
 [part] { display: flex; flex-wrap: wrap; justify-content: center; overflow: hidden }
 [part] > * { display: grid; place-items: center; height: 100%; white-space: nowrap }
 [part] > :first-child { width: 32px }
@@ -25,7 +25,7 @@ slot:not(.picture) ~ [part] { inset: 0; width: max-content; margin: auto }
 .motion { inset: auto auto 4px 4px; width: 36px }
 @media (prefers-reduced-motion: reduce) { .motion { display: none } }
 p { position: absolute; z-index: 1; inset: auto 0 0; margin: 0 }
-p:not(:empty) { padding: 12px 16px; border: 1px solid; background: Canvas; color: CanvasText; font: 14px/1.4 system-ui, sans-serif; overflow-wrap: anywhere }
+p:not(:empty) { padding: 12px 16px; border: 1px solid; background: Canvas; color: CanvasText; font: 14px/1.4 -apple-system, BlinkMacSystemFont, Segoe UI, Roboto, Noto Sans, system-ui, sans-serif; overflow-wrap: anywhere }
 slot:not(.picture) ~ p { inset: 0 0 auto }
 @media print {
   :host { height: auto !important; overflow: visible; break-inside: avoid }
