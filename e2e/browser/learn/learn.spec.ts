@@ -62,6 +62,7 @@ test.describe('on a phone', () => {
     const address = '?lesson=cache&step=task&seed=17&speed=100';
     await openPage(page, address);
     await expect(page.locator('.goal')).toHaveAttribute('aria-busy', 'false');
+    await expect(page.locator('.goal')).toContainText('n1 has more than 600 keys (now 0)');
     await page.getByRole('slider').fill('70');
     await expect(page.locator('.goal [data-holds="false"]')).toHaveText([/more than 190 requests/]);
     await page.getByRole('slider').fill('200');

@@ -28,6 +28,25 @@ const isGuardFact = (fact: Fact): boolean =>
   fact.than?.number === 0 &&
   isCountOf(fact, 'at-risk', 'deleted', 'cut-off', 'protected', 'manualFailoverStarted', 'restarted');
 
+/** The largest number of things that one can count in the picture. */
+const MAX_COUNTED_BY_EYE = 9;
+
+/** Whether an unmet fact shows its present number: a loss, or a goal of many things, such as 600 keys. */
+const showsNumber = (fact: Fact): boolean =>
+  isCountOf(fact, 'lost', 'at-risk') ||
+  (fact.kind === 'count' &&
+    (fact.than?.number ?? 0) > MAX_COUNTED_BY_EYE &&
+    isCountOf(
+      fact,
+      'keys',
+      'slots',
+      'unserved',
+      'acknowledged',
+      'errors',
+      'orders-confirmed',
+      'orders-lost',
+    ));
+
 /**
  * The message that an attempt has failed or reached the goal. Renders nothing while the attempt is undecided.
  */
@@ -94,7 +113,7 @@ export function GoalChecklist({ status: { facts, isSeen } }: Pick<Props, 'status
         {listed.map(({ fact, holds, number }, i) => (
           <li key={i} data-holds={holds}>
             {factTexts.fact(fact)}
-            {isSeen && !holds && isCountOf(fact, 'lost', 'at-risk') && ` ${texts.now(number ?? 0)}`}{' '}
+            {isSeen && !holds && showsNumber(fact) && ` ${texts.now(number ?? 0)}`}{' '}
             {isSeen && <span className="unseen">{holds ? texts.holds : texts.notYet}</span>}
           </li>
         ))}
