@@ -115,7 +115,7 @@ test.describe('on a phone', () => {
         }
       }
       await openBoth(page, language);
-      for (const fold of await page.locator('.design-fold > summary').all()) await fold.click();
+      for (const fold of await page.locator('.design .fold > summary').all()) await fold.click();
       await expectToFit();
       await button(page, { en: 'Share', ko: '공유' }[language]).click();
       await expect(page.locator('.design-preview')).toBeVisible();

@@ -62,7 +62,7 @@ test.describe('on a small phone', () => {
             .map(({ outerHTML }) => outerHTML),
         );
     async function unfoldAll(): Promise<void> {
-      const folds = page.locator('.fold > h3 > [aria-expanded="false"]');
+      const folds = page.locator('.fold:not([open]) > summary');
       await expect(folds.first()).toBeAttached();
       while ((await folds.count()) > 0) await folds.first().press('Enter');
     }

@@ -75,7 +75,7 @@ export async function moveAll(zones: Readonly<Record<string, string>>): Promise<
 }
 
 export async function unfold(title: string): Promise<void> {
-  const fold = await findWith('.design-fold > summary', title);
+  const fold = await findWith('.design .fold > summary', title);
   if (!fold.parentElement?.hasAttribute('open')) await click(fold);
   await waitFor(() => expect(fold.nextElementSibling).not.toBeNull());
 }

@@ -56,7 +56,7 @@ test('all nodes stand in a table; one that is chosen has a sentence, its parts, 
   await type('{Escape}');
   expect(heading()).toBe('n2 serves slots 5461–10922');
   await expectToContain(section('nodes'), 'myself,master'); // which parts are open is remembered
-  await pressInPanel('‹ All nodes');
+  await pressInPanel('All nodes');
   expect(row('n1')).toBeVisible();
 });
 

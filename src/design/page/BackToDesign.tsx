@@ -1,10 +1,11 @@
 // The playground's button that returns from a design's run to the board.
+import { ChevronLeft } from 'lucide-react';
 import { useDesignTexts } from './useTexts.ts';
 
 export function BackToDesign() {
   return (
     <button type="button" className="back-to-design" onClick={() => history.back()}>
-      <span aria-hidden="true">‹ </span>
+      <ChevronLeft />
       {useDesignTexts().page.back}
     </button>
   );

@@ -1,4 +1,5 @@
 // The page of the design board: one design or two side by side, and the panel with their settings.
+import { Ellipsis, X } from 'lucide-react';
 import { useEffect, useLayoutEffect } from 'react';
 import type { CSSProperties, ReactNode } from 'react';
 import { sideLetters } from '../../export/comparison/sides.ts';
@@ -35,11 +36,11 @@ function SideHeading({ index }: { readonly index: number }) {
       <strong>{page.design(letter)}</strong>
       <button
         type="button"
-        className="quiet"
+        className="quiet icon"
         aria-label={page.close(letter)}
         onClick={() => showDesigns(designs.toSpliced(index, 1))}
       >
-        ✕
+        <X />
       </button>
     </p>
   );
@@ -82,7 +83,7 @@ export function DesignPage({ menu }: { readonly menu: ReactNode }) {
             designs={designs}
             scorecards={scorecards}
           />
-          <PopoverButton name={labels.page.menu} label="•••" className="quiet" isDialog>
+          <PopoverButton name={labels.page.menu} label={<Ellipsis />} className="quiet icon" isDialog>
             {menu}
           </PopoverButton>
         </div>

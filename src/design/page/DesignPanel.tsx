@@ -10,11 +10,11 @@ import { changeDesign, chooseEdited, showDesigns, undo, useOpenDesigns } from '.
 import { playDesign, watchBox } from './playRun.ts';
 import { AllSettings } from './settings/AllSettings.tsx';
 import { DesignText } from './settings/DesignText.tsx';
-import { Fold } from './settings/Fold.tsx';
 import { MainSettings } from './settings/MainSettings.tsx';
 import { UndoButton } from './UndoButton.tsx';
 import type { Scorecard } from './useScorecard.ts';
 import { useDesignTexts } from './useTexts.ts';
+import { Fold } from '../../web/ui/controls/Fold.tsx';
 
 function EditedSwitch({ edited }: { readonly edited: number }) {
   const { page } = useDesignTexts();
@@ -84,9 +84,7 @@ export function DesignPanel({
         <MainSettings {...props} />
         <UsualChoice designs={designs} />
         <AllSettings {...props} />
-        <Fold title={settings.asText}>
-          <DesignText {...props} />
-        </Fold>
+        <Fold title={settings.asText}>{() => <DesignText {...props} />}</Fold>
         <Fold title={score.notTested.title}>
           <p className="design-prose">{score.notTested.text}</p>
         </Fold>

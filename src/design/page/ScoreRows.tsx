@@ -1,4 +1,5 @@
 // The scorecard: a row for each fault, with a box below each zone, and the row's total.
+import { ChevronRight } from 'lucide-react';
 import { Fragment, memo } from 'react';
 import { drawStrip, drawSwatch } from '../../export/comparison/strip.ts';
 import type { RequestFates } from '../../runs/comparison/result.ts';
@@ -75,7 +76,10 @@ function ScoreBox({ design, scorecard, worst, box }: Props & { readonly box: Sco
       <span className="score-counts">
         <Counts text={result ? counts(result) : pending} />
       </span>
-      <span className="score-watch">{watch} ›</span>
+      <span className="score-watch">
+        {watch}
+        <ChevronRight />
+      </span>
     </button>
   );
 }

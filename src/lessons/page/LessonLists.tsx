@@ -9,6 +9,7 @@ import { useWords } from '../../web/ui/words.tsx';
 import { plainText } from '../format/markdown.ts';
 import { LessonEntryLink, LessonItem, openLessonEntry, useLessonEntries } from './navigation/lessonLinks.tsx';
 import type { LessonWithProgress } from './navigation/lessonLinks.tsx';
+import { Fold } from '../../web/ui/controls/Fold.tsx';
 
 /** Returns the lessons, the name in the URL, and the index of that lesson, or else of the last one that was begun. */
 function useCourse() {
@@ -103,8 +104,7 @@ export function CourseOrder() {
   const learn = learnTextsOf(useWords());
   const { lessons, requested, current } = useCourse();
   return (
-    <details className="course-order" open={Boolean(requested) || current >= 0}>
-      <summary>{topics.course}</summary>
+    <Fold className="course-order" open={Boolean(requested) || current >= 0} title={topics.course}>
       <div className="lessons">
         {grouped(lessons).map(({ group, entries }) => (
           <section key={group}>
@@ -117,6 +117,6 @@ export function CourseOrder() {
           </section>
         ))}
       </div>
-    </details>
+    </Fold>
   );
 }

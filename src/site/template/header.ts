@@ -16,15 +16,16 @@ export const STATIC_PAGE_CSP = [
   "img-src 'self' data:",
 ].join('; ');
 
+/** The paths of Lucide's menu, search, moon and x. These pages are written without React. */
 const icons = {
-  menu: 'M3 5h14M3 10h14M3 15h14',
-  search: 'M14 8.5a5.5 5.5 0 1 1-11 0 5.5 5.5 0 0 1 11 0M12.5 12.5 17 17',
-  dark: 'M17 11.5A7 7 0 1 1 8.5 3a5.6 5.6 0 0 0 8.5 8.5z',
-  close: 'm5 5 10 10M15 5 5 15',
+  menu: 'M4 5h16M4 12h16M4 19h16',
+  search: 'm21 21-4.34-4.34M19 11a8 8 0 1 1-16 0 8 8 0 0 1 16 0',
+  dark: 'M20.985 12.486a9 9 0 1 1-9.473-9.472c.405-.022.617.46.402.803a6 6 0 0 0 8.268 8.268c.344-.215.825-.004.803.401',
+  close: 'M18 6 6 18M6 6l12 12',
 };
 
 const icon = (name: keyof typeof icons): string =>
-  `<svg class="sign" viewBox="0 0 20 20" aria-hidden="true"><path d="${icons[name]}" /></svg>`;
+  `<svg class="sign" viewBox="0 0 24 24" aria-hidden="true"><path d="${icons[name]}" /></svg>`;
 
 export const iconButton = (name: keyof typeof icons, label: string): string =>
   `<button type="button" class="quiet icon ${name}" aria-label="${label}" title="${label}">${icon(name)}</button>`;

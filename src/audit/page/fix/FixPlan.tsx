@@ -90,7 +90,7 @@ export function FixPlan(props: Props) {
   const [isOpen, setOpen] = useState(false);
   return (
     <div className="yours-fix">
-      <button type="button" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
+      <button type="button" className="has-arrow" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
         {texts.find}
       </button>
       {isOpen && <FixDetails {...props} />}

@@ -25,6 +25,7 @@ import { useYourCluster } from '../state.ts';
 import { useLogStory } from './useLogStory.ts';
 import { addStyles } from '../../../web/ui/loading/addStyles.ts';
 import styles from './logs.css?inline';
+import { Fold } from '../../../web/ui/controls/Fold.tsx';
 
 addStyles(styles);
 
@@ -97,12 +98,17 @@ function EventTimeline({ story, texts }: Props) {
         const { at, until, count, lines, scenario } = row.event;
         const isNewDay = index === 0 || formatLogDay(at) !== formatLogDay(rows[index - 1]?.event.at ?? 0);
         return (
-          <details key={omitted + index} className="logs-event">
-            <summary>
-              <time className="muted yours-small">{`${isNewDay ? formatLogDay(at) : ''} ${formatLogTime(at)}`}</time>
-              <Lanes row={row} />
-              <span>{formatEventSentence(row.event, texts)}</span>
-            </summary>
+          <Fold
+            key={omitted + index}
+            className="logs-event"
+            title={
+              <>
+                <time className="muted yours-small">{`${isNewDay ? formatLogDay(at) : ''} ${formatLogTime(at)}`}</time>
+                <Lanes row={row} />
+                <span>{formatEventSentence(row.event, texts)}</span>
+              </>
+            }
+          >
             <QuotedLines lines={lines} />
             <p className="yours-small">
               {count > 1 && `${texts.page.until(`${formatLogDay(until)} ${formatLogTime(until)}`)} `}
@@ -112,7 +118,7 @@ function EventTimeline({ story, texts }: Props) {
                 </a>
               )}
             </p>
-          </details>
+          </Fold>
         );
       })}
     </section>
@@ -155,10 +161,9 @@ function LogStorySection({ story, texts }: Props) {
       <LogButtons texts={texts} />
       {story.events.length > 0 && <EventTimeline story={story} texts={texts} />}
       {story.unknownCount > 0 && (
-        <details>
-          <summary className="muted">{texts.unknown(story.unknownCount, story.lineCount)}</summary>
+        <Fold title={texts.unknown(story.unknownCount, story.lineCount)}>
           <QuotedLines lines={story.unknown} />
-        </details>
+        </Fold>
       )}
     </>
   );

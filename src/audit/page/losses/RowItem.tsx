@@ -26,6 +26,7 @@ export function RowItem({ id, end, name, result, details, children }: Props) {
     <li data-end={end ?? 'unknown'}>
       <button
         type="button"
+        className="folds"
         aria-expanded={isOpen}
         onClick={() => openRow(isOpen ? null : id)}
         onPointerEnter={() => pointAtRow(id)}

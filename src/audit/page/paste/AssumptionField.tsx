@@ -9,6 +9,7 @@ import { useAuditWords } from '../words.ts';
 import { ServerCheckboxes } from '../losses/CustomLossPicker.tsx';
 import { CommitInput } from './CommitInput.tsx';
 import { VersionSelect } from './YourVersion.tsx';
+import { Fold } from '../../../web/ui/controls/Fold.tsx';
 
 export function AssumptionField({ assumption }: { readonly assumption: Assumption }) {
   const texts = useAuditWords().yours;
@@ -42,14 +43,13 @@ export function AssumptionField({ assumption }: { readonly assumption: Assumptio
         />
       )}
       {input.type === 'servers' && (
-        <details open={assumption.isGuess}>
-          <summary className="muted yours-small">{texts.ticked[key as ServerListKey]}</summary>
+        <Fold className="yours-ticked" open={assumption.isGuess} title={texts.ticked[key as ServerListKey]}>
           <ServerCheckboxes
             names={names}
             ticked={splitNames(value)}
             onChange={(ticked) => answerAssumption(key, ticked.join())}
           />
-        </details>
+        </Fold>
       )}
     </li>
   );

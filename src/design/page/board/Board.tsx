@@ -1,4 +1,5 @@
 // The board: the zones of a design with their pieces, and the new pieces beside them.
+import { Plus } from 'lucide-react';
 import { useLayoutEffect, useRef, useState } from 'react';
 import type { KeyboardEvent, MouseEvent } from 'react';
 import { Popover } from '../../../web/ui/menu/Popover.tsx';
@@ -97,11 +98,11 @@ function Zone({ zone, isLarge, ...props }: PartProps & { readonly zone: string; 
         <>
           <button
             type="button"
-            className="quiet zone-add"
+            className="quiet zone-add icon"
             aria-label={texts.board.addTo(label)}
             {...props.opens({ zone })}
           >
-            +
+            <Plus />
           </button>
           <div className="zone-pieces">
             {pieces.map((piece) => (

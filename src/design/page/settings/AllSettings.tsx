@@ -16,8 +16,8 @@ import { useWords } from '../../../web/ui/words.tsx';
 import { contextOf, valuesOfRow } from '../../settingRows.ts';
 import { changeSetting, withOrderLists } from '../../settings.ts';
 import { useDesignTexts } from '../useTexts.ts';
-import { Fold } from './Fold.tsx';
 import type { SettingsProps } from './MainSettings.tsx';
+import { Fold } from '../../../web/ui/controls/Fold.tsx';
 
 function SettingRow({ design, onChange, name }: SettingsProps & { readonly name: SettingName }) {
   const words = useWords();
@@ -84,12 +84,14 @@ export function AllSettings({
     : [...ofServers, ...clientSettingsIn(context)];
   return (
     <Fold title={useDesignTexts().settings.all}>
-      <ul className="world-settings">
-        {names.map((name) => (
-          <SettingRow key={name} name={name} {...props} />
-        ))}
-        {!isClientFixed && context.deployment === 'cluster' && <OrderListsRow {...props} />}
-      </ul>
+      {() => (
+        <ul className="world-settings">
+          {names.map((name) => (
+            <SettingRow key={name} name={name} {...props} />
+          ))}
+          {!isClientFixed && context.deployment === 'cluster' && <OrderListsRow {...props} />}
+        </ul>
+      )}
     </Fold>
   );
 }

@@ -1,5 +1,6 @@
 // The three settings that are in sight beside the board: the disk, the timeout, and writing only with a replica.
 import { useId, useState } from 'react';
+import type { CSSProperties } from 'react';
 import { SettingOptions } from '../../../web/panels/menus/SettingOptions.tsx';
 import { useWords } from '../../../web/ui/words.tsx';
 import { timeoutMsOf, timeoutSettingOf } from '../../design.ts';
@@ -67,6 +68,7 @@ function TimeoutSetting({ design, onChange }: SettingsProps) {
         value={step}
         disabled={!setting}
         aria-valuetext={length}
+        style={{ '--filled': step / Math.max(1, steps.length - 1) } as CSSProperties}
         onPointerDown={() => setting && setDragged(step)}
         onPointerUp={({ currentTarget }) => dragged !== null && commit(currentTarget.valueAsNumber)}
         onPointerCancel={() => setDragged(null)}

@@ -1,5 +1,6 @@
 // The control bar below an embedded figure: Play or Replay, the optional time track, and a link to the
 // playground.
+import { ArrowUpRight } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import { namingFields, setKeyNamesParameter } from '../../../runs/urls/address.ts';
 import { Track } from '../../../web/panels/time/Track.tsx';
@@ -52,7 +53,8 @@ function PlaygroundLink() {
       onPointerEnter={refreshLink}
       onFocus={refreshLink}
     >
-      hashslot <span aria-hidden="true">↗</span>
+      hashslot
+      <ArrowUpRight />
     </a>
   );
 }

@@ -1,4 +1,6 @@
 // The figure maker's time controls: the instant that the preview shows, and the span that an animation plays.
+import { Pause, Play } from 'lucide-react';
+import type { CSSProperties } from 'react';
 import { clock } from '../../../i18n/index.ts';
 import { printTime } from '../../../runs/transcript/index.ts';
 import type { Mark } from '../../../runs/transcript/index.ts';
@@ -53,15 +55,14 @@ export function TimeBar({ at, isPlaying, onPlay, onSeek, ...props }: Props) {
   const texts = useFigureTexts().time;
   const { run, choices } = props.design;
   const end = Math.max(run.at, choices.until, at);
+  const share = end > 0 ? at / end : 1;
   const marks = run.marks ?? [];
   const currentMark = marks.findLast((mark) => mark.at <= at);
   return (
     <div className="figure-bar figure-time">
       {choices.view !== 'sequence' && (
         <button type="button" className="figure-play" onClick={onPlay}>
-          <svg viewBox="0 0 12 12" aria-hidden="true">
-            <path d={isPlaying ? 'M2 1h3v10H2zM7 1h3v10H7z' : 'M2 1l9 5-9 5z'} />
-          </svg>
+          {isPlaying ? <Pause fill="currentColor" /> : <Play fill="currentColor" />}
           {isPlaying ? texts.pause : texts.play}
         </button>
       )}
@@ -82,7 +83,8 @@ export function TimeBar({ at, isPlaying, onPlay, onSeek, ...props }: Props) {
       <input
         type="range"
         max={SLIDER_STEPS}
-        value={end > 0 ? Math.round((SLIDER_STEPS * at) / end) : SLIDER_STEPS}
+        value={Math.round(SLIDER_STEPS * share)}
+        style={{ '--filled': share } as CSSProperties}
         aria-label={texts.instant}
         aria-valuetext={clock(at)}
         onChange={({ target }) => onSeek(Math.round((target.valueAsNumber * end) / SLIDER_STEPS))}

@@ -1,4 +1,5 @@
 // The page of a level: the design board, and a panel with the goal, the settings and the main button.
+import { ChevronLeft } from 'lucide-react';
 import { useEffect, useMemo, useRef } from 'react';
 import type { ReactNode } from 'react';
 import { AllSettings } from '../../../design/page/settings/AllSettings.tsx';
@@ -145,11 +146,11 @@ function Level(props: PageProps & LevelProps & { readonly steps: readonly Locate
             {place.step > 1 && (
               <button
                 type="button"
-                className="quiet"
+                className="quiet icon"
                 aria-label={learn.back}
                 onClick={() => void goBackInLesson(props)}
               >
-                ‹
+                <ChevronLeft />
               </button>
             )}
             <LessonProgressBar {...props} />

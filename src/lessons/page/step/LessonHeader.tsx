@@ -1,5 +1,6 @@
 // The header of a lesson step: Back, the progress, a button that opens the run in the playground, a menu, and
 // Close.
+import { ChevronLeft, Ellipsis, X } from 'lucide-react';
 import type { ReactNode } from 'react';
 import type { Lesson } from '../../lesson.ts';
 import { plainText } from '../../format/markdown.ts';
@@ -69,7 +70,7 @@ export function LessonMenu({ lesson, place, menu }: Pick<Props, 'lesson' | 'plac
   const dialogs = useDialogs();
   const offersHandIn = useCanStartStep(place) && place.seed === null && !lesson.isTour;
   return (
-    <PopoverButton name={labels.page.menu} label="•••" isDialog className="quiet">
+    <PopoverButton name={labels.page.menu} label={<Ellipsis />} isDialog className="quiet icon">
       <h2>{plainText(lesson.title)}</h2>
       <Menu>
         <MenuItem onChoose={() => dialogs.open('share')}>{labels.page.share}</MenuItem>
@@ -94,7 +95,7 @@ export function LessonHeader(props: Props) {
     <header className="lesson-head">
       <button
         type="button"
-        className="quiet lesson-back"
+        className="quiet icon lesson-back"
         aria-label={learn.back}
         title={learn.back}
         aria-disabled={
@@ -105,7 +106,9 @@ export function LessonHeader(props: Props) {
           !state.isDiagnosing
         }
         onClick={() => void goBackInLesson(props)}
-      />
+      >
+        <ChevronLeft />
+      </button>
       <LessonProgressBar {...props} />
       {isAdmitted && place.seed !== null && !isPresenting && !lesson.isTour && (
         <button type="button" className="quiet" onClick={() => dialogs.open('handIn')}>
@@ -120,12 +123,12 @@ export function LessonHeader(props: Props) {
       <LessonMenu {...props} />
       <button
         type="button"
-        className="quiet"
+        className="quiet icon"
         aria-label={closeLabel}
         title={closeLabel}
         onClick={() => void leaveLessons().then(() => lesson.isTour || dialogs.open('worlds'))}
       >
-        ✕
+        <X />
       </button>
     </header>
   );

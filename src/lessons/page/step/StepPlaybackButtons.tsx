@@ -1,8 +1,9 @@
 // The Replay, Start again and Pause buttons of a step. Each is shown only while it applies.
+import { RotateCcw } from 'lucide-react';
 import { useStore } from '../../../web/store/index.ts';
 import { useWords } from '../../../web/ui/words.tsx';
 import { hasActed } from '../../../web/panels/time/hasActed.ts';
-import { PlayButton, transportIcons } from '../../../web/panels/time/PlayButton.tsx';
+import { PlayButton } from '../../../web/panels/time/PlayButton.tsx';
 import { keepsRunning } from '../navigation/lessons.ts';
 import type { StepProps } from '../navigation/lessons.ts';
 import { goToStep, playStepEvent } from '../navigation/navigation.ts';
@@ -49,9 +50,7 @@ export function StepPlaybackButtons({ mayRestart, ...props }: StepProps & { read
           title={learn.again}
           onClick={() => void replay()}
         >
-          <svg viewBox="0 0 24 24" aria-hidden="true">
-            <path d={transportIcons.replay} />
-          </svg>
+          <RotateCcw />
         </button>
       )}
       {(state.phase === 'playing' ||

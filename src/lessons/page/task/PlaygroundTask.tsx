@@ -1,5 +1,6 @@
 // What the playground shows while a lesson's run is open in it: a button back to the lesson, and the goal of
 // the current task.
+import { ChevronLeft } from 'lucide-react';
 import { useMemo } from 'react';
 import { isRefusal } from '../../../runs/share/refusal.ts';
 import { useStore } from '../../../web/store/index.ts';
@@ -46,7 +47,7 @@ export function BackToLesson() {
   const { place, located } = step;
   return (
     <button type="button" onClick={() => void backToLesson(place)}>
-      <span aria-hidden="true">‹ </span>
+      <ChevronLeft />
       {texts.backTo[located.isTour ? 'tour' : located.step.challenge?.puzzle ? 'puzzle' : 'lesson']}
     </button>
   );

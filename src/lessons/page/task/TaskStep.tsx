@@ -18,6 +18,10 @@ import { LazyStepTerminal, useLessonTools } from '../lazyLessonTools.tsx';
 import { StepTrafficSlider } from '../step/StepTrafficSlider.tsx';
 import { useGoalStatus } from './useGoalStatus.ts';
 import { learnTextsOf } from '../../../i18n/lazy/learn.ts';
+import { addStyles } from '../../../web/ui/loading/addStyles.ts';
+import styles from './task.css?inline';
+
+addStyles(styles);
 
 /** Whether a code span is one command line with arguments. A bare command name does not count. */
 const isInsertableCommand = (code: string, startsWithRedisCommand: (line: string) => boolean): boolean =>

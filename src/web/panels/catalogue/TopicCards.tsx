@@ -1,4 +1,5 @@
 // The catalogue's cards: one for each topic, with its lessons, puzzles and variants.
+import { ArrowUpRight } from 'lucide-react';
 import type { ReactNode } from 'react';
 import type { PresetName } from '../../../i18n/index.ts';
 import { contentsOf } from '../../../i18n/formatting/topicContents.ts';
@@ -11,6 +12,7 @@ import { useWords } from '../../ui/words.tsx';
 import type { LessonLists } from '../../../lessons/page/lazy.ts';
 import { openScenario } from '../act/openScenario.ts';
 import { size, useThumbnailUrl } from './useThumbnailUrl.ts';
+import { Fold } from '../../ui/controls/Fold.tsx';
 
 export function ScenarioButton({
   name,
@@ -48,11 +50,16 @@ function TopicCard({ topic, lessons }: { readonly topic: Topic; readonly lessons
         <img src={pictureOf(name)} alt="" {...size} />
         {texts.questions[name]}
       </ScenarioButton>
-      <details onToggle={({ currentTarget }) => currentTarget.scrollIntoView({ block: 'nearest' })}>
-        <summary>
-          {contentsOf(topic, texts)}
-          <lessons.TopicProgress topic={topic} />
-        </summary>
+      <Fold
+        className="topic-more"
+        title={
+          <>
+            {contentsOf(topic, texts)}
+            <lessons.TopicProgress topic={topic} />
+          </>
+        }
+        onToggle={(details) => details.scrollIntoView({ block: 'nearest' })}
+      >
         <ul className="lesson-items">
           <lessons.TopicItems topic={topic} />
           {variants
@@ -67,12 +74,12 @@ function TopicCard({ topic, lessons }: { readonly topic: Topic; readonly lessons
           {article !== undefined && hasArticles && (
             <li>
               <a href={articlePath(article, language)} target="_blank">
-                {texts.article} <span aria-hidden="true">↗</span>
+                {texts.article} <ArrowUpRight />
               </a>
             </li>
           )}
         </ul>
-      </details>
+      </Fold>
     </li>
   );
 }

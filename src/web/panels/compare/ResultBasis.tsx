@@ -1,5 +1,4 @@
 // What a result rests on, folded. Each setting in it can be changed in place.
-import { useState } from 'react';
 import { compareTextsOf } from '../../../i18n/lazy/compare.ts';
 import { resultTextsOf } from '../../../i18n/lazy/result.ts';
 import type { ResultSetting, ResultText } from '../../../story/compare/resultText.ts';
@@ -7,6 +6,7 @@ import { Select } from '../../ui/controls/inputs.tsx';
 import { useWords } from '../../ui/words.tsx';
 import { SettingInput } from '../menus/SettingInput.tsx';
 import { ResultNumbers } from './ResultNumbers.tsx';
+import { Fold } from '../../ui/controls/Fold.tsx';
 
 export type SettingHandler = (setting: ResultSetting, value: ResultSetting['value']) => void;
 
@@ -44,11 +44,9 @@ const scrollIntoView = (element: Element | null): void => element?.scrollIntoVie
 
 export function ResultBasis({ text: { restsOn, caveat, rows }, onChange }: Props) {
   const texts = compareTextsOf(useWords()).result;
-  const [isOpen, setOpen] = useState(false);
   return (
-    <details className="result-basis" onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
-      <summary>{texts.basis}</summary>
-      {isOpen && (
+    <Fold className="result-basis" title={texts.basis}>
+      {() => (
         <div ref={scrollIntoView}>
           <p className="muted">
             {restsOn.parts.map((part, index) =>
@@ -59,6 +57,6 @@ export function ResultBasis({ text: { restsOn, caveat, rows }, onChange }: Props
           <ResultNumbers rows={rows} />
         </div>
       )}
-    </details>
+    </Fold>
   );
 }

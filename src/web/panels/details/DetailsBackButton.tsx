@@ -1,5 +1,6 @@
 // The Back button of the Details panel, and the history of selections that it walks. The last step leads to
 // the list of all nodes.
+import { ChevronLeft } from 'lucide-react';
 import { useCallback, useState } from 'react';
 import { controls } from '../../store/index.ts';
 import { parseLinkOrMessage } from '../../../story/state/selectionNames.ts';
@@ -60,7 +61,8 @@ export function DetailsBackButton({ selection }: { readonly selection: string })
   if (selection === '') return null;
   return (
     <button type="button" className="quiet details-back" onClick={goBack}>
-      ‹ {previous === null ? all : formatSelection(previous)}
+      <ChevronLeft />
+      {previous === null ? all : formatSelection(previous)}
     </button>
   );
 }

@@ -1,5 +1,6 @@
 // The Keys section of a server's details: a paged, filterable table with each key's type, slot, TTL, size and
 // the start of its value.
+import { ChevronLeft, ChevronRight } from 'lucide-react';
 import { useState } from 'react';
 import { printable, quotable } from '../../../runs/rediscli/printable.ts';
 import type { KeysPage, SeenKey } from '../../store/index.ts';
@@ -73,17 +74,24 @@ function Pagination({ keysPage: { page, pages }, onPage }: PaginationProps) {
   const { keys: texts } = detailsTextsOf(useWords());
   return (
     <div className="control-row details-tools">
-      <button type="button" disabled={page === 0} aria-label={texts.before} onClick={() => onPage(page - 1)}>
-        ‹
+      <button
+        type="button"
+        className="icon"
+        disabled={page === 0}
+        aria-label={texts.before}
+        onClick={() => onPage(page - 1)}
+      >
+        <ChevronLeft />
       </button>
       <span>{texts.page(page + 1, pages)}</span>
       <button
         type="button"
+        className="icon"
         disabled={page + 1 === pages}
         aria-label={texts.next}
         onClick={() => onPage(page + 1)}
       >
-        ›
+        <ChevronRight />
       </button>
     </div>
   );

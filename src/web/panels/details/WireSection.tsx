@@ -21,7 +21,7 @@ function MessageRow({ message, now, isOpen, toggle }: RowProps) {
   const { from, to, what, arrivesAt } = message;
   return (
     <li>
-      <button type="button" aria-expanded={isOpen} onClick={toggle}>
+      <button type="button" className="folds" aria-expanded={isOpen} onClick={toggle}>
         <strong>{what}</strong> {from} → {to}{' '}
         <span className="muted">{texts.arrives(words.length(Math.max(0, arrivesAt - now)))}</span>
       </button>

@@ -1,5 +1,6 @@
 // Renders the controls that change the world from the stage, as far as they are allowed: dragging slots and
 // replicas, drawing a cut, and in a figure the "+" button. The playground has its "+" below the stage.
+import { Plus } from 'lucide-react';
 import { CutLine } from './CutLine.tsx';
 import { addButtonOn } from '../../../scene/diagram/layout.ts';
 import type { Layout } from '../../../scene/diagram/layout.ts';
@@ -8,13 +9,6 @@ import { useWords } from '../../ui/words.tsx';
 import { focusNextSteps } from '../../ui/keyboard/focus.ts';
 import { performAndFocus } from '../act/performOffer.ts';
 import { DragOverlay } from './DragOverlay.tsx';
-
-const PlusIcon = () => (
-  <svg viewBox="0 0 32 32" aria-hidden="true">
-    <circle cx="16" cy="16" r="15.5" />
-    <path d="M10 16h12M16 10v12" />
-  </svg>
-);
 
 function AddServerButton({ layout }: Pick<Props, 'layout'>) {
   const { add } = useWords().gestures;
@@ -28,7 +22,7 @@ function AddServerButton({ layout }: Pick<Props, 'layout'>) {
       title={add}
       onClick={() => performAndFocus([{ type: 'add' }], focusNextSteps)}
     >
-      <PlusIcon />
+      <Plus />
     </button>
   );
 }

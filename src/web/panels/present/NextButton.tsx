@@ -1,4 +1,5 @@
 // The large Next button of Present mode, which a presentation clicker presses too.
+import { ChevronRight } from 'lucide-react';
 import type { ClickerPress } from '../../../offers/suggestions/nextActions.ts';
 import { nextScenario } from '../../../offers/suggestions/nextScenario.ts';
 import { isDestructiveOffer } from '../../../offers/actions/offer.ts';
@@ -57,7 +58,8 @@ export function NextButton({ mayAct }: { readonly mayAct: boolean }) {
     >
       {next === 'continue' ? (
         <>
-          {labels.page.presentBar.skip} <span aria-hidden="true">›</span>
+          {labels.page.presentBar.skip}
+          <ChevronRight />
         </>
       ) : next === 'end' ? (
         end

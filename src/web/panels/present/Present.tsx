@@ -1,4 +1,5 @@
 // Present mode of the playground, which shows the page as a slide: its toolbar, its close button and its keys.
+import { X } from 'lucide-react';
 import { controls, useStore } from '../../store/index.ts';
 import { useWords } from '../../ui/words.tsx';
 import { PresentBar } from './PresentBar.tsx';
@@ -13,11 +14,11 @@ export function Present() {
       <PresentBar />
       <button
         type="button"
-        className="quiet present-end"
+        className="quiet present-end icon"
         aria-label={labels.page.close}
         onClick={() => controls.setPresenting(false)}
       >
-        ✕
+        <X />
       </button>
       <PresentKeys />
     </>

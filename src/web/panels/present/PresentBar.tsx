@@ -1,5 +1,6 @@
 // The controls of Present mode. Above the picture: the topic's question, which opens the catalogue, the key
 // field, the add menu and the view list. Below it, beside the timeline: the totals and the large button.
+import { Plus } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
 import type { KeyboardEvent } from 'react';
 import { importLessonPage } from '../../../lessons/page/lazy.ts';
@@ -44,13 +45,13 @@ function AddButton() {
   return (
     <button
       type="button"
-      className="quiet"
+      className="quiet icon"
       aria-label={add}
       title={add}
       aria-haspopup="menu"
       onClick={toggleAddMenu}
     >
-      +
+      <Plus />
     </button>
   );
 }

@@ -15,6 +15,10 @@ import { useIsSlideMode } from '../../ui/browser/slideMode.ts';
 import { useWords } from '../../ui/words.tsx';
 import { createSequenceDiagram } from '../../view/sequenceDiagram.ts';
 import { useSequence } from './useSequence.ts';
+import { addStyles } from '../../ui/loading/addStyles.ts';
+import styles from './sequence.css?inline';
+
+addStyles(styles);
 
 /**
  * Returns an instant at which the arrow's message is in flight, and the name by which to select it. For a

@@ -1,5 +1,6 @@
 // The "Make a figure" section of the Share dialog: a link that opens the run in the editor. If there is no
 // editor, or the run exceeds its limits, the figure's options and exports are shown in the dialog instead.
+import { ArrowUpRight } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import { takeAlongTextsOf } from '../../../i18n/lazy/takeAlong.ts';
 import { printTranscriptLink } from '../../../runs/share/transcriptLink.ts';
@@ -119,7 +120,7 @@ export function ShareFigureSection({ run, letter, isNamed, isRecorded, attempt }
   return (
     <section className="share-part share-editor">
       <a href={prepared ? `${editorUrl}?${query}#${prepared.link}` : undefined} target="_blank">
-        {heading} <span aria-hidden="true">↗</span>
+        {heading} <ArrowUpRight />
       </a>
       <p className="muted">{share.figure.hint}</p>
     </section>

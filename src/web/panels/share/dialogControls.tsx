@@ -5,6 +5,7 @@ import { addStyles } from '../../ui/loading/addStyles.ts';
 import type { CopyState } from '../../ui/controls/copyFeedback.tsx';
 import { useWords } from '../../ui/words.tsx';
 import styles from './dialog.css?inline';
+import { Fold } from '../../ui/controls/Fold.tsx';
 
 addStyles(styles);
 
@@ -17,17 +18,17 @@ interface ShareSectionProps {
 /** A collapsible section of the Share dialog. Opening it closes the others and scrolls it into view. */
 export function ShareSection({ heading, children, onOpen }: ShareSectionProps) {
   return (
-    <details
-      className="share-part"
+    <Fold
+      className="fold share-part"
       name="share-part"
-      onToggle={({ currentTarget }) => {
-        if (currentTarget.open) currentTarget.scrollIntoView({ block: 'nearest' });
-        onOpen?.(currentTarget.open);
+      title={heading}
+      onToggle={(details) => {
+        if (details.open) details.scrollIntoView({ block: 'nearest' });
+        onOpen?.(details.open);
       }}
     >
-      <summary>{heading}</summary>
       {children}
-    </details>
+    </Fold>
   );
 }
 

@@ -23,6 +23,10 @@ import type { LineEditorState } from './lineEditor.ts';
 import { keepPastedFiles } from './pastedFiles.ts';
 import { useCommandHelp } from './screens.ts';
 import { awaitsAnswer } from './windows.ts';
+import { addStyles } from '../../ui/loading/addStyles.ts';
+import styles from './terminal.css?inline';
+
+addStyles(styles);
 
 const MAX_VISIBLE_LINES = 1000;
 

@@ -1,5 +1,6 @@
 // The Terminal tool: tabbed windows with redis-cli, or with a shell in the lab. A new window shows its prompt
 // at once, but the run learns of it only when its first line opens the connection.
+import { ArrowDown, ArrowUp, X } from 'lucide-react';
 import { useTerminalRequests } from './keyFieldHandover.ts';
 import { useState } from 'react';
 import type { KeyboardEvent } from 'react';
@@ -69,11 +70,11 @@ function Tabs({ terminal, texts }: Props) {
       {current && (
         <button
           type="button"
-          className="quiet"
+          className="quiet icon"
           aria-label={texts.close(names.get(current.name) ?? '')}
           onClick={() => close(current.name)}
         >
-          ×
+          <X />
         </button>
       )}
       <NewWindowButton terminal={terminal} texts={texts} />
@@ -127,8 +128,8 @@ function WindowHeader({ terminal, texts }: Props) {
 
 const touchKeys = [
   ['Tab', 'Tab'],
-  ['ArrowUp', '↑'],
-  ['ArrowDown', '↓'],
+  ['ArrowUp', <ArrowUp key="up" />],
+  ['ArrowDown', <ArrowDown key="down" />],
 ] as const;
 
 /** Focuses and returns the input of the terminal that contains `button`. */

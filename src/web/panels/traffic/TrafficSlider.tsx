@@ -10,6 +10,10 @@ import { controls, useLive, useStore } from '../../store/index.ts';
 import { useWords } from '../../ui/words.tsx';
 import { formatCapacity, trafficSliderRange } from './scale.ts';
 import { useThrottledRate } from './useThrottledRate.ts';
+import { addStyles } from '../../ui/loading/addStyles.ts';
+import styles from './slider.css?inline';
+
+addStyles(styles);
 
 export interface TrafficSliderProps {
   /**

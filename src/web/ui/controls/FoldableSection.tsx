@@ -1,8 +1,7 @@
-// A collapsible section of a panel. The settings remember whether it is open. Its content is not rendered
-// while it is collapsed, so it sends no queries.
-import { useId } from 'react';
+// A fold of a panel, for which the settings remember whether it is open.
 import type { ReactNode } from 'react';
 import { controls, useStore } from '../../store/index.ts';
+import { Fold } from './Fold.tsx';
 
 interface Props {
   /** The key under which the settings remember whether the section is open. */
@@ -16,22 +15,12 @@ interface Props {
 export function FoldableSection({ id, name, open = false, children }: Props) {
   const panels = useStore((state) => state.settings.panels);
   const isOpen = panels[id] ?? open;
-  const contentId = useId();
+  const remember = ({ open: now }: HTMLDetailsElement): void => {
+    if (now !== isOpen) controls.changeSettings({ panels: { ...panels, [id]: now } });
+  };
   return (
-    <section className="fold" data-fold={id}>
-      <h3>
-        <button
-          type="button"
-          aria-expanded={isOpen}
-          aria-controls={contentId}
-          onClick={() => controls.changeSettings({ panels: { ...panels, [id]: !isOpen } })}
-        >
-          {name}
-        </button>
-      </h3>
-      <div id={contentId} hidden={!isOpen}>
-        {isOpen && children()}
-      </div>
-    </section>
+    <Fold key={id} title={name} open={isOpen} data-fold={id} onToggle={remember}>
+      {children}
+    </Fold>
   );
 }

@@ -1,6 +1,7 @@
 // Links to the site's written pages: articles, gallery, glossary, manual and search. A link is omitted if
 // this copy of the site lacks the page. The manual and the articles are also omitted offline, since the
 // service worker does not cache them.
+import { ArrowUpRight } from 'lucide-react';
 import { EDITOR_META, MANUAL_META } from '../../../runs/urls/siteFiles.ts';
 import { sectionsIn } from '../../../runs/urls/sitePaths.ts';
 import { metaContent } from '../../offline/register.ts';
@@ -33,8 +34,6 @@ function useSiteLinks() {
   ] as const;
 }
 
-const newTabSign = <span aria-hidden="true">↗</span>;
-
 /** Renders all links to the written pages as list items. */
 export function SiteLinks() {
   return useSiteLinks().map(
@@ -42,7 +41,7 @@ export function SiteLinks() {
       address && (
         <li key={label}>
           <a href={address} target="_blank">
-            {label} {newTabSign}
+            {label} <ArrowUpRight />
           </a>
         </li>
       ),
@@ -58,7 +57,7 @@ export function SiteMenuLinks() {
         address && (
           <MenuLink key={label} href={address} target="_blank">
             <span>
-              {label} {newTabSign}
+              {label} <ArrowUpRight />
             </span>
           </MenuLink>
         ),

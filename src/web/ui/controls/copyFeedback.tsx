@@ -49,14 +49,7 @@ export function CopyFeedback({ copying }: { readonly copying: CopyState }) {
       {refused !== null && (
         <label>
           {texts.copyThis}
-          <textarea
-            key={refused}
-            ref={selectOnMount}
-            className="code"
-            readOnly
-            rows={4}
-            defaultValue={refused}
-          />
+          <textarea key={refused} ref={selectOnMount} readOnly rows={4} defaultValue={refused} />
         </label>
       )}
     </div>

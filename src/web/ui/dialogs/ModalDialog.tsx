@@ -1,5 +1,6 @@
 // The modal dialog with a title that all dialogs use. It is a native <dialog>, closed by Escape, its button
 // or a click on the backdrop.
+import { X } from 'lucide-react';
 import { useEffect, useRef } from 'react';
 import type { ReactNode } from 'react';
 import { useDialogs } from './dialogs.tsx';
@@ -46,8 +47,8 @@ export function ModalDialog({ title, wide = false, className = '', onClose, chil
       <div className="dialog-content">
         <header className="dialog-header">
           <h2 id="dialog-title">{title}</h2>
-          <button type="button" className="quiet" aria-label={labels.page.close} onClick={leave}>
-            ✕
+          <button type="button" className="quiet icon" aria-label={labels.page.close} onClick={leave}>
+            <X />
           </button>
         </header>
         <LoadErrorNotice role="alert" />

@@ -18,7 +18,6 @@ function CrashReport({ report }: { readonly report: string }) {
       <h2>{trouble.panic}</h2>
       <p>{trouble.panicHelp}</p>
       <textarea
-        className="code"
         readOnly
         rows={8}
         aria-label={trouble.report}

@@ -1,4 +1,5 @@
 // A dismissible message, usually about a problem.
+import { X } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { focusNextNotice } from '../keyboard/focus.ts';
 import { useWords } from '../words.tsx';
@@ -19,14 +20,14 @@ export function Notice({ text, onClose, children }: NoticeProps) {
       </span>
       <button
         type="button"
-        className="quiet"
+        className="quiet icon"
         aria-label={labels.page.close}
         onClick={(event) => {
           focusNextNotice(event.currentTarget);
           onClose();
         }}
       >
-        ✕
+        <X />
       </button>
     </p>
   );
