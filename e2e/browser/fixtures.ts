@@ -281,3 +281,10 @@ export async function expectBranches(page: Page, count: number): Promise<void> {
   );
   await page.keyboard.press('Escape');
 }
+
+/** Chooses a value in the Settings tab, whether its row has room for a switch or shows a list. */
+export async function chooseSetting(page: Page, setting: string, value: string): Promise<void> {
+  const control = page.getByLabel(setting, { exact: true });
+  if (await control.evaluate(({ tagName }) => tagName === 'SELECT')) await control.selectOption(value);
+  else await control.getByRole('radio', { name: value, exact: true }).click();
+}

@@ -1,6 +1,7 @@
 // The page's layout: a phone gives the picture most of its height, and every screen has at most one main button.
 import type { Page } from '@playwright/test';
 import {
+  chooseSetting,
   expect,
   menuItem,
   nightlyUnless,
@@ -131,10 +132,11 @@ test.describe('on a phone', () => {
       await button(page, 'Close').click();
       await expect(button(page, 'Story and tools')).toBeFocused();
     });
-    await test.step('a comparison from Settings closes the drawer, which would hide its result', async () => {
+    await test.step('the comparison of a setting closes the drawer, which would hide its result', async () => {
       await openTab(page, 'Settings');
-      await page.getByLabel('Suspect a node after').getByLabel('2 s', { exact: true }).check();
-      await button(page, 'Side by side').tap();
+      await chooseSetting(page, 'Replicas needed to write', '1');
+      await page.getByRole('tab', { name: 'Story' }).tap();
+      await button(page, 'Compare with the run before').tap();
       await expect(page.locator('.other-pane')).toBeVisible();
       await expect(page.getByRole('tabpanel')).toBeHidden();
     });

@@ -2,6 +2,7 @@
 import type { Page } from '@playwright/test';
 import {
   chooseInMenu,
+  chooseSetting,
   expect,
   jumpTo,
   menuItem,
@@ -56,7 +57,8 @@ test("the settings of the servers and of an app are accessible, and the app's me
 }) => {
   await openPage(page, `${PAUSED}&view=ring`);
   await page.getByRole('tab', { name: 'Settings' }).click();
-  await page.getByLabel('Suspect a node after').getByRole('radio', { name: /^1\s/ }).check();
+  await chooseSetting(page, 'On disk', 'nothing');
+  await expect(button(page, 'Delete and apply')).toBeVisible();
   await expectAccessible(page);
   await page.getByRole('tab', { name: 'Story' }).click();
   await page.locator('.hs-client-button').press('Enter');
@@ -64,9 +66,10 @@ test("the settings of the servers and of an app are accessible, and the app's me
   await page.getByRole('button', { name: 'my app', exact: true }).press('Enter');
   await menuItem(page, /^Set timeouts and retries/).click();
   await expect(page.getByRole('heading', { name: /^Client library and app/ })).toBeInViewport();
-  await page.getByLabel('Database queries a second').getByLabel(/^50/).check();
+  await chooseSetting(page, 'Database queries a second', '50');
   await expectAccessible(page);
-  await button(page, 'Side by side').click();
+  await page.getByRole('tab', { name: 'Story' }).click();
+  await button(page, 'Compare with the run before').click();
   await expect(page.locator('.result-line, .result-card')).toBeVisible();
 });
 
@@ -74,7 +77,7 @@ test("one server's settings are accessible", async ({ page }) => {
   await openPage(page, `${PAUSED}&scenario=sentinel`);
   await openMore(page, 'n3');
   await menuItem(page, 'Settings').click();
-  await page.getByLabel('Priority as a replica').getByLabel('1: promoted first').check();
+  await chooseSetting(page, 'Priority as a replica', '1: promoted first');
   await expectAccessible(page);
 });
 

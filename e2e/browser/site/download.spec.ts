@@ -56,7 +56,7 @@ const onPage = [
   'i18n', // but not `lazyTexts`
   'lessons/{lazyLessons,page/lazy}',
   'story/{state,history,commands,chapters,subjects,situations,answer,facts,sentence}',
-  'offers/{actions,risks,available,warnings,gestures,mitigation,suggestions}',
+  'offers/{actions,risks,available,warnings,gestures,suggestions}',
   'offers/menus/nodeMenu',
   'scene/*',
   'scene/{diagram,clients,signs,draw,stage,ring}',

@@ -55,7 +55,6 @@ test('standalone: what it kept on its disk comes back with its restart, and noth
   await untilSentence('n1 came back empty');
   await openTab('Settings');
   await press(/every write \(AOF\)/, 'radio');
-  await press('From now on');
   await openTab('Story');
   await expectToContain('#story', 'appendonly yes');
   await kill('n1');

@@ -18,7 +18,7 @@ import {
 } from '../controls.ts';
 import { openPage } from '../page.ts';
 import { expectCount, expectNode, expectText, expectToContain, findWith } from '../waiting.ts';
-import { button, buttons, choiceOf, chooseSetting, last, send } from './steps.ts';
+import { button, buttons, chooseSetting, last, send } from './steps.ts';
 
 const DISK = '[data-setting="disk"]';
 const radioIn = (row: string, name: RegExp) => within(get(row)).getByRole('radio', { name });
@@ -63,23 +63,6 @@ test('the card of a terminal has its own menu, which cuts no other client', asyn
   await expectToContain('.terminal', 'SUBSCRIBE news');
 });
 
-test('a setting changes the running world, one Undo takes it back, and it can be compared', async () => {
-  const timeout = 'Suspect a node after';
-  await openPage('?autoplay=no&t=1s');
-  await openTab('Settings');
-  await chooseSetting(timeout, /^1\s/);
-  await press('From now on');
-  await waitFor(() => expect(button('Undo').title).toContain('cluster-node-timeout 1000'));
-  expect(choiceOf(timeout, /^1\s/)).toHaveFocus();
-  await press('Undo');
-  await waitFor(() => expect(choiceOf(timeout, /^5\s/)).toBeChecked());
-  expect(buttons('Undo')).toEqual([]);
-  await chooseSetting('Replicas needed to write', /2/);
-  expect(radioIn('[data-setting="maxLag"]', /^10\ss \(default\)/)).toBeChecked();
-  await press('Side by side');
-  await expectToContain('.other-pane .world-name', 'min-replicas-to-write 2');
-});
-
 test('the clients become an app with a cache, whose settings can be compared', async () => {
   await openPage('?view=ring&autoplay=no&t=1s');
   await type('{Enter}', await find('.hs-client-button'));
@@ -91,11 +74,11 @@ test('the clients become an app with a cache, whose settings can be compared', a
   await choose(/^Set timeouts and retries/);
   await screen.findByRole('heading', { name: /^Client library and app/ });
   await chooseSetting('After an error, the client', /fails at once/);
-  await press('From now on');
   expect(radioIn('[data-setting="clientRetry"]', /fails at once/)).toBeChecked();
   await chooseSetting('Database queries a second', /^50/);
-  await press('Side by side');
-  await expectToContain('.other-pane .world-name', /database-rate.50/);
+  await openTab('Story');
+  await press('Compare with the run before');
+  await expectToContain('.other-pane .world-name', 'the old setting');
   expect(await find('.result-line, .result-card')).toBeVisible();
 });
 
@@ -107,7 +90,7 @@ async function chooseNothingOnDisk(): Promise<void> {
 
 test('with nothing on disk, a later file is named, and a server comes back empty', async () => {
   await chooseNothingOnDisk();
-  await press('From now on');
+  await press('Delete and apply');
   await waitFor(() => expect(radioIn(DISK, /nothing/)).toBeChecked());
   expect(get(DISK)).not.toHaveTextContent('old file');
   await send('SAVE');
@@ -134,18 +117,17 @@ test('the main button stays beside a tool, and Back returns to the run', async (
   await expectNode('n1', 'data-process', 'dead');
 });
 
-test('a setting that is chosen but not applied is kept, with a reminder', async () => {
-  const reminder = '.panels > .notice';
+test('nothing on disk asks first, and tells of its setting and not of the files', async () => {
   await chooseNothingOnDisk();
   expect(get(DISK)).toHaveTextContent('also deletes the old data files');
-  await openTab('Story');
-  await expectToContain(reminder, '“On disk” is not applied yet');
-  await press('Show it', 'button', get(reminder));
-  await press('From now on', 'button', await find(DISK));
+  expect(radioIn(DISK, /AOF/)).toBeChecked();
+  await press('Cancel', 'button', get(DISK));
+  expect(buttons(/./, get(DISK))).toEqual([]);
+  await press(/nothing/, 'radio', get(DISK));
+  await press('Delete and apply', 'button', get(DISK));
   await openTab('Story');
   await waitFor(() => expect(last(all('.chapter'))).toHaveTextContent('CONFIG SET'));
   expect(get('.panels')).not.toHaveTextContent('deleted');
-  expect(all(reminder)).toEqual([]);
 });
 
 test('the key of a replica is read from that replica', async () => {

@@ -8,7 +8,6 @@ import {
   find,
   node,
   openMore,
-  press,
   textOf,
   type,
   typeInKeyField,
@@ -51,7 +50,6 @@ test('under Sentinel, a replica with the best priority is promoted', async () =>
   await choose('Settings');
   expect(await waitFor(target)).toHaveValue('n3');
   await chooseSetting(priority, '1: promoted first');
-  await press('From now on');
   await waitFor(() => expect(choiceOf(priority, '1: promoted first')).toBeChecked());
   await user().selectOptions(target(), 'n2');
   expect(choiceOf(priority, '100 (default)')).toBeChecked();

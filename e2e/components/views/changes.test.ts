@@ -3,11 +3,11 @@ import { fireEvent, screen, waitFor, within } from '@testing-library/dom';
 import { flushSync } from 'react-dom';
 import { expect, test } from 'vitest';
 import { linkToSentinelOrCluster } from '../../browser/views/comparisonLink.ts';
-import { all, click, find, get, openTab, press, textOf, texts, type } from '../controls.ts';
+import { pass } from '../clock.ts';
+import { all, click, find, get, openTab, press, textOf, texts, type, user } from '../controls.ts';
 import { openPage } from '../page.ts';
 import { CARD, card, openForResult, showWorld, skipToResult } from './comparing.ts';
 
-const buttons = (name: string) => screen.queryAllByRole('button', { name });
 const row = (name: string) => get(`[data-setting="${name}"]`);
 const checked = (name: string) => textOf(get('[data-checked="true"]', row(name)));
 const choose = async (name: string, value: string | RegExp) =>
@@ -25,37 +25,32 @@ async function copiedSettings(letter: string): Promise<string> {
   return navigator.clipboard.readText();
 }
 
-test('one press replays with all choices of its side, and those of the other side stay', async () => {
+test('a choice replays its side, or both, and the tab stays on that side with the focus', async () => {
+  const valuesOf = async (letter: 'A' | 'B', ...names: string[]) => {
+    await showWorld(letter);
+    await pass(1500); // until the rows show only what the servers report
+    return names.map(checked);
+  };
   await openPage('?compare=sentinel-or-cluster');
   await openTab('Settings');
   await showWorld('B');
   await choose('fsync', /^before each reply/);
+  await pass(1500);
+  expect(screen.getByLabelText('Settings of')).toHaveDisplayValue('B only');
+  expect(within(row('fsync')).getByRole('radio', { name: /^before each reply/ })).toHaveFocus();
   await showWorld('A');
+  await choose('minReplicas', /^1/);
+  await user().selectOptions(screen.getByLabelText('Settings of'), 'A and B');
   await choose('downAfter', /^5\ss/);
-  await choose('minReplicas', /^1/);
   await choose('disk', /^every write \(AOF\)/);
-  expect(buttons('Replay with 3 changes in A')).toHaveLength(3);
-  await press('In both', 'button', row('disk'));
-  await waitFor(() => expect(checked('downAfter')).toMatch(/^5\ss/));
-  expect(checked('minReplicas')).toBe('1');
-  expect(buttons('In both')).toEqual([]);
-  await showWorld('B');
-  expect(checked('minReplicas')).toBe('1');
-  expect(checked('disk')).toBe('every write (AOF)');
-  expect(within(row('fsync')).getByRole('button', { name: 'Replay with it in B' })).toBeVisible();
-});
-
-test('"From now on" leaves other choices pending, and "Side by side" takes them all', async () => {
-  await openPage('?scenario=sentinel');
-  await openTab('Settings');
-  await choose('minReplicas', /^1/);
-  await choose('fsync', /^before each reply/);
-  await choose('disk', /^every write \(AOF\)/);
-  await press('From now on', 'button', row('disk'));
-  await waitFor(() => expect(buttons('Side by side')).toHaveLength(2));
-  await press('Side by side');
-  await waitFor(() => expect(texts('.world-name').at(-1)).toContain('min-replicas-to-write 1'));
-  expect(texts('.world-name').at(-1)).toContain('appendfsync always');
+  const shared = ['minReplicas', 'disk', 'fsync'];
+  expect(await valuesOf('A', 'downAfter', ...shared)).toEqual([
+    '5 s',
+    '1',
+    'every write (AOF)',
+    'once a second (default)',
+  ]);
+  expect(await valuesOf('B', ...shared)).toEqual(['0 (default)', 'every write (AOF)', 'before each reply']);
 });
 
 test('two quick changes both hold on the card', async () => {

@@ -27,8 +27,8 @@ test('Sentinel or Cluster keeps my timeout through a fault and a reload', async 
   expect(downAfter().getByRole('alert')).toHaveTextContent(/from 1\sms to 60\smin/);
   await fill(downAfter().getByRole('textbox'), '7,500 ms');
   await type('{Enter}');
-  await press('Replay with it in A', 'button', get(DOWN_AFTER));
-  await waitFor(() => expect(downAfter().queryAllByRole('button')).toEqual([]));
+  await waitFor(() => expect(location.href).not.toMatch(/compare=sentinel-or-cluster/));
+  await expectTexts('.world-name', 'A Sentinel', 'B Cluster');
   expect(document.body).not.toHaveTextContent(/Not done/i);
 
   await chooseAction('n1', 'Kill n1');

@@ -3,13 +3,16 @@ import { describe, expect, test } from 'vitest';
 import type { Action, Duration } from '../../../src/engine/index.ts';
 import type { MitigationKind } from '../../../src/i18n/texts/story/mitigation.ts';
 import type { PresetName } from '../../../src/runs/scenarios/presets.ts';
+import { comparisonForChange } from '../../../src/offers/mitigation/changedSettings.ts';
 import { hasWaitFallenShort, isLossUnpreventable } from '../../../src/offers/mitigation/mitigation.ts';
 import { eraseFiles } from '../../../src/offers/menus/settings.ts';
 import { mitigatedRun } from '../../../src/offers/mitigation/mitigationReplay.ts';
+import type { Mitigation } from '../../../src/offers/mitigation/mitigation.ts';
+import { suggestMitigation } from '../../../src/offers/mitigation/suggestion.ts';
 import { nextActions } from '../../../src/offers/suggestions/nextActions.ts';
 import type { NextActionState, StoryPlace } from '../../../src/offers/suggestions/nextActions.ts';
 import { heal, kill, restart, say } from '../../../src/story/testdata/playPreset.ts';
-import { playIncident } from './mitigationRuns.ts';
+import { play, playIncident } from './mitigationRuns.ts';
 import type { Steps } from './mitigationRuns.ts';
 import { checkResult } from './resultClaim.ts';
 
@@ -80,12 +83,22 @@ describe.each([1, 2, 7])('with seed %i, the result holds', (seed) => {
 });
 
 describe('the page', () => {
-  function offered(steps: Steps, change: Partial<StoryPlace & NextActionState> = {}) {
+  function offered(
+    steps: Steps,
+    change: Partial<StoryPlace & NextActionState & { tried: Mitigation | null }> = {},
+  ) {
     const { context, run, incident, mitigation } = playIncident('three-masters', steps);
     const flags = { keyView: null, isWaiting: false, isServed: false, isOver: false };
     const state = { context, preset: 'three-masters', notes: run.shown, ...flags, ...change };
     const story = { hasBegun: true, isAtRest: true, hasPersonActed: true, isScriptAhead: false };
-    const buttons = nextActions(state, { place: 'story', ...story, isPlaying: true, incident, ...change });
+    const suggested = suggestMitigation(state, incident, change.tried ?? null);
+    const buttons = nextActions(state, {
+      place: 'story',
+      ...story,
+      isPlaying: true,
+      mitigation: suggested,
+      ...change,
+    });
     return {
       mitigation,
       types: buttons?.map(({ type }) => type),
@@ -101,7 +114,7 @@ describe('the page', () => {
   });
   test('offers none outside the playground, in a served run, or once it was tried', () => {
     const tried = offered(cutOffReplica).mitigation;
-    for (const change of [{ incident: undefined }, { isServed: true }, { tried }])
+    for (const change of [{ mitigation: null }, { isServed: true }, { tried }])
       expect(offered(cutOffReplica, change).types).not.toContain('mitigation');
   });
   test('says that no setting helps only after a loss for which it offers none', () => {
@@ -122,5 +135,35 @@ describe('the page', () => {
       return hasWaitFallenShort(playIncident('three-masters', steps).run.shown);
     };
     expect(['wait 2 100', 'WAIT 1 100', 'EXISTS 2'].map(isShort)).toEqual([true, false, false]);
+  });
+});
+
+describe('the comparison with the run before a change of settings', () => {
+  const short = [set('cluster-node-timeout 1000'), say('*', 'CONFIG REWRITE')];
+  const comparisonAfter = (steps: Steps) => {
+    const { inputs, run } = playIncident('three-masters', steps);
+    return { inputs, change: comparisonForChange(run.shown, 'three-masters') };
+  };
+  test.each([
+    ['after the fault', [...failover, ...short, 15], 'withChange'],
+    ['before the fault', [1, ...short, ...failover], 'withoutChange'],
+    [
+      'before a restart that repeats it',
+      [1, ...short, 2, kill('n5'), 3, restart('n5'), ...short, 9, kill('n1'), 22],
+      'withoutChange',
+    ],
+  ] as const)('%s, only the side with the shorter timeout fails over sooner', (_, steps, kind) => {
+    const { inputs, change } = comparisonAfter(steps);
+    expect(change?.kind).toBe(kind);
+    const other = { ...inputs, ...mitigatedRun(inputs, change ?? expect.unreachable()) };
+    const [own = 0, replayed = 0] = [inputs, other].map(
+      (each) => play(each, 30e6).notes.find(({ type }) => type === 'promoted')?.at,
+    );
+    expect(kind === 'withChange' ? own - replayed : replayed - own).toBeGreaterThan(2e6);
+  });
+  test('is offered without a fault only for a setting that matters without one', () => {
+    expect(comparisonAfter(failover).change).toBeNull();
+    expect(comparisonAfter([1, ...short, 2]).change).toBeNull();
+    expect(comparisonAfter([1, set('maxmemory 2mb'), 2]).change?.kind).toBe('withoutChange');
   });
 });

@@ -1,5 +1,6 @@
 // Opens a design, or the run behind one of its boxes, in the playground.
 import { controls, useStore } from '../../web/store/index.ts';
+import { clearStage } from '../../web/store/page/clearStage.ts';
 import type { Design } from '../design.ts';
 import { FAULT_AT_S, withoutSharedPassword } from '../faults.ts';
 import type { Box } from '../faults.ts';
@@ -9,7 +10,7 @@ import { worldOf } from '../world.ts';
 const LEAD_US = 300_000;
 
 function resetPlayback(): void {
-  controls.followKey(null);
+  clearStage();
   useStore.setState({ view: null, speed: 1, director: true });
 }
 

@@ -64,6 +64,7 @@ export const compare = (roleNoun: RoleNoun): CompareTexts => ({
   },
   defaultMark: ' (Redis’s default)',
   withReplica: ['without a replica', 'with a replica'],
+  changed: { before: 'the old setting', after: 'the new setting' },
   byDefault: (name) => `default ${name}`,
   others: 'Any other world',
   world: 'World',

@@ -14,6 +14,8 @@ export const compareButtons = (roleNoun: RoleNoun): CompareButtonTexts => ({
     longerTimeout: 'Would a longer client timeout help?',
     lessTraffic: 'Would less traffic help?',
     replica: 'Would a replica help?',
+    withChange: 'Compare with the run before',
+    withoutChange: 'Compare with the run before',
   },
   noSettingHelps: 'No setting rules out such a loss.',
   waitWouldTell: 'WAIT for all replicas would have told the client that these writes were not safe.',

@@ -50,7 +50,5 @@ export const menus: MenuTexts = {
     evicts: (limit) => `${limit}, evict keys`,
     refuses: (limit) => `${limit}, refuse writes`,
     realSpeed: 'real',
-    reminder: (setting) => `Your change to “${setting}” is not applied yet.`,
-    showPending: 'Show it',
   },
 };

@@ -67,6 +67,7 @@ export const compare = (roleNoun: RoleNoun): CompareTexts => ({
   },
   defaultMark: '(Redis 기본값)',
   withReplica: ['레플리카 없음', '레플리카 있음'],
+  changed: { before: '이전 설정', after: '새 설정' },
   byDefault: (name) => `${name} 기본값`,
   others: '다른 구성과 비교',
   world: '구성',

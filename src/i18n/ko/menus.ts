@@ -45,7 +45,5 @@ export const menus: MenuTexts = {
     evicts: (limit) => `${limit}, 키 축출`,
     refuses: (limit) => `${limit}, 쓰기 거부`,
     realSpeed: '실제 속도',
-    reminder: (setting) => `‘${setting}’ 설정 변경을 아직 적용하지 않았습니다.`,
-    showPending: '보기',
   },
 };

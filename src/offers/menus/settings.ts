@@ -187,19 +187,28 @@ export const maySettingLoseData = (
   cuts.length > 0 ||
   nodes.some((node) => node.process === 'frozen' || (isUp(node) && node.relations.slowTo.length > 0));
 
+interface TargetedSetting {
+  readonly values: SettingValues;
+  /** The name of a server, or `ALL_SERVERS`. */
+  readonly target: string;
+}
+
+/** Whether a server would then have fewer replicas than it needs to take writes. */
+export const maySettingStopWrites = ({ values, target }: TargetedSetting, context: OfferContext): boolean =>
+  context.servers
+    .filter(({ name }) => target === ALL_SERVERS || name === target)
+    .some((node) => wouldLackReplicas(node, Number(values['min-replicas-to-write'] ?? 0), context));
+
 /** Returns the label of a button that applies a setting to `target`, with the warnings that it needs. */
 export function withSettingWarnings(
   label: string,
-  { values, target }: { readonly values: SettingValues; readonly target: string },
+  setting: TargetedSetting,
   context: OfferContext,
   texts: OfferTexts,
 ): string {
-  if (Object.values(clientFields).some((field) => field in values)) return label; // it changes no server
-  const mayLoseData = maySettingLoseData(context, values);
-  const mayStopWrites = context.servers
-    .filter(({ name }) => target === ALL_SERVERS || name === target)
-    .some((node) => wouldLackReplicas(node, Number(values['min-replicas-to-write'] ?? 0), context));
-  if (mayStopWrites) return texts.stopping(label, mayLoseData);
+  if (Object.values(clientFields).some((field) => field in setting.values)) return label; // it changes no server
+  const mayLoseData = maySettingLoseData(context, setting.values);
+  if (maySettingStopWrites(setting, context)) return texts.stopping(label, mayLoseData);
   return mayLoseData ? texts.costly(label) : label;
 }
 

@@ -28,6 +28,8 @@ export interface Mitigation {
   readonly since?: number;
   /** The instant (µs) at which the replay begins. */
   readonly from: number;
+  /** The instants (µs) at which the user has changed the settings, if the replay is about those. */
+  readonly changedAt?: readonly number[];
 }
 
 /** What `chooseMitigation` needs besides the `OfferContext` and the notes. */
@@ -55,7 +57,7 @@ const SHORT_LAG_S = 1;
 /** How long a replica must be silent before its lag, in whole seconds, exceeds `SHORT_LAG_S`. */
 const MIN_SILENCE_US = (SHORT_LAG_S + 1) * 1_000_000;
 /** How long before the first fault a replay begins. */
-const LEAD_US = 1_000_000;
+export const LEAD_US = 1_000_000;
 /** A replay skips what happened more than this long before the last fault. */
 const MAX_LEAD_US = 8_000_000;
 
@@ -66,7 +68,7 @@ const isRecovery = (note: Note): boolean =>
  * Returns the latest fault at or before `at` (µs) as an `Incident`, with the earlier faults since the
  * previous promotion, restart, heal or thaw. Null if there is no fault.
  */
-function incidentAt(notes: readonly Note[], at: number): Incident | null {
+export function incidentAt(notes: readonly Note[], at: number): Incident | null {
   const last = notes.findLastIndex((note) => note.at <= at && isProcessOrLinkLoss(note));
   const lastFault = notes[last];
   if (!lastFault) return null;
@@ -144,7 +146,7 @@ function recentKeyLossAt({ servers }: OfferContext, notes: readonly Note[]): num
   return at >= (notes.findLast(isProcessOrLinkLoss)?.at ?? Infinity) ? at : undefined;
 }
 
-function instantsOf({ faults, lastFault }: Incident): Pick<Mitigation, 'faultAt' | 'since' | 'from'> {
+export function instantsOf({ faults, lastFault }: Incident): Pick<Mitigation, 'faultAt' | 'since' | 'from'> {
   const since = (faults[0] ?? lastFault).at;
   return { faultAt: lastFault.at, since, from: Math.max(0, since - LEAD_US, lastFault.at - MAX_LEAD_US) };
 }

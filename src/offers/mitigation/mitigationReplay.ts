@@ -3,6 +3,7 @@ import type { Config } from '../../engine/config.ts';
 import type { Action, Instant, TimedAction } from '../../engine/record.ts';
 import type { SettingValues } from '../../i18n/texts/stage/menus.ts';
 import { broadcastCommand } from '../actions/broadcastSettings.ts';
+import { LEAD_US } from './mitigation.ts';
 import type { Mitigation } from './mitigation.ts';
 import { canonicalParameter, parameterChangeOf } from '../../story/commands/parameterChanges.ts';
 
@@ -87,6 +88,29 @@ function configWith(config: Config, { kind, values }: Mitigation): Config {
   return { ...config, servers, deployment, ...Object.fromEntries(fields) };
 }
 
+/** Whether the Settings tab sends actions like this one. */
+const isPartOfSetting = (action: Action): boolean =>
+  ['cpu', 'workload', 'erase'].includes(action.type) ||
+  (action.type === 'command' && /^(?:config|sentinel) (?:set|rewrite)/i.test(action.argv.join(' ')));
+
+/** Returns the timeline with the user's change of settings made before the incident too, or not at all. */
+function withOtherSettings(timeline: RunInputs['timeline'], mitigation: Mitigation): RunInputs['timeline'] {
+  const { kind, values, changedAt = [], since = 0 } = mitigation;
+  const changes = timeline.filter(({ at, action }) => changedAt.includes(at) && isPartOfSetting(action));
+  if (kind === 'withChange') {
+    const at = Math.max(0, since - LEAD_US) as Instant;
+    return [...changes.map(({ action }) => ({ at, action })), ...timeline].toSorted((a, b) => a.at - b.at);
+  }
+  // A restart repeats the settings that its server may have missed.
+  return timeline.flatMap((timed) =>
+    changes.includes(timed)
+      ? []
+      : timed.at > Math.min(...changedAt)
+        ? withoutParameters([timed], values)
+        : timed,
+  );
+}
+
 /**
  * Returns the configuration and timeline of the user's run with the mitigation in force from time 0, and
  * without the commands that would override it. A world that began without replicas would refuse every write,
@@ -94,6 +118,7 @@ function configWith(config: Config, { kind, values }: Mitigation): Config {
  */
 export function mitigatedRun({ config, timeline }: RunInputs, mitigation: Mitigation): RunInputs {
   const { kind, values, from } = mitigation;
+  if (mitigation.changedAt) return { config, timeline: withOtherSettings(timeline, mitigation) };
   const change = workloadChangeOf(mitigation);
   if (change) return { config: { ...config, ...change[0] }, timeline: withoutSetting(timeline, change[1]) };
   const repeated = withoutParameters(timeline, values);

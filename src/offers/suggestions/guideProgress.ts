@@ -25,7 +25,7 @@ export interface GuideProgress {
 }
 
 /** The settings of the application and of its client. */
-const appSettings = [
+export const appSettings = [
   'clientTimeout',
   'clientRetry',
   'clientDiscovery',

@@ -93,7 +93,34 @@ describe('the story', () => {
   test('offers neither the next topic nor a replay while the last change plays out', () => {
     const waiting = { ...failedOver, isWaiting: true };
     expect(belowStory(waiting)).toEqual(['restart n1*', 'kill n2']);
-    expect(belowStory(waiting, { isPlaying: false })).toEqual(belowStory(failedOver));
+    expect(belowStory(waiting, { isPlaying: false })).toEqual(['restart n1*', 'kill n2', 'replay']);
+  });
+  test.each([true, false])('has no main button while slots move, playing: %s', (isPlaying) => {
+    const scaleOut: Action[] = [{ type: 'add' }, { type: 'operate', argv: ['scale-out', 'n7'] }];
+    for (const second of [2.1, 4]) {
+      const moving = stateAfter('three-masters', [2, ...scaleOut, second], 'cart');
+      expect(belowStory(moving, { isPlaying })).not.toContainEqual(expect.stringMatching(/\*|^next/));
+    }
+  });
+  test('makes no kill the main button while a replica syncs', () => {
+    const steps = [2, kill('n1'), 10, restart('n1'), 20];
+    const calm = stateAfter('three-masters', steps);
+    expect(belowStory(calm)?.[0]).toBe('kill n2*');
+    expect(belowStory({ ...calm, isWaiting: true }, { isPlaying: false })).toEqual(['kill n2', 'replay']);
+    const followed = stateAfter('three-masters', [...steps, say('c1', 'SET cart book'), 21], 'cart');
+    expect(onStage(followed)).not.toBeNull();
+    expect(onStage({ ...followed, isWaiting: true })).toBeNull();
+  });
+  test('leads nowhere else during a comparison, and its main button only repairs', () => {
+    const inComparison = (state: NextActionState) => {
+      const compared = { own: 'A', other: 'B', context: state.context };
+      return belowStory({ ...state, context: { ...state.context, compared } });
+    };
+    expect(inComparison(failedOver)).toEqual(['restart n1*', 'kill n2', 'replay']);
+    expect(inComparison(stateAfter('alone', [1, kill('n1'), 2, restart('n1'), 4]))).toEqual([
+      'kill n1',
+      'replay',
+    ]);
   });
   test('offers no fault and no next topic while the script has more to show', () => {
     expect(belowStory(failedOver, { isScriptAhead: true })).toEqual(['restart n1*', 'replay']);

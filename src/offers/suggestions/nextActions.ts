@@ -1,5 +1,6 @@
 // Decides what the page offers next: the buttons below the story, the button on the stage, and the press of a clicker. Pure.
 // Boundary: ranking.ts puts the offers in order, and the components only render the result.
+import { isProcessOrLinkLoss } from '../../engine/actions/notes.ts';
 import type { PresetName } from '../../runs/scenarios/presets.ts';
 import { topicAfter } from '../../runs/scenarios/topics.ts';
 import type { Topic } from '../../runs/scenarios/topics.ts';
@@ -17,13 +18,12 @@ import {
 import type { GuideProgress } from './guideProgress.ts';
 import { suggestKeyMove, keyPrompt, shouldSuggestSet, suggestReplicaRead, withKeyKill } from './keyOffers.ts';
 import type { KeyMove, ReplicaRead } from './keyOffers.ts';
-import { chooseMitigation } from '../mitigation/mitigation.ts';
-import type { IncidentFacts, Mitigation } from '../mitigation/mitigation.ts';
+import type { Mitigation } from '../mitigation/mitigation.ts';
 import { nextScenario } from './nextScenario.ts';
 import { missingStepOffer } from './missingStep.ts';
 import { isLoadOffer, isInOfferGroup } from '../actions/offer.ts';
 import type { Offer, OfferContext } from '../actions/offer.ts';
-import { rankOffers } from './ranking.ts';
+import { matchesStep, rankOffers } from './ranking.ts';
 import { removesSettledServer, nextScalingSteps } from '../available/scaling.ts';
 
 /** The state of a run from which `nextActions` decides what to offer. */
@@ -50,13 +50,8 @@ export interface StoryPlace {
   readonly hasPersonActed: boolean;
   readonly isScriptAhead: boolean;
   readonly isPlaying: boolean;
-  /**
-   * What the latest incident has cost. A mitigation is offered only if this is set, and only the playground
-   * sets it.
-   */
-  readonly incident?: IncidentFacts | undefined;
-  /** The mitigation that the person has tried last, which is not offered again for the same incident. */
-  readonly tried?: Mitigation | null;
+  /** The setting to compare, from `suggestMitigation`. Only the playground sets it. */
+  readonly mitigation?: Mitigation | null;
   /** Whether the page replays the run with a mitigation. An action would then change the person's run. */
   readonly isReplaying?: boolean;
 }
@@ -128,56 +123,68 @@ export function nextActions(state: NextActionState, at: StoryPlace | StagePlace 
 
 // ── Below the story ────────────────────────────────────────────────────────────────────────────────────────────
 
+/** Whether a move, a sync or a failover goes on, or will when the paused run plays again. */
+const isUnderWay = ({ isWaiting, context }: NextActionState): boolean =>
+  isWaiting || context.servers.some(({ relations }) => relations.operated);
+
+/**
+ * Returns the buttons in the order of their worth: the main one if there is one, the setting to compare, the
+ * followed key, the other offers, and the ways to go on.
+ */
 function storyButtons(state: NextActionState, story: StoryPlace): readonly StoryButton[] | null {
   const { context, keyView, notes } = state;
   if (story.isReplaying) return [{ type: 'stopComparing' }];
+  if (!story.isAtRest) return null;
   const hasSomethingToOffer =
     story.hasBegun ||
     hasConnectionPool(context.config) ||
     context.blockers.length > 0 ||
     missingStepOffer(context, notes, state.preset) !== null;
-  if (!hasSomethingToOffer || !story.isAtRest) return null;
+  const mayCompare = !story.isScriptAhead && !state.isServed && !context.compared;
+  const mitigation = (mayCompare && story.mitigation) || null;
+  if (!hasSomethingToOffer) return mitigation && [{ type: 'mitigation', mitigation, isPrimary: false }];
   const isPlayingOut = state.isWaiting && story.isPlaying;
   const replay: StoryButton[] = story.hasPersonActed && !isPlayingOut ? [{ type: 'replay' }] : [];
   if (state.isOver) return replay;
 
-  const hasEnded = !story.isScriptAhead && !isPlayingOut && hasScenarioEnded(context, state);
+  const mayLeave = !story.isScriptAhead && !isUnderWay(state) && !context.compared;
+  const hasEnded = mayLeave && hasScenarioEnded(context, state);
   const scenario = hasEnded && countStepsLeft(context, state) <= 0 ? nextScenario(state.preset) : null;
   const buttons: StoryButton[] = scenario ? [{ type: 'nextScenario', scenario }] : [];
-  const mitigation = storyMitigation(state, story);
   const hasMainMitigation = !scenario && mitigation?.isForLoss === true;
-  if (hasMainMitigation) buttons.push({ type: 'mitigation', mitigation, isPrimary: true });
+  if (mitigation) buttons.push({ type: 'mitigation', mitigation, isPrimary: hasMainMitigation });
   const read = keyView && suggestReplicaRead(keyView, context);
   if (read) buttons.push({ type: 'readKey', key: keyView.key, read });
   const isKeyMissing = keyView !== null && shouldSuggestSet(keyView, context, notes);
   if (isKeyMissing)
     buttons.push({ type: 'setKey', key: keyView.key, isPrimary: !scenario && !hasMainMitigation });
   const hasPrimary = isKeyMissing || hasMainMitigation || scenario !== null;
-  for (const [index, offer] of storyOffers(state, story).entries()) {
-    const isPrimary = index === 0 && !hasPrimary && !removesSettledServer(offer, context);
-    buttons.push({ type: 'offer', offer, isPrimary });
-  }
+  for (const [index, offer] of storyOffers(state, story).entries())
+    buttons.push({ type: 'offer', offer, isPrimary: index === 0 && !hasPrimary && mayLead(offer, state) });
   const move = keyView && suggestKeyMove(keyView, context);
   if (move) buttons.push({ type: 'moveKey', key: keyView.key, move });
-  if (mitigation && !hasMainMitigation) buttons.push({ type: 'mitigation', mitigation, isPrimary: false });
   if (hasEnded) buttons.push({ type: 'nextTopic', topic: topicAfter(state.preset) });
-  return [...buttons, ...replay];
+  return [...buttons.toSorted((a, b) => Number(isMain(b)) - Number(isMain(a))), ...replay];
 }
 
-/** Returns the setting to try after a loss or an outage, or null. */
-function storyMitigation(
-  { context, notes, isServed }: NextActionState,
-  story: StoryPlace,
-): Mitigation | null {
-  if (!story.incident || story.isScriptAhead || isServed || context.compared) return null;
-  const mitigation = chooseMitigation(context, notes, story.incident);
-  const isTried = mitigation?.faultAt === story.tried?.faultAt && mitigation?.kind === story.tried?.kind;
-  return isTried ? null : mitigation;
+const isMain = (button: StoryButton): boolean =>
+  button.type === 'nextScenario' || ('isPrimary' in button && button.isPrimary);
+
+/**
+ * Whether an offer may be the main button. A kill begins something new, so unless it is the guide's next step,
+ * it waits for what is under way, and for the end of a comparison that already has its fault.
+ */
+function mayLead(offer: Offer, state: NextActionState): boolean {
+  const { context, notes, preset } = state;
+  if (offer.kind !== 'kill') return !removesSettledServer(offer, context);
+  const step = guideOf(preset)?.steps[countPresses(state)];
+  if (step && matchesStep(step)(offer)) return true;
+  return !isUnderWay(state) && !(context.compared && notes.some(isProcessOrLinkLoss));
 }
 
 /**
  * Returns the offers to show below the story: the result of `missingStepOffer`, or else the best-ranked
- * offers. If nothing needs a repair, an offer to grow the deployment (a replica, sentinels or a cluster)
+ * offers. If nothing needs a repair or is under way, an offer to grow the deployment (a replica, sentinels or a cluster)
  * follows them.
  */
 function storyOffers(state: NextActionState, { isScriptAhead }: StoryPlace): readonly Offer[] {
@@ -188,7 +195,8 @@ function storyOffers(state: NextActionState, { isScriptAhead }: StoryPlace): rea
   const offers = guideOf(preset)?.ignoresFollowedKey ? ranked : withKeyKill(ranked, keyView, context, notes);
   if (hasConnectionPool(context.config))
     return state.isWaiting ? offers.filter(isAllowedWhileLoadSettles) : offers;
-  const mayGrow = !isScriptAhead && !state.isServed && offers.every(({ kind }) => kind === 'kill');
+  const isBusy = isScriptAhead || state.isServed || context.compared !== undefined || isUnderWay(state);
+  const mayGrow = !isBusy && offers.every(({ kind }) => kind === 'kill');
   return mayGrow ? [...offers, ...nextGrowthOffers(context)] : offers;
 }
 
@@ -208,7 +216,8 @@ function stageButton(state: NextActionState, { hasStory, hasOtherGuide }: StageP
   const isResharding = context.servers.some(({ movesSlotsTo }) => movesSlotsTo !== null); // its progress needs the room
   if (hasOtherGuide || isResharding || state.isOver) return null;
   const step = hasStory ? undefined : stepInFigure(state);
-  const offer = step ?? keyPrompt(keyView, context, notes) ?? openingKill(context, state);
+  const isBusy = hasStory && isUnderWay(state) && countPresses(state) > 0;
+  const offer = step ?? (isBusy ? null : keyPrompt(keyView, context, notes)) ?? openingKill(context, state);
   if (!offer) return null;
   // The button of a zone is shown beside the zone's first node.
   const node = context.nodes.find(({ name, zone }) => name === offer.who || zone === offer.who);

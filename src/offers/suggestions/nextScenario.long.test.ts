@@ -6,6 +6,7 @@ import { forecastSteps, hasStoryBegun, isAtRest } from '../../story/chapters/for
 import { startPreset } from '../../story/testdata/playPreset.ts';
 import { offerContextOf } from '../actions/context.ts';
 import { nextActions } from './nextActions.ts';
+import { nextScenario } from './nextScenario.ts';
 
 /** The seconds that the visitor reads before each press. */
 const READING_S = 12;
@@ -38,4 +39,8 @@ test.for([
     return offer?.kind ?? (button?.type === 'nextScenario' ? button.scenario : button?.type);
   });
   expect(pressed).toEqual(expected);
+});
+
+test('the topic about a slow or full server goes on from the slow one to the full one', () => {
+  expect(nextScenario('too-busy')).toBe('too-big');
 });

@@ -32,7 +32,7 @@ export const loadScenarios = {
     isMain: true,
     view: 'shards',
     figureView: 'shards',
-    guide: { steps: [step('faster', 'n1')] },
+    guide: { steps: [step('faster', 'n1')], next: 'too-big' },
     world: risingLoad({ ...standalone, rate: 60, reads: 0.8 }, { rate: 140 }),
   },
   // The 360 keys need about twice the memory that the server has.

@@ -18,7 +18,6 @@ import { ErrorBoundary, lazyComponent } from '../ui/loading/lazyComponent.tsx';
 import { RunStoresContext } from '../ui/run/runStores.tsx';
 import { PanelSplitter } from './PanelSplitter.tsx';
 import { KeptRunBanner } from '../panels/time/KeptRunBanner.tsx';
-import { PendingSettingNotice } from './PendingSettingNotice.tsx';
 import { CurrentTool, PlaygroundTask } from './CurrentTool.tsx';
 import type { ToolPanelName } from './CurrentTool.tsx';
 import { Guide } from '../panels/story/Guide.tsx';
@@ -178,7 +177,6 @@ export function SidePanel() {
     <aside className="panels" data-panel={shown} data-comparing={comparing} data-open={!isClosed}>
       {drawer === null ? <PanelSplitter /> : <DrawerHandle onClose={() => closeDrawer(home)} />}
       <PanelHeader {...header} />
-      {shown !== 'settings' && !isClosed && <PendingSettingNotice />}
       <div
         ref={panel}
         className="panel"

@@ -49,6 +49,8 @@ export interface CompareTexts {
   readonly whose: string;
   /** The names of a run and of its replay with a replica. */
   readonly withReplica: readonly [string, string];
+  /** The names of the runs without and with the user's change of settings. */
+  readonly changed: Readonly<Record<'before' | 'after', string>>;
   /** A mark on the time axis of the result's strips. */
   readonly seconds: (count: number) => string;
   /** The names of two worlds that are different kinds of deployment. */

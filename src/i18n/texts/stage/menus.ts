@@ -48,9 +48,6 @@ export interface MenuTexts {
     readonly evicts: (limit: string) => string;
     readonly refuses: (limit: string) => string;
     readonly realSpeed: string;
-    /** The reminder outside the Settings tab that a choice has not been applied, and its button. */
-    reminder(setting: string): string;
-    readonly showPending: string;
   };
 }
 
@@ -86,9 +83,14 @@ export interface SettingsTabTexts {
   readonly headings: Readonly<Record<'client' | 'servers', string>>;
   /** Says why the settings of the chosen server cannot be changed. */
   unreachable(server: string): string;
-  notApplied(present: string): string;
-  readonly fromNow: string;
-  readonly sideBySide: string;
+  /** The choices of `target` during a comparison, and the line below them. */
+  onlySide(side: string): string;
+  readonly bothSides: string;
+  readonly replays: string;
+  /** Warns that any change may start a failover now, or let a replaced master take writes. */
+  readonly mayLoseData: string;
+  /** Stands below a choice that the arrow keys have reached. */
+  readonly enterApplies: string;
   /** The mark of the value that Redis has if its file does not name one. */
   readonly default: string;
   /** The placeholder and the label of the field for any other value. */
@@ -98,9 +100,6 @@ export interface SettingsTabTexts {
   readonly range: Readonly<
     Record<'time' | 'seconds' | 'size' | 'count', (min: string, max: string) => string>
   >;
-  /** The buttons that apply a change during a comparison: to side A or B, or to both. */
-  replayWith(side: string, changes: number): string;
-  readonly replayBoth: string;
   readonly memoryHint: string;
   /** Names the servers whose value of a setting differs from the one that is shown. */
   differing(servers: readonly string[]): string;
@@ -110,6 +109,8 @@ export interface SettingsTabTexts {
   /** Warns that the servers would load an old file, although the setting keeps nothing on disk. */
   withOldFile(servers: readonly string[]): string;
   readonly deleteFiles: string;
-  /** Warns that keeping nothing on disk also deletes the files that exist. */
-  readonly deletesFiles: string;
+  /** Warns that keeping nothing on disk also deletes the files that exist, above the two answers. */
+  deletesFiles(choice: string): string;
+  readonly deleteAndApply: string;
+  readonly cancel: string;
 }

@@ -10,4 +10,7 @@ export type MitigationKind =
   | 'noRetry'
   | 'longerTimeout'
   | 'lessTraffic'
-  | 'replica';
+  | 'replica'
+  /** The user's own change of settings: the replay has it in time for the fault, or does without it. */
+  | 'withChange'
+  | 'withoutChange';

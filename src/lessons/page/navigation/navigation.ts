@@ -9,6 +9,7 @@ import { isMistake } from '../../../runs/transcript/index.ts';
 import type { Mistake } from '../../../runs/transcript/index.ts';
 import { controls, front, frames, useStore } from '../../../web/store/index.ts';
 import type { LessonPlace, Opening } from '../../../web/store/index.ts';
+import { clearStage } from '../../../web/store/page/clearStage.ts';
 import { createStore } from 'zustand';
 import { firstRunFromUrl } from '../../../web/ui/run/pageUrl.ts';
 import { pauseAt } from '../../../web/panels/time/seeking.ts';
@@ -91,7 +92,8 @@ export async function goToStep(place: LessonPlace): Promise<void> {
     tab: stepStateAt(place).tab === 'solution' ? 'solution' : 'task',
     ...(hasMoves && { moves: [], isReached: false }),
   });
-  controls.select(null);
+  if (currentLessonPlace()?.id === place.id) controls.select(null);
+  else clearStage();
   controls.replaceTimeline(opening);
 }
 
@@ -277,5 +279,6 @@ export async function resumeStep(place: LessonPlace): Promise<void> {
  */
 export async function leaveLessons(query = ''): Promise<void> {
   const { opening } = await firstRunFromUrl(parseQuery(query), 'two');
+  clearStage();
   controls.openWithPlayback({ playing: true, speed: 1, director: true }, opening);
 }

@@ -36,7 +36,6 @@ const pairNames = ['sentinelCluster', ...Object.keys(pairs)] as PairName[];
 
 function compareSentinelWithCluster(): void {
   const version = nextVersion();
-  controls.followKey(null); // the new worlds do not have that key
   compareWorlds(...sentinelOrCluster(version && { version }));
   controls.showPanel('story');
 }

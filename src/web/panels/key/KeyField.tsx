@@ -6,6 +6,7 @@ import { keyText } from '../../../story/commands/text.ts';
 import { draftKeysOf, draftCommandInfoQuery, parseFieldInput } from '../../../story/commands/fieldInput.ts';
 import type { FieldInput } from '../../../story/commands/fieldInput.ts';
 import { controls, front, useStore } from '../../store/index.ts';
+import { useStageClearings } from '../../store/page/clearStage.ts';
 import { reportUnsentLine } from '../../store/actions/unsentLine.ts';
 import { useWords } from '../../ui/words.tsx';
 import { FieldWaits, cancelOnEscape, useAwaitsPush } from './FieldWaits.tsx';
@@ -42,6 +43,18 @@ function useDraftPins(line: string): void {
   useEffect(() => () => controls.setDraftKeys([]), []);
 }
 
+/** Drops the line and the last command when a topic or a lesson begins. */
+function useOnStageCleared(setLine: (line: string) => void, setSubmitted: (line: null) => void): void {
+  useEffect(
+    () =>
+      useStageClearings.subscribe(() => {
+        setLine('');
+        setSubmitted(null);
+      }),
+    [setLine, setSubmitted],
+  );
+}
+
 /** Returns the name of the followed key, and the text of the empty field. */
 function usePlaceholder() {
   const { field: texts } = useWords().key;
@@ -65,6 +78,7 @@ export function KeyField({ hasTerminal = false }: { readonly hasTerminal?: boole
   const [submitted, setSubmitted] = useState<SubmittedLine | null>(null);
   const { keyName, placeholder } = usePlaceholder();
   useDraftPins(line);
+  useOnStageCleared(setLine, setSubmitted);
 
   function submit(event: FormEvent): void {
     event.preventDefault();

@@ -1,4 +1,5 @@
 // Inputs for a numeric setting: a field for any valid value, and a list of usual values that fits in a sentence.
+import { ChevronDown } from 'lucide-react';
 import { useId, useRef, useState } from 'react';
 import type { Catalogue } from '../../../i18n/index.ts';
 import { settingsTabTextsOf } from '../../../i18n/lazy/settingsTab.ts';
@@ -112,7 +113,10 @@ export function SettingInput({ field, label, value, onChange }: SettingInputProp
   if (isTyping) return <TypedSetting {...{ setting, label }} onChange={enter} onCancel={close} />;
   return (
     <span className="setting-input">
-      <span aria-hidden="true">{valueText(setting, value, words)} ▾</span>
+      <span aria-hidden="true">
+        {valueText(setting, value, words)}
+        <ChevronDown />
+      </span>
       <select
         ref={list}
         aria-label={label}

@@ -1,21 +1,19 @@
 // The choices of a setting, as a segmented switch.
-import { settingsTabTextsOf } from '../../../i18n/lazy/settingsTab.ts';
-import { useWords } from '../../ui/words.tsx';
 
-interface Props<Value> {
+export interface SettingOptionsProps<Value> {
   /** The id of the checked option. The setting's name has the id `${id}-name`. */
   readonly id: string;
   /** The choices, by their text. */
   readonly options: ReadonlyMap<string, Value>;
   readonly shown: string;
   readonly isDisabled?: boolean;
-  /** Whether a choice is marked as Redis's default. */
-  readonly isDefault?: (value: Value) => boolean;
+  /** Returns what a choice shows, if that is more than its text. */
+  readonly labelOf?: (text: string, value: Value) => string;
   readonly onChoose: (value: Value) => void;
 }
 
-export function SettingOptions<Value>({ id, options, shown, isDisabled, isDefault, onChoose }: Props<Value>) {
-  const texts = settingsTabTextsOf(useWords());
+export function SettingOptions<Value>(props: SettingOptionsProps<Value>) {
+  const { id, options, shown, isDisabled, labelOf, onChoose } = props;
   return (
     <div className="segmented" role="radiogroup" aria-labelledby={`${id}-name`}>
       {[...options].map(([text, value]) => (
@@ -28,10 +26,7 @@ export function SettingOptions<Value>({ id, options, shown, isDisabled, isDefaul
             disabled={isDisabled}
             onChange={() => onChoose(value)}
           />
-          <span>
-            {text}
-            {isDefault?.(value) && <small> ({texts.default})</small>}
-          </span>
+          <span>{labelOf?.(text, value) ?? text}</span>
         </label>
       ))}
     </div>

@@ -2,26 +2,21 @@
 // are, and Guide.tsx places them.
 import { useLayoutEffect } from 'react';
 import { create } from 'zustand';
-import { useShallow } from 'zustand/react/shallow';
 import { isUsersFaultOrRepair } from '../../../story/chapters/entries.ts';
 import { hasStoryBegun, isAtRest } from '../../../story/chapters/forecast.ts';
 import { keyText } from '../../../story/commands/text.ts';
 import { restOfJob } from '../../../offers/gestures/restOfMove.ts';
 import { isScriptAhead } from '../../../offers/suggestions/guideProgress.ts';
 import { SUGGESTED_VALUE } from '../../../offers/suggestions/keyOffers.ts';
-import { hasWaitFallenShort, isLossUnpreventable } from '../../../offers/mitigation/mitigation.ts';
-import type { IncidentFacts } from '../../../offers/mitigation/mitigation.ts';
 import { nextActions } from '../../../offers/suggestions/nextActions.ts';
 import type { NextActionState, StoryButton } from '../../../offers/suggestions/nextActions.ts';
 import { offerText } from '../../../offers/warnings/offerText.ts';
-import { hasJob, isAllWritable } from '../../../story/state/run.ts';
 import type { Catalogue } from '../../../i18n/index.ts';
-import { controls, useStore } from '../../store/index.ts';
-import { auditHistoryEntries } from '../../store/saving/auditHistory.ts';
+import { controls } from '../../store/index.ts';
 import { setDrawerOpen } from '../../store/page/drawer.ts';
-import { triedOf, useOpenRuns, useReplayedMitigation } from '../../store/runs/openRuns.ts';
+import { useReplayedMitigation } from '../../store/runs/openRuns.ts';
 import { focusNextSteps, focusStage } from '../../ui/keyboard/focus.ts';
-import { useRunLive, useRunState, useRunStores } from '../../ui/run/runStores.tsx';
+import { useRunLive, useRunState } from '../../ui/run/runStores.tsx';
 import { useQuery } from '../../ui/run/useQuery.ts';
 import { useWords } from '../../ui/words.tsx';
 import { useIsKillInBar, useStageSuggestion } from '../act/NodeActions.tsx';
@@ -30,6 +25,7 @@ import { openScenario } from '../act/openScenario.ts';
 import { useNextActionState } from '../act/useNextActionState.ts';
 import { replay } from '../time/restart.ts';
 import { useChapters, useUpcomingSteps } from './useChapters.ts';
+import { useIncidentFacts, useMitigation, useMitigationRules } from './useMitigation.ts';
 
 /** An action that the page offers with one button. */
 export interface Suggestion {
@@ -129,32 +125,6 @@ function suggestionOf(button: StoryButton, { context }: NextActionState, words: 
   }
 }
 
-const NO_COST = { lostInIncident: 0, unservedInIncident: 0, writesAtRisk: 0 };
-
-/** Returns the incident's cost for the choice of a mitigation, or undefined in a lesson's or an audit's run. */
-function useIncidentFacts(): IncidentFacts | undefined {
-  const stores = useRunStores();
-  const isOwnRun = useStore(
-    ({ opened }) =>
-      opened !== null && !opened.world.lesson && !auditHistoryEntries.has(opened.world.timeline),
-  );
-  // The cost grows with every frame of an outage, during which no mitigation is offered.
-  const isServed = useRunState(isAllWritable);
-  const cost = useRunLive(
-    useShallow(({ totals: { lostInIncident, unservedInIncident, writesAtRisk } }) =>
-      isOwnRun && isServed && writesAtRisk === 0
-        ? { lostInIncident, unservedInIncident, writesAtRisk }
-        : undefined,
-    ),
-  );
-  // The outage of a client with a fixed address has no end to wait for.
-  const isFixed = useRunState(
-    ({ run }) => hasJob(run?.config) && run?.config['client-discovery'] === 'fixed',
-  );
-  const known = cost ?? (isOwnRun && isFixed && !isServed ? NO_COST : undefined);
-  return known && { ...known, past: controls.pastActions(stores) };
-}
-
 function useStoryButtons(state: NextActionState): readonly StoryButton[] {
   const chapters = useChapters();
   const coming = useUpcomingSteps(chapters);
@@ -166,8 +136,7 @@ function useStoryButtons(state: NextActionState): readonly StoryButton[] {
     hasPersonActed: chapters.some(isUsersFaultOrRepair),
     isScriptAhead: useRunLive(({ at }) => isScriptAhead(at, timeline, state.preset)),
     isPlaying: useRunState(({ playing }) => playing),
-    incident: useIncidentFacts(),
-    tried: useOpenRuns(triedOf)?.mitigation ?? null,
+    mitigation: useMitigation(state),
     isReplaying: useReplayedMitigation() !== null,
   });
   return buttons ?? [];
@@ -239,12 +208,14 @@ export function SuggestionSource() {
 /** Says why no setting is offered after a loss, if none could have prevented it. */
 export function NoMitigationNote() {
   const { compare } = useWords();
-  const { context, notes } = useNextActionState();
+  const state = useNextActionState();
+  const { context, notes } = state;
+  const rules = useMitigationRules(state);
   const incident = useIncidentFacts();
-  if (!incident || !isLossUnpreventable(context, notes, incident)) return null;
+  if (!incident || !rules?.isLossUnpreventable(context, notes, incident)) return null;
   return (
     <p className="guide-note">
-      {compare.noSettingHelps} {!hasWaitFallenShort(notes) && compare.waitWouldTell}
+      {compare.noSettingHelps} {!rules.hasWaitFallenShort(notes) && compare.waitWouldTell}
     </p>
   );
 }

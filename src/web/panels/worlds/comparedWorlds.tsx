@@ -93,6 +93,11 @@ function changedSettings(first: Config, second: Config): readonly string[] {
 const printValue = (value: unknown): string =>
   typeof value === 'boolean' ? (value ? 'yes' : 'no') : String(value) || '""';
 
+const printSettings = (values: Readonly<Record<string, string>>): string =>
+  Object.entries(values)
+    .map(([name, value]) => `${name} ${printValue(value)}`)
+    .join(', ');
+
 /**
  * Returns a name for one of two compared worlds: the settings in which they differ, with this world's values,
  * written as in redis.conf. Null if they differ in more than two settings, or in anything else.
@@ -103,10 +108,12 @@ function useNameBySettings(stores: RunStores): string | null {
   const runA = useStateOf(front, (state) => state.run);
   const runB = useStateOf(beside, (state) => state.run);
   if (mitigation?.kind === 'replica') return compareTextsOf(words).withReplica[stores === front ? 0 : 1];
-  if (mitigation)
-    return Object.entries(stores === front ? mitigation.current : mitigation.values)
-      .map((pair) => pair.join(' '))
-      .join(', ');
+  if (mitigation?.changedAt) {
+    const { before, after } = compareTextsOf(words).changed;
+    if ((stores === front) === (mitigation.kind === 'withChange')) return before;
+    return (Object.keys(mitigation.values).length <= 2 && printSettings(mitigation.values)) || after;
+  }
+  if (mitigation) return printSettings(stores === front ? mitigation.current : mitigation.values);
   if (!runA || runB?.preset !== null) return null;
   const { config } = stores === front ? runA : runB;
   const describe = (name: string): string => {

@@ -5,7 +5,6 @@ import { currentOf, revive } from '../../../runs/timeline/branches.ts';
 import { branchesFrom } from '../../../runs/timeline/changeBranches.ts';
 import { session } from '../connection/session.ts';
 import type { Opening } from '../connection/session.ts';
-import { keepingPendingSettings } from '../page/settingsTab.ts';
 import { play, seek, switchToBranch } from '../playback/time.ts';
 import { beside, emptyRun, frames, front, useStore } from '../stores.ts';
 import { closeComparedRun } from './comparisonControls.ts';
@@ -84,7 +83,7 @@ export function compareAgainWith(
   // The result of a mitigation stays about its incident.
   const mitigation = replayedMitigation();
   const since = opened?.other?.since ?? mitigation?.since ?? mitigation?.from;
-  keepingPendingSettings(() => openWithPlayback({ playing, speed, director }, first, { ...second, since }));
+  openWithPlayback({ playing, speed, director }, first, { ...second, since });
   if (first.branches === branches) setComparedBranch(compared);
   return true;
 }

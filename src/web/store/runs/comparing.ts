@@ -13,6 +13,7 @@ import { openNewRun, openWithPlayback, openBeside, currentOpening, validateOpeni
 import { session, sendToRun } from '../connection/session.ts';
 import type { Opening } from '../connection/session.ts';
 import { frames, useStore } from '../stores.ts';
+import { clearStage } from '../page/clearStage.ts';
 import { play } from '../playback/time.ts';
 
 /**
@@ -35,6 +36,7 @@ export function compareWith(opening: Opening): ConfigError | null {
 /** Opens two worlds side by side. */
 export function compareWorlds(first: Opening, other: Opening): void {
   const { speed, director } = useStore.getState();
+  clearStage();
   openWithPlayback({ playing: true, speed, director }, first, other);
 }
 
