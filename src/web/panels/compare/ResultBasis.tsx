@@ -1,4 +1,5 @@
 // What a result rests on, folded. Each setting in it can be changed in place.
+import { ChevronDown } from 'lucide-react';
 import { compareTextsOf } from '../../../i18n/lazy/compare.ts';
 import { resultTextsOf } from '../../../i18n/lazy/result.ts';
 import type { ResultSetting, ResultText } from '../../../story/compare/resultText.ts';
@@ -23,7 +24,9 @@ function Setting({ setting, onChange }: SettingProps) {
   const choices = typeof value === 'boolean' ? [true, false] : ['auto', 'fixed'];
   return (
     <label className="setting-input">
-      <span aria-hidden="true">{shown} ▾</span>
+      <span aria-hidden="true">
+        {shown} <ChevronDown />
+      </span>
       <span className="unseen">{label}</span>
       <Select
         options={choices.map((each) => [`${each}`, settingValue({ ...setting, value: each })])}

@@ -1,11 +1,13 @@
 // The card in which every comparison ends: the sentence, a strip for each side, and what to do next. What the
 // result rests on is folded.
+import { X } from 'lucide-react';
 import { useEffect, useLayoutEffect, useRef } from 'react';
 import { compareTextsOf } from '../../../i18n/lazy/compare.ts';
 import { describeRanges } from '../../../story/compare/resultText.ts';
 import { setResultCardOpen, useComparisonTitle } from '../../store/runs/openRuns.ts';
 import { continueWith } from '../../store/runs/afterResult.ts';
 import { measureOtherSeeds, useSeedRanges } from '../../store/runs/comparisonResult.ts';
+import { IconButton } from '../../ui/controls/IconButton.tsx';
 import { useDialogs } from '../../ui/dialogs/dialogs.tsx';
 import { focusStage } from '../../ui/keyboard/focus.ts';
 import { useWords } from '../../ui/words.tsx';
@@ -73,15 +75,7 @@ export function ResultCard({ isStale, onChange, ...described }: Props) {
         {title && <p className="result-title">{title}</p>}
         <h2>{text.sentence}</h2>
         {text.detail && <p className="muted">{text.detail}</p>}
-        <button
-          type="button"
-          className="quiet"
-          aria-label={texts.close}
-          title={texts.close}
-          onClick={leaving(() => setResultCardOpen(false))}
-        >
-          ✕
-        </button>
+        <IconButton icon={X} name={texts.close} onClick={leaving(() => setResultCardOpen(false))} />
       </header>
       <ResultSides {...described} ranges={ranges ? describeRanges(result, ranges, words) : ['', '']} />
       <footer>
