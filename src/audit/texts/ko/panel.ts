@@ -33,7 +33,7 @@ export const yours: AuditPanelTexts = {
       moving: '슬롯을 이동하는 중입니다. 이동이 끝나면 장애별 결과를 보여 줍니다.',
       unsupported: '이 서버 조합은 판단할 수 없습니다.',
     },
-    present: { title: '현재', line: '지금 상태' },
+    present: { title: '현재', line: '가정한 장애 없음' },
     paste: '내 클러스터나 로그 붙여 넣기',
     judge: '지금 화면으로 판단',
     back: '내 실행으로 돌아가기',
