@@ -86,7 +86,17 @@ const sceneInputs = [
 const startTexts = ['i18n/en/start', 'i18n/ko/start'];
 const doubleTap = 'web/ui/browser/doubleTap';
 /** What needs neither a page nor Node, in import order. */
-const portable = [...startTexts, ...beforeStory, ...story, 'story', ...offers, 'offers', ...scene, 'export'];
+const portable = [
+  ...startTexts,
+  ...beforeStory,
+  ...story,
+  'story',
+  ...offers,
+  'offers',
+  'search',
+  ...scene,
+  'export',
+];
 const web = [
   doubleTap,
   ...['offline', 'firstScreen', 'store', 'view', 'ui', 'panels', 'app'].map((name) => `web/${name}`),
@@ -287,7 +297,7 @@ const packages: Readonly<Record<string, readonly string[]>> = {
   react: components,
   'react-dom': components,
   d3: [...scene, 'export', 'figures', 'site', 'web/view'],
-  'lucide-react': ['web', 'design/page', 'lessons/page', 'audit/page', 'figures/page'],
+  'lucide-react': components,
   'virtual:thumbnails': ['web/panels'],
   zustand: ['web/store', 'web/panels', 'design/page', 'lessons/page', 'audit/page'],
   'mdast-util-from-markdown': ['lessons'],
@@ -295,7 +305,7 @@ const packages: Readonly<Record<string, readonly string[]>> = {
   'markdown-it': ['site'],
   'github-slugger': ['site'],
   'highlight.js': ['site'],
-  minisearch: ['site/search'],
+  minisearch: ['search', 'site/search'],
   '@codemirror': ['figures/page/editor'],
   fflate: ['figures', 'audit/page'],
   gifenc: ['figures/page'],

@@ -78,7 +78,7 @@ test('mouse: a boundary and a replica are dragged, and Escape or a wrong target 
 
 test("keyboard: after the move of a key's slot, the next suggestion is one Tab away", async ({ page }) => {
   await openPage(page, world);
-  const field = page.getByRole('textbox', { name: 'Try a key or a command' });
+  const field = page.getByRole('combobox', { name: 'Try a key or a command' });
   await field.fill('SET name Ada');
   await field.press('Enter');
   await addEmptyServer(page, 'Enter');

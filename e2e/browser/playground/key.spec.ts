@@ -9,7 +9,7 @@ for (const viewport of [
     await page.setViewportSize(viewport);
     await openPage(page, '?t=2s&autoplay=no');
     const answer = page.locator('.field-answer');
-    const field = page.getByRole('textbox', { name: 'Try a key or a command' });
+    const field = page.getByRole('combobox', { name: 'Try a key or a command' });
     const box = await page.locator('.stage-frame').boundingBox();
     if (viewport.width < 560) await page.locator('.type-button').click();
     for (const [line, text] of [
@@ -54,7 +54,7 @@ test('a chip stays when its value changes, and a long reply covers neither it no
   await page.locator('input[type="file"]').setInputFiles(file);
   await expect(page.locator('.clock')).toHaveText('0:40.0');
   await expect(node(page, 'n3')).toHaveAttribute('data-role', 'master');
-  const field = page.getByRole('textbox', { name: 'Try a key or a command' });
+  const field = page.getByRole('combobox', { name: 'Try a key or a command' });
   const type = (line: string) => field.fill(line).then(() => field.press('Enter'));
   const chip = page.locator('[data-chip="n2"]');
   await type('SET lock old');

@@ -145,7 +145,7 @@ test.describe('on a phone', () => {
   test('above a keyboard, the headline, the field and its reply stay in sight', async ({ page }) => {
     await openPage(page, '?autoplay=no&t=2s');
     await button(page, 'Type').tap();
-    const field = page.getByRole('textbox');
+    const field = page.getByRole('combobox', { name: 'Try a key or a command' });
     await expect(field).toBeFocused();
     await page.setViewportSize({ width: 390, height: 360 });
     await field.fill('SET name Ada');

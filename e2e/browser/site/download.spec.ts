@@ -62,6 +62,7 @@ const onPage = [
   'scene/{diagram,clients,signs,draw,stage,ring}',
   'web/{app,firstScreen,offline,store,ui,view}',
   'web/panels/{act,gestures,key,present,sequence,stage,story,time}',
+  'web/panels/find/FindingField',
   'web/panels/share/{AddressSync,DropOverlay,DropTarget,RefusedLinkPage,ShareNotices,addressHistory,lazyOpenInput}',
   'design/page/lazy',
   'audit/page/{lazy,translations}',
@@ -75,7 +76,7 @@ const inFigure = [
 ];
 /** Matches the texts that load with their panels. */
 const lazyTexts =
-  /^i18n\/\w+\/(?:class|compare|details|facts|figure|glossary|learn|legend|network|reading|settingsTab|shards|targetMenu|terminal|why|writes)\.ts$/;
+  /^i18n\/\w+\/(?:class|compare|details|facts|figure|find|glossary|learn|legend|network|reading|settingsTab|shards|targetMenu|terminal|why|writes)\.ts$/;
 
 const modulesOf = (url: string): string[] => JSON.parse(readFileSync(modulesFile(url), 'utf8')) as string[];
 

@@ -130,7 +130,7 @@ test('a link that is too long for comfort says so, with its length, and a file i
 
 test('a run is saved as a file and opened again, chosen or dropped; a bad one changes nothing', async () => {
   await failover();
-  await fill(screen.getByRole('textbox', { name: /Try a key or a command/ }), 'GET 열쇠');
+  await fill(screen.getByRole('combobox', { name: /Try a key or a command/ }), 'GET 열쇠');
   await type('{Enter}');
   await expectToContain('.field-answer', 'Press Play');
   await openShare();

@@ -17,7 +17,7 @@ const expectView = (view: string) => expect(get('.hs-stage')).toHaveAttribute('d
 
 test('a typed key is pinned, stored, moved with its slot, kept after a kill, and gone after rewinding', async () => {
   await openPage('?view=shards&speed=5');
-  const field = await screen.findByRole('textbox', { name: 'Try a key or a command' });
+  const field = await screen.findByRole('combobox', { name: 'Try a key or a command' });
   await fill(field, 'foo');
   await untilPins('12182');
   await fill(field, 'MSET a 1 name');

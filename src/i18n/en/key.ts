@@ -72,6 +72,7 @@ export const key = (roleNoun: RoleNoun): KeyTexts => ({
   field: {
     name: 'Try a key or a command',
     hint: 'Try a key: SET name Ada',
+    findHint: 'Search, or try SET name Ada',
     open: 'Type',
     close: 'Close',
     following: (name) => `Following ${name}`,

@@ -77,6 +77,7 @@ export const key = (roleNoun: RoleNoun): KeyTexts => ({
   field: {
     name: '키 또는 명령 입력',
     hint: '키 입력: SET name Ada',
+    findHint: '검색 또는 명령: SET name Ada',
     open: '입력',
     close: '닫기',
     following: (name) => `${name} 키 추적 중`,

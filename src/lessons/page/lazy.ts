@@ -4,6 +4,8 @@ import { loadLessons } from '../lazyLessons.ts';
 
 export const importLessonPage = () => import('./index.ts');
 export const importLessonLists = () => importWithTexts(() => import('./LessonLists.tsx'), loadLessons);
+export const importLessonFinds = () =>
+  importWithTexts(() => import('./navigation/lessonFinds.ts'), loadLessons);
 export const importClassroom = () => import('./class/index.ts');
 export const importTeacherDialog = () => importWithTexts(importClassroom, loadLessons);
 

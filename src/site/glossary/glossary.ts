@@ -12,7 +12,7 @@ import { STATIC_PAGE_CSP, siteHeadTags, siteHeader } from '../template/header.ts
 import { siteTexts } from '../template/texts.ts';
 import { figureTarget, lessonTarget, scenarioTarget } from '../manual/linkTargets.ts';
 import type { LinkTarget } from '../manual/linkTargets.ts';
-import { synonyms } from '../manual/synonyms.ts';
+import { synonyms } from '../../search/synonyms.ts';
 import { glossaryOf } from '../../i18n/glossary/glossaries.ts';
 
 type DemoReference =

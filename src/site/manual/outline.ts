@@ -4,7 +4,7 @@ import type { Token } from 'markdown-it';
 import { tokenText } from './markdown.ts';
 import type { RenderedPage } from './markdown.ts';
 import { isManualPage, languageOfPath, manualPath } from './paths.ts';
-import { tasksAt } from './searchPhrases.ts';
+import { tasksAt } from '../../search/searchPhrases.ts';
 import type { Passage } from '../search/search.ts';
 
 export interface Heading {

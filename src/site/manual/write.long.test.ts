@@ -24,7 +24,7 @@ import { lessonFolder } from '../template/pageTemplate.ts';
 import { createSearch } from '../search/search.ts';
 import type { Passage } from '../search/search.ts';
 import { exampleArticles } from './example.ts';
-import { tasks } from './searchPhrases.ts';
+import { tasks } from '../../search/searchPhrases.ts';
 import { writeManual } from './write.ts';
 import { writeGlossaryAndIndex } from './writeGlossaryAndIndex.ts';
 
@@ -158,6 +158,7 @@ describe('the search', () => {
 
   test.for([
     ['en', 'why did I lose writes', 'loss'],
+    ['en', 'how long does failover take', 'failover'],
     ['en', 'can I lose data during a failover?', 'loss'],
     ['en', 'will my application get errors during failover', 'app'],
     ['en', 'how does redis decide where a key is stored', 'slots'],

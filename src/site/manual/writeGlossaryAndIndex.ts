@@ -23,8 +23,8 @@ import { exampleArticles } from './example.ts';
 import { deployments } from '../../i18n/index.ts';
 import { demoOfTerm, glossaryPage } from '../glossary/glossary.ts';
 import style from '../glossary/glossary.css?raw';
-import { symptomsOf } from './searchPhrases.ts';
-import { errorsByTerm, synonyms } from './synonyms.ts';
+import { symptomsOf } from '../../search/searchPhrases.ts';
+import { errorsOf, synonyms } from '../../search/synonyms.ts';
 import { glossaryOf } from '../../i18n/glossary/glossaries.ts';
 import { learnTextsOf } from '../../i18n/lazy/learn.ts';
 
@@ -120,11 +120,10 @@ function allPassages(words: Catalogue, read: ReadFile): Passage[] {
     const summary = [entry.meaning, ...deployments.flatMap((name) => entry[name] ?? [])].join(' ');
     const href = `${sectionsIn(language).glossary}#${id}`;
     const others = new Set([synonyms[language][id], synonyms.en[id]].flatMap((list) => list ?? []));
-    const codes = /^[A-Z]+$/.test(entry.word) ? [entry.word] : [];
     return {
       ...passageOf({ kind: 'glossary', href, title: entry.word, summary }, language),
       synonyms: [...others],
-      errors: [...codes, ...(errorsByTerm[id] ?? [])],
+      errors: errorsOf(id, entry.word),
       shownBy: demoOfTerm(id, words).href,
     };
   });

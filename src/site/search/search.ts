@@ -1,9 +1,9 @@
 // Ranks the passages of the site for a query, and cuts an excerpt for each result. Pure.
 import type { Language } from '../../runs/languages.ts';
 import type { TopicName } from '../../runs/scenarios/topics.ts';
-import { createIndex, matchKeywords } from './matching.ts';
+import { createIndex, explainsError, matchKeywords } from '../../search/matching.ts';
 import type { SiteTexts } from '../template/texts.ts';
-import { keywordsIn, koreanBigrams, singular, wordsIn } from './tokenizer.ts';
+import { keywordsIn, koreanBigrams, normalizePhrase, wordsIn } from '../../search/tokenizer.ts';
 import { createTopicSearch } from './topicSearch.ts';
 
 /** One searchable unit of the site: the text under a heading, or a row of a table. */
@@ -59,9 +59,6 @@ const scoreFactors: Readonly<Partial<Record<Passage['kind'], number>>> = { manua
 
 const isListing = ({ href }: Passage): boolean => /#row:|\/reference\//.test(href);
 
-/** Normalizes a text to lower-case singular words, with a space at both ends to match whole words. */
-const normalizePhrase = (text: string): string => ` ${wordsIn(text).map(singular).join(' ')} `;
-
 /** Removes a phrase's spaces and inner hyphens, so that comparisons ignore them. Spacing varies in Korean. */
 const withoutSeparators = (phrase: string): string => phrase.replaceAll(/(?<=\w)-| /g, '');
 
@@ -92,17 +89,6 @@ function closenessOf(passage: Passage, phrase: string): number {
   }
   return has(`${name} ${text}`) ? IN_TEXT : SCATTERED;
 }
-
-/**
- * Whether a query contains one of the errors that a passage explains. A short code counts only in capitals:
- * ASK is not "ask".
- */
-const explainsError = ({ errors = [] }: Passage, query: string): boolean =>
-  errors.some((error) =>
-    /^[A-Z]{1,6}$/.test(error)
-      ? query.split(/\W+/).includes(error)
-      : normalizePhrase(query).includes(normalizePhrase(error).trim()),
-  );
 
 /** The smallest share of the query that a result must contain. */
 const MIN_COVERAGE = 0.4;

@@ -2,7 +2,7 @@
 // one passage, so all lessons, scenarios and glossary terms of a topic are searched as one text. Pure.
 import type { SearchResult } from 'minisearch';
 import type { TopicName } from '../../runs/scenarios/topics.ts';
-import { VARIANT_WEIGHT, createIndex, searchWord, splitKoreanCompound } from './matching.ts';
+import { VARIANT_WEIGHT, createIndex, searchWord, splitKoreanCompound } from '../../search/matching.ts';
 
 /** What this search reads of a passage. */
 interface TopicPassage {

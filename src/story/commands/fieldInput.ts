@@ -30,6 +30,13 @@ const straightQuoted = /"(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])*'/g;
 export const isShellLine = (line: string): boolean =>
   /^\s*(?:redis|valkey)-(?:cli|benchmark)(?:\s|$)/.test(line);
 
+/** Whether the first word of a line is a command, or a program such as redis-cli. */
+export const startsWithCommand = (line: string): boolean =>
+  isShellLine(line) || /^\s*sentinel\s/i.test(line) || isCommandName(line.trim().split(/\s/)[0] ?? '');
+
+/** Whether a line is neither a command nor one word nor a key in quotes, and so may be meant as a search. */
+export const isPhrase = (line: string): boolean => /^[^"'].*\s/.test(line.trim()) && !startsWithCommand(line);
+
 type CommandInfoQuery = Extract<Question, { readonly kind: 'command' }>;
 
 /** Parses a line of the command field. */

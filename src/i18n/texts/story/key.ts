@@ -126,6 +126,8 @@ export interface KeyTexts {
   readonly field: {
     readonly name: string;
     readonly hint: string;
+    /** The hint of a field that also finds things. */
+    readonly findHint: string;
     /** The buttons that show and hide the key field on a phone. */
     readonly open: string;
     readonly close: string;

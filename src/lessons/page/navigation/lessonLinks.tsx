@@ -25,10 +25,10 @@ export interface LessonWithProgress {
  * Returns the step at which a lesson opens: the first unfinished one. In Present it is always step 1,
  * whatever the teacher has tried before.
  */
-const startingStep = ({ steps }: LessonWithProgress): number =>
+const startingStep = ({ steps }: Pick<LessonWithProgress, 'steps'>): number =>
   useStore.getState().presenting ? 1 : steps.indexOf(false) + 1 || 1;
 
-export const openLessonEntry = (entry: LessonWithProgress): void =>
+export const openLessonEntry = (entry: Omit<LessonWithProgress, 'lesson'>): void =>
   void goToStep({
     ...firstStepPlace(entry.name, currentLessonPlace()?.seed ?? rememberedNumber()),
     step: startingStep(entry),

@@ -28,6 +28,7 @@ export function readProgress(text: string | null): LessonProgress {
 const load = (): LessonProgress => readProgress(readItem('localStorage', STORAGE_KEY));
 
 const progress = createStore<LessonProgress>(() => load());
+export const lessonProgress = (): LessonProgress => progress.getState();
 export const useLessonProgress = (): LessonProgress => useStore(progress);
 
 export function eraseProgress(): void {

@@ -16,7 +16,6 @@ import { menuOffers, setsTraffic } from '../../../offers/menus/entries.ts';
 import type { MenuContext } from '../../../offers/menus/entries.ts';
 import { slotMoveRefusal } from '../../../offers/gestures/gestures.ts';
 import { growthStateOf } from '../../../offers/available/growth.ts';
-import { isInOfferGroup } from '../../../offers/actions/offer.ts';
 import type { Offer } from '../../../offers/actions/offer.ts';
 import { replicaReadOf } from '../../../offers/suggestions/keyOffers.ts';
 import { hasSlots } from '../../../story/state/servers.ts';
@@ -37,11 +36,11 @@ import { useWords } from '../../ui/words.tsx';
 import { MoreItem, MoreList, useMoreLevel } from '../act/moreLevel.tsx';
 import { showTab } from '../act/showTab.ts';
 import { OfferItems } from '../act/OfferItems.tsx';
-import { performOffer } from '../act/performOffer.ts';
 import { diagramOpener, stageToViewport } from '../act/StagePopover.tsx';
 import { useFrozenOnHover } from '../act/useFrozenOnHover.ts';
 import { useMenuContext } from '../act/useMenuContext.ts';
 import { TrafficSlider } from '../traffic/TrafficSlider.tsx';
+import { chooseOffer } from './chooseOffer.ts';
 import { KeyValue } from './KeyValue.tsx';
 import { addStyles } from '../../ui/loading/addStyles.ts';
 import styles from './menus.css?inline';
@@ -220,20 +219,6 @@ function PanelItems({ target }: { readonly target: MenuTarget }) {
       )}
     </>
   );
-}
-
-/**
- * Carries out an offer, and starts playback in Present or if a client or member needs time to take its steps.
- */
-function chooseOffer(offer: Offer): void {
-  focusStage(); // the action may remove the thing that was clicked
-  performOffer(offer);
-  if (
-    (isInOfferGroup('members', offer) && offer.kind !== 'add') ||
-    offer.kind === 'newClient' ||
-    useStore.getState().presenting
-  )
-    controls.play();
 }
 
 /** Returns the key of the line that says what the application does. Only a cluster has several lists of orders. */

@@ -9,7 +9,7 @@ import { ErrorBoundary } from '../../ui/loading/lazyComponent.tsx';
 import { useWords } from '../../ui/words.tsx';
 import { Answer } from '../key/Answer.tsx';
 import { ClosedFieldCountdown } from '../key/FieldWaits.tsx';
-import { KeyField } from '../key/KeyField.tsx';
+import { FindingField } from '../find/FindingField.tsx';
 import { MainAction } from '../story/Guide.tsx';
 import { useHasKeyField } from './availableControls.ts';
 
@@ -65,7 +65,7 @@ export function ActionBar({ toggle }: { readonly toggle?: FieldToggle }) {
       <Answer />
       <div className="action-bar">
         {hasButtons && <MenuButtons />}
-        {hasField && <KeyField hasTerminal />}
+        {hasField && <FindingField />}
         {toggle && hasKeyField && <TypeButton {...toggle} />}
         {hasButtons && <MainAction />}
       </div>

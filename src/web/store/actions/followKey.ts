@@ -66,7 +66,7 @@ type Argv = readonly string[];
  */
 export function sendKeyFieldCommands(
   [first = [], ...others]: readonly Argv[],
-  { server, ...options }: { readonly server?: string } & Pick<Press, 'readsAnyType'> = {},
+  { server, ...options }: { readonly server?: string | undefined } & Pick<Press, 'readsAnyType'> = {},
 ): Promise<PressResult> {
   function sendTo(stores: RunStores): Promise<PressResult> {
     const actionOf = (argv: Argv): Action =>

@@ -2,7 +2,15 @@
 // each word. Pure.
 import MiniSearch from 'minisearch';
 import type { SearchResult } from 'minisearch';
-import { isKorean, koreanBigrams, splitAtPunctuation, singular, variantsOf, wordsIn } from './tokenizer.ts';
+import {
+  isKorean,
+  koreanBigrams,
+  normalizePhrase,
+  splitAtPunctuation,
+  singular,
+  variantsOf,
+  wordsIn,
+} from './tokenizer.ts';
 
 export interface PassageMatch {
   /** The index of the passage. */
@@ -40,12 +48,12 @@ const isTypo = (typed: string, term: string, distance: number): boolean =>
   typed[0] === term[0] && (distance < 2 || typed.length > 7 || sortedLetters(typed) === sortedLetters(term));
 
 /** Searches for a word, its stem and its synonyms. Only if none is found is it taken for a typo. */
-export function searchWord(index: MiniSearch, word: string): SearchResult[] {
+export function searchWord(index: MiniSearch, word: string, allowsTypos = true): SearchResult[] {
   const parts =
     word.startsWith('--') || splitAtPunctuation(word).length < 2 ? [] : [splitAtPunctuation(word).join(' ')];
   const others = [...parts, ...variantsOf(word)].flatMap((each) => index.search(each));
   const found = [...index.search(word), ...others.map((result) => ({ ...result, isVariant: true }))];
-  if (found.length > 0 || !/^[a-z-]{5}/.test(word)) return found;
+  if (found.length > 0 || !allowsTypos || !/^[a-z-]{5}/.test(word)) return found;
   const withTypos = (fuzzy: number) =>
     index.search(word, { fuzzy, filter: ({ terms }) => terms.every((term) => isTypo(word, term, fuzzy)) });
   return [1, 2].map(withTypos).find(({ length }) => length > 0) ?? [];
@@ -102,3 +110,17 @@ export function matchKeywords(
     }
   return { matches: [...matches.values()], hasMostWords: foundWords.length > words.length / 2 };
 }
+
+/**
+ * Whether a query contains one of the errors that a passage explains. A short code counts only in capitals:
+ * ASK is not "ask".
+ */
+export const explainsError = (
+  { errors = [] }: { readonly errors?: readonly string[] },
+  query: string,
+): boolean =>
+  errors.some((error) =>
+    /^[A-Z]{1,6}$/.test(error)
+      ? query.split(/\W+/).includes(error)
+      : normalizePhrase(query).includes(normalizePhrase(error).trim()),
+  );

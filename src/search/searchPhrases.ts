@@ -1,7 +1,7 @@
 // The words in which visitors search for a scenario by its symptom, and for a task of the manual. The pages
-// themselves use other words, or none. Only the search uses these phrases.
-import type { Language } from '../../runs/languages.ts';
-import type { PresetName } from '../../runs/scenarios/index.ts';
+// themselves use other words, or none. Only the searches use these phrases.
+import type { Language } from '../runs/languages.ts';
+import type { PresetName } from '../runs/scenarios/index.ts';
 
 /** Phrases by language. Each string is a list, separated by commas. */
 type Phrases = Readonly<Record<Language, string>>;

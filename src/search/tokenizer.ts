@@ -26,13 +26,16 @@ export const splitAtPunctuation = (term: string): string[] => term.split(/[-_.]/
 /** Removes the plural s from a term. A flag such as `--seeds` keeps it. */
 export const singular = (term: string): string => term.replace(/(?<=^\w.*\w[^s])s$/, '');
 
+/** Normalizes a text to lower-case singular words, with a space at both ends to match whole words. */
+export const normalizePhrase = (text: string): string => ` ${wordsIn(text).map(singular).join(' ')} `;
+
 /** The words that are dropped from a query, since they only turn its keywords into a question. */
 const stopWords = new Set(
   `a an the i me my we our you your it its is are was be been do does did dont doesnt isnt cant wont can could will would should
   how what whats why where when which who happen happens there this that to of in on at for from by with into or and if so but not
   vs versus during between difference mean means about get gets getting go goes have has use using work works explain explained
   really actually exactly still just even please error err
-  왜 어떻게 언제 어디 몇 안 시 때 수 및 좀 후 중 이유 법 방법 원리 과정 동작 차이 차이점 비교 에러 오류 해결 원인 뜻`.split(
+  왜 다시 어떻게 언제 어디 몇 안 시 때 수 및 좀 후 중 이유 법 방법 원리 과정 동작 차이 차이점 비교 에러 오류 해결 원인 뜻`.split(
     /\s+/,
   ),
 );
@@ -60,7 +63,7 @@ export function keywordsIn(query: string): string[] {
 
 /** Groups of everyday words with the same meaning. Redis's own terms have their synonyms in the glossary. */
 const synonymGroups: readonly (readonly string[])[] = [
-  'die died dead down crash crashe crashed kill killed',
+  'die died dead down crash crashe crashed kill killed stop',
   'master primary',
   'replica slave secondary',
   'node server instance',
@@ -68,14 +71,24 @@ const synonymGroups: readonly (readonly string[])[] = [
   'add adding added grow',
   'remove removing delete',
   'move moving migrate migration',
-  'restart reboot',
+  'restart reboot revive',
+  'freeze frozen pause hang suspend sigstop',
+  'thaw unfreeze resume sigcont',
+  'cut-off disconnect isolate',
+  'fault failure',
+  'make convert',
+  'compose docker',
+  'setting change configure',
+  'replicaof slaveof',
+  'upgrade downgrade version',
+  'long time duration',
   'app application',
-  'slow busy overloaded',
+  'slow busy overloaded stall',
   'export download save',
   'embed iframe',
-  'slide powerpoint deck presentation',
+  'slide powerpoint deck presentation present',
   'class classroom student teacher',
-  '죽 다운 장애',
+  '죽 다운 장애 종료',
   '마스터 프라이머리',
   '레플리카 슬레이브 리플리카 복제본',
   '노드 서버',
@@ -83,7 +96,9 @@ const synonymGroups: readonly (readonly string[])[] = [
   '추가 증설 늘리',
   '앱 애플리케이션 어플리케이션',
   '센티널 센티넬',
-  '재시작 재부팅',
+  '재시작 재부팅 살리',
+  '차단 끊 격리',
+  '설정 변경 바꾸',
   '레디스 redis',
 ].map((row) => row.split(' '));
 

@@ -1,7 +1,7 @@
-// Synonyms of the glossary's terms, and the errors that the terms explain. Only the glossary's page and the
-// search use them.
-import type { TermId } from '../../i18n/glossary/terms.ts';
-import type { Language } from '../../runs/languages.ts';
+// Synonyms of the glossary's terms, and the errors that the terms explain. The glossary's page and both
+// searches use them.
+import type { TermId } from '../i18n/glossary/terms.ts';
+import type { Language } from '../runs/languages.ts';
 
 type PhrasesByTerm = Readonly<Partial<Record<TermId, readonly string[]>>>;
 
@@ -80,7 +80,7 @@ export const synonyms: Readonly<Record<Language, PhrasesByTerm>> = {
  * The errors that each term explains: codes, and distinctive fragments of messages from servers and client
  * libraries.
  */
-export const errorsByTerm: PhrasesByTerm = {
+const errorsByTerm: PhrasesByTerm = {
   moved: ['too many cluster redirections', 'cluster attempts left'],
   ask: ['ASKING'],
   crossslot: ['hash to the same slot', 'same key slot'],
@@ -100,9 +100,17 @@ export const errorsByTerm: PhrasesByTerm = {
     'NOGOODSLAVE',
     'no-good-slave',
   ],
+  sdown: ['+sdown'],
+  odown: ['+odown'],
   sentinelQuorum: ['NOQUORUM'],
   leader: ['failover-abort-not-elected'],
   backlog: ['lack of backlog'],
   partialResync: ['partial resynchronization'],
   resharding: ['slots are open'],
 };
+
+/** Returns the errors that a term explains. A term whose word is in capitals is an error's code itself. */
+export const errorsOf = (id: TermId, word: string): string[] => [
+  ...(/^[A-Z]+$/.test(word) ? [word] : []),
+  ...(errorsByTerm[id] ?? []),
+];
