@@ -9,7 +9,6 @@ for (const [lang, tab] of [
     page,
   }) => {
     await openPage(page, `?scenario=cache-cluster&autoplay=no&lang=${lang}`);
-    await page.evaluate(() => document.body.style.setProperty('font-family', 'DejaVu Sans'));
     await page.getByRole('tab', { name: tab }).click();
     await expect(page.locator('[data-setting="disk"] select')).toBeVisible();
     await expect(page.locator('[data-setting="maxLag"] .segmented')).toBeVisible();

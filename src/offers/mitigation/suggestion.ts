@@ -1,11 +1,18 @@
 // Decides what the story says about settings: which one to compare, or that none would have helped. Pure.
 // Boundary: the page loads this folder with the first action. nextActions.ts places the button.
-import type { NextActionState } from '../suggestions/nextActions.ts';
+import type { Note } from '../../engine/record.ts';
+import type { OfferContext } from '../actions/offer.ts';
 import { comparisonForChange } from './changedSettings.ts';
 import { chooseMitigation } from './mitigation.ts';
 import type { IncidentFacts, Mitigation } from './mitigation.ts';
 
 export { hasWaitFallenShort, isLossUnpreventable } from './mitigation.ts';
+
+interface RunSoFar {
+  readonly context: OfferContext;
+  readonly notes: readonly Note[];
+  readonly preset: string | null;
+}
 
 /**
  * Returns the setting to compare: the user's own latest change, or else the one to try after a loss or an outage,
@@ -13,7 +20,7 @@ export { hasWaitFallenShort, isLossUnpreventable } from './mitigation.ts';
  * is not offered again for the same incident.
  */
 export function suggestMitigation(
-  { context, notes, preset }: Pick<NextActionState, 'context' | 'notes' | 'preset'>,
+  { context, notes, preset }: RunSoFar,
   incident: IncidentFacts | undefined,
   tried: Mitigation | null,
 ): Mitigation | null {

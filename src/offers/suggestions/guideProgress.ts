@@ -11,6 +11,7 @@ import { hasConnectionPool } from '../../story/state/run.ts';
 import { hasSlots } from '../../story/state/servers.ts';
 import { lessTrafficOffers } from '../available/applicationOffers.ts';
 import { growthStateOf } from '../available/growth.ts';
+import { appSettings } from '../actions/appSettings.ts';
 import { serversWithKeysFirst } from '../actions/offer.ts';
 import type { Offer, OfferContext } from '../actions/offer.ts';
 import { lifecycleOffers, offersForNode, offersForWorld } from '../available/offers.ts';
@@ -24,17 +25,7 @@ export interface GuideProgress {
   readonly notes: readonly Note[];
 }
 
-/** The settings of the application and of its client. */
-export const appSettings = [
-  'clientTimeout',
-  'clientRetry',
-  'clientDiscovery',
-  'cacheTtl',
-  'databaseRate',
-  'databaseTimeout',
-];
-
-/** Whether the note only changes such settings, in a scenario with orders whose guide does not ask for that. */
+/** Whether the note only changes the application's settings, in a scenario with orders whose guide does not ask for that. */
 function isAppSetup(note: Note, preset: string | null): boolean {
   if (note.type !== 'workloadChanged' || presetNamed(preset ?? '')?.config.app !== 'orders') return false;
   if (note.clientDiscovery === 'auto' && guideOf(preset)?.steps.some(({ kind }) => kind === 'followMaster'))
