@@ -38,7 +38,7 @@ test('the buttons for stepping repeat', async ({ page }) => {
   await openPage(page, '?autoplay=no&t=5s');
   await page.locator('.time-end > button').click();
   await page.locator('.time-menu fieldset select').first().selectOption('cron');
-  const next = page.locator('.time-menu button', { hasText: '›' }).first();
+  const next = page.getByRole('button', { name: 'Next tenth of a second' });
   await next.evaluate((button) => button.addEventListener('click', () => (document.title += '+')));
   await doublePress(next);
   await expect(page).toHaveTitle(/\+\+$/);

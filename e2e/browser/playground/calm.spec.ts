@@ -112,13 +112,13 @@ for (const { address, size, kind } of places) {
   });
 }
 
-test('the first screen has at most 12 things to press outside the scene and its row, and 20 with those around the diagram', async ({
+test('the first screen has at most 12 things to press outside the scene, its bar and its views, and 20 with those around the diagram', async ({
   page,
 }) => {
   await openPage(page, '?scenario=three-masters&seed=7');
   await expect(page.locator('#story')).toBeVisible(); // the last part to come
   for (const [outside, most] of [
-    ['.main', 12],
+    ['.main, .view-switch', 12],
     ['.stage, .gestures', 20],
   ] as const) {
     const names = await page.evaluate(

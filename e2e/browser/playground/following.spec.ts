@@ -31,8 +31,6 @@ for (const [width, height] of [
     await expect(page.locator('[data-fate="moved"]')).toBeAttached();
     await expect(done).toBeVisible();
     await expect(acts.first()).toBeInViewport({ ratio: 1 });
-    // A low drawer has only the best suggestion.
-    if (width === 390) await page.getByRole('button', { name: 'Enlarge the panel' }).click();
     for (const name of [/slots/, /Remove n7/, /Shut.* down/]) await acts.getByText(name).click();
     await expect(page.locator('.headline')).toContainText('n7 has stopped');
     await expect(acts.getByText('Kill n2')).toBeInViewport({ ratio: 1 });

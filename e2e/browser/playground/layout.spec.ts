@@ -181,17 +181,54 @@ for (const [width, height] of [
     await expect(page.locator('html')).toHaveAttribute('data-main-buttons', '1');
   });
 
-test('the counters appear once they count, and stay in place when the suggestions come', async ({ page }) => {
+test('the counters appear once they count, and the bar stays in place when the main button comes', async ({
+  page,
+}) => {
   await openPage(page, '?autoplay=no&t=2s&speed=10');
   const counters = page.locator('.counters');
   await expect(counters).toBeHidden();
   await button(page, 'Kill n1').click();
   await page.locator('.strip').press('ArrowRight');
   await expect(counters).toBeVisible();
-  const before = await counters.boundingBox();
+  const places = async () => [
+    ...(await Promise.all(
+      ['.stage-frame', '.action-bar', '.add-server', '.world-button', '.strip'].map((each) =>
+        boxOf(page, each),
+      ),
+    )),
+    (await boxOf(page, '.key-field input')).x,
+  ];
+  const before = await places();
   await button(page, 'Play').click();
-  await expect(button(page, /^Next question/)).toBeVisible();
-  expect(await counters.boundingBox()).toEqual(before);
+  await expect(button(page, /^Next: /)).toBeVisible();
+  expect(await places()).toEqual(before);
   await expect(page.locator('.counter[data-figure="lost"]')).toBeHidden();
-  await expect(page.locator('.guide button:not(.link)')).toHaveText(['Bring n1 back', 'Kill n2']);
+  await expect(page.locator('.action-bar .primary')).toHaveText('Bring n1 back');
 });
+
+for (const [width, height, more] of [
+  [768, 1024, ''],
+  [1024, 768, '&compare=replicas'],
+  [720, 450, ''],
+  [320, 568, '&version=valkey'],
+] as const)
+  test(`at ${width} x ${height} the controls of the header and the bars are whole and apart${nightlyUnless(width === 768)}`, async ({
+    page,
+  }) => {
+    await page.setViewportSize({ width, height });
+    await openPage(page, `?scenario=partition&t=25s&autoplay=no${more}`);
+    await expect(page.locator('.action-bar .primary')).toBeVisible();
+    for (const row of ['.header', '.action-bar', '.transport']) {
+      const controls = page.locator(row).locator('button:visible, select:visible, input:visible');
+      const boxes = await controls.evaluateAll((all) =>
+        all.map((each) => each.getBoundingClientRect()).map(({ left, right }) => ({ left, right })),
+      );
+      let edge = 0;
+      for (const { left, right } of boxes.toSorted((a, b) => a.left - b.left)) {
+        expect(left, row).toBeGreaterThan(edge - 1);
+        expect(right - left, row).toBeGreaterThan(24);
+        edge = right;
+      }
+      expect(edge, row).toBeLessThanOrEqual(width);
+    }
+  });

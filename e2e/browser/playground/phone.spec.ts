@@ -173,16 +173,17 @@ test('a command in a hint goes into the terminal with one tap, and is not sent',
   await expect(page.getByRole('button', { name: 'Skip 5 s' })).not.toHaveCSS('padding-left', '0px');
 });
 
-test('after a failover, the drawer shows the last steps above one suggestion', async ({ page }) => {
+test('after a failover, the drawer shows the last steps above the main button', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await openPage(page, '?speed=10');
   await page.getByRole('button', { name: 'Kill n1' }).click();
   await openDrawer(page);
-  const suggestions = page.locator('.guide .next-steps').getByRole('button');
-  await expect(suggestions).toHaveText(['Bring n1 back']);
-  await expect(suggestions).toBeInViewport({ ratio: 0.95 });
+  const main = page.locator('.guide .primary');
+  await expect(main).toHaveText(['Bring n1 back']);
+  await expect(main).toBeInViewport({ ratio: 0.95 });
   await expect(page.locator('.chapter-title').nth(-2)).toBeInViewport({ ratio: 1 });
   await expectUncovered(page.locator('.chapter-title').last());
-  await page.getByRole('button', { name: 'Undo', exact: true }).click();
-  await expect(page.getByRole('button', { name: 'Redo', exact: true })).toBeVisible();
+  for (const name of ['Close', 'Undo', 'More about time'])
+    await page.getByRole('button', { name, exact: true }).click();
+  await expect(page.getByRole('menuitem', { name: /^Redo/ })).toBeVisible();
 });

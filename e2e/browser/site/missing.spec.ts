@@ -57,9 +57,35 @@ test.describe('each file that is loaded later may be missing: the page says so, 
     await expect(page.getByRole('dialog')).toHaveCount(0);
   };
 
+  /** Loads the header's menus, which lead to what a test is about. */
+  async function loadMenus(page: Page): Promise<void> {
+    await button(page, 'Menu').click();
+    await expect(menuItem(page, 'Legend')).toBeVisible();
+    await close(page);
+  }
+
+  test('the menus of the header and the time bar', async ({ page, complaints }) => {
+    await openPage(page, world);
+    await expect(button(page, 'More')).toBeVisible();
+    const open = await withoutFiles(page);
+    for (const [name, entry] of [
+      ['Menu', 'Legend'],
+      ['More', /^Another seed/],
+    ] as const) {
+      await open(
+        menuItem(page, entry),
+        () => button(page, name).click(),
+        () => missing(page).click({ position: { x: 2, y: 8 } }),
+      );
+      await close(page);
+    }
+    complaints.splice(0);
+  });
+
   test('dialogs', async ({ page, complaints }) => {
     await openPage(page, world);
     await expect(button(page, 'More')).toBeVisible();
+    await loadMenus(page);
     const open = await withoutFiles(page);
     await open(heading(page, 'Share this run'), () => button(page, 'Share').click());
     await close(page);
@@ -123,6 +149,7 @@ test.describe('each file that is loaded later may be missing: the page says so, 
   test('tools', async ({ page, complaints }) => {
     await openPage(page, world);
     await expect(button(page, 'More')).toBeVisible();
+    await loadMenus(page);
     const open = await withoutFiles(page);
     const tools = [
       ['Terminal', page.locator('.terminal-entry input')],
@@ -166,6 +193,7 @@ test.describe('each file that is loaded later may be missing: the page says so, 
   test('a language', async ({ page, complaints }) => {
     await openPage(page, world);
     await expect(button(page, 'More')).toBeVisible();
+    await loadMenus(page);
     const open = await withoutFiles(page);
     await open(
       page.getByRole('button', { name: '공유' }),

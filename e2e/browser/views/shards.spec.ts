@@ -51,7 +51,7 @@ test('a replica and a piece of the bar are dragged onto a server', async ({ page
   await drag(page, await bodyOf('n4'), await bodyOf('n2'), 'Make n4 a replica of n2');
   await addEmptyServer(page);
   await page.getByRole('button', { name: 'Add n7 to the cluster' }).click();
-  await expect(page.locator('.next-steps')).toContainText('Give n7 a share');
+  await expect(page.locator('.action-bar')).toContainText('Give n7 a share');
   const [x, y] = await middleOf(page.locator('.boundary').first());
   const [left, top] = await bodyOf('n7');
   await drag(page, [x - 60, y], [left + 80, top + 50], 'slots from n1 to n7');

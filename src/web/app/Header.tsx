@@ -11,7 +11,7 @@ import { useDialogs } from '../ui/dialogs/dialogs.tsx';
 import { lazyComponent } from '../ui/loading/lazyComponent.tsx';
 import { PopoverButton } from '../ui/menu/PopoverButton.tsx';
 import { RunVersion } from '../ui/controls/RunVersion.tsx';
-import { PageMenu, ToolsMenu } from './headerMenus.tsx';
+import { PageMenu, ToolsMenu } from './lazyMenus.ts';
 import { useWords } from '../ui/words.tsx';
 
 const BackToLesson = lazyComponent(() => importLessonPage().then((module) => module.BackToLesson), null);

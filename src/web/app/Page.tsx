@@ -22,7 +22,7 @@ import { LessonsLoadError } from '../ui/loading/LessonsLoadError.tsx';
 import { DownloadNotice } from '../ui/notices/DownloadNotice.tsx';
 import { UrlProblemNotices, ErrorBanner } from '../ui/notices/ErrorBanner.tsx';
 import { useCatalogueForUnknownLesson } from './useCatalogueForUnknownLesson.ts';
-import { CommonMenu } from './headerMenus.tsx';
+import { CommonMenu } from './lazyMenus.ts';
 import { LanguageProvider } from '../ui/words.tsx';
 import { LazyPlayground, usePreloadedPlayground } from './lazyPlayground.tsx';
 

@@ -12,7 +12,7 @@ import { useDialogs } from '../ui/dialogs/dialogs.tsx';
 import { Menu, MenuItem } from '../ui/menu/Menu.tsx';
 import { usePopover } from '../ui/menu/Popover.tsx';
 import { toggleFullScreen } from '../ui/browser/fullScreen.ts';
-import { OfflineMenu } from './Offline.tsx';
+import { OfflineMenu } from './OfflineMenu.tsx';
 import { SiteMenuLinks } from '../ui/controls/SiteLinks.tsx';
 import { chosenLanguage } from '../store/page/language.ts';
 import { chooseLanguage } from '../ui/loading/languageLoading.ts';

@@ -6,7 +6,7 @@ import type { ReactNode } from 'react';
 import { controls, useLive, useStore } from '../../store/index.ts';
 import type { LiveValues, StepUnit } from '../../store/index.ts';
 import { Menu, MenuItem } from '../../ui/menu/Menu.tsx';
-import { lazyComponent } from '../../ui/loading/lazyComponent.tsx';
+import { addStyles } from '../../ui/loading/addStyles.ts';
 import { LiveText } from '../../ui/controls/LiveText.tsx';
 import { useWords } from '../../ui/words.tsx';
 import { actionText } from './actionText.ts';
@@ -22,8 +22,10 @@ import { IconButton } from '../../ui/controls/IconButton.tsx';
 import { isZoomable } from './viewport.ts';
 import { useTrackViewport, zoomTrack } from './viewportStore.ts';
 import { Select } from '../../ui/controls/inputs.tsx';
+import { Versions } from './Versions.tsx';
+import styles from './timeMenu.css?inline';
 
-const Versions = lazyComponent(() => import('./Versions.tsx').then((module) => module.Versions));
+addStyles(styles);
 
 interface ItemProps {
   readonly name: string;

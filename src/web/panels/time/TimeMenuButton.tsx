@@ -5,10 +5,12 @@ import { useLive, useStore } from '../../store/index.ts';
 import { PopoverButton } from '../../ui/menu/PopoverButton.tsx';
 import { hasActed } from './hasActed.ts';
 import { useBarSize } from './barSize.ts';
-import { TimeMenu } from './TimeMenu.tsx';
+import { lazyMenu } from '../../ui/menu/lazyMenu.tsx';
 import { isZoomable } from './viewport.ts';
 import { useTrackViewport } from './viewportStore.ts';
 import { useWords } from '../../ui/words.tsx';
+
+const TimeMenu = lazyMenu(() => import('./TimeMenu.tsx').then((module) => module.TimeMenu));
 
 export function TimeMenuButton() {
   const size = useBarSize();

@@ -16,6 +16,8 @@ interface Props {
 export function PopoverButton({ name, label, className, isDialog = false, children }: Props) {
   const id = useId();
   const [opener, setOpener] = useState<HTMLElement | null>(null);
+  const [isWanted, setWanted] = useState(false); // the content may have to be loaded
+  if (opener && !isWanted) setWanted(true);
   return (
     <>
       <button
@@ -25,6 +27,8 @@ export function PopoverButton({ name, label, className, isDialog = false, childr
         aria-haspopup={isDialog ? 'dialog' : 'menu'}
         aria-expanded={opener !== null}
         aria-controls={id}
+        onPointerEnter={() => setWanted(true)}
+        onFocus={() => setWanted(true)}
         onClick={({ currentTarget }) => setOpener(opener ? null : currentTarget)}
         onKeyDown={(event) => {
           if (event.key !== 'ArrowDown' || opener) return;
@@ -43,7 +47,7 @@ export function PopoverButton({ name, label, className, isDialog = false, childr
         isDialog={isDialog}
         onClose={() => setOpener(null)}
       >
-        {children}
+        {isWanted && children}
       </Popover>
     </>
   );
