@@ -119,8 +119,12 @@ test.describe('each file that is loaded later may be missing: the page says so, 
     await openPage(page, world);
     await button(page, 'Kill n1').click();
     await jumpTo(page, 'n4 becomes master');
-    await button(page, 'n4 becomes master').click();
     const open = await withoutFiles(page);
+    await open(
+      page.locator('.notes'),
+      () => button(page, 'n4 becomes master').click(),
+      () => click(page),
+    );
     const answer = page.getByRole('list', { name: 'Because' });
     await open(
       answer,

@@ -9,16 +9,11 @@ import type { Layout } from '../../../scene/diagram/layout.ts';
 import { parseSlotSelection } from '../../../story/state/selectionNames.ts';
 import { slotBandOf } from '../../../scene/diagram/slotBand.ts';
 import { useStore } from '../../store/index.ts';
+import { lazyComponent } from '../../ui/loading/lazyComponent.tsx';
 import { useWords } from '../../ui/words.tsx';
 import { useOfferContext } from '../act/useOfferContext.ts';
 import { BoundaryHandle } from './BoundaryHandle.tsx';
-import {
-  BoundaryPreview,
-  DragCaption,
-  HalfRangePreview,
-  FollowedKeyPin,
-  ReplicaPreview,
-} from './DragPreview.tsx';
+import { DragCaption } from './DragCaption.tsx';
 import {
   moveBoundary,
   gestureResultStore,
@@ -26,6 +21,8 @@ import {
   whyBoundaryIsFixed,
 } from '../act/performGesture.ts';
 import { cancelDrag, useDrag } from './useDrag.ts';
+
+const DragPreview = lazyComponent(() => import('./DragPreview.tsx').then((module) => module.DragPreview));
 
 /** The most boundaries that get a keyboard handle. If there are more, only those of the selection get one. */
 const MAX_BOUNDARY_HANDLES = 8;
@@ -103,11 +100,8 @@ export function DragOverlay({ layout }: { readonly layout: Layout }) {
   }
   return (
     <div ref={overlay} className="gestures" data-dragging={drag !== null}>
-      {band && moved && <BoundaryPreview drag={moved} band={band} layout={layout} context={context} />}
-      {band && drag?.kind === 'half' && (
-        <HalfRangePreview drag={drag} band={band} layout={layout} context={context} />
-      )}
-      {drag?.kind === 'replica' && <ReplicaPreview drag={drag} layout={layout} context={context} />}
+      {/* A hovered boundary starts the download before the drag. */}
+      {(drag !== null || hovered !== null) && <DragPreview {...{ drag, band, layout, context }} />}
       {band &&
         shown.map((boundary) => (
           <BoundaryHandle
@@ -121,7 +115,6 @@ export function DragOverlay({ layout }: { readonly layout: Layout }) {
             onEnd={end}
           />
         ))}
-      {band && drag && <FollowedKeyPin band={band} />}
       <span id={help} hidden>
         {texts.keys}
       </span>

@@ -1,7 +1,6 @@
 // Previews what a drag would do if it were dropped now. Shapes are drawn on the slots and nodes. The caption
 // is at the client's position or below the slot bar, where no finger hides it.
 import { useMemo } from 'react';
-import type { ReactNode } from 'react';
 import { slotsText } from '../../../i18n/index.ts';
 import { moveOfBoundaryShift, moveOfHalf } from '../../../offers/actions/boundaries.ts';
 import type { SlotMove } from '../../../offers/actions/boundaries.ts';
@@ -25,7 +24,12 @@ import { pinnedSlot } from '../../../scene/ring/pin.ts';
 import { useStore } from '../../store/index.ts';
 import { useWords } from '../../ui/words.tsx';
 import { whyBoundaryIsFixed } from '../act/performGesture.ts';
-import type { BoundaryDrag, HalfRangeDrag, ReplicaDrag } from './useDrag.ts';
+import { DragCaption } from './DragCaption.tsx';
+import type { BoundaryDrag, Drag, HalfRangeDrag, ReplicaDrag } from './useDrag.ts';
+import { addStyles } from '../../ui/loading/addStyles.ts';
+import styles from './dragPreview.css?inline';
+
+addStyles(styles);
 
 interface Props<D> {
   readonly drag: D;
@@ -34,30 +38,8 @@ interface Props<D> {
   readonly context: OfferContext;
 }
 
-/** The caption of a drag: below the slot bar if the view has one, or else in the centre of the ring. */
-export function DragCaption({ layout, children }: { readonly layout: Layout; readonly children: ReactNode }) {
-  const { x = layout.width * 0.7, y = layout.height / 2, ringInner = 0, client = 0 } = layout.geometry ?? {};
-  const { bar } = layout;
-  if (bar)
-    return (
-      <p className="drag-words" data-under-bar style={{ top: bar.bottom }}>
-        {children}
-      </p>
-    );
-  const size = {
-    minWidth: 2 * client + 4,
-    minHeight: 2 * client + 4,
-    maxWidth: Math.max(150, ringInner * 1.6),
-  };
-  return (
-    <p className="drag-words" style={{ left: x, top: y, ...size }}>
-      {children}
-    </p>
-  );
-}
-
 /** Redraws the followed key's pin above the preview, so that the user sees whether the key will move. */
-export function FollowedKeyPin({ band }: { readonly band: SlotBand }) {
+function FollowedKeyPin({ band }: { readonly band: SlotBand }) {
   const slot = useStore(({ draftKeys, keyView }) => pinnedSlot({ draftKeys, key: keyView }));
   if (slot === null) return null;
   return (
@@ -83,7 +65,7 @@ function SlotMoveCaption({ move, context }: { readonly move: SlotMove; readonly 
   );
 }
 
-export function BoundaryPreview({ drag: { boundary, by }, layout, band, context }: Props<BoundaryDrag>) {
+function BoundaryPreview({ drag: { boundary, by }, layout, band, context }: Props<BoundaryDrag>) {
   const texts = useWords().gestures;
   const refusal = useMemo(() => whyBoundaryIsFixed(boundary, context), [boundary, context]);
   if (refusal)
@@ -119,7 +101,7 @@ const ringsAround = (names: readonly string[], { positions }: Layout): string =>
     })
     .join('');
 
-export function HalfRangePreview({ drag: { half, at, over }, layout, band, context }: Props<HalfRangeDrag>) {
+function HalfRangePreview({ drag: { half, at, over }, layout, band, context }: Props<HalfRangeDrag>) {
   const texts = useWords().gestures;
   const refusal = slotDropRefusal(half.from, over, context);
   const to = refusal ? null : over;
@@ -145,7 +127,7 @@ export function HalfRangePreview({ drag: { half, at, over }, layout, band, conte
   );
 }
 
-export function ReplicaPreview({
+function ReplicaPreview({
   drag: { node: name, at, over },
   layout,
   context,
@@ -185,6 +167,19 @@ export function ReplicaPreview({
         {masterWithoutReplica && <span>{words.gestures.leavesBare(masterWithoutReplica)}</span>}
         {undoing && <span>{words.gestures.undoing[undoing]}</span>}
       </DragCaption>
+    </>
+  );
+}
+
+type DragPreviewProps = Omit<Props<Drag | null>, 'band'> & { readonly band: SlotBand | null };
+
+export function DragPreview({ drag, band, ...props }: DragPreviewProps) {
+  return (
+    <>
+      {band && drag?.kind === 'boundary' && <BoundaryPreview drag={drag} band={band} {...props} />}
+      {band && drag?.kind === 'half' && <HalfRangePreview drag={drag} band={band} {...props} />}
+      {drag?.kind === 'replica' && <ReplicaPreview drag={drag} {...props} />}
+      {band && drag && <FollowedKeyPin band={band} />}
     </>
   );
 }

@@ -6,6 +6,10 @@ import { readingTextsOf } from '../../../i18n/lazy/reading.ts';
 import { ModalDialog } from '../../ui/dialogs/ModalDialog.tsx';
 import { useWords } from '../../ui/words.tsx';
 import { TableHead } from '../../ui/controls/TableHead.tsx';
+import { addStyles } from '../../ui/loading/addStyles.ts';
+import styles from './help.css?inline';
+
+addStyles(styles);
 
 export function ShortcutsDialog() {
   const { labels } = useWords();

@@ -8,6 +8,10 @@ import type { NetworkTexts } from '../../../i18n/index.ts';
 import { printAction } from '../../../runs/transcript/actions.ts';
 import { performOffer } from '../act/performOffer.ts';
 import { Select } from '../../ui/controls/inputs.tsx';
+import { addStyles } from '../../ui/loading/addStyles.ts';
+import styles from './network.css?inline';
+
+addStyles(styles);
 
 interface ActionButtonProps {
   readonly name: string;

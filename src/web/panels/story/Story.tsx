@@ -10,8 +10,6 @@ import { useWords } from '../../ui/words.tsx';
 import { pauseAt } from '../time/seeking.ts';
 import type { Chapter } from '../../../story/chapters/index.ts';
 import type { StepForecast } from '../../../story/chapters/forecast.ts';
-import { NoteRow } from './NoteRow.tsx';
-import { noteRowsOf } from '../../../story/chapters/rows.ts';
 import { toneOfSummary } from '../../../story/chapters/kinds.ts';
 import { chapterText } from '../../../story/chapters/text.ts';
 import {
@@ -34,6 +32,8 @@ const ProgramsSummary = lazyComponent(
   null,
 );
 
+const Notes = lazyComponent(() => import('./Notes.tsx').then((module) => module.Notes));
+
 /** The largest number of voters that are listed by name. More are only counted. */
 const MAX_NAMED_VOTERS = 5;
 
@@ -54,17 +54,6 @@ function Votes({ summary }: Pick<Chapter, 'summary'>) {
         </li>
       ))}
     </ul>
-  );
-}
-
-function Notes({ chapter: { notes } }: { readonly chapter: Chapter }) {
-  const highlight = useRunState((state) => state.highlight);
-  return (
-    <ol className="notes">
-      {noteRowsOf(notes).map((row) => (
-        <NoteRow key={row.note.n} row={row} chosen={row.note.n === highlight?.note} />
-      ))}
-    </ol>
   );
 }
 
@@ -118,7 +107,7 @@ function ChapterItem({ chapter, entry, isLast, explains, dropped, onOpen }: Chap
       ))}
       {explains !== null && <SlotExplanation of={explains} />}
       <Votes summary={summary} />
-      {open && <Notes chapter={chapter} />}
+      {open && <Notes notes={notes} />}
     </li>
   );
 }

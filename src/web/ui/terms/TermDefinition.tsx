@@ -3,6 +3,10 @@ import { versions } from '../../../engine/versions/index.ts';
 import { meaningsOf } from '../../../i18n/glossary/meanings.ts';
 import type { GlossaryEntry } from '../../../i18n/texts/panels/reading.ts';
 import { useStore } from '../../store/index.ts';
+import { addStyles } from '../loading/addStyles.ts';
+import styles from './terms.css?inline';
+
+addStyles(styles);
 
 export function TermDefinition({ entry }: { readonly entry: GlossaryEntry }) {
   const joinedVersions = useStore(({ run, nodes }) =>
