@@ -90,12 +90,11 @@ describe('the page', () => {
     const { context, run, incident, mitigation } = playIncident('three-masters', steps);
     const flags = { keyView: null, isWaiting: false, isServed: false, isOver: false };
     const state = { context, preset: 'three-masters', notes: run.shown, ...flags, ...change };
-    const story = { hasBegun: true, isAtRest: true, hasPersonActed: true, isScriptAhead: false };
+    const story = { hasBegun: true, isAtRest: true, isScriptAhead: false };
     const suggested = suggestMitigation(state, incident, change.tried ?? null);
     const buttons = nextActions(state, {
       place: 'story',
       ...story,
-      isPlaying: true,
       mitigation: suggested,
       ...change,
     });

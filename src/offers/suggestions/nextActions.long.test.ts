@@ -40,9 +40,7 @@ function belowStory(state: NextActionState, change: Partial<StoryPlace> = {}) {
   const story = {
     hasBegun: true,
     isAtRest: true,
-    hasPersonActed: true,
     isScriptAhead: false,
-    isPlaying: true,
   };
   return nextActions(state, { place: 'story', ...story, ...change })?.map((button) =>
     button.type === 'offer' ? nameOf(button.offer) + (button.isPrimary ? '*' : '') : button.type,
@@ -77,7 +75,7 @@ describe('through a failover', () => {
     expect(withClicker(failedOver, { isRunGoingOn: true })).toBe('continue');
   });
   test('then the story offers the restart, and the stage offers nothing', () => {
-    expect(belowStory(failedOver)).toEqual(['restart n1*', 'kill n2', 'nextTopic', 'replay']);
+    expect(belowStory(failedOver)).toEqual(['restart n1*', 'kill n2', 'nextTopic']);
     expect(onStage(failedOver)).toBeNull();
   });
   test('after the last step the clicker ends, unless it may not', () => {
@@ -90,23 +88,22 @@ describe('through a failover', () => {
 });
 
 describe('the story', () => {
-  test('offers neither the next topic nor a replay while the last change plays out', () => {
+  test('does not offer the next topic while the last change plays out', () => {
     const waiting = { ...failedOver, isWaiting: true };
     expect(belowStory(waiting)).toEqual(['restart n1*', 'kill n2']);
-    expect(belowStory(waiting, { isPlaying: false })).toEqual(['restart n1*', 'kill n2', 'replay']);
   });
-  test.each([true, false])('has no main button while slots move, playing: %s', (isPlaying) => {
+  test('has no main button while slots move', () => {
     const scaleOut: Action[] = [{ type: 'add' }, { type: 'operate', argv: ['scale-out', 'n7'] }];
     for (const second of [2.1, 4]) {
       const moving = stateAfter('three-masters', [2, ...scaleOut, second], 'cart');
-      expect(belowStory(moving, { isPlaying })).not.toContainEqual(expect.stringMatching(/\*|^next/));
+      expect(belowStory(moving)).not.toContainEqual(expect.stringMatching(/\*|^next/));
     }
   });
   test('makes no kill the main button while a replica syncs', () => {
     const steps = [2, kill('n1'), 10, restart('n1'), 20];
     const calm = stateAfter('three-masters', steps);
     expect(belowStory(calm)?.[0]).toBe('kill n2*');
-    expect(belowStory({ ...calm, isWaiting: true }, { isPlaying: false })).toEqual(['kill n2', 'replay']);
+    expect(belowStory({ ...calm, isWaiting: true })).toEqual(['kill n2']);
     const followed = stateAfter('three-masters', [...steps, say('c1', 'SET cart book'), 21], 'cart');
     expect(onStage(followed)).not.toBeNull();
     expect(onStage({ ...followed, isWaiting: true })).toBeNull();
@@ -116,22 +113,19 @@ describe('the story', () => {
       const compared = { own: 'A', other: 'B', context: state.context };
       return belowStory({ ...state, context: { ...state.context, compared } });
     };
-    expect(inComparison(failedOver)).toEqual(['restart n1*', 'kill n2', 'replay']);
-    expect(inComparison(stateAfter('alone', [1, kill('n1'), 2, restart('n1'), 4]))).toEqual([
-      'kill n1',
-      'replay',
-    ]);
+    expect(inComparison(failedOver)).toEqual(['restart n1*', 'kill n2']);
+    expect(inComparison(stateAfter('alone', [1, kill('n1'), 2, restart('n1'), 4]))).toEqual(['kill n1']);
   });
   test('offers no fault and no next topic while the script has more to show', () => {
-    expect(belowStory(failedOver, { isScriptAhead: true })).toEqual(['restart n1*', 'replay']);
+    expect(belowStory(failedOver, { isScriptAhead: true })).toEqual(['restart n1*']);
   });
   test('offers a replica to a single server that has recovered, but not in a served run', () => {
     const recovered = stateAfter('alone', [1, kill('n1'), 2, restart('n1'), 4]);
-    expect(belowStory(recovered)).toEqual(['kill n1*', 'newReplica n1', 'nextTopic', 'replay']);
-    expect(belowStory({ ...recovered, isServed: true })).toEqual(['kill n1*', 'nextTopic', 'replay']);
+    expect(belowStory(recovered)).toEqual(['kill n1*', 'newReplica n1', 'nextTopic']);
+    expect(belowStory({ ...recovered, isServed: true })).toEqual(['kill n1*', 'nextTopic']);
   });
-  test('offers only a replay when a served run is over', () => {
-    expect(belowStory({ ...failedOver, isOver: true })).toEqual(['replay']);
+  test('offers nothing when a served run is over', () => {
+    expect(belowStory({ ...failedOver, isOver: true })).toEqual([]);
   });
 });
 
@@ -196,11 +190,11 @@ describe('a guide with a goal', () => {
   test('goes on to the next deployment after its steps, and has no next topic yet', () => {
     const state = stateAfter('grow', [2, kill('n1'), 3, restart('n1'), 8]);
     expect(withClicker(state)).toBe('newReplica n1');
-    expect(belowStory(state)).toEqual(['newReplica n1*', 'replay']);
+    expect(belowStory(state)).toEqual(['newReplica n1*']);
   });
   test('keeps its kill below the story while a key is followed', () => {
     const state = stateAfter('grow', [2, say('c1', 'SET cart book'), 3], 'cart');
-    expect(belowStory(state)).toEqual(['kill n1*', 'newReplica n1', 'replay']);
+    expect(belowStory(state)).toEqual(['kill n1*', 'newReplica n1']);
   });
 });
 
@@ -234,7 +228,7 @@ describe('a master that is out of memory', () => {
 
   test('is offered no scale-out if even an empty server is over its limit', () => {
     const state = stateAfter('three-masters', [1, say('n1', 'CONFIG SET maxmemory 1mb'), 3]);
-    expect(belowStory(state)).toEqual(['larger n1*', 'replay']);
+    expect(belowStory(state)).toEqual(['larger n1*']);
   });
 
   test('is offered no scale-out while a slot is open, since redis-cli would refuse', () => {
@@ -249,7 +243,7 @@ describe('a master that is out of memory', () => {
       29.5,
     ]);
     expect(state.context.servers[0]?.relations.migrating).toHaveLength(1);
-    expect(belowStory(state)).toEqual(['larger n1*', 'replay']);
+    expect(belowStory(state)).toEqual(['larger n1*']);
   });
 
   test('has one such period while its slots move away', () => {

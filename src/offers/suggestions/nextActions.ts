@@ -46,10 +46,7 @@ export interface StoryPlace {
   readonly hasBegun: boolean;
   /** Whether the story predicts no further step that the servers would take by themselves. */
   readonly isAtRest: boolean;
-  /** Whether the story has a chapter about an action of the person, so that there is something to replay. */
-  readonly hasPersonActed: boolean;
   readonly isScriptAhead: boolean;
-  readonly isPlaying: boolean;
   /** The setting to compare, from `suggestMitigation`. Only the playground sets it. */
   readonly mitigation?: Mitigation | null;
   /** Whether the page replays the run with a mitigation. An action would then change the person's run. */
@@ -83,7 +80,7 @@ export interface ClickerPlace {
 
 /**
  * A button below the story: an offer, a suggestion for the followed key, a mitigation or the end of its
- * comparison, the next scenario or topic, or a replay.
+ * comparison, or the next scenario or topic.
  */
 export type StoryButton =
   | { readonly type: 'offer'; readonly offer: Offer; readonly isPrimary: boolean }
@@ -93,8 +90,7 @@ export type StoryButton =
   | { readonly type: 'mitigation'; readonly mitigation: Mitigation; readonly isPrimary: boolean }
   | { readonly type: 'stopComparing' }
   | { readonly type: 'nextScenario'; readonly scenario: PresetName }
-  | { readonly type: 'nextTopic'; readonly topic: Topic }
-  | { readonly type: 'replay' };
+  | { readonly type: 'nextTopic'; readonly topic: Topic };
 
 /** The one button that the stage shows beside a node, with the offer that it carries out. */
 export interface StageButton {
@@ -143,9 +139,7 @@ function storyButtons(state: NextActionState, story: StoryPlace): readonly Story
   const mayCompare = !story.isScriptAhead && !state.isServed && !context.compared;
   const mitigation = (mayCompare && story.mitigation) || null;
   if (!hasSomethingToOffer) return mitigation && [{ type: 'mitigation', mitigation, isPrimary: false }];
-  const isPlayingOut = state.isWaiting && story.isPlaying;
-  const replay: StoryButton[] = story.hasPersonActed && !isPlayingOut ? [{ type: 'replay' }] : [];
-  if (state.isOver) return replay;
+  if (state.isOver) return [];
 
   const mayLeave = !story.isScriptAhead && !isUnderWay(state) && !context.compared;
   const hasEnded = mayLeave && hasScenarioEnded(context, state);
@@ -164,7 +158,7 @@ function storyButtons(state: NextActionState, story: StoryPlace): readonly Story
   const move = keyView && suggestKeyMove(keyView, context);
   if (move) buttons.push({ type: 'moveKey', key: keyView.key, move });
   if (hasEnded) buttons.push({ type: 'nextTopic', topic: topicAfter(state.preset) });
-  return [...buttons.toSorted((a, b) => Number(isMain(b)) - Number(isMain(a))), ...replay];
+  return buttons.toSorted((a, b) => Number(isMain(b)) - Number(isMain(a)));
 }
 
 const isMain = (button: StoryButton): boolean =>

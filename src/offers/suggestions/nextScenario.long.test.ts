@@ -29,9 +29,7 @@ test.for([
       place: 'story',
       hasBegun: hasStoryBegun(chapters),
       isAtRest: isAtRest(forecastSteps(chapters, now)),
-      hasPersonActed: press > 0,
       isScriptAhead: false,
-      isPlaying: true,
     })?.[0];
     const onStage = nextActions(state, { place: 'stage', hasStory: true, hasOtherGuide: false });
     const offer = onStage?.offer ?? (button?.type === 'offer' ? button.offer : null);

@@ -138,9 +138,7 @@ describe.each(presets)('$name', (preset) => {
         place: 'story',
         hasBegun: hasStoryBegun(chapters),
         isAtRest: isAtRest(coming),
-        hasPersonActed: taken > 0,
         isScriptAhead: isScriptAhead(second * 1e6, preset.timeline, name),
-        isPlaying: true,
       });
       const offer = (onStage ?? belowStory?.find((button) => button.type === 'offer'))?.offer;
       if (!offer || second < opened + 2) continue;

@@ -2,7 +2,6 @@
 // are, and Guide.tsx places them.
 import { useLayoutEffect } from 'react';
 import { create } from 'zustand';
-import { isUsersFaultOrRepair } from '../../../story/chapters/entries.ts';
 import { hasStoryBegun, isAtRest } from '../../../story/chapters/forecast.ts';
 import { keyText } from '../../../story/commands/text.ts';
 import { restOfJob } from '../../../offers/gestures/restOfMove.ts';
@@ -23,7 +22,6 @@ import { useIsKillInBar, useStageSuggestion } from '../act/NodeActions.tsx';
 import { performOffer, performAndFocus } from '../act/performOffer.ts';
 import { openScenario } from '../act/openScenario.ts';
 import { useNextActionState } from '../act/useNextActionState.ts';
-import { replay } from '../time/restart.ts';
 import { useChapters, useUpcomingSteps } from './useChapters.ts';
 import { useIncidentFacts, useMitigation, useMitigationRules } from './useMitigation.ts';
 
@@ -40,7 +38,7 @@ export interface Suggestion {
 
 type NavigationButton = Extract<
   StoryButton,
-  { type: 'mitigation' | 'stopComparing' | 'nextScenario' | 'nextTopic' | 'replay' }
+  { type: 'mitigation' | 'stopComparing' | 'nextScenario' | 'nextTopic' }
 >;
 
 /** Returns the suggestion for a button that changes what the page shows, and not the run. */
@@ -80,8 +78,6 @@ function navigationOf(button: NavigationButton, words: Catalogue): Suggestion {
           focusStage();
         },
       };
-    case 'replay':
-      return { id, text: words.chapters.replay, press: replay };
   }
 }
 
@@ -133,9 +129,7 @@ function useStoryButtons(state: NextActionState): readonly StoryButton[] {
     place: 'story',
     hasBegun: hasStoryBegun(chapters),
     isAtRest: coming !== null && isAtRest(coming),
-    hasPersonActed: chapters.some(isUsersFaultOrRepair),
     isScriptAhead: useRunLive(({ at }) => isScriptAhead(at, timeline, state.preset)),
-    isPlaying: useRunState(({ playing }) => playing),
     mitigation: useMitigation(state),
     isReplaying: useReplayedMitigation() !== null,
   });
@@ -193,9 +187,7 @@ export function SuggestionSource() {
   const prompt = useStageSuggestion(state, true);
   const isKillInBar = useIsKillInBar(state);
   const kill = prompt && suggestionOf({ type: 'offer', offer: prompt.offer, isPrimary: true }, state, words);
-  const all = useSuggestionsOf(useStoryButtons(state), state).filter(
-    ({ id }) => id !== 'replay' && id !== kill?.id,
-  );
+  const all = useSuggestionsOf(useStoryButtons(state), state).filter(({ id }) => id !== kill?.id);
   const redKill = kill && isKillInBar ? ({ ...kill, emphasis: 'primary danger' } as const) : null;
   const main = kill ? redKill : (all.find(({ emphasis }) => emphasis) ?? null);
   useLayoutEffect(() => {
