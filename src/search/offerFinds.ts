@@ -14,7 +14,10 @@ import type { Find, Languages } from './finds.ts';
 /** The most nodes whose menus are searched. A node's menu takes longer in a larger cluster. */
 const MAX_SEARCHED_NODES = 9;
 
-/** Returns the nodes whose menus are searched if a line names none: the selected one, and one in each state first. */
+/**
+ * Returns the nodes whose menus are searched if a line names none: the selected one, one in each state, and the
+ * rest if they are few.
+ */
 export function typicalNodes(context: MenuContext, selection: string | null): NodeView[] {
   const drawn = context.nodes.filter((node) => !isServer(node) || !isRetired(node, context));
   const byState = new Map<string, NodeView>();
@@ -23,7 +26,8 @@ export function typicalNodes(context: MenuContext, selection: string | null): No
     if (!byState.has(state)) byState.set(state, node);
   }
   const selected = drawn.filter(({ name }) => name === selection);
-  return [...new Set([...selected, ...byState.values(), ...drawn])].slice(0, MAX_SEARCHED_NODES);
+  const others = drawn.length <= MAX_SEARCHED_NODES ? drawn : [];
+  return [...new Set([...selected, ...byState.values(), ...others])].slice(0, MAX_SEARCHED_NODES);
 }
 
 /** Returns the offers in the menus of a node and of its disk. */
