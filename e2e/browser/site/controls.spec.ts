@@ -92,7 +92,7 @@ for (const [address, ready] of pages) {
 const forms = [
   ['', 'Share'],
   ['', /^Topics/],
-  ['?design', 'Edit as text'],
+  ['?design', 'All settings', 'Edit as text'],
   ['?lesson=majority&step=both'],
 ] as const;
 

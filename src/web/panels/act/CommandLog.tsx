@@ -15,6 +15,10 @@ import {
   linesAboutServer,
   truncateLogLine,
 } from './commandLogLines.ts';
+import { addStyles } from '../../ui/loading/addStyles.ts';
+import styles from './commandForms.css?inline';
+
+addStyles(styles);
 
 type Texts = SlotlessLabels['said'];
 

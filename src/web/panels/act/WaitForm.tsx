@@ -8,6 +8,10 @@ import { useOfferContext } from './useOfferContext.ts';
 import { FoldableSection } from '../../ui/controls/FoldableSection.tsx';
 import { waitOffers, writeAndWaitActions } from '../../../offers/available/durabilityOffers.ts';
 import { parseTypedNumber } from '../../ui/controls/parseTypedNumber.ts';
+import { addStyles } from '../../ui/loading/addStyles.ts';
+import styles from './commandForms.css?inline';
+
+addStyles(styles);
 
 const ranges = { replicas: [0, 99], timeout: [0, 60_000] } as const;
 type Field = keyof typeof ranges;
