@@ -75,7 +75,7 @@ test.describe('each file that is loaded later may be missing: the page says so, 
       await open(
         menuItem(page, entry),
         () => button(page, name).click(),
-        () => missing(page).click({ position: { x: 2, y: 8 } }),
+        () => page.getByRole('dialog').dispatchEvent('click'),
       );
       await close(page);
     }
