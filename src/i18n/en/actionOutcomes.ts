@@ -38,6 +38,7 @@ export const actionOutcomes = (roleNoun: RoleNoun): ActionOutcomeTexts => ({
     reach: (of, parameters) =>
       of.nodes.length === 0 ? 'No answer has come yet.' : `${holders(of)} ${parameters ?? 'this setting'}.`,
     refused: (nodes) => `${names(nodes)} refused the setting`,
+    priority: 'Sentinels read it every 10 s, and prefer the lowest.',
     unsaved: 'It lasts until a restart, unless CONFIG REWRITE saves it.',
   },
   load: {

@@ -38,6 +38,7 @@ export const actionOutcomes = (roleNoun: RoleNoun): ActionOutcomeTexts => ({
         ? '아직 응답이 없습니다.'
         : `${holders(of)}에 ${parameters === null ? '' : `${parameters} 설정이 `}적용됐습니다.`,
     refused: (nodes) => `${josa(names(nodes), '이/가')} 설정 변경을 거부했습니다`,
+    priority: '센티널은 이 값을 10초마다 읽고, 값이 낮은 레플리카를 먼저 승격합니다.',
     unsaved: 'CONFIG REWRITE로 저장하지 않으면 재시작 전까지만 유지됩니다.',
   },
   load: {

@@ -17,3 +17,9 @@ export interface OutcomeBase {
  * tried, and after the last one the headline describes the situation.
  */
 export type OutcomeFinder<O> = (action: UserAction, facts: RunFacts, keyView: KeyView | null) => O | null;
+
+/**
+ * A value for `OutcomeBase.through` that no event is newer than. It is for finders that check for later
+ * events themselves.
+ */
+export const UNTIL_NOW = { n: Number.MAX_SAFE_INTEGER, at: Number.MAX_SAFE_INTEGER };

@@ -267,3 +267,26 @@ test('a server that has evicted its only key with a time to live does not count 
     /^n1 is out of memory .* answered SET with OOM/,
   );
 });
+
+test('a master that is being removed is never said to share the load', () => {
+  const world = 'cluster version=redis-8.8 masters=4 replicas=0 rate=20 connections=4 seed=1; run for=1s';
+  const all = sentencesDuring(`${world}; operator scale-in n4; run for=2s`);
+  const since = all.slice(
+    all.findIndex((sentence) => sentence.startsWith('You asked to move the slots of n4')),
+  );
+  expect(since.filter((sentence) => sentence.includes('share the load'))).toEqual([]);
+  expect(since.at(-1)).toMatch(/^n4 has left the cluster/);
+});
+
+test('a setting that is put back after a switch of masters leaves the headline to the switch', () => {
+  const migration = (value: string) => `node n4 CONFIG SET cluster-allow-replica-migration ${value}`;
+  const around = (line: string) => `${cluster}; ${migration('no')}; ${line}; run for=3s; ${migration('yes')}`;
+  expect(sentenceAfter(around('node n4 CLUSTER FAILOVER'))).toMatch(/^n4 is the new master/);
+  expect(sentenceAfter(around('node n4 PING'))).toMatch(/^You set cluster-allow-replica-migration to yes/);
+  const preferred = `${watched}; node n2 CONFIG SET replica-priority 1`;
+  expect(sentenceAfter(preferred)).toContain('Sentinels read it every 10 s');
+  const back = 'node n2 CONFIG SET replica-priority 100; node n2 CONFIG REWRITE';
+  expect(
+    sentenceAfter(`${preferred}; run for=11s; node s1 SENTINEL FAILOVER mymaster; run for=15s; ${back}`),
+  ).not.toMatch(/^You/);
+});

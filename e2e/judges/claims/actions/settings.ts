@@ -1,4 +1,6 @@
 // The claims about a setting and about a change of load: the servers have it, and the figures are right.
+import { isAction } from '../../../../src/engine/actions/notes.ts';
+import type { Note } from '../../../../src/engine/index.ts';
 import { workloadIn } from '../../../../src/engine/client/observe.ts';
 import { listenerAt } from '../../../../src/engine/kernel/state.ts';
 import { memoryUse } from '../../../../src/engine/server/index.ts';
@@ -23,6 +25,16 @@ function memoryClauses(memory: MemoryUse | null, screen: Screen): Clauses {
   };
 }
 
+/** Whether replica migration is allowed again right after a CLUSTER FAILOVER for which it was turned off. */
+function isPutBack(sent: Note | undefined, notes: readonly Note[]): boolean {
+  const lines = notes.filter((note) => isAction(note) && note.process === sent?.process);
+  const last = lines.slice(-3).map((note) => ('argv' in note ? note.argv.join(' ') : note.type));
+  const isAlone = notes.every(
+    (note) => !isAction(note) || note.type === 'command' || note.n < (lines.at(-3)?.n ?? 0),
+  );
+  return isAlone && /migration no,CLUSTER FAILOVER,CONFIG SET \S+migration yes$/.test(last.join());
+}
+
 export function settingClauses(outcome: SettingOutcome, screen: Screen): Clauses {
   const { pairs, nodes, total, areSentinels, refusal, memory } = outcome;
   const { notes, simulation } = screen.run;
@@ -43,6 +55,7 @@ export function settingClauses(outcome: SettingOutcome, screen: Screen): Clauses
     'that was sent last': words.endsWith(pairs.flat().join(' ').toLowerCase()),
     'they have it': areSentinels || nodes.every((node) => pairs.every((pair) => hasNumber(node, pair))),
     'the world has so many': total === (areSentinels ? sentinels : serverNames(screen)).length,
+    'no switch of masters has used it meanwhile': !isPutBack(sent, notes),
     'it is not saved': !outcome.isUnsaved || !notes.some(isLaterRewrite),
     'they have refused it': refusal?.nodes.every(hasRefused) ?? true,
     ...memoryClauses(memory, screen),

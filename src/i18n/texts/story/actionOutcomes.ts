@@ -61,6 +61,8 @@ export interface ActionOutcomeTexts {
     refused(nodes: readonly string[]): string;
     /** Says that a CONFIG SET does not change redis.conf. */
     readonly unsaved: string;
+    /** Says when sentinels learn of a replica-priority, and what they do with it. */
+    readonly priority: string;
   };
   readonly load: {
     hotKey(key: string, on: MasterDemand): string;

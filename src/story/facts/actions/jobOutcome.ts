@@ -14,6 +14,7 @@ import type { RunFacts } from '../../state/facts.ts';
 import { isUp, namesOf } from '../../state/run.ts';
 import type { Note } from '../../state/run.ts';
 import { isRemedyPending } from './loadOutcome.ts';
+import { UNTIL_NOW } from '../../history/outcomeShapes.ts';
 import type { OutcomeBase, OutcomeFinder } from '../../history/outcomeShapes.ts';
 import { resultsOf } from '../../history/history.ts';
 
@@ -143,10 +144,10 @@ const isOutOfMemory = ({ ring }: RunFacts): boolean =>
 
 /**
  * Returns the state of an unfinished run of redis-cli --cluster: `joining` if it adds a replica, or else
- * `running`. Returns null once the tool has begun to change the cluster, since the situation then describes
- * its progress.
+ * `running`. Once the tool has begun to change the cluster, the situation describes its progress. So this
+ * returns null then, except between two steps, when the situation would only describe a cluster at rest.
  */
-function resultSoFar(start: Note, facts: RunFacts): JobResult | null {
+function resultSoFar(start: Note, facts: RunFacts): (JobResult & OutcomeBase) | null {
   const words = wordsOf(start);
   const hasNoteSince = (...types: readonly Note['type'][]): boolean =>
     facts.notes.some(({ n, type }) => n > start.n && types.includes(type));
@@ -155,9 +156,9 @@ function resultSoFar(start: Note, facts: RunFacts): JobResult | null {
     const master = serverMeantBy(words[words.indexOf('--cluster-master-id') + 1], facts);
     if (node && master) return hasNoteSince('replicates') ? null : { result: 'joining', node, master };
   }
-  return hasNoteSince('meetStarted', 'slotOpened', 'slotMigrationStarted', 'slotsAssigned', 'forgotten')
-    ? null
-    : { result: 'running' };
+  if (!hasNoteSince('meetStarted', 'slotOpened', 'slotMigrationStarted', 'slotsAssigned', 'forgotten'))
+    return { result: 'running' };
+  return situationOf(facts).onlyDescribesWorld ? { result: 'running', through: UNTIL_NOW } : null;
 }
 
 /**

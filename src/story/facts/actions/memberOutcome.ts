@@ -16,6 +16,7 @@ import { isPromotion } from '../../state/facts.ts';
 import type { RunFacts } from '../../state/facts.ts';
 import { isAllServed, isUp } from '../../state/run.ts';
 import type { Note } from '../../state/run.ts';
+import { UNTIL_NOW } from '../../history/outcomeShapes.ts';
 import type { OutcomeBase, OutcomeFinder } from '../../history/outcomeShapes.ts';
 
 export type MemberOutcome = OutcomeBase & { readonly kind: 'member'; readonly node: string } & (
@@ -23,12 +24,6 @@ export type MemberOutcome = OutcomeBase & { readonly kind: 'member'; readonly no
     | { readonly change: 'upgraded'; readonly version: string }
     | { readonly change: 'named'; readonly name: string }
   );
-
-/**
- * A value for `OutcomeBase.through` that no event is newer than. It is for finders that check for later
- * events themselves.
- */
-const UNTIL_NOW = { n: Number.MAX_SAFE_INTEGER, at: Number.MAX_SAFE_INTEGER };
 
 /** Whether all keys are served, and no fault, promotion or loss has followed the note. */
 function hasGoneWell({ n, at }: Note, facts: RunFacts): boolean {

@@ -24,6 +24,7 @@ import {
 import type { MemberOutcome } from './memberOutcome.ts';
 import { describeSettingOutcome, findSettingOutcome } from './settingOutcome.ts';
 import type { SettingOutcome } from './settingOutcome.ts';
+import { cleansUpAfterSwitch } from './switchCleanup.ts';
 import type { OutcomeBase, OutcomeFinder } from '../../history/outcomeShapes.ts';
 
 export type Outcome = SettingOutcome | LoadOutcome | JobOutcome | MemberOutcome | GeneralOutcome;
@@ -68,7 +69,7 @@ const outcomeDescribers: {
  */
 export function findCurrentOutcome(facts: RunFacts, keyView: KeyView | null): Outcome | null {
   const action = findLatestAction(facts);
-  if (!action) return null;
+  if (!action || cleansUpAfterSwitch(action.note, facts.notes)) return null;
   for (const find of outcomeFinders[action.kind] ?? []) {
     const outcome: (Outcome & OutcomeBase) | null = find(action, facts, keyView);
     if (outcome) return hasEventAfter(outcome.through ?? action.note, facts, keyView) ? null : outcome;

@@ -109,7 +109,7 @@ export const findSettingOutcome: OutcomeFinder<SettingOutcome> = ({ kind, note }
   };
 };
 
-export function describeSettingOutcome(outcome: SettingOutcome, _: RunFacts, words: Catalogue): Headline {
+export function describeSettingOutcome(outcome: SettingOutcome, facts: RunFacts, words: Catalogue): Headline {
   const { pairs, nodes, total, refusal, memory, isUnsaved } = outcome;
   const { setting, load } = words.actionOutcomes;
   if (refusal)
@@ -125,13 +125,15 @@ export function describeSettingOutcome(outcome: SettingOutcome, _: RunFacts, wor
     .slice(0, MAX_SHOWN_PAIRS)
     .map(([parameter, value]): Pair => [parameter, keyTextWithin(value, MAX_WORD_CHARS)]);
   const parameters = name && !memory ? shown.map((pair) => pair.join(' ')).join(', ') : null;
+  const isForSentinels =
+    facts.sentinels.length > 0 && /^replica-priority [1-9]\d*$/.test(pairs.flat().join(' '));
   return {
     headline: name
       ? setting.named(words.menus.settings.names[name], settingText(name, Object.fromEntries(pairs), words))
       : setting.raw(shown),
     line: sentences(
       setting.reach(outcome, parameters),
-      memory ? load.memory(memory) : isUnsaved ? setting.unsaved : '',
+      memory ? load.memory(memory) : isForSentinels ? setting.priority : isUnsaved ? setting.unsaved : '',
     ),
     brief: setting.reach(outcome, null),
     subject: nodes.length === total ? WHOLE_WORLD_SUBJECT : nodesSubject(nodes),
