@@ -18,6 +18,12 @@ export function firstKey(argv: readonly string[]): string | null {
   return at === undefined ? null : (argv[at] ?? null);
 }
 
+/** Returns the indexes of a command's keys in its arguments. */
+export function keyPositionsOf(argv: readonly string[]): number[] {
+  const command = specOf(argv[0] ?? '');
+  return command ? findKeys(subcommandOf(command, argv[1]), argv).map(({ position }) => position) : [];
+}
+
 /** The most keys of one command that a picture has room for. */
 const MAX_SHOWN_KEYS = 8;
 
@@ -26,9 +32,7 @@ const MAX_SHOWN_KEYS = 8;
  * first is always among them, since it is the reason for a CROSSSLOT.
  */
 export function keysOf(argv: readonly string[]): string[] {
-  const command = specOf(argv[0] ?? '');
-  const found = command ? findKeys(subcommandOf(command, argv[1]), argv) : [];
-  const keys = [...new Set(found.flatMap(({ position }) => argv[position] ?? []))];
+  const keys = [...new Set(keyPositionsOf(argv).flatMap((position) => argv[position] ?? []))];
   if (keys.length <= MAX_SHOWN_KEYS) return keys;
   const slot = keySlot(keys[0] ?? '');
   const last = Math.max(

@@ -123,6 +123,7 @@ export const commands = (roleNoun: RoleNoun): CommandTexts => ({
     tag === null ? `${key} belongs to slot ${slot}.` : `The hash tag ${tag} gives slot ${slot}.`,
   redirect: ({ by, to, how }) => `${by} redirected the client to ${to} (${how}).`,
   unreached: (node) => `The client first tried ${node}, but could not reach it.`,
+  send: (line) => `Send ${line}`,
   gaveUp: 'It gave up. Send the command again.',
   retrying: 'The client tries again.',
 });

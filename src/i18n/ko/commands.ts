@@ -129,6 +129,7 @@ export const commands = (roleNoun: RoleNoun): CommandTexts => ({
       : `해시 태그 ${tag} 기준으로 슬롯 ${slot}에 속합니다.`,
   redirect: ({ by, to, how }) => `${subject(by)} 요청을 ${josa(to, '으로/로')} 리다이렉트했습니다(${how}).`,
   unreached: (node) => `클라이언트가 먼저 ${node}에 보내려다 실패했습니다.`,
+  send: (line) => `${line} 보내기`,
   gaveUp: '명령을 다시 보내세요.',
   retrying: '클라이언트가 다시 시도합니다.',
 });

@@ -2,6 +2,7 @@
 // one. Pure.
 // Boundary: pastCause.ts finds the reasons that lie in earlier events.
 import { isTerminalName } from '../../engine/names.ts';
+import { keySlot } from '../../engine/server/keyspace/slot.ts';
 import type { Reason } from '../../i18n/texts/story/commands.ts';
 import { closestCommandName } from '../commands/commandNames.ts';
 import type { RunFacts } from '../state/facts.ts';
@@ -32,8 +33,14 @@ const SET_OPTION = /^(?:[NX]X|GET|[EP]X(?:AT)?|KEEPTTL|IF\w+)$/i;
  */
 const MIN_UNQUOTED_WORDS = 4;
 
-function refusalReason({ name, argv, node, replyNote }: UserCommand, error: string, facts: RunFacts): Reason {
+function refusalReason(
+  { name, argv, keys, node, replyNote }: UserCommand,
+  error: string,
+  facts: RunFacts,
+): Reason {
   if (replyNote?.context?.downCause) return replyNote.context.downCause;
+  const spansSlots = facts.run.config.deployment === 'cluster' && new Set(keys.map(keySlot)).size > 1;
+  if (spansSlots && error.startsWith('CROSSSLOT ')) return 'crossSlot';
   // A script may have run in part, and may return any error that it likes.
   if (/^(?:EVAL|FCALL)/.test(name)) return 'plain';
   const [, reason = 'plain'] = ERROR_REASONS.find(([pattern]) => pattern.test(error)) ?? [];

@@ -15,6 +15,8 @@ import { latestActionAmong } from '../history/latestAction.ts';
 import { actorOf, scriptedInstants } from '../history/scripted.ts';
 import type { RunFacts } from '../state/facts.ts';
 import type { Note } from '../state/run.ts';
+import { advisingReasonOf } from './advises.ts';
+import type { AdvisingReason } from './advises.ts';
 import { tagOf } from './commandPlacement.ts';
 import { resultOf, severityOf } from './commandResult.ts';
 import type { CommandResult, Severity } from './commandResult.ts';
@@ -34,6 +36,8 @@ export interface Answer extends AnswerText {
   /** The number of the command's note. */
   readonly n: number;
   readonly result: CommandResult;
+  /** Set if the reason advises another command, which advice.ts builds from this. */
+  readonly advising: { readonly reason: AdvisingReason; readonly command: UserCommand } | undefined;
 }
 
 interface AnswerOptions {
@@ -104,9 +108,11 @@ export function answerOf(facts: RunFacts, words: Catalogue, options: AnswerOptio
   const { noReply } = words.commands;
   const lack = reason === 'badQuotes' ? 'unsent' : status === 'waiting' ? 'waiting' : 'unanswered';
   const paused = pausedAt !== null && goesOn && words.chapters.paused;
+  const advising = advisingReasonOf(command, reason);
   return {
     n: note.n,
     result,
+    advising: advising && { reason: advising, command },
     command:
       toolText(note.process, command.argv) ?? (note.type === 'typed' ? note.line : commandText(command.argv)),
     reply: command.reply ? reply : noReply[lack],

@@ -20,13 +20,24 @@ const commandsBefore = ({ n }: Note, notes: readonly Note[]): CommandNote[] =>
 const repliesTo = (command: Note, notes: readonly Note[]) =>
   resultsOf(command, notes).filter((note) => note.type === 'reply');
 
+const isLoadOf = (sha: string, { reply }: { readonly reply: Reply }): boolean =>
+  reply.type === 'bulk' && reply.value === sha.toLowerCase();
+
+/** Returns the script for which a SCRIPT LOAD before the note has returned this SHA. */
+export const scriptLoadedAs = (sha: string, note: Note, notes: readonly Note[]): string | undefined =>
+  commandsBefore(note, notes).findLast(
+    (command) =>
+      isCommandLike(command, /^script load /i) &&
+      repliesTo(command, notes).some((each) => isLoadOf(sha, each)),
+  )?.argv[2];
+
 function missingScript({ note, argv, node }: UserCommand, notes: readonly Note[]): PastCause | null {
   const earlier = commandsBefore(note, notes);
   const loads = earlier
     .slice(earlier.findLastIndex((command) => isCommandLike(command, /^script flush/i)) + 1)
     .filter((command) => isCommandLike(command, /^script load /i))
     .flatMap((command) => repliesTo(command, notes))
-    .filter(({ n, reply }) => n < note.n && reply.type === 'bulk' && reply.value === argv[1]?.toLowerCase());
+    .filter((each) => each.n < note.n && isLoadOf(argv[1] ?? '', each));
   const load = loads.findLast(({ from }) => from === node) ?? loads.at(-1);
   if (!load) return null;
   if (load.from !== node) return { reason: 'scriptElsewhere', other: load.from };

@@ -135,4 +135,6 @@ export interface CommandTexts {
   readonly gaveUp: string;
   /** Says that the client tries again after an error. */
   readonly retrying: string;
+  /** The name of the button that sends the line which an answer advises. */
+  send(line: string): string;
 }

@@ -4,18 +4,24 @@ import type { ReactNode } from 'react';
 import { create } from 'zustand';
 import type { Catalogue } from '../../../i18n/index.ts';
 import { answerOf } from '../../../story/answer/index.ts';
-import type { AnswerText } from '../../../story/answer/index.ts';
+import type { Answer as FullAnswer, AnswerText } from '../../../story/answer/index.ts';
 import { beside, front } from '../../store/index.ts';
 import type { Problem } from '../../store/index.ts';
 import { useUnsentLine } from '../../store/actions/unsentLine.ts';
 import type { UnsentLine } from '../../store/actions/unsentLine.ts';
 import { useLessonStepDisplay } from '../../store/stage/lessonStepDisplay.ts';
 import { useIsComparing } from '../../store/runs/openRuns.ts';
+import { lazyComponent } from '../../ui/loading/lazyComponent.tsx';
 import { ReloadButton } from '../../ui/loading/LoadError.tsx';
 import { RunStoresContext, useRunState, useRunStores } from '../../ui/run/runStores.tsx';
 import { useWords } from '../../ui/words.tsx';
 import { useHeadlineInput } from '../story/useHeadlineInput.ts';
 import { usePausedEnd } from '../story/usePausedEnd.ts';
+
+const AdviceButton = lazyComponent(
+  () => import('./AdviceButton.tsx').then((module) => module.AdviceButton),
+  null,
+);
 
 /** How many places for the answer the page shows. */
 const usePlaceCount = create<number>()(() => 0);
@@ -25,7 +31,7 @@ const MIN_LONG_REPLY_CHARS = 28;
 
 const marks = { error: '✕', warning: '!', none: '' } as const;
 
-interface ShownAnswer extends AnswerText {
+interface ShownAnswer extends AnswerText, Partial<Pick<FullAnswer, 'advising'>> {
   readonly isLong?: boolean;
   readonly remedy?: ReactNode;
 }
@@ -72,7 +78,7 @@ function useAnswer(): ShownAnswer | null {
   const answer = facts && answerOf(facts, words, { keyView, pausedAt });
   if (!answer) return null;
   // In a lesson's case, the reason would give the fault away.
-  if (isStoryHidden) return { ...answer, reason: '', isLong: true };
+  if (isStoryHidden) return { ...answer, reason: '', advising: undefined, isLong: true };
   return {
     ...answer,
     isLong: answer.reply.length >= MIN_LONG_REPLY_CHARS,
@@ -110,14 +116,21 @@ function AnswerLines({
   );
 }
 
-function RunAnswer({ isCompared }: { readonly isCompared: boolean }) {
+function RunAnswer({ isCompared, isFigure }: { readonly isCompared: boolean; readonly isFigure: boolean }) {
   const answer = useAnswer();
-  const letter = useRunStores() === front ? 'A' : 'B';
-  return answer && <AnswerLines answer={answer} letter={isCompared ? letter : undefined} />;
+  const isFront = useRunStores() === front;
+  return (
+    answer && (
+      <>
+        <AnswerLines answer={answer} letter={isCompared ? (isFront ? 'A' : 'B') : undefined} />
+        {answer.advising && isFront && !isFigure && <AdviceButton {...answer.advising} />}
+      </>
+    )
+  );
 }
 
-/** The place of the answer. It keeps its height while it is empty. Compared runs get a line each. */
-export function Answer() {
+/** The place of the answer. It keeps its height while it is empty. Compared runs get a line each. A figure offers no advised line. */
+export function Answer({ isFigure = false }: { readonly isFigure?: boolean }) {
   const comparing = useIsComparing();
   useLayoutEffect(() => {
     usePlaceCount.setState((count) => count + 1, true);
@@ -127,7 +140,7 @@ export function Answer() {
     <div className="field-answer" role="status" data-comparing={comparing}>
       {(comparing ? [front, beside] : [front]).map((stores, index) => (
         <RunStoresContext key={index} value={stores}>
-          <RunAnswer isCompared={comparing} />
+          <RunAnswer isCompared={comparing} isFigure={isFigure} />
         </RunStoresContext>
       ))}
     </div>

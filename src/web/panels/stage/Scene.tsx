@@ -212,7 +212,7 @@ export function Scene(props: Props) {
         )}
       </div>
       {!looks && acts === true && <FigureJob />}
-      {hasField && field && <Answer />}
+      {hasField && field && <Answer isFigure={!looks} />}
       {hasField && field && <KeyField />}
     </div>
   );
