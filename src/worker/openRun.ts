@@ -145,8 +145,14 @@ export const actionToRecord = ({ player }: OpenRun, action: Action): Action =>
 /**
  * Applies a user's action at the current instant, which may start a new branch. Returns the reason if it is
  * refused, or else null. With `continuesPress`, one undo takes it back together with the action before it.
+ * So it does with `resumesPress`, although time has passed since.
  */
-export function applyUserAction(side: OpenRun, action: Action, continuesPress = false): Refusal {
+export function applyUserAction(
+  side: OpenRun,
+  action: Action,
+  continuesPress = false,
+  resumesPress = false,
+): Refusal {
   const { player, framing, branching, outlasts, strips } = side;
   const sent = actionToRecord(side, action);
   const { strip } = framing;
@@ -157,7 +163,7 @@ export function applyUserAction(side: OpenRun, action: Action, continuesPress = 
     framing.strip = strip;
     return refusal;
   }
-  if (!continuesPress) branching.pressStarts.add(sent);
+  if (!continuesPress) (resumesPress ? branching.pressResumes : branching.pressStarts).add(sent);
   framing.strip.changed = true;
   if (branching.branches.current !== current) strips.set(current, strip);
   invalidateSurvey(framing);

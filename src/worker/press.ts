@@ -93,7 +93,7 @@ export function handlePress(
     }
     simulation.runUntil(simulation.now); // so that the next note is the action's
     note = log.now + 1;
-    const refusal = applyUserAction(side, action, i > 0);
+    const refusal = applyUserAction(side, action, i > 0, message.resumes);
     if (refusal) return post(refusalOf(message, refusal));
   }
   if (!side.served) awaitReplies(clock, actions, message);

@@ -29,6 +29,8 @@ export interface Press {
   readonly followedBy?: readonly Action[];
   /** The actions that the same button will send once this one has its reply. What they need is loaded now. */
   readonly later?: readonly Action[];
+  /** Set if these are further steps of the press before. One undo takes both back. */
+  readonly resumes?: boolean;
   /** A number by which the page knows the press. With it, the answer is `acted` or `refused`; without it, only a refusal is answered. */
   readonly press?: number;
   /** Set for a client's command whose reply the user waits for. */

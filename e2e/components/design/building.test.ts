@@ -3,7 +3,7 @@ import { fireEvent, screen, within } from '@testing-library/dom';
 import { expect, test } from 'vitest';
 import { all, choose, chooseAction, click, fill, get, press, texts, type } from '../controls.ts';
 import { openPage } from '../page.ts';
-import { expectCount, expectRole, expectText, findText } from '../waiting.ts';
+import { expectCount, expectNode, expectRole, expectText, findText } from '../waiting.ts';
 import {
   add,
   applyText,
@@ -98,7 +98,7 @@ test('the playground’s world opens as it is now, says that it was dealt, and i
   await chooseAction('n1', 'Kill n1');
   await chooseAction('n2', 'Make n2 the master');
   await expectRole('n2', 'master');
-  await chooseAction('n3', 'Make n3 a replica of n2');
+  await expectNode('n3', 'aria-label', /replica of n2/);
   await holdScorecards();
   await designStage();
   expect(pieces().join()).toMatch(/n2, master.*n3, replica of n2/);

@@ -33,7 +33,6 @@ test('a click opens the menu of its node, another one closes it, and a fault tha
     'Cut n4 off',
     'Make n4 the master',
     'Remove n4 from the cluster',
-    'Choose a master for n4 …',
     'More',
   ]);
   await click(node('n4'));

@@ -62,7 +62,7 @@ test('standalone: what it kept on its disk comes back with its restart, and noth
   await untilSentence(/n1 came back with \d+ keys? It loaded its append-only file/);
 });
 
-test('replication: nobody takes over by itself; one is promoted by hand and the other re-pointed', async () => {
+test('replication: nobody takes over by itself; one is promoted by hand, and the other follows it', async () => {
   await openPage('?scenario=replicas&speed=10');
   await kill('n1');
   await untilSentence('No replica takes over by itself');
@@ -71,8 +71,7 @@ test('replication: nobody takes over by itself; one is promoted by hand and the 
   await expectNode('n2', 'data-role', 'master');
   await untilSentence('Clients still use the address of n1');
   await chooseAction('n2', 'Point the clients at n2');
-  await untilSentence('n2 is the new master n3 does not follow it yet');
-  await chooseAction('n3', 'Make n3 a replica of n2');
+  await untilSentence('n2 is the new master');
   await waitFor(() => expect(get('.sentence')).not.toHaveTextContent('does not follow'));
   await expectNode('n3', 'aria-label', /replica of n2/);
 });
@@ -80,7 +79,7 @@ test('replication: nobody takes over by itself; one is promoted by hand and the 
 test('replication: pressing only what is offered ends the errors', async () => {
   await openPage('?scenario=replicas&speed=10');
   await press('Kill n1');
-  for (const name of ['Make n2 the master', 'Point the clients at n2', 'Make n3 a replica of n2']) {
+  for (const name of ['Make n2 the master', 'Point the clients at n2']) {
     await expectText('.next-steps .primary', name);
     await click(get('.next-steps .primary'));
   }

@@ -28,8 +28,8 @@ test('keyboard: a boundary is a slider, a new server chooses its master, and a m
   await enter(() => button('Add a server'));
   await enter(() => menuItem(/^Start an empty server/));
   await enter(() => node('n7'));
-  await enter(() => menuItem(/^Choose a master for n7/));
-  for (const key of ['{End}', '{Enter}']) await type(key);
+  await enter(() => menuItem('More'));
+  await enter(() => menuItem('Add n7 as a replica of n3'));
   await expectNode('n7', 'aria-label', /replica of n3/);
   await waitFor(() => expect(texts('.next-steps button')[1]).toBe('Remove n7 from the cluster'));
   expect(screen.getByRole('group', { name: 'Next steps' })).toHaveFocus();

@@ -130,7 +130,11 @@ export function probe(seed: number): {
 }
 
 /** Lets a new client probe a run for so long, and returns the longest time (µs) for which its writes to some slot fail. */
-export function longestWriteOutage({ simulation, notes }: Fork, span: number): number {
+export function longestWriteOutage(
+  { simulation, notes }: Fork,
+  span: number,
+  afterRound?: () => void,
+): number {
   simulation.act(actionOf('client c9 PING'));
   const sent: string[] = [];
   const rounds: { readonly at: number; readonly streams: readonly string[] }[] = [];
@@ -140,6 +144,7 @@ export function longestWriteOutage({ simulation, notes }: Fork, span: number): n
     );
     rounds.push({ at: simulation.now, streams });
     simulation.runUntil((simulation.now + PERIOD) as Instant);
+    afterRound?.();
   }
   const answers = answersIn(notes, sent);
   let [length, longest] = [0, 0];

@@ -127,12 +127,12 @@ test('when the replicas are too far behind, the story says so, and each suggesti
   expect(said(stuck, true).headline).toBe('No replica can replace n1');
   expect.soft(neverOn(stuck)).toBe('replicaStale');
   const offers = offersOn(stuck);
-  expect.soft(offers[0]?.kind).toBe('rewatch');
+  expect.soft(offers[0]?.kind).toBe('promote');
   for (const { kind, who, actions } of offers) {
     const { simulation } = scenarioAfter('sentinel', 'valkey-9.1', [...ordered, [75, ...actions], [90]]).run;
     const after = contextOf(simulation);
     expect(after.blockers, `${kind} ${who}`).toEqual([]);
-    if (kind !== 'rewatch') continue;
+    if (kind !== 'promote') continue;
     expect(after.sentinels.map(({ follows }) => follows)).toEqual([who, who, who]);
     expect(simulation.survey().totals.writesLost).toBe(0);
   }

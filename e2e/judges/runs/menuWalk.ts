@@ -21,6 +21,8 @@ import type { Offer } from '../../../src/offers/actions/offer.ts';
 import { offerText } from '../../../src/offers/warnings/offerText.ts';
 import { withBroadcastSettings } from '../../../src/offers/actions/broadcastSettings.ts';
 import type { MenuTarget } from '../../../src/story/state/targets.ts';
+import { carryOut } from '../claims/offers/carryOut.ts';
+import type { Pressable } from '../claims/offers/carryOut.ts';
 import { contextOf, textOf } from '../claims/offers/press.ts';
 import { oneOf } from './randomWorld.ts';
 import type { Plan } from './replay.ts';
@@ -66,7 +68,7 @@ export const targetsIn = ({ servers, ring }: MenuContext): MenuTarget[] => [
 ];
 
 /** One thing that a person does on the page. */
-export interface Press extends Pick<Offer, 'actions'> {
+export interface Press extends Pressable {
   readonly text: string;
   /** Whether the press is a fault, or has a warning. */
   readonly isAnnounced: boolean;
@@ -99,16 +101,24 @@ export function drawPress(context: MenuContext, chance: Chance, usesMore: boolea
   const offer = oneOf(chance, entries);
   const text = offerText(offer, context, words.offers);
   const isFault = offerKinds[offer.kind].isFault === true || offer.kind === 'freeze';
-  return { text, actions: offer.actions, isAnnounced: isFault || text !== textOf(offer) };
+  return {
+    text,
+    actions: offer.actions,
+    ...(offer.steps && { steps: offer.steps }),
+    isAnnounced: isFault || text !== textOf(offer),
+  };
 }
 
 /**
  * Counts how much of the present data the actions lose or put at risk. The clients stop, so there are no new
  * writes.
  */
-function lossAfter(original: Simulation, actions: readonly Action[]): number {
+function lossAfter(original: Simulation, press: Pressable): number {
   const { simulation } = fork({ run: { simulation: original } });
-  for (const action of [...actions, { type: 'workload', rate: 0 } as const]) simulation.act(action);
+  const stop = () => simulation.act({ type: 'workload', rate: 0 });
+  if (press.steps) stop();
+  carryOut(simulation, press);
+  if (!press.steps) stop();
   wait(simulation, 10);
   const { writesLost, keysLost, writesAtRisk } = totals(simulation.state);
   return writesLost + keysLost + writesAtRisk;
@@ -148,10 +158,10 @@ export function walk<P extends Press>(seed: number, walker: Walker<P>): Walk<P> 
     const sent = press.actions.flatMap((action) => withBroadcastSettings(action, past, 'mymaster'));
     walker.before?.(simulation, { ...press, actions: sent });
     const at = simulation.now;
-    for (const action of sent) {
+    carryOut(simulation, { ...press, actions: sent }, (action) => {
       wait(simulation, 0);
-      if (simulation.act(action) === null) timeline.push({ at, action });
-    }
+      if (simulation.act(action) === null) timeline.push({ at: simulation.now, action });
+    });
     const actions = timeline.slice(past.length).map(({ action }) => action);
     if (actions.length > 0) presses.push({ ...press, at, actions });
     walker.pause(simulation, chance);
@@ -174,9 +184,9 @@ export function menuWalk(
     config: menuWorldOf(seed),
     count: PRESSES,
     draw: (context, chance) => drawPress(context, chance, usesMore),
-    before(simulation, { text, actions, isAnnounced }) {
-      const loss = isAnnounced ? 0 : lossAfter(simulation, actions);
-      if (loss > 0 && loss > lossAfter(simulation, []))
+    before(simulation, { text, isAnnounced, ...press }) {
+      const loss = isAnnounced ? 0 : lossAfter(simulation, press);
+      if (loss > 0 && loss > lossAfter(simulation, { actions: [] }))
         unannounced.push(`${text} at ${simulation.now / SECOND} s`);
     },
     pause: (simulation, chance) => wait(simulation, oneOf(chance, [1, 2, 6])),

@@ -1,6 +1,7 @@
 // The types of a fix: its commands, the deployment after them, and what is missing that no command can
 // supply.
 // Boundary: types only. The texts are in audit/texts, and the shell script in script/.
+import type { StepOf } from '../../offers/actions/switchSteps.ts';
 import type { CommandStep } from '../verdict/commandStep.ts';
 import type { SyncObstacle } from '../verdict/syncObstacles.ts';
 import type { Loss } from '../verdict/losses.ts';
@@ -55,30 +56,11 @@ export type FixStep = CommandStep &
     | { readonly type: 'replicate'; readonly on: string; readonly master: string; readonly waits: boolean }
     /** CONFIG SET, to allow the replica to be promoted. */
     | { readonly type: 'allow'; readonly on: string }
-    /** CONFIG SET replica-priority, so that the sentinels choose `to`. */
-    | { readonly type: 'prefer'; readonly on: string; readonly to: string }
-    /** CONFIG SET replica-read-only, so that the old master takes no writes as a replica. */
-    | { readonly type: 'readOnly'; readonly on: string }
-    /** SENTINEL SET of down-after-milliseconds on every sentinel: above the handover's pause, and back after it. */
-    | { readonly type: 'downAfter'; readonly on: null; readonly ms: number; readonly isRestore: boolean }
-    /** FAILOVER TO on the master, which pauses writes for at most `pauseMs`. `sentinel` is told to follow next. */
-    | {
-        readonly type: 'handover';
-        readonly on: string;
-        readonly to: string;
-        readonly sentinel: string;
-        readonly pauseMs: number;
-      }
-    /** SENTINEL FAILOVER, which is sent to one sentinel. It may lose writes if the servers are too old for a handover. */
-    | {
-        readonly type: 'sentinelFailover';
-        readonly on: string;
-        readonly master: string;
-        readonly to: string;
-        readonly mayLoseWrites: boolean;
-      }
-    /** CLIENT KILL on the old master, so that its clients ask the sentinels, which name `to`. */
-    | { readonly type: 'disconnect'; readonly on: string; readonly to: string }
+    | StepOf<'prefer' | 'readOnly' | 'downAfter' | 'disconnect'>
+    /** `sentinel` is told to follow next. */
+    | (StepOf<'handover'> & { readonly sentinel: string })
+    /** It may lose writes if the servers are too old for a handover. */
+    | (StepOf<'sentinelFailover'> & { readonly mayLoseWrites: boolean })
     /** SENTINEL SET of the quorum, which is sent to every sentinel. */
     | { readonly type: 'quorum'; readonly on: null; readonly quorum: number }
   );

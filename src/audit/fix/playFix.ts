@@ -1,52 +1,20 @@
 // Turns a fix into actions for the simulated world that it was planned for.
 // Boundary: pure. The page sends the actions, and lets time pass.
 import type { Action, NodeView } from '../../engine/index.ts';
+import { SEND_US, copies, switchConditionOf } from '../../offers/actions/switchMoves.ts';
+import type { Move } from '../../offers/actions/switchMoves.ts';
 import type { Fix, FixStep } from './fix.ts';
 
-/** One press of a played fix. The next one waits until `isDone`, which gets the µs since this one. */
-export interface FixMove {
-  readonly actions: readonly Action[];
-  /** Set if the move ends a switch of masters that has begun, so that it is played even after Stop. */
-  readonly isDue?: boolean;
-  readonly isDone: (nodes: readonly NodeView[], elapsedUs: number) => boolean;
-}
-
-/** The time for a command to arrive. */
-const SEND_US = 100_000;
 /** The time for gossip to spread a change. */
 const SETTLE_US = 3_000_000;
-/** Sentinels read the replicas' priorities every ten seconds. */
-const PRIORITY_US = 11_000_000;
 const MIGRATION = 'cluster-allow-replica-migration';
 
-/** Whether `replica` copies `master`, and no running sentinel is busy with a failover. */
-const copies = (nodes: readonly NodeView[], replica: string, master: string): boolean =>
-  nodes.some(
-    (one) => one.name === replica && one.role === 'replica' && one.master === master && one.linkUp,
-  ) && nodes.every((one) => one.role !== 'sentinel' || one.process !== 'up' || one.failover === null);
-
-function conditionOf(step: FixStep): FixMove['isDone'] {
-  switch (step.type) {
-    case 'failover':
-      return (nodes, us) => us >= SETTLE_US && copies(nodes, step.master, step.on);
-    case 'handover':
-      return (nodes) => copies(nodes, step.on, step.to);
-    case 'sentinelFailover':
-      return (nodes) =>
-        nodes.every((one) => one.role !== 'sentinel' || one.process !== 'up' || one.follows !== step.master);
-    case 'disconnect':
-      return (nodes, us) => us >= SEND_US && copies(nodes, step.on, step.to);
-    case 'replicate':
-      return (nodes, us) => !step.waits || (us >= SETTLE_US && copies(nodes, step.on, step.master));
-    case 'prefer':
-      return (_, us) => us >= PRIORITY_US;
-    case 'allow':
-      return (_, us) => us >= SETTLE_US;
-    case 'quorum':
-    case 'readOnly':
-    case 'downAfter':
-      return (_, us) => us >= SEND_US;
-  }
+function conditionOf(step: FixStep): Move['isDone'] {
+  if (step.type === 'failover') return (nodes, us) => us >= SETTLE_US && copies(nodes, step.master, step.on);
+  if (step.type === 'replicate')
+    return (nodes, us) => !step.waits || (us >= SETTLE_US && copies(nodes, step.on, step.master));
+  if (step.type === 'allow') return (_, us) => us >= SETTLE_US;
+  return step.type === 'quorum' ? (_, us) => us >= SEND_US : switchConditionOf(step);
 }
 
 /** Returns a step's command with the address that the server has in the run. The model makes up its own. */
@@ -68,7 +36,7 @@ const isDue = (step: FixStep, before: FixStep | undefined): boolean =>
 export function movesOf(
   { steps, pausesMigration, after: { config, stopped } }: Fix,
   nodes: readonly NodeView[],
-): readonly FixMove[] {
+): readonly Move[] {
   const migrating = config.servers.filter(
     ({ name, parameters }) =>
       pausesMigration &&
@@ -77,7 +45,7 @@ export function movesOf(
   );
   const allowMigration = (value: string): readonly Action[] =>
     migrating.map(({ name }) => ({ type: 'command', id: name, argv: ['CONFIG', 'SET', MIGRATION, value] }));
-  const moves = steps.map((step, index): FixMove => {
+  const moves = steps.map((step, index): Move => {
     const command: Action = { type: 'command', id: step.on ?? '*', argv: argvOf(step, nodes) };
     return {
       actions: [...(index === 0 ? allowMigration('no') : []), command],

@@ -3,6 +3,7 @@
 // Source: SPEC Q6, and sentinelSelectSlave of 7.0.15, which takes the lowest priority above 0.
 // Boundary: planFix.ts chooses a plan.
 import type { PlacedServer } from '../../engine/servers.ts';
+import { preferSteps } from '../../offers/actions/switchSteps.ts';
 import { groupBy } from '../../runs/lists.ts';
 import { canTakeOver, directiveOf, minReplicasOf } from '../verdict/layout.ts';
 import type { DeploymentLayout } from '../verdict/layout.ts';
@@ -76,7 +77,7 @@ export function sentinelPlans(
     const failover =
       next === master
         ? []
-        : [...preferSteps(layout, next), ...switchSteps(model, sentinel, master, next.name)];
+        : [...prioritySteps(layout, next), ...switchSteps(model, sentinel, master, next.name)];
     const barred = servers.filter((one) => one !== next && !canTakeOver(one, config));
     const heir = barred.find((one) => topOf(one) !== topOf(next)) ?? barred[0];
     // A barred replica is allowed only after the failover, so that the sentinels do not choose it.
@@ -90,27 +91,16 @@ export function sentinelPlans(
   });
 }
 
-/**
- * Returns the replica-priority changes that make the sentinels promote `next`. SENTINEL FAILOVER names no
- * replica, so the priorities must leave one choice.
- */
-function preferSteps({ config, replicas, dead }: DeploymentLayout, next: PlacedServer): readonly FixStep[] {
-  const priorityOf = (server: PlacedServer): number =>
-    Number(directiveOf(server, config, 'replica-priority') ?? DEFAULT_PRIORITY);
-  const rivals = (replicas.get(next.master ?? '') ?? []).filter(
-    (one) => one !== next && priorityOf(one) > 0 && !dead.includes(one.name),
-  );
-  if (priorityOf(next) > 0 && rivals.every((one) => priorityOf(one) > priorityOf(next))) return [];
-  const set = ({ name }: PlacedServer, priority: number): FixStep => ({
-    type: 'prefer',
-    on: name,
-    to: next.name,
-    argv: ['CONFIG', 'SET', 'replica-priority', String(priority)],
+/** Returns the replica-priority changes that make the sentinels promote `next`. */
+function prioritySteps({ config, replicas, dead }: DeploymentLayout, next: PlacedServer): readonly FixStep[] {
+  const ranked = (server: PlacedServer) => ({
+    name: server.name,
+    priority: Number(directiveOf(server, config, 'replica-priority') ?? DEFAULT_PRIORITY),
   });
-  return [
-    ...(priorityOf(next) === 1 ? [] : [set(next, 1)]),
-    ...rivals.filter((one) => priorityOf(one) === 1).map((one) => set(one, 2)),
-  ];
+  const rivals = (replicas.get(next.master ?? '') ?? []).filter(
+    (one) => one !== next && !dead.includes(one.name),
+  );
+  return preferSteps(ranked(next), rivals.map(ranked));
 }
 
 function missingInGroup(

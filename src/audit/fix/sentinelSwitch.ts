@@ -1,8 +1,7 @@
-// The steps that give a master's role to a replica under Sentinel, without losing an acknowledged write.
-// SENTINEL FAILOVER alone promotes the replica while the old master goes on taking writes, and these are lost. So
-// the master first hands over with FAILOVER, which waits for the replica, and the sentinels then follow.
-// Source: SPEC R18, Q9 and Q10 of the engine. Boundary: sentinelPlans.ts chooses the replica and the sentinel.
+// The steps of a fix that give a master's role to a replica under Sentinel, for the servers of a model.
+// Boundary: offers/actions/switchSteps.ts has the steps, and sentinelPlans.ts chooses the replica and the sentinel.
 import type { PlacedServer } from '../../engine/servers.ts';
+import { sentinelFailoverStep, sentinelHandoverSteps } from '../../offers/actions/switchSteps.ts';
 import { directiveOf } from '../verdict/layout.ts';
 import type { Model } from '../verdict/model.ts';
 import { releaseIn } from '../verdict/releases.ts';
@@ -10,11 +9,6 @@ import type { FixStep } from './fix.ts';
 
 /** FAILOVER came with Redis 6.2. */
 const FIRST_HANDOVER_RELEASE = 602;
-/** The master waits for an acknowledgement, which a replica sends once a second. */
-const MIN_PAUSE_MS = 2000;
-const MAX_PAUSE_MS = 5000;
-/** A paused master leaves the sentinels' pings unanswered. The pause must end this long before they hold it down. */
-const MARGIN_MS = 1000;
 
 /** Whether both servers have FAILOVER. One that has not told its version may be as old as any other. */
 function canHandOver({ topology: { servers, versionSign } }: Model, names: readonly string[]): boolean {
@@ -39,33 +33,17 @@ export function switchSteps(
   to: string,
 ): readonly FixStep[] {
   const { config, topology } = model;
-  const watched = topology.watched?.name ?? '<name>';
-  const on = master.name;
-  const follow: FixStep = {
-    type: 'sentinelFailover',
-    on: sentinel,
-    master: on,
-    to,
-    mayLoseWrites: !canHandOver(model, [on, to]),
-    argv: ['SENTINEL', 'FAILOVER', watched],
-  };
-  if (follow.mayLoseWrites) return [follow];
+  const plan = { group: topology.watched?.name ?? '<name>', sentinel, master: master.name, to };
+  if (!canHandOver(model, [master.name, to])) return [{ ...sentinelFailoverStep(plan), mayLoseWrites: true }];
   const usualMs = config['down-after-milliseconds'];
-  const leastMs = Math.min(usualMs, ...(topology.watched?.differing?.downAfterMs ?? []));
-  const isTooShort = leastMs < MIN_PAUSE_MS + MARGIN_MS;
-  const pauseMs = isTooShort ? MAX_PAUSE_MS : Math.min(MAX_PAUSE_MS, leastMs - MARGIN_MS);
-  const setDownAfter = (ms: number, isRestore: boolean): readonly FixStep[] => {
-    const argv = ['SENTINEL', 'SET', watched, 'down-after-milliseconds', String(ms)];
-    return isTooShort ? [{ type: 'downAfter', on: null, ms, isRestore, argv }] : [];
-  };
-  const readOnly: FixStep = { type: 'readOnly', on, argv: ['CONFIG', 'SET', 'replica-read-only', 'yes'] };
-  const argv = ['FAILOVER', 'TO', ...addressWords(model, to), 'TIMEOUT', String(pauseMs)];
-  return [
-    ...(directiveOf(master, config, 'replica-read-only') === 'no' ? [readOnly] : []),
-    ...setDownAfter(MAX_PAUSE_MS + MARGIN_MS, false),
-    { type: 'handover', on, to, sentinel, pauseMs, argv },
-    follow,
-    { type: 'disconnect', on, to, argv: ['CLIENT', 'KILL', 'TYPE', 'normal'] },
-    ...setDownAfter(usualMs, true),
-  ];
+  return sentinelHandoverSteps({
+    ...plan,
+    address: addressWords(model, to),
+    usualMs,
+    leastMs: Math.min(usualMs, ...(topology.watched?.differing?.downAfterMs ?? [])),
+    staysWritable: directiveOf(master, config, 'replica-read-only') === 'no',
+  }).map((step): FixStep => {
+    if (step.type === 'handover') return { ...step, sentinel };
+    return step.type === 'sentinelFailover' ? { ...step, mayLoseWrites: false } : step;
+  });
 }

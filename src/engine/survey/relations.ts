@@ -260,10 +260,13 @@ function groupIn(run: RunState): (view: NodeView, movedFrom: Address | null) => 
       const replica = selectReplica(sentinel, failoverMarksDown ? { ...group, sdownSince: now } : group, now);
       const heir = replica && run.processes[listenerAt(run, replica.address)];
       const wouldPromote = heir && serverOf(heir).parameters['replica-priority'] > 0 ? heir.name : null;
-      return { wouldPromote, manualFailover: group.forced };
+      return { wouldPromote, manualFailover: group.forced, downAfterMs: Number(group.downAfter) };
     }
     return {
       writers: writersOf(view),
+      ...(!serverOf(processAtIndex(run, view.index)).parameters['replica-read-only'] && {
+        isWritableAsReplica: true,
+      }),
       addressUnknown: movedFrom !== null && isSoughtAt(run, movedFrom),
     };
   };

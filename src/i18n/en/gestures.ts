@@ -16,7 +16,6 @@ export const gestures = (roleNoun: RoleNoun): GestureTexts => ({
   leavesBare: (master) => `${master} is left without a replica.`,
   nextSteps: 'Next steps',
   cancelled: 'Cancelled. Nothing was sent.',
-  chooseMaster: (node) => `Choose a ${roleNoun.master} for ${node} …`,
   refusals: {
     busy: () => 'redis-cli --cluster is still at work. Wait for it, or stop it.',
     stopped: (node) => `${node} is not running.`,

@@ -37,11 +37,6 @@ export const offers = (roleNoun: RoleNoun): OfferTexts => ({
     follow: ({ who, whom }) => `Make ${who} a replica of ${whom}`,
     replace: ({ who }) => `Force a failover of ${who} without a vote`,
     repoint: ({ who }) => `Point the clients at ${who}`,
-    switchOver: ({ who }) => `Make ${who} the ${roleNoun.master} and point the clients at it`,
-    rewatch: ({ who, amount }) =>
-      amount > 0
-        ? `Make ${who} the ${roleNoun.master}, and start all sentinels to watch it`
-        : `Make ${who} the ${roleNoun.master} and point the sentinels at it`,
     join: ({ who }) => `Add ${who} to the cluster`,
     joinAsReplica: ({ who, whom }) => `Add ${who} as a replica of ${whom}`,
     meet: ({ who, whom }) => `Introduce ${who} to ${whom}`,
@@ -63,7 +58,6 @@ export const offers = (roleNoun: RoleNoun): OfferTexts => ({
     unlock: ({ who }) => `Let ${who} accept all clients`,
     upgrade: ({ who, version }) => `Restart ${who} as ${version ? versionName(version) : 'another version'}`,
     masterauth: ({ who }) => `Correct the masterauth of ${who}`,
-    prefer: ({ who }) => `Give ${who} replica-priority 1, so that the sentinels prefer it`,
     priority: ({ who }) => `Raise the replica-priority of ${who} from 0`,
     unpause: ({ who }) => `End the pause of ${who}`,
     abortFailover: ({ who }) => `Abort the failover of ${who}`,

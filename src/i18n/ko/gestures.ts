@@ -16,7 +16,6 @@ export const gestures = (roleNoun: RoleNoun): GestureTexts => ({
   leavesBare: (master) => `${master}에는 레플리카가 남지 않습니다.`,
   nextSteps: '다음 단계',
   cancelled: '취소했습니다. 명령은 보내지 않았습니다.',
-  chooseMaster: (node) => `${node}의 ${roleNoun.master} 선택 …`,
   refusals: {
     busy: () => 'redis-cli --cluster 명령이 실행 중입니다. 끝날 때까지 기다리거나 중단하세요.',
     stopped: (node) => `${josa(node, '이/가')} 실행 중이 아닙니다.`,

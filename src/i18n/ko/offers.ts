@@ -36,9 +36,6 @@ export const offers = (roleNoun: RoleNoun): OfferTexts => ({
     follow: ({ who, whom }) => `${josa(who, '을/를')} ${whom}의 레플리카로 변경`,
     replace: ({ who }) => `투표 없이 ${who} 강제 페일오버`,
     repoint: ({ who }) => `클라이언트 접속 주소를 ${josa(who, '으로/로')} 변경`,
-    switchOver: ({ who }) => `${josa(who, '을/를')} ${roleNoun.master}로 승격하고 클라이언트 접속 주소 변경`,
-    rewatch: ({ who, amount }) =>
-      `${josa(who, '을/를')} ${roleNoun.master}로 승격하고 ${amount > 0 ? '중단된 센티널 재시작 후' : '센티널'} 감시 대상 변경`,
     join: ({ who }) => `${josa(who, '을/를')} 클러스터에 추가`,
     joinAsReplica: ({ who, whom }) => `${josa(who, '을/를')} ${whom}의 레플리카로 추가`,
     meet: ({ who, whom }) => `${josa(who, '과/와')} ${whom} 연결(MEET)`,
@@ -60,7 +57,6 @@ export const offers = (roleNoun: RoleNoun): OfferTexts => ({
     unlock: ({ who }) => `${who} 비밀번호와 연결 수 제한 해제`,
     upgrade: ({ who, version }) => `${version ? versionName(version) : '다른'} 버전으로 ${who} 재시작`,
     masterauth: ({ who }) => `${who}의 masterauth 수정`,
-    prefer: ({ who }) => `${who} 우선 승격(replica-priority 1)`,
     priority: ({ who }) => `${who} 승격 허용(replica-priority)`,
     unpause: ({ who }) => `${who} 쓰기 보류 해제`,
     abortFailover: ({ who }) => `${who} 페일오버 중단`,

@@ -1,5 +1,6 @@
 // The type of an offer, builders for its actions, and the predicates on nodes that decide whether one is
 // made. Pure.
+import { ALL_SERVERS } from '../../engine/names.ts';
 import type { Action, Duration } from '../../engine/record.ts';
 import type { Version } from '../../engine/versions/index.ts';
 import type { Deployment } from '../../i18n/index.ts';
@@ -9,12 +10,15 @@ import type { Blocker, NodeView, RunInfo, RunView, SentinelView, ServerView } fr
 import type { WorkloadSettings } from '../../story/state/facts.ts';
 import { isResponsive, isStalled } from '../../story/state/servers.ts';
 import { offerKinds } from './kinds.ts';
+import type { SwitchStep } from './switchSteps.ts';
 
 /** One action that makes sense now, or several in order. */
 export interface Offer extends OfferValues {
   /** The kind of offer, which chooses its text. */
   readonly kind: OfferKind;
   readonly actions: readonly Action[];
+  /** Set if the actions cannot be sent at once. Each is then the command of one step, which waits for the one before. */
+  readonly steps?: readonly SwitchStep[];
 }
 
 /** The state of the world from which offers are made. */
@@ -34,6 +38,8 @@ export interface OfferContext extends Pick<RunView, 'ring' | 'cuts'>, WorkloadSe
   readonly isolated: ReadonlySet<string>;
   /** Whether the link between two processes is cut, in one direction or both. */
   readonly isApart: (a: string, b: string) => boolean;
+  /** Whether the page is still sending the steps of an offer. */
+  readonly isSwitching?: boolean;
   /** Set while two worlds are compared, when an action applies to both. */
   readonly compared?: ComparedWorld;
 }
@@ -88,6 +94,18 @@ export const commandActionFor = ({ name: id }: NodeView, ...argv: readonly strin
   id,
   argv,
 });
+export const actionOfStep = ({ on, argv }: SwitchStep): Action => ({
+  type: 'command',
+  id: on ?? ALL_SERVERS,
+  argv,
+});
+/** Whether one of the offer's commands matches the pattern. */
+export const sends = ({ actions }: Offer, pattern: RegExp): boolean =>
+  actions.some((action) => action.type === 'command' && pattern.test(action.argv.join(' ')));
+/** Whether the offer promotes a cluster's replica without a vote. */
+export const isTakeover = (offer: Offer): boolean => sends(offer, /TAKEOVER$/);
+/** Whether the offer points the sentinels at another master by hand. */
+export const repointsSentinels = (offer: Offer): boolean => sends(offer, /^SENTINEL MONITOR/);
 /**
  * Builds the action that runs `redis-cli --cluster` with these arguments, which may name nodes (n1). Its
  * prompts are answered with yes.
@@ -138,6 +156,11 @@ export const canMeet = (a: NodeView, b: NodeView, context: OfferContext): boolea
 /** Returns the master that clients use, or should use, outside a cluster. */
 export const actingMaster = ({ servers }: OfferContext): ServerView | undefined =>
   servers.find(({ slots }) => slots.length > 0);
+/** Whether the server that `actingMaster` returns runs, and is a master. */
+export function hasRunningMaster(context: OfferContext): boolean {
+  const master = actingMaster(context);
+  return master !== undefined && isUp(master) && isMaster(master);
+}
 /**
  * Finds a replica to which clients successfully write (replica-read-only no). Such writes are not replicated
  * to any other server.

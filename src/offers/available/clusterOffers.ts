@@ -84,14 +84,15 @@ export const canReshard = (context: OfferContext): boolean =>
 
 /**
  * Offers CLUSTER FAILOVER TAKEOVER on this replica, unless a running master does not know the replica. Such a
- * master would ignore the replica's claim, and keep the slots' old owner.
+ * master would ignore the replica's claim, and keep the slots' old owner. If it is the only way, it is the
+ * plain "Make it the master".
  */
-const takeoverOffers = (node: ServerView, context: OfferContext): readonly Offer[] =>
+const takeoverOffers = (node: ServerView, isOnlyWay: boolean, context: OfferContext): readonly Offer[] =>
   slotOwningMasters(context).some((master) => isUp(master) && master.relations.lacks.includes(node.name))
     ? []
     : [
         createOffer(
-          'promoteUnvoted',
+          isOnlyWay ? 'promote' : 'promoteUnvoted',
           { who: node },
           commandActionFor(node, 'CLUSTER', 'FAILOVER', 'TAKEOVER'),
         ),
@@ -120,7 +121,7 @@ function orphanPromotions(node: ServerView, context: OfferContext): readonly Off
     ...(canWin
       ? [createOffer('promote', { who: node }, commandActionFor(node, 'CLUSTER', 'FAILOVER', 'FORCE'))]
       : []),
-    ...takeoverOffers(node, context),
+    ...takeoverOffers(node, !canWin, context),
   ];
 }
 
@@ -157,7 +158,8 @@ export function clusterPromotionOffers(node: ServerView, context: OfferContext):
       ? [createOffer('promote', who, isHeard ? commandActionFor(node, 'CLUSTER', 'FAILOVER') : forced)]
       : []),
     ...(canWin && isHeard ? [createOffer('promoteUnasked', { who: node, whom: master }, forced)] : []),
-    ...takeoverOffers(node, context),
+    // Anything else that keeps it from winning soon passes.
+    ...takeoverOffers(node, !canWin && (!isHeard || voters.length < node.needed), context),
   ];
 }
 

@@ -7,8 +7,25 @@ import { isServer } from '../../story/state/servers.ts';
 import { loseRepliesOffers } from './applicationOffers.ts';
 import { wholeClusterOffers, clusterRoleOffers } from './clusterOffers.ts';
 import { offerKinds, offerRankOf } from '../actions/kinds.ts';
-import { slotlessRoleOffers, sentinelRoleOffers } from './slotlessOffers.ts';
-import { hasReachableMaster, isReplica, micros, createOffer } from '../actions/offer.ts';
+import { promotionByHandOffers, slotlessPromotionOffers } from './promotion.ts';
+import {
+  detachOffers,
+  followOffers,
+  priorityOffers,
+  repointOffers,
+  sentinelFailoverOffers,
+  sentinelRoleOffers,
+} from './slotlessOffers.ts';
+import {
+  actingMaster,
+  hasRunningMaster,
+  isUpAndReachable,
+  hasReachableMaster,
+  isReplica,
+  micros,
+  createOffer,
+  replicasOf,
+} from '../actions/offer.ts';
 import type { Offer, OfferContext } from '../actions/offer.ts';
 import { cutOffOffers, healOffers, restoreLinkOffers } from './networkOffers.ts';
 import {
@@ -25,13 +42,16 @@ import { versionOffers } from './versionOffers.ts';
 
 /**
  * Returns a function that gives the sort key of each of a node's offers. For a replica whose master is gone,
- * the offers to promote it or, outside a cluster, to give it another master come first.
+ * the offers to promote it or, outside a cluster, to give it another master come first. If there is a new master
+ * already, following it is the first of the two.
  */
 function offerSortKey(context: OfferContext, node: NodeView): (offer: Offer) => number {
   const hasLostMaster = isUp(node) && isReplica(node) && !hasReachableMaster(node, context);
+  const master = context.deployment === 'cluster' ? undefined : actingMaster(context);
+  const first = master && master !== node && isUpAndReachable(master, context) ? 'follow' : 'promote';
   return ({ kind }) =>
     hasLostMaster && (kind === 'promote' || (kind === 'follow' && context.deployment !== 'cluster'))
-      ? -1
+      ? -1 - Number(kind === first)
       : offerRankOf(kind);
 }
 
@@ -62,6 +82,24 @@ const diskStallOffers = ({ name: id, process }: ServerView): readonly Offer[] =>
   (process === 'dead' ? [] : DISK_STALLS_US).map((amount) =>
     createOffer('stallDisk', { who: id, amount }, { type: 'disk', id, stall: micros(amount) }),
   );
+
+/** Returns the offers that change one server's role outside a cluster. */
+function slotlessRoleOffers(node: ServerView, context: OfferContext): readonly Offer[] {
+  const promoted = isReplica(node)
+    ? slotlessPromotionOffers(node, context)
+    : replicasOf(node, context).flatMap((each) => promotionByHandOffers(each, context));
+  const isSameAsPromotion = ({ actions }: Offer): boolean =>
+    !hasRunningMaster(context) && JSON.stringify(actions) === JSON.stringify(promoted[0]?.actions);
+  const watchers = context.sentinels.filter(({ follows }) => follows === node.name);
+  return [
+    ...promoted,
+    ...detachOffers(node, context).filter((offer) => !isSameAsPromotion(offer)),
+    ...repointOffers(node),
+    ...priorityOffers(node, context),
+    ...watchers.flatMap((sentinel) => sentinelFailoverOffers(sentinel, context)).slice(0, 1),
+    ...followOffers(node, context),
+  ];
+}
 
 const serverOffers = (server: ServerView, context: OfferContext): readonly Offer[] => [
   ...(context.deployment === 'cluster' ? clusterRoleOffers : slotlessRoleOffers)(server, context),

@@ -34,6 +34,7 @@ import {
   createOffer,
   replicasOf,
   serverNamed,
+  isTakeover,
 } from '../actions/offer.ts';
 import type { Offer, OfferContext } from '../actions/offer.ts';
 import { lifecycleOffers, zoneOffers } from './offers.ts';
@@ -245,7 +246,7 @@ const repairStoppedServer: OutageRepair = (node, context) => {
     ...(node ? reviveOffers(node) : []),
     ...candidates
       .flatMap((heir) => clusterPromotionOffers(heir, context))
-      .filter(({ kind }) => kind === 'promote'),
+      .filter((offer) => offer.kind === 'promote' && !isTakeover(offer)),
     ...sentinels
       .flatMap((sentinel) => sentinelFailoverOffers(sentinel, context))
       .filter(({ who }) => who !== successor?.name),
@@ -326,7 +327,7 @@ const REPAIRS_BY_CAUSE: Readonly<Record<OutageCause, OutageRepair>> = {
   clusterDown: (_, context) => [...staleImportOffers(context), ...generalRepairOffers(context)],
   // The replica is about to copy an empty server at its master's address, so its promotion cannot wait.
   noOwner: (_, context) => [
-    ...orphanPromotionOffer(context).filter(({ kind }) => kind === 'promote'),
+    ...orphanPromotionOffer(context).filter((offer) => offer.kind === 'promote' && !isTakeover(offer)),
     ...generalRepairOffers(context),
   ],
   redirectLoop: (_, { servers }) =>

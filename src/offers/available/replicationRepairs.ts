@@ -13,11 +13,12 @@ import {
   findWrittenReplica,
 } from '../actions/offer.ts';
 import type { Offer, OfferContext } from '../actions/offer.ts';
+import { promotionByHandOffers } from './promotion.ts';
 import {
+  areReplicasStale,
   detachOffers,
   followOffers,
   monitorOffers,
-  slotlessPromotionOffers,
   repointOffers,
 } from './slotlessOffers.ts';
 
@@ -102,8 +103,9 @@ export function replaceMasterOffers(context: OfferContext): readonly Offer[] {
   const { servers, sentinels, deployment } = context;
   const master = actingMaster(context);
   if (deployment === 'cluster' || !master) return [];
-  const promotable = servers.filter(
-    (node) => !context.isolated.has(node.name) && slotlessPromotionOffers(node, context).length > 0,
+  // sentinelRepairs.ts chooses among replicas that are too stale for the sentinels.
+  const promotable = (areReplicasStale(context) ? [] : servers).filter(
+    (node) => !context.isolated.has(node.name) && promotionByHandOffers(node, context).length > 0,
   );
   const able = promotable.filter((node) => !promotable.some((other) => hasAllAndMore(other, node)));
   // The offset of a replica that its master still feeds says nothing: it grows.
@@ -117,7 +119,7 @@ export function replaceMasterOffers(context: OfferContext): readonly Offer[] {
     !isCutFromClientsAndReplicas(master, context);
   return [
     ...repointOffers(master),
-    ...(isThere ? [] : candidates.flatMap((node) => slotlessPromotionOffers(node, context))),
+    ...(isThere ? [] : candidates.flatMap((node) => promotionByHandOffers(node, context))),
     ...sentinels.flatMap((sentinel) => monitorOffers(sentinel, context)),
   ];
 }

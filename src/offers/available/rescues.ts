@@ -8,6 +8,7 @@ import { clusterPromotionOffers } from './clusterOffers.ts';
 import { isOrphanedReplica } from './clusterRepairs.ts';
 import { createDisputeTest } from '../risks/disputes.ts';
 import {
+  hasRunningMaster,
   isMaster,
   isReplica,
   lacksWritesOf,
@@ -19,13 +20,8 @@ import type { Offer, OfferContext } from '../actions/offer.ts';
 import { lifecycleOffers } from './offers.ts';
 import { reviveOffers } from './repairs.ts';
 import { unlockOffers, upgradeOffers } from './serverRepairs.ts';
-import {
-  detachOffers,
-  preferOffers,
-  slotlessPromotionOffers,
-  sentinelFailoverOffers,
-  switchOverOffers,
-} from './slotlessOffers.ts';
+import { slotlessPromotionOffers } from './promotion.ts';
+import { detachOffers, sentinelFailoverOffers } from './slotlessOffers.ts';
 
 const MAX_RESCUE_CANDIDATES = 8;
 
@@ -90,6 +86,20 @@ function wakeKeeperOffers({ keeper, master }: EndangeredCopy, context: OfferCont
   return hasRival ? [] : lifecycleOffers(master).filter(({ kind }) => kind === 'freeze');
 }
 
+/**
+ * Whether the sentinels would replace the stopped master with another replica than this writable one. Its offset
+ * does not count the writes that it accepted itself.
+ */
+const isPassedOver = ({ keeper, master }: EndangeredCopy, context: OfferContext): boolean =>
+  !isUp(master) &&
+  keeper.relations.priority > 1 &&
+  context.sentinels.some(({ relations }) => {
+    const other = serverNamed(context, relations.wouldPromote);
+    return (
+      other && other.offset >= keeper.offset && lacksWritesOf(other, keeper) && !lacksWritesOf(keeper, other)
+    );
+  });
+
 /** Returns the offers for the next step towards promoting the replica `keeper`, the least forceful first. */
 function rescueOffers(danger: EndangeredCopy, context: OfferContext): readonly Offer[] {
   const { keeper } = danger;
@@ -97,15 +107,18 @@ function rescueOffers(danger: EndangeredCopy, context: OfferContext): readonly O
   // The keeper's writes are in a copy that it cannot read, and a promotion would give them up.
   if (keeper.relations.refusedCopy && keeper.relations.neededVersion) return upgradeOffers(keeper);
   if (context.deployment === 'cluster') return clusterPromotionOffers(keeper, context);
+  // A promotion would overwrite a running master, which may have writes of its own.
   if (context.deployment !== 'sentinel')
-    return [...slotlessPromotionOffers(keeper, context), ...detachOffers(keeper, context)];
+    return [
+      ...(hasRunningMaster(context) ? [] : slotlessPromotionOffers(keeper, context)),
+      ...detachOffers(keeper, context),
+    ];
   // Sentinels undo the promotion of a replica that they know.
   if (context.sentinels.every(({ knownReplicas }) => knownReplicas === 0))
     return detachOffers(keeper, context);
   // Sentinels cannot promote a replica that refuses their connections.
   if (keeper.relations.locked) return unlockOffers(keeper, context).filter(({ kind }) => kind === 'unlock');
-  const preferred = preferOffers(keeper, context);
-  if (preferred.length > 0) return preferred;
+  if (isPassedOver(danger, context)) return slotlessPromotionOffers(keeper, context);
   return context.sentinels
     .filter(({ relations }) => serverNamed(context, relations.wouldPromote)?.relations.hasLastCopy)
     .flatMap((sentinel) => sentinelFailoverOffers(sentinel, context));
@@ -127,21 +140,23 @@ const findCopiesAboutToBeLost = (context: OfferContext): readonly EndangeredCopy
   );
 
 /**
- * Offers to promote the replica and point the clients at it, in one step. As long as clients use the master
- * that has lost its data, that master takes new writes, which cannot be merged with the replica's.
+ * Offers to promote the replica, which makes its master follow it. As long as clients use the master that has lost
+ * its data, that master takes new writes, which cannot be merged with the replica's.
  */
-const rescueWithClientsOffers = (
+const rescueFromEndpointOffers = (
   { keeper, master }: EndangeredCopy,
   context: OfferContext,
 ): readonly Offer[] =>
-  context.deployment === 'replication' && master.isEndpoint ? switchOverOffers(keeper, context) : [];
+  context.deployment === 'replication' && master.isEndpoint && !keeper.cutOff && !keeper.relations.locked
+    ? slotlessPromotionOffers(keeper, context)
+    : [];
 
 /** Returns the offer that saves a replica which is about to be overwritten, if there is one. */
 export const urgentRescueOffers = (context: OfferContext): readonly Offer[] =>
   findCopiesAboutToBeLost(context)
     .slice(0, 1)
     .flatMap((danger) =>
-      [...rescueWithClientsOffers(danger, context), ...rescueOffers(danger, context)].slice(0, 1),
+      [...rescueFromEndpointOffers(danger, context), ...rescueOffers(danger, context)].slice(0, 1),
     );
 
 /**

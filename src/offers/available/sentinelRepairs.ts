@@ -9,7 +9,8 @@ import {
   serverNamed,
 } from '../actions/offer.ts';
 import type { Offer, OfferContext } from '../actions/offer.ts';
-import { followOffers, priorityOffers, failoverByHandOffers } from './slotlessOffers.ts';
+import { promotionByHandOffers } from './promotion.ts';
+import { areReplicasStale, followOffers, priorityOffers } from './slotlessOffers.ts';
 
 /**
  * Offers to make a former master a replica when the sentinels will not. They do so only if they know its
@@ -52,14 +53,14 @@ export function raisePriorityOffers(context: OfferContext): readonly Offer[] {
 /** Offers to promote the replica with the most writes by hand, if the sentinels will choose none. */
 export function manualPromotionOffers(context: OfferContext): readonly Offer[] {
   const master = actingMaster(context);
-  if (context.deployment !== 'sentinel' || !master) return [];
+  if (!master || !areReplicasStale(context)) return [];
   const eligible = replicasOf(master, context).filter(
-    (node) => failoverByHandOffers(node, context).length > 0,
+    (node) => promotionByHandOffers(node, context).length > 0,
   );
   const [best] = eligible
     .toSorted((a, b) => b.offset - a.offset)
     .toSorted((a, b) => Number(lacksWritesOf(a, b)) - Number(lacksWritesOf(b, a)));
-  return best ? failoverByHandOffers(best, context) : [];
+  return best ? promotionByHandOffers(best, context) : [];
 }
 
 /**

@@ -1,9 +1,10 @@
 // The entries of a node's context menu: its faults in a fixed order, the suggested repairs that concern it, its
 // usual offers, then the offers to remove it. Pure.
+import { isUp } from '../../story/state/run.ts';
 import type { NodeView } from '../../story/state/run.ts';
 import { scaleInOffers } from '../available/growth.ts';
 import { rankOffers } from '../suggestions/ranking.ts';
-import { createOffer, isLoadOffer, isInOfferGroup, offerId } from '../actions/offer.ts';
+import { createOffer, isLoadOffer, isInOfferGroup, isReplica, offerId } from '../actions/offer.ts';
 import type { Offer, OfferContext } from '../actions/offer.ts';
 import { cutOffOffers } from '../available/networkOffers.ts';
 import { lifecycleOffers, topOffersForNode, offersForNode } from '../available/offers.ts';
@@ -24,6 +25,12 @@ export const faultEntries = (node: NodeView, context: OfferContext): readonly Of
     [...lifecycleOffers(node), ...cutOffOffers(node, context)],
   );
 
+/** Returns "Make it the master" for a running replica. It keeps its place while it is impossible. */
+const promotionEntries = (node: NodeView, context: OfferContext): readonly Offer[] =>
+  isUp(node) && isReplica(node)
+    ? withPossibleActions([createOffer('promote', { who: node })], offersForNode(node, context))
+    : [];
+
 const distinct = (offers: readonly Offer[]): Offer[] =>
   offers.filter(
     (offer) => offers.find(({ kind, who }) => kind === offer.kind && who === offer.who) === offer,
@@ -40,10 +47,12 @@ export function nodeMenuOffers(
   const repairs = (context.blockers.length > 0 ? rankOffers(context, preset) : []).filter(
     (offer) => concerns(offer) && !isLoadOffer(offer) && !isInOfferGroup('members', offer),
   );
+  const [first, ...others] = [...repairs, ...topOffersForNode(node, context, MAX_USUAL_ENTRIES)];
   const usual = distinct([
     ...faultEntries(node, context),
-    ...repairs,
-    ...topOffersForNode(node, context, MAX_USUAL_ENTRIES),
+    ...(first ? [first] : []),
+    ...promotionEntries(node, context),
+    ...others,
   ]).slice(0, FAULT_KINDS.length + MAX_USUAL_ENTRIES);
   const leaving = scaleInOffers(context).filter(({ who }) => who === node.name);
   if (leaving.length > 0) return [...usual, ...leaving];

@@ -7,7 +7,15 @@ import { isUp } from '../../story/state/run.ts';
 import type { ServerView } from '../../story/state/run.ts';
 import { hasSlots } from '../../story/state/servers.ts';
 import type { SlotMove } from '../actions/boundaries.ts';
-import { isMaster, isUpAndReachable, knowsNoOtherNode, replicasOf, serverNamed } from '../actions/offer.ts';
+import {
+  actingMaster,
+  isMaster,
+  isTakeover,
+  isUpAndReachable,
+  knowsNoOtherNode,
+  replicasOf,
+  serverNamed,
+} from '../actions/offer.ts';
 import type { Offer, OfferContext } from '../actions/offer.ts';
 import { hasAutomaticFailover } from './overwrites.ts';
 
@@ -89,8 +97,8 @@ const CHECKS: Readonly<Partial<Record<OfferKind, OutageCheck>>> = {
   // Without sentinels or a cluster, nothing tells the clients of the new master.
   promote: (node, context, offer) =>
     hasAutomaticFailover(context)
-      ? awaitsReplicas(node, context, offer)
-      : takesWrites(serverNamed(context, node.master), context),
+      ? (isTakeover(offer) ? breaksWhenForced : awaitsReplicas)(node, context, offer)
+      : takesWrites(actingMaster(context), context),
   promoteUnasked: breaksWhenForced,
   promoteUnvoted: breaksWhenForced,
   replace: awaitsReplicas,

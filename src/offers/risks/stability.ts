@@ -5,7 +5,7 @@ import { traitsOf } from '../../engine/versions/index.ts';
 import { isUp } from '../../story/state/run.ts';
 import type { NodeView } from '../../story/state/run.ts';
 import { hasSlots, isResponsive } from '../../story/state/servers.ts';
-import { isMaster, replicasOf, serverNamed } from '../actions/offer.ts';
+import { isMaster, replicasOf, sends, serverNamed } from '../actions/offer.ts';
 import type { Offer, OfferContext } from '../actions/offer.ts';
 import { offerEffectsOf } from './effects.ts';
 
@@ -54,15 +54,13 @@ function thawsIntoElection({ kind, who }: Offer, context: OfferContext): boolean
  * Whether the offer forces a failover while the master runs. That does not pause the master, which takes
  * writes until it hears of the result.
  */
-function forcesFailoverOfRunningMaster(
-  { kind, who, actions: [first] }: Offer,
-  context: OfferContext,
-): boolean {
+function forcesFailoverOfRunningMaster(offer: Offer, context: OfferContext): boolean {
+  const { kind, who } = offer;
   // This holds even if no client writes to it yet, since sentinels send clients there until they have
   // switched.
   if (kind === 'replace')
     return context.servers.some((one) => one.name === who && isUp(one) && isMaster(one));
-  if (first?.type !== 'command' || !['FORCE', 'TAKEOVER'].includes(first.argv.at(-1) ?? '')) return false;
+  if (!sends(offer, /FAILOVER (?:FORCE|TAKEOVER)$/)) return false;
   const master = serverNamed(context, serverNamed(context, who)?.master ?? null);
   return master !== undefined && isUp(master) && hasSlots(master) && master.downBecause === null;
 }

@@ -22,6 +22,7 @@ import {
   serverNamed,
   serversWithKeysFirst,
   createOffer as makeOffer,
+  repointsSentinels,
 } from '../actions/offer.ts';
 import type { Offer, OfferContext } from '../actions/offer.ts';
 import { lifecycleOffers, zoneOffers } from '../available/offers.ts';
@@ -371,7 +372,7 @@ function rankRepairsAndChanges(
     // Every other repair may lose writes, so a precaution comes first. Service must return even if none helps.
     ...safeguards,
     // The old master's return would replace the replicas' data with what its disk has.
-    ...candidates.filter(({ kind }) => kind === 'rewatch'),
+    ...candidates.filter((offer) => offer.kind === 'promote' && repointsSentinels(offer)),
     ...relevant,
     ...candidates,
     ...forwardScaling,

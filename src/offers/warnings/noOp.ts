@@ -6,7 +6,11 @@ import type { Offer, OfferContext } from '../actions/offer.ts';
 import { isUp } from '../../story/state/run.ts';
 import type { NodeView } from '../../story/state/run.ts';
 
-function isNoOpCommand(node: NodeView, argv: readonly string[], { deployment }: OfferContext): boolean {
+function isNoOpCommand(
+  node: NodeView,
+  argv: readonly string[],
+  { deployment, servers }: OfferContext,
+): boolean {
   const line = argv.join(' ');
   const isCluster = deployment === 'cluster';
   if (argv[0] === 'CLUSTER' && !isCluster) return true;
@@ -14,6 +18,8 @@ function isNoOpCommand(node: NodeView, argv: readonly string[], { deployment }: 
   // A command that has to wait may find the server in another role.
   if (!acceptsCommands(node)) return false;
   if (line.startsWith('CLUSTER FAILOVER') || line === 'REPLICAOF NO ONE') return isMaster(node);
+  if (argv[0] === 'REPLICAOF' && node.role === 'replica')
+    return servers.some(({ name, address }) => name === node.master && address === argv.slice(1).join(':'));
   return line.startsWith('FAILOVER TO') && isReplica(node);
 }
 

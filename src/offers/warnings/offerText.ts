@@ -33,6 +33,8 @@ function warnsInOther(
   compared: ComparedWorld,
 ): boolean {
   if (offerKinds[offer.kind].isFault || isNoOpInOtherWorld(offer, own, compared.context)) return false;
+  // Its steps wait only for the world in front, and a sentinel that is asked too early loses writes.
+  if (offer.steps && own.deployment === 'sentinel') return true;
   const same = findCounterpartOffer(offer, compared);
   const other = compared.context;
   // These actions mean the same in every world.

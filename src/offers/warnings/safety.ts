@@ -17,11 +17,14 @@ import {
 import { isBystander, isHinderedByCut } from '../risks/disputes.ts';
 import { offerKinds } from '../actions/kinds.ts';
 import {
+  actingMaster,
   isMaster,
   isUpAndReachable,
   isReplica,
   lacksWritesOf,
   replicasOf,
+  repointsSentinels,
+  sends,
   serverNamed,
   findWrittenReplica,
 } from '../actions/offer.ts';
@@ -50,8 +53,7 @@ const hasAllWrites = (node: ServerView, context: OfferContext): boolean =>
   keepsAllWrites({ winners: [node], losers: serversInShardOf(node, context) });
 
 /** Whether the offer is a graceful failover, in which the master waits until its replica has everything. */
-const isHandover = ({ actions: [first] }: Offer): boolean =>
-  first?.type === 'command' && (first.argv[0] === 'FAILOVER' || first.argv.at(-1) === 'FAILOVER');
+const isHandover = (offer: Offer): boolean => sends(offer, /^FAILOVER TO|^CLUSTER FAILOVER$/);
 
 /**
  * Whether promoting this cluster replica may leave two masters that take writes: another replica may be
@@ -95,13 +97,18 @@ const isSecondMaster = (node: ServerView, offer: Offer, context: OfferContext): 
   !isHandover(offer) &&
   context.servers.some((one) => one !== node && isUp(one) && isMaster(one) && hasSlots(one));
 
+/** Returns the master that would hand over to this replica. Outside a cluster, other replicas may lie between. */
+const masterAbove = (node: ServerView, context: OfferContext): ServerView | undefined =>
+  context.deployment === 'cluster' ? serverNamed(context, node.master) : actingMaster(context);
+
 const isSafeToPromote = checkForServer(
   (node, context, offer) =>
+    !repointsSentinels(offer) &&
     !hasRival(node, context) &&
     !isSecondMaster(node, offer, context) &&
     !electsStaleReplica(node, context) &&
     !mayReplaceRunningMaster(offerEffectsOf(offer, context), context, node.shard) &&
-    hasAllWrites((isHandover(offer) && serverNamed(context, node.master)) || node, context),
+    hasAllWrites((isHandover(offer) && masterAbove(node, context)) || node, context),
 );
 
 /**
@@ -223,9 +230,7 @@ const SAFETY_CHECKS: Readonly<Partial<Record<OfferKind, SafetyCheck>>> = {
   promoteUnasked: isSafeToPromote,
   promoteUnvoted: isSafeToPromote,
   repoint: (offer, context) => !findWrittenReplica(context) && isSafeToPromote(offer, context),
-  switchOver: isSafeToPromote,
   priority: isSafeToPromote,
-  prefer: isSafeToPromote,
   guard: isSafeToAllowWrites,
   memory: isSafeToAllowWrites,
   unpause: isSafeToAllowWrites,

@@ -40,7 +40,7 @@ const linkOutage = (from: number, until: number): readonly TimedAction[] => [
 ];
 
 const manualFailover: Guide = {
-  steps: [step('kill', 'n1'), step('promote', 'n2'), step('repoint', 'n2'), step('follow', 'n3')],
+  steps: [step('kill', 'n1'), step('promote', 'n2'), step('repoint', 'n2')],
 };
 
 export const slotlessScenarios = {

@@ -32,7 +32,7 @@ const printBranches = ({ current, given, compared, all, ...authored }: SharedBra
   current,
   given,
   compared,
-  all: all.map(({ undone: _, pressStarts: _starts, ...branch }) => withLines(branch)),
+  all: all.map(({ undone: _, pressStarts: _starts, pressResumes: _resumes, ...branch }) => withLines(branch)),
   ...printAuthored(authored),
 });
 

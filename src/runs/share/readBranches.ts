@@ -58,7 +58,7 @@ function readBranch(
   world: World,
 ): PrintedBranch | ShareRefusal {
   if (!isObject(input)) return wrongValue(field, input, 'an object');
-  const { id, name = '', forkedAt = 0, undone, pressStarts } = input;
+  const { id, name = '', forkedAt = 0, undone, pressStarts, pressResumes } = input;
   if (!isCount(id) || timelines.has(id)) return wrongValue(`${field}.id`, id, 'a whole number of its own');
   if (typeof name !== 'string' || name.length > MAX_BRANCH_NAME_LENGTH)
     return wrongValue(`${field}.name`, name, `a text of up to ${MAX_BRANCH_NAME_LENGTH} characters`);
@@ -76,6 +76,7 @@ function readBranch(
     ...actions,
     ...(undone === true && actions.parent !== null && { undone }),
     ...(Array.isArray(pressStarts) && { pressStarts: pressStarts.filter(isCount) }),
+    ...(Array.isArray(pressResumes) && { pressResumes: pressResumes.filter(isCount) }),
   };
 }
 

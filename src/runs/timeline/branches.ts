@@ -57,6 +57,8 @@ export interface PrintedBranch extends PrintedActions, Pick<Branch, 'id' | 'name
   readonly undone?: true;
   /** The indexes in `own` of the actions that begin another press in the instant of the action before. */
   readonly pressStarts?: readonly number[];
+  /** The indexes in `own` of the actions that continue the press before them at a later instant. */
+  readonly pressResumes?: readonly number[];
 }
 
 export type PrintedRedoPoint = PrintedActions & Omit<RedoPoint, 'actions'>;
@@ -69,14 +71,25 @@ export interface PrintedBranches extends Pick<Branches, 'current' | 'given'> {
   readonly ends?: Readonly<Record<number, number>>;
 }
 
-/** Returns the branches in their saved form. `starts` has the actions with which the user began a press. */
-export const print = ({ all }: Pick<Branches, 'all'>, starts?: WeakSet<Action>): readonly PrintedBranch[] =>
+/** Returns the branches in their saved form. `starts` and `resumes` have the actions with which a press began or went on. */
+export const print = (
+  { all }: Pick<Branches, 'all'>,
+  starts?: WeakSet<Action>,
+  resumes?: WeakSet<Action>,
+): readonly PrintedBranch[] =>
   all.map(({ actions, undone, ...branch }) => {
     const own = actions.slice(branch.shared);
     const pressStarts = own.flatMap(({ at, action }, index) =>
       starts?.has(action) && at === actions[branch.shared + index - 1]?.at ? index : [],
     );
-    return { ...branch, own, ...(undone && { undone }), ...(pressStarts.length > 0 && { pressStarts }) };
+    const pressResumes = own.flatMap(({ action }, index) => (resumes?.has(action) ? index : []));
+    return {
+      ...branch,
+      own,
+      ...(undone && { undone }),
+      ...(pressStarts.length > 0 && { pressStarts }),
+      ...(pressResumes.length > 0 && { pressResumes }),
+    };
   });
 
 /**

@@ -23,6 +23,8 @@ export interface BranchingState {
    * instant, and in a paused run so may several presses. A link or a file does not tell them apart.
    */
   readonly pressStarts: WeakSet<Action>;
+  /** The actions with which a press went on at a later instant, after waiting for its earlier steps. */
+  readonly pressResumes: WeakSet<Action>;
   /** The instant (µs) that a branch had reached when the run was saved, by its id, until it is played again. */
   readonly savedEnds: Map<number, number>;
 }
@@ -33,13 +35,17 @@ export interface BranchingState {
  */
 const LEFT_BYTES = 16 * 1024 * 1024;
 
+const markedActions = (saved: PrintedBranches | undefined, mark: 'pressStarts' | 'pressResumes') =>
+  new WeakSet(
+    saved?.all.flatMap((branch) => (branch[mark] ?? []).flatMap((i) => branch.own[i]?.action ?? [])),
+  );
+
 /** Creates the state for a tree. If the tree was revived, `saved` is its saved form. */
 export const createBranching = (branches: Branches, saved?: PrintedBranches): BranchingState => ({
   branches,
   left: new Map(),
-  pressStarts: new WeakSet(
-    saved?.all.flatMap(({ own, pressStarts = [] }) => pressStarts.flatMap((i) => own[i]?.action ?? [])),
-  ),
+  pressStarts: markedActions(saved, 'pressStarts'),
+  pressResumes: markedActions(saved, 'pressResumes'),
   savedEnds: new Map(Object.entries(saved?.ends ?? {}).map(([id, end]) => [Number(id), end])),
 });
 
@@ -90,7 +96,9 @@ export function undoOn(player: Player, branching: BranchingState, outlasts?: Out
     const before = actions[index - 1];
     const timed = actions[index];
     if (!before || !timed || isGiven(index - 1) !== isGiven(index)) return false;
-    const isSamePress = timed.at === before.at && !branching.pressStarts.has(timed.action);
+    const isSamePress =
+      branching.pressResumes.has(timed.action) ||
+      (timed.at === before.at && !branching.pressStarts.has(timed.action));
     return isSamePress || (!isGiven(index) && continuesDrag(before, timed));
   }
   let { applied } = player;

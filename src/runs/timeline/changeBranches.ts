@@ -133,29 +133,50 @@ const firstOther = (actions: readonly TimedAction[], than: readonly TimedAction[
 const savesSettings = (action: Action): boolean =>
   action.type === 'command' && action.argv.join(' ') === 'CONFIG REWRITE';
 
+const promotes = ({ action }: TimedAction): boolean =>
+  action.type === 'command' &&
+  /^(?:FAILOVER TO|SENTINEL FAILOVER|REPLICAOF NO ONE)/.test(action.argv.join(' '));
+
+/** Whether the action at `index` belongs to the same press as the one before it. */
+function continuesPress(
+  actions: readonly TimedAction[],
+  index: number,
+  starts: WeakSet<Action>,
+  resumes?: WeakSet<Action>,
+): boolean {
+  const [before, timed] = [actions[index - 1], actions[index]];
+  if (!before || !timed) return false;
+  return resumes?.has(timed.action) === true || (timed.at === before.at && !starts.has(timed.action));
+}
+
 /**
- * Returns the action that names the press which ends at `index`, for Undo and Redo. That is its last action,
- * unless that only saves the setting before it. `starts` has the first action of each press.
+ * Returns the action that names the press which ends at `index`, for Undo and Redo. That is its promotion, or else
+ * its last action, unless that only saves the setting before it. For `starts` and `resumes`, see `BranchingState`.
  */
 export function actionNamingPress(
   actions: readonly TimedAction[],
   index: number,
   starts: WeakSet<Action>,
+  resumes?: WeakSet<Action>,
 ): TimedAction | null {
-  const [before, last] = [actions[index - 1], actions[index]];
+  const last = actions[index];
   if (!last) return null;
-  return before?.at === last.at && savesSettings(last.action) && !starts.has(last.action) ? before : last;
+  let first = index;
+  while (continuesPress(actions, first, starts, resumes)) first--;
+  const press = actions.slice(first, index + 1);
+  return press.find(promotes) ?? (savesSettings(last.action) ? press.at(-2) : undefined) ?? last;
 }
 
 /** Returns the action that names the press which redoing brings back. */
-export function redoneOf(branches: Branches, starts: WeakSet<Action>): TimedAction | null {
+export function redoneOf(
+  branches: Branches,
+  starts: WeakSet<Action>,
+  resumes?: WeakSet<Action>,
+): TimedAction | null {
   const actions = branches.redo.at(-1)?.actions ?? [];
-  const first = common(actions, currentOf(branches).actions);
-  const next = actions.findIndex(
-    ({ at, action }, index) => index > first && (at !== actions[first]?.at || starts.has(action)),
-  );
-  const last = next < 0 ? actions.length - 1 : next - 1;
-  return last < first ? null : actionNamingPress(actions, last, starts);
+  let last = common(actions, currentOf(branches).actions);
+  while (continuesPress(actions, last + 1, starts, resumes)) last++;
+  return actionNamingPress(actions, last, starts, resumes);
 }
 
 export function switchTo(branches: Branches, id: number): Branches {

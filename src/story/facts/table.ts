@@ -10,6 +10,7 @@ import { dataLossSinceLastFault } from '../situations/anyDeployment/nodes.ts';
 import type { RunFacts } from '../state/facts.ts';
 import { findBackgroundJob } from './actions/jobOutcome.ts';
 import { findCurrentOutcome } from './actions/outcome.ts';
+import { cleansUpAfterSwitch } from './actions/switchCleanup.ts';
 import { findAppResult, findAppTrouble, findHealthyApp, findOrders } from './app.ts';
 import type { Fact, FactFinder, FactKind, Role, SentenceOptions } from './fact.ts';
 import { findFollowedKey, findLostKeys } from './keys.ts';
@@ -51,6 +52,7 @@ export const findCommand: FactFinder<'command'> = (facts, options) => {
   if (action?.kind !== 'command' && action?.kind !== 'typed') return null;
   if ((mode === 'playground' || mode === 'comparison') && !action.isScripted) return null;
   if (hasEventAfter(action.note, facts, keyView) || findCurrentOutcome(facts, keyView)) return null;
+  if (cleansUpAfterSwitch(action.note, facts.notes)) return null;
   const data = findCommandOutcome(action, facts, keyView);
   if (!data) return null;
   const concernsReader = keyView !== null && (!isScripted || data.keys.includes(keyText(keyView.key)));

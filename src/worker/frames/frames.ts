@@ -363,10 +363,10 @@ function changedStrip(framing: FramingState, actions: Player['actions']): Frame[
 function changedBranches(
   framing: FramingState,
   player: Player | null,
-  { branches, left, pressStarts, savedEnds }: BranchingState,
+  { branches, left, pressStarts, pressResumes, savedEnds }: BranchingState,
 ): Pick<Frame, 'branches' | 'undo'> {
   const before = framing.sentBranches;
-  const undo = player && actionNamingPress(player.actions, player.applied - 1, pressStarts);
+  const undo = player && actionNamingPress(player.actions, player.applied - 1, pressStarts, pressResumes);
   if (before && framing.tree === branches) {
     if (before.undo === undo) return { branches: null };
     framing.sentBranches = { ...before, undo };
@@ -376,10 +376,10 @@ function changedBranches(
   framing.sentBranches = {
     current: branches.current,
     given: branches.given,
-    all: print(branches, pressStarts),
+    all: print(branches, pressStarts, pressResumes),
     redoStack: printRedoStack(branches),
     undo,
-    redo: redoneOf(branches, pressStarts),
+    redo: redoneOf(branches, pressStarts, pressResumes),
     ends: Object.fromEntries([...savedEnds, ...[...left].map(([id, { end }]) => [id, end] as const)]),
   };
   return { branches: framing.sentBranches };

@@ -51,7 +51,7 @@ test.each<[what: string, lines: string, pressed: string[]]>([
   [
     'an empty master that its replica cannot log in to',
     `${pair}; node n2 CONFIG SET masterauth x; run for=1s; ${emptied}`,
-    ['Make n2 the master and point the clients at it', 'Make n1 a replica of n2'],
+    ['Make n2 the master', 'Point the clients at n2'],
   ],
   [
     'a dead master without a disk',

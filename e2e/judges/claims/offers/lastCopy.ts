@@ -9,6 +9,7 @@ import { isInOfferGroup } from '../../../../src/offers/actions/offer.ts';
 import type { Offer, OfferContext } from '../../../../src/offers/actions/offer.ts';
 import { fork } from '../../runs/screens.ts';
 import type { Screen } from '../../runs/screens.ts';
+import { carryOut } from './carryOut.ts';
 import { allOffers, contextOf, textOf } from './press.ts';
 import { whyUnsafe } from './safety.ts';
 
@@ -40,7 +41,7 @@ function lossAfter(screen: Screen, ...offers: readonly Offer[]): Loss | null {
   const before = lost();
   for (const [index, offer] of offers.entries()) {
     if (index > 0 && !isOffered(offer, simulation)) return null;
-    for (const action of offer.actions) simulation.act(action);
+    carryOut(simulation, offer);
     wait(simulation, READING);
   }
   wait(simulation, CONSEQUENCES - READING * Math.min(offers.length, 1));
@@ -69,7 +70,7 @@ const mayKeep = (offer: Offer, { isApart }: OfferContext): boolean =>
 const changesShard = (first: Offer, offer: Offer, { deployment }: OfferContext): boolean =>
   deployment === 'cluster' && first.kind === 'follow' && first.who === offer.who;
 
-/** A promotion loses nothing at once: the other replicas lose their writes later, when they are told to follow. */
+/** A replica that cannot be reached loses its writes only later, when it is told to follow. */
 function whyWrongHeir({ run: { simulation } }: Screen, { kind, who }: Offer): string | null {
   if (kind !== 'promote' || simulation.config.deployment !== 'replication') return null;
   const context = contextOf(simulation);

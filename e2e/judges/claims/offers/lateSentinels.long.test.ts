@@ -1,5 +1,6 @@
 // The master has died while no sentinel ran. They return too late to choose a replica, so a person must.
 import { expect, test } from 'vitest';
+import { repointsSentinels } from '../../../../src/offers/actions/offer.ts';
 import { rankOffers } from '../../../../src/offers/suggestions/ranking.ts';
 import { screenAfter, watched } from '../labels/screenAfter.ts';
 import { contextOf, followNextActs, press, textOf } from './press.ts';
@@ -13,7 +14,8 @@ const late = (version: string, gap: number) =>
 test.each(['redis-7.0', 'valkey-9.1'])('%s: a promotion by hand brings the service back', (version) => {
   const screen = late(version, 30);
   const first = rankOffers(contextOf(screen.run.simulation), null)[0] ?? expect.fail();
-  expect(textOf(first)).toMatch(/^Make n[23] the master and point the sentinels at it$/);
+  expect(textOf(first)).toMatch(/^Make n[23] the master$/);
+  expect(repointsSentinels(first)).toBe(true);
   expect(press(screen, first)).toBeNull();
   expect(followNextActs(screen)).toEqual({ pressed: [textOf(first)], blocker: null });
 });
@@ -31,7 +33,7 @@ test('the old master, which the sentinels no longer know, is attached by hand', 
 
 test('sentinels that return in time need no help', () => {
   const offers = rankOffers(contextOf(late('redis-7.0', 5).run.simulation), null);
-  expect(offers.map(({ kind }) => kind)).not.toContain('rewatch');
+  expect(offers.filter(repointsSentinels)).toEqual([]);
 });
 
 test('a master that loads for longer than a person keeps pressing is waited for', () => {

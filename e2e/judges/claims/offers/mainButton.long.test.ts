@@ -11,8 +11,8 @@ const world = 'cluster masters=3 replicas=1 rate=20 reads=50% preload=1000 seed=
 
 test.each([
   ['freeze n1; run for=1s; cut n5 | *; run for=1s; kill n3', 'Thaw n1'],
-  ['kill n1; cut n5 | *; kill n3', 'Make n4 the master without a vote'],
-  ['kill n1; freeze n5; kill n3', 'Make n4 the master without a vote'],
+  ['kill n1; cut n5 | *; kill n3', 'Make n4 the master'],
+  ['kill n1; freeze n5; kill n3', 'Make n4 the master'],
 ])('after %s, the first button is %s, and nothing is lost', (faults, text) => {
   const { simulation } = screenAfter(`${world}; ${faults}; run for=10s`).run;
   const context = contextOf(simulation);

@@ -49,7 +49,7 @@ const outages: [what: string, lines: string, pressed: string[]][] = [
   [
     'sentinels that return too late',
     'sentinel replicas=1 down-after-milliseconds=500 rate=10 seed=7; run for=3s; kill s1; kill s2; kill s3; kill n1; run for=7s; restart s1; restart s2; restart s3; run for=2s',
-    ['Make n2 the master and point the sentinels at it'],
+    ['Make n2 the master'],
   ],
   ['too few replicas', noReplicas, ['Bring n1 back']],
   ['a dead master with an isolated replica', `${replicas}; kill n1; cut n2 | *`, ['Make n3 the master']],

@@ -26,15 +26,16 @@ import { menuContextOf, targetsIn, wait } from '../../runs/menuWalk.ts';
 import { TOLERANCE, longestWriteOutage } from '../../availability/probes.ts';
 import { oneOf } from '../../runs/randomWorld.ts';
 import { fork } from '../../runs/screens.ts';
+import { carryOut, sending } from './carryOut.ts';
+import type { Pressable } from './carryOut.ts';
 
 const SECOND = 1_000_000;
 /** How long a press is watched. A new master has its first slots by then. */
 const WATCHED = 14 * SECOND;
 
-export interface Button {
+export interface Button extends Pressable {
   readonly kind: string;
   readonly text: string;
-  readonly actions: readonly Action[];
   readonly isSuggested: boolean;
 }
 
@@ -60,8 +61,12 @@ export class Session {
     return actions.flatMap((action) => withBroadcastSettings(action, this.past, 'mymaster'));
   }
 
-  press({ text, actions }: Pick<Button, 'text' | 'actions'>, seconds: number): void {
-    for (const action of this.sent(actions)) if (this.simulation.act(action) === null) this.past.push(action);
+  press({ text, actions, steps }: Pressable & Pick<Button, 'text'>, seconds: number): void {
+    carryOut(
+      this.simulation,
+      { actions: this.sent(actions), ...(steps && { steps }) },
+      (action) => this.simulation.act(action) ?? this.past.push(action),
+    );
     this.pressed.push(`${text} +${seconds}s`);
     wait(this.simulation, seconds);
   }
@@ -97,10 +102,11 @@ export class Session {
   }
 
   /** Returns for how long (µs) writes fail at a stretch after these actions, in a fork. */
-  outageAfter(actions: readonly Action[], span = WATCHED): number {
+  outageAfter(actions: readonly Action[], span = WATCHED, steps?: Offer['steps']): number {
     const copy = fork({ run: this });
-    for (const action of this.sent(actions)) copy.simulation.act(action);
-    return longestWriteOutage(copy, span);
+    const rest = sending(copy.simulation, { actions: this.sent(actions), ...(steps && { steps }) });
+    rest.next();
+    return longestWriteOutage(copy, steps ? 2 * span : span, () => rest.next());
   }
 }
 
@@ -193,8 +199,8 @@ export function findSilentOutages(seed: number, steps = 6): readonly string[] {
       );
     if (session.outageAfter([]) > TOLERANCE / 2) continue;
     const drawn = oneOfEachKind(buttons, chance).filter(({ isSuggested }) => isSuggested || chance(3) === 0);
-    for (const { text, actions } of drawn) {
-      const outage = session.outageAfter(actions);
+    for (const { text, actions, steps: inTurn } of drawn) {
+      const outage = session.outageAfter(actions, WATCHED, inTurn);
       if (outage > TOLERANCE)
         found.push(
           `"${text}" stops writes for ${outage / SECOND} s with seed ${seed} in ${JSON.stringify(config)}, after: ${session.pressed.join('; ')}`,

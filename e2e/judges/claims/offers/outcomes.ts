@@ -121,7 +121,6 @@ export const outcomes: { readonly [Kind in Exclude<OfferKind, MenuOfferKind>]: O
   masterauth: ({ who, whom }, { server, before }) =>
     server(who).parameters.masterauth === server(whom).parameters.requirepass &&
     server(who).parameters.masterauth !== before.server(who).parameters.masterauth,
-  prefer: ({ who }, { server }) => server(who).parameters['replica-priority'] === 1,
   priority: ({ who }, { server }) => server(who).parameters['replica-priority'] > 0,
   unpause: ({ who }, { server, before }) => server(who).pauses.size < before.server(who).pauses.size,
   abortFailover: all(isDetached, noted('failoverAborted')),
@@ -138,12 +137,6 @@ export const outcomes: { readonly [Kind in Exclude<OfferKind, MenuOfferKind>]: O
     ),
   replace: noted('+promoted-slave'),
   repoint: all(isDetached, ({ who }, { state: { endpoint }, at }) => !!endpoint && at(endpoint) === who),
-  switchOver: (offer, after) => outcomes.repoint(offer, after),
-  rewatch: all(isTheMaster, ({ who }, after) =>
-    after.simulation
-      .survey()
-      .sentinels.every(({ name }) => after.at(after.group(name)?.address ?? { ip: '', port: 0 }) === who),
-  ),
   monitor: ({ who, whom }, { group, at }) => at(group(who)?.address ?? { ip: '', port: 0 }) === whom,
   join: all(isDone, ({ who }, after) =>
     running(after).some((by) => by !== who && isKnownTo(by, who, after) && isKnownTo(who, by, after)),

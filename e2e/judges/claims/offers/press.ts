@@ -1,6 +1,6 @@
 // Presses offers in a fork of the run: one, to see that it does what it says; or each next act, until service is back.
 import { overLiveConnection, refusalText } from '../../../../src/engine/index.ts';
-import type { Instant, Simulation } from '../../../../src/engine/index.ts';
+import type { Instant, Refusal, Simulation } from '../../../../src/engine/index.ts';
 import { catalogue as words } from '../../../../src/i18n/en/index.ts';
 import { offerContextOf } from '../../../../src/offers/actions/context.ts';
 import { rankOffers } from '../../../../src/offers/suggestions/ranking.ts';
@@ -10,6 +10,7 @@ import { workloadSettingsOf } from '../../../../src/story/state/facts.ts';
 import { fork } from '../../runs/screens.ts';
 import type { Screen } from '../../runs/screens.ts';
 import { truthOf } from '../labels/truth.ts';
+import { carryOut } from './carryOut.ts';
 import { menuOutcomes } from './menuOutcomes.ts';
 import { outcomes } from './outcomes.ts';
 
@@ -50,12 +51,15 @@ export function press(screen: Parameters<typeof fork>[0], offer: Offer, toTheEnd
     }
     return false;
   }
-  const [refusal] = offer.actions.flatMap(
-    (action) =>
-      simulation.act(action.type === 'command' ? overLiveConnection(simulation.state, action) : action) ?? [],
+  const refusals: Refusal[] = [];
+  carryOut(simulation, offer, (action) =>
+    refusals.push(
+      simulation.act(action.type === 'command' ? overLiveConnection(simulation.state, action) : action),
+    ),
   );
+  const refusal = refusals.find(Boolean);
   if (refusal) return `the engine refuses it: ${refusalText(refusal)}`;
-  if (simulation.config.deployment === 'sentinel' && offer.actions[0]?.type === 'command') {
+  if (simulation.config.deployment === 'sentinel' && !offer.steps && offer.actions[0]?.type === 'command') {
     // A sentinel that gives a server a new role closes its connections. A command that is lost with one is sent again.
     if (holds(20 * simulation.config.latency + SECOND / 100)) return null;
     const isLost = notes.filter(({ type }) => type === 'reply').length < offer.actions.length;
@@ -80,7 +84,7 @@ export function followNextActs(screen: Screen, preset: string | null = null) {
   const pressed: string[] = [];
   for (let look = 0; look < LOOKS; look++) {
     const [offer] = rankOffers(contextOf(simulation), preset);
-    for (const action of offer?.actions ?? []) simulation.act(action);
+    if (offer) carryOut(simulation, offer);
     if (offer) pressed.push(textOf(offer));
     wait(simulation, READING);
     if (simulation.service().blocker === null) break;

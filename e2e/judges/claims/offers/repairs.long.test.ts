@@ -17,7 +17,7 @@ test('a replica that the masters have forgotten is not offered as the next maste
   const forget = 'node n2 CLUSTER FORGET <n4>; node n3 CLUSTER FORGET <n4>';
   const context = contextOf(screenAfter(`${cluster}; ${forget}; kill n1; run for=16s`).run.simulation);
   expect(context.servers.flatMap((node) => clusterPromotionOffers(node, context)).map(textOf)).not.toContain(
-    'Make n4 the master without a vote',
+    'Make n4 the master',
   );
 });
 

@@ -9,6 +9,7 @@ import type { Offer } from '../../../../src/offers/actions/offer.ts';
 import { isOfferSafe } from '../../../../src/offers/warnings/safety.ts';
 import { fork } from '../../runs/screens.ts';
 import type { Screen } from '../../runs/screens.ts';
+import { carryOut } from './carryOut.ts';
 import { allOffers, contextOf, textOf } from './press.ts';
 
 /** The time between two presses, and the time in which things come to rest; µs. */
@@ -30,7 +31,7 @@ function endOf(
   const { simulation } = fork(screen);
   if (isQuiet) simulation.act({ type: 'workload', rate: 0 });
   function take(offer: Offer | null | undefined): void {
-    for (const action of offer?.actions ?? []) simulation.act(action);
+    if (offer) carryOut(simulation, offer);
     wait(simulation, READING);
   }
   acts.forEach(take);

@@ -31,11 +31,7 @@ test.each<[what: string, lines: string, suggested: string[], preset?: string]>([
     `${cluster}; node n4 CONFIG SET cluster-replica-no-failover yes; kill n1; run for=6s`,
     ['Make n4 the master', wipe],
   ],
-  [
-    'two dead masters',
-    `${cluster}; kill n1; kill n2; run for=6s`,
-    ['Make n4 the master without a vote', wipe],
-  ],
+  ['two dead masters', `${cluster}; kill n1; kill n2; run for=6s`, ['Make n4 the master', wipe]],
   [
     'the death of the replica that the sentinels chose',
     stuck,
@@ -50,7 +46,7 @@ test.each<[what: string, lines: string, suggested: string[], preset?: string]>([
   [
     'a master that is back empty',
     `${replicas}; kill n1; run for=1s; restart n1; run for=1s`,
-    [`Make n2 the master and point the clients at it ${warning}`],
+    ['Make n2 the master (may lose data and stop writes)'],
   ],
   [
     'a master of a cluster that is back empty',

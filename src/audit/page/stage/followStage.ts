@@ -2,12 +2,12 @@
 // Boundary: audit/read/simulated.ts describes the world, and controls.ts measures its losses.
 import type { Fix } from '../../fix/index.ts';
 import { movesOf } from '../../fix/playFix.ts';
-import type { FixMove } from '../../fix/playFix.ts';
 import { readSimulated } from '../../read/simulated.ts';
 import { modelOf } from '../../verdict/index.ts';
 import type { Model } from '../../verdict/index.ts';
 import { isConfigError } from '../../../engine/config.ts';
 import { controls, frames, front, useStore } from '../../../web/store/index.ts';
+import { playMove } from '../../../web/store/actions/playMove.ts';
 import { auditHistoryEntries } from '../../../web/store/saving/auditHistory.ts';
 import { worldOnStage } from '../../../design/stageWorld.ts';
 import { showStageModel, stopTrials, resumeTrials } from '../controls.ts';
@@ -86,26 +86,7 @@ export function followStage(): () => void {
 /** Leaves a pasted text for what its world has become on the stage. */
 export const judgeStage = (): void => showStageModel('pending');
 
-/** Sends a move, and resolves with whether it took effect. An undo, a rewind or another run ends the wait. So does Stop, if `mayStop`. */
-async function playMove({ actions, isDone }: FixMove, mayStop: boolean): Promise<boolean> {
-  const { refusal } = await controls.press(actions);
-  const start = frames.current();
-  if (refusal || !start) return false;
-  controls.play();
-  return new Promise((resolve) => {
-    const stop = frames.subscribe(({ run, at, nodes, reset }) => {
-      const isLeft = run !== start.run || at < start.at || (mayStop && isStopped());
-      const isTaken = reset && !controls.pastActions(front).some((one) => isSame(one, actions.at(-1)));
-      const isGivenUp = isLeft || isTaken || at - start.at > MAX_MOVE_US;
-      if (!isGivenUp && !isDone(nodes, at - start.at)) return;
-      queueMicrotask(() => stop());
-      resolve(!isGivenUp);
-    });
-  });
-}
-
 const isStopped = (): boolean => !useYourCluster.getState().playedFix;
-const isSame = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b);
 
 /** Performs the steps of a fix on the stage, each as a press that can be undone. */
 export async function playFix(fix: Fix): Promise<void> {
@@ -116,7 +97,9 @@ export async function playFix(fix: Fix): Promise<void> {
     if (index === 0 || !isStopped())
       useYourCluster.setState({ playedFix: { fix, step: Math.min(index, fix.steps.length - 1) } });
     else if (!move.isDue) break;
-    if (!(await playMove(move, !moves[index + 1]?.isDue))) break;
+    const mayStop = !moves[index + 1]?.isDue;
+    if ((await playMove(move, { maxUs: MAX_MOVE_US, isStopped: () => mayStop && isStopped() })) !== 'done')
+      break;
   }
   stopFix();
   controls.setSpeed(speed);

@@ -97,6 +97,8 @@ export interface Relations {
   readonly isBeingOverwritten: boolean;
   /** Its replica-priority. Sentinels prefer the lowest, and never promote a replica with 0. */
   readonly priority: number;
+  /** Set if it has replica-read-only no, whatever its role is now. */
+  readonly isWritableAsReplica?: true;
   /** The name of the master that this dead server's redis.conf makes it replicate. Otherwise null. */
   readonly startsAsReplicaOf: string | null;
   /** Whether the server is paused for writes only, and still answers reads. */
@@ -127,6 +129,8 @@ export interface Relations {
   readonly isRemembered: boolean;
   /** Q8. The name of the replica that this sentinel would promote now, or null. */
   readonly wouldPromote: string | null;
+  /** The down-after-milliseconds of a sentinel that watches a master. */
+  readonly downAfterMs?: number;
   /**
    * The names of the first few members of the cluster that this node does not know. Empty if it knows no
    * other node.

@@ -37,8 +37,6 @@ export interface GestureTexts {
   /** The name of the group of suggestions below the story. */
   readonly nextSteps: string;
   readonly cancelled: string;
-  /** The entry of a node's menu that lists the masters. */
-  readonly chooseMaster: (node: string) => string;
   readonly refusals: Readonly<Record<GestureRefusal['why'], (node: string, other: string) => string>>;
   readonly undoing: Readonly<Record<'will' | 'may', string>>;
   /** The name of the box that shows the progress. */

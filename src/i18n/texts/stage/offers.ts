@@ -49,8 +49,6 @@ export type OfferKind =
   | 'follow'
   | 'replace'
   | 'repoint'
-  | 'switchOver'
-  | 'rewatch'
   // Members of a cluster, and their slots.
   | 'join'
   | 'joinAsReplica'
@@ -77,7 +75,6 @@ export type OfferKind =
   | 'unpause'
   | 'abortFailover'
   | 'priority'
-  | 'prefer'
   | 'monitor'
   | 'create'
   | 'meetAll'

@@ -1,7 +1,6 @@
 // The context menu of a server or sentinel: its name, its state, its faults and its most useful actions.
 // "More" leads to all others.
 import { MAX_USUAL_ENTRIES, faultEntries, nodeMenuOffers } from '../../../offers/menus/nodeMenu.ts';
-import { useState } from 'react';
 import type { StageTexts } from '../../../i18n/index.ts';
 import { controls, openPanelOf, useStore } from '../../store/index.ts';
 import type { NodeView } from '../../store/index.ts';
@@ -16,7 +15,7 @@ import {
   sentinelStatusOf,
 } from '../../../scene/diagram/status.ts';
 import type { StatusContext } from '../../../scene/diagram/status.ts';
-import { Menu, MenuItem } from '../../ui/menu/Menu.tsx';
+import { Menu } from '../../ui/menu/Menu.tsx';
 import { Popover } from '../../ui/menu/Popover.tsx';
 import { useStatusContext } from '../../ui/run/useStatusContext.ts';
 import { useWords } from '../../ui/words.tsx';
@@ -25,6 +24,7 @@ import { MoreItem, MoreList, useMoreLevel } from './moreLevel.tsx';
 import { showTab } from './showTab.ts';
 import { attachmentToNode } from './StagePopover.tsx';
 import { OfferItems } from './OfferItems.tsx';
+import { offerId } from '../../../offers/actions/offer.ts';
 import type { Offer } from '../../../offers/actions/offer.ts';
 import { newMasterOffers } from '../../../offers/gestures/gestures.ts';
 import { moveReplica } from './performGesture.ts';
@@ -83,50 +83,44 @@ function NodeMenuTitle({ node }: Pick<Props, 'node'>) {
 
 export function NodeMenu(props: Props) {
   const { layout, node, close, hasStory } = props;
-  const { offers: texts, gestures } = useWords();
+  const { offers: texts } = useWords();
   const context = useOfferContext();
   const hasMore = useStore((state) => !state.presenting);
   const more = useMoreLevel();
-  const [isChoosingMaster, choose] = useState(false);
-  const masters = newMasterOffers(node, context);
   const wanted = useListedOffers(props);
-  const send = isChoosingMaster ? (offer: Offer) => moveReplica(offer, context) : performOffer;
-  const onChoose = (offer: Offer) => sendAndDeselect(offer, send);
-  const hasChoice = masters.some(
-    ({ kind, whom }) => !wanted.some((one) => one.kind === kind && one.whom === whom),
-  );
-  const { shown, pointer } = useFrozenOnHover({ wanted, masters, hasChoice });
+  const onChoose = (offer: Offer) => sendAndDeselect(offer, performOffer);
+  // Another master for the node is what a drag gives it, and the stage tells of it in the same way.
+  const onChooseMore = (offer: Offer) =>
+    newMasterOffers(node, context).some((one) => offerId(one) === offerId(offer))
+      ? sendAndDeselect(offer, () => moveReplica(offer, context))
+      : onChoose(offer);
+  const { shown, pointer } = useFrozenOnHover(wanted);
   return (
     <Popover
       {...attachmentToNode(layout, node.name)}
       label={texts.menu(node.name)}
       onClose={close}
-      onBack={isChoosingMaster ? () => choose(false) : more.onBack}
+      onBack={more.onBack}
       className="node-menu"
-      data-choosing={isChoosingMaster}
       {...pointer}
     >
       <NodeMenuTitle node={node} />
       {more.isOpen ? (
         <MoreList
-          {...{ node, onChoose }}
+          node={node}
+          onChoose={onChooseMore}
           firstLevel={wanted}
           onBack={more.back}
           onDetails={hasStory ? () => showTab('details') : null}
         />
       ) : (
-        <Menu key={`${isChoosingMaster}`}>
+        <Menu>
           <OfferItems
-            shown={isChoosingMaster ? shown.masters : shown.wanted}
-            offers={isChoosingMaster ? masters : [...offersForNode(node, context), ...wanted]}
+            shown={shown}
+            offers={[...offersForNode(node, context), ...wanted]}
             onChoose={onChoose}
           />
-          {!isChoosingMaster && shown.hasChoice && (
-            <MenuItem keepsOpen onChoose={() => choose(true)}>
-              {gestures.chooseMaster(node.name)}
-            </MenuItem>
-          )}
-          {!isChoosingMaster && hasMore && <MoreItem {...more.item} />}
+          {hasMore && <MoreItem {...more.item} />}
         </Menu>
       )}
     </Popover>

@@ -16,6 +16,18 @@ interface Props {
   readonly onChoose: (offer: Offer) => void;
 }
 
+const MAX_PREVIEW_LINES = 3;
+
+/**
+ * Returns the lines to show below "Make it the master", whose words are the same for very different commands. If
+ * there are many, it keeps those that choose and promote the replica. The entry's title has all.
+ */
+function previewOf(lines: readonly string[]): string {
+  if (lines.length <= MAX_PREVIEW_LINES) return lines.join('\n');
+  const main = lines.filter((line) => /FAILOVER|REPLICAOF|priority 1$/.test(line));
+  return `${main.slice(0, MAX_PREVIEW_LINES).join('\n')} …`;
+}
+
 export function OfferItems({ shown, offers, onChoose }: Props) {
   const texts = useWords().offers;
   const context = useOfferContext();
@@ -30,6 +42,7 @@ export function OfferItems({ shown, offers, onChoose }: Props) {
         className={offer && isDestructiveOffer(offer) ? 'danger' : undefined}
         data-offer={entry.kind}
         title={commands?.join('\n') || undefined}
+        data-commands={entry.kind === 'promote' && commands ? previewOf(commands) : undefined}
         onChoose={offer ? () => onChoose(offer) : null}
       >
         {offer ? offerText(offer, context, texts) : texts.names[entry.kind](entry)}

@@ -3,6 +3,7 @@ import type { Action } from '../../../engine/record.ts';
 import { quoteArgument } from '../../../runs/rediscli/index.ts';
 import { isOwnProgram, makesCluster } from '../../../runs/timeline/growth.ts';
 import { controls, useStore } from '../../store/index.ts';
+import { switchMaster } from '../../store/actions/switching.ts';
 import { focusNextSteps, focusNode, focusStage, isKeyboardFocus } from '../../ui/keyboard/focus.ts';
 import { isLoadOffer, isInOfferGroup } from '../../../offers/actions/offer.ts';
 import type { Offer } from '../../../offers/actions/offer.ts';
@@ -26,7 +27,8 @@ export function performOffer(offer: Offer | Pick<Offer, 'actions'>): void {
     return performOfferAndPlay(offer, focusNextSteps);
   if ('kind' in offer && (isInOfferGroup('members', offer) || offer.kind === 'follow'))
     return performAndFocus(offer.actions, () => focusNextSteps() || focusNode(offer.who));
-  controls.perform(...offer.actions);
+  if ('steps' in offer && offer.steps) void switchMaster(offer.steps);
+  else controls.perform(...offer.actions);
   if (useStore.getState().presenting && !useStore.getState().playing) controls.skip();
   focusStage('who' in offer ? offer.who : undefined);
 }

@@ -5,6 +5,7 @@ import { useShallow } from 'zustand/react/shallow';
 import { workloadSettingsOf } from '../../../story/state/facts.ts';
 import { beside, controls, front, useLiveOf, useStateOf } from '../../store/index.ts';
 import type { RunStores } from '../../store/index.ts';
+import { useIsSwitching } from '../../store/actions/switching.ts';
 import { useIsComparing } from '../../store/runs/openRuns.ts';
 import { useRunStores } from '../../ui/run/runStores.tsx';
 import type { OfferContext } from '../../../offers/actions/offer.ts';
@@ -19,9 +20,10 @@ function useContextOf(stores: RunStores): OfferContext {
     stores,
     useShallow(({ clients }) => workloadSettingsOf(clients)),
   );
+  const isSwitching = useIsSwitching();
   return useMemo(
-    () => offerContextOf({ nodes, ring, cuts, run, ...traffic }),
-    [nodes, ring, cuts, run, traffic],
+    () => ({ ...offerContextOf({ nodes, ring, cuts, run, ...traffic }), isSwitching }),
+    [nodes, ring, cuts, run, traffic, isSwitching],
   );
 }
 

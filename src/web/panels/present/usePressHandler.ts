@@ -3,6 +3,7 @@ import { useRef } from 'react';
 import type { Offer } from '../../../offers/actions/offer.ts';
 import { controls, frames, useStore } from '../../store/index.ts';
 import type { State } from '../../store/index.ts';
+import { switchMaster } from '../../store/actions/switching.ts';
 import { performAndFocus } from '../act/performOffer.ts';
 
 /**
@@ -21,6 +22,7 @@ export function usePressHandler(isServed = false): (next: Offer | 'continue') =>
     controls.select(null);
     // Page Up needs an instant before the action. A seek would cancel the jump to the scenario's opening time.
     if (isDue && frames.current()?.at === 0 && !isJumping) controls.seek(1000);
+    if (isDue && next.steps) return void switchMaster(next.steps);
     const actions = isDue ? next.actions : [];
     // A figure must not take the focus from its deck, or from the speaker view that previews it.
     if (document.hasFocus()) performAndFocus(actions);

@@ -36,6 +36,7 @@ function actOn(
   stores: RunStores,
   requested: readonly Action[],
   later?: readonly Action[],
+  resumes?: boolean,
 ): Promise<PressResult> {
   const group = stores.state.getState().run?.config.masterName ?? 'mymaster';
   const past = pastActions(stores);
@@ -43,19 +44,23 @@ function actOn(
     withBroadcastSettings(each, [...past, ...requested.slice(0, i)], group),
   );
   if (!action) throw new Error('a press needs an action');
-  return sendPress(stores, { action, followedBy, later });
+  return sendPress(stores, { action, followedBy, later, ...(resumes && { resumes }) });
 }
 
 /**
  * Sends the actions of one press to the open run, and resolves with what came of them there. A compared run
- * gets them too, each translated to the commands of its own Redis version. For `later`, see `Press`.
+ * gets them too, each translated to the commands of its own Redis version. For `later` and `resumes`, see `Press`.
  */
-export function press(actions: readonly Action[], later?: readonly Action[]): Promise<PressResult> {
+export function press(
+  actions: readonly Action[],
+  later?: readonly Action[],
+  resumes?: boolean,
+): Promise<PressResult> {
   const [first, second] = session.beside ? [clusterIn(front), clusterIn(beside)] : [];
   const translated = (from?: ComparedCluster | null, to?: ComparedCluster | null) =>
     from && to ? actions.map((action) => translateAction(action, from, to)) : actions;
-  const result = actOn(front, translated(second, first), later);
-  void actOn(beside, translated(first, second));
+  const result = actOn(front, translated(second, first), later, resumes);
+  void actOn(beside, translated(first, second), undefined, resumes);
   return result;
 }
 

@@ -1,0 +1,59 @@
+// Plays actions that must wait for each other, such as the steps of a fix or of a switch of masters. It is
+// loaded on demand.
+import { MAX_SWITCH_MOVE_US, movesOfSwitch } from '../../../offers/actions/switchMoves.ts';
+import type { Move } from '../../../offers/actions/switchMoves.ts';
+import type { SwitchStep } from '../../../offers/actions/switchSteps.ts';
+import type { Action } from '../../../engine/record.ts';
+import { controls, frames, front } from '../index.ts';
+
+/** `late`: the move has not taken effect in time. `left`: it was refused, stopped or undone, or the run was left. */
+type MoveResult = 'done' | 'late' | 'left';
+
+interface MoveOptions {
+  readonly maxUs: number;
+  readonly isStopped?: () => boolean;
+  /** Whether one Undo takes the move back together with the press before it. */
+  readonly resumes?: boolean;
+}
+
+/** The worker may add `reuse` to a command as it records it. */
+const isSame = (a: Action | undefined, b: Action | undefined): boolean =>
+  JSON.stringify({ ...a, reuse: null }) === JSON.stringify({ ...b, reuse: null });
+
+/** Sends a move, and lets time pass until it has taken effect. An undo, a rewind or another run ends the wait. */
+export async function playMove(
+  { actions, isDone }: Move,
+  { maxUs, isStopped, resumes }: MoveOptions,
+): Promise<MoveResult> {
+  const { refusal } = await controls.press(actions, undefined, resumes);
+  const start = frames.current();
+  if (refusal || !start) return 'left';
+  if (!resumes) controls.play();
+  return new Promise((resolve) => {
+    const stop = frames.subscribe(({ run, at, nodes, reset }) => {
+      const isTaken = reset && !controls.pastActions(front).some((one) => isSame(one, actions.at(-1)));
+      const isLeft = isTaken || run !== start.run || at < start.at || isStopped?.() === true;
+      const hasEffect = isDone(nodes, at - start.at);
+      if (!isLeft && !hasEffect && at - start.at <= maxUs) return;
+      queueMicrotask(() => stop());
+      resolve(isLeft ? 'left' : hasEffect ? 'done' : 'late');
+    });
+  });
+}
+
+/**
+ * Plays the steps of an offer as one press. If one of them has no effect, only those follow that put settings
+ * back. An action of the user in between splits the press, so that Undo keeps the order.
+ */
+export async function playSwitch(steps: readonly SwitchStep[]): Promise<void> {
+  let last: Action | undefined;
+  let hasFailed = false;
+  for (const move of movesOfSwitch(steps)) {
+    if (hasFailed && !move.isDue) continue;
+    const resumes = last !== undefined && isSame(controls.pastActions(front).at(-1), last);
+    const result = await playMove(move, { maxUs: MAX_SWITCH_MOVE_US, resumes });
+    if (result === 'left') return;
+    hasFailed ||= result === 'late';
+    last = move.actions.at(-1);
+  }
+}
