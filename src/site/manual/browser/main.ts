@@ -4,6 +4,7 @@ import { copyToClipboard } from '../../../web/ui/browser/clipboard.ts';
 import { createElement, setUpDialog, language, requireElement } from '../../browser/dom.ts';
 import { manualTexts } from '../texts.ts';
 import { followTheme, setUpThemeButton } from './theme.ts';
+import '../../../scene/draw/fonts.css';
 import '../../../web/ui/styles/controls.css';
 import '../../template/prose.css';
 import './layout.css';
