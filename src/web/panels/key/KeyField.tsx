@@ -1,6 +1,6 @@
 // The text field below the stage. It takes a command or a bare key, and follows that key.
 // Boundary: Answer.tsx shows the reply, and panels/find the list of what else a line may mean.
-import { X } from 'lucide-react';
+import { Search, X } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
 import type { ComponentType, FormEvent, KeyboardEvent, MouseEvent, RefObject } from 'react';
 import { keyText } from '../../../story/commands/text.ts';
@@ -150,6 +150,7 @@ export function KeyField({ hasTerminal = false, List }: Props) {
     <form className="key-field" onSubmit={submit}>
       <div className="key-input">
         {List && (isUsed || line) && <List {...{ line, input }} send={sendLine} clear={() => setLine('')} />}
+        {List && <Search />}
         <input
           ref={input}
           aria-label={texts.name}
