@@ -1,11 +1,12 @@
 // The playground: header, scene, side panel, time bar, and the open dialog.
 // Boundary: lazyPlayground.tsx loads this file.
-import { useMemo, useState } from 'react';
+import { useEffect, useMemo, useState } from 'react';
 import type { CSSProperties, MouseEvent } from 'react';
 import type { QueryProblem } from '../../runs/urls/query.ts';
 import { beside, controls, useStateOf, useStore } from '../store/index.ts';
 import { useDialogs } from '../ui/dialogs/dialogs.tsx';
 import { toggleFullScreen } from '../ui/browser/fullScreen.ts';
+import { useStageClearings } from '../store/page/clearStage.ts';
 import { usePanelSize } from '../store/page/drawer.ts';
 import { useIsComparing, useOpenRuns } from '../store/runs/openRuns.ts';
 import { openDrawer, useDrawerPosition, useShownPanel } from './drawerState.ts';
@@ -119,6 +120,7 @@ export function Playground({ fallen }: { readonly fallen: readonly QueryProblem[
   const drawer = useDrawerPosition();
   const hasTerminalDrawer = useShownPanel() === 'terminal' && drawer !== null && drawer !== 'closed';
   const [isKeyFieldOpen, setKeyFieldOpen] = useState(false);
+  useEffect(() => useStageClearings.subscribe(() => setKeyFieldOpen(false)), []);
   usePageKeys();
   return (
     <div className="page" {...usePageAttributes(isKeyFieldOpen)}>
