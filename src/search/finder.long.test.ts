@@ -8,11 +8,20 @@ import { isPossible } from '../offers/actions/offer.ts';
 import { menuOffers } from '../offers/menus/entries.ts';
 import type { MenuContext } from '../offers/menus/entries.ts';
 import { allOffersFor } from '../offers/menus/moreEntries.ts';
-import { createFinder, currentOffer, fieldRows } from './finder.ts';
+import { lessonNames } from '../runs/scenarios/lessonOrder.ts';
+import { createFinder, currentOffer, fieldRows, withPlacesOf } from './finder.ts';
+import { fixedFinds } from './finds.ts';
 import type { Find } from './finds.ts';
 
 const [en, ko] = await Promise.all([loadCatalogue('en'), loadCatalogue('ko')]);
-const find = createFinder([en, ko]);
+/** Lessons without words, which only a term can lead to. */
+const lessons = lessonNames.map((name): Find => ({
+  target: { kind: 'lesson', name },
+  titles: [''],
+  synonyms: [],
+  text: '',
+}));
+const find = createFinder([en, ko], lessons);
 
 function worldOf(config: Parameters<typeof create>[0], ...actions: readonly Action[]): MenuContext {
   const simulation = create({ rate: 10, ...config }, 1);
@@ -31,6 +40,7 @@ const worlds = {
   cluster: worldOf({ masters: 3, replicas: 1 }),
   dead: worldOf({ masters: 3, replicas: 1 }, { type: 'kill', id: 'n1' }),
   sentinel: worldOf({ deployment: 'sentinel', replicas: 2, sentinels: 3 }),
+  orphans: worldOf({ deployment: 'replication', replicas: 2 }, { type: 'kill', id: 'n1' }),
   alone: worldOf({ deployment: 'standalone' }),
 };
 type World = keyof typeof worlds;
@@ -54,6 +64,10 @@ test.for<[string, string, World?]>([
   ['CLUSTER FAILOVER', 'promote n4'],
   ['n3 slave of n2', 'follow n3', 'sentinel'],
   ['add a replica', 'newReplica n1'],
+  ['add a fourth master', 'newMaster'],
+  ['SLAVEOF NO ONE', 'promote n2', 'orphans'],
+  ['replicaof no one', 'promote n2', 'orphans'],
+  ['SLAVEOF NO ONE', 'promote n2', 'sentinel'],
   ['n1 죽이기', 'kill n1'],
   ['레플리카 추가', 'newReplica n1'],
   ['cluster-node-timeout', 'setting nodeTimeout'],
@@ -113,6 +127,16 @@ test.for<[string, RegExp, World?]>([
     /^term crossslot/,
   ],
   ['failover how long', /nodeTimeout/],
+  ['READONLY', /fixed-address/],
+  ['MOVED 3999 127.0.0.1:6381', /^lesson moved/],
+  ['OOM command not allowed', /too-big/],
+  ['repl-backlog-size', /^lesson catching-up/],
+  ['repl-backlog-size', /^setting backlog/, 'orphans'],
+  ['election', /^lesson failover/],
+  ['WAIT', /^lesson lost/],
+  ['복제 지연', /lagging-replica/],
+  ['+switch-master', /^scenario sentinel$/],
+  ['min-slaves-to-write', /^scenario min-replicas/],
 ])('"%s" has %s among its first three finds', ([line, id, world]) => {
   expect(idsFor(line, world).slice(0, 3).join('\n')).toMatch(new RegExp(id, 'm'));
 });
@@ -153,6 +177,11 @@ test('the selected node comes first, and a name is no prefix of another', () => 
   expect(find('kill n19', large, null).map(idOf)[0]).toBe('kill n19');
 });
 
+test('every term leads to a place that shows it', () => {
+  const terms = fixedFinds([en], lessons).filter(({ target }) => target.kind === 'term');
+  expect(terms.filter(({ shownBy }) => !shownBy?.length).map(idOf)).toEqual([]);
+});
+
 test('a question does not begin with an action', () => {
   for (const line of ['what if I kill the master', '마스터가 죽으면'])
     expect(idsFor(line)[0]).toMatch(/^topic/);
@@ -188,6 +217,25 @@ describe('the rows', () => {
   test('a phrase begins with its best find, and can still be sent', () => {
     expect(rowsFor('kill n1', null, 2)).toEqual(['kill n1', 'send']);
     expect(rowsFor('zzz qqq')).toEqual(['send']);
+  });
+
+  test.for([
+    ["READONLY You can't write against a read only replica.", 'term readonly'],
+    ["CROSSSLOT Keys in request don't hash to the same slot", 'term crossslot'],
+    ["OOM command not allowed when used memory > 'maxmemory'.", 'term maxmemory'],
+  ] as const)('the pasted error %s begins with its term, and is no mistake', ([error, id]) => {
+    expect(rowsFor(error)).not.toContain('send');
+    for (const prefix of ['', '-', '(error) ']) expect(rowsFor(prefix + error)[0]).toBe(id);
+  });
+
+  test.for(['SET a "kill n1', "SET a 'OOM", "ZZZ don't"])('the open quote of %s comes first', (line) =>
+    expect(rowsFor(line)[0]).toBe('send'),
+  );
+
+  test('an explained term gets the place that shows it, also in a short list', () => {
+    const rows = fieldRows('election', find('election', worlds.cluster, null), null, 2);
+    const more = withPlacesOf(['election', 'election'], rows).slice(rows.length);
+    expect(more).toMatchObject([{ target: { kind: 'lesson', name: 'failover' } }]);
   });
 
   test('a command can go to the selected server, and a key cannot', () => {

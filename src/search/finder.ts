@@ -1,4 +1,5 @@
 // Finds what a line of the command field may mean, and decides the rows of the field's list. Pure.
+import type { TermId } from '../i18n/index.ts';
 import { offerId, isPossible } from '../offers/actions/offer.ts';
 import type { Offer } from '../offers/actions/offer.ts';
 import type { MenuContext } from '../offers/menus/entries.ts';
@@ -8,6 +9,7 @@ import { isPhrase, parseFieldInput, startsWithCommand } from '../story/commands/
 import type { NodeView } from '../story/state/run.ts';
 import { fixedFinds, settingFind } from './finds.ts';
 import type { Find, Languages } from './finds.ts';
+import { explainsError } from './matching.ts';
 import { nodeOffers, offerFind, offersAbout, typicalNodes, worldOffers } from './offerFinds.ts';
 import { indexFinds, rankFinds } from './ranking.ts';
 import { keywordsIn, wordsIn } from './tokenizer.ts';
@@ -55,7 +57,7 @@ export type Finder = (line: string, context: MenuContext, selection: string | nu
 
 /** Indexes what is the same in every world, with `lessons`, and returns the function that finds, best first. */
 export function createFinder(languages: Languages, lessons: readonly Find[] = []): Finder {
-  const fixed = indexFinds([...fixedFinds(languages), ...lessons]);
+  const fixed = indexFinds(fixedFinds(languages, lessons));
   return (wholeLine, context, selection) => {
     const line = wholeLine.slice(0, MAX_LINE_CHARS);
     const words = wordsIn(line);
@@ -74,11 +76,15 @@ export function createFinder(languages: Languages, lessons: readonly Find[] = []
       ...offers.map((offer) => offerFind(offer, context, languages)),
       ...settingsOf(context).map((name) => settingFind(name, context, languages)),
     ]);
+    // "add" is one letter from SADD, but it is a word and no typo.
+    const [first = ''] = words;
+    const isMisspelled =
+      closestCommandName(first) !== undefined && fixed.index.search(first, { prefix: false }).length === 0;
     return rankFinds([fixed, ofWorld], {
       line,
       keywords: keywords.slice(0, MAX_KEYWORDS),
       namesNode: named.length > 0,
-      isCommand: startsWithCommand(line) || closestCommandName(words[0] ?? '') !== undefined,
+      isCommand: startsWithCommand(line) || isMisspelled,
     });
   };
 }
@@ -93,8 +99,27 @@ export function fieldRows(
   server: string | null,
   count: number,
 ): FieldRow[] {
-  const isSent = parseFieldInput(line).type === 'command';
+  const { type } = parseFieldInput(line);
+  const [best] = finds;
+  // The apostrophe in a pasted error is no mistake to report. READONLY is both an error and a command.
+  const isProse = best && (isPhrase(line) || explainsError(best, line.trim().split(/\s/)[0] ?? ''));
+  if (isProse && (type === 'quotes' || type === 'curlyQuotes')) return finds.slice(0, count);
+  const isSent = type === 'command';
   const sending = [{ server: null }, ...(server !== null && isSent ? [{ server }] : [])];
   const shown = finds.slice(0, Math.max(1, count - sending.length));
   return isPhrase(line) ? [...shown, ...sending] : [...sending, ...shown];
+}
+
+/** Adds the place that shows each explained term below it, unless the rows have it already. */
+export function withPlacesOf(explained: readonly TermId[], rows: readonly FieldRow[]): FieldRow[] {
+  const all = [...rows];
+  for (const term of explained) {
+    const at = all.findIndex(
+      (row) => 'target' in row && row.target.kind === 'term' && row.target.name === term,
+    );
+    const row = all[at];
+    const place = row && 'target' in row ? row.shownBy?.[0] : undefined;
+    if (place && !all.includes(place)) all.splice(at + 1, 0, place);
+  }
+  return all;
 }

@@ -8,10 +8,13 @@ import type { SettingName } from '../i18n/texts/stage/menus.ts';
 import type { Offer } from '../offers/actions/offer.ts';
 import { settingChoices } from '../offers/menus/settings.ts';
 import type { SettingsContext } from '../offers/menus/settings.ts';
+import { scenarios as scenarioTable } from '../runs/scenarios/index.ts';
 import { topics } from '../runs/scenarios/topics.ts';
 import { settingText } from '../story/state/settingText.ts';
+import { explainsError } from './matching.ts';
 import { symptomsOf } from './searchPhrases.ts';
 import { errorsOf, synonyms } from './synonyms.ts';
+import { demoByTerm } from './termDemos.ts';
 
 export type ToolName = keyof ReturnType<typeof toolTexts>;
 
@@ -34,6 +37,8 @@ export interface Find {
   readonly text: string;
   /** The error codes and message fragments that it explains. */
   readonly errors?: readonly string[];
+  /** The scenarios and lessons that show a term, the best first. */
+  readonly shownBy?: readonly Find[];
 }
 
 /** The texts in each language that is searched, the page's first. */
@@ -94,11 +99,12 @@ function toolFinds(languages: Languages): Find[] {
 }
 
 function scenarioFind(name: PresetName, languages: Languages): Find {
+  const parameters = Object.keys(scenarioTable[name].world.config.parameters ?? {});
   return {
     target: { kind: 'scenario', name },
     titles: languages.map(({ scenarios }) => scenarios[name].title),
     synonyms: languages.flatMap(({ language }) => symptomsOf(name, language)),
-    text: languages.map(({ scenarios }) => scenarios[name].summary).join(' '),
+    text: [...languages.map(({ scenarios }) => scenarios[name].summary), ...parameters].join(' '),
   };
 }
 
@@ -117,18 +123,36 @@ const topicFinds = (languages: Languages): Find[] =>
     ];
   });
 
-const termFinds = (languages: Languages): Find[] =>
+/** Returns the first scenario that has one of a term's errors as a symptom, and the glossary's own demonstration. */
+function placesShowing(term: TermId, errors: readonly string[], places: readonly Find[]): Find[] {
+  const [kind, name] = demoByTerm[term];
+  const withError = places.find(
+    ({ target, synonyms: symptoms }) =>
+      target.kind !== 'lesson' && explainsError({ errors }, symptoms.join(', ')),
+  );
+  const demo = places.find(
+    ({ target }) =>
+      'name' in target && target.name === name && (target.kind === 'lesson') === (kind === 'lesson'),
+  );
+  return [...new Set([withError, demo])].filter((place) => place !== undefined);
+}
+
+const termFinds = (languages: Languages, places: readonly Find[]): Find[] =>
   termIds.map((name) => {
     const entries = languages.map((words) => glossaryOf(words)[name]);
+    const errors = entries.flatMap(({ word }) => errorsOf(name, word));
     return {
       target: { kind: 'term', name },
       titles: entries.map(({ word }) => word),
       synonyms: languages.flatMap(({ language }) => synonyms[language][name] ?? []),
       text: entries.map(({ meaning }) => meaning).join(' '),
-      errors: entries.flatMap(({ word }) => errorsOf(name, word)),
+      errors,
+      shownBy: placesShowing(name, errors, places),
     };
   });
 
 /** Returns the finds that are the same in every world. */
-export const fixedFinds = (languages: Languages): Find[] =>
-  [toolFinds, termFinds, topicFinds].flatMap((findsOf) => findsOf(languages));
+export function fixedFinds(languages: Languages, lessons: readonly Find[]): Find[] {
+  const places = [...topicFinds(languages), ...lessons];
+  return [...toolFinds(languages), ...termFinds(languages, places), ...places];
+}

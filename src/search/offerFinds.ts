@@ -70,10 +70,13 @@ export const commandNameOf = (action: Action): string =>
 export function offerFind(offer: Offer, { nodes }: MenuContext, languages: Languages): Find {
   const role = nodes.find(({ name }) => name === offer.who)?.role;
   const roleTerm = role === 'master' || role === 'replica' || role === 'sentinel' ? role : null;
+  const commands = offer.actions.map(commandNameOf);
+  // People know a promotion by this command, also where sentinels or a cluster need another.
+  if (offer.kind === 'promote') commands.push('REPLICAOF NO ONE');
   return {
     target: { kind: 'action', offer },
     titles: languages.map(({ offers }) => offers.names[offer.kind](offer)),
-    synonyms: [offer.kind.replaceAll(/[A-Z]/g, '-$&'), ...new Set(offer.actions.map(commandNameOf))],
+    synonyms: [offer.kind.replaceAll(/[A-Z]/g, '-$&'), ...new Set(commands)],
     // So that "kill the master" and "freeze a server" find a node by what it is.
     text: roleTerm
       ? ['node 노드', ...languages.map((words) => glossaryOf(words)[roleTerm].word)].join(' ')

@@ -130,26 +130,35 @@ const meanOf = (words: readonly string[], holds: (word: string) => boolean): num
   words.filter(holds).length / words.length;
 
 /** Returns how much the line's form speaks for an action. An order begins with the action's verb. */
-function actionBonus({ titles }: Find, { line, keywords: [verb, ...rest], namesNode }: FindQuery): number {
+function actionBonus(
+  { titles, synonyms }: Find,
+  { line, keywords: [verb, ...rest], namesNode }: FindQuery,
+): number {
   if (QUESTION.test(line)) return -0.4;
-  if (namesNode) return 0.6;
+  const isItsCommand =
+    rest.length > 0 && synonyms.includes(line.trim().toUpperCase().replace('SLAVE', 'REPLICA'));
+  if (namesNode || isItsCommand) return 0.6;
   return rest.length > 0 && titles.some((title) => title.toLowerCase().startsWith(`${verb} `)) ? 0.3 : 0;
 }
 
 /** Returns the score of each find that has enough of the keywords. */
 function scoreFinds(indexes: Indexes, query: FindQuery): Map<Find, number> {
   const count = indexes.reduce((sum, { finds }) => sum + finds.length, 0);
-  const words = query.keywords
+  const matchesByWord = query.keywords
     .flatMap((word) => splitKoreanCompound(indexes[0].index, word))
     .flatMap((word) => {
       const matches = matchWord(indexes, word);
       // The parts of a name may have synonyms, as in min-slaves-to-write.
       return matches.size > 0 ? matches : splitAtPunctuation(word).map((part) => matchWord(indexes, part));
-    })
-    .map((matches) => ({
-      matches,
-      weight: matches.size > 0 ? Math.log(2 + count / (matches.size + 10)) : UNKNOWN_WORD_WEIGHT,
-    }));
+    });
+  // Where most words are known, the others are taken for fillers, as "fourth" in "add a fourth master".
+  const hasFillers =
+    !query.isCommand && matchesByWord.filter(({ size }) => size > 0).length > matchesByWord.length / 2;
+  const unknownWeight = hasFillers ? 0 : UNKNOWN_WORD_WEIGHT;
+  const words = matchesByWord.map((matches) => ({
+    matches,
+    weight: matches.size > 0 ? Math.log(2 + count / (matches.size + 10)) : unknownWeight,
+  }));
   const total = words.reduce((sum, { weight }) => sum + weight, 0);
   const phrase = normalizePhrase(query.line);
   const scores = new Map<Find, number>();
@@ -162,11 +171,13 @@ function scoreFinds(indexes: Indexes, query: FindQuery): Map<Find, number> {
     const score = found.reduce((sum, match) => sum + match.share * match.score, 0);
     const { kind } = find.target;
     const isStrict = query.isCommand || (query.namesNode && kind !== 'action');
-    if (coverage < MIN_COVERAGE || score < (isStrict ? MIN_STRICT_SCORE : MIN_SCORE)) continue;
+    const hasMostWords = found.length > words.length / 2;
+    const isWeak = coverage < MIN_COVERAGE || score < (isStrict ? MIN_STRICT_SCORE : MIN_SCORE);
+    if (isWeak && (isStrict || !hasMostWords)) continue;
     // An action's text only says what its node is.
     if (kind === 'action' && found.every((match) => match.score <= (fieldWeights['text'] ?? 0))) continue;
     // Enter may carry an action out, so one word of two is too little.
-    if (kind === 'action' && !query.namesNode && found.length <= words.length / 2) continue;
+    if (kind === 'action' && !query.namesNode && !hasMostWords) continue;
     const terms = found.flatMap((match) => match.terms);
     const isTitle = find.titles.some((title) => normalizePhrase(title) === phrase);
     const bonus = (isTitle ? 0.3 : 0) + kindBonus[kind] + (kind === 'action' ? actionBonus(find, query) : 0);
@@ -176,6 +187,16 @@ function scoreFinds(indexes: Indexes, query: FindQuery): Map<Find, number> {
 }
 
 const varietyOf = ({ target }: Find): string => (target.kind === 'action' ? target.offer.kind : target.kind);
+
+/**
+ * Puts the places that show the best term right behind it, or behind its setting. They rarely have the line's
+ * words themselves, and an error's term outscores all that do.
+ */
+function withPlacesOfBestTerm(finds: readonly Find[]): Find[] {
+  const at = finds.slice(0, 2).findIndex(({ shownBy }) => shownBy);
+  const end = at + (finds[at + 1]?.target.kind === 'setting' ? 2 : 1);
+  return [...new Set([...finds.slice(0, end), ...(finds[at]?.shownBy ?? []), ...finds.slice(end)])];
+}
 
 /** Returns the finds for a line, best first. A line that only names a node finds that node's actions. */
 export function rankFinds(indexes: Indexes, query: FindQuery): Find[] {
@@ -190,7 +211,7 @@ export function rankFinds(indexes: Indexes, query: FindQuery): Find[] {
   const least = Math.max(...scores.values()) - MAX_DISTANCE_FROM_BEST * (query.namesNode ? 2 : 1);
   const scoreOf = (find: Find): number => scores.get(find) ?? -Infinity;
   const counts = new Map<string, number>();
-  return all
+  const ranked = all
     .filter((find) => scores.has(find) && scoreOf(find) >= least)
     .toSorted((a, b) => scoreOf(b) - scoreOf(a))
     .filter((find) => {
@@ -198,4 +219,5 @@ export function rankFinds(indexes: Indexes, query: FindQuery): Find[] {
       counts.set(varietyOf(find), before + 1);
       return before < MAX_FINDS_PER_KIND;
     });
+  return withPlacesOfBestTerm(ranked);
 }

@@ -99,6 +99,7 @@ const errorsByTerm: PhrasesByTerm = {
     'sentinels are unreachable',
     'NOGOODSLAVE',
     'no-good-slave',
+    '+switch-master',
   ],
   sdown: ['+sdown'],
   odown: ['+odown'],

@@ -90,6 +90,18 @@ test.for([
   await expectToContain('.answer-reply', reply);
 });
 
+test('on a phone, an explained term leads on, and the field closes for the scenario', async () => {
+  resizeWindow({ width: 390, height: 844 });
+  await openPage();
+  await click(await find('.type-button'));
+  await search("READONLY You can't write against a read only replica.");
+  expect(rows()[0]).toBe('READONLY');
+  await type('{Enter}');
+  await click(await option(/fixed address/));
+  await waitFor(() => expect(location.search).toContain('fixed-address'));
+  expect(get('.page')).toHaveAttribute('data-field-open', 'false');
+});
+
 test('a long list offers the terminal', async () => {
   await openPage();
   await send(`RPUSH orders:1 ${Array.from({ length: 30 }, (_, at) => at).join(' ')}`);

@@ -12,6 +12,7 @@ import {
 } from 'react';
 import type { RefObject } from 'react';
 import { glossaryOf } from '../../../i18n/glossary/glossaries.ts';
+import type { TermId } from '../../../i18n/index.ts';
 import { findTextsOf } from '../../../i18n/lazy/find.ts';
 import type { MenuContext } from '../../../offers/menus/entries.ts';
 import { addStyles } from '../../ui/loading/addStyles.ts';
@@ -98,11 +99,13 @@ function Options(props: Props & { readonly finder: LoadedFinder; readonly contex
   const { input, onEnter, isHeld, finder, context } = props;
   const id = useId();
   const room = useRoomAbove(input);
+  const [everExplained, setEverExplained] = useState<readonly TermId[]>([]);
   const rows = useRows(
     props,
     finder,
     context,
     Math.min(MAX_ROWS, Math.max(MIN_ROWS, Math.floor(room / ROOM_PER_ROW_PX))),
+    everExplained,
   );
   const [moves, setMoves] = useState(0);
   const [explained, explain] = useState<Row['term']>();
@@ -111,6 +114,7 @@ function Options(props: Props & { readonly finder: LoadedFinder; readonly contex
     const { term, choose: carryOut } = rows[at] ?? {};
     setMoves(at);
     explain(term === explained ? undefined : term);
+    if (term) setEverExplained([...everExplained, term]);
     carryOut?.();
   }
   useImperativeHandle(onEnter, () => () => choose(active));

@@ -14,13 +14,14 @@ import type { LucideIcon } from 'lucide-react';
 import { useMemo, useState } from 'react';
 import type { Catalogue, TermId } from '../../../i18n/index.ts';
 import { findTextsOf } from '../../../i18n/lazy/find.ts';
+import type { SettingName } from '../../../i18n/texts/stage/menus.ts';
 import { isDestructiveOffer } from '../../../offers/actions/offer.ts';
 import type { Offer } from '../../../offers/actions/offer.ts';
 import { cliProgramName } from '../../../offers/actions/shellLines.ts';
 import type { MenuContext } from '../../../offers/menus/entries.ts';
 import { settingChoices } from '../../../offers/menus/settings.ts';
 import { offerText } from '../../../offers/warnings/offerText.ts';
-import { currentOffer, fieldRows } from '../../../search/finder.ts';
+import { currentOffer, fieldRows, withPlacesOf } from '../../../search/finder.ts';
 import type { Find } from '../../../search/finds.ts';
 import { parseFieldInput } from '../../../story/commands/fieldInput.ts';
 import { keyText } from '../../../story/commands/text.ts';
@@ -82,6 +83,11 @@ function offerRow(found: Offer, context: MenuContext, { offers: texts }: Catalog
   };
 }
 
+function settingRow(name: SettingName, context: MenuContext) {
+  const parameters = Object.keys(settingChoices(name, context)[0] ?? {});
+  return { code: parameters.join(', '), choose: () => openSetting(name, context) };
+}
+
 /** Returns the state of the menus as one object for as long as it holds, since the finder caches by it. */
 export function useFindContext(): MenuContext {
   const context = useOfferContext();
@@ -99,13 +105,15 @@ export function useFindContext(): MenuContext {
 
 /**
  * Returns at most `count` rows for the line with which the component was mounted. They keep their places while the
- * world goes on, so that Enter does what the user has read. An action's text and warning follow the world.
+ * world goes on, so that Enter does what the user has read. An action's text and warning follow the world. A term
+ * that has been explained gets one more row, which leads on.
  */
 export function useRows(
   { line, send, clear }: FieldLine,
   finder: LoadedFinder,
   context: MenuContext,
   count: number,
+  explained: readonly TermId[],
 ): Row[] {
   const words = useWords();
   const texts = findTextsOf(words);
@@ -116,10 +124,8 @@ export function useRows(
     switch (target.kind) {
       case 'action':
         return offerRow(target.offer, context, words);
-      case 'setting': {
-        const parameters = Object.keys(settingChoices(target.name, context)[0] ?? {});
-        return { code: parameters.join(', '), choose: () => openSetting(target.name, context) };
-      }
+      case 'setting':
+        return settingRow(target.name, context);
       case 'tool':
         return { choose: () => openTool(target.name, (name) => dialogs.open(name)) };
       case 'topic':
@@ -131,7 +137,7 @@ export function useRows(
         return { term: target.name };
     }
   }
-  return fieldRows(line, finds, server, count).map((row): Row => {
+  return withPlacesOf(explained, fieldRows(line, finds, server, count)).map((row): Row => {
     if ('server' in row) {
       const { server: to } = row;
       return to === null
