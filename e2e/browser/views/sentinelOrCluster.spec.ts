@@ -57,7 +57,12 @@ test('a laptop has each loss beside its strip and in its picture, and says in si
     await expect(page.locator('.main .hs-stage').nth(side)).toContainText(count.replace(' lost', ''));
   await card(page).getByRole('button', { name: 'Share' }).click();
   for (const letter of ['A', 'B']) {
-    await button(page, `Copy ${letter}’s settings`).click();
+    await page
+      .getByRole('dialog')
+      .getByRole('radio', { name: new RegExp(`^${letter} · `) })
+      .check();
+    await page.getByLabel('Format').selectOption({ label: `Settings (side ${letter})` });
+    await page.getByRole('dialog').getByRole('button', { name: 'Copy', exact: true }).click();
     await expect(page.getByText(`The lines of ${letter}`)).toBeInViewport({ ratio: 0.9 });
   }
 });

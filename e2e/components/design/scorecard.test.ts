@@ -27,7 +27,7 @@ test('totals say what they were, and no number of the old design stays after a c
   await expectText('.design-headline', 'Running the faults …');
   expect(texts('.score-counts')).toEqual(['running', 'running', 'running']);
   expect(texts('.score-total').join('')).toBe('');
-  expect(all('.score-box path')).toEqual([]);
+  expect(all('.score-strip path')).toEqual([]);
 });
 
 test('a box plays its run to the same numbers, and Back returns to the design', async () => {

@@ -4,7 +4,17 @@ import { describe, expect, test, vi } from 'vitest';
 import { TRANSCRIPT_HASH_PREFIX } from '../../../src/figures/page/player/messages.ts';
 import { linkIn, read } from '../../browser/sharing/releasedData.ts';
 import { paste } from '../browser.ts';
-import { click, fill, find, openCatalogue, openTool, press, textOf, type } from '../controls.ts';
+import {
+  click,
+  fill,
+  find,
+  openCatalogue,
+  openTimeMenu,
+  openTool,
+  press,
+  textOf,
+  type,
+} from '../controls.ts';
 import { openPage, visit } from '../page.ts';
 import {
   allWithText,
@@ -248,6 +258,12 @@ describe('of rules 9', () => {
   test('a browser keeps its run with both branches', async () => {
     await returnToStoredRun(9);
     await expectProcess('n1', 'dead');
-    await waitFor(() => expect(allWithText('=SUM(A1) 처음 & <b>first</b>')).not.toHaveLength(0));
+    await openTimeMenu();
+    await expectCount('.version', 2);
+    expect(allWithText('=SUM(A1) 처음 & <b>first</b>')).not.toHaveLength(0);
+    await click(await find('.version[data-current="false"] .version-name'));
+    await waitFor(() => expect(localStorage.getItem('hashslot.run')).toContain('"current":1'));
+    for (const action of ['cut n1 -> w1', '4.3s kill n1', 'SET branch', '5.65s kill n1'])
+      expect(localStorage.getItem('hashslot.run')).toContain(action);
   });
 });

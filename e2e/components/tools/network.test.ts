@@ -8,20 +8,27 @@ import { openForm, select } from '../views/steps.ts';
 const panel = () => within(get('#panel'));
 const button = (name: string) => panel().findByRole('button', { name });
 
+/** A browser turns Enter on a summary into a click. The simulated keyboard does not. */
+async function unfold(name: string): Promise<void> {
+  const title = await button(name);
+  expect(title.matches('details > summary:not([tabindex])')).toBe(true);
+  await click(title);
+}
+
 test('all of it goes by keyboard: by name, one way, a slow link, chaos', async () => {
   await openPage('?scenario=three-masters&seed=7&autoplay=no');
   await type('{Enter}', screen.getByRole('tab', { name: 'Details' }));
-  await type('{Enter}', await button('Cut the network'));
+  await unfold('Cut the network');
   await type(' ', await panel().findByRole('checkbox', { name: 'Cut off: n2' }));
   await select(panel().getByLabelText(/What gets lost/), 'Only what they send');
   expect(get('#panel')).toHaveTextContent('cut n2 -> *');
-  await type('{Enter}', await button('Slow or lossy links'));
+  await unfold('Slow or lossy links');
   await fill(panel().getByLabelText(/Loss, %/), '101');
   expect(get('#panel')).toHaveTextContent('0 to 100');
   expect(await button('Set this link')).toHaveAttribute('aria-disabled', 'true');
   await fill(panel().getByLabelText(/Loss, %/), '25');
   expect(get('#panel')).toHaveTextContent('loss=25%');
-  await type('{Enter}', await button('Chaos'));
+  await unfold('Chaos');
   for (const name of ['kill', 'restart', 'cut', 'heal', 'worsen links', 'order failovers']) {
     const deed = panel().getByRole<HTMLInputElement>('checkbox', { name });
     if (deed.checked) await click(deed);
