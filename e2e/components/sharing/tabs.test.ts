@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { waitFor, within } from '@testing-library/dom';
 import { expect, test } from 'vitest';
-import { all, get, openTimeMenu, press } from '../controls.ts';
+import { all, chooseAction, get, openTimeMenu, press } from '../controls.ts';
 import { openPage, reload } from '../page.ts';
 import { expectCount, expectToContain, findText } from '../waiting.ts';
 
@@ -16,6 +16,16 @@ test('a run that plays goes on after a reload', async () => {
   await expectKept('kill n1');
   await reload();
   await expectToContain('.headline', 'n4');
+});
+
+test('a reload during a switch of masters puts the borrowed settings back', async () => {
+  await openPage('?scenario=sentinel&seed=7');
+  await chooseAction('n3', 'Make n3 the master');
+  await expectKept('replica-priority 1');
+  await reload();
+  await expectKept('n3 CONFIG SET replica-priority 100');
+  await expectKept('n3 CONFIG REWRITE');
+  expect(localStorage.getItem('hashslot.run')).not.toContain('FAILOVER');
 });
 
 test('a run that the first release kept opens whole', async () => {

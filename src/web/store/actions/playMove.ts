@@ -5,6 +5,7 @@ import type { Move } from '../../../offers/actions/switchMoves.ts';
 import type { SwitchStep } from '../../../offers/actions/switchSteps.ts';
 import type { Action } from '../../../engine/record.ts';
 import { controls, frames, front } from '../index.ts';
+import { dueAfterSwitch } from './switching.ts';
 
 /** `late`: the move has not taken effect in time. `left`: it was refused, stopped or undone, or the run was left. */
 type MoveResult = 'done' | 'late' | 'left';
@@ -48,8 +49,11 @@ export async function playMove(
 export async function playSwitch(steps: readonly SwitchStep[]): Promise<void> {
   let last: Action | undefined;
   let hasFailed = false;
-  for (const move of movesOfSwitch(steps)) {
+  const moves = movesOfSwitch(steps);
+  dueAfterSwitch.run = frames.current()?.run;
+  for (const [index, move] of moves.entries()) {
     if (hasFailed && !move.isDue) continue;
+    dueAfterSwitch.actions = moves.slice(index + 1).flatMap(({ isDue, actions }) => (isDue ? actions : []));
     const resumes = last !== undefined && isSame(controls.pastActions(front).at(-1), last);
     const result = await playMove(move, { maxUs: MAX_SWITCH_MOVE_US, resumes });
     if (result === 'left') return;

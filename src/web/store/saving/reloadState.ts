@@ -10,6 +10,7 @@ import { setUpIn, titleIn } from '../../../runs/share/sharedView.ts';
 import { hasUserActions, print, rootOf } from '../../../runs/timeline/branches.ts';
 import type { PrintedBranches } from '../../../runs/timeline/branches.ts';
 import type { RunNumber } from '../../../worker/protocol.ts';
+import { dueAfterSwitch } from '../actions/switching.ts';
 import { comparedBranch, comparisonTitle, replayedMitigation, triedOf } from '../runs/openRuns.ts';
 import type { SavedMitigationReplay } from '../runs/openRuns.ts';
 import { hasRunLoaded, validateOpening } from '../runs/opening.ts';
@@ -116,7 +117,12 @@ function toKeptRun(handle: OpenRunHandle): KeptRun | null {
 
 function pendingMessages(): readonly PendingMessage[] {
   seekThrottle.flush();
-  return session.unconfirmed().flatMap(({ run, ...message }) => {
+  // A reopened run does not go on with a switch of masters, so it must not keep that switch's settings.
+  const [action, ...followedBy] = dueAfterSwitch.run === session.front?.run ? dueAfterSwitch.actions : [];
+  const due = [session.front, session.beside].flatMap((handle) =>
+    handle && action ? ({ type: 'act', run: handle.run, action, followedBy } as const) : [],
+  );
+  return [...session.unconfirmed(), ...due].flatMap(({ run, ...message }) => {
     const isForBeside = run === session.beside?.run;
     const isOpen = isForBeside || run === session.front?.run;
     return isOpen && pendingTypes.has(message.type) ? { message, isForBeside } : [];
