@@ -4,8 +4,23 @@ import { flushSync } from 'react-dom';
 import { expect, test } from 'vitest';
 import { linkToSentinelOrCluster } from '../../browser/views/comparisonLink.ts';
 import { pass } from '../clock.ts';
-import { all, click, find, get, openTab, press, textOf, texts, type, user } from '../controls.ts';
+import {
+  all,
+  chooseAction,
+  click,
+  fill,
+  find,
+  get,
+  openTab,
+  press,
+  textOf,
+  texts,
+  type,
+  user,
+} from '../controls.ts';
 import { openPage } from '../page.ts';
+import { copied } from '../sharing/shareDialog.ts';
+import { expectCount } from '../waiting.ts';
 import { CARD, card, openForResult, showWorld, skipToResult } from './comparing.ts';
 
 const row = (name: string) => get(`[data-setting="${name}"]`);
@@ -20,9 +35,8 @@ function selectAtOnce(lists: string, values: readonly string[]): void {
 }
 
 async function copiedSettings(letter: string): Promise<string> {
-  await press(`Copy ${letter}’s settings`);
-  await screen.findByText(new RegExp(`^The lines of ${letter}`));
-  return navigator.clipboard.readText();
+  await press(new RegExp(`^${letter} · `), 'radio', await find('dialog'));
+  return copied(`Settings (side ${letter})`, `The lines of ${letter}`);
 }
 
 test('a choice replays its side, or both, and the tab stays on that side with the focus', async () => {
@@ -51,6 +65,40 @@ test('a choice replays its side, or both, and the tab stays on that side with th
     'once a second (default)',
   ]);
   expect(await valuesOf('B', ...shared)).toEqual(['0 (default)', 'every write (AOF)', 'before each reply']);
+});
+
+test('Undo takes back settings and actions in their order', async () => {
+  const expectShown = async (...values: string[]) => {
+    await pass(1500); // until the rows show only what the servers report
+    expect(['downAfter', 'minReplicas'].map(checked)).toEqual(values);
+  };
+  await openPage('?compare=sentinel-or-cluster');
+  await openTab('Settings');
+  await find('[data-setting="downAfter"]');
+  const usual = checked('downAfter');
+  await choose('downAfter', /^2\ss/);
+  await pass(1500);
+  await choose('minReplicas', /^1/);
+  await expectShown('2 s', '1');
+  await chooseAction('n2', 'Kill n2');
+  await expectCount('[data-node="n2"][data-process="dead"]', 2);
+  await press('Undo');
+  await expectCount('[data-node="n2"][data-process="dead"]', 0);
+  await expectShown('2 s', '1');
+  await press('Undo');
+  await expectShown('2 s', '0 (default)');
+  await type('{Control>}z{/Control}');
+  await expectShown(usual, '0 (default)');
+  expect(screen.queryByRole('button', { name: 'Undo' })).toBeNull();
+});
+
+test('another number stands in order among the usual ones', async () => {
+  await openPage('?scenario=sentinel');
+  await openTab('Settings');
+  await fill(await find('[data-setting="downAfter"] .typed-setting input'), '3 s');
+  await type('{Enter}');
+  await pass(500);
+  expect(texts('[data-setting="downAfter"] [data-checked]')).toEqual(['2 s', '3 s', '5 s', '30 s (default)']);
 });
 
 test('two quick changes both hold on the card', async () => {

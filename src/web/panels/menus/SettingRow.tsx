@@ -36,8 +36,13 @@ export function SettingRow(props: SettingRowProps) {
   const texts = settingsTabTextsOf(words);
   const parameters = Object.keys(current);
   const textOf = (values: SettingValues): string => settingText(name, values, words);
-  const options = new Map([...choices, current].map((values) => [textOf(values), values]));
-  const numeric = name === 'speed' ? SPEEDS : numericSettings[parameters[0] ?? ''];
+  const [parameter = ''] = parameters;
+  const numeric = name === 'speed' ? SPEEDS : numericSettings[parameter];
+  // A number that is none of the choices stands before the first larger one.
+  const larger = choices.findIndex((values) => Number(values[parameter]) > Number(current[parameter]));
+  const isChoice = choices.some((values) => textOf(values) === textOf(current));
+  const place = name === 'speed' || !numeric || isChoice || larger < 0 ? choices.length : larger;
+  const options = new Map(choices.toSpliced(place, 0, current).map((values) => [textOf(values), values]));
   const label = words.menus.settings.names[name];
   function labelOf(text: string, values: SettingValues): string {
     if (isStopping?.(values)) return words.offers.stopping(text, false);

@@ -8,8 +8,9 @@ import {
   settingsIn,
   withSetting,
 } from '../../../offers/menus/settings.ts';
-import { beside, controls } from '../../store/index.ts';
-import { compareAgainWith } from '../../store/runs/afterResult.ts';
+import { beside, controls, useStore } from '../../store/index.ts';
+import type { Opening } from '../../store/index.ts';
+import { compareAgainWith, inputsOfSide } from '../../store/runs/afterResult.ts';
 import { chosenRun, updatePair } from '../../store/runs/openRuns.ts';
 
 /** What a choice applies to. */
@@ -18,6 +19,16 @@ export interface SettingScope {
   readonly target: string;
   /** Whether the other side of a comparison gets it too, if it has that setting. */
   readonly isForBoth: boolean;
+}
+
+type Change = Parameters<typeof compareAgainWith>;
+
+/** Plays the compared runs from their start with a change. Returns the main run's opening, unless it is refused. */
+function replayWith(side: Change[0], change: Change[1]): Opening | undefined {
+  const chosen = chosenRun();
+  if (!compareAgainWith(side, change, { playing: true })) return undefined;
+  updatePair({ chosen });
+  return useStore.getState().opened?.world;
 }
 
 export function applySetting(
@@ -31,15 +42,17 @@ export function applySetting(
     controls.perform(...settingActions(name, values, context, target));
     return controls.play(); // its commands need time to arrive
   }
-  const chosen = chosenRun();
   const isShared = isForBoth && [...settingsIn(other), ...clientSettingsIn(other)].includes(name);
-  compareAgainWith(
-    isShared ? 'both' : chosen === beside ? 1 : 0,
-    ({ config, timeline }) => ({
-      config: withSetting(config, name, values),
-      timeline: timeline.filter(({ action }) => !isChangeOf(name, values, action)),
-    }),
-    { playing: true },
-  );
-  updatePair({ chosen });
+  const before = [inputsOfSide(0), inputsOfSide(1)];
+  const { opened } = useStore.getState();
+  const earlier = opened && controls.settingUndos.get(opened.world);
+  const world = replayWith(isShared ? 'both' : chosenRun() === beside ? 1 : 0, ({ config, timeline }) => ({
+    config: withSetting(config, name, values),
+    timeline: timeline.filter(({ action }) => !isChangeOf(name, values, action)),
+  }));
+  function takeBack(): void {
+    const restored = replayWith('both', (run, side) => before[side] ?? run);
+    if (restored && earlier) controls.settingUndos.set(restored, earlier);
+  }
+  if (world) controls.settingUndos.set(world, { name, actions: inputsOfSide(0)?.timeline ?? [], takeBack });
 }

@@ -43,12 +43,10 @@ function RunItems() {
   const words = useWords();
   const texts = words.time;
   const { undo, redo } = useStore((state) => state.branches);
-  const { hasUndo, hasRestart } = useUndoButtons();
+  const { undone, hasUndo, hasRestart } = useUndoButtons();
   return (
     <Menu>
-      {undo && !hasUndo && (
-        <Item name={texts.undo} help={actionText(words, undo.action)} onChoose={controls.undo} />
-      )}
+      {undone !== null && !hasUndo && <Item name={texts.undo} help={undone} onChoose={controls.undo} />}
       {redo && <Item name={texts.redo} help={actionText(words, redo.action)} onChoose={controls.redo} />}
       {useStore(hasActed) && undo && (
         <Item name={words.chapters.replay} help={texts.replayHelp} onChoose={replay} />

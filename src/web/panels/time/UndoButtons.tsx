@@ -10,14 +10,21 @@ import { useWords } from '../../ui/words.tsx';
 import { actionText, filterUserActions } from './actionText.ts';
 import { useBarSize } from './barSize.ts';
 
-/** Tells which of the two buttons the bar shows. The time menu has the others. */
+/** Tells what Undo would take back, and which of the two buttons the bar shows. The time menu has the others. */
 export function useUndoButtons() {
+  const words = useWords();
+  const undo = useStore(({ branches }) => branches.undo);
+  const setting = useStore(controls.settingToUndo);
   const hasOwn = useStore(({ branches, strip }) => filterUserActions(branches, strip.actions).length > 0);
   const hasGuide = useHasGuide();
   const isServed = useIsServed();
   const isReplaying = useReplayedMitigation() !== null;
-  const hasUndo = hasOwn && hasGuide && !isServed && !isReplaying;
-  return { hasUndo, hasRestart: useBarSize() !== 'small' && hasUndo };
+  const hasUndo = (hasOwn || setting !== undefined) && hasGuide && !isServed && !isReplaying;
+  return {
+    undone: setting ? words.menus.settings.names[setting.name] : undo && actionText(words, undo.action),
+    hasUndo,
+    hasRestart: useBarSize() !== 'small' && hasUndo && hasOwn,
+  };
 }
 
 /** The pressed button may disappear, so the stage gets the focus. */
@@ -27,17 +34,15 @@ const thenFocusStage = (press: () => void) => () => {
 };
 
 export function UndoButtons() {
-  const words = useWords();
-  const { time } = words;
-  const undo = useStore(({ branches }) => branches.undo);
-  const { hasUndo, hasRestart } = useUndoButtons();
+  const { time } = useWords();
+  const { undone, hasUndo, hasRestart } = useUndoButtons();
   return (
     <div className="undo-buttons">
-      {hasUndo && undo && (
+      {hasUndo && undone !== null && (
         <IconButton
           icon={Undo2}
           name={time.undo}
-          title={`${time.undo}: ${actionText(words, undo.action)}`}
+          title={`${time.undo}: ${undone}`}
           onClick={thenFocusStage(controls.undo)}
         />
       )}

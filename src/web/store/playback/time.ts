@@ -1,8 +1,12 @@
 // Playback controls: play, pause, speed, steps, seeking, undo and branches.
+import type { TimedAction } from '../../../engine/record.ts';
+import type { SettingName } from '../../../i18n/texts/stage/menus.ts';
 import { presetNamed } from '../../../runs/scenarios/presets.ts';
 import type { StepUnit } from '../../../worker/protocol.ts';
 import { session, sendToRun, seekThrottle, sleeper } from '../connection/session.ts';
-import { useStore } from '../stores.ts';
+import type { Opening } from '../connection/session.ts';
+import type { State } from '../state.ts';
+import { emptyRun, useStore } from '../stores.ts';
 import { comparedBranch } from '../runs/openRuns.ts';
 
 export const play = (): void => sendToRun({ type: 'play' });
@@ -43,7 +47,32 @@ function sendUndo(type: 'undo' | 'redo'): void {
   sendToRun({ type, ...(withCompared && { withCompared }) });
 }
 
-export const undo = (): void => sendUndo('undo');
+/** A choice of a setting in a comparison. It has reopened both runs, so their timelines do not have it. */
+interface SettingUndo {
+  readonly name: SettingName;
+  /** The main run's actions at the time. Those that came later are taken back first. */
+  readonly actions: readonly TimedAction[];
+  readonly takeBack: () => void;
+}
+
+/** The setting that led to a comparison, by what its main run was opened with. */
+export const settingUndos = new WeakMap<Opening, SettingUndo>();
+
+/** Returns the setting that Undo would take back, if that is the last thing that the user did. */
+export function settingToUndo({ opened, strip }: State): SettingUndo | undefined {
+  const setting = opened?.other ? settingUndos.get(opened.world) : undefined;
+  const { actions } = strip;
+  const isLast =
+    actions.length === setting?.actions.length && actions.at(-1)?.at === setting.actions.at(-1)?.at;
+  return isLast || strip === emptyRun.strip ? setting : undefined;
+}
+
+export function undo(): void {
+  const setting = settingToUndo(useStore.getState());
+  if (setting) setting.takeBack();
+  else sendUndo('undo');
+}
+
 export const redo = (): void => sendUndo('redo');
 export const switchToBranch = (branch: number): void => sendToRun({ type: 'switchTo', branch });
 export const nameBranch = (branch: number, name: string): void =>
