@@ -41,18 +41,21 @@ const NAMED_SETTINGS = [
 export const changesSeveralSettings = (note: NoteOf<'workloadChanged'>): boolean =>
   NAMED_SETTINGS.filter((name) => note[name] !== undefined).length > 1;
 
+function rateBefore({ n }: Note, notes: readonly Note[], config?: RunInfo['config']): number {
+  const earlier = notes.findLast(
+    (each) => each.n < n && each.type === 'workloadChanged' && each.rate !== undefined,
+  );
+  return (earlier?.type === 'workloadChanged' ? earlier.rate : config?.rate) ?? 0;
+}
+
 /** Compares a rate of requests with the one that held before the note. */
 export function rateChangeSince(
-  { n }: Note,
+  note: Note,
   rate: number,
   notes: readonly Note[],
   config?: RunInfo['config'],
 ) {
-  const earlier = notes.findLast(
-    (each) => each.n < n && each.type === 'workloadChanged' && each.rate !== undefined,
-  );
-  const before = (earlier?.type === 'workloadChanged' ? earlier.rate : config?.rate) ?? 0;
-  return { change: rate < before ? 'less' : 'more', amount: rate } as const;
+  return { change: rate < rateBefore(note, notes, config) ? 'less' : 'more', amount: rate } as const;
 }
 
 function toTrafficChapter(
@@ -72,8 +75,9 @@ function toTrafficChapter(
   }
   const previous =
     last?.summary.type === 'traffic' && last.summary.by === base.by ? last.notes.at(-1) : undefined;
-  const drag =
-    last && previous && 'rate' in previous && note.at - previous.at <= MERGE_WINDOW_US ? last : null;
+  const isSoon = previous && 'rate' in previous && note.at - previous.at <= MERGE_WINDOW_US;
+  // A drag that ends where it began has neither raised nor lowered the traffic, so the way back is told apart.
+  const drag = last && isSoon && rate !== rateBefore(last.notes[0] ?? note, notes, config) ? last : null;
   const summary = { ...base, ...rateChangeSince(drag?.notes[0] ?? note, rate, notes, config) };
   return drag ? { ...drag, notes: [...drag.notes, note], summary } : { ...chapter, summary };
 }

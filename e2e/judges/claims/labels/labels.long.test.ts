@@ -121,6 +121,11 @@ test.each<[what: string, lines: string, said: string[]]>([
     ['n1: takes all writes', 'n2: no client writes to it'],
   ],
   [
+    'a person wrote to the master just before it died',
+    `${replicas}; client c1 SET a 1; run for=0.1s; kill n1; node n2 REPLICAOF NO ONE; repoint n2; run for=1s`,
+    ['n2: takes all writes'],
+  ],
+  [
     'a terminal writes beside the workload',
     `${replicas}; node n2 REPLICAOF NO ONE; $ redis-cli -p 7001 set a 1; run for=0.1s`,
     ['n1: takes some writes', 'n2: takes some writes'],

@@ -200,6 +200,18 @@ test('a drag of the slider is one chapter', () => {
   expect(page.story()).toEqual(['You lowered the traffic to 40 a second']);
 });
 
+test('a drag that ends where it began is not told as a rise', () => {
+  const page = visit('too-busy');
+  for (const rate of [80, 60]) {
+    page.act(`workload rate=${rate}`);
+    page.wait(0.1);
+  }
+  expect(page.story()).toEqual([
+    'You raised the traffic to 80 a second',
+    'You lowered the traffic to 60 a second',
+  ]);
+});
+
 test('a failover is still directed', () => {
   const page = visit('hot-key');
   page.wait(1);

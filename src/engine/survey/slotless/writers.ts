@@ -22,11 +22,12 @@ export function writersIn(run: RunState): (view: NodeView) => Relations['writers
   }));
   const steady = attempts.filter(({ isSteady }) => isSteady);
   const written = [...pastOf(run).writtenAt].flatMap(([name, at]) => (run.now - at < JUST_NOW ? name : []));
-  const masters = serversOf(run).filter(({ status, server }) => status !== 'dead' && !server.master);
+  const living = serversOf(run).filter(({ status }) => status !== 'dead');
+  const masters = living.filter(({ server }) => !server.master);
   const isServed = attempts.every(({ blocker }) => blocker === null);
   return (view) => {
     const { index, name } = view;
-    const isAlone = isServed && written.every((each) => each === name);
+    const isAlone = isServed && living.every((each) => each.name === name || !written.includes(each.name));
     // Nobody knows where a person will write next, unless there is only one master, and it is still in use.
     const isInUse =
       !pastOf(run).replaced.has(name) ||
