@@ -31,8 +31,8 @@ export interface Suggestion {
   readonly text: string;
   /** The classes that make it the main button, if it is that. */
   readonly emphasis?: 'primary' | 'primary danger' | undefined;
-  /** Whether it leads on to a comparison or a topic, instead of acting in this run. */
-  readonly isQuestion?: boolean;
+  /** Whether it is an offer, which the menus have too. */
+  readonly isOffer?: boolean;
   readonly press: () => void;
 }
 
@@ -89,6 +89,7 @@ function suggestionOf(button: StoryButton, { context }: NextActionState, words: 
         id: `${button.offer.kind} ${button.offer.who}`,
         emphasis: button.isPrimary ? 'primary' : undefined,
         text: offerText(button.offer, context, words.offers),
+        isOffer: true,
         press: () => performOffer(button.offer),
       };
     case 'readKey':
@@ -117,7 +118,7 @@ function suggestionOf(button: StoryButton, { context }: NextActionState, words: 
         press: () => performAndFocus([button.move.action]),
       };
     default:
-      return { ...navigationOf(button, words), isQuestion: true };
+      return navigationOf(button, words);
   }
 }
 
@@ -168,11 +169,11 @@ const MAX_ROWS = 2;
 export const useSuggestions = create<Suggestions>(() => NO_SUGGESTIONS);
 
 /**
- * Chooses the rows after the story: a main button that the red Kill has displaced, then questions, then further
- * actions, which the menus have too.
+ * Chooses the rows after the story: a main button that the red Kill has displaced, then what no menu has, then
+ * further offers.
  */
 function rowsOf(suggestions: readonly Suggestion[]): readonly Suggestion[] {
-  const rank = ({ emphasis, isQuestion }: Suggestion) => (emphasis ? 0 : isQuestion ? 1 : 2);
+  const rank = ({ emphasis, isOffer }: Suggestion) => (emphasis ? 0 : isOffer ? 2 : 1);
   const best = suggestions.toSorted((a, b) => rank(a) - rank(b)).slice(0, MAX_ROWS);
   return suggestions.filter((each) => best.includes(each));
 }
