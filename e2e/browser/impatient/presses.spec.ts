@@ -3,7 +3,7 @@ import type { Page } from '@playwright/test';
 import { expect, mainButton, node, openPage, test, typeInKeyField } from '../fixtures.ts';
 import { holdScripts } from '../holdScripts.ts';
 import { doublePress } from './doublePress.ts';
-import { observeRun, observedRun, timelineOf } from './observedRun.ts';
+import { observeRun, timelineOf } from './observedRun.ts';
 import { unreliableParts } from './unreliableParts.ts';
 
 type Player = HTMLElementTagNameMap['hashslot-player'];
@@ -13,23 +13,24 @@ test.use({ isImpatient: true });
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 
-  test('a double tap on Kill does not undo the kill, but a later tap does', async ({ page }) => {
+  test('a double tap on Kill kills once', async ({ page }) => {
     await observeRun(page);
     await openPage(page);
     await doublePress(page.getByRole('button', { name: 'Kill n1' }), { isTouch: true });
     await typeInKeyField(page, 'PING');
     await expect.poll(() => timelineOf(page)).toEqual(['kill n1', 'PING']);
-    await openPage(page, '?seed=8');
-    await doublePress(page.getByRole('button', { name: 'Kill n1' }), { isTouch: true, gapMs: 700 });
-    await expect.poll(async () => (await observedRun(page)).branches).toHaveLength(2);
   });
 
-  test("a double tap on the tour's Next goes one step", async ({ page }) => {
+  test("a double tap on the tour's Next goes one step, and a later tap goes on", async ({ page }) => {
     await openPage(page, '?tour&step=gone');
     await expect(mainButton(page)).toHaveText(/^Next/);
     await doublePress(mainButton(page), { isTouch: true, gapMs: 350 });
     await expect(mainButton(page)).toHaveText('Store another key');
     await expect(page).toHaveURL(/step=4$/);
+    await openPage(page, '?tour&step=gone');
+    await expect(mainButton(page)).toHaveText(/^Next/);
+    await doublePress(mainButton(page), { isTouch: true, gapMs: 700 });
+    await expect(mainButton(page)).toHaveText('Kill the master');
   });
 });
 

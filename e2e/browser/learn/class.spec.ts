@@ -59,7 +59,7 @@ test('on a phone, the head of a table scrolls under the close button', async ({ 
     const { x, y, width, height } = close.getBoundingClientRect();
     const head = document.querySelector('.handed-rows thead')?.getBoundingClientRect();
     close.closest('dialog')?.scrollBy(0, (head?.y ?? 0) - y);
-    return document.elementFromPoint(x + width / 2, y + height / 2) === close;
+    return close.contains(document.elementFromPoint(x + width / 2, y + height / 2));
   });
   expect(isOnTop).toBe(true);
 });

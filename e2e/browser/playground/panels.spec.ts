@@ -81,7 +81,7 @@ test("one server's settings are accessible", async ({ page }) => {
   await expectAccessible(page);
 });
 
-test('a chain of reasons is one Tab away and accessible, and the guide is in sight below a tool', async ({
+test('a chain of reasons is one Tab away and accessible, and the main button is in sight beside a tool', async ({
   page,
 }) => {
   await openPage(page, '?scenario=three-masters&seed=7&autoplay=no&t=2s&speed=10');
@@ -100,7 +100,7 @@ test('a chain of reasons is one Tab away and accessible, and the guide is in sig
   await openTool(page, 'Writes');
   await button(page, /^Play$/).click();
   await expect(
-    page.getByRole('region', { name: 'Guide' }).getByRole('button', { name: 'Bring n1 back' }),
+    page.getByRole('group', { name: 'Next steps' }).getByRole('button', { name: 'Bring n1 back' }),
   ).toBeInViewport();
 });
 

@@ -118,7 +118,8 @@ test('while a link to a long run catches up, the counters and the prompt are hid
       }
     };
   });
-  await page.goto(`#${await printLink({ ...base, at: 300_000_000 })}`);
+  const view = { ...base.view, selection: null, panels: [] }; // the story, which has the counters
+  await page.goto(`#${await printLink({ ...base, at: 300_000_000, view })}`);
   await expect(page.getByText('Catching up to the moment that was shared')).toBeVisible();
   await expect(page.locator('.counter').first()).toBeAttached();
   const early = await page.locator('.page').innerText();

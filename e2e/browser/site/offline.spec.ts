@@ -26,7 +26,12 @@ const workers = (page: Page) =>
 const comeBack = (page: Page | Frame) => page.evaluate(() => dispatchEvent(new Event('online')));
 
 const READY = /Ready for use offline|오프라인 사용 준비 완료/;
-const expectReady = (page: Page) => expect(page.getByText(READY)).toBeAttached();
+/** The status is in the ••• menu, which loads when its button gets the focus. */
+async function expectStatus(page: Page, status: string | RegExp): Promise<void> {
+  await button(page, /^(?:Menu|메뉴)$/).focus();
+  await expect(page.getByText(status)).toBeAttached();
+}
+const expectReady = (page: Page) => expectStatus(page, READY);
 
 /** Returns those of the files that the page cannot fetch. */
 const unavailable = (page: Page, paths: readonly string[]): Promise<string[]> =>
@@ -65,7 +70,7 @@ test('after one visit, the page, its parts and the articles work without the ser
   const link = await field.inputValue();
   await openPage(page, 'index.html?lesson=lost&step=2');
   await expect(page.locator('.lesson')).toHaveAttribute('data-step', '2');
-  await expect(page.getByText('Ready for use offline')).toBeAttached();
+  await expectStatus(page, 'Ready for use offline');
   expect(page.workers()).not.toEqual([]);
   await openPage(page, link);
   await expect(node(page, 'n1')).toHaveAttribute('data-process', 'dead');
@@ -124,7 +129,7 @@ test('a language is saved whole once it is used, and stays saved across an updat
   await visit(page);
   const arrive = server.hold(/search-ko/);
   await chooseLanguage(page, 'ko');
-  await expect(page.getByText('오프라인용으로 저장 중')).toBeAttached();
+  await expectStatus(page, '오프라인용으로 저장 중');
   arrive();
   await expectReady(page);
   await chooseLanguage(page, 'en');
@@ -136,7 +141,7 @@ test('a language is saved whole once it is used, and stays saved across an updat
   await openPage(page, 'index.html?lesson=lost&step=2&lang=ko');
   await expect(page.locator('script[src*="index-"][src*="-r2."]')).toBeAttached();
   await expect(page.locator('.lesson')).toHaveAttribute('data-step', '2');
-  await expect(page.getByText('오프라인 사용 준비 완료')).toBeAttached();
+  await expectStatus(page, '오프라인 사용 준비 완료');
   expect(await unavailable(page, ['learn/ko/failover/', 'glossary/ko/', 'site/search-ko.json'])).toEqual([]);
 });
 
@@ -152,7 +157,7 @@ test('a Korean visit without a worker saves the engine that it runs, and no Engl
   await openPage(page, address);
   await expectReady(page);
   await chooseLanguage(page, 'en');
-  await expect(page.getByText('Not saved for use offline')).toBeAttached();
+  await expectStatus(page, 'Not saved for use offline');
 });
 
 test('saving begins when the page is idle, and reading a written page saves its language', async ({
@@ -213,7 +218,7 @@ test('an update is offered and keeps the run, while another tab keeps its whole 
   await reloadWithRun(page);
   await expect.poll(() => instant(page)).toBe(at);
   await expect(page.locator('script[src*="index-"][src*="-r2."]')).toBeAttached();
-  await expect(page.getByText('Ready for use offline')).toBeAttached();
+  await expectStatus(page, 'Ready for use offline');
   await expect(page.getByText('A new version')).toHaveCount(0);
   await button(other, 'Share').click();
   await expect(heading(other, 'Share this run')).toBeVisible();
@@ -235,7 +240,7 @@ test('half an update changes nothing, a silent server is not waited for, and npm
   server.own[`/a/assets/${gif?.replace('.hashslot.', '-r3.hashslot.')}`] = null;
   await openPage(page, world);
   await comeBack(page);
-  await expect(page.getByText('Not saved for use offline')).toBeAttached();
+  await expectStatus(page, 'Not saved for use offline');
   await expect(page.getByText('A new version')).toHaveCount(0);
   server.stalls = true;
   await visit(page);
