@@ -41,6 +41,9 @@ for (const [width, height, mode] of [
       ['LPUSH name Grace', 'WRONGTYPE'],
     ] as const) {
       await type(page, line, reply);
+      await expect(page.getByRole('button', { name: 'TYPE name' })).toHaveCount(
+        Number(reply === 'WRONGTYPE'),
+      );
       expect.soft(await answer(page).evaluate(cutTexts)).toEqual([]);
       expect(await page.locator('.stage-frame').boundingBox()).toEqual(box);
     }
