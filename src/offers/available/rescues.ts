@@ -102,7 +102,7 @@ const isPassedOver = ({ keeper, master }: EndangeredCopy, context: OfferContext)
 
 /** Returns the offers for the next step towards promoting the replica `keeper`, the least forceful first. */
 function rescueOffers(danger: EndangeredCopy, context: OfferContext): readonly Offer[] {
-  const { keeper } = danger;
+  const { keeper, master } = danger;
   if (!isUp(keeper)) return wakeKeeperOffers(danger, context);
   // The keeper's writes are in a copy that it cannot read, and a promotion would give them up.
   if (keeper.relations.refusedCopy && keeper.relations.neededVersion) return upgradeOffers(keeper);
@@ -119,9 +119,12 @@ function rescueOffers(danger: EndangeredCopy, context: OfferContext): readonly O
   // Sentinels cannot promote a replica that refuses their connections.
   if (keeper.relations.locked) return unlockOffers(keeper, context).filter(({ kind }) => kind === 'unlock');
   if (isPassedOver(danger, context)) return slotlessPromotionOffers(keeper, context);
-  return context.sentinels
+  const failovers = context.sentinels
     .filter(({ relations }) => serverNamed(context, relations.wouldPromote)?.relations.hasLastCopy)
     .flatMap((sentinel) => sentinelFailoverOffers(sentinel, context));
+  // The sentinels need time to choose the keeper, and only a cut keeps it from being overwritten meanwhile.
+  const canWait = isUp(master) && context.isApart(keeper.name, master.name) && !lacksWritesOf(keeper, master);
+  return failovers.length === 0 && canWait ? slotlessPromotionOffers(keeper, context) : failovers;
 }
 
 /**
