@@ -29,10 +29,10 @@ function findingsOf(made: Walk<PagePress>): string[] {
   return [...findings.map(({ transcript }) => transcript), ...rewindDifferences(made, headlines)];
 }
 
-/** In this walk, a server is added while the disk of another is stalled. */
-const STALLED_DISK_SEED = 270_109_005;
+/** In this walk, a server is added while a sentinel is frozen. */
+const FROZEN_SENTINEL_SEED = 270_109_005;
 
-test.each([...new Set([...sweep(24, 4), STALLED_DISK_SEED])])(
+test.each([...new Set([...sweep(24, 4), FROZEN_SENTINEL_SEED])])(
   'in a walk over the page, headline or field answers each action: seed %i',
   (seed) => {
     expect(findingsOf(pageWalk(seed))).toEqual([]);
@@ -74,6 +74,11 @@ test.each<[string, string, Step[]]>([
     'a new server during an outage',
     'replication',
     [choosing({ kind: 'node', name: 'n1' }, 'kill'), choosing({ kind: 'add' }, 'add')],
+  ],
+  [
+    'a new server while a disk is stalled',
+    'replication',
+    [choosing({ kind: 'disk', name: 'n2' }, 'stallDisk'), choosing({ kind: 'add' }, 'add')],
   ],
   ['a hot key without load', 'cluster', [choosing({ kind: 'client', name: 'w1' }, 'hotKey')]],
 ])('the page answers %s', (_, deployment, steps) => {

@@ -8,7 +8,7 @@ import { situationOf } from '../../situations/index.ts';
 import type { Headline } from '../../subjects/shared.ts';
 import { nodesSubject } from '../../subjects/shared.ts';
 import type { RunFacts } from '../../state/facts.ts';
-import { isAllServed } from '../../state/run.ts';
+import { isAllServed, isUp } from '../../state/run.ts';
 import type { Note } from '../../state/run.ts';
 import { serviceLine } from './serviceLine.ts';
 import type { OutcomeBase, OutcomeFinder } from '../../history/outcomeShapes.ts';
@@ -32,8 +32,11 @@ function isDescribedBySituation(note: Note, facts: RunFacts): boolean {
     case 'diskStalled':
       return false;
     case 'added':
-      // The situation tells of a hindered server before a new one.
-      return (isAllServed(facts) && !findHinderedServer(facts)) || facts.run.config.lab === true;
+      // The situation tells of a hindered server or a stopped sentinel before a new one.
+      return (
+        (isAllServed(facts) && !findHinderedServer(facts) && facts.sentinels.every(isUp)) ||
+        facts.run.config.lab === true
+      );
     case 'linkChanged':
       return phase === 'lagging' || data.type === 'staleRead';
     default:
