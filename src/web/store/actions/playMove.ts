@@ -5,7 +5,6 @@ import type { Move } from '../../../offers/actions/switchMoves.ts';
 import type { SwitchStep } from '../../../offers/actions/switchSteps.ts';
 import type { Action } from '../../../engine/record.ts';
 import { controls, frames, front } from '../index.ts';
-import { dueAfterSwitch } from './switching.ts';
 
 /** `late`: the move has not taken effect in time. `left`: it was refused, stopped or undone, or the run was left. */
 type MoveResult = 'done' | 'late' | 'left';
@@ -44,16 +43,22 @@ export async function playMove(
 
 /**
  * Plays the steps of an offer as one press. If one of them has no effect, only those follow that put settings
- * back. An action of the user in between splits the press, so that Undo keeps the order.
+ * back, and `onDue` hears which of these are still to come. An action of the user in between splits the press, so that Undo keeps the order.
  */
-export async function playSwitch(steps: readonly SwitchStep[]): Promise<void> {
+export async function playSwitch(
+  steps: readonly SwitchStep[],
+  onDue: (actions: readonly Action[], run: number | undefined) => void,
+): Promise<void> {
   let last: Action | undefined;
   let hasFailed = false;
   const moves = movesOfSwitch(steps);
-  dueAfterSwitch.run = frames.current()?.run;
+  const run = frames.current()?.run;
   for (const [index, move] of moves.entries()) {
     if (hasFailed && !move.isDue) continue;
-    dueAfterSwitch.actions = moves.slice(index + 1).flatMap(({ isDue, actions }) => (isDue ? actions : []));
+    onDue(
+      moves.slice(index + 1).flatMap(({ isDue, actions }) => (isDue ? actions : [])),
+      run,
+    );
     const resumes = last !== undefined && isSame(controls.pastActions(front).at(-1), last);
     const result = await playMove(move, { maxUs: MAX_SWITCH_MOVE_US, resumes });
     if (result === 'left') return;

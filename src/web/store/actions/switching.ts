@@ -18,7 +18,7 @@ export async function switchMaster(steps: readonly SwitchStep[]): Promise<void> 
   );
   if (useIsSwitching.getState()) return;
   useIsSwitching.setState(true, true);
-  await playSwitch(steps).finally(() => {
+  await playSwitch(steps, (actions, run) => Object.assign(dueAfterSwitch, { actions, run })).finally(() => {
     dueAfterSwitch.actions = [];
     useIsSwitching.setState(false, true);
   });
