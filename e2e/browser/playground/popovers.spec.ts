@@ -68,7 +68,11 @@ const places: readonly Place[] = [
     name: 'a task',
     openers: { 'the lesson': button('Menu'), 'a server': server },
     address: '?lesson=replica&step=task',
-    prepare: untilDead,
+    async prepare(page) {
+      await untilDead(page);
+      await button('Menu')(page).focus(); // loads the entries that follow the lesson's own
+      await expect(page.getByRole('menuitem', { name: 'Legend', includeHidden: true })).toBeAttached();
+    },
   },
   { name: 'a puzzle', openers: { 'a server': server }, address: '?lesson=puzzle-lose' },
 ];
