@@ -59,7 +59,7 @@ export type FixStep = CommandStep &
     | StepOf<'prefer' | 'readOnly' | 'downAfter' | 'disconnect'>
     /** `sentinel` is told to follow next. */
     | (StepOf<'handover'> & { readonly sentinel: string })
-    /** It may lose writes if the servers are too old for a handover. */
+    /** SENTINEL FAILOVER. It may lose writes if the servers lack FAILOVER TO, which came with Redis 6.2. */
     | (StepOf<'sentinelFailover'> & { readonly mayLoseWrites: boolean })
     /** SENTINEL SET of the quorum, which is sent to every sentinel. */
     | { readonly type: 'quorum'; readonly on: null; readonly quorum: number }
