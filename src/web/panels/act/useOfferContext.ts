@@ -5,7 +5,7 @@ import { useShallow } from 'zustand/react/shallow';
 import { workloadSettingsOf } from '../../../story/state/facts.ts';
 import { beside, controls, front, useLiveOf, useStateOf } from '../../store/index.ts';
 import type { RunStores } from '../../store/index.ts';
-import { useIsSwitching } from '../../store/actions/switching.ts';
+import { useSwitching } from '../../store/actions/switching.ts';
 import { useIsComparing } from '../../store/runs/openRuns.ts';
 import { useRunStores } from '../../ui/run/runStores.tsx';
 import type { OfferContext } from '../../../offers/actions/offer.ts';
@@ -20,7 +20,7 @@ function useContextOf(stores: RunStores): OfferContext {
     stores,
     useShallow(({ clients }) => workloadSettingsOf(clients)),
   );
-  const isSwitching = useIsSwitching();
+  const isSwitching = useSwitching((state) => state.isUnderWay);
   return useMemo(
     () => ({ ...offerContextOf({ nodes, ring, cuts, run, ...traffic }), isSwitching }),
     [nodes, ring, cuts, run, traffic, isSwitching],

@@ -5,6 +5,7 @@ import type { Move } from '../../../offers/actions/switchMoves.ts';
 import type { SwitchStep } from '../../../offers/actions/switchSteps.ts';
 import type { Action } from '../../../engine/record.ts';
 import { controls, frames, front } from '../index.ts';
+import { unconfirmedActions } from './presses.ts';
 
 /** `late`: the move has not taken effect in time. `left`: it was refused, stopped or undone, or the run was left. */
 type MoveResult = 'done' | 'late' | 'left';
@@ -20,7 +21,16 @@ interface MoveOptions {
 const isSame = (a: Action | undefined, b: Action | undefined): boolean =>
   JSON.stringify({ ...a, reuse: null }) === JSON.stringify({ ...b, reuse: null });
 
-/** Sends a move, and lets time pass until it has taken effect. An undo, a rewind or another run ends the wait. */
+/** Whether the open branch has this action, before or after the instant shown. */
+const isOnBranch = (action: Action | undefined): boolean =>
+  [...front.state.getState().strip.actions.map((timed) => timed.action), ...unconfirmedActions(front)].some(
+    (one) => isSame(one, action),
+  );
+
+/**
+ * Sends a move, and lets time pass until it has taken effect. An undo or another run ends the wait. A rewound
+ * run must first catch up, since the next move would start a branch.
+ */
 export async function playMove(
   { actions, isDone }: Move,
   { maxUs, isStopped, resumes }: MoveOptions,
@@ -30,11 +40,13 @@ export async function playMove(
   if (refusal || !start) return 'left';
   if (!resumes) controls.play();
   return new Promise((resolve) => {
-    const stop = frames.subscribe(({ run, at, nodes, reset }) => {
-      const isTaken = reset && !controls.pastActions(front).some((one) => isSame(one, actions.at(-1)));
-      const isLeft = isTaken || run !== start.run || at < start.at || isStopped?.() === true;
+    let wasRewound = false;
+    const stop = frames.subscribe(({ run, at, end, nodes, reset }) => {
+      const isTaken = (reset || wasRewound) && !isOnBranch(actions.at(-1));
+      const isLeft = isTaken || run !== start.run || isStopped?.() === true;
       const hasEffect = isDone(nodes, at - start.at);
-      if (!isLeft && !hasEffect && at - start.at <= maxUs) return;
+      wasRewound = at < end;
+      if (!isLeft && (wasRewound || (!hasEffect && at - start.at <= maxUs))) return;
       queueMicrotask(() => stop());
       resolve(isLeft ? 'left' : hasEffect ? 'done' : 'late');
     });
@@ -42,27 +54,25 @@ export async function playMove(
 }
 
 /**
- * Plays the steps of an offer as one press. If one of them has no effect, only those follow that put settings
- * back, and `onDue` hears which of these are still to come. An action of the user in between splits the press, so that Undo keeps the order.
+ * Plays the steps of an offer as one press. If one of them has no effect, or is taken back alone, only those
+ * follow that put settings back, and `onDue` hears which of these are still to come. An action of the user in
+ * between splits the press, so that Undo keeps the order.
  */
 export async function playSwitch(
   steps: readonly SwitchStep[],
-  onDue: (actions: readonly Action[], run: number | undefined) => void,
+  onDue: (actions: readonly Action[]) => void,
 ): Promise<void> {
+  const run = frames.current()?.run;
   let last: Action | undefined;
   let hasFailed = false;
   const moves = movesOfSwitch(steps);
-  const run = frames.current()?.run;
   for (const [index, move] of moves.entries()) {
     if (hasFailed && !move.isDue) continue;
-    onDue(
-      moves.slice(index + 1).flatMap(({ isDue, actions }) => (isDue ? actions : [])),
-      run,
-    );
+    onDue(moves.slice(index + 1).flatMap(({ isDue, actions }) => (isDue ? actions : [])));
     const resumes = last !== undefined && isSame(controls.pastActions(front).at(-1), last);
     const result = await playMove(move, { maxUs: MAX_SWITCH_MOVE_US, resumes });
-    if (result === 'left') return;
-    hasFailed ||= result === 'late';
+    if (frames.current()?.run !== run || !isOnBranch(moves[0]?.actions.at(-1))) return;
+    hasFailed ||= result !== 'done';
     last = move.actions.at(-1);
   }
 }

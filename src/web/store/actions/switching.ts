@@ -3,12 +3,18 @@ import { create } from 'zustand';
 import type { Action } from '../../../engine/record.ts';
 import type { SwitchStep } from '../../../offers/actions/switchSteps.ts';
 import { lazyImport, reportLoadFailure } from '../page/lazyImport.ts';
+import { frames } from '../stores.ts';
 
-/** Whether the steps of a switch of masters are being sent. */
-export const useIsSwitching = create<boolean>()(() => false);
+interface Switching {
+  /** The steps of the latest switch of masters. */
+  readonly steps?: readonly SwitchStep[];
+  /** Whether they are being sent. A run that is rewound to before them may begin another switch. */
+  readonly isUnderWay: boolean;
+  /** The actions that put back what they have changed. A saved run has them as a pending press. */
+  readonly due: readonly Action[];
+}
 
-/** The actions that put back what the switch in `run` has changed. A saved run has them as a pending press. */
-export const dueAfterSwitch: { run?: number | undefined; actions: readonly Action[] } = { actions: [] };
+export const useSwitching = create<Switching>()(() => ({ isUnderWay: false, due: [] }));
 
 /** A failed download is reported and not retried, since the steps were planned for this moment. */
 export async function switchMaster(steps: readonly SwitchStep[]): Promise<void> {
@@ -16,10 +22,15 @@ export async function switchMaster(steps: readonly SwitchStep[]): Promise<void> 
     () => import('./playMove.ts'),
     () => !reportLoadFailure(),
   );
-  if (useIsSwitching.getState()) return;
-  useIsSwitching.setState(true, true);
-  await playSwitch(steps, (actions, run) => Object.assign(dueAfterSwitch, { actions, run })).finally(() => {
-    dueAfterSwitch.actions = [];
-    useIsSwitching.setState(false, true);
+  const start = frames.current();
+  if (!start || useSwitching.getState().isUnderWay) return;
+  const update = (change: Partial<Switching>): void => {
+    if (useSwitching.getState().steps === steps) useSwitching.setState(change);
+  };
+  useSwitching.setState({ steps });
+  const stop = frames.subscribe(({ run, at }) => update({ isUnderWay: run === start.run && at >= start.at }));
+  await playSwitch(steps, (due) => update({ due })).finally(() => {
+    stop();
+    update({ isUnderWay: false });
   });
 }

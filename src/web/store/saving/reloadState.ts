@@ -10,7 +10,7 @@ import { setUpIn, titleIn } from '../../../runs/share/sharedView.ts';
 import { hasUserActions, print, rootOf } from '../../../runs/timeline/branches.ts';
 import type { PrintedBranches } from '../../../runs/timeline/branches.ts';
 import type { RunNumber } from '../../../worker/protocol.ts';
-import { dueAfterSwitch } from '../actions/switching.ts';
+import { useSwitching } from '../actions/switching.ts';
 import { comparedBranch, comparisonTitle, replayedMitigation, triedOf } from '../runs/openRuns.ts';
 import type { SavedMitigationReplay } from '../runs/openRuns.ts';
 import { hasRunLoaded, validateOpening } from '../runs/opening.ts';
@@ -118,7 +118,9 @@ function toKeptRun(handle: OpenRunHandle): KeptRun | null {
 function pendingMessages(): readonly PendingMessage[] {
   seekThrottle.flush();
   // A reopened run does not go on with a switch of masters, so it must not keep that switch's settings.
-  const [action, ...followedBy] = dueAfterSwitch.run === session.front?.run ? dueAfterSwitch.actions : [];
+  const switching = useSwitching.getState();
+  const isSwitching = switching.isUnderWay && frames.current()?.run === session.front?.run;
+  const [action, ...followedBy] = isSwitching ? switching.due : [];
   const due = [session.front, session.beside].flatMap((handle) =>
     handle && action ? ({ type: 'act', run: handle.run, action, followedBy } as const) : [],
   );
