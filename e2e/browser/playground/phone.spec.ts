@@ -183,7 +183,9 @@ test('after a failover, the drawer shows the last steps above the main button', 
   await expect(main).toBeInViewport({ ratio: 0.95 });
   await expect(page.locator('.chapter-title').nth(-2)).toBeInViewport({ ratio: 1 });
   await expectUncovered(page.locator('.chapter-title').last());
-  for (const name of ['Close', 'Undo', 'More about time'])
+  for (const name of ['Close', 'More about time'])
     await page.getByRole('button', { name, exact: true }).click();
+  await page.getByRole('menuitem', { name: /^Undo/ }).click();
+  await page.getByRole('button', { name: 'More about time' }).click();
   await expect(page.getByRole('menuitem', { name: /^Redo/ })).toBeVisible();
 });

@@ -5,13 +5,13 @@ import { chooseInTimeMenu, press } from '../controls.ts';
 import { openPage } from '../page.ts';
 import { expectNode } from '../waiting.ts';
 
-test('Undo in the time bar takes back one action, and Redo repeats it', async () => {
+test('Undo in the time menu takes back one action, and Redo repeats it', async () => {
   resizeWindow({ width: 390, height: 844 });
   await openPage('?scenario=alone');
   await press('Kill n1');
   await press('Bring n1 back');
   await expectNode('n1', 'data-process', 'up');
-  await press('Undo');
+  await chooseInTimeMenu(/^Undo/);
   await expectNode('n1', 'data-process', 'dead');
   await chooseInTimeMenu(/^Redo/);
   await expectNode('n1', 'data-process', 'up');

@@ -35,7 +35,7 @@ export function Transport() {
       <Track />
       {isServed && <LiveButton />}
       {size === 'wide' && <SpeedSelect />}
-      {!isServed && <UndoButtons />}
+      {size !== 'small' && !isServed && <UndoButtons />}
       <TimeMenuButton />
     </section>
   );

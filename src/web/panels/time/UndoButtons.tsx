@@ -19,11 +19,12 @@ export function useUndoButtons() {
   const hasGuide = useHasGuide();
   const isServed = useIsServed();
   const isReplaying = useReplayedMitigation() !== null;
-  const hasUndo = (hasOwn || setting !== undefined) && hasGuide && !isServed && !isReplaying;
+  const hasRoom = useBarSize() !== 'small';
+  const hasUndo = hasRoom && (hasOwn || setting !== undefined) && hasGuide && !isServed && !isReplaying;
   return {
     undone: setting ? words.menus.settings.names[setting.name] : undo && actionText(words, undo.action),
     hasUndo,
-    hasRestart: useBarSize() !== 'small' && hasUndo && hasOwn,
+    hasRestart: hasUndo && hasOwn,
   };
 }
 
