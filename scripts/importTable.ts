@@ -328,6 +328,7 @@ const optionalPaths = {
     'sentinel/',
     'forecast/sentinelOutlook.ts',
     'forecast/sentinels.ts',
+    'survey/context/sentinelContext.ts',
     'survey/failover/sentinelMessages.ts',
   ],
   lua: ['lua/', 'server/scripts/'],
@@ -338,9 +339,12 @@ const optionalPaths = {
   views: ['survey/tiles/', 'survey/placement/'],
   commands: [
     'server/commands/catalogue.ts',
-    'server/commands/hrandfield.ts',
-    'server/commands/restore.ts',
+    ...['hrandfield', 'keyspace', 'restore'].map((name) => `server/commands/${name}.ts`),
+    ...['administration', 'members', 'setslot', 'slots', 'slotStats'].map(
+      (name) => `cluster/commands/${name}.ts`,
+    ),
     'server/payload/read',
+    'server/payload/size.ts',
     'server/collections/',
     'server/streams/',
   ],

@@ -1,6 +1,7 @@
 // Foresees which optional parts a world or an action needs, so that they can be loaded before it runs.
 // Boundary: a part that is forgotten here costs a replay of the run, and never changes it.
 import type { Job } from './actions/ranges.ts';
+import { administrationNames } from './cluster/commands/table.ts';
 import { migrationSubcommands } from './cluster/migration/hooks.ts';
 import type { Config } from './config.ts';
 import type { PartName } from './kernel/optional.ts';
@@ -37,7 +38,8 @@ function partsOfCommand([first = '', second = '']: readonly string[]): readonly 
   const name = first.toLowerCase();
   const isMigrating = migrationSubcommands.some((each) => each.name === second.toLowerCase());
   if (name === 'trimslots' || (name === 'cluster' && isMigrating)) return withUsedParts('migration');
-  const part = name === 'cluster' ? null : partOfCommand(name);
+  if (name === 'cluster') return administrationNames.includes(second.toLowerCase()) ? ['commands'] : [];
+  const part = partOfCommand(name);
   return part === null ? [] : withUsedParts(part);
 }
 

@@ -86,6 +86,9 @@ describe('a worker loads only what its run needs', () => {
   test.each([
     { lines: ['kill n1', 'client c1 SET a 1', 'restart n1', 'node n1 CLUSTER FAILOVER'], parts: [] },
     { lines: ['client c1 LPUSH list a'], parts: ['commands'] },
+    { lines: ['client c1 SET a 1', 'client c1 RENAME a {a}b', 'client c1 PUBLISH a b'], parts: ['commands'] },
+    { lines: ['node n1 CLUSTER SLOTS'], parts: [] },
+    { lines: ['node n1 CLUSTER NODES'], parts: ['commands'] },
     { lines: ['client c1 EVAL "return 1" 0'], parts: ['lua', 'commands'] },
   ])('$lines: $parts', async ({ lines, parts }) => {
     const { worker, downloads } = slowWorker();

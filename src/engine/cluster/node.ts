@@ -1,6 +1,5 @@
 // A cluster node as a process: a server with a bus. Source: SPEC G1; the cluster's call sites in server.c, clusterBeforeSleep.
 // Boundary: hands inputs to the right file; no rule is stated here.
-import { infoText } from './reports.ts';
 import type { Behaviour, Input, Outbox } from '../kernel/process.ts';
 import { handleServer, readSize } from '../server/index.ts';
 import { everyCommand } from '../server/commands/every.ts';
@@ -10,7 +9,7 @@ import { adoptLocalIp, announce } from './announce.ts';
 import { iAmMaster } from './cluster.ts';
 import type { NodeState } from './cluster.ts';
 import { askingCommand } from './commands/asking.ts';
-import { clusterCommand } from './commands/table.ts';
+import { clusterCommand, optionalAdministration } from './commands/table.ts';
 import { saveConf } from './conf.ts';
 import { clusterCron } from './cron.ts';
 import { crashNode, loadNode, wipeNode } from './disk.ts';
@@ -58,7 +57,7 @@ const deployment: Deployment<NodeState> = {
     trimslots: trimSlotsCommand,
   },
   infoCluster: () => ['cluster_enabled:1'],
-  clusterInfo: (process) => infoText(process).trimEnd().split('\r\n'),
+  clusterInfo: (process) => optionalAdministration.get().infoText(process).trimEnd().split('\r\n'),
   busConnections: ({ cluster }) => busConnections(cluster.table),
   publish: sendPublish,
   parametersSet(node, _, out) {

@@ -1,7 +1,8 @@
 // What CLUSTER prints, the world at time 0, and what is left of a node after a SIGKILL.
 import { describe, expect, test } from 'vitest';
 import { commandSpecs } from '../server/specs/all.ts';
-import { clusterCommand } from './commands/table.ts';
+import { administrationCommands } from './commands/administration.ts';
+import { administrationNames, clusterCommand } from './commands/table.ts';
 import { saveConf } from './conf.ts';
 import { dealSlots } from './form.ts';
 import { sendPing } from './gossip.ts';
@@ -11,7 +12,7 @@ import { NO_NOTE } from '../kernel/process.ts';
 import { keyCount } from '../server/index.ts';
 import { rehearse } from './testdata/rehearsal.ts';
 import { infoText, nodesText } from './reports.ts';
-import { slotsReply } from './shards.ts';
+import { slotsReply } from './slotsReply.ts';
 import { NOBODY, SLOTS, slotRange } from './slots.ts';
 import { FAIL, NO_CONNECTION, PFAIL, REPLICA, hasFlag, pongReceived, setFlag } from './table.ts';
 
@@ -76,6 +77,10 @@ describe('[S12] reports', () => {
     expect(Object.keys(clusterCommand.subcommands ?? {}).toSorted()).toEqual(
       expect.arrayContaining(known ?? ['none']),
     );
+  });
+
+  test('the core knows the name of each subcommand in the optional part', () => {
+    expect(administrationNames).toEqual(administrationCommands.map(({ name }) => name).toSorted());
   });
 });
 

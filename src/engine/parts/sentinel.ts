@@ -6,6 +6,8 @@ import { predictSentinels } from '../forecast/sentinels.ts';
 import { sentinelLines } from '../log/lines/sentinel.ts';
 import { optionalSentinelLines } from '../logging/writer.ts';
 import { firstConf, formSentinels, reportOf, sentinel } from '../sentinel/index.ts';
+import { optionalSentinelReaders } from '../survey/context/noteContext.ts';
+import { sentinelReaders } from '../survey/context/sentinelContext.ts';
 import { optionalSentinelMessages } from '../survey/failover/messages.ts';
 import { amongSentinels } from '../survey/failover/sentinelMessages.ts';
 import { optionalSentinels } from '../world/sentinels.ts';
@@ -16,4 +18,5 @@ export function installSentinel(): void {
   optionalSentinelLines.install(sentinelLines);
   optionalOutlook.install({ sentinelOutlook, readiness, predictSentinels });
   optionalSentinelMessages.install(amongSentinels);
+  optionalSentinelReaders.install(sentinelReaders);
 }

@@ -1,4 +1,4 @@
-// The subcommands that change members and roles (MEET, FORGET, REPLICATE, RESET, FAILOVER) or the config epoch.
+// The subcommands that change members and roles (MEET, FORGET, REPLICATE, RESET) or the config epoch.
 // Source: SPEC S15, S19 to S23; clusterCommand, clusterReset.
 import { traitsOf } from '../../versions/index.ts';
 import { keyCount } from '../../server/index.ts';
@@ -8,15 +8,13 @@ import type { Reply } from '../../server/reply.ts';
 import { OK, error, simple } from '../../server/reply.ts';
 import { iAmMaster, myMaster } from '../cluster.ts';
 import { bumpEpoch } from '../epochs.ts';
-import { onOrderOfMaster } from '../handover.ts';
-import { startManualFailover } from '../manual.ts';
 import { startHandshake } from '../meet.ts';
 import { LONGEST_BAN_S, forgetNode, isForgotten } from '../bans.ts';
 import { note } from '../notes.ts';
 import { becomeEmptyMaster, resetNode } from '../reset.ts';
 import { NOBODY } from '../slots.ts';
 import { becomeReplicaOf, closeAllSlots } from '../takeover.ts';
-import { FAIL, LINKED, REPLICA, hasFlag } from '../table.ts';
+import { REPLICA, hasFlag } from '../table.ts';
 import { parseIp } from './ip.ts';
 import type { NodeCall, NodeCommand } from './subcommand.ts';
 import { SYNTAX_ERROR, nodeNamed, subcommand, unknownNode, wrongArguments } from './subcommand.ts';
@@ -126,30 +124,6 @@ function reset({ argv, process, out, cause }: NodeCall): Reply {
   return OK;
 }
 
-/**
- * E9. CLUSTER FAILOVER: begins a manual failover on a replica. Without FORCE or TAKEOVER, it needs a link to
- * its master, which must not be FAIL.
- */
-function failover({ argv, process, out, cause, client }: NodeCall): Reply {
-  const { cluster, server } = process;
-  if (argv.length > 3 && !traitsOf(server).failoverTakesOptions) return wrongArguments(argv);
-  const options = argv.slice(2).map((word) => word.toUpperCase());
-  if (client.isMaster && options[1] === 'REPLICAID') {
-    onOrderOfMaster(process, argv[4] ?? '', out);
-    return OK;
-  }
-  if (options.some((word) => word !== 'FORCE' && word !== 'TAKEOVER')) return SYNTAX_ERROR;
-  const how = options.includes('TAKEOVER') ? 'TAKEOVER' : options.length > 0 ? 'FORCE' : 'FAILOVER';
-  if (iAmMaster(cluster)) return error('ERR You should send CLUSTER FAILOVER to a replica');
-  const master = myMaster(cluster);
-  if (master === NOBODY) return error("ERR I'm a replica but my master is unknown to me");
-  const isHeard = hasFlag(cluster.table, master, LINKED) && !hasFlag(cluster.table, master, FAIL);
-  if (how === 'FAILOVER' && !isHeard)
-    return error('ERR Master is down or failed, please use CLUSTER FAILOVER FORCE');
-  startManualFailover(process, { how }, cause, out);
-  return OK;
-}
-
 // ── Epochs ─────────────────────────────────────────────────────────────────────────────────────────────────────
 
 function bump({ process: { cluster, server }, out, cause }: NodeCall): Reply {
@@ -180,7 +154,6 @@ export const memberCommands: readonly NodeCommand[] = [
   subcommand('forget', forget),
   subcommand('replicate', replicate),
   subcommand('reset', reset),
-  subcommand('failover', failover),
   subcommand('bumpepoch', bump),
   subcommand('set-config-epoch', setConfigEpoch),
 ];

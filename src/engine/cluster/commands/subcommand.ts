@@ -1,5 +1,6 @@
 // What every file of subcommands needs: the shape of an entry, and finding the node that an argument names.
 // Source: clusterLookupNode, getSlotOrReply; SPEC S21.
+import type { Optional } from '../../kernel/optional.ts';
 import { parseLong } from '../../server/commands/integers.ts';
 import { command } from '../../server/commands/table.ts';
 import type { Call, Command } from '../../server/commands/table.ts';
@@ -14,6 +15,15 @@ export type NodeCommand = Command<NodeState>;
 
 export const subcommand = (name: string, run: (call: NodeCall) => Reply | null): NodeCommand =>
   command(`cluster|${name}`, run);
+
+/** Returns a function that runs the command of this name in an optional part. */
+export const runnerIn =
+  (part: Optional<{ readonly commands: readonly NodeCommand[] }>, name: string) =>
+  (call: NodeCall): Reply | null => {
+    const found = part.get().commands.find((each) => each.name === name);
+    if (!found) throw new Error(`the optional part has no command ${name}`);
+    return found.run(call);
+  };
 
 /** Builds the command CLUSTER from these subcommands. Its arity forbids a call without one. */
 export const clusterCommandOf = (subcommands: readonly NodeCommand[]): NodeCommand => ({

@@ -1,44 +1,53 @@
 // CLUSTER and its subcommands as the command table has them. Source: clusterCommand; SPEC S12.
+// Boundary: the core runs SLOTS and FAILOVER, which clients and servers send by themselves. Optional parts run the rest.
+import { optional } from '../../kernel/optional.ts';
 import { NO_NOTE } from '../../kernel/process.ts';
 import type { NoteNumber } from '../../kernel/process.ts';
-import { keySlot } from '../../server/index.ts';
-import { OK, array, bulk, error, integer, verbatim } from '../../server/reply.ts';
 import type { Reply } from '../../server/reply.ts';
-import { failureReportsOf } from '../failure.ts';
-import { infoText, nodesText } from '../reports.ts';
-import { linksReply, nodeLines, shardsReply, slotsReply } from '../shards.ts';
-import { NOBODY } from '../slots.ts';
-import { REPLICA, hasFlag } from '../table.ts';
-import { memberCommands } from './members.ts';
-import { setSlotCommand } from './setslot.ts';
-import { slotCommands } from './slots.ts';
-import type { NodeCall, NodeCommand } from './subcommand.ts';
-import { clusterCommandOf, nodeNamed, subcommand, unknownNode } from './subcommand.ts';
-import { slotStatsCommand } from './slotStats.ts';
-import { shardIdOf } from '../shardIds.ts';
+import type { NodeState } from '../cluster.ts';
 import { migrationSubcommands } from '../migration/hooks.ts';
+import { slotsReply } from '../slotsReply.ts';
+import { failoverCommand } from './failover.ts';
+import type { NodeCall, NodeCommand } from './subcommand.ts';
+import { clusterCommandOf, runnerIn, subcommand } from './subcommand.ts';
 
-function replicas(call: NodeCall): Reply {
-  const { argv, process, out } = call;
-  const text = argv[2] ?? '';
-  const master = nodeNamed(call, text);
-  if (master === NOBODY) return unknownNode(text);
-  if (hasFlag(process.cluster.table, master, REPLICA)) return error('ERR The specified node is not a master');
-  return array(nodeLines(process, master, out).map(bulk));
-}
+export const optionalAdministration = optional<{
+  readonly commands: readonly NodeCommand[];
+  /** The answer of CLUSTER INFO. */
+  infoText(node: NodeState): string;
+}>('commands');
 
-/** S13. CLUSTER SAVECONFIG: has nodes.conf written, even if nothing has changed. */
-function saveConfig({ process: { cluster } }: NodeCall): Reply {
-  cluster.todo.save = true;
-  return OK;
-}
-
-function countFailureReports(call: NodeCall): Reply {
-  const { argv, process, out } = call;
-  const text = argv[2] ?? '';
-  const id = nodeNamed(call, text);
-  return id === NOBODY ? unknownNode(text) : integer(failureReportsOf(process, id, out));
-}
+/** The names of the subcommands in administration.ts. */
+export const administrationNames: readonly string[] = [
+  'addslots',
+  'addslotsrange',
+  'bumpepoch',
+  'count-failure-reports',
+  'countkeysinslot',
+  'delslots',
+  'delslotsrange',
+  'flushslot',
+  'flushslots',
+  'forget',
+  'getkeysinslot',
+  'help',
+  'info',
+  'keyslot',
+  'links',
+  'meet',
+  'myid',
+  'myshardid',
+  'nodes',
+  'replicas',
+  'replicate',
+  'reset',
+  'saveconfig',
+  'set-config-epoch',
+  'setslot',
+  'shards',
+  'slaves',
+  'slot-stats',
+];
 
 /** C23. CLUSTER SLOTS. The cause of the answer is the latest change of an owner. */
 function slots(call: NodeCall): Reply {
@@ -46,25 +55,9 @@ function slots(call: NodeCall): Reply {
   return slotsReply(call.process, call.out);
 }
 
-const subcommands: readonly NodeCommand[] = [
-  ...memberCommands,
-  ...slotCommands,
-  setSlotCommand,
-  slotStatsCommand,
-  ...migrationSubcommands,
-  subcommand('count-failure-reports', countFailureReports),
-  subcommand('help', () => ({ type: 'help', command: 'cluster' })),
-  subcommand('info', ({ process }) => verbatim(infoText(process))),
-  subcommand('keyslot', ({ argv }) => integer(keySlot(argv[2] ?? ''))),
-  subcommand('links', ({ process, out }) => linksReply(process, out)),
-  subcommand('myid', ({ process, out }) => bulk(out.textOf(process.cluster.id))),
-  subcommand('myshardid', ({ process: { cluster } }) => bulk(shardIdOf(cluster.table, cluster.id))),
-  subcommand('nodes', ({ process, out }) => verbatim(nodesText(process, out))),
-  subcommand('replicas', replicas),
-  subcommand('saveconfig', saveConfig),
-  subcommand('shards', ({ process, out }) => shardsReply(process, out)),
-  subcommand('slaves', replicas),
+export const clusterCommand: NodeCommand = clusterCommandOf([
   subcommand('slots', slots),
-];
-
-export const clusterCommand: NodeCommand = clusterCommandOf(subcommands);
+  failoverCommand,
+  ...administrationNames.map((name) => subcommand(name, runnerIn(optionalAdministration, name))),
+  ...migrationSubcommands,
+]);

@@ -5,8 +5,8 @@ import type { Input, NoteNumber, Outbox } from '../../kernel/process.ts';
 import { command } from '../../server/commands/table.ts';
 import type { Reply } from '../../server/reply.ts';
 import type { NodeState } from '../cluster.ts';
-import { subcommand } from '../commands/subcommand.ts';
-import type { NodeCall, NodeCommand } from '../commands/subcommand.ts';
+import { runnerIn, subcommand } from '../commands/subcommand.ts';
+import type { NodeCommand } from '../commands/subcommand.ts';
 
 export const SNAPSHOT_TIMER = 'slotSnapshot';
 
@@ -36,20 +36,12 @@ export function takeMigrationInput(node: NodeState, input: Input, out: Outbox): 
   return (isOpening ? optionalMigration.get() : migrationHooksOf(node))?.takeInput(node, input, out) ?? false;
 }
 
-const runnerOf =
-  (name: string) =>
-  (call: NodeCall): Reply | null => {
-    const found = optionalMigration.get().commands.find((each) => each.name === name);
-    if (!found) throw new Error(`the part "migration" has no command ${name}`);
-    return found.run(call);
-  };
-
 export const migrationSubcommands: readonly NodeCommand[] = [
   'migration',
   'migrateslots',
   'cancelslotmigrations',
   'getslotmigrations',
   'syncslots',
-].map((name) => subcommand(name, runnerOf(name)));
+].map((name) => subcommand(name, runnerIn(optionalMigration, name)));
 
-export const trimSlotsCommand: NodeCommand = command('trimslots', runnerOf('trimslots'));
+export const trimSlotsCommand: NodeCommand = command('trimslots', runnerIn(optionalMigration, 'trimslots'));

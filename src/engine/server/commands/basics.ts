@@ -8,7 +8,6 @@ import { expireCommands } from './expire.ts';
 import { databaseCommands } from './databases.ts';
 import { connectionCommands } from './connection.ts';
 import { transactionCommands } from '../clients/transaction.ts';
-import { publishCommands, pubsubCommands } from '../clients/pubsubCommands.ts';
 import { passwordCommands } from '../clients/password.ts';
 import { replicationCommands } from './replication.ts';
 import { copyCommands } from './copies.ts';
@@ -23,8 +22,6 @@ export const basicCommands: readonly ServerCommand[] = [
   ...databaseCommands,
   ...connectionCommands,
   ...transactionCommands,
-  ...publishCommands,
-  ...pubsubCommands,
   ...passwordCommands,
   ...replicationCommands,
   ...copyCommands,

@@ -3,6 +3,9 @@
 // Boundary: basics.ts has the core's families, and the part `lua` has EVAL and SCRIPT. CLUSTER and SENTINEL come
 // from their deployments; lookup.ts stands in for the commands that are left out.
 export { substringCommands } from './substrings.ts';
+export { floatCommands } from './floats.ts';
+export { keyspaceCommands } from './keyspace.ts';
+export { publishCommands, pubsubCommands } from '../clients/pubsubCommands.ts';
 export { bitCommands } from './bits.ts';
 export { bitfieldCommands } from './bitfield.ts';
 export { lcsCommands } from './lcs.ts';

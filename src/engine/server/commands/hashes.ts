@@ -7,7 +7,7 @@ import { WRONGTYPE, wrongArity } from '../render.ts';
 import { OK, array, bulk, error, integer, long, map } from '../reply.ts';
 import type { Reply } from '../reply.ts';
 import { propagateChange } from '../replication/stream.ts';
-import { addFloats } from './counters.ts';
+import { addFloats } from './floats.ts';
 import { NOT_AN_INTEGER, fitsLong, parseLong } from './integers.ts';
 import { parseLongDouble } from './longDouble.ts';
 import { command } from './table.ts';

@@ -1,10 +1,11 @@
 // The content and the size of an RDB file. Source: SPEC D1; rdbSave, rdbSaveInfoAuxFields, rdbPopulateSaveInfo.
 // Boundary: no bytes are written; the size is that of a file without compression.
+import { optional } from '../../kernel/optional.ts';
 import { findEntry, freezeDataset, keysIn } from '../keyspace/dataset.ts';
 import type { Database, Dataset } from '../keyspace/dataset.ts';
 import { lengthBytes, stringBytes } from '../keyspace/fileBytes.ts';
 import { itemsOf } from '../keyspace/sequence.ts';
-import { objectBytes } from '../payload/size.ts';
+import type { objectBytes } from '../payload/size.ts';
 import type { ServerState } from '../state.ts';
 import { PLAIN_COMMANDS } from './shapes.ts';
 import type { Extent, Mark, RdbFile, SavedHistory } from './shapes.ts';
@@ -80,6 +81,9 @@ function rdbBytes({ product, release }: Traits, dataset: Dataset, history: Saved
   return bytes;
 }
 
+/** Only the part `commands` can make a value that is no string. */
+export const optionalObjectBytes = optional<typeof objectBytes>('commands');
+
 /**
  * Returns the size in a file of the values that are not strings. A string's was counted when it was written.
  */
@@ -87,6 +91,6 @@ function collectionBytes(database: Database): number {
   if (database.collections.length === 0) return 0;
   return itemsOf(database.collections).reduce((bytes, { key }) => {
     const entry = findEntry(database, key);
-    return entry === null ? bytes : bytes + objectBytes(entry);
+    return entry === null ? bytes : bytes + optionalObjectBytes.get()(entry);
   }, 0);
 }

@@ -9,12 +9,12 @@ import type { ClusterState, NodeState } from '../../cluster/cluster.ts';
 import { failUndoTime } from '../../cluster/failure.ts';
 import { peerAddress } from '../../cluster/links.ts';
 import { FAIL, hasFlag, isVoter, knows } from '../../cluster/table.ts';
+import { optional } from '../../kernel/optional.ts';
 import { hasCut, isCut, hasNoCuts } from '../../kernel/paths.ts';
 import { listenerAt } from '../../kernel/state.ts';
 import type { RunState } from '../../kernel/state.ts';
 import { isNodeName } from '../../names.ts';
 import type { Note, NoteContext, NoteType } from '../../record.ts';
-import { promotedOf } from '../../sentinel/addresses.ts';
 import { holdsKey } from '../../server/keyspace/lookup.ts';
 import { keySlot } from '../../server/keyspace/slot.ts';
 import type { ServerProcess } from '../../server/state.ts';
@@ -33,7 +33,7 @@ import {
 } from '../redisCli.ts';
 import { keysEvictedIn } from '../load/load.ts';
 import { ledgerOf, monitorOf, pastOf, totals } from '../observers.ts';
-import { electionChoice, sentinelChoice } from './replicaChoice.ts';
+import { electionChoice } from './replicaChoice.ts';
 import { refusingNewcomer, replyContext } from './replyContext.ts';
 import { fullResync, partialResync } from './resyncContext.ts';
 import { shortageAt } from '../load/shortage.ts';
@@ -43,15 +43,7 @@ import { askedKey } from './askedKey.ts';
 import { census } from './census.ts';
 import { isIdleBesideWorkload, isOnlooker } from '../slotless/writers.ts';
 import { stateOf } from './reader.ts';
-import type { Reader } from './reader.ts';
-import {
-  nameAt,
-  noLongerDown,
-  quorums,
-  subjectivelyDown,
-  unfitReplicas,
-  watcher,
-} from './sentinelContext.ts';
+import type { Reader, Readers } from './reader.ts';
 
 const clusterOf = (run: RunState, { process }: Note): ClusterState =>
   (stateOf(run, process) as NodeState).cluster;
@@ -188,7 +180,10 @@ function copiedMaster(run: RunState, name: string): NoteContext {
 const errorIn = ({ reply }: Note & { readonly type: 'reply' | 'answered' }): string =>
   reply.type === 'error' ? reply.text : '';
 
-const readers: { readonly [K in NoteType]?: Reader<K> } = {
+/** The readers of a sentinel's events, whose types begin with + or -. */
+export const optionalSentinelReaders = optional<Readers>('sentinel');
+
+const readers: Readers = {
   cut: census,
   unplugged: census,
   staleRead: (run) => (keysEvictedIn(run) > 0 ? { hasEvicted: true } : {}),
@@ -258,22 +253,6 @@ const readers: { readonly [K in NoteType]?: Reader<K> } = {
         }
       : {};
   },
-  '+sdown': subjectivelyDown,
-  '+odown': (run, note) => quorums(run, watcher(run, note).master),
-  '-sdown': noLongerDown,
-  '+try-failover': (run, note) => {
-    const { master } = watcher(run, note);
-    return { isManual: master?.coordinated === false && !note.causes.includes(master.odownNote) };
-  },
-  '+elected-leader': (run, note) => ({ isManual: watcher(run, note).master?.forced === true }),
-  '+failover-state-reconf-slaves'(run, note) {
-    const { master } = watcher(run, note);
-    const promoted = master && promotedOf(master);
-    return promoted ? { ...census(run), master: nameAt(run, promoted) } : {};
-  },
-  '+selected-slave': sentinelChoice,
-  '-failover-abort-no-good-slave': unfitReplicas,
-  '+switch-master': census,
   clusterDown(run, { process }) {
     const { server, cluster } = stateOf(run, process) as NodeState;
     return { masters: cluster.size, allowsReads: server.parameters['cluster-allow-reads-when-down'] };
@@ -367,7 +346,8 @@ export function withContext(run: RunState, note: Note, previous: Note | null): N
     const from = replierOf(run, note.from);
     return { ...note, from, context: replyContext(run, from, errorIn(note)) };
   }
-  const read = readers[note.type] as Reader<NoteType> | undefined;
+  const table = /^[+-]/.test(note.type) ? optionalSentinelReaders.get() : readers;
+  const read = table[note.type] as Reader<NoteType> | undefined;
   const shortage = shortageAt(run, note);
   if (shortage) return { ...note, context: { ...read?.(run, note, previous), shortage } };
   return read ? { ...note, context: read(run, note, previous) } : note;

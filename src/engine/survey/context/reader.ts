@@ -17,3 +17,5 @@ export function stateOf({ processes }: RunState, name: string): unknown {
   const likely = processes[Number(name.slice(1)) - 1];
   return (likely?.name === name ? likely : processes.find((each) => each.name === name))?.state;
 }
+
+export type Readers = { readonly [K in NoteType]?: Reader<K> };

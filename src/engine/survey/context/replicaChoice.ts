@@ -1,14 +1,10 @@
-// Why one replica won a failover, and not another. Source: SPEC E3, E4, Q8. Boundary: reads only.
+// Why one replica won a failover, and not another. Source: SPEC E3, E4. Boundary: reads only.
 import type { NodeState } from '../../cluster/cluster.ts';
 import { isScaled } from '../../cluster/delay.ts';
 import { addressText } from '../../kernel/state.ts';
 import type { RunState } from '../../kernel/state.ts';
-import type { NoteContext, ReplicaChoice } from '../../record.ts';
-import { unfitness } from '../../sentinel/select.ts';
-import type { Replica } from '../../sentinel/state.ts';
+import type { NoteContext } from '../../record.ts';
 import { replicationOffset } from '../../server/index.ts';
-import type { Reader } from './reader.ts';
-import { nameAt, watcher } from './sentinelContext.ts';
 
 /** Returns the other running replicas of the winner's master that are allowed to start a failover. */
 function rivalsOf({ processes }: RunState, winner: NodeState): { name: string; node: NodeState }[] {
@@ -45,24 +41,3 @@ export function electionChoice(run: RunState, winner: NodeState): NoteContext {
     ? { choice: { why, rivals: tied.map(({ name }) => name) } }
     : {};
 }
-
-/** Q8. Returns the rule that set the chosen replica apart from its closest rivals, as the sentinel knew them. */
-export const sentinelChoice: Reader<'+selected-slave'> = (run, note) => {
-  const { sentinel, now } = watcher(run, note);
-  const isChosen = (replica: Replica): boolean => nameAt(run, replica) === note.about;
-  const master = [...sentinel.masters.values()].find(({ replicas }) => [...replicas.values()].some(isChosen));
-  const replicas = [...(master?.replicas.values() ?? [])];
-  const chosen = replicas.find(isChosen);
-  if (!master || !chosen) return {};
-  const others = replicas.filter((replica) => replica !== chosen);
-  const fit = others.filter((replica) => unfitness(sentinel, master, replica, now) === null);
-  const samePriority = fit.filter(({ priority }) => priority === chosen.priority);
-  const closestFirst: readonly (readonly [ReplicaChoice['why'], readonly Replica[]])[] = [
-    ['runId', samePriority.filter(({ offset }) => offset === chosen.offset)],
-    ['offset', samePriority],
-    ['priority', fit],
-    ['priorityZero', others.filter((replica) => unfitness(sentinel, master, replica, now) === 'priority')],
-  ];
-  const [why, rivals = []] = closestFirst.find(([, level]) => level.length > 0) ?? [];
-  return why ? { choice: { why, rivals: rivals.map((replica) => nameAt(run, replica)) } } : {};
-};
