@@ -114,7 +114,8 @@ const site = (): UserConfig => ({
     rolldownOptions: {
       input: { index: 'index.html', embed: 'embed.html', editor: EDITOR_PAGE },
       checks,
-      output: { ...names, codeSplitting: { groups: chunkGroups } },
+      // With `const` at the top level, the minifier can inline what is used once.
+      output: { ...names, topLevelVar: false, codeSplitting: { groups: chunkGroups } },
     },
   },
 });
