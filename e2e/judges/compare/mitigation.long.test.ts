@@ -65,7 +65,7 @@ const otherAnswers: Readonly<Record<string, string>> = {
   // A master whose replica stays cut off goes on refusing writes.
   'a cut-off replica': 'With the new setting, service has not recovered by the end',
   // Its timeout falls only from 3 s to 2 s, and no request fails on either side.
-  'the topic on Sentinel': 'The two sides were close in this run',
+  'the topic on Sentinel': 'No clear difference in failed requests or lost data',
 };
 
 describe.each([1, 2, 7])('with seed %i, the result holds', (seed) => {

@@ -104,7 +104,7 @@ function checkSentence(sentence: string, [a, b]: Both<Counted>, told: readonly T
   if (a.isDown || b.isDown)
     return expect(sentence).toBe(`With ${NAMES[a.isDown ? 0 : 1]}, service has not recovered by the end`);
   const [, said] = /^With the new setting, (.+)/.exec(sentence) ?? [];
-  if (!said) expect(sentence).toBe('The two sides were close in this run');
+  if (!said) expect(sentence).toMatch(/^No clear difference in (?:failed|downtime)/);
   const claims = said ? claimsOf(said) : [];
   for (const [topic, isLess] of claims) {
     const name = topic === 'outage' ? 'unserved' : topic;

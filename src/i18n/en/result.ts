@@ -101,7 +101,11 @@ function stepText(
 
 export const result = (roleNoun: RoleNoun): ResultTexts => ({
   sentence: (differences, name, job) => `${withSide(name)}, ${differencesText(differences, job)}`,
-  close: 'The two sides were close in this run',
+  noDifference(job, hasWorkload) {
+    const service = hasWorkload ? `failed ${units[job]}s` : 'downtime';
+    const measured = { none: `${service} or lost data`, cache: service, orders: 'failed or lost orders' };
+    return `No clear difference in ${measured[job]}`;
+  },
   unrecovered: (name) => `${withSide(name)}, service has not recovered by the end`,
   neitherRecovers: 'Neither side has recovered by the end',
   steps: (steps) =>

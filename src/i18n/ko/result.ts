@@ -91,7 +91,15 @@ function stepText({ master }: RoleNoun, step: Step, isAlone: boolean): string {
 
 export const result = (roleNoun: RoleNoun): ResultTexts => ({
   sentence: (differences, name, job) => `${name} 쪽은 ${differencesText(differences, job)}`,
-  close: '이번 실행에서는 양쪽이 비슷했습니다',
+  noDifference(job, hasWorkload) {
+    const service = hasWorkload ? `${units[job]} 실패` : '서비스 중단 시간';
+    const measured = {
+      none: `${josa(service, '과/와')} 데이터 유실`,
+      cache: service,
+      orders: '주문 실패와 유실',
+    };
+    return `${measured[job]}에는 뚜렷한 차이가 없습니다`;
+  },
   unrecovered: (name) => `${name} 쪽은 끝까지 복구되지 않았습니다`,
   neitherRecovers: '양쪽 모두 끝까지 복구되지 않았습니다',
   steps: (steps) =>

@@ -41,8 +41,8 @@ const uneven = resultOf({ failed: 600 }, { failed: 100 });
 
 test.for<[Partial<Costs>, Partial<Costs>, string]>([
   [{ failed: 600 }, { failed: 100 }, 'With Cluster, fewer orders fail'],
-  [{ failed: 600 }, { failed: 400 }, 'The two sides were close in this run'],
-  [{ failed: 1 }, { failed: 4, ordersLost: 1 }, 'The two sides were close in this run'],
+  [{ failed: 600 }, { failed: 400 }, 'No clear difference in failed or lost orders'],
+  [{ failed: 1 }, { failed: 4, ordersLost: 1 }, 'No clear difference in failed or lost orders'],
   [{ ordersLost: 850 }, { ordersLost: 55, failed: 787 }, 'With Cluster, orders fail instead of getting lost'],
   [
     { ordersLost: 890 },
@@ -64,6 +64,15 @@ test.for([
   ['Main', 'Kill n2 at 0:04', 'With “Kill n2 at 0:04”, '],
 ] as const)('beside %s, the side %s is named in the sentence', ([a, b, start]) => {
   expect(describeResult(uneven, runs, [a, b], en).sentence).toBe(`${start}fewer orders fail`);
+});
+
+test.for([
+  ['none', true, 'No clear difference in failed requests or lost data'],
+  ['none', false, 'No clear difference in downtime or lost data'],
+  ['cache', true, 'No clear difference in failed pages'],
+] as const)('a draw names what was measured (job %s, requests %s)', ([job, hasRequests, sentence]) => {
+  const side = { ...sideOf({}, 'cluster'), ...(!hasRequests && { requests: null }) };
+  expect(describeResult({ ...uneven, job, sides: [side, side] }, runs, names, en).sentence).toBe(sentence);
 });
 
 test('no totals are compared while a side has not recovered', () => {

@@ -45,7 +45,8 @@ function sentenceOf(result: ComparisonResult, names: Both<string>, texts: Result
   if (second !== undefined) return texts.neitherRecovers;
   if (down !== undefined) return texts.unrecovered(ownPartOf(names, down));
   const differences = differencesOf(result);
-  return differences.length > 0 ? texts.sentence(differences, ownPartOf(names, 1), result.job) : texts.close;
+  if (differences.length === 0) return texts.noDifference(result.job, hasWorkload(result));
+  return texts.sentence(differences, ownPartOf(names, 1), result.job);
 }
 
 /** Returns the measures that stand beside the strips. The last is that of service, and is told even if it is 0. */

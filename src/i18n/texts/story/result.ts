@@ -128,7 +128,8 @@ export interface ResultText {
 export interface ResultTexts {
   /** `name` is that of side B. */
   readonly sentence: (differences: readonly Difference[], name: string, job: Job) => string;
-  readonly close: string;
+  /** Names what was measured, since the sides may differ in anything else. */
+  readonly noDifference: (job: Job, hasWorkload: boolean) => string;
   readonly unrecovered: (name: string) => string;
   readonly neitherRecovers: string;
   readonly steps: (steps: readonly Step[]) => string;
