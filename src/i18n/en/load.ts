@@ -99,11 +99,10 @@ export const loadChapters = (
   roleNoun: RoleNoun,
 ): Pick<ChapterTexts['summaries'], 'traffic' | 'strain' | 'relief' | 'remedy'> => ({
   traffic: {
-    title({ change, amount = 0, by }) {
+    title({ change, amount = 0 }) {
       if (change === 'hot') return 'One key becomes popular';
       if (change === 'keys') return `Clients now use ${count(amount, 'key', 'keys')}`;
-      const [yours, own] = change === 'more' ? ['raised', 'rises'] : ['lowered', 'falls'];
-      return `${by === 'you' ? `You ${yours} the traffic` : `Traffic ${own}`} to ${number(amount)} a second`;
+      return `Traffic ${change === 'more' ? 'rises' : 'falls'} to ${number(amount)} a second`;
     },
     line: ({ change }) => (change === 'hot' ? 'Half of all requests ask for it.' : ''),
   },

@@ -106,11 +106,10 @@ export const loadChapters = (
   roleNoun: RoleNoun,
 ): Pick<ChapterTexts['summaries'], 'traffic' | 'strain' | 'relief' | 'remedy'> => ({
   traffic: {
-    title({ change, amount = 0, by }) {
+    title({ change, amount = 0 }) {
       if (change === 'hot') return '키 하나에 요청이 몰립니다';
       if (change === 'keys') return `클라이언트가 쓰는 키가 ${number(amount)}개가 됐습니다`;
-      const [yours, own] = change === 'more' ? ['늘렸', '늘었'] : ['줄였', '줄었'];
-      return `트래픽${by === 'you' ? '을' : '이'} 초당 ${number(amount)}개로 ${by === 'you' ? yours : own}습니다`;
+      return `트래픽이 초당 ${number(amount)}개로 ${change === 'more' ? '늘었' : '줄었'}습니다`;
     },
     line: ({ change }) => (change === 'hot' ? '전체 요청의 절반이 이 키를 사용합니다.' : ''),
   },

@@ -67,15 +67,15 @@ function toTrafficChapter(
   if (note?.type !== 'workloadChanged') return null;
   if (changesSeveralSettings(note)) return null;
   const { rate, keys, distribution } = note;
-  const base = { type: 'traffic', by: actorOf(note, scripted) } as const;
+  const base = { type: 'traffic' } as const;
   if (rate === undefined) {
     if (distribution === 'hot') return { ...chapter, summary: { ...base, change: 'hot' } };
     if (!note.context?.shortage) return null;
     return keys === undefined ? null : { ...chapter, summary: { ...base, change: 'keys', amount: keys } };
   }
-  const previous =
-    last?.summary.type === 'traffic' && last.summary.by === base.by ? last.notes.at(-1) : undefined;
-  const isSoon = previous && 'rate' in previous && note.at - previous.at <= MERGE_WINDOW_US;
+  const previous = last?.summary.type === 'traffic' ? last.notes.at(-1) : undefined;
+  const isSameActor = previous && actorOf(previous, scripted) === actorOf(note, scripted);
+  const isSoon = isSameActor && 'rate' in previous && note.at - previous.at <= MERGE_WINDOW_US;
   // A drag that ends where it began has neither raised nor lowered the traffic, so the way back is told apart.
   const drag = last && isSoon && rate !== rateBefore(last.notes[0] ?? note, notes, config) ? last : null;
   const summary = { ...base, ...rateChangeSince(drag?.notes[0] ?? note, rate, notes, config) };

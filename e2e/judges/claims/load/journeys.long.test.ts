@@ -197,7 +197,7 @@ test('a drag of the slider is one chapter', () => {
     page.act(`workload rate=${rate}`);
   }
   page.wait(0.1);
-  expect(page.story()).toEqual(['You lowered the traffic to 40 a second']);
+  expect(page.story()).toEqual(['Traffic falls to 40 a second']);
 });
 
 test('a drag that ends where it began is not told as a rise', () => {
@@ -206,10 +206,7 @@ test('a drag that ends where it began is not told as a rise', () => {
     page.act(`workload rate=${rate}`);
     page.wait(0.1);
   }
-  expect(page.story()).toEqual([
-    'You raised the traffic to 80 a second',
-    'You lowered the traffic to 60 a second',
-  ]);
+  expect(page.story()).toEqual(['Traffic rises to 80 a second', 'Traffic falls to 60 a second']);
 });
 
 test('a failover is still directed', () => {

@@ -37,7 +37,7 @@ export type LoadSituation =
 
 export type LoadSummary =
   /** The chapter about a change of the workload, or about all changes from one drag of the Traffic slider. */
-  | ({ readonly type: 'traffic'; readonly by: 'you' | 'chaos' | 'world' } & (
+  | ({ readonly type: 'traffic' } & (
       | { readonly change: 'more' | 'less' | 'keys'; readonly amount: number }
       | { readonly change: 'hot'; readonly amount?: undefined }
     ))

@@ -98,7 +98,7 @@ export const findLoadOutcome: OutcomeFinder<LoadOutcome | GeneralOutcome> = ({ n
 
 function loadHeadline(outcome: LoadOutcome, { actionOutcomes: { load }, chapters }: Catalogue): string {
   const { title } = chapters.summaries.traffic;
-  const chapter = { type: 'traffic', by: 'you' } as const;
+  const chapter = { type: 'traffic' } as const;
   switch (outcome.change) {
     case 'more':
     case 'less':
