@@ -2,7 +2,8 @@
 import { screen, waitFor } from '@testing-library/dom';
 import { expect, test } from 'vitest';
 import { resizeWindow } from '../browser.ts';
-import { all, choose, fill, get, node, press, type } from '../controls.ts';
+import { FRAME_MS, pass } from '../clock.ts';
+import { all, choose, fill, find, get, node, press, textOf, type } from '../controls.ts';
 import { openPage } from '../page.ts';
 import { linkInShare, select } from './steps.ts';
 
@@ -51,4 +52,17 @@ test('a link opens the view that was shown, and released figures keep the ring',
     await openPage(`embed.html?scenario=${scenario}&autoplay=no`);
     expectView(view);
   }
+});
+
+test('while keys are evicted, the picture and the counters count the same', async () => {
+  await openPage('?scenario=too-big&t=10s');
+  const counter = await find('[data-figure="evicted"] dd');
+  const counts = new Set<string>();
+  for (let frame = 0; frame < 60; frame++) {
+    await pass(FRAME_MS);
+    const [, drawn] = /([\d,]+) (?:keys )?evicted/.exec(all('.hs-stage text').map(textOf).join(' ')) ?? [];
+    expect(drawn).toBe(textOf(counter));
+    counts.add(textOf(counter));
+  }
+  expect(counts.size).toBeGreaterThan(2);
 });

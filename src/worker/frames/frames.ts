@@ -329,8 +329,8 @@ const haveLossesChanged = (before: Totals, now: Totals): boolean =>
   before.writesAtRisk > 0 !== now.writesAtRisk > 0;
 
 /**
- * Returns a frame's totals, and its data if that is due. The count of writes at risk is updated only with the
- * data, so that it agrees with the piles of writes that are drawn.
+ * Returns a frame's totals, and its data if that is due. The totals that the picture shows too (writes at risk,
+ * evictions and misses) are updated only with the data, so that both agree.
  */
 function totalsAndData(
   framing: FramingState,
@@ -338,8 +338,10 @@ function totalsAndData(
   { nodes, totals }: Survey,
 ): Pick<Frame, 'data' | 'totals'> {
   const { dataTotals, dataAge, optionalData, key } = framing;
-  if (dataTotals && dataAge < DATA_EVERY_MS && !haveLossesChanged(dataTotals, totals))
-    return { totals: { ...totals, writesAtRisk: dataTotals.writesAtRisk } };
+  if (dataTotals && dataAge < DATA_EVERY_MS && !haveLossesChanged(dataTotals, totals)) {
+    const { writesAtRisk, keysEvicted, missRatio } = dataTotals;
+    return { totals: { ...totals, writesAtRisk, keysEvicted, missRatio } };
+  }
   const data = {
     ...simulation.data(nodes),
     ...readOptionalData(optionalData, simulation, nodes, followedKeys(key, actions)),
