@@ -1,8 +1,16 @@
 // Two quick presses in one place. Each event carries its own time, so a busy computer does not stretch the gap.
 import type { Locator } from '@playwright/test';
 
+interface Options {
+  readonly gapMs?: number;
+  readonly isTouch?: boolean;
+  /** The button that takes the control's place. The second press waits for it, and keeps its time stamp. */
+  readonly successor?: Locator;
+}
+
 /** Presses the middle of a control twice, whatever is there by the second time. */
-export async function doublePress(control: Locator, { gapMs = 200, isTouch = false } = {}): Promise<void> {
+export async function doublePress(control: Locator, options: Options = {}): Promise<void> {
+  const { gapMs = 200, isTouch = false, successor } = options;
   await control.hover(); // waits until it holds still
   const box = await control.boundingBox();
   if (!box) throw new Error('the control is not on the screen');
@@ -25,6 +33,7 @@ export async function doublePress(control: Locator, { gapMs = 200, isTouch = fal
           timestamp,
         });
     await page.waitForFunction((until) => Date.now() >= until, start + gapMs); // the page changes meanwhile
+    if (turn === 0) await successor?.waitFor();
   }
   await browser.detach();
 }

@@ -13,12 +13,19 @@ test.use({ isImpatient: true });
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 
-  test('a double tap on Kill kills once', async ({ page }) => {
+  test('a double tap on Kill misses the button that takes its place, but a later tap hits it', async ({
+    page,
+  }) => {
+    const kill = page.getByRole('button', { name: 'Kill n1' });
+    const successor = page.getByRole('button', { name: 'Bring n1 back' });
     await observeRun(page);
-    await openPage(page);
-    await doublePress(page.getByRole('button', { name: 'Kill n1' }), { isTouch: true });
+    await openPage(page, '?speed=10');
+    await doublePress(kill, { isTouch: true, successor });
     await typeInKeyField(page, 'PING');
     await expect.poll(() => timelineOf(page)).toEqual(['kill n1', 'PING']);
+    await openPage(page, '?speed=10&seed=8');
+    await doublePress(kill, { isTouch: true, successor, gapMs: 700 });
+    await expect.poll(() => timelineOf(page)).toEqual(['kill n1', 'restart n1']);
   });
 
   test("a double tap on the tour's Next goes one step, and a later tap goes on", async ({ page }) => {

@@ -53,3 +53,20 @@ test('nodes that are only painted can be cut off, too', async ({ page }) => {
   await drag(page, [x + 80, y], [x + 80, y + 200]);
   await expect(page.locator('.cut-line circle').nth(50)).toBeAttached();
 });
+
+test('the keyboard reaches and unfolds each form for the network', async ({ page }) => {
+  await openPage(page, paused);
+  await page.getByRole('tab', { name: 'Details' }).press('Enter');
+  for (const name of ['Cut the network', 'Slow or lossy links', 'Chaos']) {
+    const title = page.locator('.fold').getByRole('button', { name, exact: true });
+    const field = title.locator('..').locator('input').first();
+    await expect(title).toHaveAttribute('aria-expanded', 'false');
+    await title.press('Shift+Tab');
+    await page.keyboard.press('Tab');
+    await expect(title).toBeFocused();
+    await page.keyboard.press('Enter');
+    await expect(field).toBeVisible();
+    await page.keyboard.press('Space');
+    await expect(field).toBeHidden();
+  }
+});

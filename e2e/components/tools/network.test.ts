@@ -8,7 +8,7 @@ import { openForm, select } from '../views/steps.ts';
 const panel = () => within(get('#panel'));
 const button = (name: string) => panel().findByRole('button', { name });
 
-/** A browser turns Enter on a summary into a click. The simulated keyboard does not. */
+/** A browser turns Enter on a summary into a click. The simulated keyboard does not, so network.spec.ts presses it. */
 async function unfold(name: string): Promise<void> {
   const title = await button(name);
   expect(title.matches('details > summary:not([tabindex])')).toBe(true);
