@@ -8,6 +8,7 @@ import { controls, useStore } from '../../web/store/index.ts';
 import { CatalogueButton } from '../../web/ui/controls/CatalogueButton.tsx';
 import { PresentKeys } from '../../web/ui/keyboard/PresentKeys.tsx';
 import { PopoverButton } from '../../web/ui/menu/PopoverButton.tsx';
+import { IconButton } from '../../web/ui/controls/IconButton.tsx';
 import { useWords } from '../../web/ui/words.tsx';
 import { MAX_SERVERS_AS_PIECES, serverCount } from '../design.ts';
 import type { Design } from '../design.ts';
@@ -34,14 +35,11 @@ function SideHeading({ index }: { readonly index: number }) {
   return (
     <p className="design-side" data-edited={index === edited}>
       <strong>{page.design(letter)}</strong>
-      <button
-        type="button"
-        className="quiet icon"
-        aria-label={page.close(letter)}
+      <IconButton
+        icon={X}
+        name={page.close(letter)}
         onClick={() => showDesigns(designs.toSpliced(index, 1))}
-      >
-        <X />
-      </button>
+      />
     </p>
   );
 }

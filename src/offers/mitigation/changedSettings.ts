@@ -4,7 +4,7 @@ import { isAction, isProcessOrLinkLoss } from '../../engine/actions/notes.ts';
 import type { Note } from '../../engine/record.ts';
 import { settingPairsOf } from '../../story/facts/actions/settingOutcome.ts';
 import { scriptOf } from '../../story/state/guide.ts';
-import { appSettings } from '../actions/appSettings.ts';
+import { appSettings } from '../../story/state/appSettings.ts';
 import { incidentAt, instantsOf } from './mitigation.ts';
 import type { Mitigation } from './mitigation.ts';
 

@@ -11,7 +11,7 @@ import { hasConnectionPool } from '../../story/state/run.ts';
 import { hasSlots } from '../../story/state/servers.ts';
 import { lessTrafficOffers } from '../available/applicationOffers.ts';
 import { growthStateOf } from '../available/growth.ts';
-import { appSettings } from '../actions/appSettings.ts';
+import { appSettings } from '../../story/state/appSettings.ts';
 import { serversWithKeysFirst } from '../actions/offer.ts';
 import type { Offer, OfferContext } from '../actions/offer.ts';
 import { lifecycleOffers, offersForNode, offersForWorld } from '../available/offers.ts';
@@ -31,7 +31,7 @@ function isAppSetup(note: Note, preset: string | null): boolean {
   if (note.clientDiscovery === 'auto' && guideOf(preset)?.steps.some(({ kind }) => kind === 'followMaster'))
     return false;
   return Object.keys(note).every(
-    (name) => appSettings.includes(name) || !(name in actionTable.workload.takes),
+    (name) => appSettings.some((each) => each === name) || !(name in actionTable.workload.takes),
   );
 }
 

@@ -3,7 +3,17 @@
 import type { Refusal } from '../../engine/actions/refusals.ts';
 import type { Action, TimedAction } from '../../engine/record.ts';
 import { currentOf, rootOf } from './branches.ts';
-import { fork, grow, isOwnFrom, redo, rename, restart, switchTo, undo } from './changeBranches.ts';
+import {
+  continuesPress,
+  fork,
+  grow,
+  isOwnFrom,
+  redo,
+  rename,
+  restart,
+  switchTo,
+  undo,
+} from './changeBranches.ts';
 import type { Branches, PrintedBranches } from './branches.ts';
 import { continuesDrag } from './drags.ts';
 import { logUpTo } from './notes.ts';
@@ -96,9 +106,7 @@ export function undoOn(player: Player, branching: BranchingState, outlasts?: Out
     const before = actions[index - 1];
     const timed = actions[index];
     if (!before || !timed || isGiven(index - 1) !== isGiven(index)) return false;
-    const isSamePress =
-      branching.pressResumes.has(timed.action) ||
-      (timed.at === before.at && !branching.pressStarts.has(timed.action));
+    const isSamePress = continuesPress(actions, index, branching.pressStarts, branching.pressResumes);
     return isSamePress || (!isGiven(index) && continuesDrag(before, timed));
   }
   let { applied } = player;

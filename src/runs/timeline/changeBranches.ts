@@ -138,7 +138,7 @@ const promotes = ({ action }: TimedAction): boolean =>
   /^(?:FAILOVER TO|SENTINEL FAILOVER|REPLICAOF NO ONE)/.test(action.argv.join(' '));
 
 /** Whether the action at `index` belongs to the same press as the one before it. */
-function continuesPress(
+export function continuesPress(
   actions: readonly TimedAction[],
   index: number,
   starts: WeakSet<Action>,

@@ -5,6 +5,7 @@ import { strainWavesOf } from '../../worker/frames/strainWaves.ts';
 import type { NoteOf } from '../../i18n/catalogue.ts';
 import type { SummaryOf } from '../../i18n/texts/story/chapters.ts';
 import type { Note, RunInfo, ServerView } from '../state/run.ts';
+import { appSettings } from '../state/appSettings.ts';
 import { remedyAttemptOf } from './remedies.ts';
 import { distinctNames } from './chapter.ts';
 import type { Chapter } from './chapter.ts';
@@ -22,20 +23,7 @@ interface LoadChapterInput {
  */
 const MERGE_WINDOW_US = 2_000_000;
 
-const NAMED_SETTINGS = [
-  'rate',
-  'keys',
-  'reads',
-  'distribution',
-  'readFrom',
-  'app',
-  'clientTimeout',
-  'clientRetry',
-  'clientDiscovery',
-  'cacheTtl',
-  'databaseRate',
-  'databaseTimeout',
-] as const;
+const NAMED_SETTINGS = ['rate', 'keys', 'reads', 'distribution', 'readFrom', 'app', ...appSettings] as const;
 
 /** Whether a change of the workload has more than one setting, so that no sentence of its own fits it. */
 export const changesSeveralSettings = (note: NoteOf<'workloadChanged'>): boolean =>

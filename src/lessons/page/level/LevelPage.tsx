@@ -11,6 +11,7 @@ import { controls, useStore } from '../../../web/store/index.ts';
 import type { LessonPlace } from '../../../web/store/index.ts';
 import { useDialogs } from '../../../web/ui/dialogs/dialogs.tsx';
 import { addStyles } from '../../../web/ui/loading/addStyles.ts';
+import { IconButton } from '../../../web/ui/controls/IconButton.tsx';
 import { useWords } from '../../../web/ui/words.tsx';
 import { plainText } from '../../format/markdown.ts';
 import type { Lesson } from '../../lesson.ts';
@@ -144,14 +145,7 @@ function Level(props: PageProps & LevelProps & { readonly steps: readonly Locate
         <div className="design-panel-body">
           <div className="level-progress">
             {place.step > 1 && (
-              <button
-                type="button"
-                className="quiet icon"
-                aria-label={learn.back}
-                onClick={() => void goBackInLesson(props)}
-              >
-                <ChevronLeft />
-              </button>
+              <IconButton icon={ChevronLeft} name={learn.back} onClick={() => void goBackInLesson(props)} />
             )}
             <LessonProgressBar {...props} />
             <UndoButton onUndo={play.undo} />

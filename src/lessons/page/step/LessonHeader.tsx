@@ -8,6 +8,7 @@ import { useStore } from '../../../web/store/index.ts';
 import { useDialogs } from '../../../web/ui/dialogs/dialogs.tsx';
 import { Menu, MenuItem } from '../../../web/ui/menu/Menu.tsx';
 import { PopoverButton } from '../../../web/ui/menu/PopoverButton.tsx';
+import { IconButton } from '../../../web/ui/controls/IconButton.tsx';
 import { useWords } from '../../../web/ui/words.tsx';
 import { previousLessonPlaces, goBackInLesson } from '../navigation/goBack.ts';
 import { locatedStepsOf } from '../navigation/lessons.ts';
@@ -93,11 +94,10 @@ export function LessonHeader(props: Props) {
   const closeLabel = lesson.isTour ? tour.skip : learn.allLessons;
   return (
     <header className="lesson-head">
-      <button
-        type="button"
-        className="quiet icon lesson-back"
-        aria-label={learn.back}
-        title={learn.back}
+      <IconButton
+        icon={ChevronLeft}
+        name={learn.back}
+        className="lesson-back"
         aria-disabled={
           place.step === 1 &&
           !previousLessonPlaces.has(place.id) &&
@@ -106,9 +106,7 @@ export function LessonHeader(props: Props) {
           !state.isDiagnosing
         }
         onClick={() => void goBackInLesson(props)}
-      >
-        <ChevronLeft />
-      </button>
+      />
       <LessonProgressBar {...props} />
       {isAdmitted && place.seed !== null && !isPresenting && !lesson.isTour && (
         <button type="button" className="quiet" onClick={() => dialogs.open('handIn')}>
@@ -121,15 +119,11 @@ export function LessonHeader(props: Props) {
         </button>
       )}
       <LessonMenu {...props} />
-      <button
-        type="button"
-        className="quiet icon"
-        aria-label={closeLabel}
-        title={closeLabel}
+      <IconButton
+        icon={X}
+        name={closeLabel}
         onClick={() => void leaveLessons().then(() => lesson.isTour || dialogs.open('worlds'))}
-      >
-        <X />
-      </button>
+      />
     </header>
   );
 }

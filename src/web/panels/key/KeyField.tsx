@@ -10,6 +10,7 @@ import { controls, front, useStore } from '../../store/index.ts';
 import { useStageClearings } from '../../store/page/clearStage.ts';
 import { reportUnsentLine } from '../../store/actions/unsentLine.ts';
 import { lazyComponent } from '../../ui/loading/lazyComponent.tsx';
+import { IconButton } from '../../ui/controls/IconButton.tsx';
 import { useWords } from '../../ui/words.tsx';
 import { FieldWaits, cancelOnEscape, useAwaitsPush } from './FieldWaits.tsx';
 import { focusField } from './focusField.ts';
@@ -26,11 +27,7 @@ function StopFollowingButton({ name, onStop }: { readonly name: string; readonly
     controls.followKey(null);
     onStop();
   }
-  return (
-    <button type="button" className="quiet icon" aria-label={name} onClick={stop}>
-      <X />
-    </button>
-  );
+  return <IconButton icon={X} name={name} onClick={stop} />;
 }
 
 /**

@@ -1,6 +1,7 @@
 // Present mode of the playground, which shows the page as a slide: its toolbar, its close button and its keys.
 import { X } from 'lucide-react';
 import { controls, useStore } from '../../store/index.ts';
+import { IconButton } from '../../ui/controls/IconButton.tsx';
 import { useWords } from '../../ui/words.tsx';
 import { PresentBar } from './PresentBar.tsx';
 import { PresentKeys } from '../../ui/keyboard/PresentKeys.tsx';
@@ -12,14 +13,12 @@ export function Present() {
   return (
     <>
       <PresentBar />
-      <button
-        type="button"
-        className="quiet present-end icon"
-        aria-label={labels.page.close}
+      <IconButton
+        icon={X}
+        name={labels.page.close}
+        className="present-end"
         onClick={() => controls.setPresenting(false)}
-      >
-        <X />
-      </button>
+      />
       <PresentKeys />
     </>
   );

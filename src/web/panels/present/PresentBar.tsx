@@ -8,6 +8,7 @@ import { controls, defaultPanelOf, useStore } from '../../store/index.ts';
 import { lazyComponent } from '../../ui/loading/lazyComponent.tsx';
 import { RunVersion } from '../../ui/controls/RunVersion.tsx';
 import { useIsServedRunOver } from '../../ui/run/runStatus.ts';
+import { IconButton } from '../../ui/controls/IconButton.tsx';
 import { useWords } from '../../ui/words.tsx';
 import { toggleAddMenu } from '../../store/page/menu.ts';
 import { CatalogueButton } from '../../ui/controls/CatalogueButton.tsx';
@@ -42,18 +43,7 @@ function useKeyField() {
 
 function AddButton() {
   const { add } = useWords().gestures;
-  return (
-    <button
-      type="button"
-      className="quiet icon"
-      aria-label={add}
-      title={add}
-      aria-haspopup="menu"
-      onClick={toggleAddMenu}
-    >
-      <Plus />
-    </button>
-  );
+  return <IconButton icon={Plus} name={add} aria-haspopup="menu" onClick={toggleAddMenu} />;
 }
 
 export function PresentBar() {

@@ -15,6 +15,7 @@ import { TerminalScreen } from './TerminalScreen.tsx';
 import { useTerminalWindows } from './useTerminalWindows.ts';
 import { isClientName, isSentinelName, shownName } from '../../../engine/names.ts';
 import { traitsOf } from '../../../engine/versions/index.ts';
+import { IconButton } from '../../ui/controls/IconButton.tsx';
 import { useWords } from '../../ui/words.tsx';
 import { Select, Checkbox } from '../../ui/controls/inputs.tsx';
 
@@ -68,14 +69,11 @@ function Tabs({ terminal, texts }: Props) {
         ))}
       </div>
       {current && (
-        <button
-          type="button"
-          className="quiet icon"
-          aria-label={texts.close(names.get(current.name) ?? '')}
+        <IconButton
+          icon={X}
+          name={texts.close(names.get(current.name) ?? '')}
           onClick={() => close(current.name)}
-        >
-          <X />
-        </button>
+        />
       )}
       <NewWindowButton terminal={terminal} texts={texts} />
     </div>

@@ -5,6 +5,7 @@ import { useEffect, useRef } from 'react';
 import type { ReactNode } from 'react';
 import { useDialogs } from './dialogs.tsx';
 import { LoadErrorNotice } from '../loading/LoadError.tsx';
+import { IconButton } from '../controls/IconButton.tsx';
 import { useWords } from '../words.tsx';
 
 interface Props {
@@ -47,9 +48,7 @@ export function ModalDialog({ title, wide = false, className = '', onClose, chil
       <div className="dialog-content">
         <header className="dialog-header">
           <h2 id="dialog-title">{title}</h2>
-          <button type="button" className="quiet icon" aria-label={labels.page.close} onClick={leave}>
-            <X />
-          </button>
+          <IconButton icon={X} name={labels.page.close} onClick={leave} />
         </header>
         <LoadErrorNotice role="alert" />
         {children}

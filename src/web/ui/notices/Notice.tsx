@@ -2,6 +2,7 @@
 import { X } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { focusNextNotice } from '../keyboard/focus.ts';
+import { IconButton } from '../controls/IconButton.tsx';
 import { useWords } from '../words.tsx';
 
 interface NoticeProps {
@@ -18,17 +19,14 @@ export function Notice({ text, onClose, children }: NoticeProps) {
       <span>
         {text} {children}
       </span>
-      <button
-        type="button"
-        className="quiet icon"
-        aria-label={labels.page.close}
+      <IconButton
+        icon={X}
+        name={labels.page.close}
         onClick={(event) => {
           focusNextNotice(event.currentTarget);
           onClose();
         }}
-      >
-        <X />
-      </button>
+      />
     </p>
   );
 }

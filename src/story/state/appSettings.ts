@@ -7,4 +7,4 @@ export const appSettings = [
   'cacheTtl',
   'databaseRate',
   'databaseTimeout',
-];
+] as const;
