@@ -125,12 +125,12 @@ const liveOf = ({ at, end, speed, totals, clients, expiry }: LiveValues): LiveVa
 });
 
 /**
- * Whether a frame changes the counts of lost or at-risk data. The stage draws their piles at once, so the
+ * Whether a frame changes the counts of lost, at-risk or evicted data. The stage draws them at once, so the
  * counters must not be throttled.
  */
-function havePilesChanged({ live }: RunStores, { totals }: Frame): boolean {
+function haveDrawnCountsChanged({ live }: RunStores, { totals }: Frame): boolean {
   const shown = live.getState().totals;
-  return (['writesAtRisk', 'writesLost', 'keysLost'] as const).some(
+  return (['writesAtRisk', 'writesLost', 'keysLost', 'keysEvicted', 'missRatio'] as const).some(
     (count) => shown[count] !== totals[count],
   );
 }
@@ -142,7 +142,7 @@ function havePilesChanged({ live }: RunStores, { totals }: Frame): boolean {
 function updateLiveStore(stores: RunStores, frame: Frame): void {
   const now = performance.now();
   // When service returns, the headline states the cost, so the totals must be those of the same frame.
-  const isUrgent = frame.reset || frame.ring || !frame.playing || havePilesChanged(stores, frame);
+  const isUrgent = frame.reset || frame.ring || !frame.playing || haveDrawnCountsChanged(stores, frame);
   const isDue = stores !== beside && now - (liveUpdatedAt.get(stores) ?? -Infinity) >= LIVE_EVERY_MS;
   if (!isUrgent && !isDue) return;
   liveUpdatedAt.set(stores, now);
