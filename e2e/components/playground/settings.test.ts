@@ -30,6 +30,8 @@ test('a click changes the running world, and one Undo takes it back', async () =
   await chooseSetting(TIMEOUT, /^1\s/);
   expect(choiceOf(TIMEOUT, /^1\s/)).toBeChecked();
   await expectToContain('.headline', /Suspect a node after.*1\ss/);
+  await pass(1500); // the row now shows what the servers report
+  expect(choiceOf(TIMEOUT, /^1\s/)).toBeChecked();
   expect(choiceOf(TIMEOUT, /^1\s/)).toHaveFocus();
   await expectUndoneAtOnce();
 });
@@ -80,7 +82,7 @@ test('a change after a failover is replayed in time for it', async () => {
   await chooseSetting(TIMEOUT, /^1\s/);
   await openTab('Story');
   await press(COMPARE);
-  await expectTexts('.world-name', 'A the old setting', 'B cluster-node-timeout 1000');
+  await expectTexts('.world-name', 'A cluster-node-timeout 5000', 'B cluster-node-timeout 1000');
   await expectToContain(CARD, /With cluster-node-timeout 1000, .*(?:fewer|shorter)/);
 });
 
@@ -94,8 +96,8 @@ test('a change before a failover is compared once there is one', async () => {
   await chooseAction('n1', 'Kill n1');
   await expectNode('n4', 'data-role', 'master');
   await press(COMPARE);
-  await expectTexts('.world-name', 'A cluster-node-timeout 1000', 'B the old setting');
-  await expectToContain(CARD, /With the old setting, .*(?:more|longer)/);
+  await expectTexts('.world-name', 'A cluster-node-timeout 1000', 'B cluster-node-timeout 5000');
+  await expectToContain(CARD, /With cluster-node-timeout 5000, .*(?:more|longer)/);
   await press('Back to the story');
   await press('Stop comparing');
   expect(all('.other-pane')).toEqual([]);

@@ -141,7 +141,7 @@ describe('the comparison with the run before a change of settings', () => {
   const short = [set('cluster-node-timeout 1000'), say('*', 'CONFIG REWRITE')];
   const comparisonAfter = (steps: Steps) => {
     const { inputs, run } = playIncident('three-masters', steps);
-    return { inputs, change: comparisonForChange(run.shown, 'three-masters') };
+    return { inputs, change: comparisonForChange(run.shown, 'three-masters', inputs.config) };
   };
   test.each([
     ['after the fault', [...failover, ...short, 15], 'withChange'],
@@ -159,6 +159,11 @@ describe('the comparison with the run before a change of settings', () => {
       (each) => play(each, 30e6).notes.find(({ type }) => type === 'promoted')?.at,
     );
     expect(kind === 'withChange' ? own - replayed : replayed - own).toBeGreaterThan(2e6);
+  });
+  test('has the old value, unless an earlier command has changed it', () => {
+    const longer = [...failover, set('cluster-node-timeout 9000'), 15];
+    expect(comparisonAfter(longer).change?.current).toEqual({ 'cluster-node-timeout': '5000' });
+    expect(comparisonAfter([0.5, ...short, ...longer]).change?.current).toEqual({});
   });
   test('is offered without a fault only for a setting that matters without one', () => {
     expect(comparisonAfter(failover).change).toBeNull();

@@ -18,7 +18,7 @@ export interface Mitigation {
   readonly kind: MitigationKind;
   /** The parameters to try, with their values. */
   readonly values: SettingValues;
-  /** The values that these parameters have in the user's run. */
+  /** The values that these parameters have in the user's run, or had before the user's change, if known. */
   readonly current: SettingValues;
   /** Whether the setting is meant to prevent data loss. Otherwise it is meant to shorten an outage. */
   readonly isForLoss: boolean;

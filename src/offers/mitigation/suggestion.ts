@@ -25,7 +25,7 @@ export function suggestMitigation(
   tried: Mitigation | null,
 ): Mitigation | null {
   const remedy = incident && chooseMitigation(context, notes, incident);
-  const change = context.config?.lab ? null : comparisonForChange(notes, preset);
+  const change = context.config?.lab ? null : comparisonForChange(notes, preset, context.config);
   const candidates = remedy?.isForLoss && change?.kind !== 'withChange' ? [remedy, change] : [change, remedy];
   return (
     candidates.find((each) => each && (each.faultAt !== tried?.faultAt || each.kind !== tried.kind)) ?? null

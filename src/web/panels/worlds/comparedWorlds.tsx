@@ -110,8 +110,9 @@ function useNameBySettings(stores: RunStores): string | null {
   if (mitigation?.kind === 'replica') return compareTextsOf(words).withReplica[stores === front ? 0 : 1];
   if (mitigation?.changedAt) {
     const { before, after } = compareTextsOf(words).changed;
-    if ((stores === front) === (mitigation.kind === 'withChange')) return before;
-    return (Object.keys(mitigation.values).length <= 2 && printSettings(mitigation.values)) || after;
+    const isOld = (stores === front) === (mitigation.kind === 'withChange');
+    const values = isOld ? mitigation.current : mitigation.values;
+    return (Object.keys(values).length <= 2 && printSettings(values)) || (isOld ? before : after);
   }
   if (mitigation) return printSettings(stores === front ? mitigation.current : mitigation.values);
   if (!runA || runB?.preset !== null) return null;
