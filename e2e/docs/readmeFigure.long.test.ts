@@ -13,7 +13,7 @@ test('the figure of the README is up to date (npm run docs), and small', async (
   expect(made === readFileSync(FIGURE, 'utf8')).toBe(true);
   expect(made.length).toBeLessThan(250_000);
   expect(readFileSync('README.md', 'utf8')).toContain(`](${FIGURE})`);
-  expect(readFileSync('docs/figures.md', 'utf8')).toContain(
+  expect(readFileSync('docs/editor.md', 'utf8')).toContain(
     readFileSync('docs/pictures/failover.txt', 'utf8'),
   );
 });
