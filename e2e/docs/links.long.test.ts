@@ -29,6 +29,14 @@ describe('the references of', () => {
     expect(brokenReferences(page, project)).toEqual([]);
   });
 
+  test('a term are valid only if the glossary has its entry', () => {
+    const text = '[a](glossary.md#hash-tag) [b](ko/glossary.md#hash-tag) [c](glossary.md#hamster)';
+    const read = (path: string): string => (path === 'docs/a.md' ? text : project.read(path));
+    expect(brokenReferences('docs/a.md', { ...project, read })).toEqual([
+      'docs/a.md:1: docs/glossary.md has no heading #hamster',
+    ]);
+  });
+
   test('messages, the help and comments are valid', () => {
     const sources = paths.filter(
       (path) => /\.(?:tsx?|mjs)$/.test(path) && !/\.(?:test|spec)\.ts$|^e2e\/docs\//.test(path),

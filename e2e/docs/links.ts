@@ -66,6 +66,9 @@ function exists(path: string, paths: readonly string[]): boolean {
 /** The ids of a page's figures, which its links may direct. */
 const figuresIn = (markdown: string): string[] => markdown.match(/(?<=^```hashslot .*\bid=)[\w-]+/gm) ?? [];
 
+/** The anchors that a page sets itself, as the glossary does. */
+const idsIn = (markdown: string): string[] => markdown.match(/(?<=<a id=")[\w-]+/g) ?? [];
+
 function checkLink(page: string, url: string, project: Project): string[] {
   // With a query, index.html is the playground of the published site. manual.test.ts checks the query.
   if (/^[a-z]+:|^(?:\.\.\/)+index\.html\?/.test(url)) return [];
@@ -76,7 +79,7 @@ function checkLink(page: string, url: string, project: Project): string[] {
   const isMissing =
     anchor &&
     target.endsWith('.md') &&
-    ![anchorsIn, figuresIn].some((all) => all(project.read(target)).includes(anchor));
+    ![anchorsIn, figuresIn, idsIn].some((all) => all(project.read(target)).includes(anchor));
   return isMissing ? [`${target} has no heading #${anchor}`] : [];
 }
 

@@ -21,8 +21,8 @@ import {
 const { version } = manifest;
 
 test('the contents list every page once', () => {
-  const listed = read('docs/README.md').match(/(?<=^- \[.+\]\().+\.md(?=\): )/gm) ?? [];
-  expect(['README.md', ...listed].map((page) => `docs/${page}`).toSorted()).toEqual(manualPages);
+  const listed = read('docs/contents.md').match(/(?<=^- \[.+\]\().+\.md(?=\): )/gm) ?? [];
+  expect(['contents.md', ...listed].map((page) => `docs/${page}`).toSorted()).toEqual(manualPages);
 });
 
 test('every example has a language that a test reads', () => {

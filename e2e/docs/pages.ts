@@ -8,6 +8,7 @@ import { constantTable } from './constantInfo.ts';
 import { course } from './course.ts';
 import { directives } from './directives.ts';
 import { facts } from './facts.ts';
+import { glossary } from './glossary.ts';
 import { javascript } from './javascript.ts';
 import { table } from './markdown.ts';
 import type { Regions } from './markdown.ts';
@@ -27,6 +28,8 @@ const differences = fidelity.differ.each.map(({ why }) => `- ${why}`);
 export const pages: Readonly<Record<string, Regions>> = {
   'docs/guide.md': { keys: table(['key', 'what it does'], keysIn(en)) },
   'docs/ko/guide.md': { keys: table(['키', '동작'], keysIn(ko)) },
+  'docs/glossary.md': { glossary: glossary(en) },
+  'docs/ko/glossary.md': { glossary: glossary(ko) },
   'docs/simulated.md': { timing },
   'docs/class.md': { course: course(en, ['group', 'lesson', 'minutes'], '../index.html') },
   'docs/ko/class.md': { course: course(ko, ['분류', '레슨', '시간(분)'], '../../index.html') },

@@ -4,7 +4,8 @@ import { expect, openPage, seriousViolations, test } from '../fixtures.ts';
 
 const filler = 'A paragraph.\n\n'.repeat(30);
 const sources: Readonly<Record<string, string>> = {
-  'docs/README.md': '# Contents\n## Start\n- [One](one.md): code\n- [Two](deep/two.md): a figure',
+  'docs/README.md': '# Manual\n[All pages](contents.md)',
+  'docs/contents.md': '# Contents\n## Start\n- [One](one.md): code\n- [Two](deep/two.md): a figure',
   'docs/one.md': `# One\n## Code\n\`\`\`js\nconst a = f('b', 1); // c\n\`\`\`\n${filler}## Options\n| a | b |\n|---|--:|\n| \`--seed\` | 7 |\n\n${filler}`,
   'docs/deep/two.md': '# Two\n```hashslot\nreplication\nrun for=1s\n```',
 };
@@ -28,6 +29,8 @@ test.describe('a small manual', () => {
     const { files } = writeManual(
       { pages: Object.keys(sources), read: (path) => sources[path] ?? null },
       { address: null, icon: '<link rel="icon" href="data:," />' },
+      undefined,
+      { 'old.md': 'one.md#code', 'old.md#그림': 'deep/two.md#two', 'deep/two.md#flags': 'one.md#options' },
     );
     for (const [path, body] of files)
       await page.route(site + path, (route) => route.fulfill({ body, contentType: 'text/html' }));
@@ -58,6 +61,18 @@ test.describe('a small manual', () => {
     await expect(page.frameLocator('hashslot-player iframe').locator('[data-node="n1"]')).toBeVisible();
   });
 
+  test('leads from an old address to the new place', async ({ page, site }) => {
+    for (const [old, now] of [
+      ['old.html', 'one.html#code'],
+      ['old.html#options', 'one.html#options'],
+      ['deep/two.html#flags', 'one.html#options'],
+      ['old.html#그림', 'deep/two.html#two'],
+    ]) {
+      await page.goto(`docs/${old}`, { waitUntil: 'commit' });
+      await expect(page).toHaveURL(`${site}docs/${now}`);
+    }
+  });
+
   test.describe('on a phone', () => {
     test.use({ viewport: { width: 320, height: 640 } });
 
@@ -76,7 +91,8 @@ test.describe('a small manual', () => {
         await page.goto('docs/one.html');
         await expect(page.getByRole('button')).toHaveCount(0);
         await page.getByRole('link', { name: 'Manual' }).click();
-        await page.waitForURL('**/index.html'); // until its styles are there, the side bar has the same links
+        await page.getByRole('link', { name: 'All pages' }).click();
+        await page.waitForURL('**/contents.html'); // until its styles are there, the side bar has the same links
         await page.getByRole('link', { name: 'Two' }).click();
         await expect(page.getByRole('img')).toBeVisible();
       });

@@ -7,7 +7,7 @@ import { markdownItHashslot } from '../../figures/codeBlock/markdownIt.ts';
 import { escapeHtml } from '../../runs/escapeHtml.ts';
 import { pathTo } from '../template/pageTemplate.ts';
 import { highlight } from './highlight.ts';
-import { languageOfPath, manualPath, resolveLink, sitePath } from './paths.ts';
+import { languageOfPath, manualPath, resolveLink, sitePath, siteSuffix } from './paths.ts';
 import { manualTexts } from './texts.ts';
 
 export interface RenderedPage {
@@ -84,7 +84,7 @@ export function renderMarkdown(source: string, markdown: string, { hasFigures = 
     if (!target) return href;
     linked.push(target.source);
     const path = sitePath(target.source);
-    return path && encodeURI(pathTo(here, path)) + target.rest;
+    return path && encodeURI(pathTo(here, path)) + siteSuffix(target);
   };
   addIds(tokens, manualTexts[language].anchor);
   const all = tokens.flatMap((token) => [token, ...(token.children ?? [])]);

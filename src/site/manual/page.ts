@@ -8,7 +8,9 @@ import { headTagsFor } from '../template/pageTemplate.ts';
 import { inLanguage, pathTo } from '../../runs/urls/sitePaths.ts';
 import { STATIC_PAGE_CSP, iconButton, siteHeadTags, siteHeader } from '../template/header.ts';
 import type { SiteConfig } from '../template/pageTemplate.ts';
+import { renderMarkdown } from './markdown.ts';
 import type { RenderedPage } from './markdown.ts';
+import type { Move } from './movedPages.ts';
 import { headingsOf, summaryOf, titleOf } from './outline.ts';
 import type { NavigationEntry, NavigationGroup } from './outline.ts';
 import { CONTENTS_FILE, languageOfPath, manualPath } from './paths.ts';
@@ -44,10 +46,7 @@ function outlineHtml(page: RenderedPage, words: ManualTexts): { beside: string; 
 }
 
 function neighboursHtml(here: string, groups: readonly NavigationGroup[], words: ManualTexts): string {
-  const order = [
-    { source: CONTENTS_FILE, title: manualTexts.en.contents },
-    ...groups.flatMap(({ entries }) => entries),
-  ];
+  const order = groups.flatMap(({ entries }) => entries);
   const index = order.findIndex(({ source }) => source === here);
   const link = (entry: NavigationEntry | undefined, rel: string, label: string): string =>
     entry
@@ -57,7 +56,37 @@ function neighboursHtml(here: string, groups: readonly NavigationGroup[], words:
   return index < 0 ? '' : `<nav class="neighbours" aria-label="${words.neighbours}">${links}</nav>`;
 }
 
-export function manualPage(page: RenderedPage, groups: readonly NavigationGroup[], site: SiteConfig): string {
+const movesHtml = (here: string, moves: readonly Move[]): string =>
+  moves
+    .map(
+      ({ anchor, source, hash }) =>
+        `<a hidden data-moved="${anchor}" href="${hrefOf(here, source)}${hash}"></a>`,
+    )
+    .join('');
+
+/** The page at an address that is gone. It has no canonical address, which keeps it out of the sitemap. */
+export function movedPage(
+  source: string,
+  groups: readonly NavigationGroup[],
+  site: SiteConfig,
+  moves: readonly Move[],
+): string {
+  const whole = moves.find(({ anchor }) => anchor === '');
+  if (!whole) throw new Error(`${source} is gone, so movedPages.ts needs a row for the whole page`);
+  const { moved, newPlace } = manualTexts[languageOfPath(source)];
+  const page = renderMarkdown(source, `# ${moved}\n[${newPlace}](/${whole.source}${whole.hash})`);
+  return manualPage(page, groups, { ...site, address: null }, moves).replace(
+    '</head>',
+    '<meta name="robots" content="noindex" /></head>',
+  );
+}
+
+export function manualPage(
+  page: RenderedPage,
+  groups: readonly NavigationGroup[],
+  site: SiteConfig,
+  moves: readonly Move[] = [],
+): string {
   const { source, html } = page;
   const here = manualPath(source);
   const language = languageOfPath(source);
@@ -73,8 +102,7 @@ export function manualPage(page: RenderedPage, groups: readonly NavigationGroup[
   const before = `<a class="skip" href="#Text">${words.skip}</a>${iconButton('menu', words.menu)}`;
   const translation = (other: Language): string | undefined => {
     const wanted = source.replace(/^docs\/(?:\w\w\/)?/, inLanguage('docs/', other));
-    return wanted === CONTENTS_FILE ||
-      groups.some(({ entries }) => entries.some((entry) => entry.source === wanted))
+    return groups.some(({ entries }) => entries.some((entry) => entry.source === wanted))
       ? manualPath(wanted)
       : undefined;
   };
@@ -94,7 +122,7 @@ export function manualPage(page: RenderedPage, groups: readonly NavigationGroup[
       ${navigationHtml(source, groups, words)}
       <main id="Text">
 ${html.replace('</h1>', () => `</h1>${above}`)}
-        ${neighboursHtml(source, groups, words)}
+        ${neighboursHtml(source, groups, words)}${movesHtml(source, moves)}
       </main>
       ${beside}
     </div>

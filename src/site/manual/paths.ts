@@ -2,9 +2,16 @@
 // the two. Pure.
 import { isLanguage } from '../../runs/languages.ts';
 import type { Language } from '../../runs/languages.ts';
+import { sectionsIn } from '../../runs/urls/sitePaths.ts';
 import { editorPath, galleryFolder } from '../../figures/gallery/paths.ts';
 
-export const CONTENTS_FILE = 'docs/README.md';
+export const FIRST_PAGE = 'docs/README.md';
+
+/** The list of all pages, which is also the source of the navigation. */
+export const CONTENTS_FILE = 'docs/contents.md';
+
+/** Matches the glossary's Markdown, which is generated. On the site, the glossary's own page stands for it. */
+const GLOSSARY_FILE = /^docs\/(?:\w\w\/)?glossary\.md$/;
 
 /** Matches files that are on the site anyway: the playground's pages, and what Vite copies from public/. */
 const ALREADY_ON_SITE = /^(?:public\/|(?=(?:index|embed)\.html$))/;
@@ -19,14 +26,15 @@ export const ARTICLE_FILE = 'article.md';
 const GALLERY_FILE = /^src\/figures\/gallery\/\w+\/([\w-]+)\.md$/;
 
 export const isManualPage = (source: string): boolean =>
-  source.endsWith('.md') && !ALREADY_ON_SITE.test(source) && !GALLERY_FILE.test(source);
+  source.endsWith('.md') &&
+  ![ALREADY_ON_SITE, GALLERY_FILE, GLOSSARY_FILE].some((other) => other.test(source));
 
 /**
  * Whether a file is copied into the manual unchanged: a picture, or another file in docs/, such as an example
  * to download.
  */
 export const isCopiedFile = (source: string): boolean =>
-  !isManualPage(source) &&
+  !source.endsWith('.md') &&
   !ALREADY_ON_SITE.test(source) &&
   /^docs\/.*\.\w+$|\.(?:svg|png|webp|gif|jpe?g)$/.test(source);
 
@@ -37,11 +45,16 @@ export const isCopiedFile = (source: string): boolean =>
 export function sitePath(source: string): string | null {
   if (ALREADY_ON_SITE.test(source))
     return source.replace(ALREADY_ON_SITE, '').replace(ARTICLE_FILE, 'index.html');
+  if (GLOSSARY_FILE.test(source)) return sectionsIn(languageOfPath(source)).glossary;
   const [, name] = GALLERY_FILE.exec(source) ?? [];
   if (name === 'README') return `${galleryFolder(languageOfPath(source))}index.html`;
   if (name) return editorPath(name, languageOfPath(source));
   return isManualPage(source) || isCopiedFile(source) ? manualPath(source) : null;
 }
+
+/** Returns the end of a link on the site. The glossary's page has the terms' ids: #hash-tag is #hashTag. */
+export const siteSuffix = ({ source, rest }: { source: string; rest: string }): string =>
+  GLOSSARY_FILE.test(source) ? rest.replaceAll(/-(\w)/g, (_, letter: string) => letter.toUpperCase()) : rest;
 
 /** Returns the path of a file within the manual. Files from outside docs/ go under docs/project/. */
 export const manualPath = (source: string): string =>

@@ -19,6 +19,8 @@ const en = {
   copied: 'Copied',
   selected: 'Selected for copying',
   close: 'Close',
+  moved: 'This page has moved',
+  newPlace: 'Go to its new place',
 };
 
 export type ManualTexts = typeof en;
@@ -40,6 +42,8 @@ const ko: ManualTexts = {
   copied: '복사됨',
   selected: '선택됨. 직접 복사하세요',
   close: '닫기',
+  moved: '페이지가 이동했습니다',
+  newPlace: '새 페이지로 가기',
 };
 
 export const manualTexts: Readonly<Record<Language, ManualTexts>> = { en, ko };

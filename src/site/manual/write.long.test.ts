@@ -25,6 +25,7 @@ import { createSearch } from '../search/search.ts';
 import type { Passage } from '../search/search.ts';
 import { exampleArticles } from './example.ts';
 import { tasks } from '../../search/searchPhrases.ts';
+import { movedPages } from './movedPages.ts';
 import { writeManual } from './write.ts';
 import { writeGlossaryAndIndex } from './writeGlossaryAndIndex.ts';
 
@@ -65,6 +66,14 @@ test.for([...files.keys()].filter((path) => path.endsWith('.html')))('%s has no 
   const addresses = files.get(path)?.match(/(?<= (?:href|src|srcset)=")[^"]*/g) ?? [];
   expect(addresses.length).toBeGreaterThan(4);
   expect(addresses.filter((address) => isDead(path, address))).toEqual([]);
+});
+
+test('no row of the moved pages hides a page or a section that exists', () => {
+  const exists = (address: string): boolean =>
+    address.includes('#')
+      ? !isDead('', `docs/${address.replace('.md#', '.html#')}`)
+      : repository().read(`docs/${address}`) !== null;
+  expect(Object.keys(movedPages).filter(exists)).toEqual([]);
 });
 
 const passagesIn = (language: Language): Passage[] =>

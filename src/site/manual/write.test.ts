@@ -7,13 +7,18 @@ import { writeManual } from './write.ts';
 
 const fence = (info: string, text: string): string => `\`\`\`${info}\n${text}\n\`\`\``;
 
-function manualOf(sources: Readonly<Record<string, string>>) {
+function manualOf(sources: Readonly<Record<string, string>>, moved = {}) {
   const pages = Object.keys(sources).filter((path) => /^docs\/.*\.md$/.test(path));
-  return writeManual({ pages, read: (path) => sources[path] ?? null }, { address: null, icon: '' });
+  return writeManual(
+    { pages, read: (path) => sources[path] ?? null },
+    { address: 'https://your.site/', icon: '' },
+    undefined,
+    moved,
+  );
 }
 
 const { files, copies } = manualOf({
-  'docs/README.md': `# Manual
+  'docs/contents.md': `# Contents
 ## Start
 - [First \`steps\`](first.md): see also [the options](reference/options.md)
 - [Options](reference/options.md): all of them
@@ -67,6 +72,39 @@ test('the Markdown of the gallery stands for its page, and for the editor', () =
   expect(page('first')).toContain('<a href="../editor/gallery/index.html">the gallery</a>');
   expect(page('first')).toContain('<a href="../editor/?example=ask&amp;lang=ko">a figure</a>');
   expect([...files.keys()].filter((path) => path.includes('gallery'))).toEqual([]);
+});
+
+test('a term leads to its entry on the page of the glossary, in its language', () => {
+  const { files: written, copies: copied } = manualOf({
+    'docs/a.md': '# A\n[tag](glossary.md#hash-tag)',
+    'docs/ko/a.md': '# 가\n[슬롯](glossary.md#slot)',
+    'docs/glossary.md': '# Glossary',
+  });
+  expect(written.get('docs/a.html')).toContain('<a href="../glossary/#hashTag">tag</a>');
+  expect(written.get('docs/ko/a.html')).toContain('<a href="../../glossary/ko/#slot">슬롯</a>');
+  expect([...written.keys(), ...copied.keys()].join()).not.toContain('glossary');
+});
+
+describe('a moved page', () => {
+  const sources = { 'docs/contents.md': '# All\n## Start\n- [New](new.md): it', 'docs/new.md': '# New' };
+  const moved = { 'old.md': 'new.md#part', 'old.md#a': 'new.md#b', 'new.md#c': 'reference/d.md' };
+  const written = manualOf(sources, moved).files;
+
+  test('links to its new place, and so does a section that has left its page', () => {
+    expect(written.get('docs/old.html')).toContain('<a href="../docs/new.html#part">Go to its new place');
+    expect(written.get('docs/old.html')).toContain('data-moved="a" href="../docs/new.html#b"');
+    expect(written.get('docs/new.html')).toContain('data-moved="c" href="../docs/reference/d.html"');
+  });
+
+  test('is not in the navigation, the search or the sitemap', () => {
+    expect([...written.values()].join()).not.toContain('old.html');
+    expect(written.get('docs/new.html')).toContain('rel="canonical"');
+    expect(written.get('docs/old.html')).not.toContain('rel="canonical"');
+  });
+
+  test('needs a row for the whole page', () => {
+    expect(() => manualOf(sources, { 'old.md#a': 'new.md' })).toThrow('docs/old.md is gone');
+  });
 });
 
 test('headings have the anchors of GitHub', () => {

@@ -6,9 +6,10 @@ import { allPaths } from '../template/pathFilter.ts';
 import { MANUAL_INDEX } from '../../runs/urls/sitePaths.ts';
 import { renderMarkdown } from './markdown.ts';
 import type { RenderedPage } from './markdown.ts';
+import { movedPages, movesByPage } from './movedPages.ts';
 import { navigationGroupsOf, passagesOf } from './outline.ts';
-import { manualPage } from './page.ts';
-import { CONTENTS_FILE, isCopiedFile, isManualPage, manualPath } from './paths.ts';
+import { manualPage, movedPage } from './page.ts';
+import { CONTENTS_FILE, FIRST_PAGE, isCopiedFile, isManualPage, manualPath } from './paths.ts';
 
 export interface Repository {
   /** The Markdown files in docs/. */
@@ -24,7 +25,12 @@ export interface ManualFiles {
   readonly copies: ReadonlyMap<string, string>;
 }
 
-export function writeManual({ pages, read }: Repository, site: SiteConfig, isWanted = allPaths): ManualFiles {
+export function writeManual(
+  { pages, read }: Repository,
+  site: SiteConfig,
+  isWanted = allPaths,
+  moved = movedPages,
+): ManualFiles {
   const contents = renderMarkdown(CONTENTS_FILE, read(CONTENTS_FILE) ?? '');
   const groups = navigationGroupsOf(contents);
   const sources = new Set([CONTENTS_FILE, ...pages]); // grows by what the pages link to
@@ -43,10 +49,16 @@ export function writeManual({ pages, read }: Repository, site: SiteConfig, isWan
     for (const linked of page.linked) sources.add(linked);
   }
   const wanted = rendered.filter(({ source }) => isWanted(manualPath(source)));
-  const files = new Map(wanted.map((page) => [manualPath(page.source), manualPage(page, groups, site)]));
+  const moves = movesByPage(moved);
+  const files = new Map(
+    wanted.map((page) => [manualPath(page.source), manualPage(page, groups, site, moves.get(page.source))]),
+  );
+  for (const [source, itsMoves] of moves)
+    if (read(source) === null && isWanted(manualPath(source)))
+      files.set(manualPath(source), movedPage(source, groups, site, itsMoves));
   // The specifications are not indexed: they are longer than the manual, and would flood the results.
   const searched = rendered.filter(
-    ({ source }) => source !== CONTENTS_FILE && !/^(?:src|e2e)\//.test(source),
+    ({ source }) => ![CONTENTS_FILE, FIRST_PAGE].includes(source) && !/^(?:src|e2e)\//.test(source),
   );
   files.set(MANUAL_INDEX, JSON.stringify(searched.flatMap(passagesOf)));
   return { files, copies };

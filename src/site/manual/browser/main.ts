@@ -3,6 +3,7 @@
 import { copyToClipboard } from '../../../web/ui/browser/clipboard.ts';
 import { createElement, setUpDialog, language, requireElement } from '../../browser/dom.ts';
 import { manualTexts } from '../texts.ts';
+import { followMove } from './moved.ts';
 import { followTheme, setUpThemeButton } from './theme.ts';
 import '../../../scene/draw/fonts.css';
 import '../../../web/ui/styles/controls.css';
@@ -15,6 +16,7 @@ const COPIED_NOTICE_MS = 2000;
 
 followTheme();
 document.addEventListener('DOMContentLoaded', () => {
+  followMove();
   setUpThemeButton();
   setUpNavigation();
   setUpScrollSpy();
