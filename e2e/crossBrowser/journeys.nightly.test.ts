@@ -138,6 +138,32 @@ describe.for(browsers)('$name', { timeout: 3 * patience.timeout }, (browser) => 
     await page.find('[data-presenting=true]');
   });
 
+  test('the field finds a setting, which applies at once, and Undo takes it back', async () => {
+    const row = '[data-setting=coverage]';
+    const chosen = () => page.text(`${row} [data-checked=true]`);
+    await open(paused);
+    await page.type('.key-field input', 'if a shard is down');
+    await page.find('.find-list [aria-selected=true]', 'If a shard is down');
+    await page.press(keys.enter);
+    await page.find(`${row} input:checked:focus`);
+    await page.click(`${row} label`, 'serve the rest');
+    await soon(chosen).toContain('serve the rest');
+    await page.click('button', 'Undo');
+    await soon(chosen).toContain('stop all');
+  });
+
+  test('pieces are dragged on the design board, and the scorecard follows', async () => {
+    await page.goto(`${site.url}?design&deployment=standalone`);
+    await page.evaluate(inPage.record);
+    await page.drag('[aria-label="Add a replica"]', '[data-zone=z2]');
+    await page.find('.piece', 'n2, replica of n1, in zone 2');
+    await page.drag('.piece[data-name=n1]', '[data-zone=z3]');
+    await page.find('.piece', 'n1, master, in zone 3');
+    expect(await page.has('.board-menu')).toBe(false);
+    await soon(() => page.text('[data-box="power z3"]')).toMatch(/\d+ fail/);
+    await soon(() => page.text('[data-box="power z2"]')).toContain('all served');
+  });
+
   test('every tool opens, and the terminal answers', async () => {
     await open('?scenario=three-masters&seed=7&speed=1');
     await openTool('Terminal');
@@ -305,8 +331,10 @@ describe.for(browsers)('$name', { timeout: 3 * patience.timeout }, (browser) => 
 
   test('a tool that failed to load can be had when the network is back', async () => {
     await open(paused);
+    await page.click('button', 'Tools');
+    await page.find('.menu button', 'Writes'); // the menu is a download too
     site.drops = /./;
-    await openTool('Writes');
+    await page.click('.menu button', 'Writes');
     await page.find('.missing button', 'Try again');
     site.drops = null;
     await page.click('.missing button');

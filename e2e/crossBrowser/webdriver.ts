@@ -83,6 +83,19 @@ export class Session {
     return this.send('/actions', { actions: [{ type: 'key', id: 'keyboard', actions }] });
   }
 
+  /** Drags with the mouse, from the centre of one element to that of another. */
+  async drag(source: string, target: string): Promise<void> {
+    const moveTo = async (selector: string) => ({
+      type: 'pointerMove',
+      origin: await this.find(selector),
+      x: 0,
+      y: 0,
+    });
+    const [down, up] = ['pointerDown', 'pointerUp'].map((type) => ({ type, button: 0 }));
+    const actions = [await moveTo(source), down, await moveTo(target), up];
+    await this.send('/actions', { actions: [{ type: 'pointer', id: 'mouse', actions }] });
+  }
+
   #with<T>(selector: string, name: string, use: (element: ElementId) => T | Promise<T>): Promise<T> {
     return vi.waitFor(async () => {
       const element = await this.evaluate<unknown>(firstVisible, selector, name);
