@@ -7,7 +7,10 @@
  */
 export type MovedPages = Readonly<Record<string, string>>;
 
-export const movedPages: MovedPages = {};
+export const movedPages: MovedPages = {
+  'application.md#compared-with-real-servers': 'reference/counters.md#compared-with-real-servers',
+  'load.md#read-the-picture': 'load.md#overload-a-server',
+};
 
 export interface Move {
   /** The old anchor, or '' for the whole page. */
