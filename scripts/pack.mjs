@@ -37,4 +37,6 @@ using copy = mkdtempDisposableSync(join(tmpdir(), 'hashslot-pack-'));
 for (const { path } of pack(root, '--dry-run').files) cpSync(join(root, path), join(copy.path, path));
 const { scripts: _, ...manifest } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
 writeFileSync(join(copy.path, 'package.json'), `${JSON.stringify(manifest, null, 2)}\n`);
+const { rewritePackedDocs } = await import('./packedDocs.ts'); // its libraries may have been installed just now
+rewritePackedDocs(copy.path);
 console.log(join(destination, pack(copy.path).filename));

@@ -7,7 +7,10 @@ import { buildPackage } from './package.mjs';
 import { buildSite } from './site.mjs';
 
 const { npm_command: command, npm_config_local_prefix: project } = process.env;
-const isOwnInstall = command === 'ci' && project !== undefined && relative(root, project) === '';
+const isOwnProject = project !== undefined && relative(root, project) === '';
+const isOwnInstall = command === 'ci' && isOwnProject;
+// npm sets this variable only for the install in its temporary clone of a git address. A checkout's pages must not change.
+const isTemporaryClone = isOwnProject && '_PACOTE_NO_PREPARE_' in process.env;
 const isRepeatedNpx = command === 'exec' && existsSync(join(root, 'dist/package/cli.mjs'));
 
 if (!isOwnInstall && !isRepeatedNpx) {
@@ -18,4 +21,5 @@ if (!isOwnInstall && !isRepeatedNpx) {
   ensureInstalled();
   await buildSite();
   await buildPackage();
+  if (isTemporaryClone) (await import('./packedDocs.ts')).rewritePackedDocs(root);
 }

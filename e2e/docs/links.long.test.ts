@@ -57,6 +57,7 @@ describe('the check', () => {
   test.each([
     ['[b](B.md)', 'docs/B.md does not exist'],
     ['| ![b](b.png) |', 'docs/b.png does not exist'],
+    ['<img alt="b" src="b.png">', 'docs/b.png does not exist'],
     ['[b]: c.md', 'docs/c.md does not exist'],
     ['[b](b.md#comment)', 'docs/b.md has no heading #comment'],
     ['[b](#keys)', 'docs/a.md has no heading #keys'],

@@ -70,8 +70,7 @@ const figuresIn = (markdown: string): string[] => markdown.match(/(?<=^```hashsl
 const idsIn = (markdown: string): string[] => markdown.match(/(?<=<a id=")[\w-]+/g) ?? [];
 
 function checkLink(page: string, url: string, project: Project): string[] {
-  // With a query, index.html is the playground of the published site. manual.test.ts checks the query.
-  if (/^[a-z]+:|^(?:\.\.\/)+index\.html\?/.test(url)) return [];
+  if (/^[a-z]+:/.test(url)) return [];
   const [file, anchor] = decodeURI(url).split('#');
   const target = file ? posix.join(posix.dirname(page), file).replace(/\/$/, '') : page;
   if (!project.paths.includes(target)) return [`${target} does not exist`];
@@ -95,15 +94,30 @@ function checkCode(page: string, text: string, project: Project): string[] {
   ];
 }
 
+/** The targets of a link or a picture, also of those in HTML. */
+function urlsOf(node: Nodes): string[] {
+  if (node.type === 'html') return node.value.match(/(?<= (?:href|src)=")[^"]+/g) ?? [];
+  return 'url' in node ? [node.url] : [];
+}
+
+const problemsIn = (page: string, project: Project, check: (node: Nodes) => string[]): string[] =>
+  nodesIn(project.read(page)).flatMap((node) =>
+    check(node).map((problem) => `${page}:${node.position?.start.line}: ${problem}`),
+  );
+
+/** With a query, index.html is the playground of the published site. manual.test.ts checks the query. */
+const PLAYGROUND = /^(?:\.\.\/)+index\.html\?/;
+
 /** Returns one line for each problem, such as `PAGE:LINE: TARGET does not exist`. */
 export const brokenReferences = (page: string, project: Project): string[] =>
-  nodesIn(project.read(page)).flatMap((node) => {
-    const problems = [
-      ...('url' in node ? checkLink(page, node.url, project) : []),
-      ...(node.type === 'code' || node.type === 'inlineCode' ? checkCode(page, node.value, project) : []),
-    ];
-    return problems.map((problem) => `${page}:${node.position?.start.line}: ${problem}`);
-  });
+  problemsIn(page, project, (node) => [
+    ...urlsOf(node).flatMap((url) => (PLAYGROUND.test(url) ? [] : checkLink(page, url, project))),
+    ...(node.type === 'code' || node.type === 'inlineCode' ? checkCode(page, node.value, project) : []),
+  ]);
+
+/** The same for links and pictures alone, where the page is read as a file and no site is around it. */
+export const deadLinks = (page: string, project: Project): string[] =>
+  problemsIn(page, project, (node) => urlsOf(node).flatMap((url) => checkLink(page, url, project)));
 
 /** The same for the pages of the manual that a source file names, such as `docs/install.md#from-git`. */
 export const brokenMentions = (file: string, project: Project): string[] =>

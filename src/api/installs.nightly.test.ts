@@ -4,6 +4,7 @@ import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { root } from '../../scripts/install.mjs';
 import { copySources, install, installFromGit, installTools, run, shell } from './testdata/install.ts';
 import { contents, evaluate, example, expectPage, testMainJobs } from './testdata/installed.ts';
 
@@ -58,6 +59,10 @@ test('the file and git give the same package, but only git needs scripts', () =>
     'hashslot',
     'ioredis',
   ]);
+});
+
+test('packing and installing leave the pages of a checkout as they are', () => {
+  expect(contents(join(checkout, 'docs'))).toEqual(contents(join(root, 'docs')));
 });
 
 test.each(['a packed file', 'a folder'] as const)('Jest without settings loads %s', async (way) => {

@@ -25,12 +25,12 @@ export const npmEnvironment = {
 /** Through a shell, since npm is a script on Windows. */
 export const shell = (cwd: string, command: string) => promisify(exec)(command, { cwd, env: npmEnvironment });
 
-/** Makes a project with `npm install ARGS`, and returns its folder. `npmrc` is the text of its .npmrc. */
+/** Makes a project with `npm install --save-dev ARGS`, and returns its folder. `npmrc` is the text of its .npmrc. */
 export async function install(folder: string, args: string, npmrc = ''): Promise<string> {
   mkdirSync(folder);
   writeFileSync(join(folder, 'package.json'), '{}');
   writeFileSync(join(folder, '.npmrc'), npmrc);
-  await shell(folder, `npm install ${args}`);
+  await shell(folder, `npm install --save-dev ${args}`);
   symlinkSync(join(root, 'node_modules/ioredis'), join(folder, 'node_modules/ioredis'), 'junction');
   return folder;
 }
