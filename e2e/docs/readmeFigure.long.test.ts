@@ -1,19 +1,18 @@
-// The README's figure is what the command makes today.
+// The README's figures are what the command makes today.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { tempFolder } from '../../src/node/cli/testdata/program.ts';
-import { FIGURE, readmeFigure } from './readmeFigure.ts';
+import { drawFigure, readmeFigures } from './readmeFigure.ts';
 
-const out = join(tempFolder(), 'failover.svg');
+const out = join(tempFolder(), 'figure.svg');
 
-test('the figure of the README is up to date (npm run docs), and small', async () => {
-  await readmeFigure(out);
+test.each(readmeFigures)('$path is up to date (npm run docs), and small', async (figure) => {
+  const { path, quotedIn } = figure;
+  await drawFigure(figure, out);
   const made = readFileSync(out, 'utf8');
-  expect(made === readFileSync(FIGURE, 'utf8')).toBe(true);
+  expect(made === readFileSync(`${path}.svg`, 'utf8')).toBe(true);
   expect(made.length).toBeLessThan(250_000);
-  expect(readFileSync('README.md', 'utf8')).toContain(`](${FIGURE})`);
-  expect(readFileSync('docs/editor.md', 'utf8')).toContain(
-    readFileSync('docs/pictures/failover.txt', 'utf8'),
-  );
+  expect(readFileSync('README.md', 'utf8')).toContain(`](${path}.svg)`);
+  expect(readFileSync(quotedIn, 'utf8')).toContain(readFileSync(`${path}.txt`, 'utf8'));
 });

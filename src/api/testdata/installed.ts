@@ -2,7 +2,7 @@
 import { spawn } from 'node:child_process';
 import type { ChildProcessWithoutNullStreams } from 'node:child_process';
 import { once } from 'node:events';
-import { readFileSync, readdirSync } from 'node:fs';
+import { readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { chromium } from '@playwright/test';
 import { expect, onTestFinished, test } from 'vitest';
@@ -41,6 +41,7 @@ export async function expectPage(program: ChildProcessWithoutNullStreams): Promi
   try {
     const [said] = await Promise.race([once(program.stdout, 'data'), once(program.stderr, 'data')]);
     expect(String(said)).toMatch(/^Hashslot runs at http:\/\/(?:localhost|127\.0\.0\.1):\d+\/ /);
+    expect(String(said)).toContain('\nOffline use is off');
     await look(/http:\S+/.exec(String(said))?.[0] ?? '');
   } finally {
     program.kill();
@@ -64,6 +65,15 @@ export function testMainJobs(project: () => string): void {
     const file = join(root, 'src/engine/testdata/failover.txt');
     const { stdout } = await shell(project(), `npx --no hashslot run "${file}"`);
     expect(stdout).toBe(readFileSync(file, 'utf8'));
+  });
+
+  test('draws a figure, and scores a design', async () => {
+    const file = join(root, 'docs/pictures/failover.txt');
+    await shell(project(), `npx --no hashslot figure "${file}" --out failover.svg`);
+    expect(readFileSync(join(project(), 'failover.svg'), 'utf8')).toMatch(/^<svg /);
+    writeFileSync(join(project(), 'shop.txt'), 'standalone\n');
+    const { stdout } = await shell(project(), 'npx --no hashslot score shop.txt --json');
+    expect(stdout).toContain('{"fault":"crash"');
   });
 
   test("serves the manual's client", async () => {

@@ -10,6 +10,9 @@ import { stopSignal } from './stopSignal.ts';
 /** Where the built site may be: beside this program in the package, or in dist/ of a checkout. */
 const sites = ['site', '../../../dist'];
 
+/** fileServer.ts refuses the service worker, and the page's menu then says nothing about offline use. */
+const NOT_OFFLINE = 'Offline use is off, so the page needs this server. See docs/publishing.md#offline-use';
+
 /** Returns the folder of the built site; undefined in a checkout that is not built. */
 export const findSite = (): string | undefined =>
   sites
@@ -42,7 +45,7 @@ export async function serveSite(options: Options): Promise<void> {
   const { port, close } = await (options.port === undefined ? serveOnFreePort(options) : serveOn(options));
   const host = options.port === 0 ? '127.0.0.1' : 'localhost'; // such a port is bound on IPv4 only
   const stopped = stopSignal();
-  process.stdout.write(`Hashslot runs at http://${host}:${port}/  (Ctrl+C stops it)\n`);
+  process.stdout.write(`Hashslot runs at http://${host}:${port}/  (Ctrl+C stops it)\n${NOT_OFFLINE}\n`);
   await stopped;
   close();
 }
