@@ -11,7 +11,7 @@ const fields: Readonly<Record<keyof Report, string>> = {
   rules: 'the versions whose rules apply, such as `Redis 7.0 + Redis 8.8`',
   deployment: '`cluster`, `sentinel` or `replication`',
   managed: 'the name of a managed service, or null',
-  exitCode: 'the [exit code](../audit.md#fail-the-build)',
+  exitCode: 'the [exit code](../your-cluster.md#fail-the-build)',
   failures: 'the reasons for code 1, as sentences',
   notJudged: 'what could not be judged, as sentences',
   verdict:
@@ -29,7 +29,7 @@ const fields: Readonly<Record<keyof Report, string>> = {
   ignored: 'facts that no result uses, each with `what` and `name`',
   unread: 'lines that were not understood, each with `place` and `why`',
   refused: 'commands that the server refused',
-  logs: 'null without [logs](../logs.md), else `open` (they end in trouble), `outcomes`, `remarks`, `processes`, `events` (those with a time), `lines` and `unknown`',
+  logs: 'null without [logs](../your-cluster.md#read-your-logs), else `open` (they end in trouble), `outcomes`, `remarks`, `processes`, `events` (those with a time), `lines` and `unknown`',
 };
 
 export const audit: Regions = {

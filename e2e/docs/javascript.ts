@@ -18,7 +18,7 @@ const fixture: Members<Fixture> = {
   advance: ['(time)', "skips that time, such as `'61s'`"],
   state: [
     '()',
-    'all nodes, and the `totals` of writes, errors, pauses, [waits](../clients.md#from-any-language) and load',
+    'all nodes, and the `totals` of writes, errors, pauses, [waits](javascript.md#how-long-clients-wait) and load',
   ],
   notes: ['(listener)', 'calls `listener` with each new note; returns a function that stops this'],
   timeline: ['()', 'a transcript that replays the run, or `null` if it is too long'],

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 
-const page = readFileSync(new URL('../../docs/study.md', import.meta.url), 'utf8');
+const page = readFileSync(new URL('../../docs/reference/command-line.md', import.meta.url), 'utf8');
 const [job = ''] = /kind: Job[^`]*/.exec(page) ?? [];
 
 test('a pod requests a core for each of its threads', () => {

@@ -186,13 +186,13 @@ export const tasks: Readonly<Record<string, string>> = {
   'install.html#install': 'npm package, command line setup, run locally, 설치',
   'publishing.html#publish-the-site': 'self-host, deploy my own copy, 배포, 호스팅',
   'publishing.html#offline-use': 'without internet, 오프라인',
-  'clients.html#test-a-client':
+  'clients.html#test-your-client':
     'connect my app, integration test of failover handling, mock Redis in CI, 클라이언트 테스트, 앱 연결',
-  'your-cluster.html#what-if':
-    'your cluster, which failure stops my design, check my production cluster, single point of failure, paste CLUSTER NODES, 운영 클러스터 점검',
-  'logs.html#read-your-logs':
+  'your-cluster.html#check-your-cluster':
+    'what if, which failure stops my design, check my production cluster, single point of failure, paste CLUSTER NODES, 운영 클러스터 점검',
+  'your-cluster.html#read-your-logs':
     'analyze log files, timeline of an incident, why did my failover happen, post-mortem, 로그 분석',
-  'audit.html#fail-the-build': 'check the topology in CI, fail a GitHub Actions job',
+  'your-cluster.html#fail-the-build': 'check the topology in CI, fail a GitHub Actions job',
   'study.html#study-a-failover': 'tune the node timeout, try different values, statistics over many runs',
   'docker-compose.html#export-to-docker-compose':
     'reproduce on real Redis in containers, docker-compose.yml, 도커',

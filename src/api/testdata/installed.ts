@@ -82,7 +82,7 @@ export function testMainJobs(project: () => string): void {
   });
 
   test('steps the engine, also from CommonJS', async () => {
-    const program = example('docs/engine.md', "from 'hashslot/engine'");
+    const program = example('docs/reference/javascript.md', "from 'hashslot/engine'");
     const said = await evaluate(project(), program);
     expect(said).toMatch(/^n4 is a master after 4\.\d+ s, run [0-9a-f]{16}$/);
     const common = program.replace(/import (.*) from (.*);/, 'const $1 = require($2);');

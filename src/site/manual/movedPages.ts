@@ -10,6 +10,27 @@ export type MovedPages = Readonly<Record<string, string>>;
 export const movedPages: MovedPages = {
   'application.md#compared-with-real-servers': 'reference/counters.md#compared-with-real-servers',
   'load.md#read-the-picture': 'load.md#overload-a-server',
+  'audit.md': 'your-cluster.md#audit-in-a-pipeline',
+  'clients.md#test-a-client': 'clients.md#test-your-client',
+  'clients.md#libraries-that-were-tried': 'reference/javascript.md#libraries-that-were-tried',
+  'clients.md#beside-real-servers': 'reference/javascript.md#beside-real-servers',
+  'editor.md#while-you-type': 'editor.md#use-the-editor',
+  'engine.md': 'reference/javascript.md#create',
+  'engine.md#step-the-engine': 'reference/javascript.md#create',
+  'figures.md': 'editor.md#pictures-from-the-command-line',
+  'figures.md#a-still-or-a-sequence-diagram': 'editor.md#pictures-from-the-command-line',
+  'figures.md#link-it-to-the-run': 'editor.md#pictures-from-the-command-line',
+  'figures.md#good-to-know': 'editor.md#what-a-figure-cannot-show',
+  'logs.md': 'your-cluster.md#read-your-logs',
+  'logs.md#in-a-shell': 'your-cluster.md#read-your-logs',
+  'logs.md#what-it-reads': 'reference/audit.md#logs',
+  'logs.md#what-it-does-not-know': 'your-cluster.md#read-your-logs',
+  'watch.md': 'clients.md#watch-your-program',
+  'watch.md#what-you-see': 'clients.md#watch-your-program',
+  'watch.md#look-back': 'clients.md#watch-your-program',
+  'watch.md#share-a-copy': 'clients.md#watch-your-program',
+  'your-cluster.md#what-if': 'your-cluster.md#check-your-cluster',
+  'your-cluster.md#the-losses': 'your-cluster.md#read-the-verdict',
 };
 
 export interface Move {
