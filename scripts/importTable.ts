@@ -326,6 +326,7 @@ const optionalPaths = {
   operator: ['operator/', 'actions/operate.ts', 'actions/convert.ts'],
   sentinel: [
     'sentinel/',
+    'actions/reconfigure.ts',
     'forecast/sentinelOutlook.ts',
     'forecast/sentinels.ts',
     'survey/context/sentinelContext.ts',
@@ -354,11 +355,11 @@ const optionalPaths = {
 const corePaths = [
   'terminal/interactive.ts',
   'operator/state.ts',
-  ...['addresses', 'linkState', 'numericHost', 'periods', 'select', 'state', 'tally'].map(
+  ...['currentMaster', 'linkState', 'periods', 'select', 'state', 'tally'].map(
     (name) => `sentinel/${name}.ts`,
   ),
   ...['limits', 'scripting', 'sha1', 'shapes'].map((name) => `server/scripts/${name}.ts`),
-  ...['hooks', 'limits', 'task'].map((name) => `cluster/migration/${name}.ts`),
+  ...['hooks', 'task'].map((name) => `cluster/migration/${name}.ts`),
   'insight/command.ts',
   'insight/keyCopies.ts',
   'survey/tiles/resyncs.ts',

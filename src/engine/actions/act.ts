@@ -5,7 +5,7 @@ import { badLineOf } from '../server/index.ts';
 import { receiversOf } from './receivers.ts';
 import { isServer } from '../checkers/world.ts';
 import { changeChaos } from './chaos.ts';
-import { addSentinels } from './reconfigure.ts';
+import type { addSentinels } from './reconfigure.ts';
 import { checkAction } from './check.ts';
 import { conditions } from './conditions.ts';
 import { MAX_NODES } from '../config.ts';
@@ -41,6 +41,7 @@ type TerminalHandler = ActionHandler<'type' | 'save' | 'interrupt' | 'hangup'>;
 
 export const optionalActions = {
   operate: optional<ActionHandler<'operate'>>('operator'),
+  addSentinels: optional<typeof addSentinels>('sentinel'),
   terminal: optional<TerminalHandler>('shell'),
   lab: optional<{ readonly addInLab: typeof addInLab; readonly restartInLab: typeof restartInLab }>('shell'),
   socket: optional<ActionHandler<'socket'>>('bridge'),
@@ -158,7 +159,7 @@ function nonsense(process: ProcessRecord, verb: ProcessVerb): Refusal {
 /** Starts an empty node that has met no other node. Commands make it join a cluster and give it a role. */
 function addNode(context: Context, action: Extract<Action, { type: 'add' }>): Refusal {
   const { run, loop, addNode: make } = context;
-  if (action.sentinels) return addSentinels(context, action.sentinels, action.version);
+  if (action.sentinels) return optionalActions.addSentinels.get()(context, action.sentinels, action.version);
   const machine = machineOf(run);
   if (machine) return optionalActions.lab.get().addInLab(context, machine, action.version);
   if (run.processes.filter(({ kind }) => isServer(kind)).length >= MAX_NODES)

@@ -8,7 +8,7 @@ import { listenerAt, processAtIndex } from '../kernel/state.ts';
 import type { RunState } from '../kernel/state.ts';
 import { machineOf } from '../machine/state.ts';
 import type { SentinelProcess } from '../sentinel/index.ts';
-import { currentAddress } from '../sentinel/addresses.ts';
+import { currentAddress } from '../sentinel/currentMaster.ts';
 import type { Blocker, OutageCause } from '../survey/view.ts';
 import { blocker, commandCause, contactCause, networkCause, peerOf, staysAt } from './attempt.ts';
 import type { Caller } from './attempt.ts';

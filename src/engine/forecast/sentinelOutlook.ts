@@ -2,7 +2,7 @@
 // Boundary: a forecast from outside, for a run in which no person does anything more. It changes nothing.
 import { listenerAt } from '../kernel/state.ts';
 import type { RunState } from '../kernel/state.ts';
-import { currentAddress, promotedOf } from '../sentinel/addresses.ts';
+import { currentAddress, promotedOf } from '../sentinel/currentMaster.ts';
 import type { FailoverState } from '../sentinel/state.ts';
 import { votesFor, votesNeeded } from '../sentinel/tally.ts';
 import {

@@ -3,7 +3,7 @@
 import { isCut } from '../kernel/paths.ts';
 import { listenerAt } from '../kernel/state.ts';
 import type { RunState } from '../kernel/state.ts';
-import { currentAddress } from '../sentinel/addresses.ts';
+import { currentAddress } from '../sentinel/currentMaster.ts';
 import { sentinelOutlook } from './optionalOutlook.ts';
 import { newestOf, suitableReplicas, watchersIn } from '../checkers/sentinelReach.ts';
 import type { Watcher } from '../checkers/sentinelReach.ts';

@@ -1,4 +1,6 @@
 // The optional part that simulates sentinels.
+import { optionalActions } from '../actions/act.ts';
+import { addSentinels } from '../actions/reconfigure.ts';
 import { optionalBehaviours } from '../behaviours.ts';
 import { optionalOutlook } from '../forecast/optionalOutlook.ts';
 import { readiness, sentinelOutlook } from '../forecast/sentinelOutlook.ts';
@@ -14,6 +16,7 @@ import { optionalSentinels } from '../world/sentinels.ts';
 
 export function installSentinel(): void {
   optionalBehaviours.sentinel.install(sentinel);
+  optionalActions.addSentinels.install(addSentinels);
   optionalSentinels.install({ firstConf, formSentinels, reportOf });
   optionalSentinelLines.install(sentinelLines);
   optionalOutlook.install({ sentinelOutlook, readiness, predictSentinels });

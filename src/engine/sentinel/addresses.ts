@@ -1,8 +1,8 @@
-// Host names and addresses of instances, and the present master of a group. Source: SPEC Q10, Q16; createSentinelAddr,
-// announceSentinelAddr, sentinelAddrEqualsHostname, sentinelGetCurrentMasterAddress. Boundary: reads only.
+// Host names and addresses of instances. Source: SPEC Q16; createSentinelAddr,
+// announceSentinelAddr, sentinelAddrEqualsHostname. Boundary: reads only.
 import type { Address, Outbox } from '../kernel/process.ts';
 import { numericHost } from './numericHost.ts';
-import type { HostAddress, Master, Replica, SentinelState } from './state.ts';
+import type { HostAddress, SentinelState } from './state.ts';
 
 /** What it takes to look up a host name. */
 export interface Resolver {
@@ -62,14 +62,4 @@ export function leadsTo(resolver: Resolver, said: Address, { host, ip, port }: H
   const there = resolveHost(resolver, said.ip);
   if (there !== null) return there === ip;
   return said.ip.toLowerCase() === (resolver.sentinel.resolveHostnames ? host : ip).toLowerCase();
-}
-
-export const promotedOf = ({ promoted, replicas }: Master): Replica | null =>
-  promoted === null ? null : (replicas.get(promoted) ?? null);
-
-/** Q10. The group's master as others are told: during a failover the promoted replica, once it has confirmed its role. */
-export function currentAddress(master: Master): HostAddress {
-  const promoted = promotedOf(master);
-  const confirmed = master.failover === 'reconf_slaves' || master.failover === 'update_config';
-  return promoted !== null && confirmed ? promoted.address : master.address;
 }

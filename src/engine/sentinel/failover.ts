@@ -2,7 +2,7 @@
 // Source: SPEC Q7, Q9; sentinelStartFailoverIfNeeded, sentinelFailoverStateMachine and its steps.
 import type { NoteNumber } from '../kernel/process.ts';
 import { NO_NOTE } from '../kernel/process.ts';
-import { promotedOf } from './addresses.ts';
+import { promotedOf } from './currentMaster.ts';
 import { nameOf, tell, tellOf } from './events.ts';
 import { linkOf } from './linkState.ts';
 import { unsigned } from './numbers.ts';

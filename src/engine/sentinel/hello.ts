@@ -1,7 +1,8 @@
 // Hello messages: which sentinels watch a group, and which configuration of the group is the newest.
 // Source: SPEC Q4; sentinelSendHello, sentinelProcessHelloMessage, sentinelForceHelloUpdateForMaster.
 import type { Address, NoteNumber } from '../kernel/process.ts';
-import { announced, currentAddress, leadsTo, placeOrNowhere, samePlace } from './addresses.ts';
+import { announced, leadsTo, placeOrNowhere, samePlace } from './addresses.ts';
+import { currentAddress } from './currentMaster.ts';
 import { flushConf } from './conf.ts';
 import { addressText, describe, nameOf, tell, tellOf } from './events.ts';
 import { addPeer, changeMaster, forgetPeer, masterOf } from './instances.ts';

@@ -1,6 +1,7 @@
 // Reads the INFO of a server, and acts on it.
 // Source: SPEC Q3, Q9, Q10; sentinelRefreshInstanceInfo, sentinelMasterLooksSane.
-import { leadsTo, promotedOf } from './addresses.ts';
+import { leadsTo } from './addresses.ts';
+import { promotedOf } from './currentMaster.ts';
 import { flushConf } from './conf.ts';
 import { nameOf, tellOf } from './events.ts';
 import { crash } from './failover.ts';

@@ -1,7 +1,8 @@
 // After a promotion: tells the other replicas to copy the new master, a few at a time, then makes it the group's master.
 // Source: SPEC Q10; sentinelFailoverReconfNextSlave, sentinelFailoverDetectEnd, sentinelFailoverSwitchToPromotedSlave.
 import type { NoteNumber } from '../kernel/process.ts';
-import { announced, asGiven, promotedOf } from './addresses.ts';
+import { announced, asGiven } from './addresses.ts';
+import { promotedOf } from './currentMaster.ts';
 import { nameOf, tellOf } from './events.ts';
 import { switchTo } from './hello.ts';
 import { changeMaster } from './instances.ts';

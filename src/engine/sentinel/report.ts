@@ -1,6 +1,6 @@
 // What an observer sees of a sentinel: its own belief, with names for addresses. Source: SPEC chapter Q. Boundary: reads only.
 import type { Address } from '../kernel/process.ts';
-import { currentAddress, promotedOf } from './addresses.ts';
+import { currentAddress, promotedOf } from './currentMaster.ts';
 import { isUntried, linkOf } from './linkState.ts';
 import { instancesOf, isFailingOver } from './state.ts';
 import type { Master, SentinelState } from './state.ts';

@@ -9,7 +9,7 @@ import type { SeenServer } from '../checkers/world.ts';
 import { endpoint } from '../kernel/hosts.ts';
 import { endpointAt, listenerAt } from '../kernel/state.ts';
 import type { RunState } from '../kernel/state.ts';
-import { currentAddress } from '../sentinel/addresses.ts';
+import { currentAddress } from '../sentinel/currentMaster.ts';
 import { placesInLab } from '../world/clientKnowledge.ts';
 import type { Roles } from './slotless/roles.ts';
 

@@ -14,7 +14,7 @@ import { eachSpecial, isCut } from '../kernel/paths.ts';
 import type { Address, Input } from '../kernel/process.ts';
 import { listenerAt, processAtIndex } from '../kernel/state.ts';
 import type { ProcessRecord, RunState } from '../kernel/state.ts';
-import { currentAddress } from '../sentinel/addresses.ts';
+import { currentAddress } from '../sentinel/currentMaster.ts';
 import { selectReplica } from '../sentinel/select.ts';
 import { countClients } from '../server/clients/client.ts';
 import { pausedNow } from '../server/clients/pause.ts';

@@ -11,7 +11,8 @@ import { note } from '../notes.ts';
 import { NOBODY, eachRange, slotsOf, slotsText, without } from '../slots.ts';
 import type { SlotSet } from '../slots.ts';
 import { syncSlots } from './rewrite.ts';
-import { addTask, enter, rangesText, tasksOf } from './task.ts';
+import { enter, rangesText, tasksOf } from './task.ts';
+import { addTask } from './addTask.ts';
 import type { Task } from './shapes.ts';
 import { filledAmong } from '../verify.ts';
 

@@ -21,7 +21,8 @@ import { announce, trim } from './imports.ts';
 import { createFlow } from './limits.ts';
 import { connect, tell } from './link.ts';
 import type { OpeningRequest } from './link.ts';
-import { addTask, enter, ownersOf, tasksOf } from './task.ts';
+import { enter, ownersOf, tasksOf } from './task.ts';
+import { addTask } from './addTask.ts';
 import type { Task } from './shapes.ts';
 import { filledAmong } from '../verify.ts';
 

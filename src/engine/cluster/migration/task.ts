@@ -1,47 +1,16 @@
-// The atomic slot migrations of a node: making one, and questions about them and their slots. Source: SPEC A1, A9.
+// The atomic slot migrations of a node: questions about them and their slots. Source: SPEC A1, A9.
 // Boundary: source.ts and target.ts move a task on, and ending.ts ends it.
 import type { Instant } from '../../kernel/time.ts';
 import type { Range } from '../../server/keyspace/dataset.ts';
 import type { ClusterState } from '../cluster.ts';
-import { eachPiece, eachRange, slotsIn } from '../slots.ts';
+import { eachPiece, eachRange } from '../slots.ts';
 import type { SlotSet } from '../slots.ts';
-import { createFlow } from './limits.ts';
 import type { Phase, Snapshot, Task } from './shapes.ts';
 
 const NONE: readonly Task[] = [];
 
 /** Returns the migrations of a node that are not over, the newest first. */
 export const tasksOf = ({ migrations }: ClusterState): readonly Task[] => migrations?.current ?? NONE;
-
-export function addTask(
-  cluster: ClusterState,
-  given: Pick<Task, 'id' | 'end' | 'ranges' | 'peer' | 'phase' | 'why'>,
-  now: Instant,
-): Task {
-  cluster.migrations ??= { count: 0, current: [], past: [], handover: null };
-  const task: Task = {
-    ...given,
-    number: ++cluster.migrations.count,
-    slots: slotsIn(given.ranges),
-    connection: null,
-    error: '',
-    failure: null,
-    retries: 0,
-    createdAt: now,
-    startedAt: given.phase === 'new' ? null : now,
-    changedAt: now,
-    heardAt: now,
-    pause: null,
-    snapshot: null,
-    sent: 0,
-    flow: createFlow(),
-    isListed: false,
-    held: [],
-    arrivals: [],
-  };
-  cluster.migrations.current = [task, ...cluster.migrations.current];
-  return task;
-}
 
 export function enter(task: Task, phase: Phase, now: Instant): void {
   task.phase = phase;

@@ -3,7 +3,7 @@ import { addressText, listenerAt } from '../../kernel/state.ts';
 import type { RunState } from '../../kernel/state.ts';
 import { toMs } from '../../kernel/time.ts';
 import type { Note, NoteContext, ReplicaChoice, UnfitReplica } from '../../record.ts';
-import { promotedOf } from '../../sentinel/addresses.ts';
+import { promotedOf } from '../../sentinel/currentMaster.ts';
 import type { SentinelProcess } from '../../sentinel/index.ts';
 import { linkOf } from '../../sentinel/linkState.ts';
 import { unfitness } from '../../sentinel/select.ts';

@@ -7,7 +7,7 @@ import type { SeenServer } from '../../checkers/world.ts';
 import type { NoteBody } from '../../kernel/process.ts';
 import { listenerAt } from '../../kernel/state.ts';
 import type { RunState } from '../../kernel/state.ts';
-import { currentAddress } from '../../sentinel/addresses.ts';
+import { currentAddress } from '../../sentinel/currentMaster.ts';
 import type { ServerNote } from '../../server/notes.ts';
 import type { Monitor } from '../../availability/monitor.ts';
 import type { ServerView } from '../view.ts';
