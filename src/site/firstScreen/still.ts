@@ -16,6 +16,12 @@ export function momentOfScreen(row: FirstScreenSpec): Moment {
   return carryOut(watch(run, null).momentAt(run.at));
 }
 
+/** Shortens a path's numbers to one decimal. Its dots, which are lines of no length, get whole pixels. */
+const shortPath = (path: string): string =>
+  path.endsWith('h0')
+    ? path.replaceAll(/\d+\.\d+/g, (number) => Number(number).toFixed(0))
+    : path.replaceAll(/(\.\d)\d+/g, '$1');
+
 /**
  * Serializes an SVG element without roles and ARIA names, so that tests and screen readers wait for the live
  * nodes. The layers with the keys and the client button are left out too.
@@ -28,8 +34,7 @@ function serializeElement({ name, attributes, children, textContent }: VirtualSv
     ([key]) => !/^(?:role|tabindex|aria-.*|data-(?:node|role|slots|claims))$/.test(key),
   );
   const written = kept.map(
-    ([key, value]) =>
-      ` ${key}="${escapeHtml(value).replaceAll(/(\.\d)\d+(?=[^\d]|$)/g, key === 'd' ? '$1' : '$&')}"`,
+    ([key, value]) => ` ${key}="${escapeHtml(key === 'd' ? shortPath(value) : value)}"`,
   );
   return `<${name}${written.join('')}>${inside}</${name}>`;
 }
