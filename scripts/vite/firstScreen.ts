@@ -1,5 +1,5 @@
 // Puts the first screen into both pages, and makes a first visit ask for all scripts at once, and then for the worker.
-// Fills in src/lessons/preparedTour.ts, so that the tour can go on from its first screen.
+// Fills in preparedTour.ts and versionsInBrief.ts of src/lessons, so that the tour can go on from its first screen.
 import { basename, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { minifySync, normalizePath } from 'vite';
@@ -42,8 +42,12 @@ export function firstScreen(): Plugin {
       writer = import(pathToFileURL(join(root, 'src/site/firstScreen/write.ts')).href); // by Node, not as part of the config
     },
     load: {
-      filter: { id: /[\\/]src[\\/]lessons[\\/]preparedTour\.ts$/ },
-      handler: async () => `export const preparedTour = ${JSON.stringify((await writer).prepareTour())};`,
+      filter: { id: /[\\/]src[\\/]lessons[\\/](?:preparedTour|versionsInBrief)\.ts$/ },
+      async handler(id) {
+        const { prepareTour, versionsInBrief } = await writer;
+        const name = basename(id, '.ts');
+        return `export const ${name} = ${JSON.stringify(name === 'preparedTour' ? prepareTour() : versionsInBrief)};`;
+      },
     },
     transformIndexHtml: {
       order: 'post',

@@ -170,3 +170,5 @@ export interface Block {
   readonly line: number;
   readonly lines: readonly string[];
 }
+
+export const MAX_PUZZLE_MOVES = 5;

@@ -1,16 +1,16 @@
 // Finds stored steps, answers and progress in today's version of a lesson. What is stored is a name, or a position in version 1.
 // A position is written only while it still means the same. Source: docs/lessons.md. Boundary: values; the page stores them.
+import type { VersionNames } from './versionsInBrief.ts';
 import { stepsIn } from './rubric.ts';
-import type { Rubric } from './rubric.ts';
 
 /**
  * The versions of a lesson, oldest first. Empty for a lesson in a link, which never changes, so that its
  * positions stay valid.
  */
-type Versions = readonly Rubric[];
+export type Versions = readonly VersionNames[];
 export type StoredStep = string | number;
 
-const namesIn = (rubric: Rubric | undefined) => stepsIn(rubric).map(({ name }) => name);
+const namesIn = (version: VersionNames | undefined) => stepsIn(version).map(({ name }) => name);
 
 const nameOf = (versions: Versions, stored: StoredStep): string | null =>
   typeof stored === 'string' ? stored : (namesIn(versions[0])[stored - 1] ?? null);

@@ -3,6 +3,7 @@
 // Anywhere else the page reads and runs the tour like any other lesson.
 import type { Language } from '../runs/languages.ts';
 import type { FinishedTranscript } from '../runs/transcript/index.ts';
+import type { PreparedMarkup } from './format/markup.ts';
 import type { Lesson } from './lesson.ts';
 
 /** What came of running the transcript of a lesson's part. */
@@ -18,6 +19,8 @@ export interface PreparedTour {
   readonly lessons: Readonly<Record<Language, Lesson>>;
   /** The run of each part, with all its steps and its own seed. It is the same in every language. */
   readonly runs: readonly PartRun[];
+  /** The tour's Markdown in all languages, parsed. */
+  readonly markup: PreparedMarkup;
 }
 
 export const preparedTour = null as PreparedTour | null;

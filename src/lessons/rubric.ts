@@ -58,5 +58,6 @@ export const partFor = ({ rotation, parts }: Rubric, part: RubricPart, seed: num
 export const hasFixedSeed = ({ steps }: RubricPart): boolean =>
   steps.some(({ moves, faults }) => moves ?? faults);
 
-export const stepsIn = (rubric: Rubric | undefined): readonly RubricStep[] =>
-  rubric?.parts.flatMap(({ steps }) => steps) ?? [];
+export const stepsIn = <Step>(
+  rubric: { readonly parts: readonly { readonly steps: readonly Step[] }[] } | undefined,
+): readonly Step[] => rubric?.parts.flatMap(({ steps }) => steps) ?? [];

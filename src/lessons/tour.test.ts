@@ -4,10 +4,12 @@ import { languageCodes } from '../runs/languages.ts';
 import { parseQuery } from '../runs/urls/query.ts';
 import { builtInLessons } from './builtIn.ts';
 import { versionsOf } from './versions.ts';
-import { plainText } from './format/markdown.ts';
+import { parseBlocks, parseLines, plainText } from './format/markdown.ts';
+import { markupReader, preparedParser } from './format/markup.ts';
 import { parseLesson } from './format/parse.ts';
 import { stepsIn } from './rubric.ts';
 import { tableIn } from './format/table.ts';
+import { markdownIn, prepareMarkup, tourIn } from './tour.ts';
 
 const lesson = (...lines: readonly string[]) =>
   parseLesson(['# Mine (1 minute)', '```world', 'standalone', '```', ...lines].join('\n'));
@@ -68,4 +70,14 @@ test.for(languageCodes)('the tour has at most 22 steps, of two sentences each, i
   expect(steps.length).toBeLessThanOrEqual(22);
   for (const { name, text } of steps)
     expect(plainText(text.join('\n\n')).match(/[.?](?: |$)/g)?.length, `${name}`).toBeLessThanOrEqual(2);
+});
+
+test.for(languageCodes)('the prepared markup of the tour is what the parser makes, in %s', (language) => {
+  const prepared = markupReader(preparedParser(prepareMarkup()));
+  const tour = tourIn(language);
+  const texts = markdownIn(tour);
+  const lines = texts.filter((text) => !text.includes('\n'));
+  expect(texts.some((text) => text.includes('**'))).toBe(true);
+  expect(prepared.parseBlocks(texts)).toEqual(texts.flatMap((text) => parseBlocks([text], tour)));
+  expect(prepared.parseLines(lines)).toEqual(lines.flatMap((text) => parseLines([text], tour)));
 });

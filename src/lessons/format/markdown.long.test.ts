@@ -2,7 +2,7 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { definitionsIn, parseBlocks, parseLines, plainText } from './markdown.ts';
-import type { Markup } from './markdown.ts';
+import type { Markup } from './markup.ts';
 
 /** An element is printed as tag=attribute‹content›. */
 const print = (nodes: readonly Markup[]): string =>

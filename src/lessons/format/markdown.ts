@@ -2,21 +2,8 @@
 // Boundary: lessons arrive in links, so nothing here runs or loads anything. What is not formatted is shown as written.
 import type { Definition, Image, ImageReference, Link, LinkReference, Nodes, Parents } from 'mdast';
 import { fromMarkdown } from 'mdast-util-from-markdown';
-
-export type Markup = string | MarkupElement;
-
-export interface MarkupElement {
-  readonly tag: 'p' | 'em' | 'strong' | 'code' | 'pre' | 'br' | 'a' | 'ul' | 'ol' | 'li' | 'blockquote';
-  readonly attributes: { readonly href?: string; readonly title?: string; readonly start?: number };
-  readonly children: readonly Markup[];
-}
-
-export interface Links {
-  /** The link definitions of the whole lesson. */
-  readonly definitions?: string;
-  /** The path to the root of the site, where relative links start. */
-  readonly root?: string;
-}
+import { element, markupReader, textOf, unwrapParagraph } from './markup.ts';
+import type { Links, Markup } from './markup.ts';
 
 interface Context {
   readonly source: string;
@@ -56,31 +43,14 @@ const addJoiners = (text: string): string =>
   );
 const removeJoiners = (text: string): string => text.replaceAll(JOINER, '');
 
-const element = (
-  tag: MarkupElement['tag'],
-  children: readonly Markup[],
-  attributes: MarkupElement['attributes'] = {},
-): MarkupElement => ({ tag, attributes, children });
 const codeBlock = (text: string): Markup => element('pre', [element('code', [text])]);
-const unwrapParagraph = (node: Markup): readonly Markup[] =>
-  typeof node !== 'string' && node.tag === 'p' ? node.children : [node];
-const textOf = (nodes: readonly Markup[]): string =>
-  nodes.map((node) => (typeof node === 'string' ? node : textOf(node.children))).join('');
-
-/** Parses Markdown texts into paragraphs, lists, quotations and code blocks. */
-export const parseBlocks = (texts: readonly string[], links: Links = {}): readonly Markup[] =>
-  parse(texts, notInProse, links).flat();
-
-/** Parses each text as inline Markdown, such as a question and its answers. */
-export const parseLines = (texts: readonly string[], links: Links = {}): readonly (readonly Markup[])[] =>
-  parse(texts, notInLine, links).map((nodes) => nodes.flatMap(unwrapParagraph));
-
-/** Strips the Markdown from a text, for places that can hold no markup, such as the title of a tab. */
-export const plainText = (text: string, links: Links = {}): string =>
-  parseLines(text.split('\n\n'), links).map(textOf).join(' ');
-
 /** Parses each text into markup. They are shown together, so they share the limits. */
-function parse(texts: readonly string[], disabled: string[], { definitions = '', root = '' }: Links) {
+export function parseMarkdown(
+  texts: readonly string[],
+  hasBlocks: boolean,
+  { definitions = '', root = '' }: Links,
+) {
+  const disabled = hasBlocks ? notInProse : notInLine;
   let { characters, syntax } = limits;
   const prefix = definitions.length < characters ? addJoiners(definitions) : '';
   return texts.map((text): readonly Markup[] => {
@@ -96,6 +66,8 @@ function parse(texts: readonly string[], disabled: string[], { definitions = '',
       .flatMap((node) => convert(node, { source, targets, root, depth: 0, isInLink: false }));
   });
 }
+
+export const { parseBlocks, parseLines, plainText } = markupReader(parseMarkdown);
 
 const childrenOf = ({ children }: Parents, context: Context): readonly Markup[] =>
   children.flatMap((child) => convert(child, { ...context, depth: context.depth + 1 }));

@@ -1,7 +1,7 @@
 // The prose of a lesson as HTML, for pages that the build writes.
 import { escapeHtml } from '../../runs/escapeHtml.ts';
 import { parseBlocks, parseLines } from './markdown.ts';
-import type { Links, Markup } from './markdown.ts';
+import type { Links, Markup } from './markup.ts';
 
 function htmlOf(node: Markup): string {
   if (typeof node === 'string') return escapeHtml(node);

@@ -3,11 +3,10 @@
 import { isMistake, parseTime, parseTimed } from '../../runs/transcript/index.ts';
 import { TranscriptSyntaxError } from '../../runs/transcript/script.ts';
 import { firstButtonIn, readButtons } from './buttons.ts';
+import { MAX_PUZZLE_MOVES } from '../lesson.ts';
 import type { Block, Button, Lesson, Puzzle } from '../lesson.ts';
 import { WrongLine } from './outline.ts';
 import type { Segment } from './outline.ts';
-
-export const MAX_PUZZLE_MOVES = 5;
 
 export type OpenPuzzle = Omit<Puzzle, 'best'>;
 

@@ -9,6 +9,7 @@ import type * as LessonTools from './lessonTools.ts';
 let tools: typeof LessonTools | null = null;
 
 export const loadLessonTools = () => import('./lessonTools.ts').then((loaded) => (tools = loaded));
+export const loadedLessonTools = () => tools;
 const loadedTools = () => Promise.resolve(tools);
 
 /** Loads the module lessonTools.ts, and shows a banner for as long as that fails. */

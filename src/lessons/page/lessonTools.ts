@@ -3,6 +3,7 @@
 // Boundary: lazyLessonTools.tsx loads this file.
 export { glossaryOf } from '../../i18n/glossary/glossaries.ts';
 export { classTextsOf } from '../../i18n/lazy/class.ts';
+export { parseMarkdown } from '../format/markdown.ts';
 export { parseLesson } from '../format/parse.ts';
 export { restsOf } from '../play/rest.ts';
 export { lengthOf, lineOf, scriptOf } from '../play/script.ts';

@@ -17,6 +17,7 @@ import type { Size } from './screens.ts';
 import { momentOfScreen, renderScreenStill } from './still.ts';
 import { tourScreen } from './tour.ts';
 
+export { versionsInBrief } from '../../lessons/versionsInBrief.ts';
 export { prepareTour } from '../../lessons/tour.ts';
 export { startEarlyWorker } from '../../worker/page/earlyWorker.ts';
 export { boot, fitPicture, showFirstScreen } from '../../web/firstScreen/boot.ts';

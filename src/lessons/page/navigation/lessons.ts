@@ -3,11 +3,11 @@
 import { loadLessons, loadedLesson } from '../../lazyLessons.ts';
 import { lessonNames } from '../../../runs/scenarios/lessonOrder.ts';
 import { preparedTour } from '../../preparedTour.ts';
-import { versionsOf } from '../../versions.ts';
+import { versionNamesOf } from '../versionNames.ts';
+import type { Versions } from '../../places.ts';
 import type { Lesson, Part, Step } from '../../lesson.ts';
 import { lessonFor } from '../../play/rotate.ts';
 import { rubricOf } from '../../rubric.ts';
-import type { Rubric } from '../../rubric.ts';
 import { TOUR, isLessonLink } from '../../../runs/urls/query.ts';
 import { wrongLine } from '../../../runs/share/refusal.ts';
 import { isRefusal } from '../../../runs/share/refusal.ts';
@@ -75,8 +75,8 @@ export async function lessonTextOf({ id }: LessonPlace): Promise<string> {
 }
 
 /** Returns the recorded versions of a lesson. A custom lesson has only its current one. */
-export const lessonVersions = (id: string, lesson: Lesson): readonly Rubric[] =>
-  isLessonLink(id) ? [rubricOf(lesson)] : versionsOf(id);
+export const lessonVersions = (id: string, lesson: Lesson): Versions =>
+  isLessonLink(id) ? [rubricOf(lesson)] : versionNamesOf(id);
 
 /** Parses the text of a custom lesson. A mistake is returned as a refusal that quotes its line. */
 export async function parseCustomLesson(text: string): Promise<Lesson | ShareRefusal> {

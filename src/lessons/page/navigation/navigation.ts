@@ -1,8 +1,8 @@
 // Navigation in a lesson: going to a step, playing its event or solution, leaving for the playground, and
 // coming back. Each of these is a jump to an instant of the same run.
 // Boundary: timeRanges.ts computes the instants.
-import { versionsOf } from '../../versions.ts';
 import { storedStep } from '../../places.ts';
+import { versionNamesOf } from '../versionNames.ts';
 import { isLessonLink, parseQuery } from '../../../runs/urls/query.ts';
 import { isRefusal } from '../../../runs/share/refusal.ts';
 import { isMistake } from '../../../runs/transcript/index.ts';
@@ -43,7 +43,7 @@ export const firstStepPlace = (id: string, seed: number | null): LessonPlace => 
 /** Adds the step's stable identifier, which URLs use and which survives changes to the lesson. */
 const withStoredStep = (place: LessonPlace): LessonPlace => ({
   ...place,
-  stored: storedStep(versionsOf(place.id), place.step),
+  stored: storedStep(versionNamesOf(place.id), place.step),
 });
 
 export async function loadStep({ id, step, seed }: LessonPlace): Promise<LocatedStep | null> {

@@ -4,8 +4,8 @@
 // nothing is stored, and the student's states return after it.
 import { createStore, useStore } from 'zustand';
 import type { Design } from '../../../design/design.ts';
-import { versionsOf } from '../../versions.ts';
 import { findAnswer, findStep, storedAnswer, storedStep } from '../../places.ts';
+import { versionNamesOf } from '../versionNames.ts';
 import type { LessonPlace } from '../../../web/store/index.ts';
 import { saveMoves } from '../puzzle/savedMoves.ts';
 import {
@@ -93,14 +93,14 @@ const OWNER_KEY = 'hashslot.predictions.by';
 function readEntry([key, answer]: [string, unknown]): readonly [string, StepState][] {
   if (typeof answer !== 'string' && typeof answer !== 'number') return [];
   const [id = '', stored = '', seed] = key.split(' ');
-  const versions = versionsOf(id);
+  const versions = versionNamesOf(id);
   const step = findStep(versions, Number(stored) || stored);
   const chosen = step && findAnswer(versions, step, answer);
   return chosen === null ? [] : [[`${id} ${step} ${seed}`, { ...initialStepState, chosen }]];
 }
 
 function printEntry({ id, step, seed }: LessonPlace, chosen: number): readonly [string, string | number] {
-  const versions = versionsOf(id);
+  const versions = versionNamesOf(id);
   return [`${id} ${storedStep(versions, step)} ${seed}`, storedAnswer(versions, step, chosen)];
 }
 

@@ -3,7 +3,8 @@
 // Boundary: puzzleMoves.ts plays the moves.
 import { useEffect } from 'react';
 import type { Puzzle as Rules } from '../../lesson.ts';
-import { MAX_PUZZLE_MOVES, couldSolve } from '../../format/puzzle.ts';
+import { MAX_PUZZLE_MOVES } from '../../lesson.ts';
+import { couldSolve } from '../../format/puzzle.ts';
 import { standingOf } from '../../play/standing.ts';
 import { useStore } from '../../../web/store/index.ts';
 import { useQuery } from '../../../web/ui/run/useQuery.ts';

@@ -1,6 +1,6 @@
 // Makes, undoes, skips and replays the moves of a puzzle. The run is always rebuilt from the list of moves,
 // so no other action can count.
-import { MAX_PUZZLE_MOVES } from '../../format/puzzle.ts';
+import { MAX_PUZZLE_MOVES } from '../../lesson.ts';
 import { isMistake } from '../../../runs/transcript/index.ts';
 import { controls, front } from '../../../web/store/index.ts';
 import type { LessonPlace } from '../../../web/store/index.ts';

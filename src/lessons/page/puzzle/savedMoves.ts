@@ -1,5 +1,5 @@
 // Stores the moves of the open puzzle in sessionStorage, so that a reload of the tab keeps them.
-import { versionsOf } from '../../versions.ts';
+import { versionNamesOf } from '../versionNames.ts';
 import type { LessonPlace } from '../../../web/store/index.ts';
 import { readJsonItem, writeItem } from '../../../web/store/browserStorage.ts';
 import { isReload } from '../../../web/store/runs/opening.ts';
@@ -16,7 +16,7 @@ interface PuzzleMoves {
 
 /** Identifies a puzzle and its player. Moves fit only the version of the puzzle in which they were made. */
 const ownerOf = ({ id, step }: LessonPlace): string =>
-  [id, versionsOf(id).length, step, ensureStoredWork().by].join(' ');
+  [id, versionNamesOf(id).length, step, ensureStoredWork().by].join(' ');
 
 /** Stores a step's moves in place of any earlier ones. */
 export function saveMoves(place: LessonPlace, { moves, isReached, phase }: PuzzleMoves): void {

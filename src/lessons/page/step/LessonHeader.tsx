@@ -3,7 +3,7 @@
 import { ChevronLeft, Ellipsis, X } from 'lucide-react';
 import type { ReactNode } from 'react';
 import type { Lesson } from '../../lesson.ts';
-import { plainText } from '../../format/markdown.ts';
+import { plainText } from './markup.ts';
 import { useStore } from '../../../web/store/index.ts';
 import { useDialogs } from '../../../web/ui/dialogs/dialogs.tsx';
 import { Menu, MenuItem } from '../../../web/ui/menu/Menu.tsx';

@@ -4,7 +4,7 @@ import { useEffect, useMemo } from 'react';
 import type { CSSProperties, ReactNode } from 'react';
 import { useStore as useZustand } from 'zustand';
 import type { Lesson as Read } from '../../lesson.ts';
-import { plainText } from '../../format/markdown.ts';
+import { plainText } from './markup.ts';
 import { findStep, nearestStep } from '../../places.ts';
 import { TOUR, isLessonLink, parseQuery } from '../../../runs/urls/query.ts';
 import type { LessonPlace } from '../../../web/store/index.ts';

@@ -2,8 +2,8 @@
 import { Fragment, createContext, createElement, use, useMemo } from 'react';
 import type { ReactNode } from 'react';
 import type { TermId, Text } from '../../../i18n/index.ts';
-import { parseBlocks, parseLines } from '../../format/markdown.ts';
-import type { Markup } from '../../format/markdown.ts';
+import { parseBlocks, parseLines } from './markup.ts';
+import type { Markup } from '../../format/markup.ts';
 import { TextWithTerms } from '../../../web/ui/terms/Term.tsx';
 import { useWords } from '../../../web/ui/words.tsx';
 import { markTerms, buildTermMatcher } from './glossaryTerms.ts';

@@ -3,7 +3,7 @@
 // Boundary: stepButtons.ts decides which buttons are shown.
 import { useEffect, useRef } from 'react';
 import { useStore as useZustand } from 'zustand';
-import { plainText } from '../../format/markdown.ts';
+import { plainText } from './markup.ts';
 import { lessonNames, puzzleNames } from '../../../runs/scenarios/lessonOrder.ts';
 import { useStore } from '../../../web/store/index.ts';
 import { useDialogs } from '../../../web/ui/dialogs/dialogs.tsx';

@@ -2,7 +2,7 @@
 // never changes.
 import { useEffect, useLayoutEffect, useRef } from 'react';
 import type { RefObject } from 'react';
-import { plainText } from '../../format/markdown.ts';
+import { plainText } from './markup.ts';
 import { front, useStore } from '../../../web/store/index.ts';
 import { usePublishSubject } from '../../../web/panels/story/subjects.ts';
 import { useHeadline } from '../../../web/panels/story/Sentence.tsx';

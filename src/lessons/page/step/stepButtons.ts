@@ -3,7 +3,7 @@
 // `challenge` with a goal. That is a task, solved with the page's controls, or a puzzle, solved with listed
 // moves.
 // Boundary: pure functions, without labels or handlers.
-import { MAX_PUZZLE_MOVES } from '../../format/puzzle.ts';
+import { MAX_PUZZLE_MOVES } from '../../lesson.ts';
 import type { Challenge, Puzzle } from '../../lesson.ts';
 import { isInvestigation } from '../navigation/lessons.ts';
 import type { LocatedStep } from '../navigation/lessons.ts';

@@ -1,7 +1,7 @@
 // Configures the scene for a lesson step: its headline, the followed key, and whether the story is hidden.
 import { useEffect, useLayoutEffect } from 'react';
 import { learnTextsOf } from '../../../i18n/lazy/learn.ts';
-import { plainText } from '../../format/markdown.ts';
+import { plainText } from './markup.ts';
 import { toBytes } from '../../../runs/transcript/bytes.ts';
 import { controls, useLive, useStore } from '../../../web/store/index.ts';
 import type { LessonPlace } from '../../../web/store/index.ts';

@@ -1,8 +1,8 @@
 // Stores how far the student got in each lesson, in localStorage. If storage is full or blocked, nothing is
 // stored and nothing is thrown.
 import { createStore, useStore } from 'zustand';
-import { versionsOf } from '../../versions.ts';
 import { doneUpTo } from '../../places.ts';
+import { versionNamesOf } from '../versionNames.ts';
 import type { DoneSteps } from '../../places.ts';
 import { TOUR } from '../../../runs/urls/query.ts';
 import { readItem, requestPersistentStorage, writeItem } from '../../../web/store/browserStorage.ts';
@@ -42,7 +42,7 @@ export function eraseProgress(): void {
  */
 export function saveStepsDone(lesson: string, steps: number): void {
   const merged = { ...progress.getState(), ...load() };
-  const updated = { ...merged, [lesson]: doneUpTo(versionsOf(lesson), merged[lesson] ?? 0, steps) };
+  const updated = { ...merged, [lesson]: doneUpTo(versionNamesOf(lesson), merged[lesson] ?? 0, steps) };
   progress.setState(updated, true);
   writeItem('localStorage', STORAGE_KEY, JSON.stringify(updated));
   if (lesson !== TOUR) requestPersistentStorage(); // a prompt would interrupt a first visit

@@ -3,7 +3,7 @@ import { afterAll, afterEach, expect, test, vi } from 'vitest';
 import { seededShare } from '../../../engine/index.ts';
 
 // These tests need no built-in lesson, and reading all of them for each tab takes long.
-vi.doMock('../../versions.ts', () => ({ versionsOf: () => [] }));
+vi.doMock('../../versions.ts', () => ({ recordedVersions: [] }));
 afterAll(() => vi.doUnmock('../../versions.ts'));
 
 function storageOf(entries: Readonly<Record<string, string>> = {}) {

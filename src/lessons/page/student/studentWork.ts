@@ -3,8 +3,8 @@
 // Source: docs/class.md.
 // Boundary: if storage is full or blocked, the work lasts until the page is closed, and nothing is thrown.
 import { createStore } from 'zustand';
-import { versionsOf } from '../../versions.ts';
 import { findAnswer, storedAnswer, storedStep } from '../../places.ts';
+import { versionNamesOf } from '../versionNames.ts';
 import type { StoredStep } from '../../places.ts';
 import { stepsIn } from '../../rubric.ts';
 import { TOUR, isLessonLink } from '../../../runs/urls/query.ts';
@@ -120,7 +120,7 @@ export const lessonKey = (id: string): string =>
     : id;
 
 type Place = Pick<LessonPlace, 'id' | 'step'>;
-const keyOf = ({ id, step }: Place): string => `${lessonKey(id)} ${storedStep(versionsOf(id), step)}`;
+const keyOf = ({ id, step }: Place): string => `${lessonKey(id)} ${storedStep(versionNamesOf(id), step)}`;
 
 export const workInStep = ({ steps }: StudentWork, place: Place): StepWork => steps[keyOf(place)] ?? {};
 export const wasErased = ({ erased }: StudentWork, id: string): boolean => erased.includes(lessonKey(id));
@@ -132,7 +132,7 @@ export const wasErased = ({ erased }: StudentWork, id: string): boolean => erase
 export function firstAnswer(stored: StudentWork, place: Place): number | null | undefined {
   const { first } = workInStep(stored, place);
   if (first === undefined || first === null) return first;
-  return findAnswer(versionsOf(place.id), place.step, first) ?? undefined;
+  return findAnswer(versionNamesOf(place.id), place.step, first) ?? undefined;
 }
 
 /** Returns the student number of the work. Null until something was done under a number. */
@@ -148,7 +148,7 @@ function updateStepWork(place: LessonPlace, change: StepWork): void {
 
 /** Records an answer if it is the student's first to this question. Later ones do not count. */
 export function recordFirstAnswer(place: LessonPlace, chosen: number | null): void {
-  const versions = versionsOf(place.id);
+  const versions = versionNamesOf(place.id);
   const hasNoQuestion = versions.length > 0 && !stepsIn(versions.at(-1))[place.step - 1]?.answers;
   if (hasNoQuestion || firstAnswer(latestWork(), place) !== undefined) return;
   const first = chosen === null ? null : storedAnswer(versions, place.step, chosen);

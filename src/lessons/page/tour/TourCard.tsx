@@ -1,6 +1,6 @@
 // A tour step without a picture: Markdown text and tables, in which ✓ and – get labels for screen readers.
 import type { Lesson } from '../../lesson.ts';
-import { parseBlocks, parseLines } from '../../format/markdown.ts';
+import { parseBlocks, parseLines } from '../step/markup.ts';
 import { tableIn } from '../../format/table.ts';
 import { useWords } from '../../../web/ui/words.tsx';
 import { renderLessonMarkup } from '../step/Prose.tsx';
