@@ -13,7 +13,6 @@ describe.each([en, ko])('$language', (words) => {
       valkey.gestures.refusals.busy('', ''),
       valkey.key.offerRead('foo', 'n1', true),
       valkey.lab.situations.empty({ type: 'empty' }).line,
-      valkey.sequence.lanes.consoles,
       valkey.situations.unformed({ type: 'unformed', nodes: 6, allRun: true }).line,
       valkey.slotless.labels.tools.terminal,
       valkey.slotless.stage.clients.cli,

@@ -44,7 +44,6 @@ export function withProgramsOf(version: Version, words: Catalogue): Catalogue {
     key: renamed(words.key, 'offerRead'),
     lab: renamed(words.lab, 'situations'),
     notes: renamed(words.notes, 'killed'),
-    sequence: renamed(words.sequence, 'lanes'),
     situations: renamed(words.situations, 'unformed', 'redirected'),
     slotless: {
       ...words.slotless,

@@ -76,7 +76,7 @@ const inFigure = [
 ];
 /** Matches the texts that load with their panels. */
 const lazyTexts =
-  /^i18n\/\w+\/(?:class|compare|details|facts|figure|find|glossary|learn|legend|network|reading|settingsTab|shards|targetMenu|terminal|why|writes)\.ts$/;
+  /^i18n\/\w+\/(?:articles|class|compare|details|facts|figure|find|glossary|learn|legend|network|reading|sequence|settingsTab|shards|shareDialog|targetMenu|terminal|why|writes)\.ts$/;
 
 const modulesOf = (url: string): string[] => JSON.parse(readFileSync(modulesFile(url), 'utf8')) as string[];
 
@@ -123,8 +123,8 @@ async function gzippedKb(page: Page, urls: readonly string[]): Promise<number> {
 }
 
 for (const [address, maxKb, maxFiles] of [
-  ['index.html', 700, 11],
-  ['embed.html', 680, 9],
+  ['index.html', 675, 11],
+  ['embed.html', 655, 9],
 ] as const)
   test(`${address} starts on less than ${maxKb} kB`, async ({ page }) => {
     const urls: string[] = [];
@@ -153,10 +153,10 @@ test("a figure with a transcript asks for its reader before the page's script ha
   expect(scripts).toEqual(early);
 });
 
-const MAX_TOUR_KB = 715;
+const MAX_TOUR_KB = 665;
 /** Matches what the tour's first steps do without. */
 const notInTour =
-  /^src\/(?:scene\/(?:ring|shards)|offers\/available|web\/app\/Playground|web\/panels\/(?:act|gestures|terminal)|lessons\/(?:en|ko|format\/parse)|runs\/transcript\/parse|i18n\/\w+\/(?:facts|glossary)\.ts|worker\/jobs|engine\/insight\/index)/;
+  /^src\/(?:scene\/(?:ring|shards)|offers\/available|web\/app\/Playground|web\/panels\/(?:act|gestures|terminal)|lessons\/(?:en|ko|format\/(?:markdown|parse)|versions)|runs\/transcript\/parse|i18n\/\w+\/(?:facts|glossary)\.ts|worker\/jobs|engine\/insight\/index)/;
 
 test('the tour plays its first parts with one worker, and without the playground or a parser @quick', async ({
   page,

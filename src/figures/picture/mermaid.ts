@@ -1,6 +1,7 @@
 // A sequence diagram as Mermaid text. Source: https://mermaid.js.org/syntax/sequenceDiagram.html
 // Boundary: Mermaid has no thick lines and no slanted arrows, so roles are only told by events, and a delay by its label.
 import type { Catalogue, HeadlineText } from '../../i18n/index.ts';
+import { sequenceTextsOf } from '../../i18n/lazy/sequence.ts';
 import { withRepeatCount } from '../../scene/sequence/lanes.ts';
 import { arrowLabelOf, formatRowTime } from '../../scene/sequence/sequence.ts';
 import type { ArrowRow } from '../../scene/sequence/rows.ts';
@@ -36,7 +37,7 @@ function withBlockedTime(arrow: ArrowRow, above: Sequence['rows'], words: Catalo
     .findLast((message) => message.from === to && message.to === from);
   const blocked = at - (command?.arrived?.at ?? at);
   return blocked >= BLOCKED_US
-    ? { ...arrow, text: `${arrow.text} (${words.sequence.waits.later(words.length(blocked))})` }
+    ? { ...arrow, text: `${arrow.text} (${sequenceTextsOf(words).waits.later(words.length(blocked))})` }
     : arrow;
 }
 

@@ -1,6 +1,7 @@
 // The options that choose what a figure shows: several followed keys, a part of a sequence, and whose headline counts.
 import { describe, expect, test } from 'vitest';
 import { catalogue as en } from '../../i18n/en/index.ts';
+import { sequenceTextsOf } from '../../i18n/lazy/sequence.ts';
 import { NEWS_US } from '../../runs/timeline/results.ts';
 import {
   describeMistake,
@@ -114,7 +115,7 @@ describe('a sequence diagram', () => {
   test('begins at `from`, without a word about what came before', () => {
     const text = textOf({ from: ask.at('moved') });
     expect(arrowsIn(text)).toHaveLength(6);
-    expect(text).not.toContain(en.sequence.earlier);
+    expect(text).not.toContain(sequenceTextsOf(en).earlier);
   });
 
   test('has lanes and no rows before `from`', () => {

@@ -2,6 +2,7 @@
 import { select } from 'd3';
 import type { Instant } from '../../engine/index.ts';
 import { clock } from '../../i18n/index.ts';
+import { sequenceTextsOf } from '../../i18n/lazy/sequence.ts';
 import { estimateTextWidth } from '../../scene/diagram/fontSizes.ts';
 import { createSvgPrinter } from '../../scene/draw/svgPrinter.ts';
 import { VirtualSvgElement } from '../../scene/draw/virtualSvg.ts';
@@ -80,6 +81,6 @@ export function* stillSequence(run: FigureRun, options: FigureOptions): Work<Fig
     isEmpty: layout.rows.length === 0,
     hash,
     title: said.headline,
-    alt: paragraphOf(words.sequence.name, result),
+    alt: paragraphOf(sequenceTextsOf(words).name, result),
   };
 }

@@ -23,11 +23,9 @@ import { compareButtons } from './compareButtons.ts';
 import { charts } from './charts.ts';
 import { traffic } from './traffic.ts';
 import { key } from './key.ts';
-import { sequence } from './sequence.ts';
 import { share } from './share.ts';
 import { slots } from './slots.ts';
 import { time } from './time.ts';
-import { articles } from './articles.ts';
 import { served } from './served.ts';
 import { start } from './start.ts';
 import { tour } from './tour.ts';
@@ -73,11 +71,9 @@ const buildCatalogue = (roleNoun: RoleNoun): Catalogue => ({
   traffic,
   key: key(roleNoun),
   commands: commands(roleNoun),
-  sequence: sequence(roleNoun),
   share,
   slots,
   time: time(roleNoun),
-  articles,
   served,
   start,
   tour,

@@ -4,6 +4,7 @@ import { count } from './format.ts';
 import type { RoleNoun } from './roleNoun.ts';
 
 export const labels = (roleNoun: RoleNoun): Labels => ({
+  views: { name: 'View', ring: 'Ring', shards: 'Shards', flow: 'Flow', sequence: 'Sequence' },
   page: {
     title: `Hashslot: kill a Redis Cluster ${roleNoun.master} and watch its replica take over`,
     skipToStory: 'Skip to the story',

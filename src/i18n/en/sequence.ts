@@ -4,7 +4,6 @@ import { count } from './format.ts';
 import type { RoleNoun } from './roleNoun.ts';
 
 export const sequence = (roleNoun: RoleNoun): SequenceTexts => ({
-  views: { name: 'View', ring: 'Ring', shards: 'Shards', flow: 'Flow', sequence: 'Sequence' },
   name: 'Sequence diagram',
   empty: 'The story has no steps yet. The messages that lead to them will be drawn here.',
   computing: 'Finding the messages…',
@@ -104,7 +103,6 @@ export const sequence = (roleNoun: RoleNoun): SequenceTexts => ({
     client: 'client',
     workload: 'clients',
     programs: 'programs',
-    consoles: 'redis-cli',
     otherWorkload: 'workload',
     group: {
       masters: (n) => count(n, roleNoun.master, roleNoun.masters),

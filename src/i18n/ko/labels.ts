@@ -4,6 +4,7 @@ import type { Labels } from '../texts/panels/labels.ts';
 import { number } from './format.ts';
 
 export const labels: Labels = {
+  views: { name: '보기', ring: '링', shards: '샤드', flow: '흐름', sequence: '시퀀스' },
   page: {
     title: 'Hashslot: Redis Cluster 페일오버 시뮬레이터',
     skipToStory: '이벤트로 건너뛰기',

@@ -5,7 +5,6 @@ import { number } from './format.ts';
 import type { RoleNoun } from './roleNoun.ts';
 
 export const sequence = (roleNoun: RoleNoun): SequenceTexts => ({
-  views: { name: '보기', ring: '링', shards: '샤드', flow: '흐름', sequence: '시퀀스' },
   name: '시퀀스 다이어그램',
   empty: '이벤트 목록에 항목이 생기면 원인이 된 메시지를 여기에 표시합니다.',
   computing: '메시지를 찾는 중…',
@@ -103,7 +102,6 @@ export const sequence = (roleNoun: RoleNoun): SequenceTexts => ({
     client: '클라이언트',
     workload: '클라이언트',
     programs: '프로그램',
-    consoles: 'redis-cli',
     otherWorkload: '워크로드',
     group: {
       masters: (n) => `${roleNoun.master} ${number(n)}대`,

@@ -9,6 +9,7 @@ import { contentsPage } from './contents.ts';
 import type { SiteConfig } from '../../site/template/pageTemplate.ts';
 import { english } from '../../i18n/index.ts';
 import { articles as koreanTexts } from '../../i18n/ko/articles.ts';
+import { articleTextsOf } from '../../i18n/lazy/articles.ts';
 
 const unknown: SiteConfig = { address: null, icon: '<link rel="icon" href="data:," />' };
 
@@ -74,7 +75,7 @@ const figure: StepFigure = {
 
 const article: Article = {
   language: 'en',
-  texts: english.articles,
+  texts: articleTextsOf(english),
   name: 'lost',
   lesson,
   opening: { seen: 'n1: master.', wide: '', narrow: '' },

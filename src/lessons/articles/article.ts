@@ -8,7 +8,7 @@ import type { Block, Challenge, DoBlock, Lesson, Question, Step } from '../lesso
 import { answerOrder } from '../play/shuffle.ts';
 import type { QuestionPlace } from '../play/shuffle.ts';
 import { plainText } from '../format/markdown.ts';
-import type { Links } from '../format/markdown.ts';
+import type { Links } from '../format/markup.ts';
 import { lessonFolder, renderLessonDocument, pathTo } from '../../site/template/pageTemplate.ts';
 import type { SiteConfig } from '../../site/template/pageTemplate.ts';
 import { narrowSize, wideSize } from './stepPicture.ts';

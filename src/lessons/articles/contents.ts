@@ -12,6 +12,7 @@ import type { SiteConfig } from '../../site/template/pageTemplate.ts';
 import { playgroundPath } from '../../runs/urls/sitePaths.ts';
 import type { Catalogue } from '../../i18n/index.ts';
 import { learnTextsOf } from '../../i18n/lazy/learn.ts';
+import { articleTextsOf } from '../../i18n/lazy/articles.ts';
 import { escapeHtml } from '../../runs/escapeHtml.ts';
 
 type LessonEntry = Pick<Article, 'name' | 'lesson'>;
@@ -29,7 +30,8 @@ export const hasStaticPage = (name: string): boolean =>
 export const thumbnailPath = (topic: string): string => `learn/topics/${topic}.svg`;
 
 export function contentsPage(words: Catalogue, entries: readonly LessonEntry[], site: SiteConfig): string {
-  const { language, articles: texts, scenarios } = words;
+  const { language, scenarios } = words;
+  const texts = articleTextsOf(words);
   const learn = learnTextsOf(words);
   const root = pathTo(lessonFolder(language, null), '');
   const playgroundHref = (query: Record<string, string>): string =>

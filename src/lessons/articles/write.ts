@@ -3,6 +3,7 @@
 import type { Thumbnails } from '../../figures/thumbnails/index.ts';
 import { loadCatalogue } from '../../i18n/index.ts';
 import type { Catalogue } from '../../i18n/index.ts';
+import { articleTextsOf } from '../../i18n/lazy/articles.ts';
 import type { Lesson } from '../lesson.ts';
 import { builtInLessons } from '../builtIn.ts';
 import { plainText } from '../format/markdown.ts';
@@ -64,7 +65,7 @@ export async function writeArticles(
         files,
         {
           language,
-          texts: words.articles,
+          texts: articleTextsOf(words),
           name,
           lesson,
           pageTitle: pageTitles[name]?.[language],

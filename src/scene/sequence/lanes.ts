@@ -3,6 +3,7 @@
 // Boundary: pure; positions are in layout.ts.
 import { isNamedClient, shownName } from '../../engine/names.ts';
 import type { Catalogue } from '../../i18n/index.ts';
+import { sequenceTextsOf } from '../../i18n/lazy/sequence.ts';
 import type { ProcessStateChange, Trace, TracedProcess } from '../../worker/trace/types.ts';
 import { truncateInMiddle } from '../../story/commands/text.ts';
 import type { Note } from '../../story/state/run.ts';
@@ -83,7 +84,8 @@ function namesToGroup(weights: ReadonlyMap<string, number>): readonly string[] {
   return ranked.slice(Math.min(activeCount, MAX_SERVER_LANES - 1)).map(([name]) => name);
 }
 
-function groupLane(members: readonly TracedProcess[], { sequence }: Catalogue): Lane {
+function groupLane(members: readonly TracedProcess[], words: Catalogue): Lane {
+  const sequence = sequenceTextsOf(words);
   const isMaster = ({ changes }: TracedProcess): boolean => changes.every(({ state }) => state === 'master');
   const memberKind = members.every(({ kind }) => kind === 'sentinel')
     ? 'sentinels'
@@ -97,9 +99,11 @@ function groupLane(members: readonly TracedProcess[], { sequence }: Catalogue): 
 function clientLabel(
   { name, kind, label, isApp }: TracedProcess,
   all: readonly TracedProcess[],
-  { sequence, stage }: Catalogue,
+  words: Catalogue,
   maxLetters: number,
 ): string {
+  const sequence = sequenceTextsOf(words);
+  const { stage } = words;
   if (isApp) return stage.clients.app;
   if (label) return truncateInMiddle(label, maxLetters);
   if (isNamedClient(name)) return truncateInMiddle(shownName(name), maxLetters);
@@ -150,7 +154,7 @@ export function chooseSequenceLanes(
       ? [
           {
             id: CONSOLE_LANE_ID,
-            label: words.sequence.lanes.consoles,
+            label: words.stage.clients.cli,
             kind: 'client',
             members: consoles,
             changes: [],

@@ -3,6 +3,7 @@
 // Boundary: pure. Down each lane, things appear in the order in which they happened there.
 import type { ProcessState } from '../../engine/index.ts';
 import type { Catalogue } from '../../i18n/index.ts';
+import { sequenceTextsOf } from '../../i18n/lazy/sequence.ts';
 import type { ProcessStateChange } from '../../worker/trace/types.ts';
 import { truncateToWidth } from '../diagram/fontSizes.ts';
 import type { TextFace } from '../diagram/fontSizes.ts';
@@ -140,7 +141,10 @@ function lanesToDraw(
   if (!first || !second || room.width >= 560 || layOutColumns(lanes, room, gutter).fit === 'roomy')
     return lanes;
   const members = clients.flatMap((lane) => lane.members);
-  return [{ ...first, label: words.sequence.lanes.allClients, members }, ...lanes.slice(clients.length)];
+  return [
+    { ...first, label: sequenceTextsOf(words).lanes.allClients, members },
+    ...lanes.slice(clients.length),
+  ];
 }
 
 const laneOf = (row: SequenceRow): string | null =>

@@ -4,6 +4,7 @@ import { isNodeName } from '../../engine/names.ts';
 import type { Catalogue } from '../../i18n/index.ts';
 import type { SequenceEvent } from '../../i18n/texts/stage/sequence.ts';
 import { OPERATOR, printable } from '../../i18n/formatting/wire.ts';
+import { sequenceTextsOf } from '../../i18n/lazy/sequence.ts';
 import type {
   MessageMeaning,
   Trace,
@@ -76,7 +77,8 @@ const messageTones: Partial<Readonly<Record<MessageMeaning['type'], RowTone>>> =
   missedWrites: 'frozen',
 };
 
-function messageText(says: MessageMeaning, { sequence }: Catalogue): string {
+function messageText(says: MessageMeaning, words: Catalogue): string {
+  const sequence = sequenceTextsOf(words);
   if ('text' in says) return says.text;
   if (says.type === 'redirect') return sequence.redirect(says);
   return sequence.arrows[says.type]('node' in says ? says.node : '');
@@ -139,7 +141,8 @@ const failureTerms: Partial<Readonly<Record<Note['type'], string>>> = {
   '+odown': 'ODOWN',
 };
 
-function describeNote(note: Note, { sequence }: Catalogue): readonly [text: string, RowTone] | null {
+function describeNote(note: Note, words: Catalogue): readonly [text: string, RowTone] | null {
+  const sequence = sequenceTextsOf(words);
   const eventTexts = sequence.events;
   if (note.type === 'voteRefused') return [sequence.refusals[note.why], 'quiet'];
   if (note.type === 'writeLost') return [eventTexts.keyLost(printable(note.key)), 'failed'];
@@ -191,7 +194,7 @@ function rowsForNote(
           at,
           order,
           lane: process,
-          text: title ?? (term ? words.sequence.withTerm(text, term) : text),
+          text: title ?? (term ? sequenceTextsOf(words).withTerm(text, term) : text),
           tone,
           notes: [note],
           about: processesConcerned(note),
@@ -204,13 +207,15 @@ function rowsForNote(
  * Returns the band that introduces a slot moved by redis-cli, if this message begins that move. Only one slot
  * is drawn, as an example of all.
  */
-function slotExampleBand({ at, order, from, says }: TracedMessage, { sequence }: Catalogue): BandRow[] {
+function slotExampleBand({ at, order, from, says }: TracedMessage, words: Catalogue): BandRow[] {
+  const sequence = sequenceTextsOf(words);
   const [, slot] =
     /^CLUSTER SETSLOT (\d+) importing/i.exec(from === OPERATOR && 'text' in says ? says.text : '') ?? [];
   return slot ? [{ type: 'action', at, order: order - 0.1, text: sequence.eachSlot(slot) }] : [];
 }
 
-function rowForSyncStep({ at, order, process, type }: TracedSyncStep, { sequence }: Catalogue): EventRow {
+function rowForSyncStep({ at, order, process, type }: TracedSyncStep, words: Catalogue): EventRow {
+  const sequence = sequenceTextsOf(words);
   return { type: 'event', at, order, lane: process, text: sequence.events[type](''), tone: 'ink', notes: [] };
 }
 

@@ -3,6 +3,7 @@
 // Boundary: the worker finds the messages (worker/trace); layout.ts positions them.
 import type { Catalogue } from '../../i18n/index.ts';
 import { secondsAndTenths, stamp } from '../../i18n/formatting/format.ts';
+import { sequenceTextsOf } from '../../i18n/lazy/sequence.ts';
 import type { Trace, TraceQuery } from '../../worker/trace/types.ts';
 import type { Chapter } from '../../story/chapters/index.ts';
 import { MAX_SEQUENCE_CHAPTERS, anchorNotesOf } from './anchors.ts';
@@ -73,7 +74,7 @@ function waitReasonText(
 ): string | null {
   const before = earlier.at(-1);
   const gap = formatWait(before?.at ?? 0, next.at, words);
-  const { waits } = words.sequence;
+  const { waits } = sequenceTextsOf(words);
   const suspicion = noteOf(next);
   if (suspicion?.type === 'pfail' || suspicion?.type === '+sdown') {
     const lastNoteOfSuspect = earlier
@@ -100,7 +101,7 @@ function withWaits(rows: readonly SequenceRow[], trace: Trace, words: Catalogue)
     const before = all.at(-1);
     const gap = before ? row.at - before.at : 0;
     const reason = gap >= LONG_GAP_US / 4 ? waitReasonText(all, row, trace, words) : null;
-    const text = reason ?? words.sequence.waits.later(formatWait(before?.at ?? 0, row.at, words));
+    const text = reason ?? sequenceTextsOf(words).waits.later(formatWait(before?.at ?? 0, row.at, words));
     if (before && (reason !== null || gap >= LONG_GAP_US))
       all.push({ type: 'wait', at: before.at, order: row.order - 0.25, text });
     all.push(row);
@@ -128,7 +129,7 @@ export function buildSequence(
   const [first] = rows;
   const isTruncated = first !== undefined && (since > (start ?? 0) || kept.length < afterStart.length);
   const top: BandRow[] = isTruncated
-    ? [{ type: 'wait', at: first.at, order: first.order - 0.25, text: words.sequence.earlier }]
+    ? [{ type: 'wait', at: first.at, order: first.order - 0.25, text: sequenceTextsOf(words).earlier }]
     : [];
   return { lanes, rows: [...top, ...rows] };
 }
@@ -141,18 +142,18 @@ export function lateDelayOf({ messages: [{ at, arrived, dueAt }] }: ArrowRow): n
 /** Returns an arrow's label, with the delay appended if the message was late. */
 export const arrowLabelOf = (arrow: ArrowRow, words: Catalogue): string =>
   lateDelayOf(arrow) > 0
-    ? `${arrow.text} (${words.sequence.spoken.late(words.length(lateDelayOf(arrow)))})`
+    ? `${arrow.text} (${sequenceTextsOf(words).spoken.late(words.length(lateDelayOf(arrow)))})`
     : arrow.text;
 
 /**
  * Formats a row's time in seconds and tenths. After the first minute it has minutes, as in the story: 1:42.4.
  */
 export const formatRowTime = (at: number, words: Catalogue): string =>
-  at < 60_000_000 ? words.sequence.time(secondsAndTenths(at)) : stamp(at).slice(0, -2);
+  at < 60_000_000 ? sequenceTextsOf(words).time(secondsAndTenths(at)) : stamp(at).slice(0, -2);
 
 /** Returns a row as a sentence, for the diagram's text form and for screen readers. */
 export function rowSentenceOf(row: SequenceRow, { lanes }: Sequence, words: Catalogue): string {
-  const { spoken } = words.sequence;
+  const { spoken } = sequenceTextsOf(words);
   const name = (lane: string): string => lanes.find(({ id }) => id === lane)?.label ?? lane;
   const time = formatRowTime(row.at, words);
   if (row.type === 'event') return `${time}, ${name(row.lane)}: ${row.text}`;

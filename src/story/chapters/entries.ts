@@ -160,17 +160,6 @@ export function foldOldSteps(
   return entries.length - shown.length > 1 ? shown : entries; // the button would take the place of a single one
 }
 
-/**
- * Drops the leading chapters in which a background client only fills its empty slot table. They mean nothing
- * to a reader who has not acted yet.
- */
-export function withoutFirstRedirects(chapters: readonly Chapter[]): readonly Chapter[] {
-  const first = chapters.findIndex(
-    ({ summary, notes }) => summary.type !== 'redirected' || notes[0]?.causes.length !== 0,
-  );
-  return first < 0 ? [] : chapters.slice(first);
-}
-
 /** Whether the chapter tells that the user has stopped or started a process, or has cut or healed the network. */
 export const isUsersFaultOrRepair = ({ summary }: Chapter): boolean =>
   'by' in summary && summary.by === 'you' && ['action', 'cut', 'healed'].includes(summary.type);

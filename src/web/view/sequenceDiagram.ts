@@ -4,6 +4,7 @@
 import { select } from 'd3';
 import type { Selection } from 'd3';
 import type { Catalogue } from '../../i18n/index.ts';
+import { sequenceTextsOf } from '../../i18n/lazy/sequence.ts';
 import type { StageTheme } from '../../scene/diagram/input.ts';
 import { fontSizesFor } from '../../scene/diagram/fontSizes.ts';
 import { drawSequenceHeads, drawSequenceRows, extraLabelHeight } from '../../scene/sequence/drawSequence.ts';
@@ -184,7 +185,7 @@ export function createSequenceDiagram(
     const headGroups = drawSequenceHeads(heads.attr('height', layout.headHeight).append('g'), layout, shards);
     if (onSelect) addHeadButtons(headGroups, onSelect, focusedHead);
     else heads.attr('aria-hidden', 'true');
-    body.attr('height', layout.height - layout.headHeight).attr('aria-label', words.sequence.name);
+    body.attr('height', layout.height - layout.headHeight).attr('aria-label', sequenceTextsOf(words).name);
     const rows = markRows(drawSequenceRows(body.append('g'), layout, shards), picked);
     const buttons = addArrowButtons(rows, layout, focusedOrder ?? picked, onPress);
     buttons

@@ -11,12 +11,14 @@ import { useLogStory } from './useLogStory.ts';
 import { svgDataUrl } from '../../../figures/page/maker/raster.ts';
 import { Checkbox } from '../../../web/ui/controls/inputs.tsx';
 import { addStyles } from '../../../web/ui/loading/addStyles.ts';
+import { shareDialogTextsOf } from '../../../i18n/lazy/shareDialog.ts';
 import styles from '../../../web/panels/share/dialog.css?inline';
 
 addStyles(styles);
 
 export function LogStoryShareDialog() {
-  const { share, language } = useWords();
+  const { language } = useWords();
+  const share = shareDialogTextsOf({ language });
   const texts = logTexts[language];
   const story = useLogStory();
   const [isNamed, setNamed] = useState(false);

@@ -3,6 +3,7 @@
 import { useEffect, useId, useMemo, useState } from 'react';
 import { sideLetters } from '../../../export/comparison/sides.ts';
 import { takeAlongTextsOf } from '../../../i18n/lazy/takeAlong.ts';
+import { shareDialogTextsOf } from '../../../i18n/lazy/shareDialog.ts';
 import type { SharedRun } from '../../../runs/share/run.ts';
 import { isLocal } from '../../../runs/urls/snippet.ts';
 import { ComposeOmissions } from '../../../web/panels/share/ComposeOmissions.tsx';
@@ -31,7 +32,7 @@ export interface ShareDesignProps {
 }
 
 function LinkSection({ run, copying }: { readonly run: SharedRun; readonly copying: CopyState }) {
-  const { link, local } = useWords().share;
+  const { link, local } = shareDialogTextsOf(useWords());
   const { share } = useDesignTexts();
   const [address, setAddress] = useState<string | null>();
   const { attempt } = copying;
@@ -130,7 +131,7 @@ function Exports({ original, isAnonymized, designs, scorecards }: ExportsProps) 
 }
 
 export function ShareDesignDialog({ designs, scorecards, onClose }: ShareDesignProps) {
-  const { keep, replaced, composeKeeps } = useWords().share;
+  const { keep, replaced, composeKeeps } = shareDialogTextsOf(useWords());
   const { share, headlines } = useDesignTexts();
   const [isNamed, setNamed] = useState(false);
   const [first, second] = designs; // the array may be a new one on each render

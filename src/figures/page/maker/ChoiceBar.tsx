@@ -17,7 +17,7 @@ export interface ChoiceProps {
 }
 
 function ViewPicker({ design, onChange }: ChoiceProps) {
-  const { views } = useWords().sequence;
+  const { views } = useWords().labels;
   const name = useId();
   return (
     <div className="segmented" role="radiogroup" aria-label={views.name}>

@@ -14,6 +14,7 @@ import { serverNamesOf } from './options.ts';
 import { useFigureTexts } from './texts.ts';
 import { startAbortable } from './useEngine.ts';
 import type { DrawnStill } from './useStill.ts';
+import { shareDialogTextsOf } from '../../../i18n/lazy/shareDialog.ts';
 
 /**
  * Whether this is the single-file build, which has no hashslot.js beside it for the element's code to load.
@@ -89,7 +90,7 @@ interface Props extends ChoiceProps {
 
 export function CodePanel({ form, drawn, site, copying, ...choice }: Props) {
   const { codes: texts, time } = useFigureTexts();
-  const { share } = useWords();
+  const share = shareDialogTextsOf(useWords());
   const [code, setCode] = useState<string | null>('');
   const { attempt } = copying;
   useEffect(

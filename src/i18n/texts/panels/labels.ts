@@ -1,6 +1,8 @@
 // Every fixed text of the page, by its place. It is a function if a value is part of the text.
+import type { StageViewName } from '../../../runs/urls/query.ts';
 
 export interface Labels {
+  readonly views: Readonly<Record<'name' | StageViewName | 'sequence', string>>;
   readonly page: {
     readonly title: string;
     readonly skipToStory: string;

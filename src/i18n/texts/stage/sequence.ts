@@ -1,7 +1,6 @@
 // The words of the sequence diagram: on its arrows, beside its events, and for screen readers.
 import type { Note } from '../../../engine/record.ts';
 import type { MessageMeaning, RedirectMeaning } from '../../../worker/trace/types.ts';
-import type { StageViewName } from '../../../runs/urls/query.ts';
 
 type LabelledMessageType<S extends MessageMeaning> = Exclude<
   S['type'],
@@ -47,7 +46,6 @@ export type SequenceEvent =
   | 'keyLost';
 
 export interface SequenceTexts {
-  readonly views: Readonly<Record<'name' | StageViewName | 'sequence', string>>;
   readonly name: string;
   readonly empty: string;
   readonly computing: string;
@@ -81,8 +79,6 @@ export interface SequenceTexts {
     readonly workload: string;
     /** The connections of real programs. */
     readonly programs: string;
-    /** The connections that go straight to one server. */
-    readonly consoles: string;
     /** The name of the workload's lane when a person's client has a lane, too. */
     readonly otherWorkload: string;
     readonly group: Readonly<Record<'masters' | 'sentinels' | 'nodes', (count: number) => string>>;

@@ -16,6 +16,7 @@ import { useWords } from '../../ui/words.tsx';
 import { createSequenceDiagram } from '../../view/sequenceDiagram.ts';
 import { useSequence } from './useSequence.ts';
 import { addStyles } from '../../ui/loading/addStyles.ts';
+import { sequenceTextsOf } from '../../../i18n/lazy/sequence.ts';
 import styles from './sequence.css?inline';
 
 addStyles(styles);
@@ -114,7 +115,7 @@ export function SequenceView({ looks, ...excerpt }: SequenceExcerpt & { readonly
     <div className="sequence" aria-busy={sequence === null}>
       <div ref={place} className="sequence-diagram" />
       {!sequence?.rows.length && !sequence?.lanes.length && (
-        <p className="muted">{words.sequence[sequence ? 'empty' : 'computing']}</p>
+        <p className="muted">{sequenceTextsOf(words)[sequence ? 'empty' : 'computing']}</p>
       )}
     </div>
   );

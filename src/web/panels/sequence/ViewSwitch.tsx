@@ -21,7 +21,7 @@ function useViews() {
  */
 export function ViewSelect() {
   const isPointed = useRef(false);
-  const { views } = useWords().sequence;
+  const { views } = useWords().labels;
   const { shown, offered, show } = useViews();
   return (
     <select
@@ -45,7 +45,7 @@ export function ViewSelect() {
 }
 
 export function ViewSwitch() {
-  const { views } = useWords().sequence;
+  const { views } = useWords().labels;
   const { shown, offered, show } = useViews();
   return (
     <div className="view-switch">

@@ -7,9 +7,10 @@ import { isLocal } from '../../../runs/urls/snippet.ts';
 import { useWords } from '../../ui/words.tsx';
 import type { CopyState } from '../../ui/controls/copyFeedback.tsx';
 import { Checkbox } from '../../ui/controls/inputs.tsx';
+import { shareDialogTextsOf } from '../../../i18n/lazy/shareDialog.ts';
 
 export function LessonLink({ id, copying }: { readonly id: string; readonly copying: CopyState }) {
-  const { link, lesson, local } = useWords().share;
+  const { link, lesson, local } = shareDialogTextsOf(useWords());
   const [isNumbered, setNumbered] = useState(false);
   const address = lessonAddress(location.href, id, isNumbered);
   return (

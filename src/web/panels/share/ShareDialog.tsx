@@ -3,9 +3,10 @@
 import { useMemo, useState } from 'react';
 import { sideLetters } from '../../../export/comparison/sides.ts';
 import { clock } from '../../../i18n/index.ts';
-import type { ShareTexts } from '../../../i18n/index.ts';
+import type { ShareDialogTexts } from '../../../i18n/texts/panels/shareDialog.ts';
 import { takeAlongTextsOf } from '../../../i18n/lazy/takeAlong.ts';
 import type { ExportName } from '../../../i18n/texts/panels/takeAlong.ts';
+import { shareDialogTextsOf } from '../../../i18n/lazy/shareDialog.ts';
 import { hasPrograms } from '../../../runs/privacy/privateNames.ts';
 import type { Hidden } from '../../../runs/privacy/privateNames.ts';
 import { isLessonLink } from '../../../runs/urls/query.ts';
@@ -43,7 +44,7 @@ import { Checkbox } from '../../ui/controls/inputs.tsx';
 interface SectionProps {
   readonly run: SharedRun;
   readonly shared: Replay;
-  readonly texts: ShareTexts;
+  readonly texts: ShareDialogTexts;
   readonly copying: CopyState;
 }
 
@@ -242,7 +243,7 @@ function useTitled(run: SharedRun | undefined): SharedRun | undefined {
 
 export function ShareDialog() {
   const words = useWords();
-  const texts = words.share;
+  const texts = shareDialogTextsOf(words);
   const isServed = useIsServed();
   const copying = useCopyState();
   const [isNamed, setNamed] = useState(false);

@@ -3,6 +3,7 @@
 import { ArrowUpRight } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import { takeAlongTextsOf } from '../../../i18n/lazy/takeAlong.ts';
+import { shareDialogTextsOf } from '../../../i18n/lazy/shareDialog.ts';
 import { printTranscriptLink } from '../../../runs/share/transcriptLink.ts';
 import { MAX_START_US, printKey } from '../../../runs/urls/query.ts';
 import { limits } from '../../../runs/share/refusal.ts';
@@ -89,7 +90,8 @@ interface Props {
 
 export function ShareFigureSection({ run, letter, isNamed, isRecorded, attempt }: Props) {
   const words = useWords();
-  const { share, language } = words;
+  const { language } = words;
+  const share = shareDialogTextsOf(words);
   const heading = letter ? takeAlongTextsOf(words).ofSide(share.figure.make, letter) : share.figure.make;
   const [options] = useState(() => ({
     ...initialFigureOptions(letter === 'B'),

@@ -1,7 +1,7 @@
 // The link section of the Share dialog: the run's URL, a Copy button, the URL's length, and a checkbox for
 // autoplay.
 import { useEffect, useState } from 'react';
-import type { ShareTexts } from '../../../i18n/index.ts';
+import type { ShareDialogTexts } from '../../../i18n/texts/panels/shareDialog.ts';
 import { limits } from '../../../runs/share/refusal.ts';
 import type { SharedRun } from '../../../runs/share/run.ts';
 import { isLocal } from '../../../runs/urls/snippet.ts';
@@ -14,7 +14,7 @@ import { Checkbox } from '../../ui/controls/inputs.tsx';
 
 interface Props {
   readonly run: SharedRun;
-  readonly texts: ShareTexts;
+  readonly texts: ShareDialogTexts;
   readonly copying: CopyState;
 }
 

@@ -11,7 +11,7 @@ import { useWords } from '../../ui/words.tsx';
 /** Returns the text of the notice about an opened run, or null if none is needed. */
 function openedRunNotice(
   { from, rules, verdict, hints, idle, isPasted }: SharedRunInfo,
-  { banner, transcript, verdict: verdictTexts }: ShareTexts,
+  { banner, transcript }: ShareTexts,
 ): string | null {
   if (from === 'transcript') {
     if (verdict === 'other') return banner.otherTranscript;
@@ -22,7 +22,7 @@ function openedRunNotice(
   if (verdict === 'pending') return null;
   const mismatchText = rules === RULES ? banner.changed : `${banner.rules(rules, RULES)} ${banner.differs}`;
   return (
-    [isPasted && verdictTexts.opened, verdict === 'other' && mismatchText, idle && banner.idle(idle)]
+    [isPasted && banner.withoutVerdict, verdict === 'other' && mismatchText, idle && banner.idle(idle)]
       .filter(Boolean)
       .join(' ') || null
   );

@@ -10,6 +10,7 @@ import { lazyImport, loadFailureReporter } from '../../store/index.ts';
 import { useWords } from '../../ui/words.tsx';
 import type { CopyState } from '../../ui/controls/copyFeedback.tsx';
 import { ShareLinkSection } from './ShareLinkSection.tsx';
+import { shareDialogTextsOf } from '../../../i18n/lazy/shareDialog.ts';
 
 interface Props {
   /** The run with the pasted servers, as the page shows it. */
@@ -44,7 +45,7 @@ async function runForVerdictLink(
 }
 
 export function VerdictLink({ run, isNamed, copying }: Props) {
-  const texts = useWords().share;
+  const texts = shareDialogTextsOf(useWords());
   const { attempt } = copying;
   const [linked, setLinked] = useState<Awaited<ReturnType<typeof runForVerdictLink>> | null>(null);
   useEffect(() => attempt(() => runForVerdictLink(run, isNamed).then(setLinked)), [run, isNamed, attempt]);

@@ -31,7 +31,6 @@ import {
 } from '../../ui/run/pageUrl.ts';
 import { lessonLoader } from '../../ui/loading/lessonLoader.ts';
 import { loadOpenInput } from './lazyOpenInput.ts';
-import { anonymizeRun } from '../../store/connection/replay.ts';
 import { currentAuditEntry, auditHistoryEntries } from '../../store/saving/auditHistory.ts';
 import type { AuditHistoryEntry } from '../../store/saving/auditHistory.ts';
 import { captureRun, runIdOf } from '../../store/saving/reloadState.ts';
@@ -150,7 +149,9 @@ function needsNewHistoryEntry(earlier: NonNullable<OpenedRuns>, { world }: NonNu
  * never has a password or the names of a user's servers.
  */
 async function linkWithoutNames(run: SharedRun): Promise<string | null> {
-  const { printLink } = await lazyImport(() => import('../../../runs/share/codec.ts'));
+  const [{ printLink }, { anonymizeRun }] = await lazyImport(() =>
+    Promise.all([import('../../../runs/share/codec.ts'), import('../../store/connection/replay.ts')]),
+  );
   const lazy: { engine?: Promise<EngineConnection> } = {};
   try {
     return await printLink(await anonymizeRun(run, () => (lazy.engine ??= startEngine())));

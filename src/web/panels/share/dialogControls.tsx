@@ -6,6 +6,7 @@ import type { CopyState } from '../../ui/controls/copyFeedback.tsx';
 import { useWords } from '../../ui/words.tsx';
 import styles from './dialog.css?inline';
 import { Fold } from '../../ui/controls/Fold.tsx';
+import { shareDialogTextsOf } from '../../../i18n/lazy/shareDialog.ts';
 
 addStyles(styles);
 
@@ -63,7 +64,7 @@ interface LinkFieldProps {
 }
 
 export function LinkField({ address, label, isPrimary, copying }: LinkFieldProps) {
-  const { link, computing } = useWords().share;
+  const { link, computing } = shareDialogTextsOf(useWords());
   return (
     <div className="share-link">
       <input

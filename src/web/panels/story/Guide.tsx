@@ -9,7 +9,8 @@ import { useWords } from '../../ui/words.tsx';
 import { JobLine } from './job/lazyJob.tsx';
 import { NoMitigationNote, useSuggestions } from './NextActions.tsx';
 import type { Suggestion } from './NextActions.tsx';
-import { useAwaitsPlay, useChapters, useOpeningText, useUpcomingSteps } from './useChapters.ts';
+import { useChapters, useUpcomingSteps } from './useChapters.ts';
+import { useAwaitsPlay, useOpeningText } from './useStoryExtras.ts';
 
 /** The title of the story's latest step or of its opening, or how to go on after an action in a paused run. */
 export function LatestStep() {

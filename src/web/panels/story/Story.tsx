@@ -12,13 +12,8 @@ import type { Chapter } from '../../../story/chapters/index.ts';
 import type { StepForecast } from '../../../story/chapters/forecast.ts';
 import { toneOfSummary } from '../../../story/chapters/kinds.ts';
 import { chapterText } from '../../../story/chapters/text.ts';
-import {
-  useAwaitsPlay,
-  useChapters,
-  useUpcomingSteps,
-  useDroppedWrites,
-  useOpeningText,
-} from './useChapters.ts';
+import { useChapters, useUpcomingSteps } from './useChapters.ts';
+import { useAwaitsPlay, useDroppedWrites, useOpeningText } from './useStoryExtras.ts';
 import { useAutoScroll } from './useAutoScroll.ts';
 import { isKeyChapter, setChapterText } from '../../../story/chapters/keyChapters.ts';
 import { storyEntriesOf, foldOldSteps } from '../../../story/chapters/entries.ts';
