@@ -23,7 +23,7 @@ export interface TrackedRequest {
   /** The client's name. It is empty for a command that was addressed to a node and is not sent yet. */
   readonly client: string;
   /** The name that a real program gives itself. */
-  readonly program?: string;
+  readonly program?: string | undefined;
   readonly number: number;
   readonly argv: readonly string[];
   readonly hops: readonly RequestHop[];
@@ -98,7 +98,8 @@ const idOf = (client: number, number: number): number => number * MAX_PROCESSES 
 const find = ({ own, open }: RequestTracker, id: number): TrackedRequest | undefined =>
   own?.id === id ? own : open.get(id);
 
-const withLastHop = ({ hops }: TrackedRequest, hop: RequestHop): RequestHop[] => [...hops.slice(0, -1), hop];
+const withLastHop = ({ hops }: TrackedRequest, hop: RequestHop): RequestHop[] =>
+  hops.with(hops.length - 1, hop);
 
 /** How long a user's command is shown after its last hop. */
 export const USER_COMMAND_STAYS_US = 5_000_000;
@@ -178,7 +179,7 @@ function onRequest(
   return storeRequest(tracker, {
     id,
     client,
-    ...(program !== undefined && { program }),
+    program, // no conditional spread, which is slow at thousands of requests a second
     number: repeated?.number ?? number,
     argv,
     hops: ended ? [...ended, hop] : [hop],
@@ -206,14 +207,11 @@ function onReply(
       : isFailure
         ? 'error'
         : 'ok';
-  const written = error !== null && aside.write !== null && { hasWritten: true as const };
-  const hops = withLastHop(found, {
-    ...last,
-    ...written,
-    answeredAt: arrivesAt,
-    how,
-    reply: truncateReply(reply),
-  });
+  const hop: RequestHop = { ...last, answeredAt: arrivesAt, how, reply: truncateReply(reply) };
+  const hops = withLastHop(
+    found,
+    error !== null && aside.write !== null ? { ...hop, hasWritten: true } : hop,
+  );
   return storeRequest(tracker, { ...found, hops, done: error === null || !isRetried(error), at });
 }
 
@@ -393,7 +391,7 @@ function onStaleRead(
 function truncateReply(reply: Reply): Reply {
   if (reply.type === 'array' && reply.items)
     return { ...reply, items: reply.items.slice(0, MAX_REPLY_ITEMS).map(truncateReply) };
-  if (reply.type === 'bulk' && reply.value !== null)
+  if (reply.type === 'bulk' && reply.value !== null && reply.value.length > MAX_REPLY_BYTES)
     return { ...reply, value: reply.value.slice(0, MAX_REPLY_BYTES) };
   return reply;
 }

@@ -41,8 +41,8 @@ import { isRedirectPending } from './redirectStop.ts';
 
 const EVENTS_BETWEEN_TIME_CHECKS = 64;
 /**
- * The time budget in a worker for a seek within known time. It is long, so that the page draws no instants on
- * the way.
+ * The time budget in a worker for a seek. It is long, since the run stands still while a frame is built and the
+ * page answers it, and a short jump should show no instants on the way.
  */
 const JUMP_SLICE_MS = 150;
 const STRIP_UPDATE_EVERY_US = 200_000;
@@ -317,8 +317,7 @@ function advance(clock: PlaybackClock, goal: number, elapsedMs: number): boolean
 function seekTo(clock: PlaybackClock, goal: number, elapsedMs: number): boolean {
   const until = clampToServed(clock, goal);
   const { sides, playback, wall } = clock;
-  const isNear = wall.share > 0 && until <= sides[0].player.end;
-  const end = wall.now() + Math.max(isNear ? JUMP_SLICE_MS : wall.sliceMs, wall.share * elapsedMs);
+  const end = wall.now() + Math.max(wall.share > 0 ? JUMP_SLICE_MS : wall.sliceMs, wall.share * elapsedMs);
   playback.shouldStop = false;
   for (;;) {
     const from = Math.min(...sides.map(({ player }) => player.simulation.now));
