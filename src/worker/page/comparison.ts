@@ -37,6 +37,6 @@ export function startOtherSeeds(
       if (ranges) onRanges(ranges);
     }
   }
-  const pool = startPool(Math.min(count, spareCores()), work, start);
+  const pool = startPool(Math.min(count, spareCores() + 1), work, start); // the user waits for these
   return pool;
 }
