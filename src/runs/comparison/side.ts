@@ -7,6 +7,7 @@ import { ownKeysIn } from './ownKeys.ts';
 import { isBoundToSeed } from './plan.ts';
 import { countsIn, createRequestLog, waitingIn } from './requestLog.ts';
 import type { ComparedRun, Costs, SideResult } from './result.ts';
+import { isWorkloadSafe } from './safeWorkload.ts';
 import { targetsOf } from './targets.ts';
 
 /** A run has recovered once nothing has gone wrong for so many µs. */
@@ -84,7 +85,7 @@ export type Side = ReturnType<typeof createSide>;
 
 /**
  * Creates one side. Only a run that is shown needs the fates of its requests and the person's keys, which are
- * those typed from `shown.ownFrom` (µs) on.
+ * those typed from `shown.ownFrom` (µs) on. Any other run stops once its costs are final, while the slower side goes on.
  */
 export function createSide(run: ComparedRun, job: Job, shown: { readonly ownFrom: number } | null) {
   const log = shown && createRequestLog(job);
@@ -92,13 +93,18 @@ export function createSide(run: ComparedRun, job: Job, shown: { readonly ownFrom
   const ownActions = run.timeline.filter(({ at }) => at >= (shown?.ownFrom ?? Infinity));
   const workloadFailures = (): number => simulation.read((seen) => countsIn(seen, job).failed);
   let [failed, failedAt, troubledAt] = [0, -Infinity, -Infinity];
+  const costs = (): Costs => simulation.read((seen) => costsIn(seen, job));
+  const areCostsFinal = (): boolean => isOver() && isWorkloadSafe(simulation) && costs().writesAtRisk === 0;
+  let hasStopped = false;
   const count = (...kinds: string[]): number =>
     simulation.state.processes.filter(({ kind }) => kinds.includes(kind)).length;
   return {
     /** Whether the rest of the run would change nothing. */
     isOver,
+    /** Returns the instant (µs) that the run has reached. */
+    now: (): number => simulation.now,
     workloadFailures,
-    costs: (): Costs => simulation.read((seen) => costsIn(seen, job)),
+    costs,
     /** Returns the last instant (µs) at which requests failed, servers disagreed, or the database was behind. */
     troubledAt: (): number => troubledAt,
     /** Runs up to an instant (µs) without looking for trouble. */
@@ -107,11 +113,13 @@ export function createSide(run: ComparedRun, job: Job, shown: { readonly ownFrom
       failed = workloadFailures();
     },
     tickTo(at: number): void {
+      if (hasStopped) return;
       playTo(at);
       const before = failed;
       failed = workloadFailures();
       if (failed > before) failedAt = at;
       if (failed > before || !isSettled() || simulation.read(isDatabaseBehind)) troubledAt = at;
+      hasStopped = !shown && at - troubledAt === CALM_US && areCostsFinal();
     },
     result(): SideResult {
       const { now, config } = simulation;
@@ -119,17 +127,17 @@ export function createSide(run: ComparedRun, job: Job, shown: { readonly ownFrom
       const isServed = simulation.isServed();
       const blocker = isServed ? null : simulation.service().blocker;
       return simulation.read((seen) => {
-        const costs = costsIn(seen, job);
+        const total = costsIn(seen, job);
         const isWaiting = waitingIn(seen, job).some((madeAt) => now - madeAt > CALM_US);
         return {
-          costs,
+          costs: total,
           requests: log?.fates(seen) ?? null,
           ownKeys: ownKeysIn(seen, ownActions),
           hasRecovered:
             isServed &&
             !isWaiting &&
             now - failedAt >= CALM_US &&
-            (job === 'cache' || costs.writesAtRisk === 0),
+            (job === 'cache' || total.writesAtRisk === 0),
           blocker,
           isDatabaseBehind: isDatabaseBehind(seen),
           limit: limitIn(seen),
