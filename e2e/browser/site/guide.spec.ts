@@ -5,11 +5,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Locator, Page } from '@playwright/test';
 import { root } from '../../../scripts/install.mjs';
-import { RULES } from '../../../src/runs/share/rules.ts';
-import type { SharedRun } from '../../../src/runs/share/run.ts';
 import { previewPath, previewFigureByTopic } from '../../../src/site/template/metadata.ts';
-import { printLink } from '../../../src/runs/share/codec.ts';
-import { isMistake, parseTranscript } from '../../../src/runs/transcript/index.ts';
 import { expect, jumpTo, menuItem, node, openPage, test } from '../fixtures.ts';
 import { labelParts, parts } from './partLabels.ts';
 
@@ -122,22 +118,7 @@ test("the picture of the editor's page", async ({ page }) => {
   await expectPicture('editor', page.locator('body'));
 });
 
-test("the README's picture of the application", async ({ page }) => {
-  await page.setViewportSize({ width: 1100, height: 640 });
-  const script = parseTranscript('standalone app=cache rate=200 preload=1000 client-retry=no save="" seed=7');
-  if (isMistake(script)) throw new Error(script.message);
-  const timeline = [
-    { at: 3_000_000, action: { type: 'kill', id: 'n1' } },
-    { at: 8_000_000, action: { type: 'restart', id: 'n1' } },
-  ] as unknown as SharedRun['timeline'];
-  const view = { playing: false, speed: 1, director: true, selection: null, panels: [] };
-  const run = { ...script.world, rules: RULES, timeline, at: 16_000_000, hash: null, view };
-  await openPage(page, `?view=shards#${await printLink(run)}`);
-  await expect(page.locator('.headline')).toContainText('Redis is back');
-  await expectPicture('application', page.locator('body'));
-});
-
-test("the README's picture of a comparison's result", async ({ page }) => {
+test("the picture of a comparison's result", async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 860 });
   await openPage(page, '?scenario=sentinel&compare=three-masters&t=2s&autoplay=no');
   await button(page, 'Kill n1').click();

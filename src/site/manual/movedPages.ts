@@ -21,6 +21,7 @@ export const movedPages: MovedPages = {
   'figures.md#a-still-or-a-sequence-diagram': 'editor.md#pictures-from-the-command-line',
   'figures.md#link-it-to-the-run': 'editor.md#pictures-from-the-command-line',
   'figures.md#good-to-know': 'editor.md#what-a-figure-cannot-show',
+  'ko/editor.md#입력-도움': 'ko/editor.md#편집기-사용하기',
   'logs.md': 'your-cluster.md#read-your-logs',
   'logs.md#in-a-shell': 'your-cluster.md#read-your-logs',
   'logs.md#what-it-reads': 'reference/audit.md#logs',
