@@ -156,7 +156,7 @@ test("a figure with a transcript asks for its reader before the page's script ha
 const MAX_TOUR_KB = 665;
 /** Matches what the tour's first steps do without. */
 const notInTour =
-  /^src\/(?:scene\/(?:ring|shards)|offers\/available|web\/app\/Playground|web\/panels\/(?:act|gestures|terminal)|lessons\/(?:en|ko|format\/(?:markdown|parse)|versions)|runs\/transcript\/parse|i18n\/\w+\/(?:facts|glossary)\.ts|worker\/jobs|engine\/insight\/index)/;
+  /^src\/(?:scene\/(?:ring|shards)|offers\/available|web\/app\/Playground|web\/panels\/(?:act|gestures|terminal)|lessons\/(?:en|ko|format\/(?:markdown|parse)|versions\.)|runs\/transcript\/parse|i18n\/\w+\/(?:facts|glossary)\.ts|worker\/jobs|engine\/insight\/index)/;
 
 test('the tour plays its first parts with one worker, and without the playground or a parser @quick', async ({
   page,
