@@ -59,7 +59,7 @@ async function switchToKorean(page: Page): Promise<void> {
 
 test('the labelled picture of the page has the parts that the guide lists', async ({ page }) => {
   const listedIn = (guide: string) =>
-    readFileSync(join(root, guide), 'utf8').match(/(?<=^\| \d \| \*\*)[^*]+/gm);
+    readFileSync(join(root, guide), 'utf8').match(/(?<=^\d\. \*\*)[^*]+(?=\.\*\*)/gm);
   await openPage(page, '?scenario=three-masters&t=2s&autoplay=no');
   await button(page, 'Kill n1').click();
   await jumpTo(page, 'n4 becomes master');
