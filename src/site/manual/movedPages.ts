@@ -2,8 +2,8 @@
 // Boundary: page.ts writes the links, and browser/moved.ts follows them.
 
 /**
- * The new address for each old one, both relative to docs/. `old.md` is a page that is gone: its anchors are
- * kept, unless they have a row of their own. `page.md#anchor` is a section of any page.
+ * The new address for each old one, both relative to docs/. An address without an anchor is a page that is gone:
+ * its anchors are kept, unless they have a row of their own. One with an anchor is a section of any page.
  */
 export type MovedPages = Readonly<Record<string, string>>;
 
