@@ -34,7 +34,8 @@ test('hashslot open serves each address that a page says to add', () => {
   const added = [...text.matchAll(/\([^()`]*`npx hashslot open`[^()`]*`([^`]+)`/g)].map(
     ([, path = '']) => path,
   );
-  expect(added).toEqual(expect.arrayContaining(['?design', '?lesson=shop', 'editor/gallery/']));
+  for (const start of ['?design', '?lesson=', '?scenario=', 'editor/'])
+    expect(added.filter((path) => path.startsWith(start))).not.toEqual([]);
   const wrong = added.filter((path) => {
     const { pathname, search } = new URL(path, 'http://localhost/');
     const file = posix.join('dist/package/site', pathname.replace(/\/$/, '/index.html'));
