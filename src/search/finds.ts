@@ -3,6 +3,7 @@
 import { glossaryOf } from '../i18n/glossary/glossaries.ts';
 import { termIds } from '../i18n/index.ts';
 import type { Catalogue, PresetName, TermId } from '../i18n/index.ts';
+import { shareDialogTextsOf } from '../i18n/lazy/shareDialog.ts';
 import { takeAlongTextsOf } from '../i18n/lazy/takeAlong.ts';
 import type { SettingName } from '../i18n/texts/stage/menus.ts';
 import type { Offer } from '../offers/actions/offer.ts';
@@ -71,7 +72,7 @@ function toolTexts(words: Catalogue) {
     share,
     topics: catalogue,
   } = words;
-  const ofShare = stringsIn([share, takeAlongTextsOf(words)]);
+  const ofShare = stringsIn([share, shareDialogTextsOf(words), takeAlongTextsOf(words)]);
   const hints = slotless.labels.tools;
   return {
     terminal: [tools.terminal, hints.terminal],
