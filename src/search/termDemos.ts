@@ -9,6 +9,7 @@ type Demo =
 export const demoByTerm = {
   redis: ['lesson', 'tour'],
   key: ['lesson', 'tour'],
+  node: ['lesson', 'tour'],
   master: ['scenario', 'promote-replica', 'replication'],
   replica: ['lesson', 'replica'],
   replication: ['lesson', 'replica', 'replication'],

@@ -6,7 +6,7 @@ export const failoverTerms = (roleNoun: RoleNoun) =>
   ({
     pfail: {
       word: 'PFAIL',
-      meaning: `Possible failure: the opinion of one node in a cluster. It has waited for an answer to its ping, and heard nothing else from that peer, for longer than the node timeout. Nothing changes for clients until enough ${roleNoun.masters} agree. CLUSTER NODES shows it as fail?.`,
+      meaning: `Possible failure: the opinion of one node in a cluster. It has waited for an answer to its ping, and heard nothing else from that peer, for longer than the node timeout. Nothing changes for clients until enough ${roleNoun.masters} agree. The command CLUSTER NODES marks such a node with the flag “fail?”.`,
       variant: {
         trait: 'limitsReconnects',
         is: true,

@@ -15,21 +15,25 @@ export const glossary = (roleNoun: RoleNoun): Glossary => ({
     word: 'key',
     meaning: 'The name under which Redis keeps a value. After SET name Ada, the key name has the value Ada.',
   },
+  node: {
+    word: 'node',
+    meaning: 'One Redis server, especially as a member of a cluster. The other nodes are its peers.',
+  },
   master: {
     word: roleNoun.master,
     meaning: 'A server that takes writes, and sends them on to its replicas if it has any.',
-    cluster: `In a cluster, it answers for the hash slots that it owns. Only ${roleNoun.masters} that own slots count towards the quorum and may vote.`,
-    sentinel: `Here one ${roleNoun.master} holds all keys. Clients ask the sentinels for its address.`,
-    replication: `Here one ${roleNoun.master} holds all keys, and clients are configured with its address.`,
+    cluster: `In a cluster, it answers for the hash slots that it owns. Only ${roleNoun.masters} that own slots have a say in a failover.`,
+    sentinel: `One ${roleNoun.master} holds all keys. Clients ask the sentinels for its address.`,
+    replication: `One ${roleNoun.master} holds all keys, and clients are configured with its address.`,
   },
   replica: {
     word: 'replica (slave)',
     meaning: `A server that keeps a copy of one ${roleNoun.master}’s data. Redis’s own output still says slave.`,
     cluster: `In a cluster, it answers MOVED, except for reads on a connection that has sent READONLY. When its ${roleNoun.master} has failed, it may ask the ${roleNoun.masters} for votes and replace it.`,
     sentinel:
-      'Here it answers reads, and by default refuses writes. It never takes over by itself: a sentinel promotes it.',
+      'It answers reads, and by default refuses writes. It never takes over by itself: a sentinel promotes it.',
     replication:
-      'Here it answers reads, and by default refuses writes. It never takes over by itself: a person promotes it with REPLICAOF NO ONE.',
+      'It answers reads, and by default refuses writes. It never takes over by itself: a person promotes it with REPLICAOF NO ONE.',
   },
   replication: {
     word: 'replication',
@@ -37,7 +41,7 @@ export const glossary = (roleNoun: RoleNoun): Glossary => ({
   },
   cluster: {
     word: 'cluster',
-    meaning: `Redis Cluster: several ${roleNoun.masters} that divide the keys among them by hash slot, usually each with replicas. The nodes watch each other and replace a failed ${roleNoun.master} without sentinels.`,
+    meaning: `Redis Cluster: several ${roleNoun.masters} that divide the keys among them by hash slot, usually each with replicas. The servers watch each other, and replace a failed ${roleNoun.master} by themselves.`,
   },
   shard: {
     word: 'shard, sharding',
@@ -45,7 +49,7 @@ export const glossary = (roleNoun: RoleNoun): Glossary => ({
   },
   slot: {
     word: 'slot (hash slot)',
-    meaning: `A cluster divides all keys into 16,384 groups, called hash slots, and each slot is owned by one ${roleNoun.master}. A key’s name decides its slot: CRC16 modulo 16384. If the name contains {…}, only the part inside counts, so that related keys can share a slot. Why 16,384? Each heartbeat carries one bit for each slot: that is only 2 kB, and enough slots for about 1,000 ${roleNoun.masters}.`,
+    meaning: `A cluster divides all keys into 16,384 groups, called hash slots, and each slot is owned by one ${roleNoun.master}. A key’s name decides its slot, which is the name’s CRC16 checksum modulo 16384. If the name contains {…}, only the part inside counts, so that related keys can share a slot. Why 16,384? The servers keep telling each other which slots they own, with one bit for each slot. That is only 2 kB, and enough slots for about 1,000 ${roleNoun.masters}.`,
   },
   clusterBus: {
     word: 'cluster bus',
@@ -118,7 +122,7 @@ export const glossary = (roleNoun: RoleNoun): Glossary => ({
   fullCoverage: {
     word: 'full coverage',
     meaning:
-      'cluster-require-full-coverage, yes by default: if a single slot is unassigned or its owner is FAIL, a node refuses every command with keys. With no, it goes on serving the other slots.',
+      'cluster-require-full-coverage, yes by default: if a single slot is unassigned or its owner is FAIL, a node refuses every command with keys. If it is set to no, the node goes on serving the other slots.',
   },
   minority: {
     word: 'minority',

@@ -3,6 +3,7 @@
 export const termIds = [
   'redis',
   'key',
+  'node',
   'master',
   'replica',
   'replication',

@@ -16,6 +16,10 @@ export const glossary = (roleNoun: RoleNoun): Glossary => ({
     meaning:
       'Redis가 값을 저장할 때 붙이는 이름입니다. SET name Ada 명령을 실행하면 name 키의 값이 Ada가 됩니다.',
   },
+  node: {
+    word: '노드(node)',
+    meaning: 'Redis 서버 1대를 말합니다. 주로 클러스터에 속한 서버를 이렇게 부릅니다.',
+  },
   master: {
     word: `${roleNoun.master}(${roleNoun.terms})`,
     meaning: '쓰기를 처리하는 서버입니다. 레플리카가 있으면 그 쓰기를 레플리카에 복제합니다.',
