@@ -116,3 +116,15 @@ test('a hidden headline returns, and the readers’ buttons follow a server that
   await waitFor(() => expect(buttons()).toHaveValue('kill master-3'));
   await expectAlt(/^master-3 is the master\./);
 });
+
+test('another text does not inherit an example’s options, but keeps those that the writer chose', async () => {
+  await openEditor();
+  const draftOptions = async () => (await saved('Save draft')).text.split('\n', 1).join();
+  await user().selectOptions(screen.getByLabelText('Width'), '560');
+  await insert('', { anchor: transcript().indexOf('mark one'), head: transcript().length });
+  expect(await draftOptions()).toMatch(/view=shards bare=yes/);
+
+  await write(FAILOVER);
+  await expectAlt(/^pink takes over/);
+  expect(await draftOptions()).toBe('```hashslot width=560');
+});

@@ -18,6 +18,7 @@ import { SITE_URL, useEditorTexts } from './editorContext.ts';
 import { createRenameFollower, withoutRemovedNames } from './renaming.ts';
 import { useCompiled } from './useCompiled.ts';
 import type { ChangeDraft } from './useDraft.ts';
+import { useExampleOptions } from './useExampleOptions.ts';
 import { useTextField } from './useTextField.ts';
 
 interface Props {
@@ -67,13 +68,13 @@ function usePreviewInstant(lastGood: CompiledTranscript | null, text: string) {
 }
 
 /**
- * Returns an update that sets a draft's text. `isUnrelated` means that the text was replaced before it had
+ * Returns the draft with another text. `isUnrelated` means that the text was replaced before it had
  * run. Renames cannot be followed then, so vanished names are removed from the options.
  */
-const withText =
-  (text: string, isUnrelated: boolean) =>
-  (old: Draft): Partial<Draft> =>
-    isUnrelated ? { text, options: withoutRemovedNames(old.options, old.text, text) } : { text };
+const withText = (old: Draft, text: string, isUnrelated: boolean): Draft => ({
+  text,
+  options: isUnrelated ? withoutRemovedNames(old.options, old.text, text) : old.options,
+});
 
 /** Returns the servers and the deployment of the last good run, for the text field. */
 const worldOf = (lastGood: CompiledTranscript | null) => ({
@@ -108,11 +109,14 @@ export function Workspace({ draft, onDraft, onPaste, onTidied }: Props) {
   const { at, cursor, onCursor, setInstant } = usePreviewInstant(lastGood, draft.text);
   const problems = useProblems(lastGood, mistake);
   const host = useRef<HTMLDivElement>(null);
-  const world = () => worldOf(lastGood);
+  const exampleOptions = useExampleOptions(draft);
   const onText = (typed: string, edit: EditKind) =>
-    onDraft(withText(typed, !lastGood && edit !== 'edited'), edit);
-  const handlers = { onText, onPaste, onTidied, onCursor };
-  const field = useTextField(host, { text: draft.text, texts, world, ...handlers }, problems);
+    onDraft((old) => {
+      const options = exampleOptions.afterEdit(old, typed, edit);
+      return withText({ ...old, options }, typed, !lastGood && edit !== 'edited');
+    }, edit);
+  const handlers = { onText, onPaste, onTidied, onCursor, world: () => worldOf(lastGood) };
+  const field = useTextField(host, { text: draft.text, texts, ...handlers }, problems);
 
   useInitialCursor(lastGood, draft, (line) => !cursor && field.current?.goTo(line));
 
@@ -148,6 +152,7 @@ export function Workspace({ draft, onDraft, onPaste, onTidied }: Props) {
           outdated={mistake && texts.outdated(mistake.line)}
           site={SITE_URL}
           onChange={(change) => {
+            exampleOptions.adopt(change);
             onDraft((old) => ({ options: withOptionsChange(old.options, change) }), 'edited');
             if ('terms' in change) field.current?.rewriteLines(exampleLineRewriter(change['terms']));
           }}
