@@ -1,13 +1,16 @@
 // Builds the ring's scene: all shapes of one instant, as plain data. Pure, so that it can be tested as text.
 // Boundary: no DOM and no time; messageAnimation.ts animates between two scenes.
+import { isSentinelName } from '../../engine/names.ts';
 import { isServer, nonMemberNames, shardOf } from '../../story/state/servers.ts';
 import { estimateTextWidth } from '../diagram/fontSizes.ts';
-import { normalizeAngle, polarPoint, slotAngle, turnTo } from '../diagram/geometry.ts';
+import { distance, normalizeAngle, polarPoint, slotAngle, turnTo } from '../diagram/geometry.ts';
 import type { ServerView, StageInput } from '../diagram/input.ts';
 import { MIN_NODES_FOR_DOTS } from '../diagram/layout.ts';
 import type { SceneRequest } from '../diagram/layout.ts';
 import { linkShapes, selectedLinkPoints } from '../diagram/links.ts';
 import { meshLines } from '../diagram/mesh.ts';
+import { pointAt } from '../diagram/paths.ts';
+import type { Path } from '../diagram/paths.ts';
 import { senderNameOf } from '../diagram/requestRays.ts';
 import { migrationShapes, segmentShapes } from '../diagram/segments.ts';
 import { withSymptomTexts } from '../diagram/symptomTexts.ts';
@@ -76,13 +79,27 @@ function innerShapes(
   return { ...shapes, caption, pinLabel };
 }
 
+/** How far the middle of a link's scissors or clock stays from a sentinel, so that it is not read as that one's. */
+const SIGN_CLEARANCE_PX = 22;
+
+/** Returns the place of a link's sign, as a share of its path: the middle, unless a sentinel stands there. */
+function signShareOn(path: Path, { positions }: RingLayout): number {
+  const sentinels = [...positions.values()].filter(({ name }) => isSentinelName(name));
+  const isClear = (share: number): boolean =>
+    sentinels.every((sentinel) => distance(pointAt(path, share), sentinel) > sentinel.r + SIGN_CLEARANCE_PX);
+  return [0.5, 0.7, 0.3].find(isClear) ?? 0.5;
+}
+
 export function buildRingScene(
   request: Omit<RingSceneRequest, 'quiet' | 'measure'> & Partial<RingSceneRequest>,
 ): RingScene {
   const { layout, type, exchange, quiet = false, measure = estimateTextWidth } = request;
   const input = withSymptomTexts(request.input);
   const drawn = { layout, texts: input.texts, type, measure };
-  const links = input.nodes.length >= MIN_NODES_FOR_DOTS ? [] : linkShapes(input, layout);
+  const links =
+    input.nodes.length >= MIN_NODES_FOR_DOTS
+      ? []
+      : linkShapes(input, layout, (path) => signShareOn(path, layout));
   const client = input.whatIf ? null : senderNameOf(input.processes, exchange);
   const words = annotationShapes(input, { links, client }, drawn);
   return {
