@@ -157,7 +157,7 @@ export const summaries = (roleNoun: RoleNoun): ChapterTexts['summaries'] => ({
           ? 'The network is whole again'
           : 'Part of the network is healed',
   },
-  repointed: { title: ({ node }) => `You pointed the clients at ${node}` },
+  repointed: { title: ({ node }) => `The clients are pointed at ${node}` },
   condition: {
     title: ({ node, condition, command }) =>
       `${node} ${command === null ? conditions[condition][0] : `is busy with ${printable(command)}`}`,

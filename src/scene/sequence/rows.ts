@@ -177,12 +177,16 @@ function processesConcerned(note: Note): readonly string[] {
   return note.type === 'fail' || note.type === '+odown' ? [note.about] : [];
 }
 
+/** A diagram tells a heal as it tells a cut or a kill: without saying who did it, since a figure's reader did not. */
+const withoutActor = (chapter: Chapter): Chapter =>
+  chapter.summary.type === 'healed' ? { ...chapter, summary: { ...chapter.summary, by: 'world' } } : chapter;
+
 function rowsForNote(
   { at, order, note, process }: TracedNote,
   chapter: Chapter | undefined,
   words: Catalogue,
 ): SequenceRow[] {
-  const title = chapter && chapterText(chapter, words).title;
+  const title = chapter && chapterText(withoutActor(chapter), words).title;
   if (title !== undefined && note.type !== 'writeLost')
     return [{ type: 'action', at, order, text: title, about: processesConcerned(note) }];
   const [text, tone] = describeNote(note, words) ?? [];

@@ -31,6 +31,10 @@ const isEssential = ({ role }: Detail): boolean => role !== 'extra';
 const asDetail = ({ aside, headline }: FactWords): string => aside ?? `${headline}.`;
 const asShortDetail = (detail: FactWords): string => detail.shortAside ?? asDetail(detail);
 
+/** Joins an explanation and its details. One that ends with a server's reply has no full stop of its own. */
+const followedBy = (explanation: string, ...details: readonly (string | false)[]): string =>
+  sentences(details.some(Boolean) ? explanation.replace(/[^.!?…]$/, '$&.') : explanation, ...details);
+
 /**
  * Returns the fullest line that fits. It begins with the lead's explanation, which gives way to a detail, but
  * not to an extra. Beside a loss it is the brief one, which does not claim that all is well.
@@ -44,10 +48,10 @@ function lineOf({ line, brief = line }: FactWords, details: readonly Detail[]): 
   // A lead without an explanation leaves the room to that of the situation.
   const borrowed = line === '' && first.kind === 'situation' && (first.brief ?? first.line);
   const lines = [
-    sentences(full, asDetail(first), borrowed, ...others.map(asDetail)),
-    sentences(brief, ...details.map(asDetail)),
-    sentences(brief, ...needed.map(asDetail)),
-    sentences(brief, ...needed.map(asShortDetail)),
+    followedBy(full, asDetail(first), borrowed, ...others.map(asDetail)),
+    followedBy(brief, ...details.map(asDetail)),
+    followedBy(brief, ...needed.map(asDetail)),
+    followedBy(brief, ...needed.map(asShortDetail)),
   ];
   return lines.find((each) => widthOf(each) <= room) ?? (sentences(...needed.map(asShortDetail)) || full);
 }
