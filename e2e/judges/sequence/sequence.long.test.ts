@@ -124,7 +124,7 @@ test('a message behind a cut ends short, and reaches down to its arrival after t
   expect(drawn(cut).text).toContain('n1 to n4: copy (has not arrived)');
   const { layout, text } = drawn(`${cut}; heal; run for=1s`);
   expect(text).toMatch(/n1 to n4: copy \(arrives \d+ ms later\)/);
-  const [copy, healing] = ['copy', 'heal'].map((word) =>
+  const [copy, healing] = ['copy', 'whole again'].map((word) =>
     layout.rows.find(({ row }) => row.text.includes(word)),
   );
   expect(copy?.endY).toBeGreaterThan(healing?.y ?? Infinity);
