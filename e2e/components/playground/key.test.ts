@@ -72,3 +72,17 @@ test('a lesson follows its key, and shows the write that is about to be lost', a
   await pass(1000); // the address follows the page with a delay
   expect(location.href).not.toMatch(/follow=/);
 });
+
+test('a key that dies with its whole shard is told once it has a master again', async () => {
+  await openPage('?t=2s&speed=10');
+  await send('SET name alice');
+  await untilAnswer('OK');
+  await chooseAction('n2', 'Kill n2');
+  await expectToContain('.sentence', 'Your key "name" survived');
+  await chooseAction('n5', 'Kill n5');
+  await expectToContain('.sentence', /acknowledged writes were lost/);
+  await press('Bring n5 back');
+  await expectToContain('.headline', 'Your write to name is lost');
+  await pass(2000); // n2 stays dead
+  expect(get('.sentence')).toHaveTextContent(/n2 said OK to "alice".*writes were lost/);
+});

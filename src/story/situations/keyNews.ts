@@ -234,6 +234,10 @@ export function keyHeadlineOf(view: KeyView, facts: RunFacts, format: ValueForma
   }
   // The result of an incident keeps the headline, and the line says what it did to the key.
   if (phase === 'outcome') return isOutcome(news, view, notes) ? { news, replacesOnlyLine: true } : null;
+  // An incident may leave a state that goes on, such as a dead replica. The lost write is still its result.
+  const lostAt = news.type === 'lost' ? view.write?.fate?.at : undefined;
+  if (phase === 'lasting' && lostAt !== undefined && isLastIncident(lostAt, view.key, notes))
+    return { news, replacesOnlyLine: true };
   const doCopiesDiffer = view.copies.some(({ differs }) => differs === 'value');
   const isUsed = view.write?.value != null || notes.some((note) => isCommandOnKey(note, view.key));
   return isServed && isUsed && (phase === 'calm' || (phase === 'lagging' && doCopiesDiffer))
