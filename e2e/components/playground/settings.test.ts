@@ -36,6 +36,16 @@ test('a click changes the running world, and one Undo takes it back', async () =
   await expectUndoneAtOnce();
 });
 
+test('a choice stays selected while its command is on its way, until Undo takes it back', async () => {
+  await openSettings('?autoplay=no&t=1s&latency=100000');
+  await chooseSetting(TIMEOUT, /^1\s/);
+  await press('Pause');
+  await pass(2500);
+  expect(get('.sentence')).toHaveTextContent('No answer has come yet');
+  expect(choiceOf(TIMEOUT, /^1\s/)).toBeChecked();
+  await expectUndoneAtOnce();
+});
+
 test('the arrow keys pass values without applying them, and Enter applies the last', async () => {
   await openSettings();
   await type('{ArrowLeft}{ArrowLeft}', choiceOf(TIMEOUT, /^5\s/));

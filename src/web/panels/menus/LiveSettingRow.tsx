@@ -1,6 +1,7 @@
 // A row of the Settings tab. A choice applies at once, unless it deletes files: that one asks first.
 import { useEffect, useId, useState } from 'react';
 import type { ServerSettings } from '../../../engine/index.ts';
+import type { Action } from '../../../engine/record.ts';
 import { settingsTabTextsOf } from '../../../i18n/lazy/settingsTab.ts';
 import type { SettingName, SettingValues } from '../../../i18n/texts/stage/menus.ts';
 import type { OfferContext } from '../../../offers/actions/offer.ts';
@@ -12,7 +13,7 @@ import {
 } from '../../../offers/menus/settings.ts';
 import { settingText } from '../../../story/state/settingText.ts';
 import { useWords } from '../../ui/words.tsx';
-import { applySetting } from './applySettings.ts';
+import { applySetting, isUnderWay } from './applySettings.ts';
 import type { SettingScope } from './applySettings.ts';
 import { SettingCaveatLines } from './SettingCaveatLines.tsx';
 import { SettingRow } from './SettingRow.tsx';
@@ -33,8 +34,8 @@ interface LiveSettingRowProps {
   readonly beforeApply: () => void;
 }
 
-/** How long a row shows a value that the servers have not reported. They may have refused it. */
-const MAX_UNCONFIRMED_MS = 1000;
+/** How often a row checks whether to drop a value that the servers have not reported. They may have refused it. */
+const UNCONFIRMED_CHECK_MS = 1000;
 
 /** Whether there is a memory limit, and the clients' menu has larger values to offer. Orders have none. */
 const needsMemoryHint = ({ maxmemory = '0' }: SettingValues, { config }: OfferContext): boolean =>
@@ -42,13 +43,19 @@ const needsMemoryHint = ({ maxmemory = '0' }: SettingValues, { config }: OfferCo
 
 const bringIntoView = (element: HTMLElement | null): void => element?.scrollIntoView({ block: 'nearest' });
 
-/** Returns the values that were sent and that the servers have yet to report, and their setter. */
+interface SentChoice {
+  readonly values: SettingValues;
+  readonly actions: readonly Action[];
+}
+
+/** Returns the choice that was sent and that the servers have yet to report, and its setter. */
 function useUnconfirmed(isReported: (values: SettingValues) => boolean) {
-  const [sent, setSent] = useState<SettingValues | null>(null);
-  if (sent && isReported(sent)) setSent(null);
+  const [sent, setSent] = useState<SentChoice | null>(null);
+  if (sent && isReported(sent.values)) setSent(null);
   useEffect(() => {
-    const timer = sent ? setTimeout(() => setSent(null), MAX_UNCONFIRMED_MS) : undefined;
-    return () => clearTimeout(timer);
+    if (!sent) return;
+    const timer = setInterval(() => isUnderWay(sent.actions) || setSent(null), UNCONFIRMED_CHECK_MS);
+    return () => clearInterval(timer);
   }, [sent]);
   return [sent, setSent] as const;
 }
@@ -88,12 +95,11 @@ export function LiveSettingRow(props: LiveSettingRowProps) {
   );
   const [sent, setSent] = useUnconfirmed((values) => textOf(values) === textOf(reported));
   const [asked, setAsked] = useState<SettingValues | null>(null);
-  const current = { ...reported, ...sent };
+  const current = { ...reported, ...sent?.values };
   function apply(values: SettingValues): void {
     setAsked(null);
-    setSent({ ...reported, ...values });
     beforeApply();
-    applySetting(name, values, context, scope);
+    setSent({ values: { ...reported, ...values }, actions: applySetting(name, values, context, scope) });
   }
   /** Applies the values, if any, for a button that then disappears. */
   function answer(values: SettingValues | null): void {
