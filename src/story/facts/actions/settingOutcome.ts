@@ -1,6 +1,7 @@
 // Finds what came of a setting that the user sent to one server, or to all servers or sentinels. Pure.
 import { isAction } from '../../../engine/actions/notes.ts';
 import { ALL_SERVERS, inOrder } from '../../../engine/names.ts';
+import type { Action } from '../../../engine/record.ts';
 import type { Catalogue } from '../../../i18n/index.ts';
 import type { MemoryUse, SettingReach } from '../../../i18n/texts/story/actionOutcomes.ts';
 import type { SettingName } from '../../../i18n/texts/stage/menus.ts';
@@ -53,11 +54,22 @@ const namedSettings: readonly (readonly [SettingName, RegExp])[] = [
   ['memory', /^maxmemory (?:0|\d+[km]b) maxmemory-policy (?:noeviction|allkeys-lru)$/],
 ];
 
-/** Returns the parameters and values of a CONFIG SET or SENTINEL SET. Empty for any other note. */
-export function settingPairsOf(note: Note): Pair[] {
-  if (note.type !== 'command') return [];
-  const first = { 'CONFIG SET': 2, 'SENTINEL SET': 3 }[note.argv.slice(0, 2).join(' ').toUpperCase()];
-  const words = first === undefined ? [] : note.argv.slice(first);
+/** Returns the name and the value that the Settings tab shows for these pairs, or null if it has no such row. */
+export function settingInWords(
+  pairs: readonly Pair[],
+  words: Catalogue,
+): [name: string, value: string] | null {
+  const [name] = namedSettings.find(([, pattern]) => pattern.test(pairs.flat().join(' '))) ?? [];
+  return name
+    ? [words.menus.settings.names[name], settingText(name, Object.fromEntries(pairs), words)]
+    : null;
+}
+
+/** Returns the parameters and values of a CONFIG SET or SENTINEL SET. Empty for any other note or action. */
+export function settingPairsOf(event: Note | Action): Pair[] {
+  if (event.type !== 'command') return [];
+  const first = { 'CONFIG SET': 2, 'SENTINEL SET': 3 }[event.argv.slice(0, 2).join(' ').toUpperCase()];
+  const words = first === undefined ? [] : event.argv.slice(first);
   return words.flatMap((word, at): Pair[] => (at % 2 ? [[words[at - 1]?.toLowerCase() ?? '', word]] : []));
 }
 
@@ -120,17 +132,15 @@ export function describeSettingOutcome(outcome: SettingOutcome, facts: RunFacts,
       subject: requestSubject(refusal.nodes),
       tone: 'failed',
     };
-  const [name] = namedSettings.find(([, pattern]) => pattern.test(pairs.flat().join(' '))) ?? [];
+  const named = settingInWords(pairs, words);
   const shown = pairs
     .slice(0, MAX_SHOWN_PAIRS)
     .map(([parameter, value]): Pair => [parameter, keyTextWithin(value, MAX_WORD_CHARS)]);
-  const parameters = name && !memory ? shown.map((pair) => pair.join(' ')).join(', ') : null;
+  const parameters = named && !memory ? shown.map((pair) => pair.join(' ')).join(', ') : null;
   const isForSentinels =
     facts.sentinels.length > 0 && /^replica-priority [1-9]\d*$/.test(pairs.flat().join(' '));
   return {
-    headline: name
-      ? setting.named(words.menus.settings.names[name], settingText(name, Object.fromEntries(pairs), words))
-      : setting.raw(shown),
+    headline: named ? setting.named(...named) : setting.raw(shown),
     line: sentences(
       setting.reach(outcome, parameters),
       memory ? load.memory(memory) : isForSentinels ? setting.priority : isUnsaved ? setting.unsaved : '',

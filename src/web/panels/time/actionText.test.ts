@@ -17,9 +17,18 @@ test.each<[string, Parameters<typeof actionText>[1]]>([
   ['Start an empty server', { type: 'add' }],
   ['Add sentinels', { type: 'add', sentinels: 3 }],
   ['Change the traffic', { type: 'workload', rate: 30 }],
+  [
+    'Suspect a node after: 1 s',
+    { type: 'command', id: '*', argv: ['CONFIG', 'SET', 'cluster-node-timeout', '1000'] },
+  ],
+  ['*: CONFIG SET hz 20', { type: 'command', id: '*', argv: ['CONFIG', 'SET', 'hz', '20'] }],
+  [
+    'n1: CONFIG SET appendfsync no',
+    { type: 'command', id: 'n1', argv: ['CONFIG', 'SET', 'appendfsync', 'no'] },
+  ],
   ['Stop random faults', { type: 'chaos', rate: 0 }],
 ])('"%s" says no more than was done', (text, action) => {
-  expect(actionText(catalogue, action)).toBe(text);
+  expect(actionText(catalogue, action).replaceAll(/\s/g, ' ')).toBe(text);
 });
 
 test.each([

@@ -8,6 +8,8 @@ import { common, partingOf, revive } from '../../../runs/timeline/branches.ts';
 import type { Branch, Branches } from '../../../runs/timeline/branches.ts';
 import { toText } from '../../../runs/transcript/bytes.ts';
 import { clockText } from '../../ui/run/clock.ts';
+import { settingInWords, settingPairsOf } from '../../../story/facts/actions/settingOutcome.ts';
+import { ALL_SERVERS } from '../../../engine/names.ts';
 import { versionName } from '../../../engine/versions/index.ts';
 
 type TimelineEntry = NonNullable<BranchList['undo']>;
@@ -72,8 +74,10 @@ export function actionText(words: Catalogue, action: Action): string {
       const only = isolatedProcess({ from, to });
       return only === undefined ? `heal ${from.join(' ')} | ${to.join(' ')}` : offerName(words, 'heal', only);
     }
-    case 'command':
-      return `${action.id}: ${commandLine(action.argv)}`;
+    case 'command': {
+      const setting = action.id === ALL_SERVERS ? settingInWords(settingPairsOf(action), words) : null;
+      return (setting ?? [action.id, commandLine(action.argv)]).join(': ');
+    }
     case 'type':
       return toText(action.line) ?? action.type;
     case 'operate': {
