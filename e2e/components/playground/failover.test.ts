@@ -3,7 +3,7 @@ import { waitFor } from '@testing-library/dom';
 import { expect, test } from 'vitest';
 import { chooseAction, find, get, jumpTo, node, press } from '../controls.ts';
 import { openPage } from '../page.ts';
-import { expectNode } from '../waiting.ts';
+import { expectNode, expectToContain } from '../waiting.ts';
 
 test('a killed master is first suspected, and then failed', async () => {
   await openPage('?scenario=three-masters&seed=7');
@@ -51,4 +51,15 @@ test('cut a master off and heal the cut: the majority replaces it, and it learns
   await waitFor(() => expect(get('.sentence')).toHaveTextContent('n3 is a replica of n6 now'));
   await waitFor(() => expect(node('n3')).not.toHaveAttribute('data-claims'));
   await waitFor(() => expect(node('n3')).toHaveAttribute('data-state', 'up'));
+});
+
+test('the time without service is called a total from the second outage on', async () => {
+  await openPage('?speed=10');
+  await press('Kill n1');
+  await expectNode('n4', 'data-role', 'master');
+  await expectToContain('.sentence', 'without service');
+  expect(get('[data-figure="unserved"] dt')).toHaveTextContent(/^without service$/);
+  await chooseAction('n2', 'Kill n2');
+  await expectToContain('.sentence', 'without service this time');
+  expect(get('[data-figure="unserved"] dt')).toHaveTextContent('without service in total');
 });

@@ -111,6 +111,7 @@ export const labels = (roleNoun: RoleNoun): Labels => ({
     unserved: 'without service',
     unwritable: 'without writes',
     unreadable: 'without reads',
+    inTotal: (label) => `${label} in total`,
     lost: 'writes lost',
     atRisk: 'writes at risk',
     keysLost: 'initial keys lost',

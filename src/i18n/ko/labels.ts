@@ -111,6 +111,7 @@ export const labels: Labels = {
     unserved: '서비스 중단',
     unwritable: '쓰기 중단',
     unreadable: '읽기 중단',
+    inTotal: (label) => `누적 ${label}`,
     lost: '유실된 쓰기',
     atRisk: '유실 위험',
     keysLost: '초기 키 유실',

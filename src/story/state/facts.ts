@@ -78,6 +78,10 @@ export const writesStillLost = ({ writesLost, writesRecovered }: Totals): number
 export const haveOnlyWritesFailed = ({ unserved, unreadable }: Totals): boolean =>
   toWholeMs(unserved) > 0 && unreadable === 0;
 
+/** Whether the run had time without service before its latest incident. */
+export const hasEarlierOutage = ({ unserved, unservedInIncident }: Totals): boolean =>
+  toWholeMs(unserved) > toWholeMs(unservedInIncident);
+
 /** Extracts what sentences need from the run's counters and clients, which change all the time. */
 export const runMetricsOf = (totals: Totals, clients: readonly ClientView[]): RunMetrics => ({
   ...workloadSettingsOf(clients),
@@ -95,7 +99,7 @@ export const runMetricsOf = (totals: Totals, clients: readonly ClientView[]): Ru
   stillLost: writesStillLost(totals),
   keysLost: totals.keysLost,
   atRisk: totals.writesAtRisk,
-  earlierOutage: toWholeMs(totals.unserved) > toWholeMs(totals.unservedInIncident),
+  earlierOutage: hasEarlierOutage(totals),
   earlierLoss: writesStillLost(totals) > totals.lostInIncident,
   hasEvicted: totals.keysEvicted > 0,
 });

@@ -117,6 +117,8 @@ export interface Labels {
     readonly unserved: string;
     readonly unwritable: string;
     readonly unreadable: string;
+    /** The label of the time without service, once it counts more than the latest incident. */
+    readonly inTotal: (label: string) => string;
     readonly lost: string;
     readonly atRisk: string;
     readonly keysLost: string;

@@ -7,6 +7,7 @@ import { terminalErrorCount } from '../../../story/chapters/errorReplies.ts';
 import { appViewOf } from '../../../story/state/app.ts';
 import {
   doOutagesDiffer,
+  hasEarlierOutage,
   haveOnlyWritesFailed,
   toWholeMs,
   writesStillLost,
@@ -180,6 +181,8 @@ export function Counters({ max = Infinity }: { readonly max?: number }) {
   const hasPrograms = useHasRealClients();
   const readsDiffer = useRunLive(({ totals }) => doOutagesDiffer(totals));
   const isWritesOnly = useRunLive(({ totals }) => haveOnlyWritesFailed(totals));
+  const outage = readsDiffer || isWritesOnly ? counters.unwritable : counters.unserved;
+  const isTotal = useRunLive(({ totals }) => hasEarlierOutage(totals));
   const hasLong = useRunLive(({ totals }) => hasLongValue(totals));
   const hasLostKeys = useRunLive(({ totals }) => totals.keysLost > 0);
   const fate = useRunLive(({ totals }) => writesMetric(totals));
@@ -209,9 +212,7 @@ export function Counters({ max = Infinity }: { readonly max?: number }) {
     >
       {job && <AppCounters job={job} max={max} />}
       {shown.has('unserved') && (
-        <Counter of="unserved">
-          {readsDiffer || isWritesOnly ? counters.unwritable : counters.unserved}
-        </Counter>
+        <Counter of="unserved">{isTotal ? counters.inTotal(outage) : outage}</Counter>
       )}
       {shown.has('unreadable') && <Counter of="unreadable">{counters.unreadable}</Counter>}
       {shown.has('errors') && (
