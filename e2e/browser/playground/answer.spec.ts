@@ -1,5 +1,5 @@
 // The answer at the field can be read whole, in every layout.
-import type { Page } from '@playwright/test';
+import type { Locator, Page } from '@playwright/test';
 import { expect, node, openPage, openTool, test } from '../fixtures.ts';
 
 const field = (page: Page) => page.locator('.key-field input');
@@ -63,6 +63,27 @@ test('on a low phone, a kill ends a blocking command in sight, beside the counte
   await page.locator('.type-button').click();
   await expect(answer(page).locator('.answer-lines')).toHaveCSS('opacity', '0');
 });
+
+for (const height of [844, 667])
+  test(`on a phone, an advised line replaces the counters until the field closes: ${height} px`, async ({
+    page,
+  }) => {
+    await page.setViewportSize({ width: 390, height });
+    await openPage(page, '?t=2s&autoplay=no');
+    await page.locator('.type-button').click();
+    await type(page, 'SET name Ada Lovelace', 'syntax error');
+    const advice = page.locator('.answer-advice');
+    const edgesOf = (part: Locator) =>
+      part.evaluate((each) => each.getBoundingClientRect().toJSON() as DOMRect);
+    const button = await edgesOf(advice);
+    const status = await edgesOf(page.locator('.status-line > :first-child'));
+    expect(button.left).toBeLessThanOrEqual(status.left);
+    expect(button.right).toBeGreaterThanOrEqual(status.right);
+    const gap = (await edgesOf(field(page))).top - (await edgesOf(answer(page))).bottom;
+    expect(gap).toBeGreaterThanOrEqual(4); // the field's focus ring
+    await page.locator('.type-button').click();
+    await expect(advice).toBeHidden();
+  });
 
 test('the up arrow recalls the last line, with the caret at its end', async ({ page }) => {
   await openPage(page, '?t=2s&autoplay=no');
