@@ -120,7 +120,7 @@ test('while a link to a long run catches up, the counters and the prompt are hid
   });
   const view = { ...base.view, selection: null, panels: [] }; // the story, which has the counters
   await page.goto(`#${await printLink({ ...base, at: 300_000_000, view })}`);
-  await expect(page.getByText('Catching up to the moment that was shared')).toBeVisible();
+  await expect(page.getByText('Catching up with this run')).toBeVisible();
   await expect(page.locator('.counter').first()).toBeAttached();
   const early = await page.locator('.page').innerText();
   expect(early).toMatch(/At \d:\d\d of 5:00/);

@@ -168,3 +168,23 @@ test('the result of a mitigation stays, and "Stop comparing" still leads back', 
   await reload();
   await expectTexts('.action-bar .primary', 'Kill n1');
 });
+
+test.each(['Play', 'Pause'])(
+  'a reloaded run says that it is catching up, and its button is still %s',
+  async (button) => {
+    const notice = 'Catching up with this run';
+    await openPage('?scenario=three-masters&seed=7&autoplay=no&t=10s');
+    await kill('n1');
+    if (button === 'Pause') await press('Play');
+    await expectAttribute('.play', 'aria-label', button);
+    const now = performance.now.bind(performance);
+    let workMs = 0; // on a clock that stands still, the engine would be there after one tick
+    const busyClock = vi.spyOn(performance, 'now').mockImplementation(() => now() + (workMs += 5));
+    await reload();
+    await expectToContain('.sentence', new RegExp(`${notice} At 0:0\\d of 0:10`));
+    busyClock.mockImplementation(() => now() + workMs);
+    await expectProcess('n1', 'dead');
+    await waitFor(() => expect(get('.sentence')).not.toHaveTextContent(notice));
+    await expectAttribute('.play', 'aria-label', button);
+  },
+);

@@ -59,7 +59,7 @@ async function dragAndDrop(text: string, name: string): Promise<void> {
 }
 
 test('a link to a long run says that it is catching up, until it is there', async () => {
-  const notice = 'Catching up to the moment that was shared';
+  const notice = 'Catching up with this run';
   const now = performance.now.bind(performance);
   let workMs = 0; // on a clock that stands still, the engine would be there after one tick
   const busyClock = vi.spyOn(performance, 'now').mockImplementation(() => now() + workMs++);

@@ -6,7 +6,7 @@ export const served: ServedTexts = {
   mark: { live: 'Live', behind: 'Behind', goLive: 'Go live', ended: 'Ended', tooLong: 'Not live' },
   catchingUp: {
     headline: 'Catching up with the servers',
-    ofCopy: 'Catching up to the moment that was shared',
+    ofCopy: 'Catching up with this run',
     ofComparison: 'Opening the comparison',
     reading: (percent) =>
       `The file is read first: ${percent} % done. The picture is still that of the run before.`,

@@ -6,7 +6,7 @@ export const served: ServedTexts = {
   mark: { live: '실시간', behind: '지연 중', goLive: '실시간으로', ended: '실행 끝', tooLong: '중단됨' },
   catchingUp: {
     headline: '서버를 따라잡는 중',
-    ofCopy: '공유된 시점까지 계산하는 중',
+    ofCopy: '실행을 다시 계산하는 중',
     ofComparison: '비교를 여는 중',
     reading: (percent) => `먼저 파일을 읽는 중입니다(${percent} %). 화면은 아직 이전 실행입니다.`,
     line: (at, now) => `${now} 중 ${at}까지 계산했습니다. 화면은 아직 지난 시점입니다.`,

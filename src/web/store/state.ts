@@ -130,6 +130,8 @@ export interface State extends RunView {
   readonly isLive: boolean;
   /** Whether the run is being computed up to a later instant, instead of playing. */
   readonly isJumping: boolean;
+  /** Whether the frames are still on their way to the instant at which the run was opened, even if it plays. */
+  readonly isLoading: boolean;
   /** Set in the compared run once it has caught up with the main run, so that their figures can be compared. */
   readonly isInStep: boolean;
   /**

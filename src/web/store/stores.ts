@@ -19,6 +19,7 @@ export const emptyRun = {
   coming: false,
   isWaiting: false,
   isJumping: false,
+  isLoading: false,
   isInStep: false,
   isLive: false,
   selection: null,

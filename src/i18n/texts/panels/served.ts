@@ -5,7 +5,7 @@ export interface ServedTexts {
    * live".
    */
   readonly mark: Readonly<Record<'live' | 'behind' | 'goLive' | 'ended' | 'tooLong', string>>;
-  /** The sentence above a picture that is on its way to the present, or to the instant at which a run was shared. */
+  /** The sentence above a picture that is on its way to the present, or to the instant at which a run was shared or left. */
   readonly catchingUp: {
     readonly headline: string;
     readonly ofCopy: string;

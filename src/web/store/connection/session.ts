@@ -42,6 +42,8 @@ export interface Opening extends AuthoredFields {
   readonly branches?: SavedBranches;
   /** The instant (µs) that a resumed run shows first. `from` stays the one at which its world began. */
   readonly resumeAt?: number;
+  /** Set if the run was saved, and comes back after a reload, Back or the like. */
+  readonly isReopened?: true;
   /** When a person last acted in the resumed run, in Unix milliseconds. */
   readonly actedAt?: number;
   /** The step of a lesson that the run shows. */

@@ -98,6 +98,10 @@ function routeMessage(message: FromWorker): void {
   if (message.type === 'forServers')
     return message.run === first?.run ? first.opening.served?.act(message.action, message.isLive) : undefined;
   if (message.type === 'frame' && !message.frame.behind) seekThrottle.onArrival();
+  if (message.run === first?.run && (message.type === 'frame' || message.type === 'panic')) {
+    const isLoading = message.type === 'frame' && message.frame.behind && !hasRunLoaded();
+    if (isLoading !== useStore.getState().isLoading) useStore.setState({ isLoading });
+  }
   if (message.run === first?.run || message.run === 0) receiveMessage(front, message, first?.opening);
   else if (message.run === second?.run) receiveMessage(beside, message, second.opening);
   const hasLoaded = message.type === 'frame' && !message.frame.behind && !first?.opening.postponed;
@@ -269,6 +273,7 @@ export const freshOpening = ({
   branches: _,
   actedAt: _actedAt,
   resumeAt: _resumeAt,
+  isReopened: _reopened,
   served: _served,
   isStandIn: _standIn,
   repeated,

@@ -37,6 +37,7 @@ function openingOf(kept: KeptRun, resumeAt: number): Opening {
     timeline,
     from: from ?? preset?.from ?? 0,
     resumeAt,
+    isReopened: true,
     preset: preset?.name ?? null,
     repeated: kept.repeated?.flatMap((index) => timeline[index] ?? []),
     scripted: kept.scripted,

@@ -34,8 +34,8 @@ export function useLagText(format: (at: string, now: string) => string): string 
 }
 
 /**
- * Returns a progress text while a shared transcript is being read, or a shared run is being replayed up to
- * its time. Returns null otherwise.
+ * Returns a progress text while a shared transcript is being read, or a shared or saved run is being replayed
+ * up to its time. Returns null otherwise.
  */
 export function useReplayProgress(): string | null {
   const { line, reading } = useWords().served.catchingUp;

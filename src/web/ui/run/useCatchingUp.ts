@@ -1,8 +1,10 @@
-// Whether a shared run is still being replayed up to the time in its link. Meanwhile it counts as neither
-// playing nor paused.
+// Whether a shared or saved run is still being replayed up to its instant. Meanwhile it counts as neither playing
+// nor paused.
 import { useRunState } from './runStores.tsx';
 
 export const useCatchingUp = (): boolean =>
   useRunState(
-    ({ shared, isJumping }) => isJumping && shared?.verdict === 'pending' && shared.from !== 'transcript',
+    ({ isLoading, opened, shared }) =>
+      isLoading &&
+      (opened?.world.isReopened ?? (shared?.verdict === 'pending' && shared.from !== 'transcript')),
   );
