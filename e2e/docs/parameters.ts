@@ -74,6 +74,7 @@ const rows: Readonly<Record<Exclude<keyof Query, 'problems'>, Row>> = {
     'positions of its moves, such as `1-4`',
     'page',
   ],
+  beat: ['challenges the reader to beat the design after the `#` in that level', 'no value', 'page'],
   design: ['opens the world on the [design board](../design.md)', 'no value', 'page'],
 };
 

@@ -14,6 +14,7 @@ export type Cause =
   | 'cutOffMaster'
   | 'cutOffMasterInCluster'
   | 'cutOffWithReplica'
+  | 'secondMaster'
   | 'lateRefusal'
   | 'tooFewReplicas'
   | 'tooFewReplicasInCluster'
@@ -48,10 +49,11 @@ function obstacleIn(design: Design, zone: string | null): Cause | null {
   return left < Number(valueIn(design, 'quorum')) ? 'highQuorum' : null;
 }
 
-/** Returns why a master that is cut off in a zone goes on confirming orders. */
+/** Returns why two masters both confirm orders while a zone is cut off. */
 function causeOfCutOffWrites(design: Design, zone: string | null): Cause {
   if (design.config.deployment === 'cluster')
     return writesOnlyWithReplica(design) ? 'other' : 'cutOffMasterInCluster';
+  if (!piecesWith(design, 'master').some((master) => master.zone === zone)) return 'secondMaster';
   if (!writesOnlyWithReplica(design)) return 'cutOffMaster';
   const beside = piecesWith(design, 'replica').filter((replica) => replica.zone === zone).length;
   return beside >= Number(valueIn(design, 'min-replicas-to-write')) ? 'cutOffWithReplica' : 'lateRefusal';

@@ -13,12 +13,16 @@ export type Total = Pick<OrderResult, 'failed' | 'lost' | 'atRisk' | 'doubled'>;
 /** Counts the orders that are lost, with those that will be if the run goes on. */
 export const lossOf = ({ lost, atRisk }: Total): number => lost + atRisk;
 
-/** Adds up the boxes of one row. */
-export function totalOf(boxes: readonly ScoredBox[], fault: Fault): Total {
+/** Adds up the boxes of one row, or of all. */
+export function totalOf(boxes: readonly ScoredBox[], fault?: Fault): Total {
   const all = (count: keyof Total): number =>
-    sum(boxes.flatMap((box) => (box.fault === fault ? box.result[count] : [])));
+    sum(boxes.flatMap((box) => (!fault || box.fault === fault ? box.result[count] : [])));
   return { failed: all('failed'), lost: all('lost'), atRisk: all('atRisk'), doubled: all('doubled') };
 }
+
+/** Whether a total has fewer lost orders than another, or as many and fewer failed ones. */
+export const beats = (total: Total, other: Total): boolean =>
+  (lossOf(total) - lossOf(other) || total.failed - other.failed) < 0;
 
 /** A customer can repeat a failed order, but never hears of a lost one. So it weighs as much as this many. */
 const LOSS_WEIGHT = 10;

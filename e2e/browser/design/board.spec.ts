@@ -122,3 +122,13 @@ test.describe('on a phone', () => {
       await expectToFit();
     });
 });
+
+for (const language of ['en', 'ko'] as const)
+  test(`the settings stay in sight above the ending of the last level: ${language}`, async ({ page }) => {
+    await page.setViewportSize({ width: 1366, height: 800 });
+    await page.goto(`?lesson=shop&step=rush&lang=${language}`);
+    await untilScored(page);
+    for (let press = 0; press < 3; press += 1) await page.locator('.design-foot > button').first().click(); // two hints, then the solution
+    await expect(page.locator('.level-result')).toBeVisible();
+    await expect(page.locator('.design-settings').first().getByRole('switch')).toBeInViewport({ ratio: 1 });
+  });

@@ -1,10 +1,12 @@
 // A player takes the levels of "Keep the shop open", and a teacher presents and marks them.
 import { readFileSync } from 'node:fs';
-import { fireEvent, screen } from '@testing-library/dom';
+import { fireEvent, screen, waitFor } from '@testing-library/dom';
 import { expect, test } from 'vitest';
-import { printLessonLink } from '../../../src/runs/share/codec.ts';
+import { runOfDesigns } from '../../../src/design/page/share/sharedDesigns.ts';
+import { startOf } from '../../../src/lessons/play/levelDesigns.ts';
+import { printLessonLink, printLink } from '../../../src/runs/share/codec.ts';
 import { goBack, goForward } from '../browser.ts';
-import { all, choose, fill, find, openCatalogue, press, type } from '../controls.ts';
+import { all, choose, fill, find, get, openCatalogue, press, type } from '../controls.ts';
 import { openPage, reload, visit } from '../page.ts';
 import { expectAttribute, expectCount, expectText, expectToContain } from '../waiting.ts';
 import { pressMain } from './student.ts';
@@ -40,6 +42,7 @@ test('a player grows one server into a cluster, and the teacher marks it', { tim
   await expectLevel('Level 3: The network splits');
   await add('replica', 3);
   await press('Write only with a replica', 'switch');
+  await expectText('.design-headline', 'Your design meets the goals'); // most orders of a split still fail
   await pressMain('Next level');
   await expectLevel('Level 4: A rush');
   await add('master', 2);
@@ -55,6 +58,13 @@ test('a player grows one server into a cluster, and the teacher marks it', { tim
   await screen.findByRole('button', { name: 'Share my design' });
   await expectToContain(NOTE, 'does not test');
   expect(localStorage.getItem('hashslot.lessons')).toBe('{"shop":4}');
+  await press('Share my design');
+  await waitFor(() =>
+    expect((get('dialog .share-link input') as HTMLInputElement).value).toContain(
+      '/?lesson=shop&step=4&beat#d1:',
+    ),
+  );
+  await type('{Escape}');
   const link = await handIn();
   expect(link).toContain('?handed=shop.rush&no=12');
   await openPage('?class');
@@ -66,7 +76,9 @@ test('a player grows one server into a cluster, and the teacher marks it', { tim
 test('hints name the cause and the remedy, and the solution does not count', async () => {
   await openPage();
   await openCatalogue();
-  (await find('.catalogue-start a[href="?lesson=shop"]')).click();
+  const link = await find('.catalogue-start a[href="?lesson=shop"]');
+  expect(link).toHaveTextContent('Keep the shop open · a game in 4 levels');
+  link.click();
   await expectScored();
   await press('Give me a hint');
   await expectText(NOTE, 'Redis keeps the orders in memory, and restarts with only what is on its disk.');
@@ -84,6 +96,8 @@ test('a design stays after a watched run, a reload, Back and Forward', async () 
   await press('snapshot', 'radio');
   await expectScored();
   await pressMain('Watch the worst run');
+  await screen.findAllByText('n1 is killed');
+  expect(document.body).not.toHaveTextContent('You killed');
   await press(/Back to the design/);
   await expectDesign('with snapshots');
   await reload();
@@ -126,4 +140,26 @@ test("a teacher's lesson has a level after an ordinary step, with a hint of its 
   await press('Back');
   await find('.lesson');
   expect(await handIn()).toContain('?handed=own.2&');
+});
+
+test("a friend beats the design in a link, and the friend's own work stays", async () => {
+  const run = runOfDesigns([startOf(['standalone save="" seed=7'])]);
+  const expectBeaten = () => expectToContain(NOTE, 'You beat your friend’s design!');
+  await visit('?lesson=shop');
+  await press('snapshot', 'radio');
+  await visit(`?lesson=shop&step=1&beat#${run && (await printLink(run))}`);
+  await expectDesign('nothing on disk');
+  await expectToContain('.level-goals', /Beat your friend’s design: 40 lost, \d+ fail/);
+  await press('log', 'radio');
+  await expectBeaten();
+  (await find('.score-box')).click();
+  await waitFor(() => expect(location.search).not.toContain('beat'));
+  await press(/Back to the design/);
+  await expectBeaten();
+  await reload();
+  await expectBeaten();
+  expect(localStorage.getItem('hashslot.lessons')).toBeNull();
+  await visit('?lesson=shop');
+  await expectDesign('with snapshots');
+  await expectCount('.level-goals li', 2);
 });

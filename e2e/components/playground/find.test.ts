@@ -109,3 +109,9 @@ test('a long list offers the terminal', async () => {
   await click(await screen.findByRole('button', { name: 'Open terminal' }));
   await expectToContain('.terminal', '30) "29"');
 });
+
+test.for(['game', 'levels', '게임'])('"%s" finds the levels of the shop', async (word) => {
+  await openPage(word === '게임' ? '?lang=ko' : '');
+  await search(word);
+  await option(/Keep the shop open|가게 문을 계속 열어 두기/);
+});

@@ -27,6 +27,10 @@ export function playDesign(design: Design): void {
 export function watchBox({ run: { config, seed, timeline, end } }: Box): void {
   resetPlayback();
   const from = FAULT_AT_S * 1_000_000 - LEAD_US;
+  const scripted = timeline.map(({ at }) => at); // the story must not say that the user did these
   // A copy of the config makes it a new run, even if the same box was watched last.
-  controls.replaceTimeline({ config: { ...config }, seed, timeline, from, preset: null, design: 'run' }, end);
+  controls.replaceTimeline(
+    { config: { ...config }, seed, timeline, scripted, from, preset: null, design: 'run' },
+    end,
+  );
 }

@@ -186,8 +186,8 @@ export const en: DesignTexts = {
       'A replica in another zone has them, if it takes over. appendfsync always writes each order at once.',
     ],
     hastyFailover: [
-      'The timeout is shorter than the restart. A replica takes over while the old master is back and takes orders.',
-      'Set “Fail over after” to two or three seconds.',
+      'The timeout runs out before the restarted master answers. A replica takes over while the old master is back and takes orders.',
+      'Make “Fail over after” longer. The restart alone takes a second.',
     ],
     cutOffMaster: [
       'The cut-off master goes on confirming orders while a replica replaces it. When the network is back, it drops them.',
@@ -195,15 +195,19 @@ export const en: DesignTexts = {
     ],
     cutOffMasterInCluster: [
       'A cut-off master of a cluster stops by itself, but only after the timeout. The orders that it confirms until then are lost.',
-      'Shorten “Fail over after” to two or three seconds.',
+      'Shorten “Fail over after”, but keep it well above the second that a restart takes.',
     ],
     cutOffWithReplica: [
       'The cut-off master still has a replica in its own zone, so it goes on confirming orders. They are lost later.',
       'Move that replica to another zone.',
     ],
+    secondMaster: [
+      'The cut-off zone has enough sentinels to promote a replica, although the master still runs. One of the two masters later drops its orders.',
+      'Put one sentinel into each of three zones, so that no zone decides alone.',
+    ],
     lateRefusal: [
       'The cut-off master confirms orders until it notices that its replicas are gone. Those orders are lost.',
-      'It notices after min-replicas-max-lag. Set that to 2 s, under “All settings”.',
+      'It notices after min-replicas-max-lag, which is under “All settings”. 2 s is short enough.',
     ],
     tooFewReplicas: [
       'With “Write only with a replica”, a master refuses orders while it has no replica.',
@@ -239,7 +243,7 @@ export const en: DesignTexts = {
     ],
     slowFailover: [
       'A replica takes over only after the timeout (“Fail over after”), and orders fail until then.',
-      'Shorten “Fail over after” to two or three seconds.',
+      'Shorten “Fail over after”, but keep it well above the second that a restart takes.',
     ],
     overloaded: [
       'Each master takes 100 orders a second here, and 240 arrive. Replicas take no writes.',

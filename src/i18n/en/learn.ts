@@ -55,6 +55,7 @@ export const learn: LearnTexts = {
   stepGone: 'This lesson has changed, and that step is gone. It continues here.',
   lessons: 'Lessons',
   upNext: (title) => `Next · ${title}`,
+  game: (levels) => `a game in ${levels} levels`,
   nextLesson: 'Next lesson',
   playground: 'Playground',
   backTo: { tour: 'Back to the tour', lesson: 'Back to the lesson', puzzle: 'Back to the puzzle' },

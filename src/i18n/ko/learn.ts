@@ -52,6 +52,7 @@ export const learn: LearnTexts = {
   stepGone: '레슨이 바뀌어 해당 단계가 없어졌습니다. 여기서부터 이어집니다.',
   lessons: '레슨',
   upNext: (title) => `다음 · ${title}`,
+  game: (levels) => `레벨 ${levels}개짜리 게임`,
   nextLesson: '다음 레슨',
   playground: '시뮬레이터',
   backTo: { tour: '투어로 돌아가기', lesson: '레슨으로 돌아가기', puzzle: '퍼즐로 돌아가기' },

@@ -17,6 +17,7 @@ const listed = (settings: string, ...replicas: readonly string[]): string =>
     ...replicas.map((zone, i) => `server n${i + 2} zone=${zone} master=n1`),
     ...[1, 2, 3].map((i) => `server s${i} zone=z${i}`),
   ].join('\n');
+const ONE_SENTINEL = listed(`${GUARD} quorum=1`, 'z2', 'z3').replace(/server s1.*/s, 'server s1 zone=z3');
 
 test.for([
   ['noLog', 'crash', 'lost', 'standalone save=""', `standalone ${LOG}`],
@@ -37,6 +38,7 @@ test.for([
   ['tooFewReplicasInCluster', 'power', 'failed', `${CLUSTER} ${GUARD}`, CLUSTER],
   ['cutOffMaster', 'split', 'lost', SENTINEL, GUARDED],
   ['cutOffWithReplica', 'split', 'lost', listed(GUARD, 'z1', 'z2'), listed(GUARD, 'z3', 'z2')],
+  ['secondMaster', 'split', 'lost', ONE_SENTINEL, listed(GUARD, 'z2', 'z3')],
   ['lateRefusal', 'split', 'lost', GUARDED.replace('lag=2', 'lag=10'), GUARDED],
   ['cutOffMasterInCluster', 'split', 'lost', CLUSTER.replace('3000', '15000'), CLUSTER],
   ['overloaded', 'rush', 'failed', GUARDED, CLUSTER],

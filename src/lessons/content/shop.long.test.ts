@@ -1,6 +1,7 @@
 // The levels of the shop are passed by their solutions, and not by designs that are nearly right.
 // shop.nightly.test.ts tries more seeds, and all small designs.
 import { expect, test } from 'vitest';
+import { builtInLesson } from '../builtIn.ts';
 import { startOf } from '../play/levelDesigns.ts';
 import { missIn, shopLevels } from './shopLevels.ts';
 
@@ -47,3 +48,13 @@ test.for(['z1', 'z2', 'z3'])('level 3 is not passed by a single sentinel in %s w
   ]);
   expect(missIn(3, design)).toBe(zone === 'z1' ? 'power lost = 0' : 'split lost <= 100');
 });
+
+test.for(['en', 'ko'] as const)(
+  'no explanation counts the pieces, since many designs pass: %s',
+  (language) => {
+    const explanations = builtInLesson(language, 'shop').parts.map(({ steps }) => steps[0]?.because);
+    expect(JSON.stringify(explanations)).not.toMatch(
+      /majority|sentinels|six|second replica|과반수|\d대|두 번째/,
+    );
+  },
+);

@@ -80,7 +80,7 @@ export function StartLinks({ closeCatalogue }: { readonly closeCatalogue: () => 
       )}
       {shop && shop !== upNext && (
         <LessonEntryLink entry={shop} className="button">
-          {plainText(shop.lesson.title)}
+          {`${plainText(shop.lesson.title)} · ${learn.game(shop.steps.length)}`}
         </LessonEntryLink>
       )}
     </>

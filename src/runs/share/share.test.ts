@@ -118,6 +118,7 @@ describe('the query', () => {
       scenario: 'partition',
       deployment: 'sentinel',
       compare: 'guarded',
+      beat: false,
       design: false,
       version: null,
       seed: 7,
@@ -252,6 +253,7 @@ describe('the query', () => {
         expect(parseQuery(printQuery(given))).toEqual({
           ...given,
           t: given.t ?? given.from,
+          beat: false,
           design: false,
           problems: [],
         });

@@ -26,6 +26,7 @@ export const namingFields = [
   'lesson',
   'step',
   'moves',
+  'beat',
   'design',
 ] as const satisfies readonly (keyof Query)[];
 

@@ -117,10 +117,15 @@ export interface Query {
   readonly step: number | string | null;
   /** A solution of that step's puzzle: positions among its moves, from 0. The address counts from 1. */
   readonly moves: readonly number[] | null;
+  /** Whether the run in the hash is a friend's design, to be beaten in that step's level. */
+  readonly beat: boolean;
   /** Whether the world opens on the design board. */
   readonly design: boolean;
   readonly problems: readonly QueryProblem[];
 }
+
+/** The parameter of a level's link that has a design to beat. */
+export const BEAT = 'beat';
 
 export interface QueryProblem {
   readonly field: string;
@@ -333,6 +338,7 @@ export function parseQuery(search: string, marks: readonly Mark[] = []): Query {
     width: parseWidth(input.get('width') ?? ''),
     step: read('step', parseStep, `1 to ${MAX_STEPS}, or the name of a step`),
     moves: read('moves', parseMoves, 'numbers such as 2-1-4'),
+    beat: input.has(BEAT),
     design: input.has(DESIGN),
     problems,
   };

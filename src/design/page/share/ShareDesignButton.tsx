@@ -14,6 +14,8 @@ interface Props {
   readonly designs: readonly Design[];
   /** The scorecard of each design. */
   readonly scorecards: readonly Scorecard[];
+  /** The URL that the link opens, without its hash. By default it is the board's. */
+  readonly page?: string | undefined;
 }
 
 export function ShareDesignButton({ className, label, ...shared }: Props) {

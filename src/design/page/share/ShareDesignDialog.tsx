@@ -23,20 +23,25 @@ import { useScorecard } from '../useScorecard.ts';
 import type { Scorecard } from '../useScorecard.ts';
 import { useDesignTexts } from '../useTexts.ts';
 import { PictureSection } from './PictureSection.tsx';
-import { anonymized, boardUrlOf, runOfDesigns, sidesOf, withoutNames } from './sharedDesigns.ts';
+import { anonymized, designUrlOf, runOfDesigns, sidesOf, withoutNames } from './sharedDesigns.ts';
 
 export interface ShareDesignProps {
   readonly designs: readonly Design[];
   readonly scorecards: readonly Scorecard[];
+  readonly page?: string | undefined;
   readonly onClose: () => void;
 }
 
-function LinkSection({ run, copying }: { readonly run: SharedRun; readonly copying: CopyState }) {
+function LinkSection({
+  run,
+  page,
+  copying,
+}: Pick<ShareDesignProps, 'page'> & { readonly run: SharedRun; readonly copying: CopyState }) {
   const { link, local } = shareDialogTextsOf(useWords());
   const { share } = useDesignTexts();
   const [address, setAddress] = useState<string | null>();
   const { attempt } = copying;
-  useEffect(() => attempt(() => boardUrlOf(run).then(setAddress)), [run, attempt]);
+  useEffect(() => attempt(() => designUrlOf(run, page).then(setAddress)), [run, page, attempt]);
   if (address === null) return <p className="notice">{share.tooLong}</p>;
   return (
     <section className="share-part" aria-label={link.heading}>
@@ -93,7 +98,7 @@ interface ExportsProps extends Omit<ShareDesignProps, 'onClose'> {
   readonly isAnonymized: boolean;
 }
 
-function Exports({ original, isAnonymized, designs, scorecards }: ExportsProps) {
+function Exports({ original, isAnonymized, designs, scorecards, page }: ExportsProps) {
   const copying = useCopyState();
   const { run, renamed, forCompose } = useMemo(() => {
     if (!isAnonymized) return { run: original, renamed: null, forCompose: sidesOf(original) };
@@ -109,7 +114,7 @@ function Exports({ original, isAnonymized, designs, scorecards }: ExportsProps) 
   const rescored = [useScorecard(renamed?.[0], rows), useScorecard(renamed?.[1], rows)];
   return (
     <>
-      <LinkSection run={run} copying={copying} />
+      <LinkSection run={run} page={page} copying={copying} />
       <PictureSection
         designs={renamed ?? designs}
         scorecards={renamed ? rescored : scorecards}
@@ -130,7 +135,7 @@ function Exports({ original, isAnonymized, designs, scorecards }: ExportsProps) 
   );
 }
 
-export function ShareDesignDialog({ designs, scorecards, onClose }: ShareDesignProps) {
+export function ShareDesignDialog({ designs, scorecards, page, onClose }: ShareDesignProps) {
   const { keep, replaced, composeKeeps } = shareDialogTextsOf(useWords());
   const { share, headlines } = useDesignTexts();
   const [isNamed, setNamed] = useState(false);
@@ -149,7 +154,7 @@ export function ShareDesignDialog({ designs, scorecards, onClose }: ShareDesignP
       {original ? (
         <Exports
           key={`${isNamed}`}
-          {...{ original, designs, scorecards }}
+          {...{ original, designs, scorecards, page }}
           isAnonymized={hidden !== null && !isNamed}
         />
       ) : (

@@ -27,8 +27,11 @@ export const withoutNames = (run: SharedRun): SharedRun => (hasNames(run) ? name
 
 export const anonymized = (run: SharedRun): SharedRun => withoutNames(withoutPasswords(run));
 
-/** Returns the URL that opens a run on the board, or null if it is too large for a link. */
-export async function boardUrlOf(run: SharedRun): Promise<string | null> {
+/** Returns the URL that opens a run on the board or another `page`, or null if it is too large for a link. */
+export async function designUrlOf(
+  run: SharedRun,
+  page = `${location.href.split(/[?#]/)[0]}?${DESIGN}`,
+): Promise<string | null> {
   const link = await printLink(run);
-  return link && `${location.href.split(/[?#]/)[0]}?${DESIGN}#${link}`;
+  return link && `${page}#${link}`;
 }

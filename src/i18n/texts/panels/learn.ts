@@ -54,6 +54,8 @@ export interface LearnTexts {
   readonly lessons: string;
   /** The first entry of the list of lessons, which names the lesson to take next. */
   readonly upNext: (title: string) => string;
+  /** What follows the title of the lesson that consists of levels. */
+  readonly game: (levels: number) => string;
   readonly nextLesson: string;
   /** The button that opens the step's run in the playground. */
   readonly playground: string;

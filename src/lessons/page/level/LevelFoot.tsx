@@ -6,7 +6,10 @@ import { ShareDesignButton } from '../../../design/page/share/ShareDesignButton.
 import { useDesignTexts } from '../../../design/page/useTexts.ts';
 import { learnTextsOf } from '../../../i18n/lazy/learn.ts';
 import { sum } from '../../../runs/lists.ts';
+import { lessonAddress } from '../../../runs/urls/lessonAddress.ts';
+import { BEAT, isLessonLink } from '../../../runs/urls/query.ts';
 import { useStore } from '../../../web/store/index.ts';
+import { Fold } from '../../../web/ui/controls/Fold.tsx';
 import { useDialogs } from '../../../web/ui/dialogs/dialogs.tsx';
 import { useWords } from '../../../web/ui/words.tsx';
 import { goBackInLesson } from '../navigation/goBack.ts';
@@ -63,16 +66,21 @@ function Explanation({ located, place, play, later }: Props) {
   const texts = useLevelTexts();
   const { notTested } = useDesignTexts().scorecard;
   const isEnd = !later.some(({ step }) => step.level);
+  const solved = play.challenge ? texts.beaten : isEnd && place.step > 1 ? texts.allSolved : texts.solved;
   const lost = play.isMet ? sum(play.scorecard.scored.map(({ result }) => result.lost)) : 0;
   return (
     <>
       <p className="level-result">
         {!play.isSolution && <SuccessBadge />}
-        {play.isSolution ? learn.played : isEnd && place.step > 1 ? texts.allSolved : texts.solved}
+        {play.isSolution ? learn.played : solved}
       </p>
       <Prose text={located.step.because} />
       {isEnd && lost > 0 && <p>{texts.stillLost(lost)}</p>}
-      {isEnd && <p className="muted">{notTested.text}</p>}
+      {isEnd && (
+        <Fold title={notTested.title}>
+          <p className="muted">{notTested.text}</p>
+        </Fold>
+      )}
     </>
   );
 }
@@ -109,6 +117,10 @@ function useOnward({ place, play, later: [next] }: Props): readonly [string, () 
   return [next.step.level ? texts.next : learn.next, () => goOn(next)];
 }
 
+/** Returns the level's URL for a friend, without the design. A teacher's own lesson has none, since its text fills the hash. */
+const challengePageOf = ({ place: { id, step, stored = step } }: Props): string | undefined =>
+  isLessonLink(id) ? undefined : `${lessonAddress(location.href, id, false)}&step=${stored}&${BEAT}`;
+
 export function LevelFoot(props: Props) {
   const { place, play, later } = props;
   const learn = learnTextsOf(useWords());
@@ -125,7 +137,13 @@ export function LevelFoot(props: Props) {
   const isShared = play.isMet && !play.isSolution && later.length === 0;
   const other = isShared ? onward : play.isSolution ? yourTurn : !isOver && ([help.label, help.act] as const);
   const main: ReactNode = isShared ? (
-    <ShareDesignButton className="large primary" label={share} designs={[design]} scorecards={[scorecard]} />
+    <ShareDesignButton
+      className="large primary"
+      label={share}
+      designs={[design]}
+      scorecards={[scorecard]}
+      page={challengePageOf(props)}
+    />
   ) : (
     <PressButton isMain press={isOver ? onward : [watchWorst, worst && (() => watchBox(worst.box))]} />
   );

@@ -5,6 +5,7 @@ import type { ReactNode } from 'react';
 import { AllSettings } from '../../../design/page/settings/AllSettings.tsx';
 import { MainSettings } from '../../../design/page/settings/MainSettings.tsx';
 import { UndoButton } from '../../../design/page/UndoButton.tsx';
+import { useDesignTexts } from '../../../design/page/useTexts.ts';
 import { Workbench } from '../../../design/page/Workbench.tsx';
 import { learnTextsOf } from '../../../i18n/lazy/learn.ts';
 import { controls, useStore } from '../../../web/store/index.ts';
@@ -28,7 +29,7 @@ import styles from './level.css?inline';
 import { LevelFoot } from './LevelFoot.tsx';
 import { useLevelTexts } from './texts.ts';
 import { useLevel } from './useLevel.ts';
-import type { GoalLine, LevelProps } from './useLevel.ts';
+import type { GoalLine, LevelPlay, LevelProps } from './useLevel.ts';
 
 addStyles(styles);
 
@@ -85,23 +86,37 @@ function LevelHeader({ isScoring, ...props }: PageProps & { readonly isScoring: 
   );
 }
 
-function Goals({ lines }: { readonly lines: readonly GoalLine[] }) {
+function Goal({
+  holds,
+  isEarlier,
+  children,
+}: Pick<GoalLine, 'holds'> & { readonly isEarlier: boolean; readonly children: ReactNode }) {
+  const learn = learnTextsOf(useWords());
+  return (
+    <li data-holds={holds ?? 'unknown'} data-earlier={isEarlier}>
+      {children} {holds !== null && <span className="unseen">{holds ? learn.holds : learn.notYet}</span>}
+    </li>
+  );
+}
+
+function Goals({ lines, challenge }: Pick<LevelPlay, 'lines' | 'challenge'>) {
+  const { counts } = useDesignTexts().scorecard;
   const learn = learnTextsOf(useWords());
   const texts = useLevelTexts();
   const newest = lines.findLast(({ fault }) => fault !== null)?.fault;
   return (
     <ul className="level-goals" aria-label={learn.goal} aria-busy={lines.some(({ holds }) => holds === null)}>
       {lines.map(({ fault, limits, holds }) => (
-        <li
-          key={fault ?? ''}
-          data-holds={holds ?? 'unknown'}
-          data-earlier={fault !== null && fault !== newest}
-        >
+        <Goal key={fault ?? ''} holds={holds} isEarlier={fault !== null && fault !== newest}>
           {fault && `${texts.faults[fault]}: `}
-          {limits.map(({ count, max }) => texts.limits[count](max)).join(', ')}{' '}
-          {holds !== null && <span className="unseen">{holds ? learn.holds : learn.notYet}</span>}
-        </li>
+          {limits.map(({ count, max }) => texts.limits[count](max)).join(', ')}
+        </Goal>
       ))}
+      {challenge && (
+        <Goal holds={challenge.holds} isEarlier={false}>
+          {texts.beat(challenge.total && counts(challenge.total))}
+        </Goal>
+      )}
     </ul>
   );
 }
@@ -131,7 +146,13 @@ function Level(props: PageProps & LevelProps & { readonly steps: readonly Locate
   const play = useLevel(props);
   const board = { design: play.design, onChange: play.change };
   return (
-    <div className="design level" data-sides="1" data-step={place.step} data-begun={play.undo !== null}>
+    <div
+      className="design level"
+      data-sides="1"
+      data-step={place.step}
+      data-last={place.step === steps.length}
+      data-begun={play.undo !== null}
+    >
       <LevelHeader {...{ lesson, place, menu }} isScoring={play.scorecard.status === 'running'} />
       <main className="design-main" inert={!isAdmitted}>
         <Workbench
@@ -155,7 +176,7 @@ function Level(props: PageProps & LevelProps & { readonly steps: readonly Locate
           {isAdmitted && (
             <>
               <Prose text={located.step.text} />
-              <Goals lines={play.lines} />
+              <Goals lines={play.lines} challenge={play.challenge} />
               <MainSettings {...board} />
               <AllSettings {...board} isClientFixed />
             </>

@@ -12,11 +12,14 @@ interface LevelTexts {
   /** The hint for a design that only has too many servers. */
   readonly tooManyServers: string;
   readonly moreHelp: string;
-  /** The headline of a design that meets the goal. */
+  /** The headline of a design that meets the goal. A goal may allow much harm, so it claims no more. */
   readonly met: string;
   readonly solved: string;
   readonly allSolved: string;
   stillLost(orders: number): string;
+  /** The goal that a friend's link adds. `counts` are the totals of the friend's design, or null until they are known. */
+  beat(counts: string | null): string;
+  readonly beaten: string;
   readonly next: string;
   readonly share: string;
 }
@@ -35,10 +38,12 @@ const en: LevelTexts = {
   },
   tooManyServers: 'You have too many servers. Masters and replicas count, and sentinels do not.',
   moreHelp: 'Another hint',
-  met: 'Your shop stays open',
+  met: 'Your design meets the goals',
   solved: 'Solved!',
   allSolved: 'The last level is solved!',
   stillLost: (orders) => `${count(orders, 'order was', 'orders were')} still lost. Can you do better?`,
+  beat: (counts) => `Beat your friend’s design${counts ? `: ${counts}` : ''}`,
+  beaten: 'You beat your friend’s design!',
   next: 'Next level',
   share: 'Share my design',
 };
@@ -57,10 +62,12 @@ const ko: LevelTexts = {
   },
   tooManyServers: '서버가 너무 많습니다. 마스터와 레플리카만 세고, 센티널은 세지 않습니다.',
   moreHelp: '힌트 더 보기',
-  met: '가게가 계속 열려 있습니다',
+  met: '목표를 모두 달성한 설계입니다',
   solved: '성공!',
   allSolved: '마지막 레벨 성공!',
   stillLost: (orders) => `그래도 주문 ${number(orders)}건이 유실됐습니다. 더 줄일 수 있을까요?`,
+  beat: (counts) => `친구의 설계 이기기${counts ? `: ${counts}` : ''}`,
+  beaten: '친구의 설계를 이겼습니다!',
   next: '다음 레벨',
   share: '내 설계 공유',
 };

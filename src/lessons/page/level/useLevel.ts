@@ -6,7 +6,7 @@ import { HEALTH_ROWS, isExceeded, withinLevel, worstAgainst } from '../../../des
 import type { Limit } from '../../../design/goal.ts';
 import { useScorecard } from '../../../design/page/useScorecard.ts';
 import type { Scorecard } from '../../../design/page/useScorecard.ts';
-import { failingBeforeFault } from '../../../design/scorecard.ts';
+import { beats, failingBeforeFault, totalOf, worstOf } from '../../../design/scorecard.ts';
 import { groupBy } from '../../../runs/lists.ts';
 import type { Level } from '../../lesson.ts';
 import { solutionOf, startOf } from '../../play/levelDesigns.ts';
@@ -47,37 +47,53 @@ function goalLinesOf(
   }));
 }
 
+/** Returns the totals of a friend's design, and whether a scorecard beats them. Each is null until it is known. */
+function useChallenge(rival: Design | undefined, { faults }: Level, card: Scorecard) {
+  const theirs = useScorecard(rival, faults);
+  if (!rival) return null;
+  const total = theirs.status === 'done' ? totalOf(theirs.scored) : null;
+  return { total, holds: total && card.status === 'done' ? beats(totalOf(card.scored), total) : null };
+}
+
 export type LevelPlay = ReturnType<typeof useLevel>;
 
-/** In the phase `answered`, the board shows the lesson's solution, which does not count as the player's. */
+/**
+ * In the phase `answered`, the board shows the lesson's solution, which does not count as the player's.
+ * Nor does a design that began as a friend's.
+ */
 export function useLevel({ located, place, state, level }: LevelProps) {
   const { lines: world } = located.part.world;
   const start = useMemo(() => startOf(world), [world]);
   const solution = useMemo(() => solutionOf(start, level), [start, level]);
   const saved = useMemo(() => savedDesign(place, start), [place, start]);
-  const designs = state.designs ?? [saved];
+  const designs = state.rival?.attempts ?? state.designs ?? [saved];
   const isSolution = state.phase === 'answered';
   const design = isSolution ? solution : (designs.at(-1) ?? start);
   const scorecard = useScorecard(design, level.faults);
   const health = useScorecard(design, HEALTH_ROWS);
   const lines = goalLinesOf(design, level, scorecard, health);
   const isScored = scorecard.status === 'done' && health.scored.length > 0;
-  const isMet = isScored && lines.every(({ holds }) => holds);
+  const challenge = useChallenge(state.rival?.design, level, scorecard);
+  const isMet = isScored && [...lines, challenge ?? []].flat().every(({ holds }) => holds);
   const isReached = useCanStartStep(place) && isMet && !isSolution;
   useLayoutEffect(() => {
-    if (isReached === state.isReached) return;
+    if (state.rival || isReached === state.isReached) return;
     updateStepState(place, { isReached });
     if (isReached) markStepDone(place);
-  }, [isReached, state.isReached, place]);
+  }, [isReached, state.isReached, state.rival, place]);
   const early = failingBeforeFault(health.scored);
+  const missed = isScored ? worstAgainst(design, level.goal, early ? [early] : scorecard.scored) : null;
+  const toImprove =
+    challenge?.holds === false && lines.every(({ holds }) => holds) && worstOf(scorecard.scored);
   return {
+    challenge,
     design,
     scorecard,
     lines,
     isScored,
     isMet,
     isSolution,
-    worst: isScored ? worstAgainst(design, level.goal, early ? [early] : scorecard.scored) : null,
+    worst: toImprove ? ({ box: toImprove, cause: 'other' } as const) : missed,
     change: (changed: Design): void => {
       if (changed !== design) keepDesigns(place, [...designs, withinLevel(start, changed)]);
     },

@@ -6,6 +6,7 @@ import { loadedLessons } from '../../lazyLessons.ts';
 import type { Lesson } from '../../lesson.ts';
 import { stepsDone, storedStep } from '../../places.ts';
 import { versionsOf } from '../../versions.ts';
+import { SHOP } from '../../../runs/scenarios/lessonOrder.ts';
 import { useStore } from '../../../web/store/index.ts';
 import { useWords } from '../../../web/ui/words.tsx';
 import { firstStepPlace, goToStep, currentLessonPlace } from './navigation.ts';
@@ -62,14 +63,14 @@ export function LessonEntryLink({
   );
 }
 
-function LengthOrProgress({ lesson, steps }: LessonWithProgress) {
+function LengthOrProgress({ name, lesson, steps }: LessonWithProgress) {
   const { topics } = useWords();
   const texts = learnTextsOf(useWords());
   const done = steps.filter(Boolean).length;
   const puzzle = puzzleOf(lesson);
   const length = puzzle
     ? `${topics.puzzle} · ${texts.puzzle.length(puzzle.best.length)}`
-    : texts.minutes(lesson.minutes);
+    : `${name === SHOP ? `${texts.game(steps.length)} · ` : ''}${texts.minutes(lesson.minutes)}`;
   const progress = done < steps.length ? texts.halfway(done, steps.length) : `✓ ${texts.finished}`;
   return <span className="muted">{done > 0 ? progress : length}</span>;
 }

@@ -20,6 +20,7 @@ import { lastMoveTimeRange, solutionTimeRange, stepTimeRange } from './timeRange
 import type { LessonMoment, LessonTimeRange, StepTimeRange } from './timeRanges.ts';
 import { saveStepsDone } from '../student/progress.ts';
 import { isInPresentation, updateStepState, stepStateAt } from './stepState.ts';
+import type { Rival } from './stepState.ts';
 
 /**
  * How long before a step's first action playback starts. A replay (`again`) also shows the quiet run before
@@ -77,10 +78,10 @@ const latestRequest: { place: LessonPlace | null } = { place: null };
 /** Whether the student navigated to this lesson, as opposed to the page loading with it. */
 export const wasNavigatedTo = ({ id }: LessonPlace): boolean => latestRequest.place?.id === id;
 
-/** Opens a step at its start, or restarts it. Chosen answers and revealed hints are kept. */
-export async function goToStep(place: LessonPlace): Promise<void> {
+/** Opens a step at its start, or restarts it. Chosen answers and revealed hints are kept, and a friend's design is not. */
+export async function goToStep(place: LessonPlace, rival: Rival | null = null): Promise<void> {
   latestRequest.place = place;
-  const opening = await openingForStep(place);
+  const opening = await openingForStep({ ...place, rivalLink: rival?.link });
   if (latestRequest.place !== place || !opening) return;
   stopWaitingForRange();
   const hasMoves = stepStateAt(place).moves.length > 0;
@@ -88,6 +89,7 @@ export async function goToStep(place: LessonPlace): Promise<void> {
     phase: 'asked',
     isDiagnosing: false,
     isReplay: false,
+    rival,
     undone: [],
     tab: stepStateAt(place).tab === 'solution' ? 'solution' : 'task',
     ...(hasMoves && { moves: [], isReached: false }),

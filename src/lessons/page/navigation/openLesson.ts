@@ -8,6 +8,7 @@ import type { Query } from '../../../runs/urls/query.ts';
 import { isRefusal, limits } from '../../../runs/share/refusal.ts';
 import type { ShareRefusal } from '../../../runs/share/refusal.ts';
 import { isMistake } from '../../../runs/transcript/index.ts';
+import { lazyImport, loadFailureReporter } from '../../../web/store/index.ts';
 import type { LessonPlace, Opening } from '../../../web/store/index.ts';
 import { isReload } from '../../../web/store/runs/opening.ts';
 import { lessonTools } from '../lazyLessonTools.tsx';
@@ -52,6 +53,17 @@ async function placeFromUrl(query: Query, link: string): Promise<LessonPlace | S
   return place;
 }
 
+/** Returns the friend's design in a level's URL, null if it has none, or why it cannot be read. */
+async function rivalFromUrl({ beat }: Query, link: string, place: LessonPlace) {
+  const located = beat && link !== '' && !isLessonLink(link) && (await loadStep(place));
+  if (!located || !located.step.level) return null;
+  const { readRival } = await lazyImport(
+    () => import('../level/playerDesign.ts'),
+    loadFailureReporter('lessons'),
+  );
+  return readRival(place, located, link);
+}
+
 /** Restores the moves that a puzzle had before a reload, and returns the run after the finished ones. */
 async function withRestoredMoves(opening: Opening, place: LessonPlace): Promise<Opening> {
   const saved = movesBeforeReload(place);
@@ -70,6 +82,9 @@ async function withRestoredMoves(opening: Opening, place: LessonPlace): Promise<
 export async function begin(query: Query, link: string): Promise<Opening | ShareRefusal | null> {
   const place = await placeFromUrl(query, link);
   if (!place || isRefusal(place)) return place;
+  const rival = await rivalFromUrl(query, link, place);
+  if (rival && isRefusal(rival)) return rival;
+  updateStepState(place, { rival });
   const opening = await openingForStep(place);
   const error = lessonPlaybackError.getState();
   if (!opening) return error && wrongLine('', error);
@@ -81,7 +96,9 @@ export async function begin(query: Query, link: string): Promise<Opening | Share
 export async function follow(query: Query, link: string): Promise<boolean> {
   const place = await placeFromUrl(query, link);
   if (!place || isRefusal(place)) return false;
-  await goToStep(place);
+  const rival = await rivalFromUrl(query, link, place);
+  if (rival && isRefusal(rival)) return false;
+  await goToStep(place, rival);
   return true;
 }
 

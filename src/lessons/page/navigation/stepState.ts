@@ -58,6 +58,15 @@ export interface StepState {
   readonly server?: string;
   /** The player's designs in a level, oldest first. Undo returns to the one before the last. */
   readonly designs?: readonly Design[];
+  /** The design in a friend's link, while the level is played against it. */
+  readonly rival?: Rival | null;
+}
+
+export interface Rival {
+  readonly link: string;
+  readonly design: Design;
+  /** What the player has made of it, oldest first. The player's own `designs` stay as they are. */
+  readonly attempts: readonly Design[];
 }
 
 const initialStepState: StepState = {

@@ -12,7 +12,15 @@ import {
 import { authoredUpTo } from '../../../runs/share/authored.ts';
 import type { RunStart } from '../../../runs/scenarios/compared.ts';
 import { presetNamed } from '../../../runs/scenarios/presets.ts';
-import { DESIGN, TOUR, isLessonLink, parseQuery, printKey, printQuery } from '../../../runs/urls/query.ts';
+import {
+  BEAT,
+  DESIGN,
+  TOUR,
+  isLessonLink,
+  parseQuery,
+  printKey,
+  printQuery,
+} from '../../../runs/urls/query.ts';
 import type { SharedRun } from '../../../runs/share/run.ts';
 import { givenActionsOf } from '../../../runs/timeline/branches.ts';
 import { LIVE } from '../../../runs/timeline/feed.ts';
@@ -128,9 +136,16 @@ function runStartOf({ branches, ...opening }: Opening): RunStart {
 }
 
 /** Returns the query string and the fragment of a lesson step's URL. */
-function lessonStepUrlParts({ id, step, stored = step, seed }: LessonPlace): readonly [string, string] {
+function lessonStepUrlParts({
+  id,
+  step,
+  stored = step,
+  seed,
+  rivalLink,
+}: LessonPlace): readonly [string, string] {
   const isBuiltIn = !isLessonLink(id);
   const query = printQuery({ lesson: isBuiltIn ? id : null, step: step === 1 ? null : stored, seed });
+  if (rivalLink) return [`${query}&${BEAT}`, `#${rivalLink}`];
   return [id === TOUR ? query.replace('lesson=', '') : query, isBuiltIn ? '' : `#${id}`];
 }
 
@@ -189,7 +204,7 @@ const printOtherParams = (params: URLSearchParams): string =>
   params
     .toString()
     .replaceAll('%2F', '/')
-    .replace(new RegExp(`(^|&)(${LIVE}|${TOUR}|${DESIGN})=(?=&|$)`), '$1$2');
+    .replace(new RegExp(`(^|&)(${LIVE}|${TOUR}|${DESIGN}|${BEAT})=(?=&|$)`), '$1$2');
 
 /**
  * Returns the `key-names` setting of an opened scenario. Null for a link, a lesson or a served run, which

@@ -48,7 +48,8 @@ export interface LinkArrival {
  * the #. Query parameters override what the link has stored.
  */
 export async function prepareLink(text: string, query: Query): Promise<LinkArrival | ShareRefusal> {
-  if (isLessonLink(text) && lessonLoader.load) return prepareLessonLink(text, query, lessonLoader.load);
+  const opensLesson = isLessonLink(text) || (query.beat && query.lesson !== null);
+  if (opensLesson && lessonLoader.load) return prepareLessonLink(text, query, lessonLoader.load);
   if (isTranscriptLink(text)) return prepareFigureLink(text);
   const shared = await readLink(text);
   if (isRefusal(shared)) return shared;

@@ -29,7 +29,7 @@ export interface Opening extends AuthoredFields {
   readonly storedRules?: number;
   /** The instants of the actions that only recreate a pasted state, and that no person performed. */
   readonly setUp?: readonly number[];
-  /** In a changed copy of a run, which has no preset: the instants of the original's scripted actions. */
+  /** The instants of the scripted actions in a run without a preset: a changed copy, or a scorecard's box. */
   readonly scripted?: readonly number[];
   /** In the compared run of a link or a file: the instant (µs) from which its sender's result counted. */
   readonly since?: number;
@@ -85,6 +85,8 @@ export interface LessonPlace {
   readonly seed: number | null;
   /** Whether the person has left the step to experiment. They may come back to it. */
   readonly isFree: boolean;
+  /** The link of a friend's design that a level is played against. The URL keeps it. */
+  readonly rivalLink?: string | undefined;
 }
 
 type SavedBranches = NonNullable<Extract<ToWorker, { type: 'open' }>['branches']>;
