@@ -37,6 +37,18 @@ describe('[W11] in a cluster', () => {
     expect(until(simulation, 20)).toEqual({ atRisk: 0, lost: atRisk });
   });
 
+  test('a write in flight from a dead master is at risk only until it arrives', () => {
+    const simulation = create({ 'cluster-node-timeout': 2000 }, 7);
+    act(simulation, { type: 'link', from: 'n1', to: 'n4', latency: 1_000_000 as never });
+    for (const [i, key] of ['{b}first', '{b}second'].entries()) {
+      until(simulation, 1.2 + 0.5 * i);
+      act(simulation, { type: 'command', id: 'c1', argv: ['SET', key, 'x'] });
+    }
+    until(simulation, 1.8);
+    act(simulation, { type: 'kill', id: 'n1' });
+    expect([2.1, 2.3, 2.8].map((seconds) => until(simulation, seconds).atRisk)).toEqual([2, 1, 0]);
+  });
+
   test('a cut that heals in time saves them', () => {
     const simulation = create(config, 7);
     until(simulation, 2);

@@ -127,7 +127,8 @@ export function riskIn(
     return judge(write);
   };
   const isAtRisk = (write: Write): boolean => {
-    if (ledger.adrift.has(write.number)) return true;
+    // A write that has arrived stays in `adrift` until the next sweep.
+    if (ledger.adrift.has(write.number) && !hold(shown, write)) return true;
     const stops = write.leaves === 'noKeys' ? onlyStop : stopsOf(write.slot);
     const answering = stops.length === 1 ? stops[0] : stops.find((stop) => haveKey(stop, write));
     if (answering ? hold(answering, write) : stops.some((stop) => hold(stop, write))) return false;
