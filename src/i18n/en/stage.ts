@@ -304,6 +304,7 @@ export const stage = (roleNoun: RoleNoun): StageTexts => ({
     })[kind],
   refusing: ['refuses: cluster down', 'cluster down'],
   replaces: (master) => `replaces ${master}`,
+  suspicion: ['suspects it', 'suspects'],
   missingVote: ['vote missing', 'no vote'],
   voteShortage: ({ have, need }, role) =>
     role === 'master'

@@ -301,6 +301,7 @@ export const stage = (roleNoun: RoleNoun): StageTexts => ({
     })[kind],
   refusing: ['요청 거부: 클러스터 다운', '요청 거부'],
   replaces: (master) => `${josa(master, '을/를')} 대신함`,
+  suspicion: ['장애 의심', '의심'],
   missingVote: ['표를 받지 못함', '표 없음'],
   voteShortage: ({ have, need }, role) =>
     role === 'master'

@@ -15,13 +15,16 @@ export interface ArrowMessage {
   readonly about: string | null;
   /** Whether this is a vote, or a request for one, that a fault keeps from being counted. */
   readonly isBlocked?: boolean;
+  /** Whether the sender has had no answer for so long that it suspects the node. */
+  readonly isSuspicion?: boolean;
 }
 
 export function arrowWordings(
-  { kind, from, about, isBlocked }: ArrowMessage,
+  { kind, from, about, isBlocked, isSuspicion }: ArrowMessage,
   texts: StageTexts,
 ): readonly string[] {
   if (isBlocked) return texts.missingVote;
+  if (isSuspicion) return texts.suspicion;
   // This arrow begins at the group, so its words name the sender.
   return [
     ...(kind === 'promoted' ? [texts.flow.promoted(from)] : []),
@@ -72,6 +75,13 @@ function isLeftOver(
   if (!sender || suspect?.process !== 'up' || isCut(from, suspect.name) || isCut(suspect.name, from))
     return false;
   return !suspect.suspectedBy.includes(from) || sender.suspectedBy.length > 0;
+}
+
+/** Whether a "no answer" is a master's suspicion of a node that has not failed yet. A sentinel's label says that itself. */
+function isMastersSuspicion({ kind, from, to }: ArrowMessage, nodes: readonly NodeView[]): boolean {
+  if (kind !== 'noAnswer' || nodes.find(({ name }) => name === from)?.role !== 'master') return false;
+  const suspect = nodes.find(({ name }) => name === to);
+  return suspect?.state === 'suspected' && suspect.suspectedBy.includes(from);
 }
 
 /**
@@ -151,5 +161,6 @@ export function arrowMessagesIn(
   const isBlocked = createBlockedVoteTest(sent, { nodes, cuts });
   return limitArrows(messages)
     .map((message) => (isBlocked(message) ? { ...message, isBlocked: true } : message))
+    .map((message) => (isMastersSuspicion(message, nodes) ? { ...message, isSuspicion: true } : message))
     .toSorted((a, b) => arrowPriority.indexOf(a.kind) - arrowPriority.indexOf(b.kind));
 }

@@ -61,6 +61,7 @@ const mayJoin = (a: ArrowMessage, b: ArrowMessage): boolean =>
   a.kind === b.kind &&
   a.about === b.about &&
   a.isBlocked === b.isBlocked &&
+  a.isSuspicion === b.isSuspicion &&
   (a.from === b.from || a.to === b.to);
 
 /** Whether the drawn arrows already say enough: the same report in the other direction, or many in a crowd. */
@@ -159,7 +160,7 @@ export function arrowShapes(messages: readonly ArrowMessage[], request: ArrowReq
   routed.sort((a, b) => rankOf(a.message) - rankOf(b.message) || pathLength(a.first) - pathLength(b.first));
   return routed.map(({ message, first, others }) => {
     const old = before.find((arrow) => !arrow.isLeftOut && arrowKey(arrow) === arrowKey(message));
-    let arrow = old && along(old.path, message, old.words);
+    let arrow = old && along(old.path, message, old.isSuspicion === message.isSuspicion ? old.words : null);
     for (const path of isRedundant(message, drawn, layout) ? [] : [first, ...others])
       arrow ??= along(path, message);
     if (arrow) drawn.push(arrow);

@@ -147,6 +147,15 @@ test('a screen reader hears of failing requests and of arrows', () => {
   expect(n2?.described).toContain('arrow to n1: no answer');
 });
 
+test('a master that suspects a node has other words on its arrow than one that still waits', () => {
+  const world = 'cluster masters=3 replicas=0 cluster-node-timeout=3000 seed=7';
+  const { nodes } = drawn(`${world}; run until=2s; kill n1; run until=pfail`).scene;
+  const words = nodes.flatMap(
+    ({ described }) => /arrow to n1: (no answer|suspects it)/.exec(described)?.[1] ?? [],
+  );
+  expect(words.toSorted()).toEqual(['no answer', 'suspects it']);
+});
+
 test('with reduced motion, a stream keeps its dots until it breaks', () => {
   const before = drawn(calm).streams;
   const later = freezeStreams(before, drawn(`${killed}; run for=2s`).streams);

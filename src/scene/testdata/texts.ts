@@ -52,6 +52,7 @@ export const plainTexts: StageTexts = {
   refusing: ['refuses'],
   voteShortage: ({ have, need }) => [`${have} of ${need} voters`],
   replaces: (master) => `replaces ${master}`,
+  suspicion: ['suspects'],
   missingVote: ['no vote'],
   unfit: (why) => [why],
   arrowTo: (receiver, words) => `to ${receiver}: ${words}`,

@@ -250,6 +250,8 @@ export interface StageTexts {
   /** The line of a new master's label that names the dead master whose slots it has taken. */
   replaces(master: string): string;
   readonly missingVote: readonly string[];
+  /** The words that replace "no answer" on the arrow of a master that suspects the node. */
+  readonly suspicion: readonly string[];
   /** The state of a node that reaches too few voters for a majority, the longest wording first. */
   voteShortage(shortage: VoteShortage, role: NodeView['role']): readonly string[];
   /** The state of a replica that does not take over, the longest wording first. */
