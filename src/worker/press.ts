@@ -10,6 +10,7 @@ import { commandToReadKey } from './readCommand.ts';
 import { finishSeek, nowOf, runAtOnce } from './time/clock.ts';
 import type { PlaybackClock } from './time/clockState.ts';
 import { isFinalReply } from './time/pendingReplies.ts';
+import { forgetStopsFrom } from './time/clickerStops.ts';
 import { playUntilReply } from './time/playbackControls.ts';
 
 type PressMessage = Extract<ToWorker, { type: 'act' }>;
@@ -96,6 +97,7 @@ export function handlePress(
     const refusal = applyUserAction(side, action, i > 0, message.resumes);
     if (refusal) return post(refusalOf(message, refusal));
   }
+  forgetStopsFrom(clock.playback.clickerStops, simulation.now);
   if (!side.served) awaitReplies(clock, actions, message);
   if (press !== undefined)
     post({ type: 'acted', run, press, action: actions.at(-1) ?? message.action, note });

@@ -63,6 +63,13 @@ test.for([
   for (const picture of stops.slice(1, 2)) checkInstant(picture, triple);
 });
 
+test('a clicker does not stop at a redirect that comes before the other masters serve again', () => {
+  const world = { 'cluster-node-timeout': 5000, rate: 100, 'slot-table': 'empty', preload: 1000 };
+  const timeline = [{ at: 4_650_000, action: { type: 'kill', id: 'n1' } }] as TimedAction[];
+  const stops = stopsFromPromotion(openPage({ ...failover(world, 7), timeline }, 12_000_000));
+  expect(stops.map(({ ring: segments }) => segments.some(({ blocker }) => blocker))).toEqual([false]);
+});
+
 test('without a workload, a clicker stops once after the promotion', () => {
   expect(stopsFromPromotion(openPage(failover({ rate: 0 }, 7), 600_000))).toHaveLength(1);
 });

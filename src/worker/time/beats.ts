@@ -10,6 +10,10 @@ import type { OpenRun } from '../openRun.ts';
 import { mayStopAtRedirect, redirectStopOf } from './redirectStop.ts';
 
 export interface ClickerBeat {
+  /** The instant (µs) to which Page Up returns. If the beat begins with an action, it is just before that. */
+  readonly from: number;
+  /** The instant at which this beat paused when it was played before, or else null. */
+  readonly knownEnd: number | null;
   /** Whether more actions are scheduled, so that the beat would not end by itself. */
   readonly isScripted: boolean;
   /** The instant at which to pause. It is null until a turning point has come. */
@@ -31,13 +35,16 @@ export interface ClickerBeat {
   wallMs: number;
 }
 
-export const createBeat = (from: number, isScripted: boolean): ClickerBeat => ({
-  isScripted,
+export const createBeat = (
+  now: number,
+  given: Pick<ClickerBeat, 'from' | 'knownEnd' | 'isScripted'>,
+): ClickerBeat => ({
+  ...given,
   pauseAt: null,
   pausesOn: 'other',
-  actedAt: from,
+  actedAt: now,
   awaitsReply: false,
-  settledAt: from + 3 * NEWS_US,
+  settledAt: now + 3 * NEWS_US,
   wallMs: 0,
 });
 
@@ -125,9 +132,10 @@ function isFailoverStep(note: Note, { framing }: OpenRun): boolean {
 
 /**
  * Handles the first redirect to a new master. A beat that has played the promotion pauses before the redirect
- * shows, and any other beat pauses on it.
+ * shows, and any other beat pauses on it. Neither does while some masters still refuse requests.
  */
 function onFailoverRedirect(beat: ClickerBeat, { at }: Note, side: OpenRun): boolean {
+  if (side.player.simulation.service().blocker) return false;
   const pauseAt = beat.pausesOn === 'promotion' && mayStopAtRedirect(side) ? at : redirectStopOf(side);
   if (pauseAt === null) return false;
   beat.pauseAt = pauseAt;
@@ -179,6 +187,7 @@ export function beatEndOf(
   actions: readonly TimedAction[],
   wait: Situation['waiting'],
 ): number {
+  if (beat.knownEnd !== null) return beat.knownEnd;
   if (wait !== 'nothing' && now < beat.actedAt + PATIENCE_US)
     beat.settledAt = now + (wait === 'load' ? AVERAGED_US : 3 * NEWS_US);
   const ahead = actions.filter(({ at }) => at > now);

@@ -72,7 +72,7 @@ export function createClock(opening: OpenMessage, { create, wall }: ClockOptions
     directed: true,
     isLive: false,
     beat: null,
-    beatStarts: [],
+    clickerStops: new Map(),
     pauseAt: Infinity,
     carryUs: 0,
     isFirstTick: true,
@@ -283,7 +283,10 @@ function playBeat(clock: PlaybackClock, beat: ClickerBeat, elapsedMs: number): b
   const step = Math.min(STRIP_UPDATE_EVERY_US, Math.ceil(elapsedMs * 1000 * beatPace(beat)));
   beat.wallMs += elapsedMs;
   if (now < rest) advance(clock, Math.min(rest, now + step), elapsedMs);
-  else [playback.beat, playback.playing, director.holdNote, director.holdLeftMs] = [null, false, 0, 0];
+  else {
+    playback.clickerStops.set(beat.from, now);
+    [playback.beat, playback.playing, director.holdNote, director.holdLeftMs] = [null, false, 0, 0];
+  }
   for (const { framing } of sides) if (step === STRIP_UPDATE_EVERY_US) invalidateSurvey(framing);
   return true;
 }

@@ -5,6 +5,7 @@ import type { OpenRun } from '../openRun.ts';
 import type { PendingReplies } from './pendingReplies.ts';
 import type { StepTarget } from './stepTargets.ts';
 import type { ClickerBeat } from './beats.ts';
+import type { ClickerStops } from './clickerStops.ts';
 
 /**
  * The real-time clock and the time budget of a tick. It is used only to limit how long a time slice blocks.
@@ -51,8 +52,7 @@ export interface PlaybackState {
   fastForward: FastForward | null;
   /** What the current press of a presentation clicker is playing, or null. */
   beat: ClickerBeat | null;
-  /** The instants (µs) at which earlier clicker presses began. */
-  beatStarts: number[];
+  readonly clickerStops: ClickerStops;
   /** The instant at which play pauses once, or Infinity. */
   pauseAt: number;
   /** The fraction of a virtual microsecond that is carried over to the next tick. */

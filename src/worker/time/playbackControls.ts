@@ -10,6 +10,7 @@ import {
 } from './stepTargets.ts';
 import type { StepTarget } from './stepTargets.ts';
 import { createBeat, onBeatNote, hurryBeat } from './beats.ts';
+import { forgetStopEnds, forgetStopsFrom, stopBefore } from './clickerStops.ts';
 import { redirectStopOf } from './redirectStop.ts';
 import { seekViaSavedEnd } from './savedEnd.ts';
 import { awaitsPreviousResult, revertsSamePress } from './undoing.ts';
@@ -173,21 +174,16 @@ function skip(clock: PlaybackClock): void {
   const now = nowOf(clock);
   const acted = player.log.notes.filter((note) => note.at === now && isAction(note));
   if (playback.beat && acted.length === 0) return hurryBeat(playback.beat);
-  const beat = createBeat(
-    now,
-    player.actions.some(({ at }) => at > now),
-  );
+  const from = Math.max(0, acted.length > 0 ? now - 1 : now);
+  const end = playback.clickerStops.get(from) ?? now;
+  const knownEnd = end > now ? end : null;
+  const beat = createBeat(now, { from, knownEnd, isScripted: player.actions.some(({ at }) => at > now) });
+  if (knownEnd === null) forgetStopsFrom(playback.clickerStops, from + 1);
+  playback.clickerStops.set(from, knownEnd);
   const redirectStop = redirectStopOf(sides[0]);
   if (redirectStop !== null && redirectStop > now) beat.pauseAt = redirectStop;
   for (const note of acted) onBeatNote(beat, note, sides[0]);
-  const from = Math.max(0, acted.length > 0 ? now - 1 : now);
-  Object.assign(playback, {
-    beat,
-    playing: true,
-    fastForward: null,
-    steppedTo: 0,
-    beatStarts: [...playback.beatStarts.filter((at) => at < from), from],
-  });
+  Object.assign(playback, { beat, playing: true, fastForward: null, steppedTo: 0 });
 }
 
 /** Goes back to where the previous clicker press began, or else to the previous turning point. */
@@ -195,9 +191,9 @@ function skipBack(clock: PlaybackClock): void {
   finishSeek(clock);
   const { playback, sides, director } = clock;
   const now = nowOf(clock);
-  const rest = playback.beatStarts.findLast((at) => at < now);
+  const rest = stopBefore(playback.clickerStops, now);
   playback.playing = false;
-  if (rest !== undefined) return goTo(clock, rest);
+  if (rest !== null) return goTo(clock, rest);
   const found = findStepBackTarget(sides, now, director.scriptEnd);
   if (found) goToTarget(clock, found);
 }
@@ -220,6 +216,7 @@ export function switchBranchAndSeek(clock: PlaybackClock, side: OpenRun, message
   const shownAt = nowOf(clock);
   const at = switchBranch(side, message);
   if (at === null) return;
+  forgetStopEnds(clock.playback.clickerStops);
   if (isPaired) switchBranch(compared, message);
   const until = message.type === 'replaceTimeline' ? message.until : Infinity;
   if (message.type === 'restart' || message.type === 'replaceTimeline')
