@@ -87,6 +87,9 @@ test("a slide's menu and catalogue have large texts, and its key field keeps nob
   await page.getByRole('button', { name: 'Type', exact: true }).click();
   await page.keyboard.type('SET name Ada\n');
   await expect(page.locator('.field-answer')).toContainText('OK');
+  expect(await page.evaluate(smallTexts)).toEqual([]);
+  const question = page.locator('.present-question');
+  expect(await question.evaluate(({ scrollWidth, clientWidth }) => scrollWidth - clientWidth)).toBe(0);
   expect(await seriousViolations(page)).toEqual([]);
 });
 

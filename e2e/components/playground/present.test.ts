@@ -1,7 +1,7 @@
 // The page as a slide, by keyboard alone, as a clicker in a lecture room sends it.
 import { screen, waitFor } from '@testing-library/dom';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { FRAME_MS } from '../clock.ts';
+import { FRAME_MS, pass } from '../clock.ts';
 import {
   all,
   choose,
@@ -119,6 +119,39 @@ test('a teacher changes the scenario, sets a key, fails over by hand and adds a 
   await expectNode('n2', 'data-role', 'master');
   await addEmptyServer();
   expect(await waitFor(() => node('n3'))).toBeVisible();
+});
+
+test('a typed command leaves the run paused, and a clicker’s key takes the keyboard back', async () => {
+  await openPage('?present&scenario=lost-writes');
+  await press('Type', 'button', await find('.present-head'));
+  await type('GET e{Enter}');
+  await expectToContain('.field-answer', 'answered');
+  expect.soft(isPlaying()).toBe(false);
+  await type('{PageUp}');
+  expect.soft(all('.present-key')).toEqual([]);
+  await type('b');
+  expect(all('.blank')).toHaveLength(1);
+});
+
+test('a clicker has the same stops backwards and forwards again, also after a kill from a menu', async () => {
+  async function step(key: string): Promise<string> {
+    await type(key);
+    await pass(10 * FRAME_MS);
+    await untilRest();
+    return `${Math.round(Number(get('.strip').getAttribute('aria-valuenow')) / 100)} ${textOf(get('.headline'))}`;
+  }
+  await openPage('?present&scenario=three-masters');
+  await find('.present-next');
+  const stops: string[] = [];
+  while (stops.length < 5) stops.push(await step('{PageDown}'));
+  await openMenuOf('n4');
+  await choose(/^Kill n4/);
+  stops.push(await step('{Shift}'));
+  while (stops.length < MAX_PRESSES && texts(NEXT).join() !== 'Next question')
+    stops.push(await step('{PageDown}'));
+  const fromVote = stops.slice(3);
+  for (const stop of fromVote.toReversed().slice(1)) expect.soft(await step('{PageUp}')).toBe(stop);
+  for (const stop of fromVote.slice(1)) expect.soft(await step('{PageDown}')).toBe(stop);
 });
 
 test('two worlds on a slide have counters of their own, and the clicker goes through a script', async () => {

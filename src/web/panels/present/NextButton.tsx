@@ -20,12 +20,18 @@ function lookOf(next: ClickerPress): string {
   return next === 'end' ? 'primary' : `present-next primary${isDestructiveOffer(next) ? ' danger' : ''}`;
 }
 
+interface Props {
+  readonly mayAct: boolean;
+  /** Called before Page Down or Page Up takes its step. */
+  readonly onClickerKey: () => void;
+}
+
 /**
  * The button that advances a presentation. A press plays to the story's next turning point, after taking the
  * offered action if there is one. The last press opens the next scenario or topic, but a comparison ends at its
  * result, and the last topic says that it is the last. If `mayAct` is false, it only plays.
  */
-export function NextButton({ mayAct }: { readonly mayAct: boolean }) {
+export function NextButton({ mayAct, onClickerKey }: Props) {
   const { labels, offers, scenarios, topics } = useWords();
   const context = useOfferContext();
   const isServed = useIsServed();
@@ -46,7 +52,11 @@ export function NextButton({ mayAct }: { readonly mayAct: boolean }) {
     rememberStop(next !== 'continue');
     playBeat(next);
   };
-  useClickerKeys({ forward: press, back: goBackOneStep });
+  const byKey = (step: () => void) => (): void => {
+    onClickerKey();
+    step();
+  };
+  useClickerKeys({ forward: byKey(press), back: byKey(goBackOneStep) });
   if (isOver) return null;
   return (
     <button

@@ -1,5 +1,5 @@
-// The controls of Present mode. Above the picture: the topic's question, which opens the catalogue, the key
-// field, the add menu and the view list. Below it, beside the timeline: the totals and the large button.
+// The controls of Present mode. Above the picture: the topic's question, which opens the catalogue, the add
+// menu and the view list. Below it, beside the timeline: the totals, or the key field, and the large button.
 import { Plus } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
 import type { KeyboardEvent } from 'react';
@@ -9,6 +9,7 @@ import { lazyComponent } from '../../ui/loading/lazyComponent.tsx';
 import { RunVersion } from '../../ui/controls/RunVersion.tsx';
 import { useIsServedRunOver } from '../../ui/run/runStatus.ts';
 import { IconButton } from '../../ui/controls/IconButton.tsx';
+import { focusStage } from '../../ui/keyboard/focus.ts';
 import { useWords } from '../../ui/words.tsx';
 import { toggleAddMenu } from '../../store/page/menu.ts';
 import { CatalogueButton } from '../../ui/controls/CatalogueButton.tsx';
@@ -60,23 +61,16 @@ export function PresentBar() {
     setTyping(false);
     keyButton.current?.focus();
   };
+  // A clicker cannot move the focus, and the field or the view list would take its key that blanks the screen.
+  const releaseKeyboard = (): void => {
+    if (document.activeElement?.closest('.present-key, .present-tools')) focusStage();
+    setTyping(false);
+  };
   return (
     <>
-      <div className="present-head" data-typing={isTyping && mayAct}>
+      <div className="present-head">
         {isOfLesson ? <BackToLesson /> : <CatalogueButton className="present-question" />}
         <RunVersion />
-        {isTyping && mayAct && (
-          <div
-            ref={focusField}
-            className="present-key"
-            role="presentation"
-            onKeyDown={closeField}
-            onSubmit={controls.play}
-          >
-            <KeyField />
-            <Answer />
-          </div>
-        )}
         {mayAct && (
           <div className="present-tools">
             <button
@@ -94,8 +88,14 @@ export function PresentBar() {
           </div>
         )}
       </div>
+      {isTyping && mayAct && (
+        <div ref={focusField} className="present-key" role="presentation" onKeyDown={closeField}>
+          <KeyField />
+          <Answer />
+        </div>
+      )}
       <Totals mayAct={mayAct} />
-      <NextButton mayAct={mayAct} />
+      <NextButton mayAct={mayAct} onClickerKey={releaseKeyboard} />
     </>
   );
 }
