@@ -19,7 +19,8 @@ const plugins = [
 
 export async function buildPackage() {
   rmSync(folder, { recursive: true, force: true });
-  for (const name of siteEntries())
+  // Pages name their link previews only if they know the site's address.
+  for (const name of siteEntries().filter((each) => process.env.SITE || each !== 'previews'))
     await cp(join(dist, name), join(folder, 'site', name), { recursive: true });
   removeLinksToManual(join(folder, 'site'));
   await cp(join(dist, 'hashslot.js'), join(folder, 'player.cjs'));
