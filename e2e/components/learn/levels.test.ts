@@ -149,7 +149,10 @@ test("a friend beats the design in a link, and the friend's own work stays", asy
   await press('snapshot', 'radio');
   await visit(`?lesson=shop&step=1&beat#${run && (await printLink(run))}`);
   await expectDesign('nothing on disk');
-  await expectToContain('.level-goals', /Beat your friend’s design: 40 lost, \d+ fail/);
+  await expectToContain('.level-goals', /Beat your friend’s design: 40 lost, \d+ fail in total/);
+  await expectScored();
+  for (const label of ['Give me a hint', 'Another hint']) await press(label);
+  expect(screen.queryByRole('button', { name: 'Show one way' })).toBeNull();
   await press('log', 'radio');
   await expectBeaten();
   (await find('.score-box')).click();

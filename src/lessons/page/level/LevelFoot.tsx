@@ -58,6 +58,7 @@ function useHelp(props: Props) {
   if (count < hints.length) return { shown, label, act: () => setAsked({ about, count: count + 1 }) };
   if (state.hints < level.hints.length)
     return { shown, label, act: () => updateStepState(place, { hints: state.hints + 1 }) };
+  if (state.rival) return { shown, label, act: null }; // the level's solution need not beat a friend's design
   return { shown, label: learn.showOneWay, act: () => showSolution(props) };
 }
 
