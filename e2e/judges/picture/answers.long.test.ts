@@ -166,6 +166,10 @@ const settingWords = {
   databaseTimeout: 'database’s timeout',
 };
 
+/** Matches a setting's label in the Settings tab, or the words of the action that changes it. */
+const nameOfSetting = (name: keyof typeof settingWords): RegExp =>
+  new RegExp(`^${en.menus.settings.names[name]}: |${settingWords[name]}`);
+
 test.each(['three-masters', 'cache-sentinel', 'catching-up'] as const)(
   'Undo and Redo name each setting of %s',
   (preset) => {
@@ -179,9 +183,10 @@ test.each(['three-masters', 'cache-sentinel', 'catching-up'] as const)(
       for (const values of settingChoices(name, context)) {
         const [action, ...followedBy] = settingActions(name, values, context) as [Action, ...Action[]];
         page.press({ type: 'act', action, followedBy });
-        expect(named('undo')).toContain(settingWords[name]);
+        const itsName = nameOfSetting(name);
+        expect(named('undo')).toMatch(itsName);
         page.press({ type: 'undo' });
-        expect(named('redo')).toContain(settingWords[name]);
+        expect(named('redo')).toMatch(itsName);
       }
   },
 );
