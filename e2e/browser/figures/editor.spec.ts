@@ -141,7 +141,7 @@ test('completion works by keyboard, Tab leaves the text, and Korean is composed 
   await expect(preview(page)).toHaveAttribute('alt', /^장애\./);
   expect(await shown(page)).toContain('dead');
   await page.keyboard.press('Tab');
-  await expect(page.getByRole('radio', { name: 'Ring' })).toBeFocused();
+  await expect(page.getByRole('radio', { name: 'Flow' })).toBeFocused();
 
   await test.step('an arrow key moves the figure, and a mistake keeps nobody out', async () => {
     await field(page).press('ControlOrMeta+End');
