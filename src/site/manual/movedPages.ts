@@ -1,5 +1,6 @@
 // The addresses of the manual that have moved. Links to them exist outside the site, so they keep working.
 // Boundary: page.ts writes the links, and browser/moved.ts follows them.
+import { group } from 'd3';
 
 /**
  * The new address for each old one, both relative to docs/. An address without an anchor is a page that is gone:
@@ -55,5 +56,5 @@ export function movesByPage(table: MovedPages): ReadonlyMap<string, readonly Mov
       hash: newAnchor ? `#${newAnchor}` : '',
     };
   });
-  return Map.groupBy(moves, ({ from }) => from);
+  return group(moves, ({ from }) => from);
 }
